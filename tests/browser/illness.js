@@ -31,6 +31,12 @@ const texts = async (p, selector) => (await p.locator(selector).allInnerTexts())
 		await sends(mother, () => mother.click('text=/Сообщить в.школу/'));
 		await mother.waitForSelector('.reported');
 	}
+	/** What the deputy's «Сегодня» has under «Причина неизвестна», for 7А and for the school. */
+	async function unexplained() {
+		await go(deputy, 'control');
+		await deputy.waitForSelector('table.absent');
+		return texts(deputy, '.absent :is(tr:has-text("7А"), tfoot) .cut');
+	}
 
 	const tests = [
 		[
@@ -69,9 +75,13 @@ const texts = async (p, selector) => (await p.locator(selector).allInnerTexts())
 				await callRoll(await visit('isaeva'), TODAY, ENGLISH_TODAY, []);
 				await callRoll(lapina, TODAY, ALGEBRA_TODAY, ABSENT);
 				await go(mother, `home/${UMAR}`);
+				assert.deepEqual(await unexplained(), ['Мусаев Умар 2-й день', '1']);
 				await mother.click('.day-rows button');
 				await mother.click('dialog >> text=Другие дни');
 				await report('18.11.2026', '19.11.2026', 'Вызвали врача, справку принесём.');
+				assert.deepEqual(await unexplained(), ['Семья сообщила: Мусаев Умар 2-й день', '0']);
+				assert.doesNotMatch(await deputy.innerText('main'), /причина неизвестна/);
+				await look(deputy, 'today');
 				await go(lapina, 'absences');
 				assert.match((await texts(lapina, '.reported'))[0], /«н» на 2-м уроке.*Но на 1-м уроке ученик отмечен на месте/);
 				await look(lapina, 'gone-home');

@@ -10,8 +10,10 @@ import {bars} from './charts.js';
 import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from './parts.js';
 
 /** @typedef {import('./parts.js').Row} Row */
+/** @typedef {Row & Partial<Record<'Класс' | 'Ученик' | 'Причина', string>>} Absent a row of the report «absent» */
 
 const TOTAL = 'Всего',
+	[UNKNOWN, REPORTED] = ['неизвестна', 'семья сообщила'],
 	DAYS_SHOWN = 10,
 	// So many classes fit on any screen.
 	ROWS_UNFOLDED = 12,
@@ -45,12 +47,24 @@ async function openPupil({Класс, Ученик}) {
 	else go('people', 'class', classId);
 }
 
+/**
+ * The report knows only the reasons that the school has recorded. It has no ids, so a family's word is found by class and name.
+ * @param {Absent[]} absent @param {Api.AbsenceReport[]} reports @param {number} day @returns {Absent[]}
+ */
+function withReported(absent, reports, day) {
+	const ofDay = reports.filter(report => report.fromDay <= day && day <= report.toDay);
+	/** @param {Absent} pupil */
+	const isReported = pupil => ofDay.some(report => report.className === pupil.Класс && report.pupilName === pupil.Ученик);
+	return absent.map(pupil => (pupil.Причина === UNKNOWN && isReported(pupil) ? {...pupil, Причина: REPORTED} : pupil));
+}
+
 /** @param {Row} pupil */
 const unexplained = pupil => {
 	const since = pupil['С урока'] ? `нет с ${pupil['С урока']}-го урока`.replace('с 2-', 'со 2-') : '',
 		days = pupil['Дней подряд'] > 1 ? `${pupil['Дней подряд']}-й день` : '';
 	return h(
 		'span.pupil',
+		pupil.Причина === REPORTED && 'Семья сообщила: ',
 		button(twoNames(pupil.Ученик), () => openPupil(pupil), 'button.link'),
 		(days || since) && [' ', h('b', days || since)]
 	);
@@ -82,14 +96,15 @@ const laterRow = (row, chart, start) =>
 		h('td.whom')
 	);
 
-/** @type {(row: Row, chart: Element, absent: Row[], teachers: Api.Person[]) => HTMLElement} */
+/** @type {(row: Row, chart: Element, absent: Absent[], teachers: Api.Person[]) => HTMLElement} */
 function classRow(row, chart, absent, teachers) {
 	const isUnknown = row.Нет === null,
 		called = row['С перекличкой'],
 		isPartial = !isUnknown && called < CALLED_SHARE * row.Учеников,
 		illShare = (100 * row.Болеют) / row.Учеников,
 		isIll = illShare >= ILL_PERCENT,
-		names = absent.filter(pupil => pupil.Класс === row.Класс && pupil.Причина === 'неизвестна').map(unexplained),
+		ofClass = absent.filter(pupil => pupil.Класс === row.Класс),
+		names = [UNKNOWN, REPORTED].flatMap(reason => ofClass.filter(pupil => pupil.Причина === reason)).map(unexplained),
 		isAsked = isUnknown || isPartial || isIll || names.length > 0,
 		/** @type {(n: number) => any} */
 		count = n => (isUnknown ? '?' : n || '–');
@@ -112,10 +127,9 @@ function classRow(row, chart, absent, teachers) {
 	);
 }
 
-/** @type {(total: Row, classes: Row[]) => HTMLElement} */
-function summary(total, classes) {
-	const silent = classes.filter(row => row.Нет === null).length,
-		unknown = total['Причина неизвестна'];
+/** @type {(total: Row, classes: Row[], unknown: number) => HTMLElement} */
+function summary(total, classes, unknown) {
+	const silent = classes.filter(row => row.Нет === null).length;
 	if (total.Нет === null) return caption('Перекличек ещё нет');
 	return caption(
 		`${total.Нет ? `Нет ${many(total.Нет, 'ученика', 'учеников', 'учеников')} из` : 'На месте все'} ${total['С перекличкой']}`,
@@ -151,11 +165,12 @@ function foldedRow(classes) {
 	);
 }
 
-/** @type {(rows: Row[], day: number, absent: Row[], teachers: Api.Person[], lessons: Api.PlannedLesson[]) => unknown[]} */
+/** @type {(rows: Row[], day: number, absent: Absent[], teachers: Api.Person[], lessons: Api.PlannedLesson[]) => unknown[]} */
 function table(rows, day, absent, teachers, lessons) {
 	const ofDay = rows.filter(row => row.День === dayInput(day)),
 		classes = ofDay.filter(row => row.Класс !== TOTAL),
 		total = /** @type {Row} */ (ofDay.at(-1)),
+		unknown = total['Причина неизвестна'] - absent.filter(pupil => pupil.Причина === REPORTED).length,
 		days = [...new Set(rows.map(row => row.День))].slice(-DAYS_SHOWN),
 		shares = new Map(rows.map(row => [`${row.День} ${row.Класс}`, row['Нет, %']])),
 		most = Math.max(ILL_PERCENT, ...shares.values()),
@@ -183,7 +198,7 @@ function table(rows, day, absent, teachers, lessons) {
 			h('td.chart', total.Нет !== null && `${decimal(total['Нет, %'], 1)} %`),
 			h('td.n', total.Болеют ?? '?'),
 			h('td.n', total['По уважительной причине'] ?? '?'),
-			h('td.cut', total['Причина неизвестна'] ?? '?'),
+			h('td.cut', total.Нет === null ? '?' : unknown),
 			h('td.whom')
 		),
 		body = classes.map(row => {
@@ -193,7 +208,7 @@ function table(rows, day, absent, teachers, lessons) {
 		explained = classes.filter((row, i) => body[i].matches('.explained')),
 		folds = classes.length > ROWS_UNFOLDED && explained.length > 1;
 	return [
-		summary(total, classes),
+		summary(total, classes, unknown),
 		region(
 			'Кого из учеников нет',
 			h(
@@ -213,8 +228,8 @@ function isEarly() {
 }
 
 // On a day without lessons, and early in the morning, the section shows the last day that had some.
-/** @param {Promise<import('./away.js').Away>} away */
-export default away =>
+/** @param {Promise<import('./away.js').Away>} away @param {Promise<Api.AbsenceReport[]>} reports */
+export default (away, reports) =>
 	lateSection('Кого из учеников нет', async () => {
 		const [all, teachers, ofToday] = await Promise.all([
 				rowsOf('attendance', {from: addDays(today(), -13), to: today()}),
@@ -228,8 +243,9 @@ export default away =>
 			day = parseDay(rows.at(-1)?.День || '');
 		if (!day)
 			return [caption('Кого из учеников нет'), h('p', isAwaited ? `${reason}.` : 'За последние две недели уроков не было.')];
+		const absent = (day === today() && ofToday) || (await rowsOf('absent', {day}));
 		return [
 			day !== today() && h('p.lead', `${reason}. Вот последний учебный день, ${dayText(day)}.`),
-			table(rows, day, (day === today() && ofToday) || (await rowsOf('absent', {day})), teachers, (await away).ofToday)
+			table(rows, day, withReported(absent, await reports.catch(() => []), day), teachers, (await away).ofToday)
 		];
 	});

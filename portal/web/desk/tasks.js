@@ -112,11 +112,16 @@ export async function earlierRemarks(pages) {
 	return [remarkTask(`Открыто замечание за ${last.label} год`, earlier, Boolean, last.year)];
 }
 
-/** Absences of which families have told, and which no class teacher has answered for a school day. @returns {Tasks} */
-export async function unansweredFamilies() {
+/** The absences of which families have told in the last weeks. @returns {Promise<Api.AbsenceReport[]>} */
+export async function readReports() {
 	const {reports = []} = me.level >= LEVEL_OF_SECOND_YEAR ? await call('ListAbsences', {fromDay: addDays(today(), -REPORT_DAYS)}) : {};
+	return reports;
+}
+
+/** The reports that no class teacher has answered for a school day. @param {Promise<Api.AbsenceReport[]>} reports @returns {Tasks} */
+export async function unansweredFamilies(reports) {
 	return grouped(
-		reports.filter(r => r.overdue),
+		(await reports).filter(r => r.overdue),
 		r => r.classId
 	).map(same => ({
 		text: [

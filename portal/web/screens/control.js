@@ -28,8 +28,9 @@ export default async function control(root) {
 	// All parts ask at once. The screen waits only for the first two, because a report may have to wait for its tables.
 	const away = readAway(),
 		pages = call('GetControl').then(answer => answer.pages || []),
+		reports = tasks.readReports(),
 		waiting = forYou(),
-		pupils = absentPupils(away),
+		pupils = absentPupils(away, reports),
 		notice = sessionNotice(() => import('../sessions/notice.js')),
 		extension = h('div.extension'),
 		extend = () =>
@@ -40,7 +41,7 @@ export default async function control(root) {
 		late = [gapsSection(pages, button('Продлить срок', extend, 'button.link')), extension],
 		closing = closingSections();
 	const {servers, conflicts, dataRequests, unansweredFamilies, retakes, unusualAccess, cards} = tasks;
-	for (const source of [servers, conflicts, dataRequests, outages, unansweredFamilies, retakes, unusualAccess, cards])
+	for (const source of [servers, conflicts, dataRequests, outages, () => unansweredFamilies(reports), retakes, unusualAccess, cards])
 		waiting.add(source());
 	for (const source of [tasks.earlierRemarks, tasks.changedPages, tasks.classesWithoutPages]) waiting.add(source(pages));
 	const [teachers] = await Promise.all([away, pages, waiting.add(away.then(uncovered)), waiting.add(tasks.remarks(pages))]);
