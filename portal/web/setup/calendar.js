@@ -21,6 +21,8 @@ const KINDS = {
 	moved: ['Уроки другого дня недели', 'Так записывают рабочую субботу. День, который стал выходным, отметьте отдельно.'],
 	usual: ['Обычные уроки', 'Вернётся обычное расписание. Прошедшие дни без уроков останутся как есть.']
 };
+// The journal goes by the later entry, but the form keeps a day off when it records a distance day.
+const WHICH_HOLDS = 'Если у класса на один день две записи, действует та, что сделана позже, но дистант не отменяет дня без уроков.';
 const REASON_LETTERS_MAX = 100,
 	MONTH_DAYS = 31;
 /** @type {Record<string, number>} */
@@ -166,7 +168,8 @@ function daysList(change) {
 				!shown.length && 'впереди нет',
 				shown.length < runs.length && button('Прошедшие', () => draw(true), 'button.link')
 			),
-			shown.length > 0 && region('Особые дни', h('table.t', titles, h('tbody', shown.map(row))))
+			shown.length > 0 && region('Особые дни', h('table.t', titles, h('tbody', shown.map(row)))),
+			shown.length > 1 && h('p.under', WHICH_HOLDS)
 		);
 	}
 	draw(runs.every(isPast));
