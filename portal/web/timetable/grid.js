@@ -133,8 +133,10 @@ function table(timetable, columns, {isWeek, open, sought = []}) {
 	}
 	/** @param {Column} column @param {number} i */
 	function head({day, view, title, isFirstOfGrade}, i) {
-		const isOff = lessons[i].every(l => l.cancelled || !+l.page.classId) && calendarDay(day, view.klass)?.noLessons,
-			isRemote = lessons[i].length > 0 && lessons[i].every(l => l.remote);
+		const {noLessons, remote} = calendarDay(day, view.klass) || {},
+			isOff = lessons[i].every(l => l.cancelled || !+l.page.classId) && noLessons,
+			// The lesson of a shared group is at a distance only if all its classes are.
+			isRemote = (view.klass && remote) || (lessons[i].length > 0 && lessons[i].every(l => l.remote));
 		return h(
 			isFirstOfGrade ? 'th.grade' : 'th',
 			{scope: 'col'},

@@ -1,6 +1,7 @@
 // Whose timetable a grid shows: that of a class, a teacher or a room. Each is a filter on the lessons of the whole school.
 import {classOf, school} from '../lib/me.js';
 import {byText} from '../lib/ui.js';
+import {calendarDay} from './days.js';
 import {holdersOf, isInRoom, isOfClass, shortName, teachersOf} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
@@ -23,11 +24,17 @@ import {holdersOf, isInRoom, isOfClass, shortName, teachersOf} from './lessons.j
 
 const byName = byText((/** @type {string[]} */ choice) => choice[1]);
 
+/** Whether the lesson of a shared group is held only for other classes, because this one has a day off. @param {Lesson} l @param {string} classId */
+function isOnlyForOthers(l, classId) {
+	const isOff = (/** @type {string} */ id) => calendarDay(l.day, classOf(id))?.noLessons;
+	return isOff(classId) && !l.page.classIds?.every(isOff);
+}
+
 /** @param {string} classId @returns {View} */
 export const classView = classId => ({
 	name: classOf(classId).name,
 	klass: classOf(classId),
-	shows: l => isOfClass(l.page, classId),
+	shows: l => isOfClass(l.page, classId) && !isOnlyForOthers(l, classId),
 	offers: page => isOfClass(page, classId)
 });
 
