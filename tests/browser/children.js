@@ -177,7 +177,7 @@ async function crossedCaptions() {
 					const restore = await alter(mother, 'GetDiary', change);
 					await show(`week/${UMAR}/${day}`);
 					await restore();
-					assert.deepEqual(await texts(`#d${day} .what:has-text("Контрольная")`), ['Алгебра урока нет Контрольная работа: в этот день не состоится']);
+					assert.deepEqual(await texts(`#d${day} .what:has-text("Алгебра")`), ['Алгебра урок отменён Контрольная работа: в этот день не состоится']);
 				}
 			}
 		],

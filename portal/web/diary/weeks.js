@@ -39,20 +39,23 @@ function weekOf(pupil, monday, diary) {
 	const planned =
 		diary.hours ||
 		lines.map(({subjectName, lesson}, i) => ({day: lesson?.day || monday, page: '', subject: '', subjectName, line: i + 1, dueLine: i + 1}));
-	// A work without its lesson gets an hour of its own. Below level 12 the node adds none, so that old papers keep their text.
-	const works = (diary.plannedWorks || []).map(work => (planned.some(hour => isAt(work, hour)) ? work : {...work, slot: undefined})),
-		all = [...planned];
+	/** @param {import('./hours.js').Planned} of */
+	const cancelledSlot = ({page, day}) => planned.find(hour => hour.cancelled && hour.page === page && hour.day === day)?.slot;
+	// A work stands at its cancelled lesson, so the hour that the node has added for it is left out.
+	const all = planned.filter(hour => hour.slot || hour.line || !cancelledSlot(hour)),
+		works = (diary.plannedWorks || []).map(work => (all.some(hour => isAt(work, hour)) ? work : {...work, slot: cancelledSlot(work)}));
+	// Any other work without its lesson gets an hour of its own. Below level 12 the node adds none, so that old papers keep their text.
 	for (const work of works) if (!all.some(hour => isAt(work, hour))) all.push(work);
 	all.sort((a, b) => a.day - b.day);
 	// Below level 13 the node does not say that the lesson of a work is cancelled.
 	/** @param {import('./hours.js').PlannedWork} work */
-	const isLost = work => work.lessonIsOff || (!work.slot && planned.some(hour => hour.cancelled && hour.page === work.page && hour.day === work.day));
+	const isLost = work => work.lessonIsOff || all.some(hour => hour.cancelled && isAt(work, hour));
 	const hours = all.map(hour => {
 		const own = works.filter(work => isAt(work, hour)),
 			due = [...(hour.carried || []), ...(lines[(hour.dueLine || 0) - 1]?.due || [])];
 		return {
 			...hour,
-			lessonIsOff: hour.lessonIsOff || (own.some(isLost) && !due.some(isTask)),
+			lessonIsOff: hour.lessonIsOff || (!hour.cancelled && own.some(isLost) && !due.some(isTask)),
 			lesson: lines[(hour.line || 0) - 1]?.lesson,
 			tests: own.filter(work => !isLost(work)),
 			lostTests: own.filter(isLost),
