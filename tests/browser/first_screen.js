@@ -171,6 +171,22 @@ const ROWS = '.day-rows li';
 			}
 		],
 		[
+			'a child who is reported ill on a distance day has one row',
+			async () => {
+				const undo = await record(deputy, {calendarDaySet: {remote: true, asWeekday: 4, classIds: ['71'], reason: 'мороз'}});
+				await show(`home/${UMAR}`);
+				await mother.tap(`${ROWS} button`);
+				await school.sends(mother, () => mother.tap('dialog .go'));
+				await mother.waitForSelector('.reported >> text=Изменить');
+				const rows = await texts(mother, ROWS);
+				await look('distant-ill');
+				await school.sends(mother, () => mother.click('text=Отозвать'));
+				await undo();
+				assert.equal(rows.length, 1);
+				assert.match(rows[0], /^Умар пропустит 19 ноября, болезнь Уроки дистанционно\. Мороз Отправлено/);
+			}
+		],
+		[
 			'a later start is amber, and a test of a cancelled lesson is not due',
 			async () => {
 				await record(lapina, {workPlanned: {page: PHYSICS, dueDay: TODAY, workKind: 'WORK_KIND_TEST'}});

@@ -70,8 +70,9 @@ function rowsOf(shown) {
 		hours = hoursOn(weeks.flatMap(week => week.hours), day),
 		all = pupilDays(weeks),
 		found = all.find(one => one.day === day),
-		{rows, isReported} = reportRows(shown),
-		missed = isReported ? [] : hours.filter(hour => isMissed(hour) && isUnexplained(hour)),
+		{rows, isReported} = reportRows(shown, found);
+	if (isReported) return rows;
+	const missed = hours.filter(hour => isMissed(hour) && isUnexplained(hour)),
 		/** @type {Words} */
 		words = missed.length ? missedWords(missed, hours) : !found ? {says: '', more: []} : isOff(found) ? offWords(found, all) : schoolWords(found, hours),
 		more = words.more.filter(Boolean).map(text => String(text).replace(/[^.!?]$/, '$&.')),
@@ -79,13 +80,13 @@ function rowsOf(shown) {
 		tell = async () => (await import('./away.js')).default(shown, label),
 		act = missed.length
 			? isParentOf(child.id) && h('a.press', {href: `#/home/${child.id}/reason/${day}`, 'aria-describedby': `day-of-${child.id}`}, 'Объяснить')
-			: mayReport(child) && !isReported && !(isOff(found) && !found?.comeSlot) && h('button', {id: `away-${child.id}`, onclick: tell, 'aria-describedby': `day-of-${child.id}`}, label),
+			: mayReport(child) && !(isOff(found) && !found?.comeSlot) && h('button', {id: `away-${child.id}`, onclick: tell, 'aria-describedby': `day-of-${child.id}`}, label),
 		row = h(
 			words.isWarning || words.isChanged ? 'li.changed' : 'li',
 			h('div', h('p', h('b', {id: `day-of-${child.id}`}, child.given), ' ', words.isWarning ? h('b.warn', words.says) : words.says), h('small', more.join(' '))),
 			act
 		);
-	return [...((isReported ? words.isWarning : words.says || more.length || act) ? [row] : []), ...rows];
+	return words.says || more.length || act ? [row, ...rows] : rows;
 }
 
 /** Children who have different days before them stand under different headings. @param {Shown[]} all */

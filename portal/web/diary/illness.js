@@ -10,6 +10,7 @@ import {richText} from '../lib/text.js';
 import {h, initials, join} from '../lib/ui.js';
 import {reportsFrom} from '../lib/unread.js';
 import {ABSENCE_REASON} from '../lib/words.js';
+import {isDistant, specialDay} from './special.js';
 
 /** @typedef {import('../lib/reported.js').Report} Report */
 
@@ -36,16 +37,22 @@ function stateOf({answer, fromDay, toDay, absenceReason}) {
 /** @param {import('./kids.js').Child} child */
 export const mayReport = child => me.level >= LEVEL_OF_SECOND_YEAR && isParentOf(child.id);
 
-/** A row for each report, also for one that waits for the network. isReported: one is for the day of the child's row. @param {import('./days.js').Shown} shown */
-export function reportRows({child, day, reports, loadReports}) {
+/**
+ * A row for each report, also for one that waits for the network. isReported: one is for the day of the child's row.
+ * @param {import('./days.js').Shown} shown @param {Api.PupilDay} [pupilDay] of that row. Its report says what is special about it.
+ */
+export function reportRows({child, day, reports, loadReports}, pupilDay) {
 	/** @param {{absenceReason?: string, fromDay: number, toDay: number}} report */
 	const head = ({absenceReason, fromDay, toDay}) => {
 		const span = spanText(fromDay, toDay),
-			isIll = absenceReason === ILLNESS;
+			isIll = absenceReason === ILLNESS,
+			own = fromDay <= day && day <= toDay ? pupilDay : undefined,
+			special = specialDay(own);
 		// A verb of the past would need the child's sex.
 		return [
-			h('p', h('b', child.given), ' ', toDay < day ? 'пропуск' : 'не придёт'),
-			h('small', h('a', {href: `#/week/${child.id}/${fromDay}`, title: 'Задания за эти дни'}, span), isIll && ', болезнь')
+			h('p', h('b', child.given), ' ', toDay < day ? 'пропуск' : isDistant(own) ? 'пропустит' : 'не придёт'),
+			h('small', h('a', {href: `#/week/${child.id}/${fromDay}`, title: 'Задания за эти дни'}, span), isIll && ', болезнь'),
+			special && h('small', join([special.title, special.reason], '. '))
 		];
 	};
 	/** @param {Report} report */
