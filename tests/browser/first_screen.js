@@ -217,7 +217,7 @@ const ROWS = '.day-rows li';
 			}
 		],
 		[
-			'«Новое» has what was taken back or moved, before marks, and only once',
+			'«Новое» has what was taken back or moved, before marks, the nearest day first, and only once',
 			async () => {
 				const lesson = `${HISTORY}17`,
 					mark = (number, slot) => ({day: 20261117, markSet: {pupil: UMAR, lesson, slot, mark: {markKind: 'MARK_KIND_NUMBER', number}}}),
@@ -238,9 +238,9 @@ const ROWS = '.day-rows li';
 				assert.equal(await mother.locator('.fresh a').count(), 3);
 				await mother.click('.fresh button');
 				assert.deepEqual(await texts(mother, '.fresh li'), [
-					'пт 27 Умар физика, отмена: контрольная работа',
-					'чт 26 Умар история, перенос: контрольная работа, с 24 ноября на 26 ноября',
 					'вт 24 Умар история, задание отменено',
+					'чт 26 Умар история, перенос: контрольная работа, с 24 ноября на 26 ноября',
+					'пт 27 Умар физика, отмена: контрольная работа',
 					'Н Умар история, пропуск отменён, 17 ноября',
 					'2 Умар история, отметка отменена, 17 ноября',
 					'5 Умар история, ответ на уроке, 17 ноября'
@@ -257,8 +257,8 @@ const ROWS = '.day-rows li';
 				await record(deputy, {day: 20261124, lessonCancelled: {page: HISTORY, slot: 1}});
 				await show('home');
 				assert.deepEqual(await texts(mother, '.fresh li'), [
-					'вт 24 Умар история, урок отменён',
 					'пт 20 Умар алгебра, урок всё же будет',
+					'вт 24 Умар история, урок отменён',
 					'5 Умар английский язык, итоговая отметка отменена, 19 ноября'
 				]);
 			}

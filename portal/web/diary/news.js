@@ -1,4 +1,4 @@
-// What is new in a diary: messages first, then absences and debts, then corrections, then marks and comments.
+// What is new in a diary: messages first, then absences and debts, then changed plans, then corrections, then marks and comments.
 import {nameOf} from '../lib/book.js';
 import {addDays, dayOf, dayText, moment, today, WD, weekday} from '../lib/dates.js';
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
@@ -19,9 +19,10 @@ import {hoursOn, subjectById} from './hours.js';
 
 const MESSAGE = 0,
 	TROUBLE = 1,
-	CORRECTION = 2,
-	FINAL = 3,
-	MARK = 4;
+	PLAN = 2,
+	CORRECTION = 3,
+	FINAL = 4,
+	MARK = 5;
 
 const envelope = () =>
 	svg(
@@ -143,17 +144,19 @@ const corrections = (pupil, weeks, isNews) =>
 			const {former, text} = changeWords(change),
 				day = change.toDay || change.day,
 				sign = former ? () => h('b.cell', h('s', former)) : daySign(day);
-			return {rank: CORRECTION, day, href: `#/week/${pupil}/${day}`, sign, title: change.subjectName, text};
+			// A move matters first on the earlier of its two days.
+			const [nearest = day] = [change.day, day].filter(one => one >= today()).sort();
+			return {rank: former ? CORRECTION : PLAN, day: nearest, href: `#/week/${pupil}/${day}`, sign, title: change.subjectName, text};
 		});
 
-/** @param {Item} a @param {Item} b */
-export const byImportance = (a, b) => a.rank - b.rank || b.day - a.day;
+/** The nearest day is first: the earliest of the plans, and the latest of what has happened. @param {Item} a @param {Item} b */
+export const byImportance = (a, b) => a.rank - b.rank || (a.rank === PLAN ? a.day - b.day : b.day - a.day);
 
 /**
  * @param {string} pupil
  * @param {Week[]} weeks
  * @param {IsNews} isNews
- * @returns {Item[]} in the order of their importance, and the newest lesson first
+ * @returns {Item[]} in the order of their importance
  */
 export function diaryNews(pupil, weeks, isNews) {
 	const hours = weeks.flatMap(week => week.hours),
