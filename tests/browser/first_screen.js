@@ -197,6 +197,7 @@ const ROWS = '.day-rows li';
 				await show('home');
 				assert.deepEqual(await texts(mother, '.changed'), ['Умар к 9:15 До 11:30. 1-й урок отменён. 5-й урок отменён. Не придёт']);
 				assert.equal(await mother.locator('.test').count(), 0);
+				assert.doesNotMatch(await mother.innerText('.day-rows'), /\d-й/, 'a number keeps its ending on its line');
 				const withoutBells = day => ({...day, beginMinute: 0, comeMinute: 0, endMinute: 0, leaveMinute: 0}),
 					restore = await alter(mother, 'GetDiary', diary => ({...diary, days: diary.days?.map(withoutBells)}));
 				await show('home');

@@ -3,7 +3,7 @@ import {today} from '../lib/dates.js';
 import {h, inSentence, join} from '../lib/ui.js';
 import {daysOffPart, tasksPart} from './days.js';
 import {daysAhead, hoursOn, isLost, tasksOf} from './hours.js';
-import {dueLine, isAwaited, offText} from './lesson.js';
+import {cancelledText, dueLine, isAwaited} from './lesson.js';
 
 /**
  * @typedef {import('./hours.js').Hour} Hour
@@ -23,7 +23,7 @@ function restText(hours, {child, day}) {
 		off = hours.filter(hour => hour.cancelled && hour.day !== day);
 	return join(
 		[
-			...off.map(hour => (hour.subjectKind ? `${hour.subjectName}: ${offText(hour)}` : `${hour.slot}-й ${offText(hour)}`)),
+			...off.map(cancelledText),
 			awaited.length && `${join([awaited[0], ...awaited.slice(1).map(inSentence)])}: задание ещё не записано`,
 			others.length && `${listed.length + awaited.length ? 'Ещё в' : 'Ничего не задано. В'} расписании: ${join(others.map(inSentence))}`
 		],

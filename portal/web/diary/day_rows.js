@@ -5,7 +5,7 @@ import {h, inSentence, join} from '../lib/ui.js';
 import {isMissed, isUnexplained} from './absence.js';
 import {hoursOn, pupilDays} from './hours.js';
 import {mayReport, reportRows} from './illness.js';
-import {kindName, offText} from './lesson.js';
+import {cancelledText, kindName, slotText} from './lesson.js';
 import {beginsOtherwise, comeText, isDistant, isOff, specialDay} from './special.js';
 
 /**
@@ -46,7 +46,7 @@ function schoolWords(day, hours) {
 			reason,
 			endMinute && !hasCome && `${isAtSchool ? 'До' : `С ${clock(beginMinute)} до`} ${clock(endMinute)}`,
 			club && `Потом ${inSentence(club.subjectName)} до ${clock(leaveMinute)}`,
-			...lost.map(hour => (hour.subjectKind ? `${hour.subjectName}: ${offText(hour)}` : `${hour.slot}-й ${offText(hour)}`)),
+			...lost.map(cancelledText),
 			...hours.flatMap(hour => hour.tests.map(test => `${hour.subjectName}: ${inSentence(kindName(test))}`))
 		]
 	};
@@ -56,7 +56,7 @@ function schoolWords(day, hours) {
 function missedWords(missed, hours) {
 	const [{absenceAtMs}] = missed,
 		isBack = hours.findLast(hour => hour.lesson?.attendanceTaken) !== missed.at(-1),
-		slots = `${join(missed.map(hour => `${hour.slot}-й`))} ${missed.length > 1 ? 'уроки' : 'урок'}`;
+		slots = `${join(missed.map(hour => slotText(hour.slot)))} ${missed.length > 1 ? 'уроки' : 'урок'}`;
 	return {
 		says: isBack ? 'пропуск' : 'нет на уроке',
 		isWarning: true,

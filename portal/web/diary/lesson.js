@@ -23,8 +23,10 @@ import {isDone, setDone} from './ticks.js';
 /** @param {{recordedAtMs?: string}} fact @param {number} since */
 export const isNew = (fact, since) => +(fact.recordedAtMs || 0) > since;
 
+/** «1-й», which does not break at its hyphen. @param {number} [slot] */
+export const slotText = slot => `${slot}-\u2060й`;
 /** @param {Hour} hour @param {number} day @param {number} [slot] */
-const placeText = (hour, day, slot) => `${day === hour.day ? '' : `${dayText(day)}, `}${slot}-\u2060й урок`;
+const placeText = (hour, day, slot) => `${day === hour.day ? '' : `${dayText(day)}, `}${slotText(slot)} урок`;
 
 /** The name of a work without its title. @param {{workKind: string}} work @returns {string} */
 export const kindName = ({workKind}) => nameOf({workKind});
@@ -45,6 +47,8 @@ export function offText({subjectKind, movedToDay}) {
 	if (subjectKind) return movedToDay ? 'занятие перенесено' : 'занятие отменено';
 	return movedToDay ? 'урок перенесён' : 'урок отменён';
 }
+/** «1-й урок отменён». A club has no number that the family knows, so it is named. @param {Hour} hour */
+export const cancelledText = hour => `${hour.subjectKind ? `${hour.subjectName}:` : slotText(hour.slot)} ${offText(hour)}`;
 
 /** @param {Hour} hour */
 function title(hour) {
@@ -178,7 +182,7 @@ function line(hour, view) {
 		isLost(hour) ? 'li.hour.off' : 'li.hour',
 		h(
 			'span.bell',
-			hour.slot && !(hour.subjectKind && hour.toMinute) ? `${hour.slot}-й` : '',
+			hour.slot && !(hour.subjectKind && hour.toMinute) ? slotText(hour.slot) : '',
 			!hour.cancelled && !!hour.toMinute && [' ', h('time', clock(hour.fromMinute || 0))]
 		),
 		h(

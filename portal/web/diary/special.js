@@ -34,7 +34,7 @@ export function specialLine(day) {
 export function comeText(day) {
 	const [slot, minute, word] = isDistant(day) ? [day.beginSlot, day.beginMinute, 'с'] : [day.comeSlot, day.comeMinute, 'к'];
 	if (minute) return `${word} ${clock(minute)}`;
-	return slot && slot !== day.usualSlot ? `${withSlot(slot)}-го урока` : '';
+	return slot && slot !== day.usualSlot ? `${withSlot(slot)}-\u2060го урока` : '';
 }
 
 /** «В школу к 9:15», amber if that is a change. @param {Day} [day] */
