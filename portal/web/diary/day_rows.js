@@ -3,6 +3,7 @@ import {clock, daysBetween, dayText, moment, now, today, weekday, WEEKDAY, when}
 import {isParentOf} from '../lib/family.js';
 import {h, inSentence, join} from '../lib/ui.js';
 import {isMissed, isUnexplained} from './absence.js';
+import {FOR_DAY} from './days.js';
 import {hoursOn, pupilDays} from './hours.js';
 import {mayReport, reportRows} from './illness.js';
 import {cancelledText, kindName, slotText} from './lesson.js';
@@ -14,14 +15,15 @@ import {beginsOtherwise, comeText, isDistant, isOff, specialDay} from './special
  * @typedef {{says: string, isWarning?: boolean, isChanged?: boolean, more: unknown[]}} Words more: sentences
  */
 
-const ON_DAY = ['В воскресенье', 'В понедельник', 'Во вторник', 'В среду', 'В четверг', 'В пятницу', 'В субботу'];
+/** «В среду», but «Во вторник». @param {number} day */
+const onDay = day => `${weekday(day) === 2 ? 'Во' : 'В'} ${FOR_DAY[weekday(day)]}`;
 
 /** @param {Api.PupilDay} day @param {Api.PupilDay[]} all @returns {Words} */
 function offWords(day, all) {
 	const next = all.find(other => other.day > day.day && !isOff(other)),
 		isChanged = !day.isHoliday && !!(day.isDayOff || day.usualSlot),
 		{title = day.usualSlot ? 'Все уроки отменены' : 'Уроков нет', reason = ''} = specialDay(day) || {},
-		onNext = next && (daysBetween(today(), next.day) < 7 ? ON_DAY[weekday(next.day)] : dayText(next.day));
+		onNext = next && (daysBetween(today(), next.day) < 7 ? onDay(next.day) : dayText(next.day));
 	return {
 		says: day.comeSlot ? comeText(day) : 'в школу не идёт',
 		isWarning: isChanged,
@@ -93,7 +95,7 @@ function rowsOf(shown) {
 export function dayRows(all) {
 	return [...new Set(all.map(shown => shown.day))].sort().map(day => {
 		const name = WEEKDAY[weekday(day)].toLowerCase(),
-			title = [`Сегодня, ${name}`, `Завтра, ${name}`][daysBetween(today(), day)] || ON_DAY[weekday(day)],
+			title = [`Сегодня, ${name}`, `Завтра, ${name}`][daysBetween(today(), day)] || onDay(day),
 			rows = all.filter(shown => shown.day === day).flatMap(rowsOf);
 		return rows.length > 0 && h('section.dday', h('h2', title, ' ', h('span', dayText(day))), h('ul.sheet.with-acts', rows));
 	});

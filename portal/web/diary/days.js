@@ -27,10 +27,14 @@ import {specialDay, specialLine, startPart} from './special.js';
 
 // More days without a lesson are holidays, and not a long weekend or a short timetable.
 const HOLIDAY_DAYS = 7,
-	SUMMER_DAYS = 120,
-	FOR_DAY = ['воскресенье', 'понедельник', 'вторник', 'среду', 'четверг', 'пятницу', 'субботу'];
+	SUMMER_DAYS = 120;
+export const FOR_DAY = ['воскресенье', 'понедельник', 'вторник', 'среду', 'четверг', 'пятницу', 'субботу'];
 
-/** By the school's calendar, which may not be that of the pupil's class. @param {number} from */
+/**
+ * By the school's calendar, which may not be that of the pupil's class. It serves where the journal names no school day: before its
+ * answer has come, and for a class without a timetable.
+ * @param {number} from
+ */
 export function nextSchoolDay(from) {
 	for (let n = 0; n < SUMMER_DAYS; n++) {
 		const day = addDays(from, n);
