@@ -3,9 +3,9 @@ import {grouped} from '../desk/parts.js';
 import {clock, dayText, moment, month, now, spanText, WD, weekday} from '../lib/dates.js';
 import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {classOf, me} from '../lib/me.js';
+import {withSlot} from '../lib/slots.js';
 import {initials, join, many, pageName} from '../lib/ui.js';
 import {areSisterGroups, keyOf} from './lessons.js';
-import {withSlot} from './names.js';
 import {CHANGES_MAX, eventsOf, lostDaysText, substitutionsText, takeDaysBack, voidOf} from './take_back.js';
 
 /**

@@ -57,7 +57,6 @@ export const roomText = (room = '') => (/^\p{L}{4}/u.test(room) ? room : room &&
 export const startText = l => (l.toMinute ? clock(l.fromMinute || 0) : '');
 /** @param {Lesson} l */
 export const timesText = l => (l.toMinute ? `${startText(l)}–${clock(l.toMinute)}` : '');
-export {withSlot};
 /** @param {Lesson} l */
 export const movedFromText = l => (l.movedFromDay === l.day ? `${withSlot(l.movedFromSlot)}-го урока` : `с ${dayText(l.movedFromDay)}`);
 /** @param {Lesson} l */

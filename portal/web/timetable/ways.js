@@ -1,6 +1,7 @@
 // The ways to settle a lesson: another teacher, another subject, a swap, joined groups, a cancellation. And how to undo each.
 import {call} from '../lib/api.js';
 import {clock, moment, now, spanText, today} from '../lib/dates.js';
+import {withSlot} from '../lib/slots.js';
 import {refKey} from '../lib/spans.js';
 import {inSentence, join, lessonsText} from '../lib/ui.js';
 import {hasOwnTimes} from './clashes.js';
@@ -22,7 +23,7 @@ import {
 	teachersOf,
 	usualRoomOf
 } from './lessons.js';
-import {roomText, withSlot} from './names.js';
+import {roomText} from './names.js';
 import {lessonInRoom, mayChangeRoom, roomEvent, roomVoid} from './room.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */
