@@ -34,7 +34,7 @@ const unreachedTask = ({changedDay, families, unreached, unsubscribed, isMailbox
 	text: [
 		h('b', `Изменение на ${dayText(changedDay)} дошло не до всех. `),
 		`Не получили уведомления: ${many(unreached, 'семья', 'семьи', 'семей')} из ${families}. `,
-		isMailboxClosed && 'Почта школы сегодня больше не отправляет письма. ',
+		isMailboxClosed && 'Почта школы сейчас не отправляет письма, они уйдут позже. ',
 		unsubscribed > 0 && `Ещё без подписки: ${unsubscribed}. `,
 		'Предупредите семьи через классных руководителей.'
 	],
