@@ -227,7 +227,7 @@ def distance_day(count, node, browser):
            {"day": day(), "lessonRoomSet": room})
     before = paper()
     record(node, DEPUTY, "DEPUTY", {"day": day(), "calendarDaySet": {"asWeekday": 1, "remote": True}})
-    count.expect("on paper a lesson at a distance has no room", "Актовый зал" in before and "Актовый зал" not in paper())
+    count.expect("on paper a lesson at a distance has no room", room["room"] in before and room["room"] not in paper())
 
 
 def endings(count, node, portal, mother, path):
