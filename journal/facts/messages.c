@@ -39,9 +39,47 @@ static bool reads_work(const struct message_reader *reader)
         (reader->reads_all || people_is_at_work(reader->facts, reader->person, reader->today));
 }
 
+/* Level 1 took any number as a role. */
+bool messages_key_names_role(const struct message_reader *reader, uint64_t role)
+{
+    return reader->key_roles == 0 || (role <= ROLE(SYSTEM) && (reader->key_roles >> role & 1) != 0);
+}
+
+/* The offices and posts that the person had on that day, or has got since, as 1 << role. */
+static uint32_t posts_since(struct facts *facts, uint64_t person, uint32_t day)
+{
+    const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
+    uint32_t roles = 0;
+    FOR_EACH_FACT_IN (grant, facts, list, KIND(ROLE_GRANTED), KIND(ACTING_HEAD_APPOINTED)) {
+        const uint32_t first_day = grant->role.from_day > day ? grant->role.from_day : day;
+        if (people_rank_of_grant(grant) != RANK_OF_OTHERS &&
+            people_role(facts, person, grant->role.role, first_day) != NULL) {
+            roles |= 1U << grant->role.role;
+        }
+    }
+    FOR_EACH_FACT_IN (post, facts, list, KIND(TEACHING_ASSIGNED), KIND(CLASS_TEACHER_ASSIGNED)) {
+        const uint32_t last_day = people_post_end(facts, list, post);
+        if (last_day == 0 || last_day >= day) {
+            roles |= post->kind == KIND(TEACHING_ASSIGNED) ? 1U << ROLE(SUBJECT_TEACHER)
+                                                           : 1U << ROLE(CLASS_TEACHER);
+        }
+    }
+    return roles;
+}
+
+/* A new letter to a member of the staff names no role, so it may be meant for any of his posts. */
+static bool key_reads_letter(const struct message_reader *reader, const struct fact *fact)
+{
+    /* The rules have no certificate here, so they read no more rows than at released levels. */
+    if (fact->message.role != 0 || reader->key_roles == 0) {
+        return messages_key_names_role(reader, fact->message.role);
+    }
+    return (posts_since(reader->facts, reader->person, fact->day) & ~reader->key_roles) == 0;
+}
+
 static bool leads_class(const struct message_reader *reader, uint64_t class_id)
 {
-    return reads_work(reader) &&
+    return reads_work(reader) && messages_key_names_role(reader, ROLE(CLASS_TEACHER)) &&
         people_class_teacher(reader->facts, reader->person, class_id, reader->today) != NULL;
 }
 
@@ -56,7 +94,8 @@ static bool is_addressee(const struct message_reader *reader, const struct fact 
     if ((fact->message.audience & AUDIENCE_OF_CLASS) != 0) {
         return reads_as(reader, ROLE(PUPIL)) && has_pupil(reader->facts, fact, reader->person);
     }
-    return fact->message.of == reader->person && (!fact->message.is_of_work || reads_work(reader));
+    return fact->message.of == reader->person &&
+        (!fact->message.is_of_work || (reads_work(reader) && key_reads_letter(reader, fact)));
 }
 
 /* The ways in which a reader gets a message, and those that a closed link takes from him. */
@@ -228,6 +267,15 @@ const struct fact *messages_of_act(struct facts *facts, const struct fact *act)
         .b = fact_month(act->message.message_day)};
     return facts_find_in(
         facts_row_with_history(facts, &row), act->message.message, act->message.message_event);
+}
+
+bool messages_key_knows_act(const struct message_reader *reader, const struct fact *act)
+{
+    if (reader->key_roles == 0) {
+        return true;
+    }
+    const struct fact *sent = messages_of_act(reader->facts, act);
+    return sent != NULL && messages_ways(reader, sent) != 0;
 }
 
 /* No member of the staff can write to a child and then hide it from the parents. */

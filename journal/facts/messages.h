@@ -6,6 +6,9 @@
  * closed conversation (conversations.h) gives the guardian only his own texts. What was written
  * while a link was closed stays closed for good.
  *
+ * A person reads his letters of work in any role of the staff. A limited certificate gets each of
+ * them only if it names the role to which the letter belongs.
+ *
  * `sent` is any fact of the message. Give the facts of now, also for a reader of the past.
  * Threads: those of the facts' transaction. */
 #ifndef JOURNAL_FACTS_MESSAGES_H
@@ -36,6 +39,7 @@ struct message_reader {
     uint64_t person;
     uint32_t role;         /* The zhurnal.v1.Role in which he reads; 0: in any. */
     uint32_t barred_roles; /* As 1 << role: he does not read in these, whatever `role` says. */
+    uint32_t key_roles;    /* Those that a limited certificate names. 0: it is not limited. */
     uint32_t today;
     bool reads_all;      /* An auditor asks: neither a dismissal nor a withdrawal hides a text. */
     bool is_of_level_12; /* For the rules of that level, where no conversation is closed. */
@@ -65,8 +69,14 @@ bool messages_each_row(const struct message_reader *reader, messages_row_cb each
 /* Its MessageWithdrawn, and its newest ReminderSent. NULL: there is none. */
 const struct fact *messages_withdrawal(struct facts *facts, const struct fact *sent);
 const struct fact *messages_reminder(struct facts *facts, const struct fact *sent);
-/* The message that one of those two refers to. NULL: the transaction has failed. */
+/* The message that one of those two, or a MessageRead, refers to. NULL: the transaction has failed.
+ */
 const struct fact *messages_of_act(struct facts *facts, const struct fact *act);
+
+/* False: the reader has a limited certificate that does not name this zhurnal.v1.Role. */
+bool messages_key_names_role(const struct message_reader *reader, uint64_t role);
+/* False: the reader's limited certificate does not get the message that this act refers to. */
+bool messages_key_knows_act(const struct message_reader *reader, const struct fact *act);
 
 /* Whether the person has recorded a MessageRead of it. */
 bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t person);

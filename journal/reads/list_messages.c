@@ -138,6 +138,8 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
     const Zhurnal__V1__MessageSent *sent =
         event->kind_case == KIND(MESSAGE_SENT) ? event->message_sent : &erased;
     const unsigned ways = messages_ways(&list->actor, fact);
+    const bool is_read_as_author =
+        fact->author == reading->access.person && (ways & WAY_IN_PERSON) != 0;
     message->ref = source_ref(source, fact);
     message->recorded_at_ms = fact->recorded_at_ms;
     message->author = fact->author;
@@ -160,7 +162,7 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
             (!with_persons ||
                 (message_readers_put(reading, fact, message) &&
                     message_persons_put(reading, fact, ways, message))) &&
-            (fact->author != reading->access.person || put_staff_names(source, sent, message))
+            (!is_read_as_author || put_staff_names(source, sent, message))
         ? message
         : NULL;
 }

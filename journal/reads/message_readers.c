@@ -79,8 +79,10 @@ static bool add_reader(struct search *s, uint64_t person, uint32_t role)
         return false;
     }
     /* One parent must not learn whether the other has read a letter. */
-    reader->has_read = message->author == s->reading->access.person &&
+    const struct message_reader actor = addressees_actor(s->reading);
+    reader->has_read = message->author == actor.person &&
         messages_is_of_staff(s->sent->message.author_role) &&
+        (messages_ways(&actor, s->sent) & WAY_IN_PERSON) != 0 &&
         messages_is_read_by(&source->facts, s->sent, person);
     return true;
 }

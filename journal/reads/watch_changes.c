@@ -120,8 +120,9 @@ static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t
     case KIND(MESSAGE_SENT):
         return messages_ways_by_fact(&actor, fact) != 0;
     case KIND(MESSAGE_READ):
-        return actor.person == fact->author ||
-            actor.person == merges_kept(actor.facts, fact->message.message_author);
+        return (actor.person == fact->author ||
+                   actor.person == merges_kept(actor.facts, fact->message.message_author)) &&
+            messages_key_knows_act(&actor, fact);
     case KIND(MESSAGE_WITHDRAWN):
     case KIND(REMINDER_SENT):
         fact = messages_of_act(actor.facts, fact);

@@ -11,6 +11,7 @@ struct message_reader addressees_actor(const struct reading *reading)
         .person = access->person,
         .role = access->role,
         .barred_roles = access->barred_roles,
+        .key_roles = reading->source.reader->caller_roles,
         .today = access->today,
         .reads_all = access->reads_all};
 }

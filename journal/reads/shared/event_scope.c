@@ -6,6 +6,7 @@
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/recording.h"
 
 /* Also of a lesson that was voided since. */
 static uint64_t page_of_lesson(struct source *source, uint64_t lesson)
@@ -73,6 +74,24 @@ static bool has_own_pupil(
     return found;
 }
 
+static bool reads_as_author(struct reading *reading, const struct fact *fact)
+{
+    const struct message_reader actor = addressees_actor(reading);
+    if (fact->author == 0 || fact->author != actor.person) {
+        return false;
+    }
+    if (fact->kind == KIND(MESSAGE_SENT)) {
+        return messages_ways_by_fact(&actor, fact) != 0;
+    }
+    /* An act names its letter, and may be recorded in another role than that of the letter. */
+    if (fact->kind == KIND(MESSAGE_READ) || fact->kind == KIND(MESSAGE_WITHDRAWN) ||
+        fact->kind == KIND(REMINDER_SENT)) {
+        return messages_key_knows_act(&actor, fact);
+    }
+    return actor.key_roles == 0 ||
+        messages_key_names_role(&actor, recording_role(&reading->source, fact->index));
+}
+
 bool event_scope_may_read(
     struct reading *reading, const struct fact *fact, const struct event_scope *scope)
 {
@@ -90,10 +109,7 @@ bool event_scope_may_read(
         return false; /* Its author may have written it in a role that the certificate lacks. */
     }
     if (scope->is_message || scope->is_for_head) {
-        const struct message_reader actor = addressees_actor(reading);
-        return access->reads_all ||
-            (fact->author != 0 && fact->author == access->person &&
-                (fact->kind != KIND(MESSAGE_SENT) || messages_ways_by_fact(&actor, fact) != 0));
+        return access->reads_all || reads_as_author(reading, fact);
     }
     if (scope->page != 0 &&
         read_rights_to_page(access, pages_find(&reading->source, scope->page))) {
