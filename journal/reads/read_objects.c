@@ -5,10 +5,14 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/homework.h"
 #include "journal/facts/merges.h"
+#include "journal/facts/messages.h"
+#include "journal/facts/notices.h"
 #include "journal/files/file_rows.h"
 #include "journal/reads/shared/event_scope.h"
+#include "journal/reads/shared/excuses.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/recorded.h"
+#include "journal/reads/unusual_acts.h"
 #include "journal/verdicts.h"
 #include "proto/codec/values.h"
 #include <zhurnal/v1/absence.pb-c.h>
@@ -136,6 +140,11 @@ struct asker {
     struct facts *facts;
 };
 
+static bool has_text(const char *text)
+{
+    return text != NULL && text[0] != '\0';
+}
+
 /* `message` is a request or a listener. */
 static struct asker asker_of(struct source *source, const ProtobufCMessage *message)
 {
@@ -177,9 +186,6 @@ static void add_pupils(
             if (field->descriptor == &zhurnal__v1__receipts__descriptor &&
                 values_named(message, "class_id") != 0) {
                 add_id(objects, READ_OBJECT_CLASS, values_named(message, "class_id"));
-            } else if (field->descriptor == &zhurnal__v1__pupil_guardian__descriptor) {
-                add_id(
-                    objects, READ_OBJECT_PERSON, values_named(values_pointer(values, k), "person"));
             } else if (is_nested) {
                 add_pupils(asker, values_pointer(values, k), objects);
             } else if (values_number(values, k) != 0) {
@@ -249,9 +255,14 @@ static void of_export(
 {
     const uint64_t person = merges_kept(&source->facts, values_named(request, "person"));
     const struct fact_list list = facts_with_history(&source->facts, ROW_PERSON, person, 0);
+    const uint64_t guardian = values_named(request, "guardian");
+    const Zhurnal__V1__PersonHeading *heading = values_message(reply, "heading");
     bool is_staff = false;
-    (void)reply;
     add_fields(objects, request);
+    if (guardian != 0 || (heading != NULL && has_text(heading->guardian_name))) {
+        add_id(objects, READ_OBJECT_PERSON,
+            guardian != 0 ? guardian : asker_of(source, request).person);
+    }
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
         is_staff |= event_table_tie(fact) == PERSONS_POST || event_table_tie(fact) == PERSONS_ROLE;
@@ -279,8 +290,9 @@ static void of_sessions(
     }
 }
 
-/* For answers with many readers. Returns the objects to which the next one is added. */
-static struct read_objects *add_for_reader(
+/* For lines that a line about the school must not replace, however many they are. Returns the
+ * objects to which the next one is added. */
+static struct read_objects *add_unbounded(
     struct source *source, struct read_objects *objects, struct read_object object)
 {
     struct read_objects *next =
@@ -289,7 +301,11 @@ static struct read_objects *add_for_reader(
         *next = (struct read_objects){.index = source_index(source)};
         objects = objects->next = next;
     }
-    add(objects, object);
+    if (objects->count < READ_OBJECTS_MAX) {
+        add(objects, object);
+    } else { /* There is no memory. */
+        objects->at[READ_OBJECTS_MAX - 1] = (struct read_object){.kind = READ_OBJECT_SCHOOL};
+    }
     return objects;
 }
 
@@ -319,7 +335,7 @@ static void of_changes(
         for (size_t k = 0; k < named.count; k++) {
             named.at[k].reader = listener->actor != NULL ? listener->actor->person : 0;
             named.at[k].role = listener->actor != NULL ? (uint32_t)listener->actor->role : 0;
-            objects = add_for_reader(source, objects, named.at[k]);
+            objects = add_unbounded(source, objects, named.at[k]);
         }
     }
 }
@@ -331,11 +347,21 @@ static void of_notices(
     const Zhurnal__V1__ListNoticesResponse *answer = reply;
     (void)request;
     for (size_t i = 0; i < answer->n_notices; i++) {
-        const Zhurnal__V1__NoticeRef *ref = answer->notices[i]->ref;
-        objects = add_for_reader(source, objects,
-            (struct read_object){.kind = READ_OBJECT_PERSON,
-                .id = ref->pupil != 0 ? ref->pupil : ref->person,
-                .reader = ref->person});
+        const Zhurnal__V1__Notice *notice = answer->notices[i];
+        const Zhurnal__V1__NoticeRef *ref = notice->ref;
+        struct read_object line = {.kind = READ_OBJECT_PERSON,
+            .id = ref->pupil != 0 ? ref->pupil : ref->person,
+            .reader = ref->person};
+        objects = add_unbounded(source, objects, line);
+        if (!has_text(notice->reported_by)) {
+            continue;
+        }
+        FOR_EACH_GUARDIAN_EVER (link, &source->facts, ref->pupil, 0) {
+            if (excuses_is_reported(source, ref->pupil, notice->day, link.guardian)) {
+                line.id = link.guardian;
+                objects = add_unbounded(source, objects, line);
+            }
+        }
     }
 }
 
@@ -360,8 +386,18 @@ static uint64_t owner_of_own_page(struct source *source, uint64_t page)
         : 0;
 }
 
+/* Whose personal text a letter is, by this fact of it. 0: nobody's. */
+static uint64_t subject_of_letter(const struct fact *fact)
+{
+    const bool is_of_person =
+        fact->kind == KIND(MESSAGE_SENT) && (fact->message.audience & AUDIENCE_OF_CLASS) == 0;
+    return is_of_person && !(fact->message.of == fact->author && fact->message.is_of_work)
+        ? fact->message.of
+        : 0;
+}
+
 /* A recorded_cb. What all families of a class read, such as a topic, is no pupil's data. */
-static bool add_pages_of_fact(void *arg, uint32_t k, const struct fact *fact)
+static bool add_objects_of_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     const struct adding *a = arg;
     const struct event_scope scope = event_scope_fact(a->source, fact);
@@ -369,26 +405,31 @@ static bool add_pages_of_fact(void *arg, uint32_t k, const struct fact *fact)
     (void)k;
     add_id(a->objects, READ_OBJECT_PAGE, scope.person == 0 && !is_common ? scope.page : 0);
     add_id(a->objects, READ_OBJECT_PAGE, scope.also_page);
+    add_id(a->objects, READ_OBJECT_PERSON, subject_of_letter(fact));
     return true;
 }
 
-/* Adds whom the event is about, and the pages of all its facts. */
-static void add_event(
-    struct source *source, const Zhurnal__V1__EventRef *ref, struct read_objects *objects)
+static const struct fact *find_event(struct source *source, const Zhurnal__V1__EventRef *ref)
 {
     struct bytes places;
     struct fact_row place;
     uint64_t index = ref != NULL ? source_find_entry(source, ref->entry_id, &places) : 0;
-    const struct fact *fact =
-        index != 0 && verdicts_next_place(&places, source->facts.school, ref->event, &place)
+    return index != 0 && verdicts_next_place(&places, source->facts.school, ref->event, &place)
         ? facts_find(&source->facts, &place, index, ref->event)
         : NULL;
+}
+
+/* Adds whom the event is about, and the pages and addressees of all its facts. */
+static void add_event(
+    struct source *source, const Zhurnal__V1__EventRef *ref, struct read_objects *objects)
+{
+    const struct fact *fact = find_event(source, ref);
     if (fact != NULL) {
         const struct event_scope scope = event_scope_fact(source, fact);
         add_id(objects, READ_OBJECT_PERSON, scope.person);
         add_id(objects, READ_OBJECT_PERSON, scope.also_person);
         (void)recorded_each_of_event(
-            source, fact, add_pages_of_fact, &(struct adding){source, objects});
+            source, fact, add_objects_of_fact, &(struct adding){source, objects});
     }
 }
 
@@ -471,6 +512,137 @@ static void of_file(
     add_id(objects, READ_OBJECT_PERSON, owner.is_shared ? 0 : owner.pupil);
 }
 
+/* ---- those for whom no page and no class stands ---- */
+
+static void add_person(struct adding *a, uint64_t person)
+{
+    if (person != 0) {
+        a->objects = add_unbounded(
+            a->source, a->objects, (struct read_object){.kind = READ_OBJECT_PERSON, .id = person});
+    }
+}
+
+static void add_if_guardian(struct adding *a, uint64_t person)
+{
+    FOR_EACH_CHILD_EVER (link, &a->source->facts, person, 0) {
+        add_person(a, person);
+        break;
+    }
+}
+
+/* A recorded_cb. */
+static bool add_subject_of_letter(void *arg, uint32_t k, const struct fact *fact)
+{
+    (void)k;
+    add_person(arg, subject_of_letter(fact));
+    return true;
+}
+
+static void add_addressee(struct adding *a, const Zhurnal__V1__Message *letter)
+{
+    const struct fact *sent =
+        letter->announcement || letter->text_withheld ? NULL : find_event(a->source, letter->ref);
+    if (sent != NULL) {
+        (void)recorded_each_of_event(a->source, sent, add_subject_of_letter, a);
+    }
+}
+
+/* A pupil's birth date is covered by the line of his class. */
+static void add_card(struct adding *a, const Zhurnal__V1__Person *card)
+{
+    const bool is_pupil =
+        facts_with_history(&a->source->facts, ROW_PUPIL, card->person, 0).count > 0;
+    if (has_text(card->phone) || (has_text(card->birth_date) && !is_pupil)) {
+        add_person(a, card->person);
+    }
+}
+
+static void add_asker_of_printout(struct adding *a, const Zhurnal__V1__Printout *printout)
+{
+    const struct fact *asked = notices_printout(&a->source->facts, printout->pupil);
+    if (asked != NULL && has_text(printout->author_name)) {
+        add_if_guardian(a, merges_kept(&a->source->facts, asked->author));
+    }
+}
+
+/* The reason for a change of the teacher of a pupil's own page is a text about that pupil. */
+static void add_pupil_of_post(struct adding *a, const Zhurnal__V1__Fact *quote)
+{
+    if (quote->n_parts > 0 && quote->event != NULL &&
+        quote->event->kind_case == KIND(TEACHING_ASSIGNED)) {
+        add_person(a, owner_of_own_page(a->source, quote->event->teaching_assigned->page));
+    }
+}
+
+struct noting {
+    struct adding *adding;
+    int64_t recorded_at_ms;
+};
+
+/* For unusual_search.each. */
+static void add_other_of_act(void *arg, const struct unusual_act *act)
+{
+    const struct noting *noting = arg;
+    add_person(noting->adding, act->recorded_at_ms == noting->recorded_at_ms ? act->other : 0);
+}
+
+/* A note about a new link has the name of that parent. */
+static void add_other_of_note(struct adding *a, const Zhurnal__V1__AccessNote *note)
+{
+    struct noting noting = {a, note->recorded_at_ms};
+    const struct unusual_search search = {
+        .source = a->source, .each = add_other_of_act, .arg = &noting};
+    unusual_acts_find(&search, note->person);
+}
+
+/* Adds those whose texts stand in this message without a guardian's id. */
+static void add_subjects(struct adding *a, const ProtobufCMessage *message)
+{
+    if (message->descriptor == &zhurnal__v1__person__descriptor) {
+        add_card(a, (const void *)message);
+    } else if (message->descriptor == &zhurnal__v1__message__descriptor) {
+        add_addressee(a, (const void *)message);
+    } else if (message->descriptor == &zhurnal__v1__printout__descriptor) {
+        add_asker_of_printout(a, (const void *)message);
+    } else if (message->descriptor == &zhurnal__v1__fact__descriptor) {
+        add_pupil_of_post(a, (const void *)message);
+    } else if (message->descriptor == &zhurnal__v1__access_note__descriptor) {
+        add_other_of_note(a, (const void *)message);
+    }
+}
+
+static bool may_name_guardian(const ProtobufCFieldDescriptor *field)
+{
+    static const char *const names[] = {"person", "author", "reader", "requester"};
+    bool may = false;
+    for (size_t i = 0; !may && i < sizeof names / sizeof *names; i++) {
+        may = strcmp(field->name, names[i]) == 0;
+    }
+    return may;
+}
+
+/* A page or a class stands only for its pupils, so each adult in an answer needs his own line. The
+ * mere name of a member of the staff gets none, because every timetable shows it. */
+static void add_adults(struct adding *a, const ProtobufCMessage *message)
+{
+    add_subjects(a, message);
+    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
+        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
+        const bool is_nested = field->type == PROTOBUF_C_TYPE_MESSAGE;
+        if (!is_nested && (field->type != PROTOBUF_C_TYPE_FIXED64 || !may_name_guardian(field))) {
+            continue;
+        }
+        const struct values values = values_of(message, field);
+        for (size_t k = 0; k < values.count; k++) {
+            if (is_nested) {
+                add_adults(a, values_pointer(values, k));
+            } else {
+                add_if_guardian(a, values_number(values, k));
+            }
+        }
+    }
+}
+
 /* ---- the rows of the calls ---- */
 
 struct call_row {
@@ -534,6 +706,10 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
     if (add_answer != NULL) {
         objects->count = 0;
         add_answer(&source, request, reply, objects);
+        /* Each notice has a reader of its own, and a line about the school stands for everybody. */
+        if (reply != NULL && add_answer != of_notices && objects->count <= READ_OBJECTS_MAX) {
+            add_adults(&(struct adding){&source, objects}, reply);
+        }
         finish(objects, READ_OBJECT_NONE);
     }
     objects->index = source_index(&source);

@@ -36,7 +36,7 @@ struct read_objects {
     uint64_t index; /* The answer is as of this index. 0: the node's applied one. */
     size_t count;   /* At least 1. */
     struct read_object at[READ_OBJECTS_MAX];
-    struct read_objects *next; /* Notices and changes have more, as each has its own reader. */
+    struct read_objects *next; /* Adults, notices and changes are not bound by that limit. */
 };
 
 /* What the request names. request may be NULL. */

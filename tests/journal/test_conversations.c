@@ -266,8 +266,10 @@ static void the_record_of_reads_has_a_pupil_who_wrote_and_the_class_of_receipts(
     assert_int_equal(recorded.at[0].id, ANNA);
     request.with_persons = true;
     (void)views_read_as(f, TEACHER, 0, VIEWS_CALL(list_messages, list_and_record), &request);
-    assert_int_equal(recorded.count, 2);
+    assert_int_equal(recorded.count, 4);
     assert_int_equal(recorded.at[1].id, CLASS);
+    assert_int_equal(recorded.at[2].id, TEACHER);  /* The pupil's letter is to her. */
+    assert_int_equal(recorded.at[3].id, GUARDIAN); /* She is named among its readers. */
 }
 
 static void level_11_gives_a_message_no_new_reader(void **state)

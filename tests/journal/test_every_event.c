@@ -600,8 +600,8 @@ static void find_pupils(
     *(unsigned *)found |= id >= ANNA && id <= VERA ? 1U << (id - ANNA) : 0;
 }
 
-/* Whether «Кто читал» of this pupil lists this answer. */
-static bool is_listed(const struct answered *answered, uint64_t pupil)
+/* Whether «Кто читал» of this person lists this answer. */
+static bool is_listed(const struct answered *answered, uint64_t person)
 {
     struct read_objects named;
     const struct read_objects *objects = read_objects_of_answer(
@@ -613,7 +613,7 @@ static bool is_listed(const struct answered *answered, uint64_t pupil)
     bool is_found = false;
     auditor.caller = &ledger_auditor;
     request.school = LEDGER_SCHOOL;
-    request.pupil = pupil;
+    request.pupil = person;
     assert_int_equal(list_reads_filter(&auditor, &request, answered->arena, &filter, &err), 0);
     read_objects_of_request(answered->request, &named);
     for (objects = objects != NULL ? objects : &named; objects != NULL; objects = objects->next) {
@@ -626,6 +626,47 @@ static bool is_listed(const struct answered *answered, uint64_t pupil)
     return is_found;
 }
 
+/* The texts about adults. Each timetable shows the names of the staff, so these get no line. */
+static const struct adult {
+    uint64_t person;
+    const char *name, *phone, *birth_date;
+} adults[] = {
+    {GUARDIAN, "Опекунова", "+7 900 000-00-31", "1981-03-31"},
+    {VERAS_MOTHER, "Верина", "+7 900 000-00-32", "1982-03-30"},
+    {TEACHER, NULL, "+7 900 000-00-21", "1971-03-21"},
+};
+
+static void plant_adult(struct rules_fixture *f, const struct adult *adult)
+{
+    const Zhurnal__V1__Basis basis = ZHURNAL__V1__BASIS__BASIS_SERVICE;
+    struct school_draft *draft = rules_begin(f, HEAD, ROLE(HEAD), MONDAY);
+    Zhurnal__V1__PersonUpdated *updated = DRAFT_ADD(draft, person_updated, PERSON_UPDATED);
+    updated->person = adult->person;
+    updated->phone_part = draft_part(draft, adult->person, basis, adult->phone);
+    updated->birth_date_part = draft_part(draft, adult->person, basis, adult->birth_date);
+    if (adult->name != NULL) {
+        updated->surname_part = draft_part(draft, adult->person, basis, adult->name);
+        updated->given_name_part = draft_part(draft, adult->person, basis, adult->name);
+    }
+    assert_int_equal(rules_end(f), 0);
+}
+
+static void check_adults(const struct planted *p, const struct answered *answered)
+{
+    for (size_t i = 0; i < sizeof adults / sizeof *adults; i++) {
+        const struct adult *adult = &adults[i];
+        if (!shows(answered, adult->phone) && !shows(answered, adult->birth_date) &&
+            (adult->name == NULL || !shows(answered, adult->name))) {
+            continue;
+        }
+        met++;
+        if (!is_listed(answered, adult->person)) {
+            planted_fault(p, "%s gives out a text about the adult %d unrecorded",
+                answered->call->name, (int)adult->person);
+        }
+    }
+}
+
 static void check_record(void *arg, const struct answered *answered)
 {
     const struct planted *p = arg;
@@ -634,6 +675,7 @@ static void check_record(void *arg, const struct answered *answered)
     pupils |= shows(answered, "Бакаев") ? 1U << (BORIS - ANNA) : 0;
     every_value(answered->reply, find_pupils, &pupils);
     answers_of_call[number_of(answered->call)] = true;
+    check_adults(p, answered);
     for (uint64_t pupil = ANNA; pupil <= VERA; pupil++) {
         if ((pupils >> (pupil - ANNA) & 1) == 0) {
             continue;
@@ -655,16 +697,31 @@ static void check_record_of_stranger(void *p, const struct answered *answered)
     }
 }
 
+/* A list of a few people gets a line for each, and a longer one a line for the class. */
+static void fill_class(struct rules_fixture *f)
+{
+    for (int pupil = TWIN + 1; pupil <= TWIN + 8; pupil++) {
+        (void)story_try(f, HEAD, MONDAY, STORY_PERSON "," STORY_ENROL, pupil, pupil, CLASS);
+    }
+}
+
 static void try_record(struct planted *p)
 {
+    for (size_t i = 0; i < sizeof adults / sizeof *adults; i++) {
+        plant_adult(p->school.f, &adults[i]);
+    }
     (void)planted_take_step(p, PLANTED_RECORD);
     (void)planted_take_step(p, PLANTED_CORRECT);
+    if (p->row->texts == TEXTS_OF_NAME) {
+        fill_class(p->school.f);
+    }
     ask(p, HEAD, NULL, check_record);
+    ask(p, CLASS_TEACHER, is_for_persons, check_record);
     ask(p, GUARDIAN, is_for_persons, check_record_of_stranger);
     ask(p, FAR_TEACHER, is_for_persons, check_record_of_stranger);
 }
 
-static void each_pupil_in_an_answer_is_in_the_record_of_reads(void **state)
+static void each_person_in_an_answer_is_in_the_record_of_reads(void **state)
 {
     (void)state;
     walk(try_record, 1000);
@@ -778,7 +835,7 @@ int main(void)
             a_reader_of_the_past_has_the_rights_of_today, rules_set_up, rules_tear_down),
         cmocka_unit_test(a_limited_certificate_reads_only_in_its_roles),
         cmocka_unit_test(no_dropped_id_remains_after_a_merge),
-        cmocka_unit_test(each_pupil_in_an_answer_is_in_the_record_of_reads),
+        cmocka_unit_test(each_person_in_an_answer_is_in_the_record_of_reads),
         cmocka_unit_test(no_other_stored_answer_changes),
     };
     return cmocka_run_group_tests_name(
