@@ -132,6 +132,7 @@ async function crossedCaptions() {
 				await school.sends(mother, () => mother.click('.ill .go'));
 				await mother.waitForSelector('.home:has(.child) .reported');
 				assert.deepEqual(await texts('.reported div > p'), ['Умар пропуск'], 'his lessons are over');
+				assert.deepEqual(await texts('.dday:has(.reported) h2'), ['Прошлые дни'], 'so it is not under tomorrow');
 				await show(`week/${UMAR}`);
 				assert.deepEqual(await texts('.missed:not(.asks)'), ['Пропущен весь день За II четверть 3 урока Семья сообщила причину']);
 				await record(lapina, {absenceExcused: {pupil: UMAR, fromDay: TODAY, absenceReason: 'ABSENCE_REASON_ILLNESS'}}, 'CLASS_TEACHER');

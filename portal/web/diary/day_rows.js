@@ -72,8 +72,8 @@ function rowsOf(shown) {
 		hours = hoursOn(weeks.flatMap(week => week.hours), day),
 		all = pupilDays(weeks),
 		found = all.find(one => one.day === day),
-		{rows, isReported} = reportRows(shown, found);
-	if (isReported) return rows;
+		{rows, past, isReported} = reportRows(shown, found);
+	if (isReported) return {rows, past};
 	const missed = hours.filter(hour => isMissed(hour) && isUnexplained(hour)),
 		/** @type {Words} */
 		words = missed.length ? missedWords(missed, hours) : !found ? {says: '', more: []} : isOff(found) ? offWords(found, all) : schoolWords(found, hours),
@@ -88,15 +88,22 @@ function rowsOf(shown) {
 			h('div', h('p', h('b', {id: `day-of-${child.id}`}, child.given), ' ', words.isWarning ? h('b.warn', words.says) : words.says), h('small', more.join(' '))),
 			act
 		);
-	return words.says || more.length || act ? [row, ...rows] : rows;
+	return {rows: words.says || more.length || act ? [row, ...rows] : rows, past};
 }
 
-/** Children who have different days before them stand under different headings. @param {Shown[]} all */
+/**
+ * Children who have different days before them stand under different headings. Past reports come last, so that they push no child's
+ * «Не придёт» off the screen.
+ * @param {Shown[]} all
+ */
 export function dayRows(all) {
-	return [...new Set(all.map(shown => shown.day))].sort().map(day => {
+	const children = all.map(shown => ({day: shown.day, ...rowsOf(shown)})),
+		past = children.flatMap(child => child.past);
+	const days = [...new Set(all.map(shown => shown.day))].sort().map(day => {
 		const name = WEEKDAY[weekday(day)].toLowerCase(),
 			title = [`Сегодня, ${name}`, `Завтра, ${name}`][daysBetween(today(), day)] || onDay(day),
-			rows = all.filter(shown => shown.day === day).flatMap(rowsOf);
+			rows = children.filter(child => child.day === day).flatMap(child => child.rows);
 		return rows.length > 0 && h('section.dday', h('h2', title, ' ', h('span', dayText(day))), h('ul.sheet.with-acts', rows));
 	});
+	return [...days, past.length > 0 && h('section.dday', h('h2', 'Прошлые дни'), h('ul.sheet.with-acts', past))];
 }

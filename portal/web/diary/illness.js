@@ -38,7 +38,8 @@ function stateOf({answer, fromDay, toDay, absenceReason}) {
 export const mayReport = child => me.level >= LEVEL_OF_SECOND_YEAR && isParentOf(child.id);
 
 /**
- * A row for each report, also for one that waits for the network. isReported: one is for the day of the child's row.
+ * A row for each report, also for one that waits for the network. isReported: one is for the day of the child's row. past: those
+ * that have ended before it.
  * @param {import('./days.js').Shown} shown @param {Api.PupilDay} [pupilDay] of that row. Its report says what is special about it.
  */
 export function reportRows({child, day, reports, loadReports}, pupilDay) {
@@ -84,9 +85,11 @@ export function reportRows({child, day, reports, loadReports}, pupilDay) {
 			.flatMap(entry => entry.events)
 			.flatMap(event => event.absenceReported || [])
 			.filter(report => report.pupil === child.id && report.toDay),
+		latestFirst = [...reports].sort((a, b) => b.toDay - a.toDay),
 		noNetwork = () => h('small', h('b', 'Нет сети: школа ещё не знает.'), ' Отправим, когда появится сеть. Если срочно, позвоните в школу.');
 	return {
-		rows: [...unsent.map(report => h('li.reported.due', h('div', head(report), noNetwork()))), ...[...reports].sort((a, b) => b.toDay - a.toDay).map(row)],
+		rows: [...unsent.map(report => h('li.reported.due', h('div', head(report), noNetwork()))), ...latestFirst.filter(report => report.toDay >= day).map(row)],
+		past: latestFirst.filter(report => report.toDay < day).map(row),
 		isReported: [...unsent, ...reports].some(report => report.fromDay <= day && day <= report.toDay)
 	};
 }
