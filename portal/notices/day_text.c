@@ -32,25 +32,21 @@ static bool follows(uint32_t day, uint32_t before)
     return days == 1 || (days == 2 && civil_day_weekday(before) + 1 == SUNDAY);
 }
 
-static struct day_change as_told(const struct summary *summary, const Change *change)
+static struct day_change days_of(const Change *change)
 {
-    const Day *before = change->before;
-    return (struct day_change){.before = before,
-        .after = change->after,
-        .changes_start = change->changes_start,
-        .has_begun = before->day == summary->today && before->come_minute != 0 &&
-            before->come_minute <= summary->minute};
+    return (struct day_change){
+        .before = change->before, .after = change->after, .changes_start = change->changes_start};
 }
 
 static struct run run_from(const struct summary *summary, const Notice *notice, size_t first)
 {
     char own[NOTICE_TEXT_SIZE] = "";
-    struct run run = {.change = as_told(summary, notice->day_changes[first]), .end = first + 1};
+    struct run run = {.change = days_of(notice->day_changes[first]), .end = first + 1};
     run.from = run.to = run.change.after->day;
     day_words_add_frame(&run.change, own);
     for (; run.end < notice->n_day_changes; run.end++) {
         char next[NOTICE_TEXT_SIZE] = "";
-        const struct day_change change = as_told(summary, notice->day_changes[run.end]);
+        const struct day_change change = days_of(notice->day_changes[run.end]);
         day_words_add_frame(&change, next);
         /* A last day would say that a new timetable ends there. */
         const bool lasts =
@@ -61,6 +57,10 @@ static struct run run_from(const struct summary *summary, const Notice *notice, 
         }
         run.to = change.after->day;
     }
+    /* Words about the rest of today would hide that the next days are off too. */
+    const uint32_t come_minute = run.change.before->come_minute;
+    run.change.has_begun = run.from == summary->today && run.to == run.from && come_minute != 0 &&
+        come_minute <= summary->minute;
     return run;
 }
 

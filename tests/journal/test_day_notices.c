@@ -409,6 +409,17 @@ static void a_child_who_is_at_school_is_not_told_to_stay_at_home(void **state)
     assert_non_null(strstr(word(reply, summary_text), "занятий больше не будет.\r\nПричина"));
 }
 
+static void a_closing_at_noon_does_not_hide_tomorrow(void **state)
+{
+    struct rules_fixture *f = *state;
+    today = TUESDAY;
+    minute = 9 * 60;
+    rules_wait_until(f, TUESDAY, AT(9, 0));
+    STORY(f, DEPUTY, TUESDAY, FROST);
+    STORY(f, DEPUTY, WEDNESDAY, FROST);
+    assert_non_null(strstr(sms(told(f)), "с 24.11 по 25.11 уроков нет"));
+}
+
 static void what_is_left_of_a_day_is_named(void **state)
 {
     struct rules_fixture *f = *state;
@@ -768,6 +779,7 @@ int main(void)
         TEST(a_digest_keeps_lessons_that_it_can_tell_in_time),
         TEST(a_day_that_has_begun_counts_less),
         TEST(a_child_who_is_at_school_is_not_told_to_stay_at_home),
+        TEST(a_closing_at_noon_does_not_hide_tomorrow),
         TEST(what_is_left_of_a_day_is_named),
         TEST(an_sms_that_has_waited_keeps_only_what_no_later_one_says),
         TEST(a_cancellation_is_never_lost_between_old_and_new_portals),
