@@ -7,8 +7,6 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { CLUB_LETTERS_MAX = 14 }; /* So its name fits into an SMS. */
-
 #define STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 
 typedef struct day_change Change;
@@ -284,6 +282,7 @@ void day_words_add_headline(const Change *change, char out[NOTICE_TEXT_SIZE])
 {
     static const char *const fixed[OTHER_LESSONS + 1] = {
         [CLOSED_EARLY] = "занятий больше не будет",
+        [ONLY_CLUB] = "уроков нет, есть занятие",
         [DISTANT] = "уроки дистанционно",
         [PARTLY_DISTANT] = "часть уроков дистанционно",
         [AT_SCHOOL_AGAIN] = "уроки всё же в школе",
@@ -295,10 +294,6 @@ void day_words_add_headline(const Change *change, char out[NOTICE_TEXT_SIZE])
         notice_add(out, "%s", fixed[kind]);
     } else if (kind == CLOSED) {
         notice_add(out, "%s нет", change->before->state == STATE(OFF) ? "занятий" : "уроков");
-    } else if (kind == ONLY_CLUB) {
-        const Lesson *club = find_lesson(change->after, change->after->come_slot, 0);
-        notice_add(out, "уроков нет, только ");
-        notice_add_cut(club != NULL ? club->subject_name : "занятие", CLUB_LETTERS_MAX, out);
     } else if (kind == DISTANT_START) {
         notice_add(out, "уроки дистанционно %s", begin(change->after).text);
     } else if (kind == END) {
@@ -308,6 +303,13 @@ void day_words_add_headline(const Change *change, char out[NOTICE_TEXT_SIZE])
     } else {
         notice_add(out, "в школу %s", come(change->after).text);
     }
+}
+
+/* Of ONLY_CLUB. */
+static const char *club_name(const Day *day)
+{
+    const Lesson *club = find_lesson(day, day->come_slot, 0);
+    return club != NULL ? club->subject_name : "занятие";
 }
 
 static bool stays_at_home(const Change *change)
@@ -323,6 +325,8 @@ void day_words_add_advice(const Change *change, char out[NOTICE_TEXT_SIZE])
         notice_add(out, "В школу идти не нужно.");
     } else if (kind == START || kind == END) {
         notice_add(out, "А не %s.", (kind == START ? come : leave)(change->before).text);
+    } else if (kind == ONLY_CLUB) {
+        notice_add(out, "%s: приходить %s.", club_name(after), come(after).text);
     } else if (after->come_slot != 0 && kind != START_AGAIN && kind != OTHER_LESSONS) {
         notice_add(out, "Приходить %s.", come(after).text);
     }
@@ -350,6 +354,8 @@ void day_words_add_frame(const Change *change, char out[NOTICE_TEXT_SIZE])
     } else if (kind == CLOSED || kind == CLOSED_EARLY) {
         day_words_add_headline(change, out);
         notice_add(out, "%s", kind == CLOSED ? ", в школу не идти" : "");
+    } else if (kind == ONLY_CLUB) {
+        notice_add(out, "уроков нет, только %s, приходить %s", club_name(after), come(after).text);
     } else if (kind != OTHER_LESSONS) {
         day_words_add_headline(change, out);
         notice_add(out, ", приходить %s", come(after).text);

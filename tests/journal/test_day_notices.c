@@ -429,8 +429,10 @@ static void what_is_left_of_a_day_is_named(void **state)
         "{'timetable_set':{'page':134,'hours':" WEEK("4") "}}");
     (void)claim(f);
     STORY(f, DEPUTY, TUESDAY, CANCEL_FIRST "," CANCEL_MIDDLE "," CANCEL_LAST);
+    const Reply *reply = told(f);
     assert_string_equal(
-        sms(told(f)), "Школа 12. Анна: вт 24.11 уроков нет, только ГПД, приходить к 11:10");
+        sms(reply), "Школа 12. Анна: вт 24.11 уроков нет, только ГПД, приходить к 11:10");
+    assert_non_null(strstr(word(reply, summary_push), "ГПД: приходить к 11:10."));
 }
 
 static void an_sms_that_has_waited_keeps_only_what_no_later_one_says(void **state)
