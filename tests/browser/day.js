@@ -79,7 +79,7 @@ function killLeader() {
 				await elapse(teacher, 3000);
 				await settled(teacher);
 				assert.equal(sent.size, 0, 'nothing is sent before the teacher says so');
-				await teacher.click('.roll button');
+				await teacher.click('.roll >> text=Остальные на месте');
 				await state(teacher, 'Всё записано');
 				assert.equal(sent.size, 1);
 				assert.equal(JSON.parse([...sent][0]).draft.events.at(-1).attendanceTaken.exceptions.length, 2);

@@ -231,9 +231,10 @@ static void expect_row(const struct model *m, struct seeded_comparison *c,
         snprintf(at + used, sizeof at - (size_t)used, "%s%u:%02u", has_number ? " " : "",
             l->time.from / 60, l->time.from % 60);
     }
-    SEEDED_EXPECT(c, ROW, seeded_date(l->day) % 100, at, subject_of(l), is_on ? l->room : 0,
-        is_on && model_is_remote_for(l, pupil), substitute_of(l),
-        MODEL_HAS(l->record.absent, pupil));
+    const bool is_remote = is_on && model_is_remote_for(l, pupil);
+    const bool has_room = is_on && !(is_remote && m->is_new);
+    SEEDED_EXPECT(c, ROW, seeded_date(l->day) % 100, at, subject_of(l), has_room ? l->room : 0,
+        is_remote, substitute_of(l), MODEL_HAS(l->record.absent, pupil));
 }
 
 void seeded_check_printed_diaries(const struct seeded *s, struct seeded_comparison *c)
