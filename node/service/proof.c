@@ -129,6 +129,7 @@ static int run(struct read *read, const struct journal_reader *reader)
     }
     if (status == STATUS_OK) {
         status = get_proof_answer(reader->views, reader->journal, &request, &own->answer);
+        own->answer.reply.clock_ms = request.with_clock ? read->now_ms : 0;
     }
     return status == STATUS_OK && request.receipt_of != 0 ? prove_entry(own, reader) : status;
 }
