@@ -504,7 +504,7 @@ void source_name_of(struct source *source, uint64_t person, struct source_name *
     for (size_t k = 0; k < sizeof parts / sizeof *parts; k++) {
         *parts[k] = bytes_of("", 0);
     }
-    name->state = STATE(UNSPECIFIED);
+    Zhurnal__V1__TextState states[sizeof parts / sizeof *parts] = {0};
     FOR_EACH_FACT (
         fact, &source->facts, ROW_PERSON, person, KIND(PERSON_REGISTERED), KIND(PERSON_UPDATED)) {
         const uint32_t numbers[] = {fact->person.surname, fact->person.given_name,
@@ -513,10 +513,12 @@ void source_name_of(struct source *source, uint64_t person, struct source_name *
             if (numbers[k] != 0) {
                 const struct part part = part_of(source, fact, numbers[k]);
                 *parts[k] = part.text;
-                name->state = parts[k] == &name->surname ? part.state : name->state;
+                states[k] = part.state;
             }
         }
     }
+    name->state = states[0];
+    name->lacks_part = states[0] != 0 || states[1] != 0 || states[2] != 0;
     if (name->state != STATE(UNSPECIFIED)) {
         char words[WORDS_SIZE];
         const char *placeholder = source_copy(source,

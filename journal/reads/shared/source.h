@@ -136,6 +136,7 @@ Zhurnal__V1__TextState source_files_state(struct source *source, const struct fa
 struct source_name {
     struct bytes surname, given_name, patronymic, birth_date;
     Zhurnal__V1__TextState state; /* Of the surname. */
+    bool lacks_part;              /* The surname, the given name or the patronymic is hidden. */
 };
 void source_name_of(struct source *source, uint64_t person, struct source_name *name);
 /* A copy of a stored text, shortened to the reader's text_max. */
