@@ -1,5 +1,7 @@
 #include "base/civil_day.h"
 
+#include "base/time_units.h"
+
 #include <assert.h>
 #include <stdio.h>
 
@@ -35,8 +37,7 @@ enum {
     ERA_YEARS = 400,
     ERA_DAYS = 146097,
     YEAR_DAYS = 365,
-    EPOCH = 719468, /* From 1 March of year 0 to 1 January 1970. */
-    WEEK = 7,
+    EPOCH = 719468,    /* From 1 March of year 0 to 1 January 1970. */
     EPOCH_WEEKDAY = 3, /* A Thursday, from Monday as 0. */
 };
 
@@ -80,8 +81,8 @@ uint32_t civil_day_of_number(int64_t number)
 
 unsigned civil_day_weekday(uint32_t day)
 {
-    int64_t since_monday = (civil_day_number(day) + EPOCH_WEEKDAY) % WEEK;
-    return (unsigned)((since_monday + WEEK) % WEEK) + 1;
+    int64_t since_monday = (civil_day_number(day) + EPOCH_WEEKDAY) % DAYS_IN_WEEK;
+    return (unsigned)((since_monday + DAYS_IN_WEEK) % DAYS_IN_WEEK) + 1;
 }
 
 const char *civil_day_text(uint32_t day, char text[CIVIL_DAY_TEXT_SIZE])

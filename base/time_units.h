@@ -10,6 +10,7 @@ enum {
     S_IN_MINUTE = 60,
     MINUTES_IN_HOUR = 60,
     MINUTES_IN_DAY = 24 * MINUTES_IN_HOUR,
+    DAYS_IN_WEEK = 7,
 
     NS_IN_MS = NS_IN_US * US_IN_MS,
     NS_IN_S = NS_IN_MS * MS_IN_S,

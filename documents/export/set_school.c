@@ -1,5 +1,6 @@
 /* The school in the OneRoster set: years, periods, subjects, classes, pages, bells and timetable.
  */
+#include "base/time_units.h"
 #include "documents/export/export_job.h"
 
 #include <inttypes.h>
@@ -8,7 +9,7 @@
 #define PERIOD_KIND(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 #define OWNER(name)       ZHURNAL__V1__PAGE_OPENED__OWNER_##name
 
-enum { YEAR = 10000, MINUTES = 60, WEEKDAYS = 7 };
+enum { YEAR = 10000, MINUTES = 60 };
 
 /* OneRoster demands a course for each class, also for one such as 7Б. */
 static const char HOMEROOM[] = "homeroom";
@@ -246,7 +247,7 @@ static void write_bells(struct school_export *x, const held_fact *bells)
     if (set->n_class_ids > 0 && classes[0] == '\0') {
         return;
     }
-    for (uint32_t weekday = 1; weekday <= WEEKDAYS; weekday++) {
+    for (uint32_t weekday = 1; weekday <= DAYS_IN_WEEK; weekday++) {
         const size_t count = newest_bells(x, set, weekday) == event ? set->n_bells : 0;
         for (size_t i = 0; i < count; i++) {
             ONEROSTER_ROW(&x->set, ONEROSTER_BELLS, {"weekday", .number = weekday},

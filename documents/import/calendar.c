@@ -1,11 +1,12 @@
 /* Days without lessons, and the bells. */
 #include "base/civil_day.h"
+#include "base/time_units.h"
 #include "documents/import/model/load_id.h"
 #include "documents/import/steps.h"
 
 #include <string.h>
 
-enum { WEEKDAYS = 7, SHIFTS = 3, AFTERNOON = 13 * 60 };
+enum { SHIFTS = 3, AFTERNOON = 13 * 60 };
 
 /* The classes that a row names by their ids. */
 static uint64_t *read_classes(struct lists *l, const struct roster_row *row, size_t *count)
@@ -132,7 +133,7 @@ static void read_holiday(struct lists *l, const struct roster_row *row)
     const uint32_t first = field_date(l, row, COLUMN_START_DATE);
     const uint32_t end = field_last_day(l, row);
     const uint32_t last = end != 0 ? end : first;
-    set->as_weekday = field_number(l, row, COLUMN_AS_WEEKDAY, WEEKDAYS, 0);
+    set->as_weekday = field_number(l, row, COLUMN_AS_WEEKDAY, DAYS_IN_WEEK, 0);
     set->no_lessons = set->as_weekday == 0;
     set->class_ids = read_classes(l, row, &set->n_class_ids);
     set->grades =
@@ -269,7 +270,7 @@ static struct planned *begin_bells(struct lists *l, const struct roster_row *row
         l, YEAR, row->place, day != 0 ? day : years_usual(l)->first_day, BELL_SCHEDULE_SET);
     Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
     const uint32_t weekdays = row->fields[COLUMN_WEEKDAY][0] != '\0'
-        ? field_numbers(l, row, COLUMN_WEEKDAY, WEEKDAYS)
+        ? field_numbers(l, row, COLUMN_WEEKDAY, DAYS_IN_WEEK)
         : (2U << years_usual(l)->week_days) - 2;
     set->weekdays = numbers_of(l, weekdays, &set->n_weekdays);
     set->bells = job_array(l, MODEL_SLOT_MAX, sizeof *set->bells);

@@ -1,10 +1,11 @@
 /* The table `timetable` of a roster names its pages by their ids, so nothing is left to find or to
  * ask. It replaces the hours of these pages only, and a row may give its own first day. */
+#include "base/time_units.h"
 #include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
 #include "proto/feature_levels.h"
 
-enum { WEEKDAYS = 7, WEEKS = 2, HOURS_MAX = WEEKDAYS * MODEL_SLOT_MAX * WEEKS };
+enum { WEEKS = 2, HOURS_MAX = DAYS_IN_WEEK * MODEL_SLOT_MAX * WEEKS };
 
 /* Finds what the file's hours replace, and from when. An old file brings back no old hours. */
 static void compare_page(struct lists *l, struct timetable_page *page, bool has_begun)
@@ -92,7 +93,7 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
     const struct list_class *named = class != NULL ? class->thing : NULL;
     struct listed_hour hour = {.place = row->place, .room = row->fields[COLUMN_ROOM]};
     if (!value_weekday(row->fields[COLUMN_WEEKDAY], &hour.weekday)) {
-        hour.weekday = field_number(l, row, COLUMN_WEEKDAY, WEEKDAYS, 0);
+        hour.weekday = field_number(l, row, COLUMN_WEEKDAY, DAYS_IN_WEEK, 0);
     }
     hour.slot = field_number(l, row, COLUMN_SLOT, MODEL_SLOT_MAX, 0);
     hour.week = field_number(l, row, COLUMN_WEEK, WEEKS, 0);

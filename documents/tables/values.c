@@ -1,6 +1,7 @@
 /* Words, numbers, times and ranges. value_date.c and value_school.c have the rest of values.h. */
 #include "documents/tables/values.h"
 
+#include "base/time_units.h"
 #include "proto/words/fold.h"
 #include "proto/words/words.h"
 
@@ -10,7 +11,7 @@
 #include <string.h>
 #include <utf8proc.h>
 
-enum { HOURS = 24, MINUTES = 60, NUMBER_DIGITS_MAX = 9, WEEKDAYS = 7 };
+enum { HOURS = 24, MINUTES = 60, NUMBER_DIGITS_MAX = 9 };
 
 /* ---- words ---- */
 
@@ -312,13 +313,13 @@ bool value_range(const char *text, unsigned *from, unsigned *to)
 
 bool value_weekday(const char *text, unsigned *weekday)
 {
-    static const char *const more[WEEKDAYS] = {"monday|mon|mo|пон|пнд",
+    static const char *const more[DAYS_IN_WEEK] = {"monday|mon|mo|пон|пнд",
         "tuesday|tue|tues|tu|вто|втор|втр", "wednesday|wed|we|сре|сред|срд|среду",
         "thursday|thu|thur|thurs|th|чет|чтв", "friday|fri|fr|пят|птн|пятницу",
         "saturday|sat|sa|суб|сбт|субботу", "sunday|sun|su|вос|вск"};
     unsigned number = 0;
     (void)value_number(text, &number);
-    for (unsigned day = 1; day <= WEEKDAYS; day++) {
+    for (unsigned day = 1; day <= DAYS_IN_WEEK; day++) {
         const struct words_row *words = words_of(WORDS_WEEKDAY, day);
         if (number == day || value_is(text, words->screen) || value_is(text, words->screen_short) ||
             value_is(text, more[day - 1])) {

@@ -521,7 +521,7 @@ static bool rule_timetable_set(struct judgement *j)
     }
     for (size_t i = 0; i < set->n_hours; i++) {
         const Zhurnal__V1__TimetableHour *hour = set->hours[i];
-        if (hour->weekday == 0 || hour->weekday > KNOWN_WEEKDAYS || hour->slot == 0 ||
+        if (hour->weekday == 0 || hour->weekday > DAYS_IN_WEEK || hour->slot == 0 ||
             hour->slot > UINT8_MAX || hour->week > 2 || !are_own_times(hour)) {
             return judge_refuse(j, RULE_VALUE_MISSING);
         }

@@ -491,7 +491,7 @@ static bool rule_calendar_day_set(struct judgement *j)
     const Zhurnal__V1__CalendarDaySet *set = j->event->calendar_day_set;
     return known_day(j) &&
         known_value(j,
-            set->as_weekday <= KNOWN_WEEKDAYS && set->no_lessons == (set->as_weekday == 0) &&
+            set->as_weekday <= DAYS_IN_WEEK && set->no_lessons == (set->as_weekday == 0) &&
                 are_grades(set->grades, set->n_grades)) &&
         known_value(
             j, !(set->remote && set->no_lessons) && strlen(set->reason) <= DAY_REASON_MAX) &&
@@ -538,7 +538,7 @@ const struct event_row event_calendar_day_set = {
 static bool are_bells(const Zhurnal__V1__BellScheduleSet *set)
 {
     for (size_t i = 0; i < set->n_weekdays; i++) {
-        if (set->weekdays[i] == 0 || set->weekdays[i] > KNOWN_WEEKDAYS) {
+        if (set->weekdays[i] == 0 || set->weekdays[i] > DAYS_IN_WEEK) {
             return false;
         }
     }

@@ -1,6 +1,7 @@
 #include "journal/reads/day_notices.h"
 
 #include "base/civil_day.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/notices.h"
@@ -13,7 +14,6 @@ enum {
     CHANGES_MAX = 600,
     ARENA_MAX = 24 << 20,
     EVENT_OF_DAYS = UINT16_MAX - 1,
-    DAYS_IN_WEEK = 7,
 };
 
 #define CHANNEL(name) ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_##name

@@ -207,7 +207,6 @@ static bool put_homework(struct response *r, const struct fact *fact)
 /* Homework without a day is for the next lesson, which is within a week. */
 static uint32_t last_day_of(const struct fact *fact)
 {
-    enum { WEEK_DAYS = 7 };
     if (topic_of(fact) == TOPIC(TIMETABLE)) {
         return fact->change.to_day > fact->day ? fact->change.to_day : fact->day;
     }
@@ -219,7 +218,7 @@ static uint32_t last_day_of(const struct fact *fact)
     }
     return fact->text.due_day != 0 || !civil_day_exists(fact->day)
         ? fact->text.due_day
-        : civil_day_of_number(civil_day_number(fact->day) + WEEK_DAYS);
+        : civil_day_of_number(civil_day_number(fact->day) + DAYS_IN_WEEK);
 }
 
 /* Whether the day begins before the lesson that the draft is about. The slots do not always say

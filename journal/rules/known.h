@@ -39,7 +39,6 @@ bool known_to_end(struct judgement *j, const struct fact *fact, uint64_t about);
 
 enum {
     KNOWN_GRADE_MAX = 12, /* Evening schools have a twelfth grade. */
-    KNOWN_WEEKDAYS = 7,
     KNOWN_SHIFTS = 3,
     KNOWN_LABEL_MAX = 80, /* Bytes of a room for one day, or of the name of bells. */
 };

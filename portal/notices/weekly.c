@@ -1,5 +1,6 @@
 #include "portal/notices/weekly.h"
 
+#include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "proto/proof/checkpoint.h"
 #include <zhurnal/v1/proof.pb-c.h>
@@ -14,7 +15,7 @@
 #include <unistd.h>
 
 enum {
-    WEEK_MS = 7 * 24 * 3600 * 1000,
+    WEEK_MS = DAYS_IN_WEEK * MS_IN_DAY,
     ARENA_LIMIT = 8 << 20,
     RECORDS_AT_ONCE = 256,
     NOTE_MAX = 512

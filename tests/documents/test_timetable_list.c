@@ -781,9 +781,9 @@ static const char *read_bells(const char *text)
     list = (struct timetable_list){0};
     assert_int_equal(workbook_read(&book, NULL, bytes_of(text, strlen(text)), &notes), STATUS_OK);
     timetable_list_read(&list, &book.sheets[0], &(struct timetable_options){0}, &notes);
-    for (unsigned i = 0; i < TIMETABLE_SHIFTS * (TIMETABLE_WEEKDAYS + 1); i++) {
-        const unsigned shift = i / (TIMETABLE_WEEKDAYS + 1);
-        const unsigned day = i % (TIMETABLE_WEEKDAYS + 1);
+    for (unsigned i = 0; i < TIMETABLE_SHIFTS * (DAYS_IN_WEEK + 1); i++) {
+        const unsigned shift = i / (DAYS_IN_WEEK + 1);
+        const unsigned day = i % (DAYS_IN_WEEK + 1);
         for (unsigned slot = 0; slot <= TIMETABLE_SLOTS_MAX; slot++) {
             if (list.bells[shift][day][slot].to_minute != 0) {
                 ADD(all, "%u.%u.%u=%u ", shift + 1, day, slot,

@@ -54,7 +54,7 @@ static void read_lessons(
     timetable_list_read(&list, sheet, &(struct timetable_options){.finder = *options}, notes);
     for (size_t i = 0; i < list.count; i++) {
         const struct listed_hour *hour = &list.at[i];
-        expect(hour->is_of_load || (hour->weekday >= 1 && hour->weekday <= TIMETABLE_WEEKDAYS));
+        expect(hour->is_of_load || (hour->weekday >= 1 && hour->weekday <= DAYS_IN_WEEK));
         expect(hour->is_of_load || (hour->slot >= 1 && hour->slot <= TIMETABLE_SLOTS_MAX));
         expect(hour->class_title.grade != 0 && hour->subject[0] != '\0' && hour->week <= 2);
         expect(hour->teacher != NULL && hour->room != NULL && hour->group != NULL);

@@ -1,5 +1,6 @@
 /* The questions that the finder and the reader of a markup ask about headings, captions and signs.
  */
+#include "base/time_units.h"
 #include "documents/import/model/shown.h"
 #include "documents/import/model/splits.h"
 #include "documents/tables/marks_list.h"
@@ -10,7 +11,7 @@
 #include <string.h>
 
 enum { QUESTIONS_MAX = 60, PROPOSED_MAX = 300, SIGNS_MAX = 8 };
-enum { SLOTS_OFFERED = 12, PERIODS_OFFERED = 4, MONTHS = 12, WEEKDAYS = 7 };
+enum { SLOTS_OFFERED = 12, PERIODS_OFFERED = 4, MONTHS = 12 };
 
 /* Like sheets share the answer, unless one has its own. */
 static bool stands_below(void *arg, const struct sheet *sheet, size_t row, const char *caption)
@@ -79,7 +80,7 @@ static void offer_slots(struct lists *l, struct job_note *note)
 /* Each value is a text that the role understands, or the key of a role. */
 static void offer(struct lists *l, struct job_note *note, markup_role role)
 {
-    for (unsigned i = 1; role == AS_WEEKDAY && i <= WEEKDAYS; i++) {
+    for (unsigned i = 1; role == AS_WEEKDAY && i <= DAYS_IN_WEEK; i++) {
         job_choice(l, note, job_format(l, "%u", i), words_of(WORDS_WEEKDAY, i)->screen);
     }
     for (unsigned i = 1; role == AS_MONTH && i <= MONTHS; i++) {

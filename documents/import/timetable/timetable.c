@@ -1,5 +1,6 @@
 #include "documents/import/timetable/timetable.h"
 
+#include "base/time_units.h"
 #include "documents/tables/marks_list.h"
 #include "proto/feature_levels.h"
 
@@ -395,7 +396,7 @@ static struct planned *make_bells(const struct timetable_load *load, unsigned sh
     Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
     set->shift = shift > 1 ? shift : 0;
     set->bells = job_array(l, TIMETABLE_SLOTS_MAX, sizeof *set->bells);
-    set->weekdays = job_array(l, TIMETABLE_WEEKDAYS, sizeof *set->weekdays);
+    set->weekdays = job_array(l, DAYS_IN_WEEK, sizeof *set->weekdays);
     for (unsigned slot = 1; slot <= TIMETABLE_SLOTS_MAX; slot++) {
         if (bells[slot].to_minute != 0) {
             Zhurnal__V1__Bell *bell = set->bells[set->n_bells++] = JOB_MESSAGE(l, bell);
@@ -404,7 +405,7 @@ static struct planned *make_bells(const struct timetable_load *load, unsigned sh
             bell->to_minute = bells[slot].to_minute;
         }
     }
-    for (unsigned day = 1; day <= load->year->week_days && day <= TIMETABLE_WEEKDAYS; day++) {
+    for (unsigned day = 1; day <= load->year->week_days && day <= DAYS_IN_WEEK; day++) {
         if (memcmp(bells_on(load, shift, day), bells, sizeof load->list.bells[0][0]) == 0) {
             set->weekdays[set->n_weekdays++] = day;
         }
@@ -427,7 +428,7 @@ static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
     }
     const bool is_read = last == 0 && !load->list.bells_differ;
     bool has_bells = false;
-    for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
+    for (unsigned day = 1; day <= DAYS_IN_WEEK; day++) {
         struct planned *item = make_bells(load, shift, day);
         has_bells |= item != NULL;
         if (item != NULL && is_read && plan_add(l, item)) {

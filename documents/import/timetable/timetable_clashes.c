@@ -1,11 +1,12 @@
 /* Warns of a teacher, a room or a class that a timetable has in two places at once. The journal
  * takes it all the same: two classes may share a lesson, or the gym. */
+#include "base/time_units.h"
 #include "documents/import/timetable/timetable.h"
 
 #include <inttypes.h>
 
 enum { OF_TEACHER, OF_ROOM, OF_CLASS };
-enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, SHIFT_BITS = 8, WEEKDAYS = 7 };
+enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, SHIFT_BITS = 8 };
 
 struct bookings {
     struct lists *l;
@@ -16,14 +17,15 @@ struct bookings {
 
 const char *timetable_time_text(struct lists *l, const Zhurnal__V1__TimetableHour *hour)
 {
-    static const char *const days[][WEEKDAYS] = {{"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"},
+    static const char *const days[][DAYS_IN_WEEK] = {
+        {"Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"},
         {"пн", "вт", "ср", "чт", "пт", "сб", "вс"}};
     const char *week = hour->week == 1 ? SAY(l, " of odd weeks", " по нечётным неделям")
         : hour->week == 2 ? SAY(l, " of even weeks", " по чётным неделям")
                           : "";
     return job_format(l, SAY(l, "%s lesson %" PRIu32 "%s", "%s %" PRIu32 "-й урок%s"),
-        days[l->options.is_russian ? 1 : 0][(hour->weekday + WEEKDAYS - 1) % WEEKDAYS], hour->slot,
-        week);
+        days[l->options.is_russian ? 1 : 0][(hour->weekday + DAYS_IN_WEEK - 1) % DAYS_IN_WEEK],
+        hour->slot, week);
 }
 
 bool timetable_share_week(unsigned a, unsigned b)

@@ -1,5 +1,6 @@
 /* Reads the files of a timetable or a teaching load. The preview shows each table with its lessons,
  * and asks for the class or the weekday that nothing tells. */
+#include "base/time_units.h"
 #include "documents/import/model/splits.h"
 #include "documents/import/timetable/timetable.h"
 #include "documents/tables/lessons/timetable_cell.h"
@@ -127,7 +128,7 @@ static void show_bells(
 {
     struct shown_line *column = shown_column(l, shown, 0);
     column->label = table->weekdays == 0 ? SAY(l, "other days", "Все дни без своих звонков") : "";
-    for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
+    for (unsigned day = 1; day <= DAYS_IN_WEEK; day++) {
         if ((table->weekdays >> day & 1) != 0) {
             column->label = job_format(l, "%s%s%s", column->label,
                 column->label[0] != '\0' ? ", " : "", words_of(WORDS_WEEKDAY, day)->screen_short);
@@ -295,7 +296,7 @@ void timetable_read_files(struct timetable_load *load)
     options.finder.skips_file_name =
         class != NULL && value_class(class, &options.finder.class_title);
     load->list.counts_from_zero = l->xml == NULL && job_answer_is(l, "lesson-0", "first");
-    for (unsigned day = 1; day <= TIMETABLE_WEEKDAYS; day++) {
+    for (unsigned day = 1; day <= DAYS_IN_WEEK; day++) {
         shown_offer(l, &t.weekdays, job_format(l, "%u", day), words_of(WORDS_WEEKDAY, day)->screen);
     }
     for (size_t i = 0; i < l->book.count; i++) {

@@ -2,13 +2,14 @@
  * teachers. A "card" puts one hour of it on a day. The form of 2012 writes days, weeks and terms as
  * masks such as "00100". The form of 2008 has the number of the day, and may repeat the lesson on
  * the card. */
+#include "base/time_units.h"
 #include "documents/tables/lessons/timetable_list.h"
 #include "documents/tables/xml.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { WEEKDAYS = 7, ITEMS_MAX = 200000, IDS_MAX = 100, ID_SIZE = 80 };
+enum { ITEMS_MAX = 200000, IDS_MAX = 100, ID_SIZE = 80 };
 
 enum asc_kind { SUBJECT, TEACHER, ROOM, CLASS, GROUP, LESSON, CARD, KINDS };
 enum asc_attribute {
@@ -213,7 +214,8 @@ static const char *read_time(const struct asc *asc, struct card *card)
     } else if (value_number(card->item->at[DAY], &hour->weekday)) {
         hour->weekday += asc->has_day_0;
     }
-    if (hour->weekday == 0 || hour->weekday > WEEKDAYS || strchr(days, '1') != strrchr(days, '1') ||
+    if (hour->weekday == 0 || hour->weekday > DAYS_IN_WEEK ||
+        strchr(days, '1') != strrchr(days, '1') ||
         !value_number(card->item->at[PERIOD], &hour->slot)) {
         return NOTES_IN(notes, "it is not placed on any weekday", "он не поставлен на день недели");
     }

@@ -1,11 +1,12 @@
 /* A sheet of bells. Each column of times is a table, as far down as the numbers of its lessons
  * rise. The words above it may name weekdays. Its shift follows from the times. */
+#include "base/time_units.h"
 #include "documents/tables/lessons/timetable_list.h"
 
 #include <string.h>
 
 enum { ROWS_MAX = 200, COLUMNS_MAX = 60, LESSON_MINUTES_MIN = 25, WORDY_SHARE = 4 };
-enum { ALL_WEEKDAYS = (2 << TIMETABLE_WEEKDAYS) - 2 };
+enum { ALL_WEEKDAYS = (2 << DAYS_IN_WEEK) - 2 };
 
 /* «8:00–8:40» in one cell, or in two. */
 static bool bell_at(const struct sheet *sheet, size_t row, size_t column, struct listed_bell *bell)

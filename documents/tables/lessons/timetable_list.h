@@ -10,10 +10,10 @@
 #ifndef DOCUMENTS_TABLES_LESSONS_TIMETABLE_LIST_H
 #define DOCUMENTS_TABLES_LESSONS_TIMETABLE_LIST_H
 
+#include "base/time_units.h"
 #include "documents/tables/markup/walk.h"
 
 enum { TIMETABLE_SLOTS_MAX = 30, TIMETABLE_HOURS_MAX = 20000, TIMETABLE_SHIFTS = 2 };
-enum { TIMETABLE_WEEKDAYS = 7 };
 /* For the readers: the lesson 0. The slot 0 means that there is none. */
 enum { TIMETABLE_SLOT_ZERO = 1000 };
 
@@ -43,7 +43,7 @@ struct timetable_list {
     struct listed_hour *at;
     size_t count, room;
     /* By shift - 1, weekday and slot. The weekday 0 has those of the days without their own. */
-    struct listed_bell bells[TIMETABLE_SHIFTS][TIMETABLE_WEEKDAYS + 1][TIMETABLE_SLOTS_MAX + 1];
+    struct listed_bell bells[TIMETABLE_SHIFTS][DAYS_IN_WEEK + 1][TIMETABLE_SLOTS_MAX + 1];
     bool has_bells;    /* In a table of their own. */
     bool bells_differ; /* The file gives one slot of a shift several times. */
     /* The journal has no lesson 0. The caller sets this to count all lessons from it. */

@@ -1,12 +1,12 @@
 #include "journal/reads/shared/bells.h"
 
 #include "base/civil_day.h"
+#include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/pages.h"
 
 enum {
-    WEEK_DAYS = 7,
     /* A second shift may go on counting where the first one ends. No single shift has more lessons
      * than this. */
     SHIFT_LESSONS_MAX = 8,
@@ -144,7 +144,7 @@ static bool is_day_for(struct bells *bells, const struct bells_event *e, const s
 
 static int64_t week_of(uint32_t day)
 {
-    return (civil_day_number(day) - (int64_t)civil_day_weekday(day) + 1) / WEEK_DAYS;
+    return (civil_day_number(day) - (int64_t)civil_day_weekday(day) + 1) / DAYS_IN_WEEK;
 }
 
 static bool speaks_of(struct bells *bells, const struct bells_event *e, uint32_t day)
