@@ -470,6 +470,7 @@ static int begin(struct paper *paper, struct error *err)
     case PAPER_DIARIES:
     case PAPER_LIST:
     case PAPER_JOURNAL:
+    case PAPER_FOUNDER:
     case PAPER_KINDS:
     default:
         return list_ask(paper, err);

@@ -19,7 +19,8 @@ static const char *const kind_names[PAPER_KINDS] = {[PAPER_PAGE] = "page",
     [PAPER_CARD] = "card",
     [PAPER_CARDS] = "cards",
     [PAPER_LEAVER] = "leaver",
-    [PAPER_COUNCIL] = "council"};
+    [PAPER_COUNCIL] = "council",
+    [PAPER_FOUNDER] = "founder"};
 
 bool paper_find_kind(const char *name, enum paper_kind *kind)
 {
@@ -88,7 +89,7 @@ bool paper_name_find(struct bytes text, struct paper_name *name)
     uint64_t *const numbers[NUMBERS] = {
         &name->id, &name->when, &name->index, &name->epoch, &name->size};
     bool ok = paper_find_kind(kind, &name->kind) && name->kind != PAPER_DIARIES &&
-        name->kind != PAPER_ASKED && name->kind != PAPER_CARDS;
+        name->kind != PAPER_ASKED && name->kind != PAPER_CARDS && name->kind != PAPER_FOUNDER;
     for (size_t i = 0; ok && i < NUMBERS; i++) {
         ok = take_number(&at, numbers[i]);
     }

@@ -24,6 +24,7 @@ enum paper_kind {
     PAPER_CARDS,   /* Those of a whole class. */
     PAPER_LEAVER,  /* A report card with the current marks, for the next school. */
     PAPER_COUNCIL, /* The pupils of a year by the council's decisions. */
+    PAPER_FOUNDER, /* The school's checkpoint after a period. Its QR code has no name. */
     PAPER_KINDS,
 };
 

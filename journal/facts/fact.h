@@ -59,7 +59,7 @@ enum fact_row_kind {
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
     ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
     ROW_DIGESTS = 35,   /* (hour): its newest DigestProgress alone. */
-    ROW_AUDITS = 36,    /* (): each AuditRecorded. */
+    ROW_AUDITS = 36,    /* (): each AuditRecorded, and each page for the founder. */
     ROW_CARDS = 37,     /* (person): its cards of codes. */
     ROW_DRAWS = 38,     /* (person, index of the card): the sessions that have drawn its numbers. */
     ROW_SESSIONS = 39,  /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
@@ -377,7 +377,7 @@ struct fact {
             uint64_t first_index; /* The through_index of the school's first DaysProgress. */
         } notices;
         /* PrintoutRequested, PrintoutEnded, and the PrintoutIssued of a diary that was asked for.
-         */
+         * That of a page for the founder has no pupil. */
         struct {
             uint64_t pupil;
             uint32_t to_day; /* Of PrintoutIssued: the last day that it shows. */

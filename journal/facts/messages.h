@@ -77,6 +77,10 @@ const struct fact *messages_of_act(struct facts *facts, const struct fact *act);
 bool messages_key_names_role(const struct message_reader *reader, uint64_t role);
 /* False: the reader's limited certificate does not get the message that this act refers to. */
 bool messages_key_knows_act(const struct message_reader *reader, const struct fact *act);
+/* Whether the reader gets the message, but would not get it through a certificate with these
+ * key_roles. The reader itself has no limits. `role` is the one in which he acts. */
+bool messages_key_hides(const struct message_reader *reader, const struct fact *sent,
+    uint32_t key_roles, uint32_t role);
 
 /* Whether the person has recorded a MessageRead of it. */
 bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t person);

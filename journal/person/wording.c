@@ -297,6 +297,7 @@ static const struct {
     {"PRINTOUT_KIND_LEAVER", "справка об отметках"},
     {"PRINTOUT_KIND_COUNCIL", "списки к протоколу педсовета"},
     {"PRINTOUT_KIND_ARCHIVE", "архив года"},
+    {"PRINTOUT_KIND_FOUNDER", "лист для учредителя"},
     {"REQUEST_KIND_SEE", "показать данные"},
     {"REQUEST_KIND_ERASE", "удалить данные"},
     {"REQUEST_OUTCOME_DONE", "выполнен"},
