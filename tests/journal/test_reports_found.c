@@ -298,6 +298,38 @@ static void a_correction_shows_both_values_and_who(void **state)
         "| Математика | \n");
 }
 
+/* The clocks go back from Tuesday to Monday, and a mark is corrected then. */
+static void a_correction_after_a_clock_reset_is_marked_and_listed_on_both_days(void **state)
+{
+    static const char remark[] = "часы переводили назад";
+    struct rules_fixture *f = *state;
+    rules_hold_lesson(f, LESSON, MONDAY, 1);
+    add_mark(f, ANNA, 3);
+    struct rules_event event = rules_event(f, 1);
+    rules_wait_until(f, TUESDAY, AT(11, 0));
+    add_mark(f, BORIS, 4);
+    f->ledger.clock_ms -= AT(20, 0);
+    struct school_draft *draft = ledger_begin(&f->ledger, MONDAY);
+    draft->draft.school = 0;
+    (void)DRAFT_ADD(draft, clock_reset, CLOCK_RESET);
+    assert_int_equal(rules_end_as(f, &ledger_operator), 0);
+    draft = begin(f, MONDAY);
+    rules_add_mark(draft, ANNA, 5);
+    rules_replace(draft, &event, REASON(SLIP));
+    assert_int_equal(rules_end(f), 0);
+    event = rules_event(f, 1);
+    rules_void(begin(f, MONDAY), &event, REASON(SLIP));
+    assert_int_equal(rules_end_at(f, TUESDAY, AT(11, 30)), 0);
+    for (uint32_t day = MONDAY; day <= TUESDAY; day++) {
+        const char *rows = report_run(f,
+            &(struct report_call){
+                .name = "corrections", .arguments = {{"from", day}, {"to", day}}});
+        assert_int_equal(report_count(rows, remark), 1);
+        assert_int_equal(report_count(rows, "| 3 | 5 |"), 1);
+        assert_int_equal(report_count(rows, "| 5 | снято |"), day == TUESDAY);
+    }
+}
+
 static uint32_t add_reason(struct school_draft *draft, const char *text)
 {
     return draft_part(draft, ANNA, ZHURNAL__V1__BASIS__BASIS_SERVICE, text);
@@ -671,6 +703,7 @@ int main(void)
         TEST(what_an_extension_covers_afterwards_counts_as_extended),
         TEST(a_lesson_that_nobody_recorded_counts_after_its_limit),
         TEST(entries_with_a_later_time_than_the_clock_reset_after_them_are_marked),
+        TEST(a_correction_after_a_clock_reset_is_marked_and_listed_on_both_days),
         TEST(each_discrepancy_appears_once),
         TEST(a_lesson_is_missing_once_a_later_one_is_recorded),
         TEST(absences_are_counted_with_their_reasons),

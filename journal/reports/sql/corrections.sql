@@ -5,10 +5,19 @@
 -- It lists each correction and void of what a lock protects, and each other change of a result that was signed.
 -- It also lists a final mark that was brought where the teacher would set one.
 -- The view result_event has the kinds whose row asks for that. So a new kind stands here by itself, without its values.
+-- Only `zhurnalctl audit` gives :signed_after. It gets the changes of signed results after that index of the log.
 WITH
+reset AS MATERIALIZED (         -- each time that the clocks were set back, and the latest time that entries had before
+    SELECT clock_reset AS entry, max(recorded_at_ms) AS until_ms, max(recorded) / 1000000 AS day
+    FROM entry WHERE clock_reset IS NOT NULL GROUP BY clock_reset),
+-- The time of these may be false. So they are also listed under the day from which the clocks were set back.
+set_back AS MATERIALIZED (
+    SELECT e.entry, r.day FROM reset r CROSS JOIN entry e WHERE e.entry > r.entry AND e.recorded_at_ms < r.until_ms),
 ids AS MATERIALIZED (           -- between these stand all events that were recorded on those days
-    SELECT min(entry) << 10 AS low, ((max(entry) + 1) << 10) - 1 AS high
-    FROM entry WHERE recorded BETWEEN :from * 1000000 AND :to * 1000000 + 999999),
+    SELECT min(entry) << 10 AS low, ((max(entry) + 1) << 10) - 1 AS high FROM (
+        SELECT entry FROM entry WHERE recorded BETWEEN :from * 1000000 AND :to * 1000000 + 999999
+                                  AND +entry > ifnull(:signed_after, 0)
+        UNION ALL SELECT entry FROM set_back WHERE day BETWEEN :from AND :to AND entry > ifnull(:signed_after, 0))),
 signed AS MATERIALIZED (        -- id: the period's first signing, on any page. The closing of a year signs all its periods
     SELECT *, min(ifnull(first, closed), ifnull(closed, first)) AS id FROM (
         SELECT period, year, first_day, last_day, period_kind NOT IN ('EXAM', 'OVERALL') AS has_lessons,
@@ -117,7 +126,10 @@ SELECT date_text(e.recorded) AS "Исправлено",
        name(e.actor) AS "Кто",
        ifnull(nullif(text(s.act, ifnull(v.reason_part, s.why_part)), ''),
               correction_text(ifnull(v.reason, s.why))) AS "Причина",
-       trim(iif(e.actor = s.actor, '', 'исправил не автор') || iif(e.clock_reset IS NULL, '', ' неверное время сервера'))
+       trim(iif(e.actor = s.actor, '', 'исправил не автор') || CASE
+           WHEN e.clock_reset IS NOT NULL THEN ' неверное время сервера'
+           WHEN e.entry IN (SELECT entry FROM set_back) THEN ' часы переводили назад: возможно, неверное время сервера'
+           ELSE '' END)
            AS "Замечание",
        coalesce(o.name, (SELECT name FROM class WHERE class_id = s.class_id), (SELECT name FROM group_formed WHERE "group" = s."group"), (
            SELECT name FROM (SELECT k.name, m.from_day, m.from_day <= ifnull(nullif(s.last_day, 0), s.day) AS has_begun
@@ -130,5 +142,7 @@ SELECT date_text(e.recorded) AS "Исправлено",
 FROM change s CROSS JOIN entry e ON e.entry = s.act >> 10 LEFT JOIN entry_voided v ON v.id = s.act LEFT JOIN called c ON c.act = s.act
 LEFT JOIN moved o ON o.act = s.act AND o.id = s.id
 -- With a condition on e, SQLite would first read the entries of all years into a filter.
-WHERE (SELECT recorded FROM entry WHERE entry = s.act >> 10) / 1000000 BETWEEN :from AND :to AND (s.id != s.act OR NOT s.has_old)
+WHERE ((SELECT recorded FROM entry WHERE entry = s.act >> 10) / 1000000 BETWEEN :from AND :to
+       OR s.act >> 10 IN (SELECT entry FROM set_back WHERE day BETWEEN :from AND :to))
+  AND (s.id != s.act OR NOT s.has_old) AND (:signed_after IS NULL OR s.act IN late)
 ORDER BY s.act, s.id, 4 COLLATE ru, o.name COLLATE ru;
