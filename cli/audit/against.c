@@ -3,6 +3,7 @@
 #include "base/array.h"
 #include "base/memory_text.h"
 #include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/audit/replay_show.h"
 #include "cli/repair/new_epoch.h"
 #include "journal/entry/entry.h"
@@ -47,14 +48,19 @@ static int follow_school(struct against *against, uint64_t id)
 
 int against_open(struct against *against, const struct evidence_list *evidence, uint32_t group)
 {
-    *against = (struct against){
-        .group = group, .results = calloc(evidence->count + 1, sizeof *against->results)};
+    *against = (struct against){.group = group,
+        .results = calloc(evidence->count + 1, sizeof *against->results),
+        .backdated.now_s = wall_clock_ms() / MS_IN_S};
     int status = against->results != NULL ? STATUS_OK : STATUS_NO_MEMORY;
     for (size_t i = 0; i < evidence->count && status == STATUS_OK; i++) {
         const struct evidence *piece = &evidence->pieces[i];
         against->results[against->count++].evidence = piece;
         if (piece->kind != EVIDENCE_REPORT) {
             status = follow_school(against, piece->checkpoint.school);
+        }
+        if (piece->kind != EVIDENCE_REPORT && status == STATUS_OK) {
+            struct against_school *school = find_school(against, piece->checkpoint.school);
+            status = backdated_add_bounds(&against->backdated, &school->bounds, piece);
         }
         const struct evidence_checkpoints trees = evidence_checkpoints(&piece->report.checkpoints);
         for (size_t k = 0; k < trees.count && status == STATUS_OK; k++) {
@@ -74,11 +80,13 @@ void against_close(struct against *against)
         buffer_deinit(&against->schools[i].indexes);
         buffer_deinit(&against->schools[i].recoveries);
         buffer_deinit(&against->schools[i].leaves);
+        buffer_deinit(&against->schools[i].bounds.all);
     }
     free(against->results);
     free(against->schools);
     buffer_deinit(&against->recoveries);
     buffer_deinit(&against->next_times);
+    backdated_free(&against->backdated);
     *against = (struct against){0};
 }
 
@@ -99,6 +107,12 @@ static int take_membership(struct against *against, const struct record *record)
     const struct proof_recovery recovery = {
         .epoch = new_epoch_number_in(record), .kept = new_epoch_certain_in(record)};
     const bool is_recovery = against->epoch != 0 && recovery.epoch != against->epoch;
+    if (is_recovery) {
+        backdated_doubt_after(&against->backdated, recovery.kept);
+    }
+    if (recovery.epoch != against->epoch) {
+        backdated_begin_epoch(&against->backdated, recovery.epoch);
+    }
     against->first_epoch = against->epoch == 0 ? recovery.epoch : against->first_epoch;
     against->epoch = recovery.epoch;
     int status =
@@ -108,6 +122,7 @@ static int take_membership(struct against *against, const struct record *record)
         const struct proof_recovery kept = {
             .epoch = recovery.epoch, .kept = entries_up_to(school, recovery.kept)};
         status = buffer_append(&school->recoveries, &kept, sizeof kept);
+        backdated_pass_epoch(&against->backdated, &school->bounds);
     }
     return status;
 }
@@ -164,11 +179,20 @@ static void extend_digest(struct against *against, const struct record *record,
             record->index <= piece->report.records && !has_tree_of(&piece->report, school);
         if (piece->kind == EVIDENCE_REPORT && piece->report.records == record->index) {
             compare_report(against, result);
+            backdated_pass(&against->backdated,
+                (struct time_bound){{.time = piece->report.made_s}, piece->file});
         }
     }
 }
 
 /* ---- a school ---- */
+
+uint64_t against_index_of(const struct against *against, uint64_t school, uint64_t size)
+{
+    const struct against_school *found = find_school(against, school);
+    const uint64_t count = found == NULL ? 0 : size < found->tree.size ? size : found->tree.size;
+    return count > 0 ? ((const uint64_t *)(const void *)found->indexes.bytes)[count - 1] : 0;
+}
 
 char *against_describe(const struct record *record, const struct verdict *verdict)
 {
@@ -206,6 +230,23 @@ static bool knows_another(
         memcmp(piece->leaves.bytes + (size - 1) * SHA256_SIZE, entry->leaf, SHA256_SIZE) != 0;
 }
 
+/* A reader of one school gets no memberships. For him an epoch begins where the entries end that
+ * its recovery has kept for certain. */
+static void pass_bounds(struct against *against, struct against_school *school)
+{
+    const struct proof_history shown = evidence_history(&school->recoveries);
+    while (school->recoveries_ahead > 0) {
+        const struct proof_recovery *next =
+            &shown.recoveries[shown.recovery_count - school->recoveries_ahead];
+        if (next->kept > school->tree.size) {
+            break;
+        }
+        backdated_begin_epoch(&against->backdated, next->epoch);
+        school->recoveries_ahead--;
+    }
+    backdated_pass_size(&against->backdated, &school->bounds, school->tree.size);
+}
+
 static int take_entry(struct against *against, struct against_school *school,
     const struct record *record, const struct verdict *verdict, const uint8_t *of_verdict)
 {
@@ -214,6 +255,7 @@ static int take_entry(struct against *against, struct against_school *school,
     tree_leaf_data(&(struct tree_entry){against->group, record->index, record->payload, of_verdict},
         hashed.data);
     merkle_leaf(bytes_of(hashed.data, sizeof hashed.data), hashed.leaf);
+    pass_bounds(against, school);
     merkle_stream_add(&school->tree, hashed.leaf);
     for (size_t i = 0; i < against->count; i++) {
         struct against_result *result = &against->results[i];
@@ -224,6 +266,7 @@ static int take_entry(struct against *against, struct against_school *school,
         if (piece->kind == EVIDENCE_CHECKPOINT && piece->checkpoint.size == school->tree.size) {
             merkle_stream_root(&school->tree, root);
             result->differs = memcmp(root, piece->checkpoint.root, SHA256_SIZE) != 0;
+            result->last_s = entry_recorded_at(record->payload) / MS_IN_S;
         } else if (knows_another(piece, school, &hashed)) {
             result->differs = true;
             result->school_index = school->tree.size;
@@ -265,8 +308,9 @@ int against_take(
     }
     struct against_school *school =
         verdict->school_index != 0 ? find_school(against, verdict->school) : NULL;
-    const int status =
+    int status =
         school != NULL ? take_entry(against, school, record, verdict, of_verdict) : STATUS_OK;
+    status = status == STATUS_OK ? backdated_take(&against->backdated, record, verdict) : status;
     extend_digest(against, record, of_verdict, school);
     return status;
 }
@@ -281,9 +325,12 @@ int against_know_recoveries(
     const struct proof_history shown = evidence_history(recoveries);
     against->first_epoch = evidence_first_epoch(&shown, present);
     against->epoch = present->epoch;
-    return school != NULL && recoveries->size > 0
-        ? buffer_append(&school->recoveries, recoveries->bytes, recoveries->size)
-        : STATUS_OK;
+    backdated_begin_epoch(&against->backdated, against->first_epoch);
+    if (school == NULL || recoveries->size == 0) {
+        return STATUS_OK;
+    }
+    school->recoveries_ahead = shown.recovery_count;
+    return buffer_append(&school->recoveries, recoveries->bytes, recoveries->size);
 }
 
 /* ---- limits: how much no recovery since the evidence has touched ---- */

@@ -9,9 +9,7 @@
 #ifndef CLI_AUDIT_AGAINST_H
 #define CLI_AUDIT_AGAINST_H
 
-#include "cli/audit/evidence.h"
-#include "journal/rules/verdict.h"
-#include "storage/record.h"
+#include "cli/audit/backdated.h"
 
 /* What became of one piece of evidence. */
 struct against_result {
@@ -30,6 +28,7 @@ struct against_result {
     bool is_entry_intact;  /* The entry of a receipt has its bytes, but another past. */
     char *entry;           /* The entry as `replay` shows it. May be NULL. */
     struct buffer payload; /* Of that entry. Only with keeps_leaves, and not for a receipt. */
+    int64_t last_s; /* The time of the entry with which a checkpoint ends. 0: there is none. */
 };
 
 struct against_school {
@@ -38,6 +37,9 @@ struct against_school {
     struct buffer indexes;    /* In the log, as uint64_t: one for each entry. */
     struct buffer recoveries; /* An array of struct proof_recovery. */
     struct buffer leaves;     /* Only with keeps_leaves. */
+    struct time_bounds bounds;
+    size_t recoveries_ahead; /* Of against_know_recoveries(): the log has not reached the last so
+                                many. */
 };
 
 struct against {
@@ -54,6 +56,7 @@ struct against {
     uint64_t first_epoch, epoch;
     struct buffer recoveries; /* Of the whole log: each struct proof_recovery counts records. */
     struct buffer next_times; /* For each of them that an entry follows, its time as int64_t ms. */
+    struct backdated backdated;
 };
 
 /* `evidence` must outlive it. STATUS_OK or STATUS_NO_MEMORY; close it in both cases. */
@@ -68,6 +71,9 @@ int against_take(
 /* For a reader of one school, who is told the recoveries by GetProof. */
 int against_know_recoveries(
     struct against *against, const struct checkpoint *present, const struct buffer *recoveries);
+
+/* The index in the log of the last of a school's first `size` entries. 0: there is none. */
+uint64_t against_index_of(const struct against *against, uint64_t school, uint64_t size);
 
 /* A command in one line, with its author and its marks. `verdict` may be NULL. Free the text. NULL:
  * out of memory. */

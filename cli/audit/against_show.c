@@ -6,8 +6,9 @@
 #include "cli/common/text.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
-enum { WHAT_SIZE = 128 };
+enum { WHAT_SIZE = 128, BACKDATED_SAID = 20 };
 
 static const char *const KINDS[] = {[EVIDENCE_REPORT] = "report",
     [EVIDENCE_CHECKPOINT] = "checkpoint",
@@ -149,6 +150,76 @@ void against_show_differences(const struct against *against, const struct note_k
             }
         }
     }
+}
+
+/* ---- times ---- */
+
+static void say_backdated(const struct backdated *found, bool is_confirmed)
+{
+    char bears[TIME_TEXT_SIZE];
+    char seen[TIME_TEXT_SIZE];
+    size_t count = 0;
+    for (size_t i = 0; i < found->count; i++) {
+        const struct backdated_entry *entry = &found->entries[i];
+        if (entry->bound.seen.is_confirmed != is_confirmed || count++ >= BACKDATED_SAID) {
+            continue;
+        }
+        say("%s%s: the entry at index %" PRIu64 " is dated %s, but it was not %s yet at %s",
+            is_confirmed ? "" : "warning: ", entry->bound.file, entry->index,
+            time_text_of_s(entry->time_s, TIME_AS_SECOND_UTC, bears),
+            is_confirmed ? "there" : "seen",
+            time_text_of_s(entry->bound.seen.time, TIME_AS_SECOND_UTC, seen));
+        const struct record record = {
+            .index = entry->index, .payload = buffer_bytes(&entry->payload)};
+        char *text = record.payload.size > 0 ? against_describe(&record, NULL) : NULL;
+        if (text != NULL) {
+            say("it is: %s", text);
+        }
+        free(text);
+    }
+    if (count > BACKDATED_SAID) {
+        say("there are %zu such entries: -o json lists them all", count);
+    }
+    if (count > 0) {
+        say("%s",
+            is_confirmed
+                ? "the clocks of the nodes were behind when that was recorded, by mistake or on "
+                  "purpose: ask the administrator"
+                : "this is no proof: that evidence may come from a node that was cut off, or from "
+                  "a "
+                  "machine whose clock was ahead. Check that clock");
+    }
+}
+
+bool against_show_backdated(const struct against *against)
+{
+    char time[TIME_TEXT_SIZE];
+    const struct backdated *found = &against->backdated;
+    say_backdated(found, true);
+    say_backdated(found, false);
+    if (found->future.file != NULL) {
+        say("warning: %s has the time %s, which is in the future, so no entry's time is compared "
+            "with it. Check the clock of this machine, and of the one that has made that evidence",
+            found->future.file, time_text_of_s(found->future.seen.time, TIME_AS_SECOND_UTC, time));
+    }
+    return backdated_count(found, true) == 0;
+}
+
+json_t *against_show_backdated_json(const struct backdated *found)
+{
+    json_t *all = json_array();
+    for (size_t i = 0; i < found->count && all != NULL; i++) {
+        const struct backdated_entry *entry = &found->entries[i];
+        json_t *one = json_pack("{sI sI sI sI sb so*}", "school", (json_int_t)entry->school,
+            "index", (json_int_t)entry->index, "recorded_at_s", (json_int_t)entry->time_s,
+            "absent_at_s", (json_int_t)entry->bound.seen.time, "confirmed",
+            entry->bound.seen.is_confirmed, "file", json_string(entry->bound.file));
+        if (json_array_append_new(all, one) != 0) {
+            json_decref(all);
+            all = NULL;
+        }
+    }
+    return all;
 }
 
 /* ---- in a report ---- */

@@ -12,6 +12,11 @@
  * cluster has signed it; they may be none. */
 void against_show_differences(const struct against *against, const struct note_keys *keys);
 
+/* The same for entries that are dated before they existed. False: confirmed evidence shows one. */
+bool against_show_backdated(const struct against *against);
+/* An array with an object for each of them. NULL: out of memory. */
+json_t *against_show_backdated_json(const struct backdated *found);
+
 /* Writes what one file holds, in Russian, for the report of a verification: "kept.txt: отчёт до
  * записи 1500". *next is the first result of that file, and gets the first of the next one. */
 void against_show_file(const struct against *against, size_t *next, FILE *out);

@@ -16,13 +16,31 @@ static void free_piece(struct evidence *piece)
     buffer_deinit(&piece->report.checkpoints);
     buffer_deinit(&piece->leaves);
     buffer_deinit(&piece->recoveries);
+    buffer_deinit(&piece->times);
+}
+
+/* Notes that the piece's checkpoint was seen at this time, unless that is 0. */
+static bool add_time(struct evidence *piece, int64_t time_s)
+{
+    const struct witness_time seen = {
+        .time = time_s, .size = piece->checkpoint.size, .epoch = piece->checkpoint.epoch};
+    return time_s == 0 || buffer_append(&piece->times, &seen, sizeof seen) == STATUS_OK;
+}
+
+static bool add_time_of_cosignature(struct evidence *piece)
+{
+    struct signed_note note;
+    return piece->kind == EVIDENCE_RECEIPT ||
+        signed_note_parse(buffer_bytes(&piece->note), &note, NULL) != STATUS_OK ||
+        add_time(piece, signed_note_cosigned_at(&note));
 }
 
 int evidence_add(struct evidence_list *list, struct evidence *piece, struct error *err)
 {
     const bool is_full = list->count == EVIDENCE_PIECES_MAX;
-    struct evidence *grown =
-        is_full ? NULL : array_grow(list->pieces, list->count + 1, sizeof *grown, &list->room);
+    struct evidence *grown = is_full || !add_time_of_cosignature(piece)
+        ? NULL
+        : array_grow(list->pieces, list->count + 1, sizeof *grown, &list->room);
     if (grown == NULL) {
         free_piece(piece);
         return is_full
@@ -80,9 +98,10 @@ static int read_leaves(struct evidence_list *list, const char *directory, struct
     return evidence_add(list, &piece, err);
 }
 
-int evidence_add_held(
-    struct evidence_list *list, const char *directory, struct witness_copy *held, struct error *err)
+int evidence_add_held(struct evidence_list *list, const char *directory,
+    struct witness_school *kept, int64_t last_s, struct error *err)
 {
+    struct witness_copy *held = &kept->held;
     if (held->note.size == 0) {
         return STATUS_OK;
     }
@@ -94,6 +113,14 @@ int evidence_add_held(
         .recoveries = held->recoveries,
         .knows_recoveries = true};
     *held = (struct witness_copy){0};
+    int status = witness_times_read(kept, &piece.times, err);
+    if (status == STATUS_OK && !add_time(&piece, last_s)) {
+        status = error_set(err, STATUS_NO_MEMORY, "out of memory");
+    }
+    if (status != STATUS_OK) {
+        free_piece(&piece);
+        return status;
+    }
     return evidence_add(list, &piece, err);
 }
 
@@ -116,7 +143,7 @@ static int read_witnessed_school(
                 school, kept.path, kept.cases[i].number);
         }
     }
-    status = status == STATUS_OK ? evidence_add_held(list, directory, &kept.held, err) : status;
+    status = status == STATUS_OK ? evidence_add_held(list, directory, &kept, 0, err) : status;
     witness_school_free(&kept);
     return status;
 }

@@ -7,7 +7,7 @@
 
 #include "proto/proof/comparison.h"
 #include "proto/proof/receipt.h"
-#include "proto/proof/witness_dir.h"
+#include "proto/proof/witness_times.h"
 
 enum { EVIDENCE_FILE_MAX = 16 << 20, EVIDENCE_PIECES_MAX = 4096 };
 
@@ -54,6 +54,8 @@ struct evidence {
     struct buffer leaves;
     struct buffer recoveries; /* An array of struct proof_recovery. */
     bool knows_recoveries;    /* Only a witness does. */
+    struct buffer times;      /* An array of struct witness_time. A report has none. */
+    uint32_t received_day;    /* When a printout has left the school. 0: it is no printout. */
 };
 
 /* Zero it to begin. */
@@ -78,9 +80,10 @@ bool evidence_may_quote(const char *text);
 /* Moves the piece into the list. If that fails, the piece is freed. */
 int evidence_add(struct evidence_list *list, struct evidence *piece, struct error *err);
 
-/* The same for what a directory in a witness's form holds of one school. It may be nothing. */
-int evidence_add_held(struct evidence_list *list, const char *directory, struct witness_copy *held,
-    struct error *err);
+/* The same for what a directory in a witness's form holds of one school. It may be nothing. It
+ * takes kept->held away. last_s: one more time at which that was seen, or 0. */
+int evidence_add_held(struct evidence_list *list, const char *directory,
+    struct witness_school *kept, int64_t last_s, struct error *err);
 
 /* Under this name `audit` signs the checkpoints that it has computed itself. */
 #define EVIDENCE_AUDIT_SIGNER "zhurnalctl-audit"

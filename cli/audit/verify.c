@@ -303,6 +303,11 @@ static int compare_and_report(const struct context *context)
     return code;
 }
 
+static void pass_tables(struct rebuilt_tables tables)
+{
+    verify.observer->use_tables(verify.observer->arg, &verify.against, tables);
+}
+
 static int verify_in(const char *path, const struct context *context)
 {
     struct error err;
@@ -320,6 +325,7 @@ static int verify_in(const char *path, const struct context *context)
         verify.verifier.on_judged = take_judged;
         verify.verifier.arg = &verify.against;
     }
+    verify.comparison.use_tables = verify.observer->use_tables != NULL ? pass_tables : NULL;
     comparison_begin(&verify.comparison, &verify.verifier, path);
     code = code == EXIT_OK ? verify_copies() : code;
     code = code == EXIT_OK ? compare_and_report(context) : code;
@@ -381,7 +387,8 @@ static int check_schools_of_evidence(void)
                 piece->file);
             return EXIT_WRONG_USE;
         }
-        if (piece->file != verify.observer->past && !is_about_the_schools(piece->file)) {
+        const bool is_observers = piece->file == verify.observer->past || piece->received_day != 0;
+        if (!is_observers && !is_about_the_schools(piece->file)) {
             say("%s is about none of the schools that are verified", piece->file);
             return EXIT_WRONG_USE;
         }
@@ -466,6 +473,11 @@ struct evidence_list *verify_evidence(void)
 const char *verify_named_by(void)
 {
     return verify.by;
+}
+
+const char *verify_keys_file(void)
+{
+    return verify.keys_file;
 }
 
 bool verify_hides_names(void)
@@ -568,7 +580,9 @@ const struct command verify_command = {
             "                  for standard input. A difference is reported as \"changed\", as\n"
             "                  \"behind\" if the log is only shorter, or as \"lost\" if a\n"
             "                  recovery discarded those entries. After any difference, no\n"
-            "                  report is printed, and the exit code is 1.\n"
+            "                  report is printed, and the exit code is 1. It is 1 too if an\n"
+            "                  entry is dated more than an hour before a time at which a\n"
+            "                  witness or an audit has proven that it did not exist.\n"
             "  --keys FILE     The cluster's public keys (default: log.pub in the directory\n"
             "                  of --tls, or else the keys that the node sends).\n"
             "  --by NAME       The auditor's name for the report (default: the name in the\n"

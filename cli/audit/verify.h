@@ -12,6 +12,8 @@ extern const struct option_row verify_options[];
 struct evidence_list *verify_evidence(void);
 /* What --by has named, or NULL. */
 const char *verify_named_by(void);
+/* What --keys has named, or NULL. */
+const char *verify_keys_file(void);
 /* Whether --no-names was given. */
 bool verify_hides_names(void);
 

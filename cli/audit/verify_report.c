@@ -101,6 +101,10 @@ static void write_conclusion(const struct verify_report *report, FILE *out)
         put(out, "Вывод", "Серверы хранят не то, что следует из записей.");
         return;
     }
+    if (backdated_count(&report->against->backdated, true) > 0) {
+        put(out, "Вывод", "Есть записи, помеченные временем, когда их ещё не было.");
+        return;
+    }
     put(out, "Вывод", "Записи согласованы%s%s.",
         report->against->count > 0 ? ", и сверенное прошлое не изменилось"
                                    : ", но не доказано, что журнал не переписали целиком",
@@ -266,7 +270,11 @@ static bool add_erased_json(const struct erased_findings *erased, json_t *object
 /* Frees the object, which may be NULL. */
 static int write_json(const struct verify_report *report, json_t *object, FILE *out)
 {
+    const struct backdated *backdated = &report->against->backdated;
     const bool is_whole = object != NULL && add_erased_json(&report->erased, object) &&
+        (backdated->count == 0 ||
+            json_object_set_new(object, "backdated", against_show_backdated_json(backdated)) ==
+                0) &&
         (report->against->count == 0 ||
             json_object_set_new(object, "against", against_show_json(report->against)) == 0);
     if (!is_whole) {
@@ -307,6 +315,8 @@ int verify_report_deliver(const struct verify_report *report, bool is_confirmed,
     }
     if (observer->take != NULL) {
         observer->take(observer->arg, report, is_confirmed);
+    } else if (is_confirmed && !against_show_backdated(report->against)) {
+        return STATUS_CORRUPT;
     }
     return status;
 }

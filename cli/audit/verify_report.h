@@ -42,6 +42,8 @@ struct verify_observer {
      * is_confirmed: the log agrees with all evidence. Only then what the nodes serve is compared.
      */
     void (*take)(void *arg, const struct verify_report *report, bool is_confirmed);
+    /* Gets each school's rebuilt tables of reports, before `take` gets the report. May be NULL. */
+    void (*use_tables)(void *arg, const struct against *against, struct rebuilt_tables tables);
     void *arg;
 
     /* The verification sets these. */
@@ -50,7 +52,8 @@ struct verify_observer {
     bool lacks_answers;    /* Its exit code is that of --must-compare. */
 };
 
-/* Prints the report, or the failure, and shows it to the observer. Returns as the next. */
+/* Prints the report, or the failure, and shows it to the observer. Returns as the next, or
+ * STATUS_CORRUPT: entries are backdated, and no observer takes the report to judge that. */
 int verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
     const struct verify_observer *observer);
 

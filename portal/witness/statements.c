@@ -2,6 +2,7 @@
  * So each statement is verified with a recorded key, and the portal keeps what it has once seen. */
 #include "base/time_units.h"
 #include "portal/witness/look_job.h"
+#include "proto/proof/witness_times.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <string.h>
@@ -234,7 +235,7 @@ static bool prove(struct look *look, const struct checkpoint *cosigned, enum wit
 static void count_cosignature(const struct look *look, json_t *witness, uint64_t size)
 {
     int64_t time = look_number(witness, "signedAt");
-    int64_t next = witness_school_seen(&look->kept, size + 1);
+    int64_t next = witness_times_seen(&look->kept, size + 1);
     json_t *days = json_object_get(witness, "days");
     time = next != 0 && next < time ? next : time;
     look_set(witness, "confirmedAt", time);

@@ -372,6 +372,19 @@ int signed_note_verify_any(
     return found ? STATUS_OK : error_set(err, STATUS_NOT_FOUND, "no known key has signed it");
 }
 
+int64_t signed_note_cosigned_at(const struct signed_note *note)
+{
+    uint64_t earliest = UINT64_MAX;
+    uint8_t raw[SIGNATURE_MAX];
+    struct signature_line line;
+    for (struct bytes rest = note->signatures; take_line(&rest, &line);) {
+        if (proof_unbase64(line.encoded, raw, sizeof raw) && get_u64_be(raw + ID_SIZE) < earliest) {
+            earliest = get_u64_be(raw + ID_SIZE);
+        }
+    }
+    return earliest <= INT64_MAX ? (int64_t)earliest : 0;
+}
+
 int signed_note_keep(
     const struct signed_note *note, const struct note_keys *keys, struct buffer *out)
 {

@@ -80,6 +80,9 @@ int signed_note_verify(const struct signed_note *note, const struct note_key *ke
 int signed_note_verify_any(
     const struct signed_note *note, const struct note_keys *keys, struct error *err);
 
+/* The earliest time that a witness's line states. It checks no signature. 0: there is none. */
+int64_t signed_note_cosigned_at(const struct signed_note *note);
+
 /* Appends the note to `out` with the signatures of these keys only, one for each. */
 int signed_note_keep(
     const struct signed_note *note, const struct note_keys *keys, struct buffer *out);

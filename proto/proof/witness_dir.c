@@ -5,6 +5,7 @@
 #include "base/time_text.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/proof_text.h"
+#include "proto/proof/witness_times.h"
 
 #include <assert.h>
 #include <dirent.h>
@@ -16,8 +17,6 @@
 
 enum {
     LINE_SIZE = 48, /* Two numbers. */
-    SEEN_MAX = 256 << 20,
-    SEEN_END = 4096, /* Most looks need only so many bytes at its end. */
     BLOCK_LEVEL = 12,
     BLOCK_SIZE = WITNESS_BLOCK * SHA256_SIZE,
 };
@@ -483,68 +482,6 @@ void witness_school_free(struct witness_school *kept)
     kept->case_count = 0;
 }
 
-/* Where the end of the file `seen` begins. It is mostly in the middle of a line. */
-static size_t seen_end(const struct witness_school *kept)
-{
-    size_t all = witness_file_size(kept->path, "seen");
-    return all > SEEN_END ? all - SEEN_END : 0;
-}
-
-/* Reads the lines after this offset. True: the lines before it cannot change *first. */
-static bool find_seen(
-    const struct witness_school *kept, size_t from, uint64_t entry, uint64_t *first)
-{
-    struct buffer text = {0};
-    (void)witness_file_read_at(kept->path, "seen", from, SEEN_MAX, &text, NULL);
-    struct bytes rest = buffer_bytes(&text);
-    uint64_t time = 0;
-    uint64_t size = 0;
-    bool is_certain = from == 0;
-    for (bool is_cut = from > 0; is_cut && rest.size > 0; rest.data++, rest.size--) {
-        is_cut = rest.data[0] != '\n';
-    }
-    *first = 0;
-    /* A smaller size follows an accepted alarm. The entry with this number is another one then. */
-    while (proof_take_number(&rest, ' ', &time) && proof_take_number(&rest, '\n', &size)) {
-        if (size < entry || *first == 0) {
-            *first = size < entry ? 0 : time;
-        }
-        is_certain = is_certain || size < entry;
-    }
-    buffer_deinit(&text);
-    return is_certain;
-}
-
-int64_t witness_school_seen(const struct witness_school *kept, uint64_t entry)
-{
-    uint64_t first;
-    if (!find_seen(kept, seen_end(kept), entry, &first)) {
-        (void)find_seen(kept, 0, entry, &first);
-    }
-    return first <= INT64_MAX ? (int64_t)first : 0;
-}
-
-static int add_seen(
-    const struct witness_school *kept, int64_t now, uint64_t size, struct error *err)
-{
-    struct buffer text = {0};
-    size_t from = seen_end(kept);
-    int status = witness_file_read_at(kept->path, "seen", from, SEEN_MAX, &text, err);
-    /* A crash may have left a part of a line. */
-    struct bytes lines = buffer_bytes(&text);
-    while (lines.size > 0 && lines.data[lines.size - 1] != '\n') {
-        lines.size--;
-    }
-    buffer_deinit(&text);
-    if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
-        return status;
-    }
-    char line[LINE_SIZE];
-    snprintf(line, sizeof line, "%" PRId64 " %" PRIu64 "\n", now, size);
-    return witness_file_extend(
-        kept->path, "seen", from + lines.size, bytes_of(line, strlen(line)), err);
-}
-
 static int file_checkpoint(const struct witness_school *kept, int64_t now, struct error *err)
 {
     char folder[WITNESS_PATH_SIZE];
@@ -588,7 +525,9 @@ int witness_school_hold(struct witness_school *kept, struct witness_copy *copy,
     if (!is_new) {
         return STATUS_OK;
     }
-    status = differs != 0 ? add_seen(kept, now, differs - 1, err) : STATUS_OK;
-    status = status != STATUS_OK ? status : add_seen(kept, now, kept->held.checkpoint.size, err);
+    const struct witness_time unchanged = {.time = now, .size = differs - 1};
+    const struct witness_time all = {.time = now, .size = kept->held.checkpoint.size};
+    status = differs != 0 ? witness_times_add(kept, unchanged, err) : STATUS_OK;
+    status = status != STATUS_OK ? status : witness_times_add(kept, all, err);
     return status != STATUS_OK ? status : file_checkpoint(kept, now, err);
 }

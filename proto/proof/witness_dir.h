@@ -6,6 +6,8 @@
  *                       block of WITNESS_BLOCK leaves. It only saves work, and may be missing
  *     recoveries        lines of "<epoch> <kept>"
  *     seen              lines of "<time> <size>": when it first held so many entries
+ *     current           lines of "<time> <size> <epoch>": when a majority of the nodes confirmed
+ *                       that there were no more entries. It may be missing
  *     behind            the time since which it is shown too few entries, if it is
  *     checkpoints/DATE  the last checkpoint of each day (UTC) on which the tree grew
  *     cases/N/alarm     the text of an alarm. N counts from 1
@@ -84,9 +86,6 @@ void witness_school_free(struct witness_school *kept);
 
 /* The alarm that is in force: of the open cases, the oldest with the gravest word. NULL: none. */
 const struct witness_case *witness_school_alarm(const struct witness_school *kept);
-
-/* When the witness first held the entry with this school_index. 0: it does not know. */
-int64_t witness_school_seen(const struct witness_school *kept, uint64_t entry);
 
 /* ---- for witness_look.c ---- */
 

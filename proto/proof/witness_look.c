@@ -1,5 +1,7 @@
 #include "proto/proof/witness_look.h"
 
+#include "proto/proof/witness_times.h"
+
 #include <inttypes.h>
 
 /* ---- fetching ---- */
@@ -137,7 +139,7 @@ static int raise_alarm(const struct witness_look *look, struct witness_school *k
         .entry = finding->comparison.entry,
         .differing = finding->comparison.differing,
         .held = kept->held.checkpoint.size,
-        .seen = witness_school_seen(kept, finding->comparison.entry),
+        .seen = witness_times_seen(kept, finding->comparison.entry),
         .raised = look->now,
         .shown = shown->checkpoint};
     int status = witness_school_open_case(kept, &alarm, shown, err);

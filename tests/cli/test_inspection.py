@@ -22,13 +22,14 @@ from witnesses import Witness, await_proofs, endpoints_of, forge  # noqa: E402
 from zhurnal.v1 import erasure_pb2  # noqa: E402
 
 MANUAL = (ROOT / "docs/ru/inspector.md").read_text(encoding="utf-8")
-INSTALL, COMMAND = re.findall(r"(?m)^    (\S.*)", MANUAL)
+INSTALL, COMMAND, _ = re.findall(r"(?m)^    (\S.*)", MANUAL)
 # For each conclusion: the exit code, and the words by which the manual knows it.
 CONCLUSIONS = {
     "first": (0, "Сегодня расхождений нет"),
     "same": (0, "Расхождений нет"),
     "incomplete": (3, "Проверка неполная"),
     "failed": (3, "Проверка не состоялась и ничего не доказывает"),
+    "backdated": (1, "ЗАПИСИ ВНЕСЕНЫ ЗАДНИМ ЧИСЛОМ"),
     "lost": (1, "Часть прежних записей пропала или заменена"),
     "behind": (1, "ЗАПИСИ ПРОПАЛИ"),
     "changed": (1, "ЖУРНАЛ ПЕРЕПИСАН"),
@@ -480,7 +481,7 @@ def main():
             wrong_directories(story, other_commands(story))
             for step in (new_school, two_at_once, the_timer, nodes_away, forgeries, recoveries, texts, by_root):
                 step(story)
-    count.expect("each conclusion was met, and the manual explains it", concluded == set(CONCLUSIONS)
+    count.expect("each conclusion was met, and the manual explains it", concluded == set(CONCLUSIONS) - {"backdated"}  # See test_backdated.py.
                  and all(f"«{words}»" in MANUAL for _, words in CONCLUSIONS.values()) and "apt install" in INSTALL)
     return count.end()
 

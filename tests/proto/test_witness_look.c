@@ -1,6 +1,7 @@
 /* A witness and its directory, against a node that shows whatever a test wants. */
 #include "proto/proof/merkle.h"
 #include "proto/proof/witness_look.h"
+#include "proto/proof/witness_times.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -190,8 +191,8 @@ static void it_names_the_first_changed_entry(void **state)
 
     assert_true(accept_alarm(f));
     assert_int_equal(cosigned_at(f), f->look.now);
-    assert_int_equal(witness_school_seen(&f->kept, 11), START + 2 * MINUTE);
-    assert_int_equal(witness_school_seen(&f->kept, 12), f->look.now);
+    assert_int_equal(witness_times_seen(&f->kept, 11), START + 2 * MINUTE);
+    assert_int_equal(witness_times_seen(&f->kept, 12), f->look.now);
     look(f, WITNESS_SAME, 0);
     assert_true(f->kept.case_count == 1 && f->kept.held.checkpoint.size == 23);
 }
@@ -377,7 +378,7 @@ static void a_look_reads_only_the_end_of_a_long_history(void **state)
         assert_in_range(f->kept.held.leaves.size / SHA256_SIZE, 1, WITNESS_BLOCK + news[i]);
         assert_whole(f);
     }
-    assert_int_equal(witness_school_seen(&f->kept, f->size), f->look.now);
+    assert_int_equal(witness_times_seen(&f->kept, f->size), f->look.now);
 }
 
 static void it_names_a_changed_entry_of_an_old_block(void **state)
@@ -454,10 +455,10 @@ static void it_knows_when_it_saw_each_entry_after_many_looks(void **state)
     write_entries(f, 1);
     look(f, WITNESS_SAME, 0);
     for (int i = 1; i <= LOOKS; i++) {
-        assert_int_equal(witness_school_seen(&f->kept, (uint64_t)i), START - LOOKS + i);
+        assert_int_equal(witness_times_seen(&f->kept, (uint64_t)i), START - LOOKS + i);
     }
-    assert_int_equal(witness_school_seen(&f->kept, f->size), f->look.now);
-    assert_int_equal(witness_school_seen(&f->kept, f->size + 1), 0);
+    assert_int_equal(witness_times_seen(&f->kept, f->size), f->look.now);
+    assert_int_equal(witness_times_seen(&f->kept, f->size + 1), 0);
     buffer_deinit(&lines);
 }
 

@@ -399,6 +399,10 @@ static void compare_school(struct asking *a)
         }
     }
     progress_end(&progress);
+    if (a->has_tables && comparison->use_tables != NULL) {
+        comparison->use_tables((struct rebuilt_tables){&comparison->rebuild, a->school,
+            comparison->outcome.scope == COMPARE_SAMPLE ? &a->sample : NULL});
+    }
     rebuild_drop_tables(&comparison->rebuild, a->school);
 }
 

@@ -228,3 +228,25 @@ int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
               err, status, "not enough disk space for the report tables: 1 GiB must stay free")
         : status;
 }
+
+/* ---- reports ---- */
+
+int rebuild_run_report(struct rebuilt_tables tables, const struct query *query, struct arena *arena,
+    struct query_answer *answer, struct error *err)
+{
+    char path[DIRECTORY_PATH_SIZE];
+    struct rebuild_view view;
+    struct source source;
+    if (!rebuild_begin_view(tables.rebuild, &view)) {
+        *err = tables.rebuild->failure;
+        return err->status;
+    }
+    source_init(&source, &view.reader, tables.school, 0, arena);
+    int status = fill_tables(&view, tables.school, tables.sample, path, err);
+    status = status == STATUS_OK ? query_run(path, query, &source, answer, err) : status;
+    if (status == STATUS_OK && (status = source_status(&source)) != STATUS_OK) {
+        (void)error_set(err, status, "%s", status_text(status));
+    }
+    rebuild_end_view(&view);
+    return status;
+}

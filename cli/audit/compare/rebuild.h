@@ -10,6 +10,7 @@
 #define CLI_AUDIT_COMPARE_REBUILD_H
 
 #include "cli/client/records.h"
+#include "journal/reports/query.h"
 #include "journal/reports/sample.h"
 #include "journal/row_piece.h"
 #include "journal/verifier.h"
@@ -85,5 +86,14 @@ void rebuild_fill_ahead(struct rebuild *rebuild, uint64_t school, const struct s
 void rebuild_wait(struct rebuild *rebuild);
 /* Deletes a school's tables of reports, so that those of only two schools take room. */
 void rebuild_drop_tables(struct rebuild *rebuild, uint64_t school);
+
+struct rebuilt_tables {
+    struct rebuild *rebuild;
+    uint64_t school;
+    const struct sample *sample; /* NULL: they are whole. */
+};
+/* Runs a report on them as a node would. The answer is in the arena. Returns a status. */
+int rebuild_run_report(struct rebuilt_tables tables, const struct query *query, struct arena *arena,
+    struct query_answer *answer, struct error *err);
 
 #endif

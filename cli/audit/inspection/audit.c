@@ -4,9 +4,14 @@
 #include "base/file.h"
 #include "base/memory_text.h"
 #include "base/time_text.h"
+#include "cli/audit/against_show.h"
+#include "cli/audit/inspection/dates.h"
 #include "cli/audit/inspection/lines.h"
 #include "cli/audit/inspection/page.h"
 #include "cli/audit/inspection/past.h"
+#include "cli/audit/inspection/sheet_lines.h"
+#include "cli/audit/inspection/sheets.h"
+#include "cli/audit/inspection/signed_results.h"
 #include "cli/audit/verify.h"
 #include "cli/common/json_out.h"
 #include "cli/common/owner.h"
@@ -27,6 +32,7 @@ static const struct {
     [CONCLUSION_FIRST] = {"first", EXIT_OK},
     [CONCLUSION_INCOMPLETE] = {"incomplete", EXIT_UNREACHABLE},
     [CONCLUSION_FAILED] = {"failed", EXIT_REFUSED},
+    [CONCLUSION_BACKDATED] = {"backdated", EXIT_REFUSED},
     [CONCLUSION_LOST] = {"lost", EXIT_REFUSED},
     [CONCLUSION_BEHIND] = {"behind", EXIT_REFUSED},
     [CONCLUSION_CHANGED] = {"changed", EXIT_REFUSED},
@@ -39,7 +45,7 @@ static struct {
     char folder[DIRECTORY_PATH_SIZE], past[DIRECTORY_PATH_SIZE], page[DIRECTORY_PATH_SIZE];
     struct verify_observer observer;
     struct inspection found;
-    struct memory_text messages, reports, text, finding;
+    struct memory_text messages, reports, text, full, finding;
     bool lacks_memory;
 } job;
 
@@ -111,6 +117,19 @@ static int take_directory(const char *dir, struct file_lock *lock)
 
 /* ---- the nodes ---- */
 
+/* It comes before all reading, so the verification has each entry that existed at that time. */
+static void find_current_time(struct cli_session *session)
+{
+    struct inspection *found = &job.found;
+    const struct identity *own = tls_context_identity(session->tls);
+    for (unsigned i = 0; i < found->endpoint_count && found->current.own_s == 0; i++) {
+        if (found->endpoints[i].node != 0) {
+            found->current =
+                current_time_ask(session, i, own->school_count > 0 ? own->schools[0] : 0);
+        }
+    }
+}
+
 /* A node that is away must not keep the others from being verified. */
 static void find_nodes(struct cli_session *session)
 {
@@ -144,6 +163,16 @@ static void find_nodes(struct cli_session *session)
 
 /* ---- verifying ---- */
 
+static void use_tables(void *arg, const struct against *against, struct rebuilt_tables tables)
+{
+    struct inspected_school *school = past_add_school(&job.found, tables.school);
+    (void)arg;
+    job.lacks_memory |= school == NULL;
+    if (school != NULL) {
+        signed_results_find(against, tables, job.found.hides_names, school);
+    }
+}
+
 static void take_report(void *arg, const struct verify_report *report, bool is_confirmed)
 {
     struct inspection *found = &job.found;
@@ -151,6 +180,7 @@ static void take_report(void *arg, const struct verify_report *report, bool is_c
     found->is_of_whole_log = report->tree == NULL;
     if (is_confirmed) {
         job.lacks_memory |= verify_report_write(report, false, job.reports.out) != STATUS_OK;
+        job.lacks_memory |= dates_note(report->against, found) != STATUS_OK;
     }
     if (is_confirmed && found->is_of_whole_log && report->comparison->scope != COMPARE_NONE) {
         const struct bytes differences = buffer_bytes(&report->comparison->differences);
@@ -164,26 +194,6 @@ static void take_report(void *arg, const struct verify_report *report, bool is_c
     job.lacks_memory |= past_note(job.past, report, found) != STATUS_OK;
 }
 
-static enum witness_word gravest_word(void)
-{
-    enum witness_word word = job.found.other_word;
-    for (size_t i = 0; i < job.found.school_count; i++) {
-        word = job.found.schools[i].word > word ? job.found.schools[i].word : word;
-    }
-    return word;
-}
-
-static bool has_past_of_a_school(void)
-{
-    for (size_t i = 0; i < job.found.school_count; i++) {
-        const struct inspected_school *school = &job.found.schools[i];
-        if (school->is_verified && school->held > 0 && school->school != 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool has_heard_all(void)
 {
     return job.found.silent_count == 0 && job.found.heard.count >= job.found.heard.members;
@@ -193,6 +203,9 @@ static bool has_heard_all(void)
 static bool is_any_behind(void)
 {
     bool is_behind = job.found.other_word == WITNESS_BEHIND;
+    for (size_t i = 0; i < job.found.sheet_count; i++) {
+        is_behind |= job.found.sheets[i].word == WITNESS_BEHIND;
+    }
     for (size_t i = 0; i < job.found.school_count; i++) {
         is_behind |= job.found.schools[i].word == WITNESS_BEHIND;
     }
@@ -203,7 +216,9 @@ static bool is_any_behind(void)
 static enum conclusion conclude(int code)
 {
     const struct verify_observer *observer = &job.observer;
-    const enum witness_word word = gravest_word();
+    const enum witness_word of_past = past_word(&job.found);
+    const enum witness_word of_sheets = sheets_word(&job.found);
+    const enum witness_word word = of_past > of_sheets ? of_past : of_sheets;
     if (word == WITNESS_CHANGED) {
         return CONCLUSION_CHANGED;
     }
@@ -219,6 +234,9 @@ static enum conclusion conclude(int code)
     if (word == WITNESS_LOST) {
         return CONCLUSION_LOST;
     }
+    if (backdated_count(&job.found.backdated, true) > 0) {
+        return CONCLUSION_BACKDATED;
+    }
     if ((code != EXIT_OK && !observer->lacks_answers) || job.lacks_memory) {
         return CONCLUSION_FAILED;
     }
@@ -226,24 +244,26 @@ static enum conclusion conclude(int code)
         job.found.silent_count > 0 || (!has_heard_all() && !observer->skips_comparison)) {
         return CONCLUSION_INCOMPLETE;
     }
-    return has_past_of_a_school() ? CONCLUSION_SAME : CONCLUSION_FIRST;
+    return past_has_a_school(&job.found) || sheet_lines_has_match(&job.found) ? CONCLUSION_SAME
+                                                                              : CONCLUSION_FIRST;
 }
 
 /* An incomplete run adds its entries too. Otherwise a forger could keep one node away, and nothing
- * would ever be kept. */
+ * would ever be kept. Backdated entries and a sheet that was cut leave the earlier hashes true. */
 static void keep_evidence(void)
 {
     struct inspection *found = &job.found;
     struct error err;
-    const bool is_accepted = found->conclusion == CONCLUSION_LOST && job.accepts;
-    if (job.lacks_memory || (found->conclusion > CONCLUSION_INCOMPLETE && !is_accepted)) {
+    const bool may_go_on = found->conclusion == CONCLUSION_BACKDATED ||
+        (found->conclusion == CONCLUSION_LOST && (job.accepts || past_word(found) == WITNESS_SAME));
+    if (job.lacks_memory || (found->conclusion > CONCLUSION_INCOMPLETE && !may_go_on)) {
         return;
     }
     found->is_kept = past_keep(job.past, found, &err) == STATUS_OK;
     if (!found->is_kept) {
         say("%s", err.text);
         found->cannot_keep = true;
-        found->conclusion = is_accepted ? CONCLUSION_LOST : CONCLUSION_FAILED;
+        found->conclusion = may_go_on ? found->conclusion : CONCLUSION_FAILED;
     }
 }
 
@@ -255,14 +275,18 @@ static int inspect(void)
     job.observer = (struct verify_observer){.schools = &job.found.names,
         .past = job.past,
         .prints_nothing = !job.prints_report,
-        .take = take_report};
+        .take = take_report,
+        .use_tables = use_tables};
+    job.found.past = job.past;
     if (!job.found.names.has_zone) {
         past_read_zone(job.folder, &job.found.names);
     } else if (past_keep_zone(job.folder, job.found.names.zone_minutes, &err) != STATUS_OK) {
         say("warning: %s", err.text);
     }
     if (past_read_findings(job.folder, &job.found, &err) != STATUS_OK ||
-        past_read(job.past, verify_evidence(), &job.found, &err) != STATUS_OK) {
+        dates_read(job.folder, &job.found, &err) != STATUS_OK ||
+        past_read(job.past, verify_evidence(), &job.found, &err) != STATUS_OK ||
+        sheets_read_kept(job.folder, verify_evidence(), &job.found, &err) != STATUS_OK) {
         say("the evidence of earlier runs cannot be read");
         code = say_error(&err);
     } else if (job.found.heard.count > 0) {
@@ -324,7 +348,8 @@ static bool file_text(const char *ending, struct memory_text *draft)
 static bool remember_finding(void)
 {
     struct error err;
-    if (job.found.conclusion < CONCLUSION_LOST || job.found.is_kept) {
+    const bool is_accepted = job.found.is_kept && past_word(&job.found) == WITNESS_LOST;
+    if (job.found.conclusion < CONCLUSION_BACKDATED || is_accepted) {
         return true;
     }
     inspection_page_write_finding(&job.found, job.finding.out);
@@ -335,24 +360,46 @@ static bool remember_finding(void)
     return true;
 }
 
+/* Call it after the page and its finding are on the disk: later runs will not repeat these. */
+static bool remember_reported(void)
+{
+    struct error err;
+    const bool has_dates = job.found.is_kept && job.found.conclusion != CONCLUSION_LOST;
+    if (sheets_keep(job.folder, &job.found, &err) != STATUS_OK ||
+        (has_dates && dates_keep(job.folder, &job.found, &err) != STATUS_OK)) {
+        say("%s", err.text);
+        return false;
+    }
+    return true;
+}
+
 static int print_json(bool is_filed)
 {
+    const struct current_time current = job.found.current;
     json_t *schools = json_array();
     for (size_t i = 0; i < job.found.school_count; i++) {
         const struct inspected_school *school = &job.found.schools[i];
         if (school->is_verified) {
             (void)json_array_append_new(schools,
-                json_pack("{sI sI sI ss* so* so*}", "school", (json_int_t)school->school, "entries",
-                    (json_int_t)school->shown.checkpoint.size, "held", (json_int_t)school->held,
-                    "result", school->held > 0 ? witness_word_text(school->word) : NULL, "since_s",
+                json_pack("{sI sI sI ss* so* so* so*}", "school", (json_int_t)school->school,
+                    "entries", (json_int_t)school->shown.checkpoint.size, "held",
+                    (json_int_t)school->held, "result",
+                    school->held > 0 ? witness_word_text(school->word) : NULL, "since_s",
                     school->last_s != 0 ? json_integer(school->last_s) : NULL, "entry",
-                    school->entry != 0 ? json_integer((json_int_t)school->entry) : NULL));
+                    school->entry != 0 ? json_integer((json_int_t)school->entry) : NULL,
+                    "signed_changes",
+                    school->has_changes
+                        ? json_integer((json_int_t)lines_count(buffer_bytes(&school->changes)))
+                        : NULL));
         }
     }
-    return json_out_print(json_pack("{ss so sb so sI}", "conclusion",
-        conclusions[job.found.conclusion].key, "page", json_out_text(is_filed ? job.page : NULL),
-        "kept", job.found.is_kept, "schools", schools, "earlier_findings",
-        (json_int_t)lines_count(buffer_bytes(&job.found.earlier))));
+    return json_out_print(
+        json_pack("{ss so sb so sI so so so*}", "conclusion", conclusions[job.found.conclusion].key,
+            "page", json_out_text(is_filed ? job.page : NULL), "kept", job.found.is_kept, "schools",
+            schools, "earlier_findings", (json_int_t)lines_count(buffer_bytes(&job.found.earlier)),
+            "sheets", sheets_json(&job.found), "backdated",
+            against_show_backdated_json(&job.found.backdated), "clock_ahead_s",
+            current.own_s != 0 ? json_integer(current.own_s - current.cluster_s) : NULL));
 }
 
 /* The page is shown also if it cannot be filed. False: it has said what is wrong. */
@@ -361,9 +408,11 @@ static bool hand_over(const struct context *context)
     say_also_to(NULL);
     job.found.has_messages = text_so_far(&job.messages).size > 0;
     choose_name();
-    job.lacks_memory |= !inspection_page_write(&job.found, job.text.out);
+    job.lacks_memory |= !inspection_page_write(&job.found, job.text.out, job.full.out);
     bool is_done = remember_finding();
     const bool is_filed = file_text(INSPECTION_PAGE, &job.text);
+    is_done = file_text(INSPECTION_FULL, &job.full) && is_done;
+    is_done = is_done && is_filed && remember_reported();
     is_done = file_text(INSPECTION_REPORT, &job.reports) && is_done;
     is_done = file_text(INSPECTION_MESSAGES, &job.messages) && is_done;
     if (job.prints_report) {
@@ -401,14 +450,16 @@ static int prepare(const struct context *context, const char *dir, struct file_l
             identity_kind_text(own->kind), own->name);
         code = EXIT_WRONG_USE;
     }
+    job.found.now_s = time(NULL);
+    code = code == EXIT_OK ? sheets_read_given(&session, dir, &job.found) : code;
     code = code == EXIT_OK ? take_directory(dir, lock) : code;
     if (code == EXIT_OK) {
         (void)snprintf(job.found.by, sizeof job.found.by, "%s",
             verify_named_by() != NULL ? verify_named_by() : own->name);
         job.found.hides_names = verify_hides_names();
-        job.found.now_s = time(NULL);
         say_also_to(job.messages.out);
         find_nodes(&session);
+        find_current_time(&session);
     }
     session_close(&session);
     return code;
@@ -423,7 +474,8 @@ static int run(const struct context *context, int argc, char **argv)
     }
     int code = EXIT_REFUSED;
     if (!memory_text_open(&job.messages) || !memory_text_open(&job.reports) ||
-        !memory_text_open(&job.text) || !memory_text_open(&job.finding)) {
+        !memory_text_open(&job.text) || !memory_text_open(&job.full) ||
+        !memory_text_open(&job.finding)) {
         say("out of memory");
     } else if ((code = prepare(context, argv[0], &lock)) == EXIT_OK) {
         code = inspect();
@@ -432,11 +484,15 @@ static int run(const struct context *context, int argc, char **argv)
     lock_release(&lock);
     evidence_free(verify_evidence());
     past_free(&job.found);
+    sheets_free(&job.found);
+    backdated_free(&job.found.backdated);
+    buffer_deinit(&job.found.reported);
     school_names_free(&job.found.names);
     buffer_deinit(&job.found.comparison.differences);
     free(memory_text_close(&job.messages));
     free(memory_text_close(&job.reports));
     free(memory_text_close(&job.text));
+    free(memory_text_close(&job.full));
     free(memory_text_close(&job.finding));
     return code;
 }
@@ -444,6 +500,8 @@ static int run(const struct context *context, int argc, char **argv)
 static const struct option_row options[] = {
     {"accept", .flag = &job.accepts},
     {"report", .flag = &job.prints_report},
+    {"sheet", .take = sheets_take_source},
+    {"received", .take = sheets_take_day},
     {0},
 };
 
@@ -451,6 +509,7 @@ const struct command audit_command = {
     .name = "audit",
     .summary = "verifies the journal, and compares it with the last audit",
     .help = "zhurnalctl audit DIR [--by NAME] [--accept] [--report]\n"
+            "                 [--sheet FILE --received DAY]...\n"
             "    Verifies the journals of all schools that your certificate may read,\n"
             "    compares them with the previous audit, and prints a one-page summary in\n"
             "    Russian. Nodes that do not answer are listed in the summary, and the others\n"
@@ -467,6 +526,10 @@ const struct command audit_command = {
             "    journal, does not update the saved hashes in DIR/audit/past. Every later\n"
             "    summary mentions the difference.\n"
             "\n"
+            "    The summary also lists entries that are dated before an audit at which they\n"
+            "    did not exist yet, and the changes of signed results since the last audit.\n"
+            "    Backdated entries are reported once, and the saved hashes are updated.\n"
+            "\n"
             "    Exits with code 0 if nothing differs, 1 after a difference or a failure, and\n"
             "    3 if not everything was verified or another audit is using DIR.\n"
             "  --by NAME  The auditor's name for the summary (default: the name in the\n"
@@ -477,7 +540,14 @@ const struct command audit_command = {
             "             audits is kept, later summaries mention the loss, and this run\n"
             "             still exits with code 1.\n"
             "  --report   Prints the report of \"verify\", and saves the Russian summary\n"
-            "             without printing it.\n",
+            "             without printing it.\n"
+            "  --sheet FILE\n"
+            "             Adds a printout that has left the school to the evidence, so that\n"
+            "             even a first audit has a past. Give its HTML file, a file with the\n"
+            "             text of its QR code, that text itself, or - for standard input. A\n"
+            "             file in DIR is refused, because the administrator has made DIR.\n"
+            "  --received DAY\n"
+            "             The day on which that printout left the school: 30.10.2026.\n",
     .options = options,
     .shared = verify_options,
     .has_home = true,

@@ -3,118 +3,29 @@
 #include "cli/audit/inspection/found.h"
 
 #include "base/time_units.h"
+#include "cli/audit/inspection/dates.h"
+#include "cli/audit/inspection/entry_lines.h"
 #include "cli/audit/inspection/lines.h"
+#include "cli/audit/inspection/sheet_lines.h"
 #include "journal/entry/entry.h"
-#include "journal/rules/event_table.h"
-#include "proto/codec/values.h"
-#include <zhurnal/v1/journal.pb-c.h>
 
 #include <inttypes.h>
 
-enum { EVENTS_SHOWN = 50, DIFFERENCES_SHOWN = 10, ARENA_LIMIT = 64 << 20 };
-
-static void write_person(const char *before, const char *name, uint64_t person, FILE *out)
-{
-    lines_text(before, name, out);
-    if (name[0] == '\0' && person != 0) {
-        (void)fprintf(out, "%sчеловек № %" PRIu64, before, person);
-    }
-}
-
-static const char *event_in_words(uint32_t kind)
-{
-    const struct event_row *row = event_table_find(kind);
-    return row != NULL ? row->russian : "Прочие данные";
-}
+enum { DIFFERENCES_SHOWN = 10 };
 
 /* ---- an entry that is not what it was ---- */
-
-struct naming {
-    struct cli_session *session; /* NULL: persons get only their numbers. */
-    uint64_t school;
-    const char *before; /* The next person. */
-};
-
-static void write_named(struct naming *naming, uint64_t person, FILE *out)
-{
-    Zhurnal__V1__GetPersonRequest request = ZHURNAL__V1__GET_PERSON_REQUEST__INIT;
-    struct rpc_answer answer = {0};
-    char name[WORDS_NAME_SIZE] = "";
-    request.school = naming->school;
-    request.person = person;
-    if (naming->session != NULL &&
-        session_call(naming->session, &request.base, &answer) == GRPC_OK) {
-        const Zhurnal__V1__Person *told = values_message(answer.message, "person");
-        if (told != NULL && told->surname[0] != '\0') {
-            (void)snprintf(name, sizeof name, "%s%s%s", told->surname,
-                told->given_name[0] != '\0' ? " " : "", told->given_name);
-        }
-    }
-    rpc_answer_deinit(&answer);
-    write_person(naming->before, words_cut(name), person, out);
-    naming->before = ", ";
-}
-
-/* Writes the persons and the marks in all fields of a message, so a new event needs no code here.
- * The decoder has limited the depth. NOLINTNEXTLINE(misc-no-recursion) */
-static void write_fields(struct naming *naming, const ProtobufCMessage *message, FILE *out)
-{
-    char mark[WORDS_SIZE];
-    if (message->descriptor == &zhurnal__v1__mark__descriptor) {
-        lines_text(" – ", words_mark((const void *)message, mark), out);
-    }
-    for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
-        const ProtobufCFieldDescriptor *field = &message->descriptor->fields[i];
-        const struct values values = values_of(message, field);
-        const bool is_person = field->type == PROTOBUF_C_TYPE_FIXED64 &&
-            (strcmp(field->name, "pupil") == 0 || strcmp(field->name, "pupils") == 0 ||
-                strcmp(field->name, "person") == 0);
-        for (size_t k = 0; k < values.count; k++) {
-            if (field->type == PROTOBUF_C_TYPE_MESSAGE) {
-                write_fields(naming, values_pointer(values, k), out);
-            } else if (is_person && values_number(values, k) != 0) {
-                write_named(naming, values_number(values, k), out);
-            }
-        }
-    }
-}
-
-static void write_events(const struct inspection *in, const Zhurnal__V1__Draft *draft, FILE *out)
-{
-    struct cli_session session;
-    char day[WORDS_SIZE];
-    const bool is_open = !in->hides_names && session_open(&session, &in->answering) == EXIT_OK;
-    for (size_t i = 0; i < draft->n_events && i < EVENTS_SHOWN; i++) {
-        const Zhurnal__V1__Event *event = draft->events[i];
-        (void)fprintf(out, "  " DASH "%s", event_in_words(event->kind_case));
-        lines_text(" за ", event->day != 0 ? words_date(event->day, day) : "", out);
-        write_fields(
-            &(struct naming){is_open ? &session : NULL, draft->school, ": "}, &event->base, out);
-        (void)fputs(".\n", out);
-    }
-    if (draft->n_events > EVENTS_SHOWN) {
-        (void)fprintf(
-            out, "  " DASH "Остальное (%zu) не показано.\n", draft->n_events - EVENTS_SHOWN);
-    }
-    if (is_open) {
-        session_close(&session);
-    }
-}
 
 static void write_entry(
     const struct inspection *in, const struct inspected_school *school, FILE *out)
 {
-    struct arena arena;
-    struct entry entry;
     char time[LOCAL_TIME_SIZE];
-    arena_init(&arena, ARENA_LIMIT);
-    if (entry_decode(buffer_bytes(&school->payload), &arena, &entry) == STATUS_OK) {
-        (void)fprintf(out,
-            " " HANG "Теперь на её месте стоит запись журнала № %" PRIu64 ", помеченная %s:\n",
-            school->index, lines_time(in, entry.recorded_at_ms / MS_IN_S, time));
-        write_events(in, entry.draft, out);
-    }
-    arena_reset(&arena);
+    struct entry_lines lines = {.inspection = in};
+    const struct bytes payload = buffer_bytes(&school->payload);
+    (void)fprintf(out,
+        " " HANG "Теперь на её месте стоит запись журнала № %" PRIu64 ", помеченная %s:\n",
+        school->index, lines_time(in, entry_recorded_at(payload) / MS_IN_S, time));
+    entry_lines_write(&lines, payload, out);
+    entry_lines_close(&lines);
 }
 
 static void write_other_past(
@@ -199,8 +110,8 @@ static void write_difference(const struct inspection *in, const struct differenc
     lines_text(", ", d->subject_name, out);
     lines_text(", ", d->period_name, out);
     lines_text(", ", place->day != 0 && place->period == 0 ? words_date(place->day, day) : "", out);
-    write_person(", ", d->pupil_name, place->pupil, out);
-    (void)fprintf(out, ". %s", event_in_words(place->event_kind));
+    entry_lines_write_person(", ", d->pupil_name, place->pupil, out);
+    (void)fprintf(out, ". %s", entry_lines_event_name(place->event_kind));
     if (place->entry != 0) {
         (void)fprintf(out, ", запись журнала № %" PRIu64, place->entry);
     }
@@ -237,7 +148,7 @@ static void write_comparison(const struct inspection *in, FILE *out)
 
 /* ---- the whole ---- */
 
-void found_write(const struct inspection *inspection, FILE *out)
+bool found_write(const struct inspection *inspection, size_t most, FILE *out)
 {
     (void)fputs("\nЧТО НАЙДЕНО\n", out);
     const long begin = ftell(out);
@@ -246,6 +157,8 @@ void found_write(const struct inspection *inspection, FILE *out)
             write_other_past(inspection, &inspection->schools[i], out);
         }
     }
+    sheet_lines_found(inspection, out);
+    const bool has_more = dates_write_found(inspection, most, out);
     if (inspection->other_word != WITNESS_SAME) {
         lines_item(out, "Журнал не совпадает с тем, что названо в --against.");
     }
@@ -265,4 +178,5 @@ void found_write(const struct inspection *inspection, FILE *out)
     if (ftell(out) == begin) {
         lines_item(out, "Что именно случилось, скажет специалист по сообщениям программы.");
     }
+    return has_more;
 }

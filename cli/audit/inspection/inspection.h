@@ -2,6 +2,7 @@
 #ifndef CLI_AUDIT_INSPECTION_INSPECTION_H
 #define CLI_AUDIT_INSPECTION_INSPECTION_H
 
+#include "cli/audit/current_time.h"
 #include "cli/audit/verify_report.h"
 
 enum conclusion {
@@ -9,7 +10,8 @@ enum conclusion {
     CONCLUSION_FIRST,      /* Nothing differs, and there was no past. */
     CONCLUSION_INCOMPLETE, /* Nothing differs, but a node was not heard or not compared. */
     CONCLUSION_FAILED,     /* The verification has not come to its end. */
-    CONCLUSION_LOST,       /* From here on the run has found a difference. */
+    CONCLUSION_BACKDATED,  /* From here on the run has found a difference. */
+    CONCLUSION_LOST,
     CONCLUSION_BEHIND,
     CONCLUSION_CHANGED,
     CONCLUSION_WRONG_LOG,
@@ -23,8 +25,9 @@ struct inspected_school {
 
     /* What earlier runs have kept. */
     uint64_t held;
-    int64_t first_s, last_s; /* The first and the last run that kept its entries. */
-    int64_t accepted_s;      /* When a loss was accepted last. */
+    int64_t first_s, last_s;    /* The first and the last run that kept its entries. */
+    int64_t accepted_s;         /* When a loss was accepted last. */
+    struct witness_time listed; /* The changes of signed results were listed up to there. */
 
     /* What this run has seen. */
     bool is_verified;
@@ -35,6 +38,26 @@ struct inspected_school {
     uint64_t index; /* In the log, of the entry that stands in its place. 0: none does. */
     struct buffer payload;     /* Of that entry. */
     struct witness_copy shown; /* Its note is empty. */
+    bool has_changes;          /* They were computed. There may be none. */
+    struct buffer changes;     /* A line of the page for each change of a signed result. */
+};
+
+enum { SHEET_NAME_SIZE = 64 };
+
+/* The checkpoint of a printout. */
+struct inspected_sheet {
+    char name[SHEET_NAME_SIZE]; /* Of its file. */
+    struct checkpoint checkpoint;
+    struct buffer note;
+    uint32_t received_day;
+    int64_t added_s;
+    bool is_new;  /* The command line names it. */
+    bool was_cut; /* An earlier run has reported that a recovery has cut it. */
+
+    bool is_compared;
+    enum witness_word word;
+    uint64_t shown_size; /* So many entries its school has now. */
+    int64_t last_s;      /* The time of the entry with which it ends. */
 };
 
 struct inspected_node {
@@ -47,6 +70,7 @@ enum { INSPECTION_NAME_SIZE = 32, INSPECTION_BY_SIZE = 1024 };
 /* The ends of the names of a run's files. */
 #define INSPECTION_PAGE     ".txt"
 #define INSPECTION_REPORT   ".verify.txt"
+#define INSPECTION_FULL     ".full.txt"
 #define INSPECTION_MESSAGES ".messages.txt"
 
 /* The file with a line for each run that has found a difference. */
@@ -62,6 +86,13 @@ struct inspection {
     struct school_names names;
     struct inspected_school *schools;
     size_t school_count, school_room;
+    const char *past; /* The `file` of what earlier runs have kept. */
+    struct inspected_sheet *sheets;
+    size_t sheet_count, sheet_room;
+
+    struct current_time current;
+    struct buffer reported;     /* See dates.h. */
+    struct backdated backdated; /* Only what no earlier run has reported. */
 
     struct inspected_node endpoints[ENDPOINTS_MAX];
     size_t endpoint_count, silent_count;

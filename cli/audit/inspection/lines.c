@@ -32,6 +32,25 @@ void lines_text(const char *before, const char *text, FILE *out)
     }
 }
 
+bool lines_is_listed(const struct inspection *inspection, uint64_t school)
+{
+    for (size_t i = 0; i < inspection->names.count; i++) {
+        if (inspection->names.at[i]->school == school) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool lines_more(const struct inspection *inspection, size_t count, size_t most, FILE *out)
+{
+    if (count > most) {
+        lines_item(out, "Здесь показано %zu из %zu. Все – в файле %s" INSPECTION_FULL ".", most,
+            count, inspection->name);
+    }
+    return count > most;
+}
+
 const char *lines_time(
     const struct inspection *inspection, int64_t time_s, char text[LOCAL_TIME_SIZE])
 {

@@ -14,6 +14,10 @@ void lines_item(FILE *out, const char *format, ...) __attribute__((format(printf
 void lines_begin_school(const struct inspection *inspection, uint64_t school, FILE *out);
 /* For a text from people or nodes. Writes nothing if it is empty. */
 void lines_text(const char *before, const char *text, FILE *out);
+/* Whether a node has named this school. */
+bool lines_is_listed(const struct inspection *inspection, uint64_t school);
+/* Ends a list of `count` items. True: it has more than `most`, and this has said where they are. */
+bool lines_more(const struct inspection *inspection, size_t count, size_t most, FILE *out);
 /* time_s may be 0. */
 const char *lines_time(
     const struct inspection *inspection, int64_t time_s, char text[LOCAL_TIME_SIZE]);

@@ -1,14 +1,19 @@
 #include "cli/audit/inspection/page.h"
 
 #include "base/memory_text.h"
+#include "cli/audit/inspection/dates.h"
 #include "cli/audit/inspection/found.h"
 #include "cli/audit/inspection/lines.h"
+#include "cli/audit/inspection/past.h"
+#include "cli/audit/inspection/sheet_lines.h"
+#include "cli/audit/inspection/sheets.h"
+#include "cli/audit/inspection/signed_results.h"
 #include "cli/common/text.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-enum { FINDINGS_SHOWN = 10 };
+enum { FINDINGS_SHOWN = 10, ITEMS_SHOWN = 10 };
 
 #define TELL_THE_FOUNDER                                                                                                                                              \
     "Сообщите директору и учредителю. Потребуйте сохранить все резервные копии и ничего не " \
@@ -35,6 +40,11 @@ static const struct {
     [CONCLUSION_FAILED] = {"Проверка не состоялась и ничего не доказывает.",
         "Покажите эту страницу администратору и повторите проверку. Если она снова не состоится, "
         "сообщите учредителю: так можно скрывать подделку."},
+    [CONCLUSION_BACKDATED] = {"ЗАПИСИ ВНЕСЕНЫ ЗАДНИМ ЧИСЛОМ: они помечены временем, когда их в "
+                              "журнале ещё не было.",
+        "Дату записи ставят часы серверов. Они отставали, по ошибке или намеренно. Сообщите "
+        "директору и учредителю. Потребуйте объяснений у администратора, а у учителей спросите, "
+        "они ли сделали эти записи. Следующие проверки не будут перечислять их снова."},
     [CONCLUSION_LOST] = {"Часть прежних записей пропала или заменена, и журнал объясняет это "
                          "восстановлением после сбоя.",
         "Сбой можно и выдумать. Узнайте у директора, был ли он и когда. Сбой уносит только "
@@ -56,16 +66,6 @@ static const struct {
 
 /* ---- the head ---- */
 
-static bool is_listed(const struct inspection *in, uint64_t school)
-{
-    for (size_t i = 0; i < in->names.count; i++) {
-        if (in->names.at[i]->school == school) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void write_school(const struct inspection *in, uint64_t school, FILE *out)
 {
     (void)fputs("Школа     " HANG, out);
@@ -85,13 +85,18 @@ static void write_head(const struct inspection *in, bool has_verified, FILE *out
     }
     for (size_t i = 0; i < in->school_count; i++) {
         const uint64_t school = in->schools[i].school;
-        if (in->schools[i].is_verified && school != 0 && !(names_all && is_listed(in, school))) {
+        if (in->schools[i].is_verified && school != 0 &&
+            !(names_all && lines_is_listed(in, school))) {
             write_school(in, school, out);
         }
     }
     (void)fprintf(out, "Когда     " HANG "%s\n", lines_time(in, in->now_s, now));
     lines_text("Кто       " HANG, in->by, out);
-    (void)fprintf(out, "\n\nВЫВОД\n%s\n", conclusions[in->conclusion].sentence);
+    (void)fprintf(out, "\n\nВЫВОД\n%s\n",
+        in->conclusion == CONCLUSION_SAME && !past_has_a_school(in)
+            ? "Расхождений нет: записи, сделанные до печати вашей ведомости, на месте и не "
+              "изменились."
+            : conclusions[in->conclusion].sentence);
 }
 
 /* ---- what earlier runs have found ---- */
@@ -194,10 +199,10 @@ static void write_past(const struct inspection *in, const struct totals *all, FI
         lines_time(in, all->last_s, time), held);
     for (size_t i = 0; i < in->school_count; i++) {
         const struct inspected_school *school = &in->schools[i];
-        if (school->is_verified && school->held == 0) {
+        if (school->is_verified && school->held == 0 && !sheets_match(in, school->school)) {
             lines_begin_school(in, school->school, out);
             (void)fputs(": с прошлым не сверялось, прежних отпечатков нет.\n", out);
-        } else if (school->is_verified && school->last_s != all->last_s) {
+        } else if (school->is_verified && school->held > 0 && school->last_s != all->last_s) {
             lines_begin_school(in, school->school, out);
             (void)fprintf(out, ": сверено с проверкой от %s, записей %" PRIu64 ".\n",
                 lines_time(in, school->last_s, time), school->held);
@@ -219,9 +224,10 @@ static void write_compared(const struct inspection *in, const struct totals *all
     write_present(in, all, out);
     if (all->with_past > 0) {
         write_past(in, all, out);
-    } else if (!in->has_other_evidence) {
+    } else if (!in->has_other_evidence && !sheet_lines_has_match(in)) {
         lines_item(out, "С прошлым не сверялось: в этой папке нет отпечатков от прошлых проверок.");
     }
+    sheet_lines_compared(in, out);
     if (in->has_other_evidence) {
         lines_item(out, "Журнал сверен и с тем, что названо в --against.");
     }
@@ -232,7 +238,16 @@ static void write_compared(const struct inspection *in, const struct totals *all
 static void write_limits(const struct inspection *in, const struct totals *all, FILE *out)
 {
     (void)fputs("\nЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ\n", out);
-    lines_item(out, "Меняли ли запись до того, как проверка впервые сохранила её отпечаток.");
+    lines_item(out, "Меняли ли запись до того, как проверка впервые сохранила её отпечаток%s.",
+        sheet_lines_has_match(in) ? " или её подтвердил код ведомости" : "");
+    lines_item(out, "Верны ли даты записей в промежутке между двумя проверками.");
+    if (in->current.own_s == 0) {
+        lines_item(out,
+            "Все ли записи есть на проверенных серверах: большинство серверов этого не "
+            "подтвердило. "
+            "Поэтому и следующая проверка не докажет по сегодняшней, что запись внесена задним "
+            "числом.");
+    }
     if (all->left_out > 0) {
         lines_item(out,
             "Целы ли записи других школ, отпечатки которых есть в папке. Таких школ: %zu. Сегодня "
@@ -256,20 +271,27 @@ static void write_limits(const struct inspection *in, const struct totals *all, 
     lines_item(out,
         "Заслужена ли отметка и кто её на самом деле поставил. Администратор или тот, кто "
         "знает пароль учителя, может добавить запись от чужого имени.");
-    lines_item(out,
-        "Были ли исправления. Исправление – это новая запись, а прежняя остаётся. Их "
-        "перечисляет отчёт об исправлениях.");
+    lines_item(out, "Исправлений до подписи директора. Их перечисляет «Реестр исправлений».");
     lines_item(out,
         "Что видят другие люди. Изменённая программа сервера может отвечать проверяющему "
         "правду, а родителю – нет.");
 }
 
+static const char *advice_of(const struct inspection *in)
+{
+    if (in->conclusion != CONCLUSION_LOST || !in->is_kept) {
+        return conclusions[in->conclusion].advice;
+    }
+    return past_word(in) == WITNESS_LOST
+        ? "Вы приняли потерю. Повторите команду без --accept: она закончит проверку."
+        : "Сбой можно и выдумать. Узнайте у директора, был ли он и когда. Сбой уносит только "
+          "последние записи: если ведомость напечатана задолго до него, сообщите учредителю. Затем "
+          "повторите команду: она закончит проверку.";
+}
+
 static void write_advice(const struct inspection *in, FILE *out)
 {
-    (void)fprintf(out, "\nЧТО ДЕЛАТЬ\n%s\n",
-        in->conclusion == CONCLUSION_LOST && in->is_kept
-            ? "Вы приняли потерю. Повторите команду без --accept: она закончит проверку."
-            : conclusions[in->conclusion].advice);
+    (void)fprintf(out, "\nЧТО ДЕЛАТЬ\n%s\n", advice_of(in));
     (void)fprintf(out,
         "%s Не давайте папку администратору: кто может её менять, может подделать и вывод.\n",
         in->is_kept ? "Отпечатки проверенных записей сохранены в папке."
@@ -282,33 +304,64 @@ static void write_advice(const struct inspection *in, FILE *out)
     }
 }
 
-static void write_lines(const struct inspection *in, FILE *out)
+/* ---- the whole ---- */
+
+/* Most pages have no such section. False: out of memory. */
+static bool write_doubts(const struct inspection *in, size_t most, bool *has_more, FILE *out)
+{
+    struct memory_text items;
+    if (!memory_text_open(&items)) {
+        return false;
+    }
+    sheet_lines_doubts(in, items.out);
+    *has_more |= dates_write_doubts(in, most, items.out);
+    const bool is_whole = memory_text_flush(&items);
+    if (is_whole && items.size > 0) {
+        (void)fprintf(out, "\nЧТО УТОЧНИТЬ, ПРЕЖДЕ ЧЕМ ПОДПИСАТЬ АКТ\n%s", items.text);
+    }
+    free(memory_text_close(&items));
+    return is_whole;
+}
+
+static bool write_lines(const struct inspection *in, size_t most, bool *has_more, FILE *out)
 {
     const struct totals all = totals_of(in);
     write_head(in, all.schools > 0, out);
     if (in->conclusion > CONCLUSION_FIRST) {
-        found_write(in, out);
+        *has_more |= found_write(in, most, out);
     }
+    const bool is_whole = write_doubts(in, most, has_more, out);
     if (in->earlier.size > 0) {
         write_earlier(buffer_bytes(&in->earlier), out);
     }
     if (all.schools > 0 && in->conclusion != CONCLUSION_FAILED &&
         in->conclusion != CONCLUSION_WRONG_LOG) {
+        if (in->has_compared || in->conclusion <= CONCLUSION_BACKDATED) {
+            *has_more |= signed_results_write(in, most, out);
+        }
         write_compared(in, &all, out);
         write_limits(in, &all, out);
     }
     write_advice(in, out);
+    return is_whole;
 }
 
-bool inspection_page_write(const struct inspection *inspection, FILE *out)
+static bool write_page(const struct inspection *in, size_t most, bool *has_more, FILE *out)
 {
     struct memory_text lines;
     if (!memory_text_open(&lines)) {
         return false;
     }
-    write_lines(inspection, lines.out);
-    const bool is_whole = memory_text_flush(&lines);
+    bool is_whole = write_lines(in, most, has_more, lines.out);
+    is_whole = memory_text_flush(&lines) && is_whole;
     lines_wrap(lines.text, lines.size, out);
     free(memory_text_close(&lines));
     return is_whole;
+}
+
+bool inspection_page_write(const struct inspection *inspection, FILE *out, FILE *full)
+{
+    bool has_more = false;
+    return write_page(inspection, ITEMS_SHOWN, &has_more, out) &&
+        (!has_more || write_page(inspection, SIZE_MAX, &has_more, full));
 }

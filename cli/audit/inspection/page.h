@@ -4,8 +4,9 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* It may call a node for the names in a changed entry. False: out of memory. */
-bool inspection_page_write(const struct inspection *inspection, FILE *out);
+/* If a list is too long for the page, `full` gets the page with all its items. It may call a node
+ * for the names in an entry. False: out of memory. */
+bool inspection_page_write(const struct inspection *inspection, FILE *out, FILE *full);
 
 /* The line by which later pages name this one. */
 void inspection_page_write_finding(const struct inspection *inspection, FILE *out);

@@ -2,24 +2,35 @@
 
 #include "base/array.h"
 #include "base/time_units.h"
+#include "cli/audit/inspection/sheets.h"
 #include "proto/proof/proof_text.h"
+#include "proto/proof/witness_times.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
 #define AUDITED "audited"
+#define LISTED  "listed"
 #define ZONE    "zone"
 
-enum { NUMBER_SIZE = 24 };
+enum { NUMBER_SIZE = 24, LINE_SIZE = 2 * NUMBER_SIZE };
 
-/* Adds the school if it is new. NULL: no memory. */
-static struct inspected_school *school_of(struct inspection *inspection, uint64_t id)
+struct inspected_school *past_find_school(const struct inspection *inspection, uint64_t id)
 {
     for (size_t i = 0; i < inspection->school_count; i++) {
         if (inspection->schools[i].school == id) {
             return &inspection->schools[i];
         }
+    }
+    return NULL;
+}
+
+struct inspected_school *past_add_school(struct inspection *inspection, uint64_t id)
+{
+    struct inspected_school *known = past_find_school(inspection, id);
+    if (known != NULL) {
+        return known;
     }
     struct inspected_school *grown = array_grow(
         inspection->schools, inspection->school_count + 1, sizeof *grown, &inspection->school_room);
@@ -36,6 +47,7 @@ void past_free(struct inspection *inspection)
     for (size_t i = 0; i < inspection->school_count; i++) {
         witness_copy_free(&inspection->schools[i].shown);
         buffer_deinit(&inspection->schools[i].payload);
+        buffer_deinit(&inspection->schools[i].changes);
     }
     free(inspection->schools);
     buffer_deinit(&inspection->earlier);
@@ -52,21 +64,37 @@ static int64_t read_last_time(const struct witness_school *kept)
     struct bytes rest = buffer_bytes(&text);
     const bool is_known = proof_take_number(&rest, '\n', &time) && time <= INT64_MAX;
     buffer_deinit(&text);
-    return is_known ? (int64_t)time : witness_school_seen(kept, kept->held.checkpoint.size);
+    return is_known ? (int64_t)time : witness_times_seen(kept, kept->held.checkpoint.size);
 }
 
-static int note_kept(
-    const struct witness_school *kept, struct inspection *inspection, struct error *err)
+/* Release 0.4.0 has listed nothing, so the list begins at its last run. */
+static struct witness_time read_listed(const struct witness_school *kept, int64_t last_s)
 {
-    struct inspected_school *school = school_of(inspection, kept->held.checkpoint.school);
+    struct buffer text = {0};
+    uint64_t time = 0;
+    uint64_t size = 0;
+    (void)witness_file_read(kept->path, LISTED, LINE_SIZE, &text, NULL);
+    struct bytes rest = buffer_bytes(&text);
+    const bool is_known = proof_take_number(&rest, ' ', &time) && time <= INT64_MAX &&
+        proof_take_number(&rest, '\n', &size);
+    buffer_deinit(&text);
+    return is_known ? (struct witness_time){.time = (int64_t)time, .size = size}
+                    : (struct witness_time){.time = last_s, .size = kept->held.checkpoint.size};
+}
+
+static int take_kept(const char *dir, struct witness_school *kept, struct evidence_list *evidence,
+    struct inspection *inspection, struct error *err)
+{
+    struct inspected_school *school = past_add_school(inspection, kept->held.checkpoint.school);
     if (school == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
     school->held = kept->held.checkpoint.size;
-    school->first_s = witness_school_seen(kept, 1);
+    school->first_s = witness_times_seen(kept, 1);
     school->last_s = read_last_time(kept);
     school->accepted_s = kept->case_count > 0 ? kept->cases[kept->case_count - 1].alarm.raised : 0;
-    return STATUS_OK;
+    school->listed = read_listed(kept, school->last_s);
+    return evidence_add_held(evidence, dir, kept, school->last_s, err);
 }
 
 int past_read(const char *dir, struct evidence_list *evidence, struct inspection *inspection,
@@ -79,9 +107,8 @@ int past_read(const char *dir, struct evidence_list *evidence, struct inspection
         struct witness_school kept;
         status = witness_school_read(&kept, dir, ids[i], err);
         if (status == STATUS_OK && kept.held.note.size > 0) {
-            status = note_kept(&kept, inspection, err);
+            status = take_kept(dir, &kept, evidence, inspection, err);
         }
-        status = status == STATUS_OK ? evidence_add_held(evidence, dir, &kept.held, err) : status;
         witness_school_free(&kept);
     }
     free(ids);
@@ -109,7 +136,7 @@ static int64_t first_seen(const char *dir, const struct inspected_school *school
 {
     struct witness_school kept;
     const bool is_read = witness_school_read_end(&kept, dir, school->school, NULL) == STATUS_OK;
-    const int64_t seen_s = is_read ? witness_school_seen(&kept, school->entry) : 0;
+    const int64_t seen_s = is_read ? witness_times_seen(&kept, school->entry) : 0;
     witness_school_free(&kept);
     return seen_s;
 }
@@ -133,7 +160,7 @@ int past_note(const char *dir, const struct verify_report *report, struct inspec
 {
     struct against *against = report->against;
     for (size_t i = 0; i < against->school_count; i++) {
-        struct inspected_school *school = school_of(inspection, against->schools[i].school);
+        struct inspected_school *school = past_add_school(inspection, against->schools[i].school);
         if (school == NULL) {
             return STATUS_NO_MEMORY;
         }
@@ -143,11 +170,13 @@ int past_note(const char *dir, const struct verify_report *report, struct inspec
         struct against_result *result = &against->results[i];
         if (result->evidence->file == dir) {
             struct inspected_school *school =
-                school_of(inspection, result->evidence->checkpoint.school);
+                past_add_school(inspection, result->evidence->checkpoint.school);
             if (school == NULL) {
                 return STATUS_NO_MEMORY;
             }
             take_result(dir, school, result);
+        } else if (result->evidence->received_day != 0) {
+            sheets_note(result, inspection);
         } else {
             inspection->has_other_evidence = true;
             inspection->other_word =
@@ -155,6 +184,26 @@ int past_note(const char *dir, const struct verify_report *report, struct inspec
         }
     }
     return STATUS_OK;
+}
+
+enum witness_word past_word(const struct inspection *inspection)
+{
+    enum witness_word word = inspection->other_word;
+    for (size_t i = 0; i < inspection->school_count; i++) {
+        word = inspection->schools[i].word > word ? inspection->schools[i].word : word;
+    }
+    return word;
+}
+
+bool past_has_a_school(const struct inspection *inspection)
+{
+    for (size_t i = 0; i < inspection->school_count; i++) {
+        const struct inspected_school *school = &inspection->schools[i];
+        if (school->is_verified && school->held > 0 && school->school != 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* ---- keeping ---- */
@@ -194,11 +243,27 @@ static int open_case_of_loss(struct witness_school *kept, const struct inspected
                                       : witness_school_open_case(kept, &alarm, &school->shown, err);
 }
 
-static int keep_school(
-    const char *dir, struct inspected_school *school, int64_t now_s, struct error *err)
+/* Entries that have taken the place of lost ones are new, so the next list begins before them. */
+static int keep_listed(const struct witness_school *kept, const struct inspected_school *school,
+    int64_t now_s, struct error *err)
+{
+    char line[LINE_SIZE];
+    struct witness_time listed = school->listed;
+    if (school->has_changes) {
+        listed = (struct witness_time){.time = now_s, .size = school->shown.checkpoint.size};
+    } else if (school->word == WITNESS_LOST && listed.size >= school->entry) {
+        listed.size = school->entry - 1;
+    }
+    (void)snprintf(line, sizeof line, "%" PRId64 " %" PRIu64 "\n", listed.time, listed.size);
+    return witness_file_replace(kept->path, LISTED, bytes_of(line, strlen(line)), err);
+}
+
+static int keep_school(const char *dir, struct inspected_school *school,
+    const struct inspection *inspection, struct error *err)
 {
     struct witness_school kept;
     char time[NUMBER_SIZE];
+    const int64_t now_s = inspection->now_s;
     const struct checkpoint checkpoint = school->shown.checkpoint;
     assert(school->word == WITNESS_SAME || school->word == WITNESS_LOST);
     (void)snprintf(time, sizeof time, "%" PRId64 "\n", now_s);
@@ -213,6 +278,14 @@ static int keep_school(
     if (status == STATUS_OK) {
         status = witness_file_replace(kept.path, AUDITED, bytes_of(time, strlen(time)), err);
     }
+    if (status == STATUS_OK && inspection->current.own_s != 0) {
+        const struct witness_time current = {.time = current_time_s(inspection->current),
+            .size = checkpoint.size,
+            .epoch = checkpoint.epoch,
+            .is_confirmed = true};
+        status = witness_times_add(&kept, current, err);
+    }
+    status = status == STATUS_OK ? keep_listed(&kept, school, now_s, err) : status;
     witness_school_free(&kept);
     return status;
 }
@@ -223,7 +296,7 @@ int past_keep(const char *dir, struct inspection *inspection, struct error *err)
     for (size_t i = 0; i < inspection->school_count && status == STATUS_OK; i++) {
         struct inspected_school *school = &inspection->schools[i];
         if (school->is_verified && (school->held > 0 || school->shown.checkpoint.size > 0)) {
-            status = keep_school(dir, school, inspection->now_s, err);
+            status = keep_school(dir, school, inspection, err);
         }
     }
     return status;

@@ -1,6 +1,7 @@
 /* The evidence that `audit` keeps: a hash for each entry that it has verified. The directory has
  * the form of a witness's (proto/proof/witness_dir.h), so `verify --against` reads it too. Each
- * school has one more file, `audited`, with the time of the last run that has kept its entries.
+ * school has two more files. `audited` has the time of the last run that has kept its entries.
+ * `listed` has "<time> <size>" of the last one that has listed the changes of signed results.
  *
  * Beside that directory lie two files: `found` has a line for each run that has found a difference,
  * and `zone` has the schools' offset from UTC in minutes.
@@ -16,9 +17,19 @@
 int past_read(const char *dir, struct evidence_list *evidence, struct inspection *inspection,
     struct error *err);
 
+/* NULL: no run has met it. */
+struct inspected_school *past_find_school(const struct inspection *inspection, uint64_t id);
+/* Adds the school if it is new. NULL: no memory. */
+struct inspected_school *past_add_school(struct inspection *inspection, uint64_t id);
+
 /* Notes what the log has of each school, and how that compares with the evidence of `dir`. It takes
  * the buffers out of the report. STATUS_OK or STATUS_NO_MEMORY. */
 int past_note(const char *dir, const struct verify_report *report, struct inspection *inspection);
+
+/* The gravest word of the kept evidence and of --against. Sheets do not count. */
+enum witness_word past_word(const struct inspection *inspection);
+/* Whether an earlier run has kept entries of a school that was verified now. */
+bool past_has_a_school(const struct inspection *inspection);
 
 /* Adds the new entries of each verified school. If entries were lost, the old history stays as an
  * accepted case. No school may have another word than "same" or "lost". */

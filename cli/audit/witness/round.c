@@ -1,6 +1,8 @@
 #include "cli/audit/witness/round.h"
 
+#include "cli/audit/current_time.h"
 #include "proto/proof/merkle.h"
+#include "proto/proof/witness_times.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
 #include <inttypes.h>
@@ -26,6 +28,10 @@ struct round {
     uint64_t schools[WITNESS_SCHOOLS_MAX]; /* In ascending order. */
     size_t school_count;
     bool has_more_schools;
+    /* The node that had all entries at current_s. That is 0 if no majority has confirmed any. */
+    unsigned current_node;
+    int64_t current_s;
+    struct witness_time current; /* What that node has of the present school. */
     /* The present question, and its answer. */
     uint64_t school;
     unsigned at;
@@ -195,6 +201,16 @@ static unsigned greet_all(struct round *round)
     return count;
 }
 
+static void find_current_node(struct round *round)
+{
+    for (unsigned i = 0; i < round->node_count && round->current_s == 0; i++) {
+        if (round->nodes[i].is_asked) {
+            round->current_node = i;
+            round->current_s = current_time_s(current_time_ask(round->session, i, round->school));
+        }
+    }
+}
+
 static void add_held_schools(struct round *round)
 {
     uint64_t *schools = NULL;
@@ -228,6 +244,11 @@ static void fetch_checkpoints(struct round *round)
             note_failure(round, round->at, &err);
         }
     }
+    const struct round_node *node = &round->nodes[round->current_node];
+    round->current = (struct witness_time){.time = round->current_s,
+        .size = node->checkpoint.size,
+        .epoch = node->checkpoint.epoch,
+        .is_confirmed = round->current_s != 0 && node->has_checkpoint};
 }
 
 /* Chooses the node with the longest history among those that are left. False: none is. */
@@ -339,6 +360,10 @@ static void watch_school(struct round *round, bool has_nodes)
     if (is_read) {
         status = look_at_nodes(round, &kept, &finding, &err);
     }
+    if (status == STATUS_OK && round->current.is_confirmed &&
+        (finding.comparison.word == WITNESS_SAME || finding.accepted)) {
+        status = witness_times_add(&kept, round->current, &err);
+    }
     /* Damaged leaves do not hide an alarm: the cases are read first. */
     findings_add_school(
         round->findings, home->dir, round->school, &kept, status == STATUS_OK ? &finding : NULL);
@@ -415,6 +440,7 @@ void witness_round(struct cli_session *session, struct witness_home *home,
         add_school(&round, 0);
     }
     bool has_nodes = greet_all(&round) > 0;
+    find_current_node(&round);
     for (size_t i = 0; i < round.school_count; i++) {
         round.school = round.schools[i];
         watch_school(&round, has_nodes);

@@ -1,0 +1,23 @@
+/* What a run has found about the times of entries: see cli/audit/backdated.h.
+ *
+ * An entry stays in the log for ever, so it is reported only once. The file `backdated` has a line
+ * "<index> <time> <1 if confirmed, else 0>" for each one that was reported.
+ *
+ * Threads: one. */
+#ifndef CLI_AUDIT_INSPECTION_DATES_H
+#define CLI_AUDIT_INSPECTION_DATES_H
+
+#include "cli/audit/inspection/inspection.h"
+
+int dates_read(const char *folder, struct inspection *inspection, struct error *err);
+/* Takes what is new out of `against`. STATUS_OK or STATUS_NO_MEMORY. */
+int dates_note(struct against *against, struct inspection *inspection);
+/* Later runs will not report these entries again. */
+int dates_keep(const char *folder, const struct inspection *inspection, struct error *err);
+
+/* Lines for «ЧТО НАЙДЕНО» and for «ЧТО УТОЧНИТЬ», with at most `most` items in a list. They may
+ * call a node for names. True: a list is longer. */
+bool dates_write_found(const struct inspection *inspection, size_t most, FILE *out);
+bool dates_write_doubts(const struct inspection *inspection, size_t most, FILE *out);
+
+#endif

@@ -1,0 +1,139 @@
+#include "cli/audit/inspection/sheet_lines.h"
+
+#include "base/civil_day.h"
+#include "base/time_units.h"
+#include "cli/audit/inspection/lines.h"
+#include "proto/words/words.h"
+
+#include <inttypes.h>
+
+static bool matches(const struct inspected_sheet *sheet)
+{
+    return sheet->is_compared && sheet->word == WITNESS_SAME;
+}
+
+bool sheet_lines_has_match(const struct inspection *inspection)
+{
+    bool found = false;
+    for (size_t i = 0; i < inspection->sheet_count && !found; i++) {
+        found = matches(&inspection->sheets[i]);
+    }
+    return found;
+}
+
+/* The sheets are sorted by school and size. `step` is -1 or 1. NULL: there is none. */
+static const struct inspected_sheet *next_match(const struct inspection *in, size_t from, int step)
+{
+    const uint64_t school = in->sheets[from].checkpoint.school;
+    for (size_t i = from + (size_t)step;
+         i < in->sheet_count && in->sheets[i].checkpoint.school == school; i += (size_t)step) {
+        if (matches(&in->sheets[i])) {
+            return &in->sheets[i];
+        }
+    }
+    return NULL;
+}
+
+/* A school's largest sheet covers the others. So only it and the new ones get a line. */
+void sheet_lines_compared(const struct inspection *inspection, FILE *out)
+{
+    char day[WORDS_SIZE];
+    char time[LOCAL_TIME_SIZE];
+    for (size_t i = 0; i < inspection->sheet_count; i++) {
+        const struct inspected_sheet *sheet = &inspection->sheets[i];
+        if (!matches(sheet) || (!sheet->is_new && next_match(inspection, i, 1) != NULL)) {
+            continue;
+        }
+        lines_begin_school(inspection, sheet->checkpoint.school, out);
+        (void)fprintf(out,
+            ": журнал совпадает с ведомостью, полученной %s. Её код подтверждает первые записи "
+            "(%" PRIu64 "), по %s.",
+            words_date(sheet->received_day, day), sheet->checkpoint.size,
+            lines_time(inspection, sheet->last_s, time));
+        if (!sheet->is_new) {
+            (void)fprintf(out, " Её добавили при проверке от %s.",
+                lines_time(inspection, sheet->added_s, time));
+        }
+        (void)fputc('\n', out);
+    }
+}
+
+static void write_changed(const struct inspection *in, size_t i, FILE *out)
+{
+    char day[WORDS_SIZE];
+    char time[LOCAL_TIME_SIZE];
+    const struct inspected_sheet *sheet = &in->sheets[i];
+    const struct inspected_sheet *before = next_match(in, i, -1);
+    (void)fprintf(out,
+        "Изменена хотя бы одна запись из тех, которые подтверждает её код: это записи с %" PRIu64
+        "-й по %" PRIu64 "-ю, по %s.",
+        before != NULL ? before->checkpoint.size + 1 : 1, sheet->checkpoint.size,
+        lines_time(in, sheet->last_s, time));
+    (void)fputs(" Какая именно, по коду не узнать: сравните с журналом отметки на бумаге и в "
+                "резервной копии тех дней.",
+        out);
+    if (before != NULL) {
+        (void)fprintf(out, " Более ранние записи подтверждает ведомость, полученная %s.",
+            words_date(before->received_day, day));
+    }
+    (void)fputc('\n', out);
+}
+
+void sheet_lines_found(const struct inspection *inspection, FILE *out)
+{
+    char day[WORDS_SIZE];
+    for (size_t i = 0; i < inspection->sheet_count; i++) {
+        const struct inspected_sheet *sheet = &inspection->sheets[i];
+        if (sheet->word == WITNESS_SAME) {
+            continue;
+        }
+        lines_begin_school(inspection, sheet->checkpoint.school, out);
+        (void)fprintf(out, ": журнал расходится с ведомостью, полученной %s. ",
+            words_date(sheet->received_day, day));
+        if (sheet->word == WITNESS_CHANGED) {
+            write_changed(inspection, i, out);
+        } else if (sheet->word == WITNESS_BEHIND) {
+            (void)fprintf(out,
+                "Когда её печатали, записей было %" PRIu64 ", а теперь их %" PRIu64 ".\n",
+                sheet->checkpoint.size, sheet->shown_size);
+        } else {
+            (void)fputs("После её печати журнал восстанавливали, и последние записи из тех, "
+                        "которые подтверждает её код, пропали. Теперь она не подтверждает и более "
+                        "ранние. Следующие проверки её сверять не будут.\n",
+                out);
+        }
+    }
+}
+
+/* A day ends at another moment in each zone, so one more day is allowed. */
+static bool is_newer_than_its_day(const struct inspected_sheet *sheet)
+{
+    return sheet->last_s / S_IN_DAY > civil_day_number(sheet->received_day) + 1;
+}
+
+void sheet_lines_doubts(const struct inspection *inspection, FILE *out)
+{
+    char day[WORDS_SIZE];
+    char time[LOCAL_TIME_SIZE];
+    for (size_t i = 0; i < inspection->sheet_count; i++) {
+        const struct inspected_sheet *sheet = &inspection->sheets[i];
+        (void)words_date(sheet->received_day, day);
+        if (matches(sheet) && is_newer_than_its_day(sheet)) {
+            lines_item(out,
+                "Ведомость, полученная %s, напечатана позже этого дня: её код подтверждает запись "
+                "от %s. Проверьте день и добавьте её заново. Если день верен, спросите "
+                "администратора, спешили ли часы серверов.",
+                day, lines_time(inspection, sheet->last_s, time));
+        } else if (sheet->is_new && sheet->was_cut) {
+            lines_item(out,
+                "Ведомость, полученная %s, не сверялась: её записи пропали при восстановлении "
+                "журнала. Об этом уже сообщила одна из прежних проверок.",
+                day);
+        } else if (sheet->is_new && !sheet->is_compared) {
+            lines_item(out,
+                "Ведомость, полученная %s, не сверена и не сохранена: её школа (%" PRIu64
+                ") сегодня не проверена.",
+                day, sheet->checkpoint.school);
+        }
+    }
+}

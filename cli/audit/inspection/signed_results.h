@@ -1,0 +1,19 @@
+/* The changes of signed results since the last run that has listed them. They are rows of the
+ * register of corrections, computed from the auditor's own tables. The log's order says which are
+ * new, and not their dates.
+ *
+ * Threads: one. */
+#ifndef CLI_AUDIT_INSPECTION_SIGNED_RESULTS_H
+#define CLI_AUDIT_INSPECTION_SIGNED_RESULTS_H
+
+#include "cli/audit/inspection/inspection.h"
+
+/* Fills school->changes. It says why if it cannot. */
+void signed_results_find(const struct against *against, struct rebuilt_tables tables,
+    bool hides_names, struct inspected_school *school);
+
+/* The whole section of the page, with at most `most` changes of each school. True: there are more.
+ */
+bool signed_results_write(const struct inspection *inspection, size_t most, FILE *out);
+
+#endif
