@@ -6,16 +6,20 @@ import pathlib
 import re
 import sys
 import tempfile
+import threading
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import clocks  # noqa: E402
-from alone import Count, day_in  # noqa: E402
+import served  # noqa: E402
+from alone import PUPIL, Count, append_surely, day_in  # noqa: E402
 from cluster import SCHOOL, await_leader, found, kill_all, wait_for  # noqa: E402
 from restores import restore, save  # noqa: E402
 from visits import DAY_S, District, Visitor, lacks  # noqa: E402
-from witnesses import Witness, get_proof  # noqa: E402
+from witnesses import Witness, await_proofs, get_proof  # noqa: E402
+from zhurnal.v1 import erasure_pb2  # noqa: E402
 
 DOUBTS, RESET = "ЧТО УТОЧНИТЬ", "перевёл время журнала назад"
+TWIN, WRITES_MAX = 40, 500
 count = Count()
 
 
@@ -141,6 +145,42 @@ def forgery(district, both):
         count.expect(f"the register from day {since} on flags it", "часы переводили назад" in rows, rows)
 
 
+def honest_life(district, both):
+    """Each mark here is for a lesson of weeks ago, as one that has waited in a browser."""
+    witness = Witness(district.here, "steady", district.nodes)
+
+    def expect_honest(what):
+        look(district, witness)
+        for visitor in both:
+            result = visitor.visit("--against", witness.dir, compare="none" if visitor is both[1] else "sample")
+            expect(f"{visitor.name}: nobody is accused {what}", result, "same", without=[DOUBTS])
+
+    node, is_done = await_leader(district.nodes), threading.Event()
+
+    def write():
+        for _ in range(WRITES_MAX):
+            append_surely(node.channel("frontend"), node.mark(4))
+            if is_done.wait(0.02):
+                return
+    writer = threading.Thread(target=write)
+    writer.start()
+    expect_honest("under writes")
+    is_done.set()
+    writer.join()
+
+    append_surely(node.channel("frontend"), node.persons([TWIN]))
+    served.as_head(node, [(TWIN, "Щукинна")], person_updated={"person": TWIN, "surname_part": 1})
+    blocked = served.as_head(node, texts_blocked={
+        "person": TWIN, "categories": [erasure_pb2.TEXT_CATEGORY_NAME], "reason": erasure_pb2.ERASURE_REASON_WITHDRAWN})
+    district.at(19)
+    node = await_leader(district.nodes)
+    served.as_head(node, texts_erased={"blocked": blocked, "act_number": "1"})
+    append_surely(node.channel("frontend"), node.persons([TWIN + 1]))
+    served.as_head(node, persons_merged={"person": PUPIL, "dropped": TWIN + 1})
+    await_proofs(district.nodes)
+    expect_honest("after an erasure and a merge")
+
+
 def restores(district, visitor):
     older = save(await_leader(district.nodes), district.here / "older.backup")
     for number in (3, 4, 5):
@@ -196,6 +236,7 @@ def main():
             cut_off(district, both[0])
             wrong_auditor(district)
             honest_reset(district, both)
+            honest_life(district, both)
             forgery(district, both)
             restores(district, both[0])
     return count.end()
