@@ -11,7 +11,7 @@ static char portal_name[] = "portal";
 
 static const Zhurnal__V1__Principal portal = {
     PROTOBUF_C_MESSAGE_INIT(&zhurnal__v1__principal__descriptor),
-    ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FRONTEND, portal_name, 0, NULL, {0, NULL}};
+    ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FRONTEND, portal_name, 0, NULL, {0, NULL}, 0};
 
 struct fixture {
     struct school_draft draft;

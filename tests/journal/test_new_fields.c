@@ -186,6 +186,9 @@ static void a_new_field_counts_only_in_entries_of_its_level(void **state)
         if (row->level < LEVEL_OF_FAMILIES || !is_older_message(row)) {
             continue;
         }
+        if (strcmp(row->message, "Principal") == 0) {
+            continue; /* No draft has one. test_limited_messages.c checks its new field. */
+        }
         for (const uint32_t *field = row->fields; *field != 0; field++) {
             if (strcmp(row->message, "Event") == 0 && event_table_find(*field) != NULL) {
                 continue; /* test_event_table.c checks the level of a kind. */

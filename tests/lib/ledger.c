@@ -15,13 +15,11 @@ static char auditor_name[] = "archive";
 static char operator_name[] = "duty";
 static char node_name[] = "node";
 
-#define PRINCIPAL(KIND, NAME, COUNT, SCHOOLS)                                         \
-    {                                                                                 \
-        PROTOBUF_C_MESSAGE_INIT(&zhurnal__v1__principal__descriptor),                 \
-            ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_##KIND, NAME, COUNT, SCHOOLS, \
-        {                                                                             \
-            0, NULL                                                                   \
-        }                                                                             \
+#define PRINCIPAL(KIND, NAME, COUNT, SCHOOLS)                                       \
+    {                                                                               \
+        .base = PROTOBUF_C_MESSAGE_INIT(&zhurnal__v1__principal__descriptor),       \
+        .kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_##KIND, .name = (NAME), \
+        .n_schools = (COUNT), .schools = (SCHOOLS)                                  \
     }
 
 const Zhurnal__V1__Principal ledger_front_end =
