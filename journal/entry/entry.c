@@ -127,7 +127,9 @@ int entry_encode(const struct submission *submission, const struct entry_stamp *
     message.draft = binary(submission->slice);
     message.signature = binary(submission->signature);
     message.recorded_at_ms = stamp->recorded_at_ms;
-    message.principal = (Zhurnal__V1__Principal *)(uintptr_t)stamp->principal;
+    Zhurnal__V1__Principal principal = *stamp->principal;
+    principal.limited_roles = stamp->level >= LEVEL_OF_FAMILIES ? principal.limited_roles : 0;
+    message.principal = &principal;
     message.received_by = stamp->received_by;
     message.leader = stamp->leader;
     message.level = stamp->level;

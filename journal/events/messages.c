@@ -168,6 +168,15 @@ static bool has_received_for_child(struct judgement *j, uint32_t day)
     return false;
 }
 
+/* The refusal is the same as for a stranger's letter, so it tells the certificate nothing. */
+static bool is_hidden_from_key(struct judgement *j)
+{
+    const struct message_reader reader = {.facts = j->facts, .person = actor(j), .today = j->today};
+    return j->level >= LEVEL_OF_FAMILIES &&
+        messages_key_hides(&reader, j->named, j->entry->principal->limited_roles,
+            (uint32_t)j->entry->draft->actor->role);
+}
+
 /* Neither test covers the other. Only has_received_himself() lets a pupil answer for his family,
  * and only messages_ways() knows the class teacher's copy of an announcement. */
 static bool check_received(struct judgement *j)
@@ -182,6 +191,9 @@ static bool check_received(struct judgement *j)
     const uint32_t day = j->level >= LEVEL_OF_PLACES ? j->named->day : j->today;
     if (j->level >= LEVEL_OF_FAMILIES && messages_is_closed(&reader, j->named)) {
         return judge_refuse(j, RULE_CONVERSATION_CLOSED);
+    }
+    if (is_hidden_from_key(j)) {
+        return judge_refuse(j, RULE_NO_RECIPIENT);
     }
     if (has_received_himself(j, day) || has_received_for_child(j, day) ||
         (j->level >= LEVEL_OF_SIGNATURES && messages_ways(&reader, j->named) != 0)) {
@@ -503,7 +515,8 @@ static bool check_own_message(struct judgement *j)
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
         return judge_refuse(j, RULE_EVENT_UNKNOWN);
     }
-    if (j->named->author != actor(j) || (j->named->message.is_of_work && has_left_work(j))) {
+    if (j->named->author != actor(j) || (j->named->message.is_of_work && has_left_work(j)) ||
+        is_hidden_from_key(j)) {
         return judge_refuse(j, RULE_NOT_OWN_MESSAGE);
     }
     return messages_withdrawal(j->facts, j->named) == NULL ||

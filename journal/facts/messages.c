@@ -70,7 +70,7 @@ static uint32_t posts_since(struct facts *facts, uint64_t person, uint32_t day)
 /* A new letter to a member of the staff names no role, so it may be meant for any of his posts. */
 static bool key_reads_letter(const struct message_reader *reader, const struct fact *fact)
 {
-    /* The rules have no certificate here, so they read no more rows than at released levels. */
+    /* The rules of released levels know no certificate, and must not read more rows. */
     if (fact->message.role != 0 || reader->key_roles == 0) {
         return messages_key_names_role(reader, fact->message.role);
     }
@@ -276,6 +276,21 @@ bool messages_key_knows_act(const struct message_reader *reader, const struct fa
     }
     const struct fact *sent = messages_of_act(reader->facts, act);
     return sent != NULL && messages_ways(reader, sent) != 0;
+}
+
+bool messages_key_hides(
+    const struct message_reader *reader, const struct fact *sent, uint32_t key_roles, uint32_t role)
+{
+    if (key_roles == 0) {
+        return false;
+    }
+    /* As in a read call, a role of the staff counts only if he holds it. */
+    const uint32_t held = posts_since(reader->facts, reader->person, reader->today) | 1U << role |
+        1U << ROLE(GUARDIAN) | 1U << ROLE(PUPIL);
+    struct message_reader limited = *reader;
+    limited.key_roles = key_roles;
+    limited.barred_roles = ~(key_roles & held);
+    return messages_ways(reader, sent) != 0 && messages_ways(&limited, sent) == 0;
 }
 
 /* No member of the staff can write to a child and then hide it from the parents. */

@@ -6,6 +6,7 @@
 #include "journal/scan.h"
 #include "node/common/logline.h"
 #include "node/service/access.h"
+#include "node/service/limited.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/wire.h"
 #include "rpc/status_details.h"
@@ -174,6 +175,14 @@ static uint64_t time_left(const struct append *append)
     return left < APPEND_FORWARD_MS ? left : APPEND_FORWARD_MS;
 }
 
+/* A rule needs the roles of a limited certificate, so the entry has them. */
+static Zhurnal__V1__Principal principal_of(const struct identity *identity)
+{
+    Zhurnal__V1__Principal principal = access_principal(identity);
+    principal.limited_roles = limited_roles(identity);
+    return principal;
+}
+
 /* Returns false if there is no other node to pass it to. */
 static bool forward(struct append *append)
 {
@@ -185,7 +194,7 @@ static bool forward(struct append *append)
         return false;
     }
     Zhurnal__Peer__V1__ForwardRequest request = ZHURNAL__PEER__V1__FORWARD_REQUEST__INIT;
-    Zhurnal__V1__Principal principal = access_principal(identity);
+    Zhurnal__V1__Principal principal = principal_of(identity);
     request.group = service->store->state.identity.group;
     request.request.data = (uint8_t *)append->raw.data;
     request.request.len = append->raw.size;
@@ -260,7 +269,7 @@ static void submit(struct append *append)
         return;
     }
     Zhurnal__V1__Principal principal =
-        append->forwarded != NULL ? *append->forwarded : access_principal(identity);
+        append->forwarded != NULL ? *append->forwarded : principal_of(identity);
     principal.base.n_unknown_fields = 0; /* What this version does not know is not stored. */
     const struct group_request request = {.raw = append->raw,
         .principal = &principal,

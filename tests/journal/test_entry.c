@@ -1,6 +1,7 @@
 /* Entries: what the leader stores beside the draft's bytes, and when a retry is the same. */
 #include "base/hex.h"
 #include "journal/entry/entry.h"
+#include "proto/feature_levels.h"
 #include "proto/proof/tree_leaf.h"
 #include "tests/lib/school/school_draft.h"
 #include "tests/lib/test.h"
@@ -310,6 +311,27 @@ static void another_draft_is_not_the_same(void **state)
     assert_false(entry_same(&f->submission, payload_of(f)));
 }
 
+static size_t size_with_roles(struct fixture *f, uint32_t level, uint32_t roles)
+{
+    Zhurnal__V1__Principal limited = portal;
+    limited.limited_roles = roles;
+    const struct entry_stamp stamp = {.principal = &limited, .level = level};
+    free(f->payload);
+    assert_int_equal(entry_encode(&f->submission, &stamp, &f->payload, &f->size), STATUS_OK);
+    return f->size;
+}
+
+/* A node of an earlier release would count the unknown field against the entry's limit. */
+static void the_roles_of_a_key_are_stored_from_level_13_on(void **state)
+{
+    struct fixture *f = *state;
+    (void)add_comment(f, "Молодец");
+    submit(f);
+    const size_t before = size_with_roles(f, LEVEL_OF_SIGNATURES, 0);
+    assert_int_equal(size_with_roles(f, LEVEL_OF_SIGNATURES, 1), before);
+    assert_true(size_with_roles(f, LEVEL_OF_FAMILIES, 1) > before);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -328,6 +350,7 @@ int main(void)
         TEST_WITH_FIXTURE(another_salt_of_the_client_is_not_the_same),
         TEST_WITH_FIXTURE(more_or_fewer_parts_are_not_the_same),
         TEST_WITH_FIXTURE(another_draft_is_not_the_same),
+        TEST_WITH_FIXTURE(the_roles_of_a_key_are_stored_from_level_13_on),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

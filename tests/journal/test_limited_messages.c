@@ -245,6 +245,66 @@ static void as_a_mother_she_does_not_see_who_else_got_her_own_announcement(void 
     assert_true(count > 0);
 }
 
+/* The verdict on what the head does with a letter in this role, through a key with these roles. */
+static enum rule act_with_key(struct rules_fixture *f, uint32_t key, Zhurnal__V1__Role role,
+    const char *beginning, struct rules_event letter)
+{
+    char event[256];
+    Zhurnal__V1__Principal limited = ledger_front_end;
+    limited.limited_roles = key | KEY(UNSPECIFIED);
+    (void)snprintf(event, sizeof event, "{%s: %s}}", beginning, story_ref(letter));
+    (void)rules_begin(f, HEAD, role, MONDAY);
+    return story_end_as(f, &limited, MONDAY, event);
+}
+
+#define ANSWER   "'message_sent': {'text_part': 1, 'reply_to'"
+#define READ     "'message_read': {'ref'"
+#define REMIND   "'reminder_sent': {'ref'"
+#define WITHDRAW "'message_withdrawn': {'ref'"
+
+static void a_key_cannot_act_on_a_letter_that_is_hidden_from_it(void **state)
+{
+    struct rules_fixture *f = *state;
+    const Zhurnal__V1__Role role = ROLE(SUBJECT_TEACHER);
+    const struct rules_event own = send_letter(f, HEAD, ROLE(HEAD), "'pupils': [41]");
+    const struct rules_event complaint = answer(f, GUARDIAN, ROLE(GUARDIAN), own);
+    const struct {
+        const char *beginning;
+        struct rules_event letter;
+        enum rule refusal;
+    } acts[] = {{ANSWER, complaint, RULE_NO_RECIPIENT}, {READ, complaint, RULE_NO_RECIPIENT},
+        {REMIND, own, RULE_NOT_OWN_MESSAGE}, {WITHDRAW, own, RULE_NOT_OWN_MESSAGE}};
+    for (size_t i = 0; i < COUNT(acts); i++) {
+        const uint32_t key = KEY(SUBJECT_TEACHER);
+        assert_int_equal(
+            act_with_key(f, key, role, acts[i].beginning, acts[i].letter), acts[i].refusal);
+        assert_int_equal(
+            act_with_key(f, key | KEY(HEAD), role, acts[i].beginning, acts[i].letter), 0);
+    }
+}
+
+static void a_key_keeps_her_work_and_her_family_apart(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event to_mother =
+        send_letter(f, TEACHER, ROLE(SUBJECT_TEACHER), "'pupils': [43]");
+    const struct rules_event to_head = send_letter(f, DEPUTY, ROLE(DEPUTY), "'staff': [11]");
+    assert_int_equal(act_with_key(f, AT_WORK, ROLE(HEAD), READ, to_mother), RULE_NO_RECIPIENT);
+    assert_int_equal(act_with_key(f, KEY(GUARDIAN), ROLE(GUARDIAN), READ, to_mother), 0);
+    assert_int_equal(
+        act_with_key(f, KEY(GUARDIAN), ROLE(GUARDIAN), READ, to_head), RULE_NO_RECIPIENT);
+    assert_int_equal(act_with_key(f, AT_WORK, ROLE(HEAD), READ, to_head), 0);
+}
+
+/* An entry may be on its way while the level is raised. */
+static void an_entry_of_level_12_has_no_roles_of_a_key(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event own = send_letter(f, HEAD, ROLE(HEAD), "'pupils': [41]");
+    f->ledger.level = LEVEL_OF_SIGNATURES;
+    assert_int_equal(act_with_key(f, KEY(GUARDIAN), ROLE(GUARDIAN), WITHDRAW, own), 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
 
 int main(void)
@@ -256,6 +316,9 @@ int main(void)
         TEST(a_copy_belongs_to_the_role_that_gets_it),
         TEST(her_report_of_an_absence_is_that_of_a_mother),
         TEST(as_a_mother_she_does_not_see_who_else_got_her_own_announcement),
+        TEST(a_key_cannot_act_on_a_letter_that_is_hidden_from_it),
+        TEST(a_key_keeps_her_work_and_her_family_apart),
+        TEST(an_entry_of_level_12_has_no_roles_of_a_key),
     };
     return cmocka_run_group_tests_name("journal/limited_messages", tests, NULL, NULL);
 }

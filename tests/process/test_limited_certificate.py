@@ -20,7 +20,7 @@ from alone import journal_pb2, lesson_pb2, school_pb2  # noqa: E402
 from cluster import SCHOOL, agree, await_leader, found, wait_for  # noqa: E402
 from orders import operate, run  # noqa: E402
 from portals import GUARDIAN, Browser, District, Site, link_parent, openssl, signed_again  # noqa: E402
-from zhurnal.v1 import watch_pb2  # noqa: E402
+from zhurnal.v1 import entry_pb2, watch_pb2  # noqa: E402
 
 DENIED, OK = grpc.StatusCode.PERMISSION_DENIED, grpc.StatusCode.OK
 METHODS = {name: (path, kind) for name, path, kind in methods()}
@@ -163,6 +163,26 @@ def no_role_means_its_roles(nodes, here):
     count.expect("a receipt shows no entry of another role", codes == [OK, DENIED], codes)
 
 
+def a_hidden_letter_stays_out_of_reach(nodes, here):
+    """The key of no_role_means_its_roles() acts for the head as a parent. A follower must pass its roles on."""
+    leader = await_leader(nodes)
+    letter = leader.request(HEAD, school_pb2.ROLE_HEAD)
+    letter.draft.events.add(day=day_in(0), message_sent={"pupils": [SECOND_PUPIL], "text_part": 1})
+    letter.personal.add(subject=SECOND_PUPIL, basis=entry_pb2.BASIS_LAW, text="Собрание")
+    append_surely(leader.channel("frontend"), letter)
+
+    def withdraw(node, tls):
+        request = node.request(HEAD, school_pb2.ROLE_GUARDIAN)
+        ref = request.draft.events.add(day=day_in(0)).message_withdrawn.ref
+        ref.entry_id, ref.event = letter.draft.entry_id, 1
+        return refused(append_surely, node.channel("frontend", tls), request)
+
+    for node in nodes:
+        count.expect_refused(f"{node.id} does not let it withdraw the head's letter", DENIED, "only its author",
+                             withdraw(node, here / "diary"))
+    count.expect("  a key without limits withdraws it", withdraw(leader, None)[0] == OK)
+
+
 def grant_deputy(node):
     request = node.request(HEAD, school_pb2.ROLE_HEAD)
     node.grant(request, GUARDIAN + 1, school_pb2.ROLE_DEPUTY)
@@ -238,6 +258,7 @@ def main():
         the_example_of_the_manual_works(nodes, here / "vendor")
         each_role_has_one_word(nodes, here)
         no_role_means_its_roles(nodes, here)
+        a_hidden_letter_stays_out_of_reach(nodes, here)
         a_name_keeps_its_limits(nodes, here)
         no_portal_trusts_it(district, here)
         it_can_be_revoked(nodes, here / "vendor")
