@@ -56,6 +56,7 @@ struct search {
     struct reading *reading;
     const struct fact *sent;
     Zhurnal__V1__Message *message;
+    bool shows_who_has_read;
     /* The conversations in which the actor has a part by this message, and the last of them. */
     size_t count;
     uint64_t guardian;
@@ -78,12 +79,8 @@ static bool add_reader(struct search *s, uint64_t person, uint32_t role)
     if (!SOURCE_ADD(source, message, readers, reader)) {
         return false;
     }
-    /* One parent must not learn whether the other has read a letter. */
-    const struct message_reader actor = addressees_actor(s->reading);
-    reader->has_read = message->author == actor.person &&
-        messages_is_of_staff(s->sent->message.author_role) &&
-        (messages_ways(&actor, s->sent) & WAY_IN_PERSON) != 0 &&
-        messages_is_read_by(&source->facts, s->sent, person);
+    reader->has_read =
+        s->shows_who_has_read && messages_is_read_by(&source->facts, s->sent, person);
     return true;
 }
 
@@ -143,6 +140,15 @@ static bool add_by_fact(void *arg, uint32_t k, const struct fact *fact)
             add_reader(s, fact->message.of, fact->message.role));
 }
 
+static bool add_readers(struct search *s, const struct message_reader *actor)
+{
+    /* One parent must not learn whether the other has read a letter. */
+    s->shows_who_has_read = s->message->author == actor->person &&
+        messages_is_of_staff(s->sent->message.author_role) &&
+        (messages_ways(actor, s->sent) & WAY_IN_PERSON) != 0;
+    return recorded_each_of_event(&s->reading->source, s->sent, add_by_fact, s);
+}
+
 bool message_readers_put(
     struct reading *reading, const struct fact *fact, Zhurnal__V1__Message *message)
 {
@@ -150,7 +156,7 @@ bool message_readers_put(
     const struct message_reader actor = addressees_actor(reading);
     if (message->announcement || messages_ways_by_fact(&actor, fact) == 0) {
         note_conversation(&s, fact);
-    } else if (!recorded_each_of_event(&reading->source, fact, add_by_fact, &s)) {
+    } else if (!add_readers(&s, &actor)) {
         return false;
     }
     if (s.count != 1) {
