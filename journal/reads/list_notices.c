@@ -451,6 +451,7 @@ static bool put_reporter(struct response *r, uint64_t pupil)
         }
         struct source_name name;
         source_name_of(r->source, link.guardian, &name);
+        r->draft.reporter = link.guardian;
         const size_t size = name.given_name.size + name.patronymic.size + sizeof " ";
         r->draft.reported_by = arena_alloc(r->source->arena, size);
         if (r->draft.reported_by != NULL) {

@@ -627,6 +627,7 @@ static void a_restricted_parent_is_neither_named_nor_reached(void **state)
     STORY(f, SECRETARY, MONDAY, STORY_LINK, GUARDIAN, ANNA, "true");
     const Reply *reply = miss_lesson(f);
     assert_int_equal(reply->n_notices, 1);
+    assert_int_equal(reply->notices[0]->reporter, 0);
     assert_int_equal(reply->notices[0]->ref->person, FATHER);
     assert_string_equal(reply->notices[0]->reported_by, "");
     assert_string_equal(reporter_shown_to(f, FATHER), "");
