@@ -88,7 +88,8 @@ static struct day_difference compare(
         .after = after,
         .has_timetables = then->has_timetable && now->has_timetable,
         .changes_start = has_begun ? before->state != after->state : !has_same_start,
-        .changes_end = !pupil_day_has_same_end(before, after)};
+        .changes_end = !pupil_day_has_same_end(before, after),
+        .has_come = before->come_minute != 0 && minute >= before->come_minute};
 }
 
 /* Whether the calendar or the office has made an exception for this day. */

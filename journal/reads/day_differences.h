@@ -19,6 +19,7 @@ struct day_difference {
     bool has_timetables;                   /* On both sides. */
     bool changes_start;                    /* Of a day that has begun, only another state counts. */
     bool changes_end;
+    bool has_come; /* By `before`, the pupil is at school already. */
 };
 
 struct pupil_difference {

@@ -144,6 +144,7 @@ static bool add_notice(void *arg, const struct fact *subscription)
         change->before = day.before;
         change->after = day.after;
         change->changes_start = day.changes_start;
+        change->has_begun = day.has_come;
         draft.day = draft.day != 0 ? draft.day : day.after->day;
         draft.last_day = day.after->day;
         if (draft.lasting_from_day == 0 && r->lasts[i]) {

@@ -5,7 +5,7 @@
 
 typedef Zhurnal__V1__PupilDay Day;
 
-/* Whether families were told of it, as of any change of the coming days. */
+/* Whether it was recorded so late that it changed one of the coming days. */
 static bool is_short_notice(struct bells *bells, const struct fact *set)
 {
     const uint32_t recorded = deadlines_day_at(&bells->source->facts, set->recorded_at_ms);

@@ -21,7 +21,7 @@ typedef Zhurnal__V1__PupilDay Day;
 
 /* Days in a row. */
 struct run {
-    struct day_change change; /* The first. */
+    Change change; /* The first. */
     uint32_t from, to;
     size_t end; /* The notice's next change after them. */
 };
@@ -32,35 +32,28 @@ static bool follows(uint32_t day, uint32_t before)
     return days == 1 || (days == 2 && civil_day_weekday(before) + 1 == SUNDAY);
 }
 
-static struct day_change days_of(const Change *change)
-{
-    return (struct day_change){
-        .before = change->before, .after = change->after, .changes_start = change->changes_start};
-}
-
-static struct run run_from(const struct summary *summary, const Notice *notice, size_t first)
+static struct run run_from(const Notice *notice, size_t first)
 {
     char own[NOTICE_TEXT_SIZE] = "";
-    struct run run = {.change = days_of(notice->day_changes[first]), .end = first + 1};
+    struct run run = {.change = *notice->day_changes[first], .end = first + 1};
     run.from = run.to = run.change.after->day;
+    run.change.has_begun = false; /* Otherwise no later day would have the same words. */
     day_words_add_frame(&run.change, own);
     for (; run.end < notice->n_day_changes; run.end++) {
         char next[NOTICE_TEXT_SIZE] = "";
-        const struct day_change change = days_of(notice->day_changes[run.end]);
-        day_words_add_frame(&change, next);
+        const Change *change = notice->day_changes[run.end];
+        day_words_add_frame(change, next);
         /* A last day would say that a new timetable ends there. */
         const bool lasts =
-            notice->lasting_from_day != 0 && change.after->day >= notice->lasting_from_day;
+            notice->lasting_from_day != 0 && change->after->day >= notice->lasting_from_day;
         if (own[0] == '\0' || lasts || strcmp(own, next) != 0 ||
-            !follows(change.after->day, run.to)) {
+            !follows(change->after->day, run.to)) {
             break;
         }
-        run.to = change.after->day;
+        run.to = change->after->day;
     }
     /* Words about the rest of today would hide that the next days are off too. */
-    const uint32_t come_minute = run.change.before->come_minute;
-    run.change.has_begun = run.from == summary->today && run.to == run.from && come_minute != 0 &&
-        come_minute <= summary->minute;
+    run.change.has_begun = run.to == run.from && notice->day_changes[first]->has_begun;
     return run;
 }
 
@@ -119,7 +112,7 @@ static const Notice *first_notice(const struct summary *summary)
 const char *day_text_sms(const struct summary *summary, size_t kept, char out[NOTICE_TEXT_SIZE])
 {
     const Notice *notice = first_notice(summary);
-    const struct run run = run_from(summary, notice, 0);
+    const struct run run = run_from(notice, 0);
     const char *more = has_more(notice, run) ? ". См. дневник" : "";
     char name[NOTICE_TEXT_SIZE] = "";
     char text[NOTICE_TEXT_SIZE] = "";
@@ -158,7 +151,7 @@ const char *day_text_push(const struct summary *summary, char out[NOTICE_TEXT_SI
     static_assert(3 * (TITLE_MAX + TEXT_MAX + CLASS_MAX) + NOTICE_DATE_SIZE <= PUSH_TEXT_MAX,
         "the longest push fits");
     const Notice *notice = first_notice(summary);
-    const struct run run = run_from(summary, notice, 0);
+    const struct run run = run_from(notice, 0);
     char title[NOTICE_TEXT_SIZE] = "";
     char text[NOTICE_TEXT_SIZE] = "";
     notice_add(title, "%s: ", notice->class_name);
@@ -190,7 +183,7 @@ static bool have_same_days(const struct summary *summary, struct run first)
     bool have = true;
     for (size_t i = 0; i < summary->count && have; i++) {
         if (summary->notices[i]->n_day_changes > 0) {
-            const struct run run = run_from(summary, summary->notices[i], 0);
+            const struct run run = run_from(summary->notices[i], 0);
             have = run.from == first.from && run.to == first.to &&
                 !begins_lasting(summary->notices[i]);
         }
@@ -200,7 +193,7 @@ static bool have_same_days(const struct summary *summary, struct run first)
 
 const char *day_text_subject(const struct summary *summary, char out[NOTICE_TEXT_SIZE])
 {
-    const struct run first = run_from(summary, first_notice(summary), 0);
+    const struct run first = run_from(first_notice(summary), 0);
     size_t children = 0;
     for (size_t i = 0; i < summary->count; i++) {
         children += summary->notices[i]->n_day_changes > 0;
@@ -215,7 +208,7 @@ const char *day_text_subject(const struct summary *summary, char out[NOTICE_TEXT
         if (notice->n_day_changes == 0) {
             continue;
         }
-        const struct run run = run_from(summary, notice, 0);
+        const struct run run = run_from(notice, 0);
         notice_add(text, "%s%s%s ", text[0] != '\0' ? ". " : "", notice->given_name,
             children > 1 || run.from != run.to || begins_lasting(notice) ? ":" : ".");
         if (begins_lasting(notice)) {
@@ -245,7 +238,7 @@ static void add_line(struct summary_body *body, const char *before, char line[NO
 static void add_run(struct run run, const char *before, struct summary_body *body)
 {
     char line[NOTICE_TEXT_SIZE] = "";
-    const struct day_change *change = &run.change;
+    const Change *change = &run.change;
     const char *reason = day_words_reason(change);
     add_dates(run, WITH_WEEKDAY, line);
     notice_add(line, " ");
@@ -273,8 +266,7 @@ static size_t count_lessons(const Day *day)
     return count;
 }
 
-static void add_child(
-    const struct summary *summary, const Notice *notice, struct summary_body *body)
+static void add_child(const Notice *notice, struct summary_body *body)
 {
     char line[NOTICE_TEXT_SIZE] = "";
     const Day *next = notice->next_school_day;
@@ -287,7 +279,7 @@ static void add_child(
         add_line(body, "\r\n", line);
     }
     for (size_t i = 0; i < notice->n_day_changes;) {
-        struct run run = run_from(summary, notice, i);
+        struct run run = run_from(notice, i);
         const Change *change = notice->day_changes[i];
         if (change->after->state != STATE(OFF) || change->after->come_slot != 0) {
             run.to = run.from; /* Each such day has lessons of its own. */
@@ -319,7 +311,7 @@ const char *day_text_email(const struct summary *summary, char out[SUMMARY_TEXT_
     out[0] = '\0';
     for (size_t i = 0; i < summary->count; i++) {
         if (summary->notices[i]->n_day_changes > 0) {
-            add_child(summary, summary->notices[i], &body);
+            add_child(summary->notices[i], &body);
         }
     }
     return out;

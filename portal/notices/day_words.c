@@ -9,7 +9,7 @@
 
 #define STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 
-typedef struct day_change Change;
+typedef Zhurnal__V1__DayChange Change;
 typedef Zhurnal__V1__PupilDay Day;
 typedef Zhurnal__V1__DayLesson Lesson;
 

@@ -5,29 +5,22 @@
 
 #include "portal/notices/notice_text.h"
 
-/* A DayChange at the moment when it is told. */
-struct day_change {
-    const Zhurnal__V1__PupilDay *before, *after;
-    bool changes_start;
-    bool has_begun; /* By `before`, the pupil is at school already. */
-};
-
 /* The shortest form: «уроков нет», «в школу к 9:20», «геометрия, а не история». */
-void day_words_add_headline(const struct day_change *change, char out[NOTICE_TEXT_SIZE]);
+void day_words_add_headline(const Zhurnal__V1__DayChange *change, char out[NOTICE_TEXT_SIZE]);
 /* What a push adds to the headline: «В школу идти не нужно.» It may be nothing. */
-void day_words_add_advice(const struct day_change *change, char out[NOTICE_TEXT_SIZE]);
+void day_words_add_advice(const Zhurnal__V1__DayChange *change, char out[NOTICE_TEXT_SIZE]);
 /* For an SMS: «приходить к 9:20, а не к 8:30». It is nothing if only the lessons have changed. */
-void day_words_add_frame(const struct day_change *change, char out[NOTICE_TEXT_SIZE]);
+void day_words_add_frame(const Zhurnal__V1__DayChange *change, char out[NOTICE_TEXT_SIZE]);
 /* For an e-mail: «уроков нет. В школу идти не нужно.» */
-void day_words_add_sentence(const struct day_change *change, char out[NOTICE_TEXT_SIZE]);
+void day_words_add_sentence(const Zhurnal__V1__DayChange *change, char out[NOTICE_TEXT_SIZE]);
 /* The calendar's reason, if the day has become a day off or a distance day. Otherwise "". */
-const char *day_words_reason(const struct day_change *change);
+const char *day_words_reason(const Zhurnal__V1__DayChange *change);
 
 /* «1-й урок (алгебра) отменён.», and so on, each behind `before`. A day that has another state has
  * none. */
 void day_words_add_lesson_changes(
-    const struct day_change *change, const char *before, char out[NOTICE_TEXT_SIZE]);
-size_t day_words_count_lesson_changes(const struct day_change *change);
+    const Zhurnal__V1__DayChange *change, const char *before, char out[NOTICE_TEXT_SIZE]);
+size_t day_words_count_lesson_changes(const Zhurnal__V1__DayChange *change);
 /* «Уроки: 9:20 геометрия, 10:15 история. Конец в 11:00.» It is nothing if there are none. */
 void day_words_add_lessons(const Zhurnal__V1__PupilDay *day, char out[NOTICE_TEXT_SIZE]);
 /* «четверг, 17 декабря, к 8:30.» */

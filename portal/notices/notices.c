@@ -711,8 +711,6 @@ static void hand_over(struct notices *n, struct item *item)
     }
     message_gather(&n->message, is_late ? NULL : &n->batches, item, wall_clock_ms());
     n->message.summary.today = unsent_school_day(&n->unsent);
-    n->message.summary.minute =
-        (uint32_t)(unsent_school_time_ms(&n->unsent) % MS_IN_DAY / MS_IN_MINUTE);
     if (!is_wanted_still(n, &n->message)) {
         return;
     }

@@ -18,7 +18,6 @@ struct summary {
     size_t count;
     uint32_t digest_day; /* 0: it is no digest. */
     uint32_t today;      /* By the school's clocks. 0: it is not known. */
-    uint32_t minute;     /* Of today. */
     bool is_of_days;     /* All notices are of changed days. Some may have lost all their days. */
 };
 

@@ -30,7 +30,7 @@ enum { THURSDAY = 20261126, FRIDAY = 20261127, FATHER = 32, SHARED_PAGE = 133, G
 typedef Zhurnal__V1__ListNoticesResponse Reply;
 
 static uint64_t claimed; /* The through_index of the newest DaysProgress. */
-static uint32_t today, minute;
+static uint32_t today;
 
 static void record_as_portal(struct rules_fixture *f, const char *event, enum rule expected)
 {
@@ -95,7 +95,7 @@ static int set_up(void **state)
 {
     const int status = rules_set_up(state);
     form_school(*state);
-    claimed = minute = 0;
+    claimed = 0;
     (void)claim(*state);
     return status;
 }
@@ -117,7 +117,7 @@ static const Reply *told(struct rules_fixture *f)
 static struct summary message_to(const Reply *reply, uint64_t person, unsigned channel)
 {
     static const Zhurnal__V1__Notice *found[4];
-    struct summary summary = {.notices = found, .today = today, .minute = minute};
+    struct summary summary = {.notices = found, .today = today};
     for (size_t i = 0; i < reply->n_notices; i++) {
         const Zhurnal__V1__Notice *notice = reply->notices[i];
         if (notice->ref->person == person && notice->ref->channel == channel) {
@@ -400,7 +400,6 @@ static void a_child_who_is_at_school_is_not_told_to_stay_at_home(void **state)
 {
     struct rules_fixture *f = *state;
     today = TUESDAY;
-    minute = 9 * 60;
     rules_wait_until(f, TUESDAY, AT(9, 0));
     STORY(f, DEPUTY, TUESDAY, FROST);
     const Reply *reply = told(f);
@@ -413,7 +412,6 @@ static void a_closing_at_noon_does_not_hide_tomorrow(void **state)
 {
     struct rules_fixture *f = *state;
     today = TUESDAY;
-    minute = 9 * 60;
     rules_wait_until(f, TUESDAY, AT(9, 0));
     STORY(f, DEPUTY, TUESDAY, FROST);
     STORY(f, DEPUTY, WEDNESDAY, FROST);
@@ -627,9 +625,9 @@ static void a_restricted_parent_is_neither_named_nor_reached(void **state)
     STORY(f, SECRETARY, MONDAY, STORY_LINK, GUARDIAN, ANNA, "true");
     const Reply *reply = miss_lesson(f);
     assert_int_equal(reply->n_notices, 1);
-    assert_int_equal(reply->notices[0]->reporter, 0);
     assert_int_equal(reply->notices[0]->ref->person, FATHER);
     assert_string_equal(reply->notices[0]->reported_by, "");
+    assert_int_equal(reply->notices[0]->reporter, 0);
     assert_string_equal(reporter_shown_to(f, FATHER), "");
     assert_non_null(strstr(reporter_shown_to(f, DEPUTY), "Мария"));
 }
