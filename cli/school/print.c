@@ -189,8 +189,7 @@ static int write_paper(const struct paper *paper)
         putchar('\n');
     }
     if (code == EXIT_OK && paper_awaits_level(paper)) {
-        say("the file is a working copy: raise the feature level to 11 to register such a "
-            "printout");
+        say("the file is a working copy: raise the feature level to register such a printout");
         return EXIT_REFUSED;
     }
     return code;
@@ -314,6 +313,9 @@ const struct command print_command = {
             "                  another school.\n"
             "  council YEAR    The pupils grouped by end-of-year decision, for the minutes of\n"
             "                  the teachers' council.\n"
+            "  founder SCHOOL  The school's signed checkpoint, without names or marks, for\n"
+            "                  the founder to keep. Only .html and .txt can be given to\n"
+            "                  verify --against.\n"
             "\n"
             "    FILE is a PDF if chromium is installed, and HTML otherwise. A file name that\n"
             "    ends with .html or .txt always selects that format. The footer shows the\n"

@@ -60,7 +60,7 @@ struct paper {
     int64_t recorded_at_ms;
     uint64_t read_index;    /* The newest index of all replies. */
     uint64_t as_of;         /* All is read as of this index. 0: it is not known yet. */
-    const char *checkpoint; /* A signed note that covers it, in `replies`. NULL: there is none. */
+    const char *checkpoint; /* A signed note that covers it, in an arena. NULL: there is none. */
     uint32_t revision;      /* Of a summary sheet. */
     uint64_t epoch, size;   /* Of the checkpoint. */
     bool is_revision_known;
@@ -172,5 +172,7 @@ int card_ask(struct paper *paper, uint64_t pupil);
 /* Finds out who is in the class at the end of its year. */
 int card_ask_whose(struct paper *paper, struct error *err);
 int council_ask(struct paper *paper);
+int founder_ask(struct paper *paper);
+extern const char founder_css[];
 
 #endif

@@ -40,6 +40,9 @@ bool paper_is_of_class(enum paper_kind kind)
 
 bool paper_may_register(enum paper_kind kind, Zhurnal__V1__Role role)
 {
+    if (kind == PAPER_FOUNDER) {
+        return role == ROLE(HEAD);
+    }
     bool is_office = role == ROLE(HEAD) || role == ROLE(DEPUTY);
     return is_office ||
         (kind != PAPER_SHEET && kind != PAPER_COUNCIL &&
@@ -123,6 +126,7 @@ static int write_style(struct paper *paper)
         return STATUS_NO_MEMORY;
     }
     (void)fputs(paper_css, out);
+    (void)fputs(paper->options.kind == PAPER_FOUNDER ? founder_css : "", out);
     for (size_t i = 0; i < paper->document_count; i++) {
         write_footer(paper, i, out);
     }
@@ -153,7 +157,7 @@ static int take_checkpoint(struct paper *paper, const ProtobufCMessage *reply, s
  */
 static int finish(struct paper *paper)
 {
-    if (paper->options.named.id != 0) {
+    if (paper->options.named.id != 0 || paper->options.kind == PAPER_FOUNDER) {
         return write_style(paper);
     }
     Zhurnal__V1__GetProofRequest *request = JOB_NEW(paper, get_proof_request);
@@ -204,6 +208,7 @@ static void fill_printout(
         [PAPER_CARDS] = {PRINTOUT(CARD), OF(PUPIL)},
         [PAPER_LEAVER] = {PRINTOUT(LEAVER), OF(PUPIL)},
         [PAPER_COUNCIL] = {PRINTOUT(COUNCIL), OF(YEAR)},
+        [PAPER_FOUNDER] = {PRINTOUT(FOUNDER), OF(YEAR)},
     };
     issued->printout_kind = (Zhurnal__V1__PrintoutKind)kinds[paper->options.kind].kind;
     issued->of_case = kinds[paper->options.kind].of;
@@ -295,8 +300,8 @@ static int end_document(struct paper *paper, struct document document)
 static int take_level(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
     (void)err;
-    paper->awaits_level =
-        ((const Zhurnal__V1__GetAccessResponse *)reply)->level < LEVEL_OF_SECOND_YEAR;
+    paper->awaits_level = ((const Zhurnal__V1__GetAccessResponse *)reply)->level <
+        (paper->options.kind == PAPER_FOUNDER ? LEVEL_OF_FAMILIES : LEVEL_OF_SECOND_YEAR);
     return paper->awaits_level ? finish(paper) : register_paper(paper);
 }
 
@@ -467,10 +472,11 @@ static int begin(struct paper *paper, struct error *err)
         return card_ask_whose(paper, err);
     case PAPER_COUNCIL:
         return council_ask(paper);
+    case PAPER_FOUNDER:
+        return founder_ask(paper);
     case PAPER_DIARIES:
     case PAPER_LIST:
     case PAPER_JOURNAL:
-    case PAPER_FOUNDER:
     case PAPER_KINDS:
     default:
         return list_ask(paper, err);

@@ -37,8 +37,12 @@ bool redraw_write_code(const struct paper *paper, size_t i, FILE *out)
     }
     const struct paper_name name = name_of(paper, &paper->documents[i]);
     const char *address = paper->options.address;
-    paper_name_write(code, address != NULL && strlen(address) <= ADDRESS_MAX ? address : "", &name);
-    (void)fprintf(code, "\n%s", paper->checkpoint);
+    if (name.kind != PAPER_FOUNDER) { /* That page has nothing that could be drawn again. */
+        paper_name_write(
+            code, address != NULL && strlen(address) <= ADDRESS_MAX ? address : "", &name);
+        (void)fputc('\n', code);
+    }
+    (void)fputs(paper->checkpoint, code);
     bool ok = fclose(code) == 0;
     if (ok) {
         snprintf(id, sizeof id, "code%zu", i);

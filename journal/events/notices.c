@@ -635,11 +635,19 @@ static bool check_card(struct judgement *j, const Zhurnal__V1__PrintoutIssued *i
         rights_to_pupil(j, issued->pupil);
 }
 
+static bool is_for_founder(const Zhurnal__V1__PrintoutIssued *issued)
+{
+    return issued->printout_kind == ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_FOUNDER;
+}
+
 static bool check_paper_of_year(struct judgement *j, const Zhurnal__V1__PrintoutIssued *issued)
 {
     const Zhurnal__V1__Role role = j->entry->draft->actor->role;
     const bool is_council =
         issued->printout_kind == ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_COUNCIL;
+    if (is_for_founder(issued) && j->level < LEVEL_OF_FAMILIES) {
+        return judge_refuse(j, RULE_VALUE_MISSING);
+    }
     switch ((int)issued->printout_kind) {
     case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_CARD:
     case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_LEAVER:
@@ -647,6 +655,7 @@ static bool check_paper_of_year(struct judgement *j, const Zhurnal__V1__Printout
             check_card(j, issued);
     case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_COUNCIL:
     case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_ARCHIVE:
+    case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_FOUNDER:
         return known_value(j, issued->of_case == ZHURNAL__V1__PRINTOUT_ISSUED__OF_YEAR) &&
             known_year(j, issued->year) != NULL &&
             (role == ZHURNAL__V1__ROLE__ROLE_HEAD ||
@@ -682,11 +691,15 @@ static bool rule_printout_issued(struct judgement *j)
     return known_days(j, issued->from_day, issued->to_day) && check_printed(j);
 }
 
-/* Only a diary that somebody asked for leaves a fact. It settles a single request, or one week of a
- * weekly request. */
+/* A diary that somebody asked for leaves a fact. It settles a single request, or one week of a
+ * weekly request. A page for the founder leaves one too, so that the head is not asked again. */
 static void derive_printout_issued(struct derivation *d)
 {
     const Zhurnal__V1__PrintoutIssued *e = d->event->printout_issued;
+    if (is_for_founder(e)) {
+        derive_add(d);
+        return;
+    }
     bool is_diary = e->of_case == ZHURNAL__V1__PRINTOUT_ISSUED__OF_PUPIL &&
         (int)e->printout_kind == ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_DIARY;
     const struct fact *asked = is_diary ? notices_printout(d->facts, e->pupil) : NULL;
@@ -703,6 +716,10 @@ static void derive_printout_issued(struct derivation *d)
 /* The fact takes the place of a single request. A weekly request goes on. */
 static void rows_of_printout(struct fact_rows *rows, const struct fact *fact)
 {
+    if (fact->printout.pupil == 0) {
+        fact_rows_add_one(rows, ROW_AUDITS);
+        return;
+    }
     fact_rows_add(rows, ROW_PRINTOUT, fact->printout.pupil, 1);
     if (!fact->printout.weekly) {
         rows_of_request(rows, fact);

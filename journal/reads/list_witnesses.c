@@ -1,5 +1,5 @@
-/* ListWitnesses: all witnesses and audits that the head has ever recorded. The answer has no
- * personal data, so the call needs no actor. */
+/* ListWitnesses: all witnesses, audits and pages for the founder that the head has ever recorded.
+ * The answer has no personal data, so the call needs no actor. */
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
 
@@ -36,6 +36,24 @@ static bool add_audits(struct source *source, Zhurnal__V1__ListWitnessesResponse
     return true;
 }
 
+static bool add_founder_pages(struct source *source, Zhurnal__V1__ListWitnessesResponse *out)
+{
+    FOR_EACH_FACT (fact, &source->facts, ROW_AUDITS, 0, KIND(PRINTOUT_ISSUED)) {
+        const Zhurnal__V1__Event *event = source_event(source, fact);
+        if (event->kind_case != KIND(PRINTOUT_ISSUED)) {
+            continue;
+        }
+        Zhurnal__V1__FounderPage *page = source_new(source, &zhurnal__v1__founder_page__descriptor);
+        if (!SOURCE_ADD(source, out, founder_pages, page)) {
+            return false;
+        }
+        page->from_day = event->printout_issued->from_day;
+        page->to_day = event->printout_issued->to_day;
+        page->recorded_at_ms = fact->recorded_at_ms;
+    }
+    return true;
+}
+
 int reads_list_witnesses(struct reading *reading, const void *request, void *reply)
 {
     Zhurnal__V1__ListWitnessesResponse *out = reply;
@@ -57,5 +75,6 @@ int reads_list_witnesses(struct reading *reading, const void *request, void *rep
         witness->recorded_at_ms = fact->recorded_at_ms;
         witness->ended_at_ms = find_end(&source->facts, list, fact);
     }
-    return add_audits(source, out) ? STATUS_OK : reading_no_memory(reading);
+    return add_audits(source, out) && add_founder_pages(source, out) ? STATUS_OK
+                                                                     : reading_no_memory(reading);
 }

@@ -82,6 +82,9 @@ static void expect_papers(enum name today)
         [PAPER_COUNCIL] = {YEAR, 0, OF_YEAR},
     };
     for (enum paper_kind kind = 0; kind < PAPER_KINDS; kind++) {
+        if (kind == PAPER_FOUNDER) {
+            continue; /* It shows no past, and its code names no printout. */
+        }
         assert_true(papers[kind].id != 0); /* A new kind needs a row. */
         const struct paper_options options = {
             .kind = kind, .id = papers[kind].id, .period = papers[kind].period, .day = MONDAY};

@@ -272,6 +272,8 @@ def without_a_key(school):
         and "<svg" not in paper
         and paper.split("SHA-256 ")[1][:64] == before.split("SHA-256 ")[1][:64],
     )
+    status, _ = school.head.ask("GET", "/paper/founder/0/0/ROLE_HEAD")
+    count.expect("  and there is no page for the founder", status != 200, status)
     count.expect("and the report says why nothing is confirmed", school.report()["word"] == "keyless")
     for relay in school.relays:
         relay.refusal = None

@@ -2,7 +2,7 @@
 import {BACKGROUND, call, link} from '../lib/api.js';
 import {askPortal} from '../lib/attention.js';
 import {addDays, dayText, spanText, today} from '../lib/dates.js';
-import {LEVEL_OF_PROMISES, LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
+import {LEVEL_OF_FAMILIES, LEVEL_OF_PROMISES, LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {inYear, me, school} from '../lib/me.js';
 import {LONG_DAYS} from '../lib/staff.js';
 import {h, join, many, pageName} from '../lib/ui.js';
@@ -91,6 +91,11 @@ export async function changedPages(pages) {
 			}
 		);
 	});
+}
+/** The module is loaded only when something is signed. @param {Promise<Api.PageControl[]>} pages of this year @returns {Tasks} */
+export async function founderPage(pages) {
+	const locks = isHead() && me.level >= LEVEL_OF_FAMILIES && !link.state ? (await pages).flatMap(p => p.locks || []) : [];
+	return locks.length ? [await (await import('./founder.js')).default(locks)] : [];
 }
 /** No table of this screen has a class without lessons. @param {Promise<Api.PageControl[]>} reading @returns {Tasks} */
 export async function classesWithoutPages(reading) {

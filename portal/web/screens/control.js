@@ -43,7 +43,7 @@ export default async function control(root) {
 	const {servers, conflicts, dataRequests, unansweredFamilies, retakes, unusualAccess, cards} = tasks;
 	for (const source of [servers, conflicts, dataRequests, outages, () => unansweredFamilies(reports), retakes, unusualAccess, cards])
 		waiting.add(source());
-	for (const source of [tasks.earlierRemarks, tasks.changedPages, tasks.classesWithoutPages]) waiting.add(source(pages));
+	for (const source of [tasks.earlierRemarks, tasks.changedPages, tasks.founderPage, tasks.classesWithoutPages]) waiting.add(source(pages));
 	const [teachers] = await Promise.all([away, pages, waiting.add(away.then(uncovered)), waiting.add(tasks.remarks(pages))]);
 	desk(
 		root,

@@ -4,7 +4,7 @@ import {button, fill, h} from '../lib/ui.js';
 import {dayInput, today} from '../lib/dates.js';
 import {post, read, send} from '../lib/api.js';
 import {knowsErasure} from '../lib/hide_link.js';
-import {me, school} from '../lib/me.js';
+import {me, paper, school} from '../lib/me.js';
 import {askEach, silentLines} from '../lib/portals.js';
 import {showAlarm} from '../lib/alarm.js';
 import * as checkpoints from '../lib/checkpoints.js';
@@ -92,7 +92,8 @@ export default async function genuine(root) {
 			acts = h(
 				'p.choice',
 				button('Справка для проверки', () => print()),
-				h('a.quiet', {href: '#/check'}, 'Проверить распечатку по QR-коду')
+				h('a.quiet', {href: '#/check'}, 'Проверить распечатку по QR-коду'),
+				paper('founder', 0, 0, 'Лист для учредителя')
 			);
 		showAlarm('portal', said.word);
 		fill(stamp, `${school.name}. ${isAlarm ? 'Протокол сверки' : 'Справка о сверке'}. Сегодня ${dayInput(today())}.`);
