@@ -14,6 +14,7 @@ WITH document (id, day, recorded, actor, kind, page, of, period, sha256) AS (
     FROM summary_sheet_issued_all s JOIN class c USING (class_id)
     UNION ALL SELECT i.id, i.day, i.recorded, i.actor, CASE i.printout_kind WHEN 'CARD' THEN 'Табель'
         WHEN 'LEAVER' THEN 'Справка об отметках' WHEN 'COUNCIL' THEN 'Списки к протоколу педсовета' WHEN 'ARCHIVE' THEN 'Архив года'
+        WHEN 'FOUNDER' THEN 'Лист для учредителя'
         ELSE 'Распечатка: ' || CASE i.printout_kind WHEN 'PAGE' THEN 'страница'
         WHEN 'DIARY' THEN 'дневник' WHEN 'LIST' THEN 'список класса' ELSE 'журнал класса' END END,
         i.page, coalesce(c.name, y.label, name(i.pupil)), NULL, i.sha256

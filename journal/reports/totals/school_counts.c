@@ -1,11 +1,10 @@
 #include "journal/reports/totals/school_counts.h"
 
 #include "base/civil_day.h"
+#include "base/time_units.h"
 
 #include <assert.h>
 #include <stdio.h>
-
-enum { DAYS_IN_WEEK = 7 };
 
 static const char FEW_PUPILS[] = "Меньше 10 учеников: числа скрыты";
 
