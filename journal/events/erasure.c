@@ -20,6 +20,27 @@ static struct event_scope scope_of_block(const struct fact *fact)
         .also_person = fact->block.person, .is_for_head = true, .is_heard_by_all = true};
 }
 
+/* Whether each part of the present name, and the date of birth, were said in an entry that the
+ * block does not reach. */
+static bool hides_only_former_names(struct judgement *j, const struct fact *block)
+{
+    enum { PARTS = 4 };
+    uint64_t said_at[PARTS] = {0};
+    FOR_EACH_FACT (fact, j->facts, ROW_PERSON, merges_kept(j->facts, block->block.person),
+        KIND(PERSON_REGISTERED), KIND(PERSON_UPDATED)) {
+        const uint32_t numbers[PARTS] = {fact->person.surname, fact->person.given_name,
+            fact->person.patronymic, fact->person.birth_date};
+        for (size_t k = 0; k < PARTS; k++) {
+            said_at[k] = numbers[k] != 0 ? fact->index : said_at[k];
+        }
+    }
+    bool is_spared = said_at[0] != 0;
+    for (size_t k = 0; k < PARTS; k++) {
+        is_spared = is_spared && (said_at[k] == 0 || said_at[k] >= block->block.before_index);
+    }
+    return is_spared;
+}
+
 static bool check_name(struct judgement *j, const struct fact *block)
 {
     uint64_t person = block->block.person;
@@ -30,6 +51,7 @@ static bool check_name(struct judgement *j, const struct fact *block)
         return judge_refuse(j, RULE_BLOCK_TOO_WIDE);
     }
     return !presence_in_school(j->facts, person, j->today) ||
+        (j->level >= LEVEL_OF_FAMILIES && hides_only_former_names(j, block)) ||
         judge_refuse_about(j, RULE_STILL_IN_SCHOOL, person);
 }
 
@@ -113,7 +135,7 @@ const struct event_row event_texts_blocked = {
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
-    .needs = "to block a name: the person has no class and no role",
+    .needs = "to block the present name: the person has no class and no role",
     .meaning = "a processing block (блокирование): personal texts of earlier entries are hidden "
                "from everybody; voiding it shows them again",
     .russian = "Блокирование данных",
