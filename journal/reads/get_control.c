@@ -1,6 +1,7 @@
 /* GetControl: remarks with their answers, sign-offs and unlocks, page by page. */
 #include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
+#include "journal/reads/renamed.h"
 #include "journal/reads/shared/results.h"
 #include "journal/reads/shared/signed_page.h"
 #include "journal/rules/locks.h"
@@ -98,6 +99,7 @@ static bool sign_off(struct response *r, const struct fact *fact, uint64_t perio
     }
     lock->period = period;
     lock->recorded_at_ms = fact->recorded_at_ms;
+    lock->author = fact->author;
     lock->author_name = source_person_name(r->source, fact->author);
     lock->open_to_day = 0;
     return lock->author_name != NULL;
@@ -181,6 +183,7 @@ static bool add_changes(struct response *r, const struct fact *opened)
             lock->index = signing->index;
             lock->changed = differs;
             lock->by_closing = signing->kind == KIND(YEAR_CLOSED);
+            ok = ok && (!r->asked->with_names || renamed_since_signing(r->source, opened, lock));
         }
     }
     return ok;

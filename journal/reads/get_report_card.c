@@ -7,6 +7,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
 #include "journal/reads/shared/excuses.h"
+#include "journal/rules/locks.h"
 #include "proto/words/collate.h"
 
 #include <stdlib.h>
@@ -208,6 +209,27 @@ static int by_name(const void *left, const void *right)
     return order != 0 ? order : (a->subject > b->subject) - (a->subject < b->subject);
 }
 
+/* Without a period for the whole year, only the closing of the year counts. */
+static void find_first_signing(struct response *r)
+{
+    uint64_t whole_year = 0;
+    for (size_t i = 0; i < r->periods.n_at; i++) {
+        if (r->periods.at[i]->period.period_kind == PERIOD(YEAR)) {
+            whole_year = r->periods.at[i]->period.period;
+        }
+    }
+    for (size_t i = 0; i < r->pages.n_at; i++) {
+        const struct fact *opened = r->pages.at[i]->opened;
+        const struct fact *signing = opened->page.year == r->reply->year
+            ? locks_find_signing(&r->source->facts, opened, whole_year)
+            : NULL;
+        if (signing != NULL &&
+            (r->reply->signed_index == 0 || signing->index < r->reply->signed_index)) {
+            r->reply->signed_index = signing->index;
+        }
+    }
+}
+
 /* ---- earlier grades ---- */
 
 /* The place of a period's mark says which period it is of, so a missing one is «н/а». */
@@ -280,6 +302,7 @@ int reads_get_report_card(struct reading *reading, const void *request, void *re
     for (size_t i = 0; ok && i < r.subjects.n_at; i++) {
         ok = add_subject(&r, r.subjects.at[i]->subject.subject);
     }
+    find_first_signing(&r);
     if (ok && r.reply->n_subjects > 1) {
         qsort((void *)r.reply->subjects, r.reply->n_subjects, sizeof(void *), by_name);
     }

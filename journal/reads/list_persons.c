@@ -7,6 +7,7 @@
 #include "journal/reads/access_notes.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
+#include "journal/reads/renamed.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/quote.h"
@@ -321,6 +322,9 @@ int reads_get_person(struct reading *reading, const void *request, void *reply)
         quote_person(reading, id, &facts) && access_notes_add(reading, out) &&
         (!reading_may_read_private(reading, id) ||
             (quote_class_teacher(reading, id, &facts) && read_spans(&reading->source, id, out)));
+    if (read_rights_to_report(&reading->access, 1U << ZHURNAL__V1__ROLE__ROLE_HEAD, 0)) {
+        out->renamed_index = renamed_last_index(&reading->source, id);
+    }
     out->known_level = JOURNAL_LEVEL_MAX;
     out->facts = facts.at;
     out->n_facts = facts.n_at;

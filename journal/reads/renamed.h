@@ -1,0 +1,19 @@
+/* Names that have changed: since a page was signed, and on a person's card.
+ *
+ * A name is read at both indexes and compared, so corrections, voids and logs of every feature
+ * level are covered. Threads: the source's. */
+#ifndef JOURNAL_READS_RENAMED_H
+#define JOURNAL_READS_RENAMED_H
+
+#include "journal/reads/shared/source.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+/* Fills lock->renamed. The lock has its index and its author already. False: no memory. */
+bool renamed_since_signing(
+    struct source *source, const struct fact *opened, Zhurnal__V1__PeriodLock *lock);
+
+/* All former parts of the person's name that are not hidden stand before this entry. 0: none do.
+ */
+uint64_t renamed_last_index(struct source *source, uint64_t person);
+
+#endif
