@@ -4,6 +4,7 @@
 -- columns: corrected_at, what, lesson_day, pupil, before, after, author, reason, remark, class, subject, after_signing
 -- It lists each correction and void of what a lock protects, and each other change of a result that was signed.
 -- It also lists a final mark that was brought where the teacher would set one.
+-- And it lists each new name of a pupil who has a signed result, since that result then stands under another name.
 -- The view result_event has the kinds whose row asks for that. So a new kind stands here by itself, without its values.
 -- Only `zhurnalctl audit` gives :signed_after. It gets the changes of signed results after that index of the log.
 WITH
@@ -87,6 +88,19 @@ late AS MATERIALIZED (          -- the acts that have changed a signed result
             WHERE s.page IN (SELECT value FROM json_each(pages_around(v.act >> 10, ifnull(v.pupil, c.pupil))))
               AND CASE WHEN s.id < v.act AND s.first_day <= v.first_day AND s.last_day >= v.last_day
                         AND s.subject = ifnull(v.subject, s.subject) THEN changes_page(v.act >> 10, s.page, s.period) END) END),
+naming (act, person) AS (       -- the events that may have changed a name, and their voids
+    SELECT id, person FROM person_registered_all WHERE replaces IS NOT NULL
+    UNION SELECT id, person FROM person_updated_all
+    UNION SELECT gone, person FROM person_updated_all WHERE gone IS NOT NULL),
+renamed_pupil AS MATERIALIZED (
+    SELECT n.act, n.person, e.actor, e.recorded / 1000000 AS day FROM naming n CROSS JOIN entry e ON e.entry = n.act >> 10
+    WHERE CASE WHEN n.act BETWEEN (SELECT low FROM ids) AND (SELECT high FROM ids) AND n.act > (SELECT min(id) FROM signed)
+                AND unusual_act(n.act, n.person) = 'PUPIL_RENAMED' THEN EXISTS (
+        SELECT 1 FROM signing s
+        WHERE s.page IN (SELECT value FROM json_each(pages_around(e.entry, n.person))) AND s.id < n.act
+          AND (EXISTS (SELECT 1 FROM on_page o WHERE o.page = s.page AND o.pupil = n.person
+                         AND o.from_day <= s.last_day AND o.until > s.first_day)
+               OR is_result_signed(e.entry, n.person, s.subject, s.period))) END),
 said AS MATERIALIZED (
     SELECT v.*, CASE v.kind
         WHEN 'mark_set' THEN (SELECT mark_text(mark_kind, number) FROM mark_set_all WHERE id = v.id)
@@ -108,7 +122,11 @@ said AS MATERIALIZED (
                                  FROM pupil_moved_all m JOIN class c ON c.class_id = m.to_class WHERE m.id = v.id)
         ELSE ifnull('с ' || date_text(v.from_day), 'от ' || date_text(v.day)) || ifnull(' по ' || date_text(v.to_day), '') END AS value
     FROM version v
-    WHERE v.act IN late OR v.act IN in_teachers_place OR v.act IN (SELECT act FROM taken WHERE after_signing = 'REFUSED')),
+    WHERE v.act IN late OR v.act IN in_teachers_place OR v.act IN (SELECT act FROM taken WHERE after_signing = 'REFUSED')
+    -- A name has two versions too: before the entry, and after it.
+    UNION ALL SELECT act, iif(is_new, act, 0), 'name', 'REGISTERED', 'Имя ученика', day, actor, NULL, NULL, NULL, NULL, person,
+                     NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, name_at(person, (act >> 10) - 1 + is_new)
+    FROM renamed_pupil, (SELECT 0 AS is_new UNION SELECT 1)),
 change AS MATERIALIZED (        -- with what the act has said in its place, if anything
     SELECT *, max(id != act) OVER w AS has_old, max(id = act) OVER w AS has_new, max(iif(id = act, value, NULL)) OVER w AS new,
            max(iif(id = act, correction_reason, NULL)) OVER w AS why,
@@ -138,7 +156,7 @@ SELECT date_text(e.recorded) AS "Исправлено",
            iif(coalesce(s.pupil, s.class_id, s."group", s.page) IS NULL, 'все классы', 'без класса')) AS "Класс",
        coalesce((SELECT name FROM subject_defined_all WHERE subject = s.subject ORDER BY id DESC),
                 (SELECT group_concat(subject_name, ', ') FROM page WHERE "group" = s."group"), 'все предметы') AS "Предмет",
-       iif(s.act IN late, 'да', '') AS "После подписи"
+       iif(s.act IN late OR s.kind = 'name', 'да', '') AS "После подписи"
 FROM change s CROSS JOIN entry e ON e.entry = s.act >> 10 LEFT JOIN entry_voided v ON v.id = s.act LEFT JOIN called c ON c.act = s.act
 LEFT JOIN moved o ON o.act = s.act AND o.id = s.id
 -- With a condition on e, SQLite would first read the entries of all years into a filter.
