@@ -114,8 +114,8 @@ test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 	$(Q)V=$(or $(V),$(if $(filter browser,$(1)),,1)) $(call run_tests,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
-# It also reads the journal through papers, digests and calendars. The linker needs what they use once more after them.
-WITH_PORTAL := $(addprefix $(B)/tests/journal/test_,timetable_random days_random day_notices)
+# They also read the journal through papers, digests and calendars. The linker needs what they use once more after them.
+WITH_PORTAL := $(addprefix $(B)/tests/journal/test_,timetable_random days_random day_notices signed_pages)
 $(WITH_PORTAL): $(call archives,$(USES_portal))
 $(WITH_PORTAL): private TEST_LIBS += $(call archives,$(USES_portal)) $(LIBS)
 # A browser computes more than it waits, and so does a node under a sanitizer. So fewer of these tests run at a time.

@@ -1,9 +1,17 @@
 #include "documents/archive/archive_drawn.h"
 
 #include "base/civil_day.h"
+#include "proto/feature_levels.h"
 #include "proto/proof/proof_text.h"
 
 #include <inttypes.h>
+
+uint32_t archive_drawn_level(const struct archive_drawn *drawn)
+{
+    return drawn->format == ARCHIVE_FORMAT_FIRST        ? LEVEL_OF_SECOND_YEAR
+        : drawn->format == ARCHIVE_FORMAT_OF_SIGNATURES ? LEVEL_OF_SIGNATURES
+                                                        : LEVEL_OF_FAMILIES;
+}
 
 void archive_drawn_write(const struct archive_drawn *drawn, FILE *out)
 {

@@ -14,7 +14,9 @@
  * still draws the earlier formats as they were. A new look is no new format: see archive_html.c. */
 enum {
     ARCHIVE_FORMAT_FIRST = 1, /* Also of new archives, as of an index below feature level 12. */
-    ARCHIVE_FORMAT = 2,       /* It shows signatures, days away, and the node's stays and roles. */
+    /* It shows signatures, days away, and the node's stays and roles. Also as of level 12. */
+    ARCHIVE_FORMAT_OF_SIGNATURES = 2,
+    ARCHIVE_FORMAT = 3, /* Its journals and sheets keep the words of their signing. */
 };
 
 struct archive_drawn {
@@ -30,6 +32,8 @@ struct archive_drawn {
     char dispute[NOTE_NAME_SIZE]; /* A witness that has seen other entries, or "". */
 };
 
+/* The feature level whose wording the journals and sheets have. */
+uint32_t archive_drawn_level(const struct archive_drawn *drawn);
 void archive_drawn_write(const struct archive_drawn *drawn, FILE *out);
 /* False: it is damaged. Of a later format only the number is read. */
 bool archive_drawn_parse(struct bytes text, struct archive_drawn *drawn);

@@ -2,7 +2,6 @@
  * journal, as they are printed. */
 #include "documents/archive/archive_job.h"
 #include "proto/codec/encode.h"
-#include "proto/feature_levels.h"
 #include "proto/words/collate.h"
 
 #include <inttypes.h>
@@ -169,8 +168,7 @@ static int begin_paper(struct year_archive *a, struct error *err)
         .school = a->options.school,
         .person = a->options.person,
         .role = a->actor.role,
-        .level =
-            a->drawn.format == ARCHIVE_FORMAT_FIRST ? LEVEL_OF_SIGNATURES - 1 : LEVEL_OF_SIGNATURES,
+        .level = archive_drawn_level(&a->drawn),
         .as_of = a->drawn.index});
     return a->paper != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }

@@ -98,8 +98,10 @@ static int take_school(struct year_archive *a, struct bytes message, struct erro
     if (a->school == NULL) {
         return err->status;
     }
-    if (a->options.redraw == NULL && a->school->index_level < LEVEL_OF_SIGNATURES) {
-        a->drawn.format = ARCHIVE_FORMAT_FIRST;
+    if (a->options.redraw == NULL && a->school->index_level < LEVEL_OF_FAMILIES) {
+        a->drawn.format = a->school->index_level < LEVEL_OF_SIGNATURES
+            ? ARCHIVE_FORMAT_FIRST
+            : ARCHIVE_FORMAT_OF_SIGNATURES;
     }
     if (a->year != NULL) {
         return archive_tables_begin(a, err);

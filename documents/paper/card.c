@@ -1,8 +1,11 @@
 /* The report card of a pupil (табель). For one who leaves, it also has the marks of lessons in the
  * periods that have no final mark yet. */
 #include "documents/paper/job.h"
+#include "proto/feature_levels.h"
+#include "proto/words/collate.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 #define MARK(name)   ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
@@ -252,7 +255,9 @@ static void write_heading(struct paper *paper, const struct work *w, const char 
     html_begin(html, "p", "whom");
     html_put(html, "b", NULL, w->card->name);
     html_text(html, ", ");
-    html_text(html, w->card->class_name);
+    const char *signed_class =
+        paper->signed_state.drawn_at != 0 ? paper_school_class_name(paper, w->card->class_id) : "";
+    html_text(html, signed_class[0] != '\0' ? signed_class : w->card->class_name);
     html_text(html, " класс");
     if (is_leaver && w->card->left_day != 0) {
         html_format(html, ", по %s", words_date(w->card->left_day, day));
@@ -299,12 +304,38 @@ static int take_decision(struct paper *paper, const ProtobufCMessage *reply, str
         err);
 }
 
+static int by_name(const void *left, const void *right)
+{
+    const Zhurnal__V1__CardSubject *a = *(Zhurnal__V1__CardSubject *const *)left;
+    const Zhurnal__V1__CardSubject *b = *(Zhurnal__V1__CardSubject *const *)right;
+    const int order = collate(a->name, b->name);
+    return order != 0 ? order : (a->subject > b->subject) - (a->subject < b->subject);
+}
+
+/* The card of a signed year names its subjects as they were signed. It goes to the family, so it
+ * has only the present names of persons. */
+static int ask_decision(struct paper *paper, struct error *err)
+{
+    const struct work *w = paper->work;
+    const Zhurnal__V1__GetReportCardResponse *card = w->card;
+    (void)err;
+    if (paper->signed_state.drawn_at != 0 && card->n_subjects > 0) {
+        for (size_t i = 0; i < card->n_subjects; i++) {
+            Zhurnal__V1__CardSubject *row = card->subjects[i];
+            const Zhurnal__V1__SubjectDefined *then = paper_school_subject(paper, row->subject);
+            row->name = then != NULL ? then->name : row->name;
+        }
+        qsort((void *)card->subjects, card->n_subjects, sizeof(void *), by_name);
+    }
+    return decision_ask(paper, card->year, card->class_id, w->pupil, take_decision);
+}
+
 static int take_card(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
     struct work *w = paper->work;
-    (void)err;
     w->card = (const void *)reply;
-    return decision_ask(paper, w->card->year, w->card->class_id, w->pupil, take_decision);
+    paper->signed_state.index = paper->level >= LEVEL_OF_FAMILIES ? w->card->signed_index : 0;
+    return signed_state_enter(paper, w->card->year, ask_decision, err);
 }
 
 int card_ask(struct paper *paper, uint64_t pupil)

@@ -27,6 +27,20 @@ struct document {
     size_t page_begin; /* Where its contents begin in html.page. */
 };
 
+/* What the signatures of the present section say: signed_state.c. It points into `replies`. */
+struct signed_state {
+    uint64_t index; /* Of the last signing that the section shows. 0: it shows none. */
+    int64_t at_ms;  /* Of that entry. 0: it is not known. */
+    bool is_open;   /* A page of the section is not signed, or has changed. */
+    Zhurnal__V1__Renamed **renamed;
+    size_t renamed_count, renamed_room;
+    /* Not 0: the section is drawn as of this index, and so are the paper's school and period. */
+    uint64_t drawn_at;
+    const Zhurnal__V1__GetSchoolResponse *present_school;
+    const Zhurnal__V1__PeriodDefined *present_period;
+    int (*then)(struct paper *paper, struct error *err);
+};
+
 enum { DOCUMENTS_MAX = 1000 };
 
 struct paper {
@@ -45,9 +59,13 @@ struct paper {
     uint32_t level; /* Whose form the paper has. 0: a node of an earlier release has answered. */
     size_t years_tried;
     const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the paper has none. */
+    struct signed_state signed_state;
 
     uint64_t ids[DOCUMENTS_MAX]; /* Of the pupils or pages of a class. */
     size_t id_count, next_id;
+    /* Of a journal's pages, in `lasting`. Its first sheets ask for them, and they are costly. */
+    const Zhurnal__V1__GetControlResponse *controls[DOCUMENTS_MAX];
+    size_t control_count;
 
     struct html html;  /* The bodies of all documents. */
     size_t text_begin; /* Of the present document, in html.text. */
@@ -71,8 +89,8 @@ struct paper {
     void *work;
 };
 
-/* All requests begin with actor and school: job_call() sets them, and as_of_index where a request
- * has it. request lies in an arena. */
+/* All requests begin with actor and school: job_call() sets them, and an as_of_index that is
+ * still 0. request lies in an arena. */
 #define JOB_NEW(paper, type) ((void *)job_new((paper), &zhurnal__v1__##type##__descriptor))
 ProtobufCMessage *job_new(struct paper *paper, const ProtobufCMessageDescriptor *type);
 /* Returns a status. */
@@ -94,6 +112,8 @@ void job_put_name(
 bool job_stay_meets(const Zhurnal__V1__Span *stay, uint32_t from_day, uint32_t to_day);
 /* Lines to sign on. name may be NULL. */
 void job_sign(struct paper *paper, const char *post, const char *name);
+/* The same for a person who may have been renamed since a signing. */
+void job_sign_person(struct paper *paper, const char *post, uint64_t person, const char *name);
 
 /* ---- school.c: what GetSchool says ---- */
 
@@ -119,6 +139,9 @@ bool paper_school_skips_mark(const struct paper *paper, const Zhurnal__V1__Perio
     uint32_t grade, uint64_t subject);
 /* Writes which subjects of the grade are marked by half-years, if any are. subject 0: of all. */
 void paper_school_write_half_years(struct paper *paper, uint32_t grade, uint64_t subject);
+/* NULL: there is no such subject. */
+const Zhurnal__V1__SubjectDefined *paper_school_subject(
+    const struct paper *paper, uint64_t subject);
 bool paper_school_is_marked(const struct paper *paper, uint64_t subject);
 /* Below feature level 13 all subjects are lessons. */
 Zhurnal__V1__SubjectKind paper_school_subject_kind(const struct paper *paper, uint64_t subject);
@@ -143,8 +166,48 @@ int signature_ask(struct paper *paper, uint64_t page, uint64_t period, job_take 
 /* NULL: the page is not signed for this period. */
 const Zhurnal__V1__PeriodLock *signature_find(const struct paper *paper,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period);
+/* Gives the signatures that the page shows to signed_state_note(). False: out of memory. */
+bool signature_note(struct paper *paper, const Zhurnal__V1__GetControlResponse *control);
 /* Who has signed the page and when, and whether it has changed since. */
 void signature_write(struct paper *paper, const Zhurnal__V1__GetControlResponse *control);
+
+/* ---- signed_state.c: a section as it was signed ---- */
+
+/* The section shows this signature, or marks that it covers. False: out of memory. */
+bool signed_state_note(struct paper *paper, const Zhurnal__V1__PeriodLock *lock);
+/* The section is signed only if the page of `control` is. lock is for its period; NULL: none is. */
+void signed_state_require(struct paper *paper, const Zhurnal__V1__GetControlResponse *control,
+    const Zhurnal__V1__PeriodLock *lock);
+/* Calls then(). Before that it sets drawn_at, if the section is signed and has not changed. The
+ * caller then asks for its data again, as of that index. */
+int signed_state_enter(struct paper *paper, uint64_t year,
+    int (*then)(struct paper *paper, struct error *err), struct error *err);
+void signed_state_leave(struct paper *paper);
+/* Whether the result is taken from the present: that of an exam, or an overall mark. */
+bool signed_state_is_later(const struct paper *paper, const Zhurnal__V1__SubjectResult *result);
+/* The class as it was signed, with those later results. NULL: out of memory. */
+const Zhurnal__V1__GetClassResponse *signed_state_class(struct paper *paper,
+    const Zhurnal__V1__GetClassResponse *then, const Zhurnal__V1__GetClassResponse *now);
+
+/* ---- names.c: names that may have changed since a signing ---- */
+
+#define NAME_CHANGED " (имя изменено)"
+
+struct named {
+    Zhurnal__V1__Renamed__OfCase of;
+    uint64_t id;
+    const char *name; /* As an answer has it. */
+};
+#define NAMED(of, id, name) ((struct named){ZHURNAL__V1__RENAMED__OF_##of, (id), (name)})
+
+enum name_form { NAME_WHOLE, NAME_SHORT /* Without the patronymic. */, NAME_INITIALS };
+
+void names_put(struct paper *paper, struct named named, enum name_form form);
+void names_put_signer(struct paper *paper, const Zhurnal__V1__PeriodLock *lock);
+/* The class, group or pupil whose page it is. */
+void names_put_owner(struct paper *paper, const Zhurnal__V1__PageSummary *page, const char *name);
+/* The class that the paper is about. */
+void names_put_class(struct paper *paper);
 
 /* ---- decision.c: what GetYearResults says ---- */
 

@@ -13,6 +13,7 @@ enum { PERSONS_MAX = 1000 };
 
 struct work {
     const Zhurnal__V1__GetClassResponse *class; /* Of a journal; else NULL. */
+    size_t next_page;                           /* Whose signature is asked for. */
     Zhurnal__V1__Person **persons;
     size_t person_count, person_room;
 };
@@ -104,7 +105,9 @@ static void write_row(struct paper *paper, const struct work *w, size_t number, 
     html_begin(html, "td", "no");
     html_format(html, "%zu", number);
     html_end(html, "td");
-    html_put(html, "td", "text", row.name);
+    html_begin(html, "td", "text");
+    names_put(paper, NAMED(PERSON, row.person, row.name), NAME_WHOLE);
+    html_end(html, "td");
     write_birth_date(html, person != NULL ? person->birth_date : "");
     write_guardians(paper, w, row.person);
     html_begin(html, "td", "text");
@@ -151,7 +154,7 @@ static size_t count_gone(const struct paper *paper, const struct work *w)
 
 /* ---- the list ---- */
 
-static void write_head(struct paper *paper, const char *class_name)
+static void write_head(struct paper *paper)
 {
     struct html *html = &paper->html;
     char day[WORDS_SIZE];
@@ -162,7 +165,7 @@ static void write_head(struct paper *paper, const char *class_name)
     html_begin(html, "tr", NULL);
     html_begin_wide(html, "th", "caption", (struct html_span){.columns = HEADS});
     html_text(html, "Список класса ");
-    html_text(html, class_name);
+    names_put_class(paper);
     html_format(html, " на %s", words_date(paper_school_class_day(paper), day));
     html_end(html, "th");
     html_end(html, "tr");
@@ -196,7 +199,7 @@ static void write_list(struct paper *paper, const struct work *w)
     html_begin(html, "section", "list");
     html_put(html, "h1", "school", paper_school_name(paper, last_day));
     html_begin(html, "table", "persons");
-    write_head(paper, class_name);
+    write_head(paper);
     html_begin(html, "tbody", NULL);
     size_t count = write_rows(paper, w);
     html_end(html, "tbody");
@@ -251,7 +254,7 @@ static void write_contents(struct paper *paper, const struct work *w)
     html_put(html, "p", NULL, paper_school_name(paper, paper->period->last_day));
     html_put(html, "h1", NULL, "Классный журнал");
     html_begin(html, "p", "class");
-    html_text(html, paper_school_class_name(paper, paper->options.id));
+    names_put_class(paper);
     html_end(html, "p");
     html_begin(html, "p", NULL);
     html_text(html, paper_school_year_label(paper));
@@ -267,12 +270,17 @@ static void write_contents(struct paper *paper, const struct work *w)
             last_kind = kind;
         }
         html_begin(html, "tr", NULL);
-        html_put(html, "td", "text", page->class_name);
-        html_put(html, "td", "text", page->subject_name);
+        html_begin(html, "td", "text");
+        names_put_owner(paper, page, page->class_name);
+        html_end(html, "td");
+        html_begin(html, "td", "text");
+        names_put(paper, NAMED(SUBJECT, page->subject, page->subject_name), NAME_WHOLE);
+        html_end(html, "td");
         html_begin(html, "td", "text");
         for (size_t k = 0; k < page->n_teachers; k++) {
+            const Zhurnal__V1__PageTeacher *teacher = page->teachers[k];
             html_text(html, k > 0 ? ", " : "");
-            html_text(html, words_initials(page->teachers[k]->name, text));
+            names_put(paper, NAMED(PERSON, teacher->person, teacher->name), NAME_INITIALS);
         }
         html_end(html, "td");
         html_end(html, "tr");
@@ -336,12 +344,58 @@ static int ask_persons(struct paper *paper, char *token)
     return job_call(paper, request, take_persons);
 }
 
-static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+static int ask_class(struct paper *paper, job_take take)
+{
+    Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);
+    if (request != NULL) {
+        request->class_id = paper->options.id;
+        request->period = paper->period->period;
+        request->as_of_index = paper->signed_state.drawn_at;
+    }
+    return job_call(paper, request, take);
+}
+
+static int take_signed_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
     struct work *w = paper->work;
     (void)err;
+    w->class = signed_state_class(paper, (const void *)reply, w->class);
+    return w->class != NULL ? ask_persons(paper, NULL) : STATUS_NO_MEMORY;
+}
+
+/* Parents and dates of birth are always those of the day that the list names. Nobody has signed
+ * them, and the former parents of an adopted child must not be printed. */
+static int ask_as_signed(struct paper *paper, struct error *err)
+{
+    (void)err;
+    return paper->signed_state.drawn_at != 0 ? ask_class(paper, take_signed_class)
+                                             : ask_persons(paper, NULL);
+}
+
+static int ask_control(struct paper *paper, struct work *w, struct error *err);
+
+static int take_control(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    if (paper->control_count < DOCUMENTS_MAX) {
+        paper->controls[paper->control_count++] = (const void *)reply;
+    }
+    return signature_note(paper, (const void *)reply) ? ask_control(paper, paper->work, err)
+                                                      : STATUS_NO_MEMORY;
+}
+
+/* The first sheets of a journal are signed when all its pages are. */
+static int ask_control(struct paper *paper, struct work *w, struct error *err)
+{
+    return paper->level >= LEVEL_OF_FAMILIES && w->next_page < w->class->n_pages
+        ? signature_ask(paper, w->class->pages[w->next_page++]->page, 0, take_control)
+        : signed_state_enter(paper, paper->period->year, ask_as_signed, err);
+}
+
+static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
     w->class = (const void *)reply;
-    return ask_persons(paper, NULL);
+    return ask_control(paper, w, err);
 }
 
 int list_ask(struct paper *paper, struct error *err)
@@ -359,10 +413,5 @@ int list_ask(struct paper *paper, struct error *err)
         return ask_persons(paper, NULL);
     }
     int status = paper_school_choose_period(paper, formed->grade, err);
-    Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);
-    if (status == STATUS_OK && request != NULL) {
-        request->class_id = paper->options.id;
-        request->period = paper->period->period;
-    }
-    return status == STATUS_OK ? job_call(paper, request, take_class) : status;
+    return status == STATUS_OK ? ask_class(paper, take_class) : status;
 }

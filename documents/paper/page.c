@@ -39,6 +39,7 @@ struct work {
     const Zhurnal__V1__GetPageResponse *parts[PARTS_MAX];
     size_t part_count;
     const Zhurnal__V1__GetControlResponse *control; /* NULL: the paper shows no signatures. */
+    const struct work *present; /* Not NULL: this is the page as it was signed. */
     Zhurnal__V1__PagePupil **pupils;
     size_t pupil_count;
     bool has_days_away;
@@ -83,7 +84,7 @@ static void keep_until_last_mark(const struct work *w)
 static bool join_parts(struct paper *paper, struct work *w)
 {
     size_t lessons = 0;
-    size_t results = 0;
+    size_t results = w->present != NULL ? w->present->result_count : 0;
     for (size_t i = 0; i < w->part_count; i++) {
         lessons += w->parts[i]->n_lessons;
         results += w->parts[i]->n_results;
@@ -98,7 +99,14 @@ static bool join_parts(struct paper *paper, struct work *w)
             w->lessons[w->lesson_count++] = w->parts[i]->lessons[k];
         }
         for (size_t k = 0; k < w->parts[i]->n_results; k++) {
-            w->results[w->result_count++] = w->parts[i]->results[k];
+            if (w->present == NULL || !signed_state_is_later(paper, w->parts[i]->results[k])) {
+                w->results[w->result_count++] = w->parts[i]->results[k];
+            }
+        }
+    }
+    for (size_t i = 0; w->present != NULL && i < w->present->result_count; i++) {
+        if (signed_state_is_later(paper, w->present->results[i])) {
+            w->results[w->result_count++] = w->present->results[i];
         }
     }
     w->pupils = w->parts[0]->pupils;
@@ -378,19 +386,31 @@ static void write_result_cell(
     html_end(html, "td");
 }
 
-static void write_title(const struct paper *paper, struct html *html, const struct work *w)
+/* NULL: there is no answer, or it does not describe the page. */
+static const Zhurnal__V1__PageSummary *summary_of(const Zhurnal__V1__GetControlResponse *control)
+{
+    return control != NULL && control->n_pages > 0 ? control->pages[0]->page : NULL;
+}
+
+static void write_title(struct paper *paper, struct html *html, const struct work *w)
 {
     char period[WORDS_SIZE];
-    html_text(html, w->parts[0]->class_name);
+    const Zhurnal__V1__GetPageResponse *page = w->parts[0];
+    const Zhurnal__V1__PageSummary *summary = summary_of(w->control);
+    if (summary != NULL) {
+        names_put_owner(paper, summary, page->class_name);
+    } else {
+        html_text(html, page->class_name);
+    }
     html_text(html, ", ");
-    html_text(html, w->parts[0]->subject_name);
+    names_put(paper, NAMED(SUBJECT, page->subject, page->subject_name), NAME_WHOLE);
     html_format(html, ". %s, ", words_period(paper->period, period));
-    html_text(html, w->parts[0]->year_label);
+    html_text(html, page->year_label);
 }
 
 /* The head of each table names the page: it is repeated on every sheet, and sheets get lost. */
 static void write_caption(
-    const struct paper *paper, struct html *html, const struct work *w, size_t columns)
+    struct paper *paper, struct html *html, const struct work *w, size_t columns)
 {
     html_begin(html, "tr", NULL);
     html_begin_wide(html, "th", "caption", (struct html_span){.columns = columns});
@@ -468,15 +488,16 @@ static void write_homework(
     struct paper *paper, const struct work *w, const Zhurnal__V1__PageHomework *homework)
 {
     struct html *html = &paper->html;
-    char name[WORDS_NAME_SIZE];
     html_text(html, homework->text);
     if (homework->n_pupils == 0 || paper->level < LEVEL_OF_SIGNATURES) {
         return;
     }
     for (size_t i = 0; i < homework->n_pupils; i++) {
-        words_first(name_of_pupil(w, homework->pupils[i]), 2, name);
+        const char *name = name_of_pupil(w, homework->pupils[i]);
         html_text(html, i == 0 ? " (только " : ", ");
-        html_text(html, name[0] != '\0' ? name : "выбывший ученик");
+        names_put(paper,
+            NAMED(PERSON, homework->pupils[i], name[0] != '\0' ? name : "выбывший ученик"),
+            NAME_SHORT);
     }
     html_text(html, ")");
 }
@@ -544,13 +565,12 @@ static const char *reason_of(const Zhurnal__V1__Fact *fact)
 }
 
 static void write_correction(
-    const struct paper *paper, struct html *html, const struct work *w, const struct correction *c)
+    struct paper *paper, struct html *html, const struct work *w, const struct correction *c)
 {
-    char text[WORDS_NAME_SIZE];
     char day[WORDS_SIZE];
     const Zhurnal__V1__Version *last = NULL;
     html_begin(html, "li", NULL);
-    html_text(html, words_first(name_of_pupil(w, c->mark->pupil), 2, text));
+    names_put(paper, NAMED(PERSON, c->mark->pupil, name_of_pupil(w, c->mark->pupil)), NAME_SHORT);
     html_format(html, ", %s: ", words_day(c->lesson->day, day));
     for (size_t i = 0; i < c->history->n_versions; i++) {
         const Zhurnal__V1__Version *version = c->history->versions[i];
@@ -564,7 +584,7 @@ static void write_correction(
     }
     if (last != NULL) {
         html_text(html, ", ");
-        html_text(html, words_initials(last->author_name, text));
+        names_put(paper, NAMED(PERSON, last->author, last->author_name), NAME_INITIALS);
         html_format(html, ", %s",
             words_moment(
                 last->recorded_at_ms, paper_school_offset(paper, last->recorded_at_ms), day));
@@ -577,9 +597,8 @@ static void write_correction(
 
 /* Marks that came along from the page of a former class, or from another school. The answer has
  * those of the whole year. */
-static void write_brought(const struct paper *paper, struct html *html, const struct work *w)
+static void write_brought(struct paper *paper, struct html *html, const struct work *w)
 {
-    char text[WORDS_NAME_SIZE];
     char day[WORDS_SIZE];
     bool is_first = true;
     for (size_t i = 0; i < w->pupil_count; i++) {
@@ -598,14 +617,14 @@ static void write_brought(const struct paper *paper, struct html *html, const st
             }
             if (!is_named) {
                 html_begin(html, "li", NULL);
-                html_text(html, words_first(pupil->name, 2, text));
+                names_put(paper, NAMED(PERSON, pupil->person, pupil->name), NAME_SHORT);
             }
             html_text(html, is_named ? "; " : ": ");
             is_named = true;
             html_mark(
                 html, brought->mark, (struct html_place){pupil->person, w->page, brought->day});
             html_text(html, ", ");
-            html_text(html, words_initials(brought->author_name, text));
+            names_put(paper, NAMED(PERSON, brought->author, brought->author_name), NAME_INITIALS);
             if (brought->day != 0) {
                 html_format(html, " %s", words_day(brought->day, day));
             }
@@ -622,7 +641,6 @@ static void write_brought(const struct paper *paper, struct html *html, const st
 static int write_page(struct paper *paper, struct work *w, struct error *err)
 {
     struct html *html = &paper->html;
-    char name[WORDS_NAME_SIZE];
     if (!make_columns(paper, w)) {
         return STATUS_NO_MEMORY;
     }
@@ -658,7 +676,8 @@ static int write_page(struct paper *paper, struct work *w, struct error *err)
     write_brought(paper, html, w);
     html_begin(html, "div", "signs");
     for (size_t i = 0; i < w->parts[0]->n_teachers; i++) {
-        job_sign(paper, "Учитель", words_initials(w->parts[0]->teachers[i]->name, name));
+        const Zhurnal__V1__PageTeacher *teacher = w->parts[0]->teachers[i];
+        job_sign_person(paper, "Учитель", teacher->person, teacher->name);
     }
     job_sign(paper, "Проверил", NULL);
     html_end(html, "div");
@@ -688,6 +707,7 @@ static int ask_correction(struct paper *paper, struct work *w, struct error *err
     Zhurnal__V1__GetHistoryRequest *request = JOB_NEW(paper, get_history_request);
     if (request != NULL) {
         request->ref = w->corrections[w->next_correction].mark->ref;
+        request->as_of_index = paper->signed_state.drawn_at;
     }
     return job_call(paper, request, take_correction);
 }
@@ -723,21 +743,46 @@ static int take_year(struct paper *paper, const ProtobufCMessage *reply, struct 
 }
 
 /* The page without days has all pupils of its year. */
-static int take_control(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+static int ask_unlisted(struct paper *paper, struct work *w, struct error *err)
 {
-    struct work *w = paper->work;
-    w->control = (const void *)reply;
     if (find_unlisted(w) == 0) {
         return find_corrections(paper, w, err);
     }
     Zhurnal__V1__GetPageRequest *request = JOB_NEW(paper, get_page_request);
     if (request != NULL) {
         request->page = w->page;
+        request->as_of_index = paper->signed_state.drawn_at;
     }
     return job_call(paper, request, take_year);
 }
 
 static int ask_days(struct paper *paper, struct work *w, uint32_t from_day);
+
+static int ask_as_signed(struct paper *paper, struct error *err)
+{
+    struct work *present = paper->work;
+    if (paper->signed_state.drawn_at == 0) {
+        return ask_unlisted(paper, present, err);
+    }
+    struct work *w = arena_alloc(&paper->replies, sizeof *w);
+    if (w == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    w->page = present->page;
+    w->control = present->control;
+    w->present = present;
+    paper->work = w;
+    return ask_days(paper, w, paper->period->first_day);
+}
+
+static int take_control(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
+    w->control = (const void *)reply;
+    return signature_note(paper, w->control)
+        ? signed_state_enter(paper, paper->period->year, ask_as_signed, err)
+        : STATUS_NO_MEMORY;
+}
 
 static int take_page(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
 {
@@ -755,6 +800,15 @@ static int take_page(struct paper *paper, const ProtobufCMessage *reply, struct 
     }
     if (!join_parts(paper, w)) {
         return STATUS_NO_MEMORY;
+    }
+    if (w->present != NULL) {
+        return ask_unlisted(paper, w, err);
+    }
+    for (size_t i = 0; i < paper->control_count; i++) {
+        const Zhurnal__V1__PageSummary *summary = summary_of(paper->controls[i]);
+        if (summary != NULL && summary->page == w->page) {
+            return take_control(paper, &paper->controls[i]->base, err);
+        }
     }
     return paper->level >= LEVEL_OF_SIGNATURES ? signature_ask(paper, w->page, 0, take_control)
                                                : find_corrections(paper, w, err);
@@ -777,6 +831,7 @@ static int ask_days(struct paper *paper, struct work *w, uint32_t from_day)
         request->page = w->page;
         request->from_day = from_day;
         request->to_day = last_day(paper, from_day);
+        request->as_of_index = paper->signed_state.drawn_at;
     }
     return job_call(paper, request, take_page);
 }

@@ -74,7 +74,7 @@ int job_call(struct paper *paper, void *request, job_take take)
         assert(school != NULL && actor != NULL); /* Every read request has them. */
         *school = paper->options.school;
         *actor = paper->options.person != 0 ? &paper->actor : NULL;
-        if (as_of != NULL) {
+        if (as_of != NULL && *as_of == 0) {
             *as_of = paper->as_of;
         }
         if (min_index != NULL && *min_index < paper->options.min_index) {
@@ -355,6 +355,7 @@ void job_add_id(struct paper *paper, uint64_t id)
 int job_end_section(struct paper *paper, struct document document, struct error *err)
 {
     bool has_more = paper->options.kind == PAPER_JOURNAL && paper->next_id < paper->id_count;
+    signed_state_leave(paper);
     arena_reset(&paper->replies);
     if (is_by_pupil(paper) && document.of == 0) { /* It was only asked whose they are. */
         return next_pupil(paper, err);
@@ -409,7 +410,8 @@ void job_put_name(
     for (size_t k = 0; k < count; k++) {
         same += strcmp(words_first(pupils[k]->name, 2, other), name) == 0;
     }
-    html_text(html, same > 1 ? pupils[i]->name : name);
+    names_put(paper, NAMED(PERSON, pupils[i]->person, pupils[i]->name),
+        same > 1 ? NAME_WHOLE : NAME_SHORT);
     html_begin(html, "small", NULL);
     for (size_t k = 0; paper->level >= LEVEL_OF_SIGNATURES && k < pupils[i]->n_stays; k++) {
         const Zhurnal__V1__Span *stay = pupils[i]->stays[k];
@@ -437,14 +439,26 @@ bool job_stay_meets(const Zhurnal__V1__Span *stay, uint32_t from_day, uint32_t t
     return stay->from_day <= to_day && (stay->to_day == 0 || stay->to_day >= from_day);
 }
 
-void job_sign(struct paper *paper, const char *post, const char *name)
+static void put_sign(struct paper *paper, const char *post, struct named named, enum name_form form)
 {
     struct html *html = &paper->html;
     html_begin(html, "p", "sign");
     html_put(html, "span", "post", post);
     html_put(html, "span", "line", "");
-    html_put(html, "span", NULL, name != NULL ? name : "");
+    html_begin(html, "span", NULL);
+    names_put(paper, named, form);
+    html_end(html, "span");
     html_end(html, "p");
+}
+
+void job_sign(struct paper *paper, const char *post, const char *name)
+{
+    put_sign(paper, post, (struct named){.name = name != NULL ? name : ""}, NAME_WHOLE);
+}
+
+void job_sign_person(struct paper *paper, const char *post, uint64_t person, const char *name)
+{
+    put_sign(paper, post, NAMED(PERSON, person, name), NAME_INITIALS);
 }
 
 /* ---- from the beginning ---- */
@@ -536,9 +550,14 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
 {
     struct paper *paper = arg;
     const ProtobufCMessageDescriptor *type = api_method_of(paper->calls.next.request).response;
-    bool is_school = type == &zhurnal__v1__get_school_response__descriptor;
+    /* The school of a signing lasts only as long as its section. */
+    bool is_school =
+        type == &zhurnal__v1__get_school_response__descriptor && paper->signed_state.index == 0;
+    const bool lasts = is_school ||
+        (type == &zhurnal__v1__get_control_response__descriptor &&
+            paper->options.kind == PAPER_JOURNAL && paper->level >= LEVEL_OF_FAMILIES);
     ProtobufCMessage *message =
-        guard_decode(type, reply, is_school ? &paper->lasting : &paper->replies, err);
+        guard_decode(type, reply, lasts ? &paper->lasting : &paper->replies, err);
     if (message == NULL) {
         return err->status;
     }
@@ -549,9 +568,8 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
     if (is_school && paper->as_of == 0) { /* So the QR code can name one index for all. */
         paper->as_of = paper->options.min_index = paper->read_index;
     }
-    if (paper->options.named.index != 0 && index != NULL && *index != paper->as_of &&
-        protobuf_c_message_descriptor_get_field_by_name(
-            paper->calls.next.request->descriptor, "as_of_index") != NULL) {
+    const uint64_t *as_of = values_place(paper->calls.next.request, "as_of_index");
+    if (paper->options.named.index != 0 && index != NULL && as_of != NULL && *index != *as_of) {
         return redraw_refuse_old_node(err);
     }
     err->status = STATUS_OK;

@@ -139,7 +139,7 @@ void paper_describe(const struct paper *paper, struct paper_description *out)
             paper_school_year_label(paper));
     }
     (void)words_cut(out->period);
-    out->has_hidden = false;
+    out->has_hidden = strstr(paper->html.text, NAME_CHANGED) != NULL;
     for (int is_erased = 0; is_erased <= 1; is_erased++) {
         (void)words_hidden_name(is_erased, 0, from);
         from[strlen(from) - 1] = '\0'; /* Without the number. */

@@ -119,7 +119,11 @@ int paper_school_ask(struct paper *paper, int (*then)(struct paper *paper, struc
 const char *paper_school_name(const struct paper *paper, uint32_t last_day)
 {
     const uint32_t printed_day = paper->options.named.printed_day;
-    const uint32_t today = printed_day > paper->today ? printed_day : paper->today;
+    const struct signed_state *state = &paper->signed_state;
+    /* A name that was planned at the signing does not come into the paper on its day. */
+    const uint32_t today = state->drawn_at != 0 && state->at_ms != 0 ? day_at(paper, state->at_ms)
+        : printed_day > paper->today                                 ? printed_day
+                                                                     : paper->today;
     return school_history_name(
         school_history_of(paper->school), school_history_document_day(last_day, today));
 }
@@ -187,8 +191,7 @@ uint32_t paper_school_class_day(const struct paper *paper)
     return paper->today < year->first_day ? year->first_day : year->last_day;
 }
 
-/* NULL: there is no such subject. */
-static const Zhurnal__V1__SubjectDefined *find_subject(const struct paper *paper, uint64_t subject)
+const Zhurnal__V1__SubjectDefined *paper_school_subject(const struct paper *paper, uint64_t subject)
 {
     for (size_t i = 0; i < paper->school->n_facts; i++) {
         const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
@@ -202,13 +205,13 @@ static const Zhurnal__V1__SubjectDefined *find_subject(const struct paper *paper
 
 bool paper_school_is_marked(const struct paper *paper, uint64_t subject)
 {
-    const Zhurnal__V1__SubjectDefined *defined = find_subject(paper, subject);
+    const Zhurnal__V1__SubjectDefined *defined = paper_school_subject(paper, subject);
     return defined == NULL || defined->marked;
 }
 
 Zhurnal__V1__SubjectKind paper_school_subject_kind(const struct paper *paper, uint64_t subject)
 {
-    const Zhurnal__V1__SubjectDefined *defined = find_subject(paper, subject);
+    const Zhurnal__V1__SubjectDefined *defined = paper_school_subject(paper, subject);
     return defined != NULL && paper->level >= LEVEL_OF_FAMILIES
         ? defined->subject_kind
         : ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_UNSPECIFIED;
@@ -282,7 +285,7 @@ void paper_school_write_half_years(struct paper *paper, uint32_t grade, uint64_t
             html_begin(html, "p", "key");
         }
         html_text(html, count == 1 ? "Оценивание по полугодиям: " : ", ");
-        html_text(html, defined->name);
+        names_put(paper, NAMED(SUBJECT, defined->subject, defined->name), NAME_WHOLE);
     }
     if (count > 0) {
         html_text(html, ". За I и III четверти отметку не ставят, за II и IV ставят полугодовую.");

@@ -20,7 +20,7 @@ struct subject {
 
 /* Pages by their subjects. */
 struct pages {
-    const char *at[SUBJECTS_MAX];
+    const Zhurnal__V1__PageSummary *at[SUBJECTS_MAX];
     bool is_at_home[SUBJECTS_MAX];
     size_t count;
 };
@@ -52,7 +52,8 @@ static void choose_periods(const struct paper *paper, struct work *w)
 {
     const Zhurnal__V1__PeriodDefined *whole = paper->period;
     bool is_year = whole->period_kind == PERIOD(YEAR);
-    w->periods[w->period_count++] = whole;
+    w->periods[0] = whole;
+    w->period_count = 1;
     for (size_t i = 0; i < paper->school->n_facts && w->period_count < PERIODS_MAX; i++) {
         const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
         const Zhurnal__V1__PeriodDefined *period = event->period_defined;
@@ -72,11 +73,10 @@ static int by_name(const void *left, const void *right)
 }
 
 /* Groups of a class have the same subject on several pages. A club has no column. */
-static void add_subjects(
-    const struct paper *paper, struct work *w, const Zhurnal__V1__GetClassResponse *class)
+static void choose_subjects(const struct paper *paper, struct work *w)
 {
-    for (size_t i = 0; i < class->n_pages; i++) {
-        const Zhurnal__V1__PageSummary *page = class->pages[i];
+    for (size_t i = 0; i < w->class->n_pages; i++) {
+        const Zhurnal__V1__PageSummary *page = w->class->pages[i];
         bool is_known = false;
         for (size_t k = 0; k < w->subject_count && !is_known; k++) {
             is_known = w->subjects[k].id == page->subject;
@@ -87,6 +87,7 @@ static void add_subjects(
                 (struct subject){.id = page->subject, .name = page->subject_name};
         }
     }
+    qsort(w->subjects, w->subject_count, sizeof *w->subjects, by_name);
 }
 
 static const Zhurnal__V1__SubjectResult *find_result(
@@ -108,7 +109,7 @@ static void write_title(struct paper *paper)
     struct html *html = &paper->html;
     char text[WORDS_SIZE];
     html_text(html, "Сводная ведомость. ");
-    html_text(html, paper_school_class_name(paper, paper->options.id));
+    names_put_class(paper);
     html_format(html, ", %s, ", words_period(paper->period, text));
     html_text(html, paper_school_year_label(paper));
 }
@@ -132,7 +133,9 @@ static void write_head(struct paper *paper, const struct work *w)
     }
     for (size_t i = 0; i < w->subject_count; i++) {
         html_begin(html, "th", NULL);
-        html_put(html, "span", NULL, w->subjects[i].name);
+        html_begin(html, "span", NULL);
+        names_put(paper, NAMED(SUBJECT, w->subjects[i].id, w->subjects[i].name), NAME_WHOLE);
+        html_end(html, "span");
         html_end(html, "th");
     }
     html_begin(html, "th", NULL);
@@ -211,8 +214,9 @@ static void write_pupil(struct paper *paper, const struct work *w, size_t number
     html_end(html, "tbody");
 }
 
-static void write_pages(struct html *html, const char *heading, const struct pages *pages)
+static void write_pages(struct paper *paper, const char *heading, const struct pages *pages)
 {
+    struct html *html = &paper->html;
     if (pages->count == 0) {
         return;
     }
@@ -220,7 +224,8 @@ static void write_pages(struct html *html, const char *heading, const struct pag
     html_text(html, heading);
     for (size_t i = 0; i < pages->count; i++) {
         html_text(html, i > 0 ? ", " : "");
-        html_text(html, pages->at[i]);
+        const Zhurnal__V1__PageSummary *page = pages->at[i];
+        names_put(paper, NAMED(SUBJECT, page->subject, page->subject_name), NAME_WHOLE);
         html_text(html, pages->is_at_home[i] ? " (на дому)" : "");
     }
     html_end(html, "p");
@@ -229,6 +234,7 @@ static void write_pages(struct html *html, const char *heading, const struct pag
 static int write_sheet(struct paper *paper, struct work *w, struct error *err)
 {
     struct html *html = &paper->html;
+    choose_subjects(paper, w);
     job_set_title(paper, "Сводная ведомость", paper_school_class_name(paper, paper->options.id));
     html_put(html, "h1", "school", paper_school_name(paper, paper->period->last_day));
     html_begin(html, "table", "sheet");
@@ -240,8 +246,8 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
     if (paper->period->period_kind <= PERIOD(YEAR)) {
         paper_school_write_half_years(paper, w->grade, 0);
     }
-    write_pages(html, "Страницы журнала, которые ещё не подписаны: ", &w->open);
-    write_pages(html, "Страницы с пометкой «Изменена после подписи»: ", &w->changed);
+    write_pages(paper, "Страницы журнала, которые ещё не подписаны: ", &w->open);
+    write_pages(paper, "Страницы с пометкой «Изменена после подписи»: ", &w->changed);
     html_begin(html, "div", "signs");
     job_sign(paper, "Классный руководитель", NULL);
     job_sign(paper, "Заместитель директора", NULL);
@@ -256,19 +262,46 @@ static int write_sheet(struct paper *paper, struct work *w, struct error *err)
 
 /* ---- calls ---- */
 
+static int ask_class(struct paper *paper, struct work *w, job_take take)
+{
+    choose_periods(paper, w);
+    Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);
+    if (request != NULL) {
+        request->class_id = paper->options.id;
+        request->period = paper->period->period;
+        request->all_periods = w->period_count > 1;
+        request->as_of_index = paper->signed_state.drawn_at;
+    }
+    return job_call(paper, request, take);
+}
+
+static int take_signed_class(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct work *w = paper->work;
+    w->class = signed_state_class(paper, (const void *)reply, w->class);
+    return w->class != NULL ? write_sheet(paper, w, err) : STATUS_NO_MEMORY;
+}
+
+static int ask_as_signed(struct paper *paper, struct error *err)
+{
+    return paper->signed_state.drawn_at != 0 ? ask_class(paper, paper->work, take_signed_class)
+                                             : write_sheet(paper, paper->work, err);
+}
+
 static int ask_control(struct paper *paper, struct work *w, struct error *err);
 
 /* Groups of a class have a page each. */
-static void add_page(struct pages *pages, const char *subject, bool is_at_home)
+static void add_page(struct pages *pages, const Zhurnal__V1__PageSummary *page, bool is_at_home)
 {
     for (size_t i = 0; i < pages->count; i++) {
-        if (strcmp(pages->at[i], subject) == 0 && pages->is_at_home[i] == is_at_home) {
+        if (strcmp(pages->at[i]->subject_name, page->subject_name) == 0 &&
+            pages->is_at_home[i] == is_at_home) {
             return;
         }
     }
     if (pages->count < SUBJECTS_MAX) {
         pages->is_at_home[pages->count] = is_at_home;
-        pages->at[pages->count++] = subject;
+        pages->at[pages->count++] = page;
     }
 }
 
@@ -282,10 +315,16 @@ static int take_control(struct paper *paper, const ProtobufCMessage *reply, stru
         const Zhurnal__V1__PeriodLock *lock =
             signature_find(paper, (const void *)reply, w->periods[i]);
         if (w->periods[i] == paper->period && (lock == NULL || lock->by_closing)) {
-            add_page(&w->open, page->subject_name, is_at_home);
+            add_page(&w->open, page, is_at_home);
+        }
+        if (w->periods[i] == paper->period) {
+            signed_state_require(paper, (const void *)reply, lock);
+        }
+        if (lock != NULL && !signed_state_note(paper, lock)) {
+            return STATUS_NO_MEMORY;
         }
         if (lock != NULL && lock->changed) {
-            add_page(&w->changed, page->subject_name, is_at_home);
+            add_page(&w->changed, page, is_at_home);
         }
     }
     return ask_control(paper, w, err);
@@ -305,7 +344,7 @@ static int ask_control(struct paper *paper, struct work *w, struct error *err)
     const bool is_class_teacher = paper->options.role == ROLE(CLASS_TEACHER);
     if (w->next_page == w->class->n_pages ||
         (is_class_teacher && paper->level < LEVEL_OF_SIGNATURES)) {
-        return write_sheet(paper, w, err);
+        return signed_state_enter(paper, paper->period->year, ask_as_signed, err);
     }
     int status = signature_ask(paper, w->class->pages[w->next_page]->page,
         w->period_count > 1 ? 0 : paper->period->period, take_control);
@@ -336,8 +375,6 @@ static int take_class(struct paper *paper, const ProtobufCMessage *reply, struct
 {
     struct work *w = paper->work;
     w->class = (const void *)reply;
-    add_subjects(paper, w, w->class);
-    qsort(w->subjects, w->subject_count, sizeof *w->subjects, by_name);
     return paper->period->period_kind == PERIOD(YEAR)
         ? job_call(paper, JOB_NEW(paper, get_access_request), take_level)
         : ask_control(paper, w, err);
@@ -359,13 +396,6 @@ int sheet_ask(struct paper *paper, struct error *err)
         return status;
     }
     w->grade = formed->grade;
-    choose_periods(paper, w);
     paper->work = w;
-    Zhurnal__V1__GetClassRequest *request = JOB_NEW(paper, get_class_request);
-    if (request != NULL) {
-        request->class_id = paper->options.id;
-        request->period = paper->period->period;
-        request->all_periods = w->period_count > 1;
-    }
-    return job_call(paper, request, take_class);
+    return ask_class(paper, w, take_class);
 }

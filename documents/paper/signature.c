@@ -8,17 +8,6 @@
 #define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
 #define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
 
-int signature_ask(struct paper *paper, uint64_t page, uint64_t period, job_take take)
-{
-    Zhurnal__V1__GetControlRequest *request = JOB_NEW(paper, get_control_request);
-    if (request != NULL) {
-        request->page = page;
-        request->with_changes = paper->level >= LEVEL_OF_SIGNATURES;
-        request->period = request->with_changes ? period : 0;
-    }
-    return job_call(paper, request, take);
-}
-
 static bool is_closed(const struct paper *paper, uint64_t year)
 {
     for (size_t i = 0; i < paper->school->n_facts; i++) {
@@ -28,6 +17,20 @@ static bool is_closed(const struct paper *paper, uint64_t year)
         }
     }
     return false;
+}
+
+int signature_ask(struct paper *paper, uint64_t page, uint64_t period, job_take take)
+{
+    Zhurnal__V1__GetControlRequest *request = JOB_NEW(paper, get_control_request);
+    if (request != NULL) {
+        request->page = page;
+        request->with_changes = paper->level >= LEVEL_OF_SIGNATURES;
+        request->with_names = paper->level >= LEVEL_OF_FAMILIES;
+        /* signed_state_require() needs the other locks if this one is by the closing. */
+        const bool needs_all = request->with_names && is_closed(paper, paper->period->year);
+        request->period = request->with_changes && !needs_all ? period : 0;
+    }
+    return job_call(paper, request, take);
 }
 
 /* An unlock ends the signature of a year that is not closed. But GetControl lists it while that
@@ -58,26 +61,54 @@ static void write_lock(struct paper *paper, const Zhurnal__V1__PeriodDefined *pe
     html_format(html, "%s. ", words_period(period, text));
     html_text(html, lock->changed ? "Изменена после подписи. " : "");
     html_text(html, lock->by_closing ? "Закрыта вместе с годом: " : "Подписана: ");
-    html_text(html, words_initials(lock->author_name, text));
+    names_put_signer(paper, lock);
     html_format(html, ", %s",
         words_moment(lock->recorded_at_ms, paper_school_offset(paper, lock->recorded_at_ms), text));
     html_end(html, tag);
 }
 
-/* The page of a year has all signatures. That of a term has its own, or else that of the year. */
-void signature_write(struct paper *paper, const Zhurnal__V1__GetControlResponse *control)
+/* The page of a year has all signatures. That of a term has its own, or else that of the year.
+ * NULL: the event is no period, or the page shows no signature for it. */
+static const Zhurnal__V1__PeriodLock *find_shown(const struct paper *paper,
+    const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__Event *event)
 {
-    const bool is_year = paper->period->period_kind == WHOLE_YEAR;
+    if (event->kind_case != KIND(PERIOD_DEFINED)) {
+        return NULL;
+    }
+    const Zhurnal__V1__PeriodDefined *period = event->period_defined;
     const bool has_own = signature_find(paper, control, paper->period) != NULL;
-    for (size_t i = 0; i < paper->school->n_facts; i++) {
+    const bool is_shown = paper->period->period_kind == WHOLE_YEAR ||
+        (has_own ? period == paper->period : period->period_kind == WHOLE_YEAR);
+    return is_shown ? signature_find(paper, control, period) : NULL;
+}
+
+bool signature_note(struct paper *paper, const Zhurnal__V1__GetControlResponse *control)
+{
+    const Zhurnal__V1__PeriodLock *covering = NULL;
+    bool ok = true;
+    for (size_t i = 0; ok && i < paper->school->n_facts; i++) {
         const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
         const Zhurnal__V1__PeriodDefined *period = event->period_defined;
-        const bool is_shown = event->kind_case == KIND(PERIOD_DEFINED) &&
-            (is_year || (has_own ? period == paper->period : period->period_kind == WHOLE_YEAR));
-        const Zhurnal__V1__PeriodLock *lock =
-            is_shown ? signature_find(paper, control, period) : NULL;
+        const Zhurnal__V1__PeriodLock *lock = find_shown(paper, control, event);
         if (lock != NULL) {
-            write_lock(paper, period, lock);
+            ok = signed_state_note(paper, lock);
+            /* The year's signature does not cover its exams. */
+            const bool covers = period == paper->period ||
+                (period->period_kind == WHOLE_YEAR && paper->period->period_kind < WHOLE_YEAR);
+            covering = covers ? lock : covering;
+        }
+    }
+    signed_state_require(paper, control, covering);
+    return ok;
+}
+
+void signature_write(struct paper *paper, const Zhurnal__V1__GetControlResponse *control)
+{
+    for (size_t i = 0; i < paper->school->n_facts; i++) {
+        const Zhurnal__V1__Event *event = paper->school->facts[i]->event;
+        const Zhurnal__V1__PeriodLock *lock = find_shown(paper, control, event);
+        if (lock != NULL) {
+            write_lock(paper, event->period_defined, lock);
         }
     }
 }

@@ -274,7 +274,7 @@ static void archive_verify_notices_a_false_label(void **state)
     year_archive_free(before);
     remove_file(ARCHIVE_DRAWN);
     expect_said("differ", "'kind': 'file_missing', 'file': 'drawn'");
-    replace(ARCHIVE_DRAWN, "format 2", "format 3");
+    replace(ARCHIVE_DRAWN, "format 3", "format 4");
     expect_said("it says that a later release", "forged");
     char newest[sizeof "nodes 99"];
     (void)snprintf(newest, sizeof newest, "nodes %d", JOURNAL_LEVEL_MAX);

@@ -48,7 +48,6 @@ static struct paper_name expect_paper(struct paper_options options, enum name na
         fail_msg("%s cannot be made: %s", paper_kind_name(options.kind), maker.err.text);
     }
     expect_name(paper_kind_name(options.kind), paper_markup(paper), name);
-    assert_null(strstr(paper_markup(paper), "Изменена после подписи"));
     struct paper_name coded = {0};
     char *text = NULL;
     size_t size = 0;
@@ -166,7 +165,8 @@ static void expect_all(enum name today)
     expect_answers(maker.f, today);
 }
 
-static void teach_and_sign(struct rules_fixture *f)
+/* Nothing is signed: a signed paper keeps its name, as test_signed_names.c shows. */
+static void teach(struct rules_fixture *f)
 {
     archive_fixture_init(&maker, f);
     maker.person = HEAD;
@@ -179,13 +179,12 @@ static void teach_and_sign(struct rules_fixture *f)
     STORY(f, SECRETARY, MONDAY, "{'pupil_left': {'pupil': %d, 'class_id': 110}}", VERA);
     STORY(f, GUARDIAN, MONDAY, "{'printout_requested': {'pupil': %d, 'weekly': true}}", ANNA);
     STORY(f, HEAD, MONDAY, "{'texts_blocked': {'person': 42, 'categories': [3], 'reason': 1}}");
-    story_sign_off(f, PAGE, QUARTER);
 }
 
 static void each_document_has_the_name_of_its_time(void **state)
 {
     struct rules_fixture *f = *state;
-    teach_and_sign(f);
+    teach(f);
     rename_from(MONDAY, OF_WEEK);
     rename_from(QUARTER_END, OF_QUARTER);
     rename_from(20270301, MISTYPED); /* Its day is wrong too. */
@@ -204,7 +203,7 @@ static void a_printout_is_checked_with_the_name_that_it_has(void **state)
 {
     struct rules_fixture *f = *state;
     struct paper_options named = {0};
-    teach_and_sign(f);
+    teach(f);
     rename_from(MONDAY, MISTYPED);
     paper_options_of_name(&named,
         &(struct paper_name){.kind = PAPER_PAGE,
@@ -221,7 +220,7 @@ static void a_printout_is_checked_with_the_name_that_it_has(void **state)
 static void a_planned_name_is_checked_before_the_first_entry_of_its_day(void **state)
 {
     struct rules_fixture *f = *state;
-    teach_and_sign(f);
+    teach(f);
     rename_from(MONDAY, OF_WEEK);
     rename_from(QUARTER_END, OF_QUARTER);
     rules_wait_until(f, QUARTER_END, AT(7, 0));

@@ -201,7 +201,7 @@ static void a_page_says_that_it_has_changed_until_it_is_signed_anew(void **state
     move_late(f);
     expect_text(print(PAPER_JOURNAL, WHOLE_YEAR), "II четверть. " CHANGED, true);
     expect_text(print(PAPER_SHEET, WHOLE_YEAR), CHANGED, true);
-    assert_string_equal(expect_archive_to_verify(NULL), "format 2");
+    assert_string_equal(expect_archive_to_verify(NULL), "format 3");
     for (size_t i = 0; i < 2; i++) { /* The class teacher prints the same text as the head. */
         const enum paper_kind kind = i == 0 ? PAPER_PAGE : PAPER_SHEET;
         char *of_head = strdup(print(kind, QUARTER));

@@ -4,6 +4,7 @@
  * - GetControl says `changed` exactly where a page differs from what was signed.
  * - The entry's row allows the change by its `after_signing`, and the register has the entry.
  * - GetPage as of a signing gives what was signed.
+ * - A signed paper has the text of its signing, or says that it has changed (signed_texts.h).
  *
  * ZHURNAL_SEED=n begins with that school, and ZHURNAL_SCHOOLS=n says how many there are. */
 #include "base/civil_day.h"
@@ -11,6 +12,7 @@
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/report_fixture.h"
+#include "tests/lib/signed_texts.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
@@ -21,7 +23,7 @@
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum { WHOLE_YEAR = QUARTER + 1, FIRST_QUARTER, OVERALL, PERIODS = 4, PAGES = 5, GROUP = 140 };
-enum { SCHOOLS = 12, MORE_SCHOOLS_MAX = 60, ENTRIES = 240 };
+enum { SCHOOLS = 12, MORE_SCHOOLS_MAX = 60, ENTRIES = 240, PAPERS_AT_ONCE = 2 };
 /* What is signed before the random entries come. */
 enum mode { SOME_PAGES, ALL_PAGES, YEAR_SIGNED, YEAR_CLOSED, MODES };
 
@@ -35,12 +37,14 @@ struct signature {
 };
 
 static struct random_school s;
+static struct signed_texts texts;
 static struct signature signatures[PAGES][PERIODS];
 static Zhurnal__V1__PeriodDefined periods[PERIODS];
 static struct day_span school_year;
 static const struct recorded *changing[2 * ENTRIES]; /* Those that have changed a signed page. */
 static unsigned changing_count;
 static unsigned changes[KINDS_MAX], closed_years;
+static bool was_printed_after[KINDS_MAX];
 
 /* As an auditor, whom no entry can lock out. NULL: there is no such thing. */
 static void *ask(const struct reading_call *what, const void *request)
@@ -357,6 +361,39 @@ static bool check_change(
     return one->now != before;
 }
 
+/* Exams and overall marks come into the papers of a year after its signing. A void does not say
+ * which period it is about. */
+static bool may_follow_year(const Zhurnal__V1__Event *event, uint16_t kind)
+{
+    const uint64_t period = event->kind_case == KIND(FINAL_MARK_SET) ? event->final_mark_set->period
+        : event->kind_case == KIND(MARKS_BROUGHT)                    ? event->marks_brought->period
+                                                                     : 0;
+    const bool has_lessons =
+        period - QUARTER < PERIODS && periods[period - QUARTER].period_kind <= PERIOD(YEAR);
+    return kind == KIND(PERIOD_DEFINED) ||
+        ((kind == KIND(FINAL_MARK_SET) || kind == KIND(MARKS_BROUGHT)) && !has_lessons);
+}
+
+/* Printing is slow, so the papers take turns. A difference stays until its entry is voided. */
+static void check_printed(const Zhurnal__V1__Event *event, uint16_t kind)
+{
+    if (s.f->ledger.level < LEVEL_OF_FAMILIES) {
+        return;
+    }
+    if (event->kind_case == KIND(PAGE_SIGNED_OFF)) {
+        signed_texts_take(&texts, event->page_signed_off->page, 0);
+    } else if (event->kind_case == KIND(UNLOCK_GRANTED)) {
+        signed_texts_take(&texts, event->unlock_granted->page, 0);
+    } else if (kind == KIND(YEAR_CLOSED)) {
+        signed_texts_take(&texts, 0, 0);
+    } else if (may_follow_year(event, kind)) {
+        signed_texts_take(&texts, 0, WHOLE_YEAR);
+    }
+    const unsigned compared = signed_texts_compared;
+    signed_texts_check(&texts, PAPERS_AT_ONCE);
+    was_printed_after[event->kind_case] |= signed_texts_compared > compared;
+}
+
 static void check_entry(const struct recorded *entry)
 {
     const int kind = (int)entry->event->kind_case;
@@ -370,6 +407,7 @@ static void check_entry(const struct recorded *entry)
         }
         check_shown(i, event_table_name(row->kind));
     }
+    check_printed(entry->event, row->kind);
     if (has_changed) {
         changes[row->kind]++;
         changing[changing_count++] = entry;
@@ -422,6 +460,7 @@ static void end_as_head(struct rules_fixture *f)
 {
     if (rules_end(f) == 0) {
         note_event(f->ledger.draft->events[0], f->ledger.last);
+        check_printed(f->ledger.draft->events[0], (uint16_t)f->ledger.draft->events[0]->kind_case);
     }
 }
 
@@ -471,6 +510,19 @@ static void record(unsigned entries)
     }
 }
 
+static void follow_papers(void)
+{
+    signed_texts_init(&texts, s.f);
+    for (uint64_t period = QUARTER; period <= WHOLE_YEAR; period++) {
+        for (uint64_t page = PAGE; page < PAGE + PAGES; page++) {
+            signed_texts_follow(&texts, PAPER_PAGE, page, period);
+        }
+        signed_texts_follow(&texts, PAPER_SHEET, CLASS, period);
+        signed_texts_follow(&texts, PAPER_SHEET, OTHER_CLASS, period);
+        signed_texts_follow(&texts, PAPER_JOURNAL, CLASS, period);
+    }
+}
+
 /* Every second school has random entries before its signing too, and every third an old log. */
 static void run_school(uint64_t number)
 {
@@ -483,6 +535,7 @@ static void run_school(uint64_t number)
     for (unsigned i = 0; i < s.count; i++) {
         note_event(s.accepted[i].event, s.accepted[i].index);
     }
+    follow_papers();
     s.looks_back = true;
     record(number / MODES % 2 != 0 ? ENTRIES / 2 : 0);
     sign(s.f, (enum mode)(number % MODES));
@@ -490,17 +543,24 @@ static void run_school(uint64_t number)
     record(ENTRIES * 2 / 3);
     unlock(s.f);
     record(ENTRIES / 3);
+    signed_texts_check(&texts, SIGNED_TEXTS_MAX);
+    signed_texts_deinit(&texts);
     check_signed_versions();
     check_register();
     random_school_close(&s);
 }
 
-/* A kind that can change a signed result, and that no school has accepted yet. 0: there is none. */
+/* A kind that can change a signed result, and that no school has accepted yet. Or one that calls
+ * itself harmless although pages show it, and after which no paper was compared. 0: there is none.
+ */
 static uint16_t find_untried_kind(void)
 {
     for (size_t i = 0; i < events_count; i++) {
         const struct event_row *row = events_table[i];
-        if (row->after_signing != SIGNED_HARMLESS && random_school_accepted[row->kind] == 0) {
+        const bool is_shown = (row->by & (BY_ALL_WHO_RECORD | BY_FAMILY)) != 0 &&
+            (strchr(row->shown_by, '*') != NULL || strstr(row->shown_by, "GetPage") != NULL);
+        if (row->after_signing != SIGNED_HARMLESS ? random_school_accepted[row->kind] == 0
+                                                  : is_shown && !was_printed_after[row->kind]) {
             return row->kind;
         }
     }
@@ -517,7 +577,7 @@ static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
     unsigned kinds = 0;
     for (uint64_t i = 0; i < schools || (schools >= SCHOOLS && find_untried_kind() != 0); i++) {
         if (i == schools + MORE_SCHOOLS_MAX) {
-            fail_msg("no school has accepted a %s", event_table_name(find_untried_kind()));
+            fail_msg("no school has tried a %s", event_table_name(find_untried_kind()));
         }
         print_message("ZHURNAL_SEED=%" PRIu64 ": ", first + i);
         run_school(first + i);
@@ -530,7 +590,9 @@ static void each_change_of_a_signed_page_is_refused_or_shown(void **state)
             kinds++;
         }
     }
-    assert_true(schools < SCHOOLS || (kinds >= 8 && closed_years > 0));
+    print_message("%u printed texts were compared, and %u had a new name\n", signed_texts_compared,
+        signed_texts_renamed);
+    assert_true(schools < SCHOOLS || (kinds >= 8 && closed_years > 0 && signed_texts_renamed > 0));
 }
 
 int main(void)

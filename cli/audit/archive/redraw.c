@@ -194,8 +194,8 @@ static int redraw_with(struct extract *extract, struct archive_files files,
         status = add_entries(extract, entries_of(files), school, &drawn.index, err);
     }
     /* Reads depend on the level, and the school may have recorded nothing since it was raised. */
-    if (drawn.format != ARCHIVE_FORMAT_FIRST && extract->level < LEVEL_OF_SIGNATURES) {
-        extract->journal.now.level = LEVEL_OF_SIGNATURES;
+    if (drawn.format != ARCHIVE_FORMAT_FIRST && extract->level < archive_drawn_level(&drawn)) {
+        extract->journal.now.level = archive_drawn_level(&drawn);
     }
     status = status == STATUS_OK ? extract_read(extract, &facts, err) : status;
     if (status != STATUS_OK) {

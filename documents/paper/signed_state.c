@@ -1,0 +1,184 @@
+/* From LEVEL_OF_FAMILIES on, a signed section is drawn as the journal stood at its last signing.
+ * So no later entry can change a word of it, whatever kind of entry that is.
+ *
+ * A section that says «Изменена после подписи» shows the present, and so does one that is not
+ * wholly signed. Exams and overall marks are always those of the present: they come after the year
+ * is signed. */
+#include "documents/paper/job.h"
+#include "proto/feature_levels.h"
+
+#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
+#define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
+
+/* ---- the signatures of a section ---- */
+
+bool signed_state_note(struct paper *paper, const Zhurnal__V1__PeriodLock *lock)
+{
+    struct signed_state *state = &paper->signed_state;
+    if (paper->level < LEVEL_OF_FAMILIES) {
+        return true;
+    }
+    state->is_open = state->is_open || lock->changed;
+    if (lock->index > state->index) {
+        state->index = lock->index;
+        state->at_ms = lock->recorded_at_ms;
+    }
+    for (size_t i = 0; i < lock->n_renamed; i++) {
+        state->renamed = arena_grow(&paper->replies, state->renamed, state->renamed_count,
+            sizeof *state->renamed, &state->renamed_room);
+        if (state->renamed == NULL) {
+            return false;
+        }
+        state->renamed[state->renamed_count++] = lock->renamed[i];
+    }
+    return true;
+}
+
+/* An old log may have a page that is younger than the closing of its year. Only a signature proves
+ * that the page existed then. */
+void signed_state_require(struct paper *paper, const Zhurnal__V1__GetControlResponse *control,
+    const Zhurnal__V1__PeriodLock *lock)
+{
+    bool has_existed = false;
+    for (size_t i = 0; lock != NULL && i < control->pages[0]->n_locks; i++) {
+        const Zhurnal__V1__PeriodLock *other = control->pages[0]->locks[i];
+        has_existed = has_existed || (!other->by_closing && other->index <= lock->index);
+    }
+    paper->signed_state.is_open = paper->signed_state.is_open || !has_existed;
+}
+
+/* ---- the school of that time ---- */
+
+static bool comes_after_year(const Zhurnal__V1__Event *event)
+{
+    return event->kind_case == KIND(YEAR_CLOSED) ||
+        (event->kind_case == KIND(PERIOD_DEFINED) &&
+            event->period_defined->period_kind > WHOLE_YEAR);
+}
+
+static int take_school(struct paper *paper, const ProtobufCMessage *reply, struct error *err)
+{
+    struct signed_state *state = &paper->signed_state;
+    const Zhurnal__V1__GetSchoolResponse *then = (const void *)reply;
+    const Zhurnal__V1__GetSchoolResponse *now = paper->school;
+    Zhurnal__V1__GetSchoolResponse *both = arena_alloc(&paper->replies, sizeof *both);
+    Zhurnal__V1__Fact **facts =
+        arena_alloc(&paper->replies, (then->n_facts + now->n_facts + 1) * sizeof *facts);
+    if (both == NULL || facts == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    *both = *then;
+    both->facts = facts;
+    both->n_facts = 0;
+    for (size_t i = 0; i < then->n_facts; i++) {
+        if (!comes_after_year(then->facts[i]->event)) {
+            facts[both->n_facts++] = then->facts[i];
+        }
+    }
+    for (size_t i = 0; i < now->n_facts; i++) {
+        if (comes_after_year(now->facts[i]->event)) {
+            facts[both->n_facts++] = now->facts[i];
+        }
+    }
+    paper->school = both;
+    const Zhurnal__V1__PeriodDefined *period =
+        paper->period != NULL ? paper_school_find_period(paper, paper->period->period) : NULL;
+    if (period == NULL && paper->period != NULL) { /* It is younger than the closing too. */
+        paper->school = now;
+        return state->then(paper, err);
+    }
+    state->drawn_at = state->index;
+    state->present_school = now;
+    state->present_period = paper->period;
+    paper->period = period;
+    return state->then(paper, err);
+}
+
+int signed_state_enter(struct paper *paper, uint64_t year,
+    int (*then)(struct paper *paper, struct error *err), struct error *err)
+{
+    struct signed_state *state = &paper->signed_state;
+    if (state->index == 0 || state->is_open) {
+        return then(paper, err);
+    }
+    Zhurnal__V1__GetSchoolRequest *request = JOB_NEW(paper, get_school_request);
+    if (request != NULL) {
+        request->year = year;
+        request->as_of_index = state->index;
+    }
+    state->then = then;
+    return job_call(paper, request, take_school);
+}
+
+void signed_state_leave(struct paper *paper)
+{
+    if (paper->signed_state.drawn_at != 0) {
+        paper->school = paper->signed_state.present_school;
+        paper->period = paper->signed_state.present_period;
+    }
+    paper->signed_state = (struct signed_state){0};
+}
+
+/* ---- the answers of that time ---- */
+
+bool signed_state_is_later(const struct paper *paper, const Zhurnal__V1__SubjectResult *result)
+{
+    const Zhurnal__V1__PeriodDefined *period = paper_school_find_period(paper, result->period);
+    return period != paper->period && (period == NULL || period->period_kind > WHOLE_YEAR);
+}
+
+static bool has_page(const Zhurnal__V1__GetClassResponse *class, uint64_t page)
+{
+    for (size_t i = 0; i < class->n_pages; i++) {
+        if (class->pages[i]->page == page) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Below level 12 GetClass lists a pupil's own page in every period, so the present decides on
+ * those. No page of the present is left out. */
+static void join_pages(const Zhurnal__V1__GetClassResponse *then,
+    const Zhurnal__V1__GetClassResponse *now, Zhurnal__V1__GetClassResponse *both)
+{
+    for (size_t i = 0; i < then->n_pages; i++) {
+        if (then->pages[i]->pupil == 0 || has_page(now, then->pages[i]->page)) {
+            both->pages[both->n_pages++] = then->pages[i];
+        }
+    }
+    for (size_t i = 0; i < now->n_pages; i++) {
+        if (!has_page(then, now->pages[i]->page)) {
+            both->pages[both->n_pages++] = now->pages[i];
+        }
+    }
+}
+
+const Zhurnal__V1__GetClassResponse *signed_state_class(struct paper *paper,
+    const Zhurnal__V1__GetClassResponse *then, const Zhurnal__V1__GetClassResponse *now)
+{
+    Zhurnal__V1__GetClassResponse *both = arena_alloc(&paper->replies, sizeof *both);
+    if (both == NULL) {
+        return NULL;
+    }
+    *both = *then;
+    both->n_pages = both->n_results = 0;
+    both->pages = arena_alloc(&paper->replies, (then->n_pages + now->n_pages + 1) * sizeof(void *));
+    both->results =
+        arena_alloc(&paper->replies, (then->n_results + now->n_results + 1) * sizeof(void *));
+    if (both->pages == NULL || both->results == NULL) {
+        return NULL;
+    }
+    join_pages(then, now, both);
+    for (size_t i = 0; i < then->n_results; i++) {
+        if (!signed_state_is_later(paper, then->results[i])) {
+            both->results[both->n_results++] = then->results[i];
+        }
+    }
+    for (size_t i = 0; i < now->n_results; i++) {
+        if (signed_state_is_later(paper, now->results[i])) {
+            both->results[both->n_results++] = now->results[i];
+        }
+    }
+    return both;
+}
