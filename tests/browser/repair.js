@@ -224,6 +224,32 @@ const TODAY = 20261116,
 			}
 		],
 		[
+			'a signed page has both names, until the head hides the former one',
+			async () => {
+				needs('the head counts a new name');
+				const pupil = (await personOf(CHILD)).person;
+				const seenIndex = (await ask(head, 'GetAccess', {})).body.index;
+				await record(head, 'HEAD', {pageSignedOff: {page, period, seenIndex}});
+				await go(secretary, `person/${pupil}`);
+				await act(secretary, 'Исправить имя');
+				await secretary.fill('label:has-text("Фамилия") input', 'Карпова');
+				await sends(secretary, '.acts .go');
+				assert.equal(await secretary.locator('text=Скрыть прежнее имя').count(), 0);
+				const printed = () => head.evaluate(async address => (await fetch(address)).text(), `/paper/page/${page}/${period}/ROLE_HEAD`);
+				await go(head, `person/${pupil}`);
+				assert.match(await printed(), /Ершова \(ныне Карпова\) Майа/);
+				await act(head, 'Скрыть прежнее имя');
+				await look(head, 'hide');
+				await sends(head, '.acts .go');
+				await head.waitForSelector('text=Прежнее имя скрыто');
+				assert.equal(await head.locator('button:text("Скрыть прежнее имя")').count(), 0);
+				assert.match(await printed(), /Карпова Майа \(имя изменено\)/);
+				assert.doesNotMatch(await printed(), /Ершова/);
+				const {surname, patronymic, birthDate} = await personOf(pupil);
+				assert.deepEqual([surname, patronymic, birthDate], ['Карпова', 'Олеговна', '2015-03-07']);
+			}
+		],
+		[
 			'the head renames a class, but not into one that exists',
 			async () => {
 				await go(secretary, `people/class/${CLASS}`);

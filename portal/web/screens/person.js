@@ -28,7 +28,7 @@ async function read(person, day) {
 	const isOffice = me.role !== 'ROLE_CLASS_TEACHER',
 		[answer] = await Promise.all([call('GetPerson', {person, withFamily: true}), readClassesAhead()]);
 	if (!hasSpans(answer)) throw Error(NO_SPANS);
-	const {person: p, stays = [], posts = []} = answer;
+	const {person: p, stays = [], posts = [], renamedIndex} = answer;
 	const facts = (answer.facts || []).map(f => ({...f, ...f.event})),
 		ofYear = stays.filter(s => hasDays(s) && schoolClass(s.classId).name),
 		classId = (ofYear.find(s => holds(s, shownDay())) || ofYear.at(-1))?.classId,
@@ -41,7 +41,7 @@ async function read(person, day) {
 		]);
 	await readClasses([...stays.map(s => s.classId), ...kin.map(link => classOf(link.other))]);
 	const isChild = stays.some(s => s.classId) || kin.some(link => link.pupil === p.person);
-	return {p, facts, stays, posts, classId, kin, marks, leader: leader?.person, isChild, isOffice};
+	return {p, facts, stays, posts, renamedIndex, classId, kin, marks, leader: leader?.person, isChild, isOffice};
 }
 
 /** @param {Shown} shown */

@@ -1,10 +1,10 @@
 // Mistakes in the lists, mended on a card: a name, a date of birth, a telephone, a person too many, and the name of a class.
-import {LEVEL_OF_PROMISES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
+import {LEVEL_OF_FAMILIES, LEVEL_OF_PROMISES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {button, fullName, h, words} from '../lib/ui.js';
 import {dayInput, parseDay, today} from '../lib/dates.js';
 import {about, nothingAbout} from '../lib/store.js';
 import {form} from '../lib/form.js';
-import {refresh, school} from '../lib/me.js';
+import {me, refresh, school} from '../lib/me.js';
 import {readPhone} from '../lib/phone.js';
 
 /**
@@ -16,6 +16,7 @@ import {readPhone} from '../lib/phone.js';
  * @property {() => void} back Takes the form away.
  * @property {(person: string, note?: string) => Promise<void>} open Reads this person's card anew.
  * @property {(note: string) => void} close Leaves the card of a person who is gone.
+ * @property {string} [renamedIndex] The entry before which the person had another name.
  */
 
 const OLDEST_YEAR = 1900;
@@ -31,6 +32,16 @@ export const birthDay = p => +(p.birthDate || '').replaceAll('-', '');
 const part = (p, text, was = '') => (text === was ? undefined : about(p.person, text) || nothingAbout(p.person));
 
 /**
+ * Every part is recorded, so that the name stays whole if the head hides the earlier ones.
+ * @param {Person} p
+ * @param {string[]} name The surname, the given name and the patronymic.
+ */
+function wholeName(p, ...name) {
+	const [surnamePart, givenNamePart, patronymicPart] = name.map(text => about(p.person, text) || nothingAbout(p.person));
+	return {person: p.person, surnamePart, givenNamePart, patronymicPart};
+}
+
+/**
  * @param {Person} p
  * @param {Card} card
  */
@@ -44,16 +55,38 @@ function rename(p, card) {
 	const build = (...typed) => {
 		const [surname, given, patronymic] = typed.map(text => text.normalize('NFC').replace(/\s+/g, ' '));
 		if (!surname || !given) throw Error('Напишите фамилию и имя.');
-		const personUpdated = {
-			person: p.person,
-			surnamePart: about(p.person, surname),
-			givenNamePart: about(p.person, given),
-			patronymicPart: part(p, /^[-–—]$/.test(patronymic) ? '' : patronymic, p.patronymic)
-		};
+		const personUpdated = wholeName(p, surname, given, /^[-–—]$/.test(patronymic) ? '' : patronymic);
 		return [`Исправить имя: ${fullName(p)}`, {personUpdated}];
 	};
 	const kids = h('p.then', 'Если отчества нет, оставьте поле пустым.');
 	card.put(form({title: 'Исправить имя', fields, kids, build, then: () => card.open(p.person), back: card.back}));
+}
+
+/**
+ * The block covers the earlier entries with all their parts. So what must stay is recorded again.
+ * @param {Person} p
+ * @param {Card} card
+ */
+function hideFormerName(p, card) {
+	const personUpdated = {
+			...wholeName(p, p.surname || '', p.givenName || '', p.patronymic || ''),
+			birthDatePart: about(p.person, p.birthDate || '') || nothingAbout(p.person)
+		},
+		textsBlocked = {person: p.person, categories: ['TEXT_CATEGORY_NAME'], beforeIndex: card.renamedIndex, reason: 'ERASURE_REASON_EXPIRED'};
+	card.put(
+		form({
+			title: `Скрыть прежнее имя: ${fullName(p)}?`,
+			kids: h(
+				'p.then',
+				'Прежнее имя исчезнет из распечаток, отчётов и истории. На подписанных страницах останется нынешнее, с пометкой «имя изменено». ',
+				'Вернуть прежнее имя или уничтожить его можно на экране «Запросы о данных».'
+			),
+			go: 'Скрыть прежнее имя',
+			build: () => [`Скрыть прежнее имя: ${fullName(p)}`, {personUpdated}, {textsBlocked}],
+			then: () => card.open(p.person, 'Прежнее имя скрыто.'),
+			back: card.back
+		})
+	);
 }
 
 /**
@@ -133,8 +166,10 @@ function remove(p, card) {
 export function repairs(p, card, level, isGuardian) {
 	const isStaff = p.grants?.some(g => g.role !== 'ROLE_PUPIL' && g.role !== 'ROLE_GUARDIAN');
 	const merge = async () => (await import('./merge.js')).merge(p, card);
+	const mayHide = level >= LEVEL_OF_FAMILIES && me.role === 'ROLE_HEAD' && card.renamedIndex && !p.nameState;
 	return [
 		button('Исправить имя', () => rename(p, card)),
+		...(mayHide ? [button('Скрыть прежнее имя', () => hideFormerName(p, card))] : []),
 		button('Исправить дату рождения', () => setBirthDate(p, card)),
 		...(level >= LEVEL_OF_SIGNATURES && (isGuardian || p.phone) ? [button('Указать телефон', () => setPhone(p, card))] : []),
 		...(level >= LEVEL_OF_PROMISES ? [button('Объединить с двойником', merge)] : []),
@@ -164,7 +199,7 @@ export function renameClass(classId, then) {
 	};
 	return form({
 		fields: {'Новое название': words(20, {value: name})},
-		kids: h('p.then', 'Ученики, отметки и расписание останутся на месте. Новое название будет и на прежних страницах.'),
+		kids: h('p.then', 'Ученики, отметки и расписание останутся на месте. Новое название будет и на прежних страницах. На подписанных распечатках будут оба.'),
 		go: 'Переименовать',
 		build,
 		then: () => refresh().then(then)
