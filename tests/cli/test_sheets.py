@@ -117,8 +117,11 @@ def signed_results(district):
     full = pathlib.Path(result["page"].replace(".txt", ".full.txt"))
     count.expect("  and a file has all of it", full.name in result["text"]
                  and full.read_text(encoding="utf-8").count("Стало:") == 12)
+    served.as_head(district.nodes[0], [(PUPIL, "Соседкина")], person_updated={"person": PUPIL, "surname_part": 1})
+    expect("a new name of a pupil with a signed result is listed", visitor.visit(compare="sample"), "same",
+           "имя ученика. Было: Щукина Эвридика. Стало: Соседкина Эвридика.")
     expect("--no-names hides the people", Visitor(district, "timer").visit("--no-names", compare="sample"), "first",
-           "изменений 13.", without=["Щукина", "апелляции"])
+           "изменений 14.", without=["Щукина", "апелляции"])
     expect("an auditor of one school is told why he gets none", Visitor(district, "local", SCHOOL).visit(), "first",
            "нужен сертификат на все школы")
 

@@ -162,5 +162,5 @@ LEFT JOIN moved o ON o.act = s.act AND o.id = s.id
 -- With a condition on e, SQLite would first read the entries of all years into a filter.
 WHERE ((SELECT recorded FROM entry WHERE entry = s.act >> 10) / 1000000 BETWEEN :from AND :to
        OR s.act >> 10 IN (SELECT entry FROM set_back WHERE day BETWEEN :from AND :to))
-  AND (s.id != s.act OR NOT s.has_old) AND (:signed_after IS NULL OR s.act IN late)
+  AND (s.id != s.act OR NOT s.has_old) AND (:signed_after IS NULL OR s.act IN late OR s.kind = 'name')
 ORDER BY s.act, s.id, 4 COLLATE ru, o.name COLLATE ru;
