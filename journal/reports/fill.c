@@ -127,8 +127,9 @@ static void prepare(struct fill *fill)
         "SELECT entry FROM entry WHERE entry_id = ? AND outcome = 'ACCEPTED'";
     static const char find_moved[] =
         "SELECT DISTINCT to_day FROM lesson_moved WHERE page = ? AND to_day NOT BETWEEN ? AND ?";
+    /* A sample may add an entry late. The offsets that were recorded after it do not count. */
     static const char find_offset[] =
-        "SELECT ifnull((SELECT minutes FROM utc_offset_set WHERE from_ms <= ? "
+        "SELECT ifnull((SELECT minutes FROM utc_offset_set WHERE from_ms <= ? AND id < ? "
         "ORDER BY from_ms DESC, id DESC LIMIT 1), (SELECT utc_offset_minutes FROM "
         "school_registered))";
     (void)(fill_check(fill, rows_prepare(fill->db, add_entry, &fill->add_entry)) &&
@@ -399,6 +400,7 @@ void fill_add(struct fill *fill, const struct record *record, const struct verdi
     }
     if (status == STATUS_OK && concerns(fill, entry.draft)) {
         (void)sqlite3_bind_int64(fill->find_offset, 1, entry.recorded_at_ms);
+        (void)sqlite3_bind_int64(fill->find_offset, 2, fill_row_id(record->index, 0));
         int64_t offset_minutes = fill_ask(fill, fill->find_offset);
         add_entry(fill, record, &entry, verdict, moment_of(entry.recorded_at_ms, offset_minutes));
         if (verdict->outcome == VERDICT_ACCEPTED) {

@@ -3,7 +3,7 @@
 #include "base/version.h"
 #include "journal/reads/shared/reading.h"
 #include "journal/reports/catalogue.h"
-#include "journal/reports/fill.h"
+#include "journal/reports/sample_fill.h"
 #include "journal/reports/table_files.h"
 #include "journal/school_entries.h"
 #include "storage/crash_note.h"
@@ -124,17 +124,15 @@ static bool is_ahead(const struct journal_reader *reader, uint64_t index)
 /* ---- a piece ---- */
 
 /* False: its verdict cannot be read. */
-static bool add_entry(const struct journal_reader *reader, struct fill *fill,
-    const struct record *record, struct arena *arena)
+static bool add_entry(
+    struct sample_fill *sampling, const struct record *record, struct arena *arena)
 {
+    const struct journal_reader *reader = sampling->reader;
     struct verdict verdict;
     if (!journal_verdict(reader->views, reader->journal, record->index, arena, &verdict)) {
         return false;
     }
-    if (fill->sample != NULL && verdict.outcome == VERDICT_ACCEPTED) {
-        sample_add_referred(fill, reader, record);
-    }
-    fill_add(fill, record, &verdict);
+    sample_fill_add(sampling, record, &verdict);
     return true;
 }
 
@@ -145,7 +143,9 @@ static int add_entries(const struct journal_reader *reader, struct fill *fill, u
     struct school_entries entries[SCHOOLS];
     struct arena arena;
     struct record record;
+    struct sample_fill sampling;
     bool is_read = true;
+    sample_fill_open(&sampling, fill, reader);
     open_entries(entries, reader->views, reader->journal, fill->school, *upto);
     arena_init(&arena, READING_ARENA_LIMIT);
     for (unsigned added = 0; added < REFRESH_PIECE_ENTRIES && is_read &&
@@ -153,13 +153,14 @@ static int add_entries(const struct journal_reader *reader, struct fill *fill, u
          school_entries_next(entries, SCHOOLS) != SCHOOL_ENTRIES_END;) {
         *upto = school_entries_next(entries, SCHOOLS);
         is_read = log_read(reader->log, *upto, &record);
-        if (is_read && (fill->sample == NULL || sample_needs(fill->sample, &record))) {
-            is_read = add_entry(reader, fill, &record, &arena);
+        if (is_read && sample_fill_needs(&sampling, &record)) {
+            is_read = add_entry(&sampling, &record, &arena);
             added++;
         }
         arena_reset(&arena);
         school_entries_pass(entries, SCHOOLS);
     }
+    sample_fill_close(&sampling);
     *has_all = school_entries_next(entries, SCHOOLS) == SCHOOL_ENTRIES_END;
     hash_entries(entries, fill->origin.entries);
     int status =

@@ -2,8 +2,9 @@
  * school's entries, and filling them all costs several times as much as judging the log. So of
  * these only one or two months are filled. All other events are, the final marks among them.
  *
- * A row that table_rows.h reads for these months is the same as in tables that are filled whole.
- * For that, an entry that was left out is added as soon as a later one refers to it.
+ * So is all that the register of corrections reads, in every month: see sql/sample_needed.sql. The
+ * register is the same as from tables that are filled whole. So is each row that table_rows.h reads
+ * for the sample.
  *
  * Threads: those of the reader. */
 #ifndef JOURNAL_REPORTS_SAMPLE_H
@@ -21,20 +22,14 @@ struct sample {
  * chooses the entries. The school must have some. */
 struct sample sample_choose(const struct journal_reader *reader, uint64_t school, uint64_t seed);
 
+/* The day on which the entry was recorded, in UTC, as civil_day_number() counts. */
+int64_t sample_day_number(const struct record *record);
 /* True for every day if sample is NULL. */
 bool sample_has_day(const struct sample *sample, uint32_t day);
 
+/* Whether only months of this kind of event are filled. */
+bool sample_has_kind(uint32_t kind);
 /* The kind of event that this table belongs to, if only months of it are filled. Otherwise NULL. */
 const char *sample_kind_of_table(const char *table);
-
-/* ---- for refresh.c ---- */
-
-struct fill;
-
-/* Whether the tables need this entry. It does not decode the entry. */
-bool sample_needs(const struct sample *sample, const struct record *record);
-/* Call it before fill_add() of the record. */
-void sample_add_referred(
-    struct fill *fill, const struct journal_reader *reader, const struct record *record);
 
 #endif

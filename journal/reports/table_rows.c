@@ -1,6 +1,7 @@
 #include "journal/reports/table_rows.h"
 
 #include "base/buffer.h"
+#include "journal/reports/catalogue.h"
 #include "journal/reports/checked_pages.h"
 #include "journal/reports/fill.h"
 #include "journal/reports/sample.h"
@@ -12,7 +13,10 @@
 /* Of a row that has these columns: whether it belongs to one of the two months. */
 #define DAY_IN_SAMPLE      "day / 100 IN (?2, ?3)"
 #define RECORDED_IN_SAMPLE "recorded / 100000000 IN (?2, ?3)"
-#define EVENT_IN_SAMPLE    "(" DAY_IN_SAMPLE " OR " RECORDED_IN_SAMPLE ")"
+#define EVENT_IN_SAMPLE    DAY_IN_SAMPLE " OR " RECORDED_IN_SAMPLE
+/* Whether the register of corrections needs it: see sql/sample_needed.sql. */
+#define EVENT_IS_NEEDED "id IN (SELECT id FROM needed)"
+#define ENTRY_IS_NEEDED "entry IN (SELECT id >> 10 FROM needed WHERE is_act)"
 
 /* The tables that are not simply read whole. Those of the kinds in sample.h come to these. */
 static const struct {
@@ -20,7 +24,7 @@ static const struct {
     const char *query;     /* NULL: the table as it is. */
     const char *in_sample; /* NULL: all rows. */
 } special[] = {
-    {"entry", NULL, RECORDED_IN_SAMPLE},
+    {"entry", NULL, RECORDED_IN_SAMPLE " OR " ENTRY_IS_NEEDED},
     {"planned", NULL, DAY_IN_SAMPLE},
     {"renamed", "SELECT event, place, item, was FROM renamed",
         "event >> 10 IN (SELECT entry FROM entry WHERE " RECORDED_IN_SAMPLE ")"},
@@ -159,8 +163,7 @@ static void add_rows(struct walk *walk, const char *table, sqlite3_stmt *rows)
     }
 }
 
-/* Appends the query for the table's rows. Returns whether it leaves out other months. */
-static bool write_query(sqlite3_str *sql, const char *table, bool has_months)
+static void write_query(sqlite3_str *sql, const char *table, bool has_months)
 {
     const char *kind = sample_kind_of_table(table);
     const char *query = NULL, *in_sample = NULL;
@@ -173,13 +176,14 @@ static bool write_query(sqlite3_str *sql, const char *table, bool has_months)
     sqlite3_str_appendf(sql, query != NULL ? "SELECT * FROM (%s)" : "SELECT * FROM \"%w\"",
         query != NULL ? query : table);
     if (has_months && kind != NULL && strcmp(table + strlen(kind), "_all") != 0) {
-        sqlite3_str_appendf(
-            sql, " WHERE id IN (SELECT id FROM %s_all WHERE %s)", kind, EVENT_IN_SAMPLE);
+        sqlite3_str_appendf(sql,
+            " WHERE id IN (SELECT id FROM %s_all WHERE %s UNION ALL SELECT id FROM needed)", kind,
+            EVENT_IN_SAMPLE);
     } else {
-        in_sample = kind != NULL ? EVENT_IN_SAMPLE : in_sample;
-        sqlite3_str_appendf(sql, " WHERE %s", has_months && in_sample != NULL ? in_sample : "true");
+        in_sample = kind != NULL ? EVENT_IN_SAMPLE " OR " EVENT_IS_NEEDED : in_sample;
+        sqlite3_str_appendf(
+            sql, " WHERE (%s)", has_months && in_sample != NULL ? in_sample : "true");
     }
-    return has_months && (kind != NULL || in_sample != NULL);
 }
 
 static void read_table(struct walk *walk, const char *table, struct bytes from)
@@ -187,7 +191,7 @@ static void read_table(struct walk *walk, const char *table, struct bytes from)
     const Zhurnal__V1__RowChoice *choice = walk->piece->choice;
     const bool begins = from.size != sizeof(uint64_t);
     sqlite3_str *sql = sqlite3_str_new(walk->db);
-    const bool is_sampled = write_query(sql, table, choice->n_months > 0);
+    write_query(sql, table, choice->n_months > 0);
     sqlite3_stmt *columns = prepare(walk, sqlite3_mprintf("%s", sqlite3_str_value(sql)));
     if (!begins) {
         sqlite3_str_appendf(sql, " AND \"%w\" >= ?1", sqlite3_column_name(columns, 0));
@@ -201,11 +205,11 @@ static void read_table(struct walk *walk, const char *table, struct bytes from)
         return;
     }
     (void)sqlite3_bind_int64(rows, 1, begins ? 0 : (int64_t)(get_u64_be(from.data) ^ SIGN_BIT));
-    for (size_t i = 0; is_sampled && i < choice->n_months && i < SAMPLE_MONTHS; i++) {
+    for (size_t i = 0; i < choice->n_months && i < SAMPLE_MONTHS; i++) {
         (void)sqlite3_bind_int64(rows, 2 + (int)i, choice->months[i]);
     }
     add_column_names(walk, table, rows);
-    if (walk->checks_indexes && begins && !is_sampled && strcmp(table, "sqlite_schema") != 0) {
+    if (walk->checks_indexes && begins && strcmp(table, "sqlite_schema") != 0) {
         check_indexes(walk, table);
     }
     add_rows(walk, table, rows);
@@ -214,10 +218,34 @@ static void read_table(struct walk *walk, const char *table, struct bytes from)
 
 /* ---- all tables ---- */
 
-/* All is read in the snapshot of `filled`, whose statement stays open. */
+static void sql_is_sampled(sqlite3_context *context, int count, sqlite3_value **kind)
+{
+    char table[SCHEMA_NAME_SIZE + sizeof "_all"];
+    (void)count;
+    (void)sqlite3_snprintf(sizeof table, table, "%s_all", sqlite3_value_text(kind[0]));
+    sqlite3_result_int(context, sample_kind_of_table(table) != NULL);
+}
+
+/* The query fails if a forger has dropped a table. The set then stays empty, so that the rows can
+ * still be read, and show the difference. */
+static int find_needed(sqlite3 *db)
+{
+    int result = sqlite3_create_function(
+        db, "is_sampled", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, NULL, sql_is_sampled, NULL, NULL);
+    if (result == SQLITE_OK) {
+        result = sqlite3_exec(db, catalogue_sql("sample_needed"), NULL, NULL, NULL);
+    }
+    return result == SQLITE_ERROR ? SQLITE_OK : result;
+}
+
 static void read_tables(struct walk *walk)
 {
     struct row_piece *piece = walk->piece;
+    /* All is read in one snapshot, which ends when the file is closed. */
+    walk->result = sqlite3_exec(walk->db, "BEGIN", NULL, NULL, NULL);
+    if (walk->result == SQLITE_OK && piece->choice->n_months > 0) {
+        walk->result = find_needed(walk->db);
+    }
     sqlite3_stmt *filled = prepare(walk, sqlite3_mprintf("SELECT upto, derived FROM filled"));
     sqlite3_stmt *names = prepare(walk, sqlite3_mprintf("%s", table_names));
     if (step(walk, filled)) {

@@ -17,7 +17,7 @@
  * filled to. Another thread may have filled them further meanwhile, and then it grows.
  *
  * A query may read an index in place of its table. So with `checks_indexes` a table gets one more
- * row if an index differs from it. That is not done for the tables of which only months are read.
+ * row if an index differs from it.
  *
  * Returns as query_run() does. */
 int table_rows_read(

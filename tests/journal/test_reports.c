@@ -26,6 +26,7 @@ static void every_file_is_a_report_that_runs(void **state)
             assert_true(strcmp(report.name, "base") == 0 || strcmp(report.name, "derived") == 0 ||
                 strcmp(report.name, "replan") == 0 || strcmp(report.name, "export") == 0 ||
                 strcmp(report.name, "fill_sources") == 0 ||
+                strncmp(report.name, "sample_", strlen("sample_")) == 0 ||
                 strncmp(report.name, "totals_", strlen("totals_")) == 0);
             continue;
         }

@@ -1,13 +1,18 @@
 /* The rows that `verify` compares. Those of an honest node equal the auditor's, also where he fills
- * only some months. No row of any table escapes the pieces.
+ * only some months. No row of any table escapes the pieces. Every sample has all that the register
+ * of corrections needs.
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
+#include "base/file.h"
 #include "journal/entry/kind.h"
+#include "journal/reads/shared/reading.h"
 #include "journal/reports/checked_pages.h"
+#include "journal/reports/query.h"
 #include "journal/reports/refresh.h"
 #include "journal/reports/table_rows.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
+#include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
@@ -28,8 +33,10 @@ static void open_reader(struct opened *o)
 {
     txn_begin_read(&o->views, &school.f->journal.views.env);
     log_reader_open(&o->log, &school.f->ledger.log);
-    o->reader =
-        (struct journal_reader){.views = &o->views, .journal = &school.f->journal, .log = &o->log};
+    o->reader = (struct journal_reader){.views = &o->views,
+        .journal = &school.f->journal,
+        .log = &o->log,
+        .caller = &ledger_auditor};
 }
 
 static void close_reader(struct opened *o)
@@ -94,6 +101,7 @@ static void open_school(uint64_t seed, uint64_t *set_up)
     arena_init(&arena, SIZE_MAX);
     random_school_open(&school, seed);
     *set_up = school.f->ledger.last;
+    school.looks_back = seed % 2 == 0;
     while (school.round < ROUNDS) {
         random_school_record(&school, ENTRIES_IN_ROUND);
         random_school_end_round(&school);
@@ -104,6 +112,78 @@ static void close_school(void)
 {
     arena_reset(&arena);
     random_school_close(&school);
+}
+
+/* ---- the register of corrections ---- */
+
+static size_t register_rows; /* Of the last register. */
+
+/* The register of all days, from the tables with this name. It is in the arena. */
+static struct bytes read_register(const char *name)
+{
+    struct report report;
+    struct opened o;
+    struct source source;
+    struct query_answer answer;
+    struct error err = {0};
+    assert_true(catalogue_find("corrections", &report));
+    const struct query query = {.report = &report, .arguments = {20000101, 20991231}};
+    open_reader(&o);
+    source_init(&source, &o.reader, LEDGER_SCHOOL, 0, &arena);
+    if (query_run(path_of(name), &query, &source, &answer, &err) != STATUS_OK) {
+        fail_msg("%s", err.text);
+    }
+    close_reader(&o);
+    assert_int_equal(answer.count, 1);
+    register_rows = answer.parts->n_rows;
+    uint8_t *packed = arena_alloc(&arena, protobuf_c_message_get_packed_size(&answer.parts->base));
+    return bytes_of(packed, protobuf_c_message_pack(&answer.parts->base, packed));
+}
+
+/* Makes the tables "pruned": those of the node without the rows that were not compared. */
+static void prune(const struct row_piece *compared)
+{
+    struct buffer file = {0};
+    sqlite3 *db;
+    sqlite3_str *sql = sqlite3_str_new(NULL);
+    assert_int_equal(file_read(path_of("node"), INT32_MAX, &file, NULL), STATUS_OK);
+    assert_int_equal(
+        file_replace(path_of("pruned"), buffer_bytes(&file), FILE_PRIVATE, NULL), STATUS_OK);
+    buffer_deinit(&file);
+    sqlite3_str_appendall(sql, "BEGIN; SELECT (0");
+    for (size_t i = 0; i < compared->count; i++) {
+        const Zhurnal__V1__StoredRow *row = compared->rows[i];
+        struct row_reader value = row_reader_of(bytes_of(row->value.data, row->value.len));
+        struct table_cell first;
+        assert_true(table_rows_next_cell(&value, &first));
+        if (strcmp(row->table, "sqlite_schema") == 0) {
+            continue;
+        }
+        if (row->key.len == 0) {
+            sqlite3_str_appendf(sql, "); DELETE FROM %s WHERE \"%.*s\" NOT IN (-1", row->table,
+                (int)first.bytes.size, first.bytes.data);
+        } else {
+            sqlite3_str_appendf(sql, ", %lld", (long long)first.number);
+        }
+    }
+    sqlite3_str_appendall(sql, "); COMMIT");
+    assert_int_equal(checked_pages_open(path_of("pruned"), SQLITE_OPEN_READWRITE, &db), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(db, sqlite3_str_value(sql), NULL, NULL, NULL), SQLITE_OK);
+    assert_int_equal(sqlite3_close(db), SQLITE_OK);
+    sqlite3_free(sqlite3_str_finish(sql));
+}
+
+/* The report itself says what it needs, so this holds for whatever a later query reads. */
+static void check_register(const char *own, const struct row_piece *compared, uint64_t seed)
+{
+    const struct bytes whole = read_register("node");
+    prune(compared);
+    if (!bytes_equal(read_register("pruned"), whole)) {
+        fail_msg("seed %u: the register reads rows that are not compared", (unsigned)seed);
+    }
+    if (!bytes_equal(read_register(own), whole)) {
+        fail_msg("seed %u: the register reads rows that the auditor lacks", (unsigned)seed);
+    }
 }
 
 /* ---- the sample ---- */
@@ -129,6 +209,7 @@ static void compare_samples(struct sample samples[SAMPLES], uint64_t seed)
                 (unsigned)samples[i].months[0], own.rows[k]->table, node.rows[k]->table);
         }
         assert_int_equal(own.count, node.count);
+        check_register(name, &node, seed);
         left_out += read_piece("node", &all, false, SIZE_MAX).count -
             read_piece(name, &all, false, SIZE_MAX).count;
         arena_reset(&arena);
@@ -171,6 +252,88 @@ static void a_sample_has_the_rows_of_whole_tables(void **state)
         run_school(from_environment("ZHURNAL_SEED", 1) + i);
     }
     assert_true(left_out > 0);
+}
+
+static void expect_register(size_t rows)
+{
+    struct sample other_months[SAMPLES] = {{{1, 1}}, {{202612, 1}}, {{202701, 1}}};
+    compare_samples(other_months, 0);
+    assert_int_equal(register_rows, rows);
+}
+
+static struct rules_event hold_lesson(int lesson, uint32_t day)
+{
+    return STORY(school.f, TEACHER, day, STORY_LESSON, lesson, PAGE, lesson - LESSON);
+}
+
+#define WORK      "{'work_set': {'lesson': %d, 'work': %d, 'work_kind': 2, 'weight': 2}}"
+#define WORK_MARK "{'mark_set': {'pupil': %d, 'work': %d, 'mark': {'mark_kind': 1, 'number': 3}}}"
+
+/* Each event has an entry of its own, so none comes into the sample with another one. */
+static void correct_lessons(struct rules_fixture *f)
+{
+    (void)hold_lesson(1001, MONDAY);
+    const struct rules_event slip = STORY(f, TEACHER, MONDAY, STORY_MARK, ANNA, 1001, 3);
+    STORY(f, TEACHER, MONDAY,
+        "{'replaces': %s, 'mark_set': {'pupil': %d, 'lesson': 1001, 'mark': {'mark_kind': 1, "
+        "'number': 5}}}",
+        story_ref(slip), ANNA);
+    expect_register(1);
+
+    (void)hold_lesson(1002, MONDAY);
+    STORY(f, TEACHER, MONDAY, WORK, 1002, 1102);
+    const struct rules_event of_work = STORY(f, TEACHER, MONDAY, WORK_MARK, ANNA, 1102);
+    assert_int_equal(story_void(f, TEACHER, MONDAY, of_work), 0);
+    expect_register(2);
+
+    const struct rules_event voided = hold_lesson(1003, MONDAY);
+    STORY(f, TEACHER, MONDAY, STORY_MARK, BORIS, 1003, 2);
+    STORY(f, TEACHER, MONDAY, WORK, 1003, 1103);
+    STORY(f, TEACHER, MONDAY, WORK_MARK, VERA, 1103);
+    STORY(f, TEACHER, MONDAY,
+        "{'attendance_taken': {'lesson': 1003, 'exceptions': [{'pupil': %d, 'code': 1}]}}", ANNA);
+    assert_int_equal(story_void(f, TEACHER, MONDAY, voided), 0);
+    (void)hold_lesson(1003, MONDAY);
+    expect_register(7);
+}
+
+static void no_sample_leaves_out_a_correction(void **state)
+{
+    arena_init(&arena, SIZE_MAX);
+    struct rules_fixture *f = school.f = *state;
+    rules_wait_until(f, MONDAY, AT(15, 0));
+    correct_lessons(f);
+
+    (void)hold_lesson(1004, MONDAY);
+    story_sign_off(f, PAGE, QUARTER);
+    story_unlock(f, PAGE, QUARTER, TUESDAY);
+    STORY(f, TEACHER, MONDAY, STORY_MARK, ANNA, 1004, 5);
+    expect_register(8);
+
+    rules_wait_until(f, 20270201, AT(15, 0));
+    (void)hold_lesson(1005, 20270201);
+    left_out = 0;
+    expect_register(8);
+    assert_true(left_out > 0);
+}
+
+/* The mark was recorded while the clocks were ahead, and comes into the sample only when it is
+ * voided. By then the tables know a reset and a time zone that are older by the clock. */
+static void an_entry_that_is_added_late_keeps_its_time(void **state)
+{
+    arena_init(&arena, SIZE_MAX);
+    struct rules_fixture *f = school.f = *state;
+    rules_wait_until(f, MONDAY, AT(9, 0));
+    (void)hold_lesson(1001, MONDAY);
+    rules_wait_until(f, TUESDAY, AT(13, 0));
+    const struct rules_event ahead = STORY(f, TEACHER, MONDAY, STORY_MARK, ANNA, 1001, 3);
+    f->ledger.clock_ms -= AT(24, 0);
+    ledger_begin(&f->ledger, MONDAY)->draft.school = 0;
+    assert_int_equal(story_end_as(f, &ledger_operator, MONDAY, "{'clock_reset': {}}"), 0);
+    STORY(f, HEAD, MONDAY, "{'utc_offset_set': {'from_ms': '%lld', 'minutes': 240}}",
+        (long long)(f->ledger.clock_ms + AT(1, 0)));
+    assert_int_equal(story_void(f, TEACHER, MONDAY, ahead), 0);
+    expect_register(1);
 }
 
 /* ---- pieces ---- */
@@ -263,6 +426,11 @@ static void a_change_of_any_table_is_seen(void **state)
         "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', '') "
         "WHERE name = 'final_mark_set_by_pupil'");
     expect_change(db,
+        "DROP INDEX mark_set_by_work; "
+        "CREATE INDEX mark_set_by_work ON mark_set_all (\"work\") WHERE 0; "
+        "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', '') "
+        "WHERE name = 'mark_set_by_work'");
+    expect_change(db,
         "DROP VIEW final_mark_set; "
         "CREATE VIEW final_mark_set AS SELECT * FROM final_mark_set_all WHERE number > 2");
     assert_int_equal(sqlite3_close(db), SQLITE_OK);
@@ -273,6 +441,10 @@ static void a_change_of_any_table_is_seen(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_sample_has_the_rows_of_whole_tables),
+        cmocka_unit_test_setup_teardown(
+            no_sample_leaves_out_a_correction, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(
+            an_entry_that_is_added_late_keeps_its_time, rules_set_up, rules_tear_down),
         cmocka_unit_test(pieces_have_each_row_once),
         cmocka_unit_test(a_change_of_any_table_is_seen)};
     return cmocka_run_group_tests_name("journal/row_pieces", tests, NULL, NULL);
