@@ -282,6 +282,23 @@ def check_tables(count, archive):
     )
 
 
+def check_replaced_program(count, archive):
+    for name in ("verify.py", "README.txt"):
+        copy = copy_of(archive)
+        with (copy / name).open("a", encoding="utf-8") as file:
+            file.write("# Another one\n")
+        make_sums_right(copy)
+        code, said, errors = run("archive", "verify", copy)
+        count.expect(f"archive verify notices a replaced {name}", code == 1 and f"{name}: no release writes" in said
+                     and "Tables agree" not in said and "Do not sign" in errors and "its tables" not in errors,
+                     said, errors)
+        (copy / name).unlink()
+        sums = copy / "SHA256SUMS"
+        sums.write_text(re.sub(f".*  {name}\n", "", sums.read_text()))
+        code, said, errors = run("archive", "verify", copy)
+        count.expect("  and a missing one", code == 1 and name in said + errors, said, errors)
+
+
 def check_random_edits(count, archive):
     chance, copy, codes = random.Random(SEED), copy_of(archive), []
     names = ["entries"] * 4 + ["omitted", "leaves", "checkpoint", "keys", "year", "SHA256SUMS"]
@@ -383,6 +400,7 @@ def main():
         check_contents(count, node, here / "archive")
         check_forgeries(count, here / "archive", witness)
         check_tables(count, here / "archive")
+        check_replaced_program(count, here / "archive")
         check_random_edits(count, here / "archive")
     return count.end()
 

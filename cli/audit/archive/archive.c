@@ -300,7 +300,7 @@ const struct command archive_command = {
             "    Verifies a school year's archive offline, as the script verify.py in it\n"
             "    does. The command also rebuilds the tables and journals from the entries. If\n"
             "    a cell, row or file differs, it reports the difference and exits with\n"
-            "    code 1.\n"
+            "    code 1. It does so too if verify.py or README.txt is not that of a release.\n"
             "\n"
             "    For an archive made by an earlier release of zhurnal, the command warns\n"
             "    \"Tables not compared\", and exits with code 0. The exit code is 1 if such an\n"

@@ -1,6 +1,7 @@
 #include "cli/audit/archive/tables_check.h"
 
 #include "base/civil_day.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 #include "cli/audit/archive/redraw.h"
 #include "cli/common/command.h"
@@ -19,6 +20,26 @@ static const char *const KINDS[] = {[ARCHIVE_CELL_DIFFERS] = "cell",
     [ARCHIVE_FILE_MISSING] = "file_missing",
     [ARCHIVE_FILE_ADDED] = "file_added",
     [ARCHIVE_MARKUP_DIFFERS] = "markup"};
+
+/* The SHA-256 of each version of the files that tell how to verify an archive. The head signs them
+ * too, and whoever checks the archive years later trusts them. */
+enum { GUIDE_VERSIONS_MAX = 8 };
+static const struct {
+    const char *name;
+    const char *hashes[GUIDE_VERSIONS_MAX];
+} GUIDES[] = {
+    {"verify.py",
+        {
+            "56c90c878f6ce2331b36ab6c898e306812d1f2a03fe8e2d943ff58a2cad91140", /* 0.2.0 */
+            "d51b728f706187cad613c7185ba96d38facc13cfac43bd5ea6b18f4049cb145c", /* From 0.3.0 on. */
+        }},
+    {"README.txt",
+        {
+            "75e08a47dfff4636ef94c34970743c5ace860faf595b76eaaea74a9c74e22f3b", /* 0.2.0 */
+            "7d9f709306d0e14946a45b07a12c10b0f8fadf0693f0565e49f890d1c9827253", /* 0.3.0 */
+            "f7f535451be7f8f48cccbae57a4f1e4c51b70a9b56f85992cc06976bfd20bbf5", /* From 0.4.0 on. */
+        }},
+};
 
 /* ---- deciding ---- */
 
@@ -108,12 +129,11 @@ static void check_unlabelled(struct archive_files files, uint32_t level, struct 
     }
 }
 
-int tables_check_run(struct archive_files files, const struct archive_findings *found,
+static int check_tables(struct archive_files files, const struct archive_findings *found,
     bool needs_truth, struct tables_check *check, struct error *err)
 {
     const struct archive_file *label = archive_files_find(files, ARCHIVE_DRAWN);
     const uint32_t level = redraw_entries_level(files);
-    *check = (struct tables_check){.outcome = TABLES_NOT_COMPARED, .differences = json_array()};
     if (label == NULL) {
         check_unlabelled(files, level, check);
         return needs_truth ? redraw_older(files, found, &check->truth, err) : STATUS_OK;
@@ -136,6 +156,44 @@ int tables_check_run(struct archive_files files, const struct archive_findings *
         check->reason = "it says that a node of an earlier release produced them";
     }
     return STATUS_OK;
+}
+
+static void check_guide(struct archive_files files, size_t i, struct tables_check *check)
+{
+    const struct archive_file *file = archive_files_find(files, GUIDES[i].name);
+    uint8_t hash[SHA256_SIZE];
+    char digits[2 * SHA256_SIZE + 1];
+    char text[sizeof "no release writes this file ()" + sizeof digits] = "";
+    if (file != NULL) {
+        sha256_of(file->bytes, hash);
+        (void)hex_encode(hash, SHA256_SIZE, digits);
+        for (size_t k = 0; k < GUIDE_VERSIONS_MAX && GUIDES[i].hashes[k] != NULL; k++) {
+            if (strcmp(digits, GUIDES[i].hashes[k]) == 0) {
+                return;
+            }
+        }
+        (void)snprintf(text, sizeof text, "no release writes this file (%s)", digits);
+    }
+    check->has_other_guide = true;
+    note_difference(check,
+        &(struct archive_difference){
+            .kind = file != NULL ? ARCHIVE_MARKUP_DIFFERS : ARCHIVE_FILE_MISSING,
+            .file = GUIDES[i].name,
+            .row = "",
+            .heading = "",
+            .shown = text,
+            .truth = ""});
+}
+
+int tables_check_run(struct archive_files files, const struct archive_findings *found,
+    bool needs_truth, struct tables_check *check, struct error *err)
+{
+    *check = (struct tables_check){.outcome = TABLES_NOT_COMPARED, .differences = json_array()};
+    const int status = check_tables(files, found, needs_truth, check, err);
+    for (size_t i = 0; status == STATUS_OK && i < sizeof GUIDES / sizeof *GUIDES; i++) {
+        check_guide(files, i, check);
+    }
+    return status;
 }
 
 void tables_check_deinit(struct tables_check *check)
@@ -230,7 +288,11 @@ void tables_check_add_json(const struct tables_check *check, json_t *object)
 
 void tables_check_warn(const struct tables_check *check)
 {
-    if (check->lacks_label) {
+    if (check->has_other_guide) {
+        say("the archive does not verify: its verify.py or README.txt is not that of any release "
+            "that this program knows. Do not sign it, and do not run its verify.py. If a later "
+            "release has made it, verify it with that release");
+    } else if (check->lacks_label) {
         say("the archive does not verify: its entries are too new for an archive without the "
             "file " ARCHIVE_DRAWN
             ", so its tables may be forged. Do not sign it. If a program of 0.2.0 has "

@@ -1,4 +1,5 @@
-/* Whether the tables of an archive are those that its entries give.
+/* Whether the tables of an archive are those that its entries give, and whether its verify.py and
+ * README.txt are those of a release.
  *
  * Anybody can edit the file `drawn`. So no value in it makes false tables agree: at most it makes
  * them "not compared", and only where an honest archive can look the same. Threads: one. */
@@ -16,6 +17,7 @@ struct tables_check {
     const char *reason;         /* Why they are not compared. */
     struct archive_drawn drawn; /* It borrows from the files. */
     bool lacks_label;           /* It has no file `drawn`, although its entries need one. */
+    bool has_other_guide;       /* Its verify.py or README.txt is of no release. */
     bool is_dated_early;        /* Its day is before that of its last entry. */
     json_t *differences;        /* As the command prints them. */
     struct year_archive *truth; /* NULL: the tables were not made again. */
