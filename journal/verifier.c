@@ -70,8 +70,9 @@ static bool keep_leaf(
 
 /* ---- differences ---- */
 
-static int differ(uint64_t index, const char *what, struct error *err)
+static int differ(struct verifier *verifier, uint64_t index, const char *what, struct error *err)
 {
+    verifier->differing_index = index;
     return error_set(err, STATUS_CORRUPT, "index %" PRIu64 ": %s", index, what);
 }
 
@@ -93,8 +94,8 @@ static uint64_t find_changed(const struct verifier *verifier, uint64_t index,
     return index;
 }
 
-static int check_verdict(const struct verifier *verifier, uint64_t index,
-    const struct verdict *judged, const struct verdict *said, struct error *err)
+static int check_verdict(struct verifier *verifier, uint64_t index, const struct verdict *judged,
+    const struct verdict *said, struct error *err)
 {
     uint8_t hashes[2][SHA256_SIZE];
     verdict_hash(judged, hashes[0]);
@@ -104,8 +105,9 @@ static int check_verdict(const struct verifier *verifier, uint64_t index,
     }
     uint64_t changed = find_changed(verifier, index, judged, said);
     return changed != index
-        ? differ(changed, "the entry was changed after it was validated", err)
-        : differ(index, "the rules give another verdict than the one that the node has", err);
+        ? differ(verifier, changed, "the entry was changed after it was validated", err)
+        : differ(verifier, index, "the rules give another verdict than the one that the node has",
+              err);
 }
 
 /* ---- erased parts ---- */
@@ -117,7 +119,7 @@ static int take_erased(struct verifier *verifier, const struct record *record, s
     verifier->withheld = (struct erased_withheld){0};
     arena_reset(&verifier->arena);
     if (status == STATUS_CORRUPT) {
-        return differ(record->index,
+        return differ(verifier, record->index,
             "the entry was changed: it is marked as erased, but no node erases like that", err);
     }
     return status == STATUS_OK ? STATUS_OK
@@ -238,7 +240,7 @@ int verifier_take(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err)
 {
     if (record->index != verifier->counts.records + 1) {
-        return differ(verifier->counts.records + 1, "the log has a gap here", err);
+        return differ(verifier, verifier->counts.records + 1, "the log has a gap here", err);
     }
     int status = verifier->digest_only ? STATUS_OK : take_erased(verifier, record, err);
     if (status != STATUS_OK) {
@@ -249,7 +251,7 @@ int verifier_take(struct verifier *verifier, const struct record *record,
         verifier->in_txn = true;
     }
     if (!verifier_has_possible_time(&verifier->journal, record)) {
-        return differ(record->index,
+        return differ(verifier, record->index,
             "the entry was changed: it has a time or a day that does not exist", err);
     }
     status = judge(verifier, record, said, err);
@@ -393,7 +395,7 @@ int verifier_compare(struct verifier *verifier, const struct record *record,
         has_same_tree_leaf(verifier, record, &verdict);
     arena_reset(&verifier->arena);
     return is_same ? take_erased(verifier, record, err)
-                   : differ(record->index, "the copies of the log differ", err);
+                   : differ(verifier, record->index, "the copies of the log differ", err);
 }
 
 int verifier_check_digest(const struct verifier *verifier, uint64_t index,
@@ -406,5 +408,6 @@ int verifier_check_digest(const struct verifier *verifier, uint64_t index,
     }
     return memcmp(expected, digest, SHA256_SIZE) == 0
         ? STATUS_OK
-        : differ(index, "the node's running digest does not match", err);
+        : error_set(err, STATUS_CORRUPT,
+              "index %" PRIu64 ": the node's running digest does not match", index);
 }

@@ -38,6 +38,7 @@ struct verifier {
     struct erased_check erased;
     struct erased_withheld withheld; /* Set it before a record of a running node is passed. */
     struct verifier_counts counts;
+    uint64_t differing_index;    /* Of the record that was found wrong. A digest names none. */
     uint8_t digest[SHA256_SIZE]; /* After verifier_end(). */
     /* Set it after verifier_open(): no hashes are kept in memory, 32 bytes for each record. Then
      * the log cannot be compared with other copies, only its digest, and erased parts are not

@@ -54,8 +54,9 @@ static void read_school_names(const struct context *context)
     }
 }
 
-static int log_is_wrong(void)
+static int log_is_wrong(struct wrong_record wrong)
 {
+    verify.observer->wrong = wrong;
     verify.observer->is_log_wrong = true;
     return EXIT_REFUSED;
 }
@@ -202,14 +203,38 @@ static int check_erased(const struct verify_copy *copy, struct error *err)
             copy->name, found.unblocked.index, found.unblocked.part);
         say("this is a forgery, unless a head has recorded a processing block while verify ran: "
             "verify again");
-        return log_is_wrong();
+        return log_is_wrong((struct wrong_record){copy->name, NULL, found.unblocked.index});
     }
     if (found.uncovered == 0) {
         return EXIT_OK;
     }
     verify.uncovered = found.uncovered > verify.uncovered ? found.uncovered : verify.uncovered;
     verify_report_say_uncovered(copy->name, &found, copy->backup != NULL);
-    return copy->backup != NULL ? EXIT_OK : log_is_wrong();
+    return copy->backup != NULL
+        ? EXIT_OK
+        : log_is_wrong((struct wrong_record){copy->name, NULL, found.index});
+}
+
+static int take_quietly(
+    void *arg, const struct record *record, const struct verdict *said, struct error *err)
+{
+    return verifier_compare(arg, record, said, err);
+}
+
+/* A wrong digest does not say which record was changed. If the first copy has one, the second copy
+ * shows the record. */
+static struct wrong_record find_wrong_record(size_t i)
+{
+    const struct records_taker taker = {
+        .take = take_quietly, .note = rebuild_note_withheld, .arg = &verify.verifier};
+    struct error err = {0};
+    if (i == 0 && verify.verifier.differing_index == 0 && verify.count > 1 &&
+        verify.verifier.counts.records == verify.copies[0].last) {
+        (void)verify_copy_read(&verify.copies[1], &verify.session, &taker, &err);
+    }
+    return (struct wrong_record){.copy = verify.copies[i].name,
+        .other = verify.other_entry != NULL ? verify.copies[0].name : NULL,
+        .index = verify.verifier.differing_index};
 }
 
 /* The longest copy is judged, and the others are compared with it. */
@@ -234,7 +259,7 @@ static int verify_copies(void)
         code = code == EXIT_OK ? check_erased(copy, &err) : code;
         if (err.status != STATUS_OK) {
             say("%s: %s", copy->name, err.text);
-            code = err.status == STATUS_CORRUPT ? log_is_wrong() : code;
+            code = err.status == STATUS_CORRUPT ? log_is_wrong(find_wrong_record(i)) : code;
         }
         if (copy->chain != NULL) {
             backup_find_advise(copy->chain);
@@ -292,7 +317,7 @@ static int compare_and_report(const struct context *context)
         const bool is_log_right = comparison_run(&verify.comparison) == EXIT_OK;
         comparison_say(made.comparison);
         if (!is_log_right) {
-            code = log_is_wrong();
+            code = log_is_wrong((struct wrong_record){0});
         } else if (verify_report_deliver(&made, true, context->json, verify.observer) ==
                 STATUS_OK &&
             comparison_count_differing(made.comparison) == 0) {

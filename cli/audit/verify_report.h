@@ -33,6 +33,13 @@ struct verify_report {
     int64_t now_s;  /* Since 1970 UTC. */
 };
 
+/* Where a log is wrong. The names are those of copies, and last as long as the process. */
+struct wrong_record {
+    const char *copy;  /* NULL: it is not known. */
+    const char *other; /* Not NULL: that copy has another record, and either may be the true one. */
+    uint64_t index;    /* 0: it is not known. */
+};
+
 /* For a command that runs a verification as a part of its work. `verify` leaves it zeroed. */
 struct verify_observer {
     const struct school_names *schools;
@@ -47,7 +54,8 @@ struct verify_observer {
     void *arg;
 
     /* The verification sets these. */
-    bool is_log_wrong;     /* It has failed at a difference, and not at an obstacle. */
+    bool is_log_wrong; /* It has failed at a difference, and not at an obstacle. */
+    struct wrong_record wrong;
     bool skips_comparison; /* --compare none */
     bool lacks_answers;    /* Its exit code is that of --must-compare. */
 };

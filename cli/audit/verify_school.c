@@ -29,8 +29,9 @@ static int no_memory(void)
     return EXIT_REFUSED;
 }
 
-static int log_is_wrong(const struct job *job)
+static int log_is_wrong(const struct job *job, struct wrong_record wrong)
 {
+    job->order->observer->wrong = wrong;
     job->order->observer->is_log_wrong = true;
     return EXIT_REFUSED;
 }
@@ -95,7 +96,7 @@ static int fetch_tree(struct job *job, unsigned endpoint)
     merkle_root_of(bytes_of(tree->leaves.bytes, fits ? tree->leaves.size : 0), root);
     if (!fits || memcmp(root, tree->checkpoint.root, SHA256_SIZE) != 0) {
         say("%s: its leaf hashes do not match the root hash that it has signed", tree->file);
-        return log_is_wrong(job);
+        return log_is_wrong(job, (struct wrong_record){.copy = tree->file});
     }
     return EXIT_OK;
 }
@@ -123,10 +124,12 @@ static int check_erased(struct job *job, unsigned endpoint)
     const struct erased_findings found = job->erased;
     job->erased = (struct erased_findings){0};
     job->most_erased = found.parts > job->most_erased.parts ? found : job->most_erased;
-    if (found.uncovered > 0) {
-        verify_report_say_uncovered(job->trees.pieces[endpoint].file, &found, false);
+    const char *name = job->trees.pieces[endpoint].file;
+    if (found.uncovered == 0) {
+        return EXIT_OK;
     }
-    return found.uncovered > 0 ? log_is_wrong(job) : EXIT_OK;
+    verify_report_say_uncovered(name, &found, false);
+    return log_is_wrong(job, (struct wrong_record){name, NULL, found.index});
 }
 
 static int take_entry(
@@ -163,12 +166,13 @@ static int compare_with_trees(const struct job *job, unsigned endpoint)
                 name, result->school_index, job->order->school, result->index,
                 i == endpoint ? "this node" : result->evidence->file);
             say("%s has: %s", name, result->entry != NULL ? result->entry : "an entry");
-            return log_is_wrong(job);
+            const char *other = i != endpoint ? result->evidence->file : NULL;
+            return log_is_wrong(job, (struct wrong_record){name, other, result->index});
         }
         if (i == endpoint && result->word != WITNESS_SAME) {
             say("%s has signed %" PRIu64 " entries of the school, and sends only %" PRIu64, name,
                 result->evidence->checkpoint.size, result->size);
-            return log_is_wrong(job);
+            return log_is_wrong(job, (struct wrong_record){.copy = name});
         }
     }
     return EXIT_OK;
@@ -193,7 +197,8 @@ static int read_entries(struct job *job, unsigned endpoint)
     }
     if (err.status != STATUS_OK) {
         say("%s: %s", job->trees.pieces[endpoint].file, err.text);
-        code = err.status == STATUS_CORRUPT ? log_is_wrong(job) : code;
+        const struct wrong_record wrong = {.copy = job->trees.pieces[endpoint].file};
+        code = err.status == STATUS_CORRUPT ? log_is_wrong(job, wrong) : code;
     }
     if (code == EXIT_OK) {
         session_warn_of_crash(job->order->session, endpoint);

@@ -383,8 +383,8 @@ def forgeries(story):
 
     story.put_back("true")
     story.change(lambda node: forge("mark", story.three.index, "--log", node.data))
-    story.expect("a mark in the logs, under the old hashes", "wrong_log", english=f"index {story.three.index}",
-                 without=["ЧТО СВЕРЕНО"])
+    story.expect("a mark in the logs, under the old hashes", "wrong_log", f"журнала № {story.three.index} ",
+                 english=f"index {story.three.index}", without=["ЧТО СВЕРЕНО"])
 
     story.put_back("true")
     story.change(lambda node: forge("mark", story.three.index, "--data", node.data))
@@ -406,6 +406,20 @@ def forgeries(story):
     story.nodes[2].start()
     story.put_back("true")
     story.expect("the true journal is back", "same")
+
+
+def one_forged_text(story):
+    """It is the school's last entry, so no later verdict has its hash. The first node's log is the one that is judged.
+    """
+    node = await_leader(story.nodes)
+    index = append_surely(node.channel("frontend"), node.mark(4, topic="Урок сорван")).index
+    await_proofs(story.nodes)
+    story.copy_disks("with text")
+    for forged in story.nodes[:2]:
+        story.change(lambda node: node is forged and forge("word", index, "--log", node.data))
+        story.expect(f"a text in the log of {forged.id}", "wrong_log",
+                     f"Запись журнала № {index} на сервере 127.0.0.1:{forged.port} ", without=["Что именно случилось"])
+        story.put_back("with text")
 
 
 def recoveries(story):
@@ -479,7 +493,8 @@ def main():
             first_and_second(story)
             many_findings(story)
             wrong_directories(story, other_commands(story))
-            for step in (new_school, two_at_once, the_timer, nodes_away, forgeries, recoveries, texts, by_root):
+            for step in (new_school, two_at_once, the_timer, nodes_away, forgeries, one_forged_text, recoveries, texts,
+                         by_root):
                 step(story)
     count.expect("each conclusion was met, and the manual explains it", concluded == set(CONCLUSIONS) - {"backdated"}  # See test_backdated.py.
                  and all(f"«{words}»" in MANUAL for _, words in CONCLUSIONS.values()) and "apt install" in INSTALL)

@@ -292,6 +292,7 @@ static int inspect(void)
     } else if (job.found.heard.count > 0) {
         code = verify_run(&job.found.answering, &job.observer);
     }
+    job.found.wrong = job.observer.wrong;
     job.found.conclusion = conclude(code);
     keep_evidence();
     if (job.found.conclusion == CONCLUSION_FAILED && is_any_behind()) {

@@ -48,6 +48,38 @@ static void write_other_past(
         out);
 }
 
+/* ---- a log that is wrong in itself ---- */
+
+static void write_copy(const struct inspection *in, const char *name, FILE *out)
+{
+    bool is_node = false;
+    for (size_t i = 0; i < in->endpoint_count; i++) {
+        is_node |= strcmp(in->endpoints[i].endpoint, name) == 0;
+    }
+    lines_text(is_node ? " на сервере " : " в копии ", name, out);
+}
+
+static void write_wrong_record(const struct inspection *in, FILE *out)
+{
+    const struct wrong_record *wrong = &in->wrong;
+    if (wrong->copy == NULL) {
+        return;
+    }
+    if (wrong->index != 0) {
+        (void)fprintf(out, DASH "Запись журнала № %" PRIu64, wrong->index);
+    } else {
+        (void)fputs(DASH "Одна из записей", out);
+    }
+    write_copy(in, wrong->copy, out);
+    if (wrong->other != NULL) {
+        (void)fputs(" не такая, как", out);
+        write_copy(in, wrong->other, out);
+        (void)fputs(". Какая из них верна, выяснит специалист.\n", out);
+    } else {
+        (void)fputs(" подделана или повреждена.\n", out);
+    }
+}
+
 /* ---- what the nodes serve ---- */
 
 static const char *endpoint_of(const struct inspection *in, const struct compared_node *node)
@@ -162,6 +194,7 @@ bool found_write(const struct inspection *inspection, size_t most, FILE *out)
     if (inspection->other_word != WITNESS_SAME) {
         lines_item(out, "Журнал не совпадает с тем, что названо в --against.");
     }
+    write_wrong_record(inspection, out);
     write_comparison(inspection, out);
     for (size_t i = 0; i < inspection->endpoint_count; i++) {
         if (inspection->endpoints[i].node == 0) {

@@ -102,6 +102,7 @@ struct inspection {
     bool is_of_whole_log; /* Otherwise each school was verified by itself. */
     bool has_compared;    /* What the nodes serve. Otherwise the next is empty. */
     struct comparison_outcome comparison;
+    struct wrong_record wrong;
     bool has_other_evidence;
     enum witness_word other_word; /* The gravest of what --against has named. */
 
