@@ -5,6 +5,7 @@
 #include <string.h>
 
 enum { ROW_FRAME_SIZE = 16 }; /* What a message needs for a row beside its bytes. */
+enum { FIRST_SUM = 0x80 };    /* With this byte the keys of sums begin: see facts/sums.h. */
 
 void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1__RowChoice *choice,
     bool is_list, struct arena *arena)
@@ -104,6 +105,13 @@ struct views_table {
     bool is_by_index; /* Its keys do not begin with a school. All its rows count as school 0's. */
 };
 
+/* A sum decides no answer, and would only repeat each difference of its table. */
+static bool is_sum(const struct views_table *table, struct bytes key)
+{
+    return strcmp(table->name, "state") == 0 && key.data[0] >= FIRST_SUM &&
+        key.data[0] < FIRST_SUM + JOURNAL_SUMMED;
+}
+
 static void read_table(struct row_piece *piece, struct txn *views, const struct views_table *table)
 {
     uint8_t first[sizeof piece->school];
@@ -114,9 +122,9 @@ static void read_table(struct row_piece *piece, struct txn *views, const struct 
         return;
     }
     put_u64_be(first, piece->school);
-    if (key_is_less(from, bytes_of(first, sizeof first))) {
-        from = bytes_of(first, sizeof first);
-    }
+    /* The row with the feature level has a key of one byte. */
+    const struct bytes lowest = bytes_of(first, table->is_by_index ? 1 : sizeof first);
+    from = key_is_less(from, lowest) ? lowest : from;
     checked_walk_open(&walk, views, table->table, from, 0);
     while (checked_walk_next(&walk, &key, &value)) {
         const uint64_t school =
@@ -128,7 +136,9 @@ static void read_table(struct row_piece *piece, struct txn *views, const struct 
         if (!row_piece_goes_on_at(piece, table->name, key)) {
             break;
         }
-        row_piece_add(piece, table->name, key, value);
+        if (!is_sum(table, key)) {
+            row_piece_add(piece, table->name, key, value);
+        }
     }
     checked_walk_close(&walk);
 }
@@ -139,12 +149,14 @@ int row_piece_read_views(struct row_piece *piece, struct txn *views, struct jour
         {"entries", journal->entries, false},
         {"facts", journal->facts, false},
         {"schools", journal->schools.table, false},
+        {"state", journal->state, true},
         {"tree", journal->tree, false},
         {"verdicts", journal->verdicts, true},
     };
-    static_assert(sizeof tables / sizeof *tables == JOURNAL_SUMMED, "verify compares each table");
+    enum { TABLES = sizeof tables / sizeof *tables };
+    static_assert(TABLES == JOURNAL_SUMMED + 1, "verify compares each table");
     piece->index = journal_progress(views, journal).index;
-    for (size_t i = 0; i < JOURNAL_SUMMED; i++) {
+    for (size_t i = 0; i < TABLES; i++) {
         read_table(piece, views, &tables[i]);
     }
     return views->status != STATUS_OK ? views->status : piece->arena->status;

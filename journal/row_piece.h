@@ -32,7 +32,8 @@ struct row_piece {
 void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1__RowChoice *choice,
     bool is_list, struct arena *arena);
 
-/* Fills it from all tables of the views but `stamp` and `state`. Returns a status. */
+/* Fills it from all tables of the views, but for `stamp` and the sums in `state`. Returns a status.
+ */
 int row_piece_read_views(struct row_piece *piece, struct txn *views, struct journal *journal);
 
 /* Below 0 if a comes before b in a piece, and 0 if they have the same table and key. NULL comes

@@ -36,7 +36,7 @@ CONCLUSIONS = {
     "wrong_log": (1, "ЗАПИСИ ПОДДЕЛАНЫ ИЛИ ПОВРЕЖДЕНЫ"),
     "wrong_views": (1, "ДАННЫЕ ПОДМЕНЕНЫ"),
 }
-ALL_DATA = "все данные школы, которые хранят серверы, и таблицы итоговых отметок для отчётов"
+ALL_DATA = "С записями полностью сверены"
 NO_PAST = "С прошлым не сверялось"
 EARLIER = "ЧТО НАШЛИ ПРЕЖНИЕ ПРОВЕРКИ"
 # What no page may have: English sentences, and the words of verify.

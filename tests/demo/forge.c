@@ -3,10 +3,13 @@
  *
  *     forge EDIT INDEX --data DIR          the directory of a stopped node; its views are deleted
  *     forge EDIT INDEX --log DIR           the same, but its views stay, and the old trees in them
+ *     forge EDIT INDEX --ahead DIR         as --log, but the records are in the write-ahead file
  *     forge EDIT INDEX --views DIR         only its facts change, as if the log had been changed
  *     forge EDIT INDEX --backup IN OUT     a backup that is not encrypted
  *     forge byte TABLE N DIR               byte N of the last row of a table of the views changes
  *     forge copy TABLE SCHOOL DIR          that row is copied into another school
+ *     forge state WHAT DIR                 the table `state` gets another level, clock, epoch or
+ * sum
  *
  * INDEX is an index of the log. EDIT is one of
  *
@@ -25,6 +28,7 @@
 #include "base/civil_day.h"
 #include "base/directory.h"
 #include "base/integer.h"
+#include "journal/facts/epochs.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/erased.h"
 #include "storage/chain/backup_chain.h"
@@ -338,8 +342,34 @@ static void forge_row(const char *how, const char *name, uint64_t number, const 
     buffer_deinit(&value);
 }
 
-static void forge_node(const char *how, uint64_t index, const char *data, bool keeps_views)
+static void forge_state(const char *what, const char *data)
 {
+    static struct journal journal;
+    static const uint8_t unused_part[1 + sizeof(uint64_t)] = {0x80, 1}, zero[sizeof(uint64_t)];
+    char path[DIRECTORY_PATH_SIZE];
+    struct txn txn;
+    uint64_t applied;
+    must(directory_join(path, data, "views/1"));
+    must(journal_open(&journal, path, LEDGER_GROUP, &(struct journal_options){0}, &applied, &err));
+    journal_begin(&txn, &journal);
+    if (strcmp(what, "level") == 0) {
+        journal.now.level = 1;
+    } else if (strcmp(what, "clock") == 0) {
+        journal.now.clock_epoch++;
+    } else if (strcmp(what, "epoch") == 0) {
+        epochs_end(&txn, journal.state, 1, applied, 1);
+    } else {
+        need(strcmp(what, "sum") == 0, "the state has a level, a clock, an epoch and a sum");
+        checked_put(&txn, journal.state, bytes_of(unused_part, sizeof unused_part),
+            bytes_of(zero, sizeof zero));
+    }
+    must(journal_commit(&txn, &journal));
+    journal_close(&journal, false);
+}
+
+static void forge_node(const char *how, uint64_t index, const char *data, const char *where)
+{
+    const struct log_options options = {.no_ahead = strcmp(where, "--ahead") != 0};
     enum { OPEN_FOLDERS = 8 };
     char path[DIRECTORY_PATH_SIZE];
     struct file_lock lock;
@@ -352,12 +382,12 @@ static void forge_node(const char *how, uint64_t index, const char *data, bool k
     edit(how, index);
 
     need(nftw(path, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS) == 0, "the old log stays");
-    must(log_files_open(&files, path, &(struct log_options){.no_ahead = true}, &err));
+    must(log_files_open(&files, path, &options, &err));
     must(log_open(&log, &files, LEDGER_GROUP, &err));
     write_records(&log, bounds);
     log_files_close(&files);
     must(directory_join(path, data, "views"));
-    if (!keeps_views) {
+    if (strcmp(where, "--data") == 0) {
         (void)nftw(path, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS); /* There may be none. */
     }
     lock_release(&lock);
@@ -417,11 +447,14 @@ static void forge_backup(const char *how, uint64_t index, const char *in, const 
 
 int main(int argc, char **argv)
 {
-    const bool keeps_views = argc == 5 && strcmp(argv[3], "--log") == 0;
-    if (argc == 5 && (strcmp(argv[1], "byte") == 0 || strcmp(argv[1], "copy") == 0)) {
+    const bool keeps_views =
+        argc == 5 && (strcmp(argv[3], "--log") == 0 || strcmp(argv[3], "--ahead") == 0);
+    if (argc == 4 && strcmp(argv[1], "state") == 0) {
+        forge_state(argv[2], argv[3]);
+    } else if (argc == 5 && (strcmp(argv[1], "byte") == 0 || strcmp(argv[1], "copy") == 0)) {
         forge_row(argv[1], argv[2], strtoull(argv[3], NULL, 10), argv[4]);
     } else if (keeps_views || (argc == 5 && strcmp(argv[3], "--data") == 0)) {
-        forge_node(argv[1], strtoull(argv[2], NULL, 10), argv[4], keeps_views);
+        forge_node(argv[1], strtoull(argv[2], NULL, 10), argv[4], argv[3]);
     } else if (argc == 5 && strcmp(argv[3], "--views") == 0) {
         forge_views(argv[1], strtoull(argv[2], NULL, 10), argv[4]);
     } else if (argc == 6 && strcmp(argv[3], "--backup") == 0) {

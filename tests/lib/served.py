@@ -1,5 +1,7 @@
 """The little school of alone.py with names and final marks, and what `verify` says of the rows of its nodes."""
 import json
+import sqlite3
+import struct
 
 from alone import DEPUTY, FIRST_DAY, HEAD, PAGE_ID, PUPIL, SECOND_PUPIL, TEACHER, YEAR, YEAR_BEGINS
 from alone import append_surely, day_in, entry_pb2, lesson_pb2, school_pb2
@@ -8,6 +10,30 @@ from relay import Relay
 
 PERIOD = 23
 NAMES = {PUPIL: ("Щукина", "Эвридика"), SECOND_PUPIL: ("Соседкин", "Никанор")}
+CRC_TABLE = list(range(256))
+for _ in range(8):
+    CRC_TABLE = [each >> 1 ^ (0x82F63B78 if each & 1 else 0) for each in CRC_TABLE]
+
+
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc = CRC_TABLE[(crc ^ byte) & 255] ^ crc >> 8
+    return crc ^ 0xFFFFFFFF
+
+
+def change_tables(node, sql):
+    """journal/reports/checked_pages.h has the form of a page."""
+    path = node.data / f"views/1/reports-{node.school}"
+    before = path.read_bytes()
+    database = sqlite3.connect(path)
+    database.executescript(sql)
+    database.close()
+    data = bytearray(path.read_bytes())
+    for at in range(0, len(data), 4096):
+        if data[at:at + 4096] != before[at:at + 4096]:
+            data[at + 4092:at + 4096] = struct.pack("<I", crc32c(struct.pack("<Q", at) + data[at:at + 4092]))
+    path.write_bytes(data)
 
 
 def record(node, person, role, texts=(), day=FIRST_DAY, **event):

@@ -5,8 +5,6 @@ import pathlib
 import re
 import shlex
 import shutil
-import sqlite3
-import struct
 import subprocess
 import sys
 import tempfile
@@ -17,34 +15,10 @@ from alone import CLASS, HEAD, PAGE_ID, PUPIL, ROOT, SUBJECT, TEACHER, YEAR, Cou
 from alone import append_surely, school_pb2  # noqa: E402
 from auditing import caller, output, run  # noqa: E402
 from cluster import SCHOOL, await_leader, ctl, found, wait_for  # noqa: E402
-from served import NAMES, PERIOD, compare, is_all_right  # noqa: E402
+from served import NAMES, PERIOD, change_tables, compare, is_all_right  # noqa: E402
 from witnesses import Witness, await_proofs, endpoints_of, forge  # noqa: E402
 
 NAME, COMMENT = " ".join(NAMES[PUPIL]), "Урок сорван"
-CRC_TABLE = list(range(256))
-for _ in range(8):
-    CRC_TABLE = [each >> 1 ^ (0x82F63B78 if each & 1 else 0) for each in CRC_TABLE]
-
-
-def crc32c(data):
-    crc = 0xFFFFFFFF
-    for byte in data:
-        crc = CRC_TABLE[(crc ^ byte) & 255] ^ crc >> 8
-    return crc ^ 0xFFFFFFFF
-
-
-def change_tables(node, sql):
-    """journal/reports/checked_pages.h has the form of a page."""
-    path = node.data / f"views/1/reports-{SCHOOL}"
-    before = path.read_bytes()
-    database = sqlite3.connect(path)
-    database.executescript(sql)
-    database.close()
-    data = bytearray(path.read_bytes())
-    for at in range(0, len(data), 4096):
-        if data[at:at + 4096] != before[at:at + 4096]:
-            data[at + 4092:at + 4096] = struct.pack("<I", crc32c(struct.pack("<Q", at) + data[at:at + 4092]))
-    path.write_bytes(data)
 
 
 class Story:

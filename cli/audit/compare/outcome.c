@@ -2,6 +2,7 @@
 
 #include "base/civil_day.h"
 #include "base/version.h"
+#include "cli/audit/compare/stored.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "journal/reports/catalogue.h"
@@ -314,18 +315,25 @@ static void write_node(const struct compared_node *node, FILE *out)
     (void)fputc('\n', out);
 }
 
-static void write_scope(const struct comparison_outcome *outcome, FILE *out)
+static void write_scope(const struct comparison_outcome *outcome,
+    void (*put_label)(FILE *out, const char *label), FILE *out)
 {
     const uint64_t *covered = outcome->covered;
+    char words[STORED_WORDS_SIZE];
     (void)fprintf(out,
-        "все данные за все годы: классов %" PRIu64 ", страниц %" PRIu64 ", учеников %" PRIu64
-        "; таблицы для отчётов: ",
+        "за все годы: классов %" PRIu64 ", страниц %" PRIu64 ", учеников %" PRIu64 "\n",
         covered[SHOWN_IN_CLASS], covered[SHOWN_IN_PAGE], covered[SHOWN_IN_DIARY]);
-    if (outcome->scope == COMPARE_ALL) {
-        (void)fputs("полностью\n", out);
-    } else {
-        (void)fprintf(
-            out, "все итоговые отметки, уроки выборочно (--seed %" PRIu64 ")\n", outcome->seed);
+    if (stored_list(outcome->scope, STORED_COMPARED, words)) {
+        put_label(out, "  полностью");
+        (void)fprintf(out, "%s\n", words);
+    }
+    if (stored_list(outcome->scope, STORED_SAMPLED, words)) {
+        put_label(out, "  выборочно");
+        (void)fprintf(out, "%s (--seed %" PRIu64 ")\n", words, outcome->seed);
+    }
+    if (stored_list(outcome->scope, STORED_NOT_COMPARED, words)) {
+        put_label(out, "  не входят");
+        (void)fprintf(out, "%s\n", words);
     }
 }
 
@@ -339,7 +347,7 @@ void comparison_write_report(const struct comparison_outcome *outcome,
     if (outcome->choice != UNCOMPARED_NOTHING) {
         (void)fprintf(out, "не проводилась: %s\n", reasons[outcome->choice].words[RUSSIAN]);
     } else {
-        write_scope(outcome, out);
+        write_scope(outcome, put_label, out);
     }
     for (size_t i = 0; i < outcome->node_count; i++) {
         (void)snprintf(label, sizeof label, "Узел %s", outcome->nodes[i].name);

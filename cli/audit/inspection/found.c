@@ -3,6 +3,7 @@
 #include "cli/audit/inspection/found.h"
 
 #include "base/time_units.h"
+#include "cli/audit/compare/stored.h"
 #include "cli/audit/inspection/dates.h"
 #include "cli/audit/inspection/entry_lines.h"
 #include "cli/audit/inspection/lines.h"
@@ -144,6 +145,10 @@ static void write_difference(const struct inspection *in, const struct differenc
     lines_text(", ", place->day != 0 && place->period == 0 ? words_date(place->day, day) : "", out);
     entry_lines_write_person(", ", d->pupil_name, place->pupil, out);
     (void)fprintf(out, ". %s", entry_lines_event_name(place->event_kind));
+    const char *topic = place->event_kind == 0 ? stored_name_views_table(place->table) : NULL;
+    if (topic != NULL) {
+        (void)fprintf(out, " (%s)", topic);
+    }
     if (place->entry != 0) {
         (void)fprintf(out, ", запись журнала № %" PRIu64, place->entry);
     }

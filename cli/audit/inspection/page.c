@@ -1,6 +1,7 @@
 #include "cli/audit/inspection/page.h"
 
 #include "base/memory_text.h"
+#include "cli/audit/inspection/coverage.h"
 #include "cli/audit/inspection/dates.h"
 #include "cli/audit/inspection/found.h"
 #include "cli/audit/inspection/lines.h"
@@ -166,11 +167,6 @@ static struct totals totals_of(const struct inspection *in)
     return all;
 }
 
-static bool has_compared_all(const struct inspection *in)
-{
-    return in->has_compared && comparison_is_complete(&in->comparison);
-}
-
 static void write_present(const struct inspection *in, const struct totals *all, FILE *out)
 {
     lines_item(out, "Серверы: проверено %zu из %zu.", in->heard.count, in->heard.members);
@@ -179,11 +175,7 @@ static void write_present(const struct inspection *in, const struct totals *all,
             ? "каждая заново проверена по правилам журнала, и на проверенных "
               "серверах они одинаковы."
             : "они совпадают с отпечатками, которые подписали проверенные серверы.");
-    if (has_compared_all(in)) {
-        lines_item(out,
-            "С записями сверены все данные школы, которые хранят серверы, и таблицы итоговых "
-            "отметок для отчётов.");
-    }
+    coverage_write_compared(in, out);
 }
 
 /* Mostly all schools have one last run. The others get a line each. */
@@ -259,15 +251,7 @@ static void write_limits(const struct inspection *in, const struct totals *all, 
             "Что пропало из записей, сделанных после прошлой проверки: с тех пор журнал "
             "восстанавливали после сбоя.");
     }
-    if (!in->is_of_whole_log) {
-        lines_item(out,
-            "Соблюдены ли правила журнала и следуют ли из записей страницы, дневники и "
-            "отчёты. Это видит только проверяющий всех школ.");
-    } else if (!has_compared_all(in)) {
-        lines_item(out,
-            "Всё ли на страницах, в дневниках и отчётах следует из записей: эта сверка %s.",
-            in->has_compared ? "прошла не полностью" : "не проводилась");
-    }
+    coverage_write_limits(in, out);
     lines_item(out,
         "Заслужена ли отметка и кто её на самом деле поставил. Администратор или тот, кто "
         "знает пароль учителя, может добавить запись от чужого имени.");
