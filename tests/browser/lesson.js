@@ -277,6 +277,20 @@ async function pretendDepartment(p) {
 					if (p !== laptop) await p.context().close();
 				}
 			}
+		],
+		[
+			'a family is told that a name has changed, and never sees the former one',
+			async () => {
+				const p = await visit('mother');
+				await p.evaluate(installHelpers);
+				await p.evaluate(async () => {
+					const note = {act: 'UNUSUAL_ACT_PUPIL_RENAMED', recordedAtMs: '1794990000000', personName: 'Петрова', otherName: 'Иванова', authorName: 'Секретарь'};
+					(await window.lib('access_notes')).default(document.querySelector('main'), [note]);
+				});
+				const text = await p.textContent('.access-notes');
+				assert.ok(text.includes('Петрова') && !text.includes('Иванова'), text);
+				await p.context().close();
+			}
 		]
 	];
 	const isGood = await run(tests, school.windows, setUp);
