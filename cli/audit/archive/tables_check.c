@@ -37,7 +37,8 @@ static const struct {
         {
             "75e08a47dfff4636ef94c34970743c5ace860faf595b76eaaea74a9c74e22f3b", /* 0.2.0 */
             "7d9f709306d0e14946a45b07a12c10b0f8fadf0693f0565e49f890d1c9827253", /* 0.3.0 */
-            "f7f535451be7f8f48cccbae57a4f1e4c51b70a9b56f85992cc06976bfd20bbf5", /* From 0.4.0 on. */
+            "f7f535451be7f8f48cccbae57a4f1e4c51b70a9b56f85992cc06976bfd20bbf5", /* 0.4.0 */
+            "06e9f1cf50b15839f7ad7b89d5eeef8b755f0fa7023103306cb88788e54cdc19", /* From 0.5.0 on. */
         }},
 };
 
