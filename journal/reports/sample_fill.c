@@ -172,6 +172,28 @@ static void add_all_referred(struct adding *a, const Zhurnal__V1__Event *event)
     }
 }
 
+/* The register needs the entries that are dated later than this ClockReset. */
+static void add_entries_ahead(struct adding *a, int64_t reset_ms)
+{
+    struct log_reader *log = a->sampling->reader->log;
+    struct record record;
+    uint64_t first = a->index;
+    while (first > 1 && log_read(log, first - 1, &record) &&
+        (!record_is_entry(record.kind) || entry_recorded_at(record.payload) > reset_ms)) {
+        first--;
+    }
+    for (uint64_t index = first; index < a->index && log_read(log, index, &record); index++) {
+        if (record_is_entry(record.kind) && fill_wants(&record, a->sampling->fill->school)) {
+            struct arena arena;
+            arena_init(&arena, JOURNAL_ARENA_LIMIT);
+            add_earlier(
+                &(struct adding){.sampling = a->sampling, .index = a->index, .arena = &arena},
+                index);
+            arena_reset(&arena);
+        }
+    }
+}
+
 void sample_fill_add(
     struct sample_fill *sampling, const struct record *record, const struct verdict *verdict)
 {
@@ -191,6 +213,9 @@ void sample_fill_add(
         add_all_referred(&a, draft->events[k]);
     }
     add_lessons(&a, draft);
+    if (draft != NULL && draft->n_events == 1 && draft->events[0]->kind_case == KIND(CLOCK_RESET)) {
+        add_entries_ahead(&a, entry_recorded_at(record->payload));
+    }
     fill_add(fill, record, verdict);
     if (arena.status != STATUS_OK) {
         (void)fill_check(fill, SQLITE_NOMEM);

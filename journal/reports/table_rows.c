@@ -16,6 +16,7 @@
 #define EVENT_IN_SAMPLE    DAY_IN_SAMPLE " OR " RECORDED_IN_SAMPLE
 /* Whether the register of corrections needs it: see sql/sample_needed.sql. */
 #define EVENT_IS_NEEDED "id IN (SELECT id FROM needed)"
+#define ENTRY_IS_AHEAD  "clock_reset IS NOT NULL AND outcome = 'ACCEPTED'"
 #define ENTRY_IS_NEEDED "entry IN (SELECT id >> 10 FROM needed WHERE is_act)"
 
 /* The tables that are not simply read whole. Those of the kinds in sample.h come to these. */
@@ -24,7 +25,7 @@ static const struct {
     const char *query;     /* NULL: the table as it is. */
     const char *in_sample; /* NULL: all rows. */
 } special[] = {
-    {"entry", NULL, RECORDED_IN_SAMPLE " OR " ENTRY_IS_NEEDED},
+    {"entry", NULL, RECORDED_IN_SAMPLE " OR " ENTRY_IS_NEEDED " OR " ENTRY_IS_AHEAD},
     {"planned", NULL, DAY_IN_SAMPLE},
     {"renamed", "SELECT event, place, item, was FROM renamed",
         "event >> 10 IN (SELECT entry FROM entry WHERE " RECORDED_IN_SAMPLE ")"},

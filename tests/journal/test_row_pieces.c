@@ -327,6 +327,7 @@ static void an_entry_that_is_added_late_keeps_its_time(void **state)
     (void)hold_lesson(1001, MONDAY);
     rules_wait_until(f, TUESDAY, AT(13, 0));
     const struct rules_event ahead = STORY(f, TEACHER, MONDAY, STORY_MARK, ANNA, 1001, 3);
+    STORY(f, TEACHER, MONDAY, STORY_MARK, BORIS, 1001, 4); /* Only the reset needs it. */
     f->ledger.clock_ms -= AT(24, 0);
     ledger_begin(&f->ledger, MONDAY)->draft.school = 0;
     assert_int_equal(story_end_as(f, &ledger_operator, MONDAY, "{'clock_reset': {}}"), 0);

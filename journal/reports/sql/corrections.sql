@@ -10,7 +10,7 @@
 WITH
 reset AS MATERIALIZED (         -- each time that the clocks were set back, and the latest time that entries had before
     SELECT clock_reset AS entry, max(recorded_at_ms) AS until_ms, max(recorded) / 1000000 AS day
-    FROM entry WHERE clock_reset IS NOT NULL GROUP BY clock_reset),
+    FROM entry WHERE clock_reset IS NOT NULL AND +outcome = 'ACCEPTED' GROUP BY clock_reset),
 -- The time of these may be false. So they are also listed under the day from which the clocks were set back.
 set_back AS MATERIALIZED (
     SELECT e.entry, r.day FROM reset r CROSS JOIN entry e WHERE e.entry > r.entry AND e.recorded_at_ms < r.until_ms),
