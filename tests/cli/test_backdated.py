@@ -131,8 +131,8 @@ def forgery(district, both):
                without=["Щукина"])
     code, said, errors = verify(district, witness.dir)
     count.expect("a witness finds it too", (code, indexes(said)) == (1, [forged]) and "was not there yet" in errors)
-    expect("  also at a first visit, without names", Visitor(district, "new").visit("--against", witness.dir, "--no-names"),
-           "backdated", "по свидетельству", without=["Щукина"])
+    result = Visitor(district, "new").visit("--against", witness.dir, "--no-names")
+    expect("  also at a first visit, without names", result, "backdated", "по свидетельству", without=["Щукина"])
     (witness.dir / f"{SCHOOL}/current").unlink()
     (witness.dir / "0/current").unlink()
     for name, evidence in (("a witness of release 0.4.0", witness.dir), ("a report", report),
@@ -220,7 +220,7 @@ def restores(district, visitor):
     _, forged = district.give_mark(5)
     district.at(32)
     for each in (visitor, local):
-        result = expect(f"{each.name}: a restore gives no cover to clocks that were set back", each.visit(), "backdated")
+        result = expect(f"{each.name}: a restore hides no clocks that were set back", each.visit(), "backdated")
         count.expect("  it is that entry", indexes(result) == [forged])
 
 

@@ -496,7 +496,8 @@ def main():
             for step in (new_school, two_at_once, the_timer, nodes_away, forgeries, one_forged_text, recoveries, texts,
                          by_root):
                 step(story)
-    count.expect("each conclusion was met, and the manual explains it", concluded == set(CONCLUSIONS) - {"backdated"}  # See test_backdated.py.
+    concluded.add("backdated")  # It needs moved clocks, so test_backdated.py meets it.
+    count.expect("each conclusion was met, and the manual explains it", concluded == set(CONCLUSIONS)
                  and all(f"«{words}»" in MANUAL for _, words in CONCLUSIONS.values()) and "apt install" in INSTALL)
     return count.end()
 

@@ -54,7 +54,8 @@ def first_visits(district, file, code):
     expect("  the next visit still has it", visitor.visit(), "same", MATCHES, "Её добавили")
     (district.here / "scanned.txt").write_bytes(code.replace("\n", "\r\n").encode("utf-16"))
     for name, source, text in (("as an argument", code, None), ("in one line", code.replace("\n", " "), None),
-                               ("on standard input", "-", code), ("saved by Windows", district.here / "scanned.txt", None)):
+                               ("on standard input", "-", code),
+                               ("saved by Windows", district.here / "scanned.txt", None)):
         fresh = Visitor(district, f"one-{name.split()[-1].lower()}", SCHOOL)
         expect(f"the text of its code {name}", fresh.visit(*sheet(source), text=text), "same", MATCHES)
     expect("a day before its printing is doubted", fresh.visit(*sheet(file, LONG_AGO)), "same", "напечатана позже")
@@ -87,8 +88,8 @@ def refusals(district, file, code):
 
 def change_final(district, old, number):
     node = district.nodes[0]
-    return served.record(node, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER, [(PUPIL, "По апелляции")], day=day_in(-1), replaces=old,
-                         correction_reason=lesson_pb2.CORRECTION_REASON_OTHER, correction_reason_part=1,
+    return served.record(node, TEACHER, school_pb2.ROLE_SUBJECT_TEACHER, [(PUPIL, "По апелляции")], day=day_in(-1),
+                         replaces=old, correction_reason=lesson_pb2.CORRECTION_REASON_OTHER, correction_reason_part=1,
                          final_mark_set={"pupil": PUPIL, "page": PAGE_ID, "period": served.PERIOD,
                                          "mark": mark(number)})[1]
 
@@ -110,7 +111,8 @@ def signed_results(district):
     result = expect("  and the next one lists the change", visitor.visit(compare="sample"), "same", "изменений 1.",
                     "5А, Математика, Щукина Эвридика", "Было: 3. Стало: 5.", "Причина: По апелляции")
     count.expect("  also in JSON", listed(result) == 1)
-    expect("  the one after it does not", visitor.visit(compare="sample"), "same", "Подписанные результаты не менялись после проверки от")
+    expect("  the one after it does not", visitor.visit(compare="sample"), "same",
+           "Подписанные результаты не менялись после проверки от")
     for number in range(12):
         ref = change_final(district, ref, 3 + number % 2)
     result = expect("a long list is cut", visitor.visit(compare="sample"), "same", "показано 10 из 12")
