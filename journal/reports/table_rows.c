@@ -40,10 +40,12 @@ static const struct {
         NULL},
 };
 
-/* `filled` names the build, and the statistics follow from the steps of the fill. */
+/* `filled` names the build, and the statistics follow from the steps of the fill. A sample also has
+ * the table `found` of sql/sample_needed.sql. */
 static const char table_names[] =
     "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('filled', "
-    "'sqlite_stat1', 'sqlite_stat4') UNION SELECT 'sqlite_schema' ORDER BY 1";
+    "'sqlite_stat1', 'sqlite_stat4') UNION SELECT 'sqlite_schema' "
+    "UNION SELECT name FROM sqlite_temp_schema WHERE name = 'found' ORDER BY 1";
 
 struct walk {
     struct row_piece *piece;
@@ -191,6 +193,7 @@ static void read_table(struct walk *walk, const char *table, struct bytes from)
 {
     const Zhurnal__V1__RowChoice *choice = walk->piece->choice;
     const bool begins = from.size != sizeof(uint64_t);
+    const bool is_sampled = choice->n_months > 0 && sample_kind_of_table(table) != NULL;
     sqlite3_str *sql = sqlite3_str_new(walk->db);
     write_query(sql, table, choice->n_months > 0);
     sqlite3_stmt *columns = prepare(walk, sqlite3_mprintf("%s", sqlite3_str_value(sql)));
@@ -210,7 +213,7 @@ static void read_table(struct walk *walk, const char *table, struct bytes from)
         (void)sqlite3_bind_int64(rows, 2 + (int)i, choice->months[i]);
     }
     add_column_names(walk, table, rows);
-    if (walk->checks_indexes && begins && strcmp(table, "sqlite_schema") != 0) {
+    if (walk->checks_indexes && begins && !is_sampled && strcmp(table, "sqlite_schema") != 0) {
         check_indexes(walk, table);
     }
     add_rows(walk, table, rows);

@@ -17,7 +17,9 @@
  * filled to. Another thread may have filled them further meanwhile, and then it grows.
  *
  * A query may read an index in place of its table. So with `checks_indexes` a table gets one more
- * row if an index differs from it.
+ * row if an index differs from it. A sample leaves that out for the tables of its kinds of event,
+ * where it would double the node's work. It lists what their indexes find for the register of
+ * corrections instead.
  *
  * Returns as query_run() does. */
 int table_rows_read(

@@ -156,7 +156,7 @@ static void prune(const struct row_piece *compared)
         struct row_reader value = row_reader_of(bytes_of(row->value.data, row->value.len));
         struct table_cell first;
         assert_true(table_rows_next_cell(&value, &first));
-        if (strcmp(row->table, "sqlite_schema") == 0) {
+        if (strcmp(row->table, "sqlite_schema") == 0 || strcmp(row->table, "found") == 0) {
             continue;
         }
         if (row->key.len == 0) {
@@ -427,10 +427,14 @@ static void a_change_of_any_table_is_seen(void **state)
         "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', '') "
         "WHERE name = 'final_mark_set_by_pupil'");
     expect_change(db,
-        "DROP INDEX mark_set_by_work; "
-        "CREATE INDEX mark_set_by_work ON mark_set_all (\"work\") WHERE 0; "
+        "DROP INDEX entry_by_stamp; "
+        "CREATE INDEX entry_by_stamp ON entry (recorded_at_ms) WHERE 0; "
         "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', '') "
-        "WHERE name = 'mark_set_by_work'");
+        "WHERE name = 'entry_by_stamp'");
+    expect_change(db,
+        "DROP INDEX mark_set_gone; CREATE INDEX mark_set_gone ON mark_set_all (gone) WHERE 0; "
+        "UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', ' WHERE gone IS NOT NULL') "
+        "WHERE name = 'mark_set_gone'");
     expect_change(db,
         "DROP VIEW final_mark_set; "
         "CREATE VIEW final_mark_set AS SELECT * FROM final_mark_set_all WHERE number > 2");

@@ -259,6 +259,12 @@ def any_change(story, table):
     return chance.choice(changes)
 
 
+def empty_index(name, columns):
+    """SQL that leaves an index without rows, and with its old definition."""
+    return (f"DROP INDEX {name}; CREATE INDEX {name} ON {columns} WHERE 0; PRAGMA writable_schema = ON;"
+            "UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', '')")
+
+
 def change_reports(story):
     def change(sql):
         story.change(lambda: served.change_tables(story.node, sql))
@@ -282,12 +288,15 @@ def change_reports(story):
                 "--compare", "all")
     change("".join(new_row(story, table, OLD_DAY) for table in sampled))
     story.expect([], "by default, old rows in all of them", "first")
+    change(empty_index("mark_set_by_pupil", 'mark_set_all ("pupil")'))
+    for scope, conclusion in (("sample", "first"), ("all", "wrong_views")):
+        story.expect([row_of("REPORTS", "<indexes of lessons>")], f"an index of marks, {scope}", conclusion,
+                     "--compare", scope)
 
     for name, sql in {
         "<register>": f"INSERT INTO mark_set_all (id, day, gone) VALUES (1 << 30, {OLD_DAY}, {story.final} << 10 | 1)",
         "sqlite_schema": "DROP TABLE mark_set_all",
-        "<indexes>": """DROP INDEX mark_set_by_pupil; CREATE INDEX mark_set_by_pupil ON mark_set_all ("pupil") WHERE 0;
-                        PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', '')""",
+        "<indexes>": empty_index("entry_by_moment", "entry (recorded)"),
         "sqlite_stat1": "DELETE FROM sqlite_stat1",
         "filled": "UPDATE filled SET school = 78",
     }.items():
