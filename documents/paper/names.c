@@ -50,8 +50,12 @@ static void put(
     struct html *html, const Zhurnal__V1__Renamed *renamed, const char *name, enum name_form form)
 {
     char texts[2][WORDS_NAME_SIZE];
-    const char *present = shorten(renamed != NULL ? renamed->name : name, form, texts[0]);
-    const char *former = renamed != NULL ? shorten(renamed->signed_name, form, texts[1]) : present;
+    if (renamed == NULL) {
+        html_text(html, shorten(name, form, texts[0]));
+        return;
+    }
+    const char *present = shorten(renamed->name, form, texts[0]);
+    const char *former = shorten(renamed->signed_name, form, texts[1]);
     if (strcmp(former, present) == 0) {
         html_text(html, present);
     } else if (former[0] == '\0') {

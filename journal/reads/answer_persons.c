@@ -67,7 +67,8 @@ static void walk(const ProtobufCMessage *parent, value_cb each, void *arg)
                 .name = field->name,
                 .message = is_nested ? values_pointer(values, k) : NULL,
                 .id = is_nested ? 0 : values_number(values, k)};
-            if ((is_nested || value.id != 0) && each(arg, value) && is_nested) {
+            if ((value.message != NULL || value.id != 0) && each(arg, value) &&
+                value.message != NULL) {
                 walk(value.message, each, arg);
             }
         }
