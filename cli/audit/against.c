@@ -110,8 +110,9 @@ static int take_membership(struct against *against, const struct record *record)
     if (is_recovery) {
         backdated_doubt_after(&against->backdated, recovery.kept);
     }
-    if (recovery.epoch != against->epoch) {
-        backdated_begin_epoch(&against->backdated, recovery.epoch);
+    if (recovery.epoch != against->epoch &&
+        backdated_begin_epoch(&against->backdated, recovery.epoch, record->payload) != STATUS_OK) {
+        return STATUS_NO_MEMORY;
     }
     against->first_epoch = against->epoch == 0 ? recovery.epoch : against->first_epoch;
     against->epoch = recovery.epoch;
@@ -232,7 +233,7 @@ static bool knows_another(
 
 /* A reader of one school gets no memberships. For him an epoch begins where the entries end that
  * its recovery has kept for certain. */
-static void pass_bounds(struct against *against, struct against_school *school)
+static int pass_bounds(struct against *against, struct against_school *school)
 {
     const struct proof_history shown = evidence_history(&school->recoveries);
     while (school->recoveries_ahead > 0) {
@@ -241,10 +242,14 @@ static void pass_bounds(struct against *against, struct against_school *school)
         if (next->kept > school->tree.size) {
             break;
         }
-        backdated_begin_epoch(&against->backdated, next->epoch);
+        if (backdated_begin_epoch(&against->backdated, next->epoch, (struct bytes){0}) !=
+            STATUS_OK) {
+            return STATUS_NO_MEMORY;
+        }
         school->recoveries_ahead--;
     }
     backdated_pass_size(&against->backdated, &school->bounds, school->tree.size);
+    return STATUS_OK;
 }
 
 static int take_entry(struct against *against, struct against_school *school,
@@ -255,7 +260,9 @@ static int take_entry(struct against *against, struct against_school *school,
     tree_leaf_data(&(struct tree_entry){against->group, record->index, record->payload, of_verdict},
         hashed.data);
     merkle_leaf(bytes_of(hashed.data, sizeof hashed.data), hashed.leaf);
-    pass_bounds(against, school);
+    if (pass_bounds(against, school) != STATUS_OK) {
+        return STATUS_NO_MEMORY;
+    }
     merkle_stream_add(&school->tree, hashed.leaf);
     for (size_t i = 0; i < against->count; i++) {
         struct against_result *result = &against->results[i];
@@ -325,7 +332,7 @@ int against_know_recoveries(
     const struct proof_history shown = evidence_history(recoveries);
     against->first_epoch = evidence_first_epoch(&shown, present);
     against->epoch = present->epoch;
-    backdated_begin_epoch(&against->backdated, against->first_epoch);
+    against->backdated.epoch = against->first_epoch;
     if (school == NULL || recoveries->size == 0) {
         return STATUS_OK;
     }
@@ -384,6 +391,10 @@ static void judge(const struct against *against, struct against_result *result)
 enum witness_word against_end(struct against *against)
 {
     enum witness_word gravest = WITNESS_SAME;
+    for (size_t i = 0; i < against->school_count; i++) {
+        (void)pass_bounds(
+            against, &against->schools[i]); /* For recoveries that no entry follows. */
+    }
     for (size_t i = 0; i < against->count; i++) {
         judge(against, &against->results[i]);
         gravest = against->results[i].word > gravest ? against->results[i].word : gravest;

@@ -75,13 +75,31 @@ void backdated_pass_size(struct backdated *found, struct time_bounds *bounds, ui
     }
 }
 
-void backdated_begin_epoch(struct backdated *found, uint64_t epoch)
+static int add_step(struct backdated *found, struct clock_step step, struct bytes payload)
+{
+    struct clock_step *grown =
+        array_grow(found->steps, found->step_count + 1, sizeof *grown, &found->step_room);
+    if (grown == NULL) {
+        return STATUS_NO_MEMORY;
+    }
+    found->steps = grown;
+    step.from_s = found->previous_ms / MS_IN_S;
+    grown[found->step_count++] = step;
+    return payload.size > 0
+        ? buffer_append(&grown[found->step_count - 1].payload, payload.data, payload.size)
+        : STATUS_OK;
+}
+
+int backdated_begin_epoch(struct backdated *found, uint64_t epoch, struct bytes membership)
 {
     const struct time_bound confirmed = found->latest[true];
+    const bool is_recovery = found->epoch != 0;
     found->epoch = epoch;
     found->recovered_s = found->previous_ms / MS_IN_S;
     found->latest[true] = (struct time_bound){0};
     backdated_pass(found, confirmed);
+    return is_recovery ? add_step(found, (struct clock_step){.epoch = epoch}, membership)
+                       : STATUS_OK;
 }
 
 void backdated_pass_epoch(struct backdated *found, const struct time_bounds *bounds)
@@ -102,23 +120,6 @@ void backdated_doubt_after(struct backdated *found, uint64_t index)
 }
 
 /* ---- entries ---- */
-
-static int add_step(
-    struct backdated *found, const struct record *record, uint64_t school, int64_t time_ms)
-{
-    struct clock_step *grown =
-        array_grow(found->steps, found->step_count + 1, sizeof *grown, &found->step_room);
-    if (grown == NULL) {
-        return STATUS_NO_MEMORY;
-    }
-    found->steps = grown;
-    struct clock_step *step = &grown[found->step_count++];
-    *step = (struct clock_step){.school = school,
-        .index = record->index,
-        .from_s = found->previous_ms / MS_IN_S,
-        .to_s = time_ms / MS_IN_S};
-    return buffer_append(&step->payload, record->payload.data, record->payload.size);
-}
 
 static int add_entry(struct backdated *found, struct backdated_entry entry, struct bytes payload)
 {
@@ -149,8 +150,12 @@ int backdated_take(
     }
     const int64_t time_ms = entry_recorded_at(record->payload);
     const int64_t time_s = time_ms / MS_IN_S;
-    int status = time_ms < found->previous_ms ? add_step(found, record, verdict->school, time_ms)
-                                              : STATUS_OK;
+    for (size_t i = found->step_count; i > 0 && found->steps[i - 1].to_s == 0; i--) {
+        found->steps[i - 1].to_s = time_s;
+    }
+    const struct clock_step back = {
+        .school = verdict->school, .index = record->index, .to_s = time_s};
+    int status = time_ms < found->previous_ms ? add_step(found, back, record->payload) : STATUS_OK;
     found->previous_ms = time_ms;
     const struct time_bound bound = found->latest[is_before(time_s, found->latest[true])];
     if (status == STATUS_OK && is_before(time_s, bound)) {

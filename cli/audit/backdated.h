@@ -34,11 +34,13 @@ struct backdated_entry {
     struct buffer payload;   /* Empty if too many were found before it. */
 };
 
-/* An entry whose time is before that of the previous one. Only `clock reset` allows that. */
+/* A place where the log's time does not simply go on: a recovery, or an entry whose time is before
+ * that of the previous one. Only `clock reset` allows that. */
 struct clock_step {
-    uint64_t school, index;
-    int64_t from_s, to_s;
-    struct buffer payload;
+    uint64_t epoch;         /* That the recovery has begun. 0: the clocks were set back. */
+    uint64_t school, index; /* Of the entry with the earlier time. */
+    int64_t from_s, to_s;   /* Of the entries before and after it. 0: there is none. */
+    struct buffer payload;  /* Of that entry, or of the recovery's record if that was read. */
 };
 
 /* Arrays with two elements have the unconfirmed one first. */
@@ -63,8 +65,9 @@ int backdated_add_bounds(
 void backdated_pass(struct backdated *found, struct time_bound bound);
 /* The log goes beyond `size` entries of a school. */
 void backdated_pass_size(struct backdated *found, struct time_bounds *bounds, uint64_t size);
-/* The log begins with this epoch, or a recovery does. */
-void backdated_begin_epoch(struct backdated *found, uint64_t epoch);
+/* The log begins with this epoch, or a recovery does. `membership` may be empty. Returns
+ * STATUS_OK or STATUS_NO_MEMORY. */
+int backdated_begin_epoch(struct backdated *found, uint64_t epoch, struct bytes membership);
 /* What follows a recovery is newer than all that was seen in earlier epochs, however many entries
  * were lost. Call it after backdated_begin_epoch(), at the recovery's own record. */
 void backdated_pass_epoch(struct backdated *found, const struct time_bounds *bounds);

@@ -132,7 +132,7 @@ def forgery(district, both):
     code, said, errors = verify(district, witness.dir)
     count.expect("a witness finds it too", (code, indexes(said)) == (1, [forged]) and "was not there yet" in errors)
     result = Visitor(district, "new").visit("--against", witness.dir, "--no-names")
-    expect("  also at a first visit, without names", result, "backdated", "по свидетельству", without=["Щукина"])
+    expect("  also at a first visit, without names", result, "backdated", "по данным из", without=["Щукина"])
     (witness.dir / f"{SCHOOL}/current").unlink()
     (witness.dir / "0/current").unlink()
     for name, evidence in (("a witness of release 0.4.0", witness.dir), ("a report", report),
@@ -191,7 +191,7 @@ def restores(district, visitor):
     visitor.calls([node])
     restore(node, older)
     district.at(28)
-    expect("an audit after a restore", visitor.visit(), "same", without=[DOUBTS])
+    expect("an audit after a restore", visitor.visit(), "same", "восстанавливали", without=["не доказано"])
     restore(node, newer)
     result = visitor.visit("--accept")
     result = visitor.visit() if result["conclusion"] == "lost" else result

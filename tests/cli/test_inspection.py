@@ -283,7 +283,8 @@ def wrong_directories(story, witness):
     shutil.copy(here / f"true-past/{SCHOOL}/leaves", leaves)
     note = inspector.past / f"{SCHOOL}/checkpoint"
     note.write_text(re.sub("[0-9a-f]{32}", 32 * "a", note.read_text(encoding="utf-8")), encoding="utf-8")
-    inspector.expect("nor does that of another cluster", "failed", english="from another cluster", code=2)
+    inspector.expect("nor does that of another cluster", "failed", "сняты с другого журнала",
+                     english="from another cluster", code=2)
     shutil.copy(here / f"true-past/{SCHOOL}/checkpoint", note)
     inspector.expect("nor a machine without room", "failed", english="TMPDIR", code=1, TMPDIR=str(here / "none"))
     (inspector.past / f"{SCHOOL}/.new/full").mkdir(parents=True)

@@ -10,7 +10,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import served  # noqa: E402
-from alone import HEAD, PAGE_ID, PUPIL, TEACHER, Count, day_in, lesson_pb2, school_pb2  # noqa: E402
+from alone import HEAD, PAGE_ID, PUPIL, TEACHER, Count, append_surely, day_in, lesson_pb2, school_pb2  # noqa: E402
 from cluster import IDS, SCHOOL, found  # noqa: E402
 from restores import restore, save  # noqa: E402
 from visits import District, Visitor, lacks, mark  # noqa: E402
@@ -144,12 +144,31 @@ def differences(district, early):
     restore(node, backup)
     district.give_mark(4)
     cut, _ = printed(district, "cut.html")
-    restore(node, backup)
+    whole = save(node, district.here / "whole.backup")
+    restore(node, backup, "--why", "сгорел диск")
     visitor = Visitor(district, "patient")
     expect("a sheet that an honest restore has cut is reported", visitor.visit(*sheet(early), *sheet(cut, TOMORROW)),
-           "lost", "журнал восстанавливали", MATCHES, without=["--accept", "ПЕРЕПИСАН"])
-    expect("  once", visitor.visit(), "same", "ПРЕЖНИЕ ПРОВЕРКИ", without=["расходится"])
+           "lost", "Последняя уцелевшая запись помечена", "«сгорел диск»", MATCHES, without=["--accept", "ПЕРЕПИСАН"])
+    expect("  once", visitor.visit(compare="sample"), "same", "ПРЕЖНИЕ ПРОВЕРКИ", "только об уцелевших записях",
+           without=["расходится", "ЧТО УТОЧНИТЬ"])
     expect("  also if it is given again", visitor.visit(*sheet(cut, TOMORROW)), "same", "уже сообщила")
+    expect("an auditor of one school is told of the restore", Visitor(district, "narrow", SCHOOL).visit(), "first",
+           "Журнал восстанавливали после сбоя")
+    restore(node, whole)
+    expect("a further restore brings that sheet back", visitor.visit(*sheet(cut, TOMORROW), "--accept"), "lost",
+           f"совпадает с ведомостью, полученной {TOMORROW}")
+    expect("  for good", visitor.visit(), "same", f"совпадает с ведомостью, полученной {TOMORROW}")
+
+
+def second_school(district, file):
+    node = district.nodes[0]
+    appointed = node.request()
+    appointed.draft.school = SCHOOL + 1
+    node.grant(appointed, HEAD, school_pb2.ROLE_HEAD)
+    for request in (node.registration(SCHOOL + 1), appointed):
+        append_surely(node.channel("founder"), request)
+    expect("a sheet vouches only for its own school", Visitor(district, "wide").visit(*sheet(file)), "first", MATCHES,
+           "не для всех школ", f"({SCHOOL + 1}): с прошлым не сверялось")
 
 
 def main():
@@ -163,6 +182,7 @@ def main():
             refusals(district, file, code)
             differences(district, file)
             signed_results(district)
+            second_school(district, file)
     return count.end()
 
 

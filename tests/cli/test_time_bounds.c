@@ -47,12 +47,12 @@ static void expect(const char *story, const char *expected)
     char result[ENTRIES_MAX] = "";
     uint64_t size = 0;
     add_evidence(&found, &bounds, story);
-    backdated_begin_epoch(&found, 1);
+    found.epoch = 1;
     for (const char *at = strpbrk(story, "er"); at != NULL; at = strpbrk(at + 1, "er")) {
         const long number = strtol(at + 1, NULL, 10);
         if (*at == 'r') {
             backdated_doubt_after(&found, (uint64_t)number);
-            backdated_begin_epoch(&found, found.epoch + 1);
+            assert_int_equal(backdated_begin_epoch(&found, found.epoch + 1, (struct bytes){0}), 0);
             backdated_pass_epoch(&found, &bounds);
         } else {
             backdated_pass_size(&found, &bounds, size);

@@ -22,7 +22,7 @@ enum topic {
 
 static const char *const topic_words[TOPICS] = {
     [TOPIC_PAGES] = "данные страниц, дневников и прав доступа",
-    [TOPIC_LEVEL] = "версия правил и состояние журнала",
+    [TOPIC_LEVEL] = "версия правил, по которой работают серверы",
     [TOPIC_REGISTER] = "реестр исправлений",
     [TOPIC_REPORTS] = "итоговые отметки и списки в отчётах",
     [TOPIC_LESSONS] = "уроки, задания, текущие отметки и пропуски в отчётах",

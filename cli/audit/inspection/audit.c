@@ -9,7 +9,6 @@
 #include "cli/audit/inspection/lines.h"
 #include "cli/audit/inspection/page.h"
 #include "cli/audit/inspection/past.h"
-#include "cli/audit/inspection/sheet_lines.h"
 #include "cli/audit/inspection/sheets.h"
 #include "cli/audit/inspection/signed_results.h"
 #include "cli/audit/verify.h"
@@ -149,6 +148,7 @@ static void find_nodes(struct cli_session *session)
         } else {
             heard_nodes_add(&found->heard, status->node, status->groups[0]->n_members);
             found->endpoints[i].node = status->node;
+            found->epoch = status->epoch > found->epoch ? status->epoch : found->epoch;
             memcpy(answering->endpoints[answering->endpoint_count++], context->endpoints[i],
                 ENDPOINT_SIZE);
             session->current = i;
@@ -180,8 +180,8 @@ static void take_report(void *arg, const struct verify_report *report, bool is_c
     found->is_of_whole_log = report->tree == NULL;
     if (is_confirmed) {
         job.lacks_memory |= verify_report_write(report, false, job.reports.out) != STATUS_OK;
-        job.lacks_memory |= dates_note(report->against, found) != STATUS_OK;
     }
+    job.lacks_memory |= dates_note(report->against, is_confirmed, found) != STATUS_OK;
     if (is_confirmed && found->is_of_whole_log && report->comparison->scope != COMPARE_NONE) {
         const struct bytes differences = buffer_bytes(&report->comparison->differences);
         found->has_compared = true;
@@ -244,8 +244,8 @@ static enum conclusion conclude(int code)
         job.found.silent_count > 0 || (!has_heard_all() && !observer->skips_comparison)) {
         return CONCLUSION_INCOMPLETE;
     }
-    return past_has_a_school(&job.found) || sheet_lines_has_match(&job.found) ? CONCLUSION_SAME
-                                                                              : CONCLUSION_FIRST;
+    return past_has_a_school(&job.found) || past_is_in_sheets(&job.found) ? CONCLUSION_SAME
+                                                                          : CONCLUSION_FIRST;
 }
 
 /* An incomplete run adds its entries too. Otherwise a forger could keep one node away, and nothing
@@ -452,6 +452,7 @@ static int prepare(const struct context *context, const char *dir, struct file_l
         code = EXIT_WRONG_USE;
     }
     job.found.now_s = time(NULL);
+    memcpy(job.found.cluster, own->cluster, UUID_SIZE);
     code = code == EXIT_OK ? sheets_read_given(&session, dir, &job.found) : code;
     code = code == EXIT_OK ? take_directory(dir, lock) : code;
     if (code == EXIT_OK) {

@@ -4,7 +4,9 @@
 #include "cli/audit/inspection/entry_lines.h"
 #include "cli/audit/inspection/lines.h"
 #include "cli/audit/inspection/past.h"
+#include "cli/common/text.h"
 #include "cli/common/text_buffer.h"
+#include "proto/codec/wire.h"
 #include "proto/proof/proof_text.h"
 
 #include <inttypes.h>
@@ -82,14 +84,31 @@ int dates_keep(const char *folder, const struct inspection *inspection, struct e
 
 /* ---- what is new ---- */
 
+/* Each school that is verified by itself has the same recoveries. */
+static bool is_new_recovery(const struct inspection *in, uint64_t epoch)
+{
+    uint64_t held = 0;
+    for (size_t i = 0; i < in->school_count; i++) {
+        held = in->schools[i].held_epoch > held ? in->schools[i].held_epoch : held;
+    }
+    for (size_t i = 0; i < in->backdated.step_count; i++) {
+        if (in->backdated.steps[i].epoch == epoch) {
+            return false;
+        }
+    }
+    return epoch > held || (epoch == in->epoch && epoch != held);
+}
+
 static bool is_since_last_run(
     const struct inspection *in, const struct against *against, const struct clock_step *step)
 {
     const struct inspected_school *school = past_find_school(in, step->school);
-    return step->index > against_index_of(against, step->school, school != NULL ? school->held : 0);
+    return step->epoch != 0
+        ? is_new_recovery(in, step->epoch)
+        : step->index > against_index_of(against, step->school, school != NULL ? school->held : 0);
 }
 
-int dates_note(struct against *against, struct inspection *inspection)
+int dates_note(struct against *against, bool is_confirmed, struct inspection *inspection)
 {
     struct backdated *from = &against->backdated;
     struct backdated *to = &inspection->backdated;
@@ -102,7 +121,7 @@ int dates_note(struct against *against, struct inspection *inspection)
     if (entries == NULL || steps == NULL) {
         return STATUS_NO_MEMORY;
     }
-    for (size_t i = 0; i < from->count; i++) {
+    for (size_t i = 0; is_confirmed && i < from->count; i++) {
         if (!is_reported(inspection, &from->entries[i])) {
             entries[to->count++] = from->entries[i];
             from->entries[i].payload = (struct buffer){0};
@@ -125,7 +144,7 @@ static void write_source(const struct inspection *in, struct time_bound bound, F
     if (bound.file == in->past) {
         (void)fputs("по прежней проверке", out);
     } else {
-        lines_text("по свидетельству «", bound.file, out);
+        lines_text("по данным из «", bound.file, out);
         (void)fputs("»", out);
     }
 }
@@ -158,20 +177,49 @@ bool dates_write_found(const struct inspection *inspection, size_t most, FILE *o
     return write_entries(inspection, true, most, out);
 }
 
-static bool write_steps(const struct inspection *in, size_t most, FILE *out)
+static void write_recovery(const struct inspection *in, const struct clock_step *step, FILE *out)
+{
+    enum { MEMBERSHIP_WHY = 5 }; /* zhurnal.peer.v1.Membership */
+    char time[LOCAL_TIME_SIZE];
+    struct bytes why = {0};
+    (void)fputs(DASH "Журнал восстанавливали после сбоя.", out);
+    if (step->from_s != 0) {
+        (void)fprintf(
+            out, " Последняя уцелевшая запись помечена %s.", lines_time(in, step->from_s, time));
+    }
+    if (step->to_s != 0) {
+        (void)fprintf(out, " Следующая помечена %s.", lines_time(in, step->to_s, time));
+    }
+    if (step->payload.size > 0 && wire_first(buffer_bytes(&step->payload), MEMBERSHIP_WHY, &why) &&
+        why.size > 0) {
+        (void)fputs(" Названная причина: «", out);
+        text_write((const char *)why.data, why.size, out);
+        (void)fputs("».", out);
+    }
+    (void)fputs(" Что записали после уцелевшей записи и до сбоя, журнал не показывает. Узнайте у "
+                "директора, был ли сбой и когда.\n",
+        out);
+}
+
+static void write_reset(const struct inspection *in, const struct clock_step *step, FILE *out)
 {
     char from[LOCAL_TIME_SIZE];
     char to[LOCAL_TIME_SIZE];
+    (void)fprintf(out,
+        DASH "Администратор перевёл время журнала назад: с %s на %s (запись журнала № %" PRIu64
+             ").",
+        lines_time(in, step->from_s, from), lines_time(in, step->to_s, to), step->index);
+    entry_lines_write_reset_reason(buffer_bytes(&step->payload), out);
+    (void)fputs(" Так исправляют спешившие часы, но так же ставят и прошлую дату. Спросите, что "
+                "случилось.\n",
+        out);
+}
+
+static bool write_steps(const struct inspection *in, size_t most, FILE *out)
+{
     for (size_t i = 0; i < in->backdated.step_count && i < most; i++) {
         const struct clock_step *step = &in->backdated.steps[i];
-        (void)fprintf(out,
-            DASH "Администратор перевёл время журнала назад: с %s на %s (запись журнала № %" PRIu64
-                 ").",
-            lines_time(in, step->from_s, from), lines_time(in, step->to_s, to), step->index);
-        entry_lines_write_reset_reason(buffer_bytes(&step->payload), out);
-        (void)fputs(" Так исправляют спешившие часы, но так же ставят и прошлую дату. Спросите, "
-                    "что случилось.\n",
-            out);
+        (step->epoch != 0 ? write_recovery : write_reset)(in, step, out);
     }
     return lines_more(in, in->backdated.step_count, most, out);
 }
@@ -191,7 +239,8 @@ static void write_own_clock(const struct inspection *in, FILE *out)
         (void)fputs(DASH "Проверьте дату на своём компьютере: ", out);
         write_source(in, in->backdated.future, out);
         (void)fprintf(out,
-            " журнал видели %s, а это время ещё не наступило. Даты записей с ним не сверялись.\n",
+            " журнал видели %s, а это время ещё не наступило. Часы спешили тогда или отстают "
+            "сейчас. Это время при сверке дат не учитывалось.\n",
             lines_time(in, in->backdated.future.seen.time, other));
     }
 }
@@ -203,8 +252,9 @@ bool dates_write_doubts(const struct inspection *inspection, size_t most, FILE *
     if (backdated_count(&inspection->backdated, false) > 0) {
         lines_item(out,
             "Следующие записи, возможно, внесены задним числом, но это не доказано. Так бывает и "
-            "тогда, когда при той проверке спешили часы компьютера или отвечал отставший сервер. "
-            "Проверьте дату и время на том компьютере.");
+            "после восстановления журнала, и если при той проверке спешили часы компьютера или "
+            "отвечал отставший сервер. Проверьте часы того компьютера. Спросите у авторов записей, "
+            "когда они их сделали.");
     }
     return write_entries(inspection, false, most, out) || has_more_steps;
 }

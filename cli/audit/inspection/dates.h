@@ -10,8 +10,9 @@
 #include "cli/audit/inspection/inspection.h"
 
 int dates_read(const char *folder, struct inspection *inspection, struct error *err);
-/* Takes what is new out of `against`. STATUS_OK or STATUS_NO_MEMORY. */
-int dates_note(struct against *against, struct inspection *inspection);
+/* Takes what is new out of `against`. The times of evidence count only if the log agrees with it:
+ * is_confirmed. STATUS_OK or STATUS_NO_MEMORY. */
+int dates_note(struct against *against, bool is_confirmed, struct inspection *inspection);
 /* Later runs will not report these entries again. */
 int dates_keep(const char *folder, const struct inspection *inspection, struct error *err);
 

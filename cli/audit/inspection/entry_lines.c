@@ -90,6 +90,12 @@ static void write_events(struct entry_lines *lines, const Zhurnal__V1__Draft *dr
         write_fields(&naming, &event->base, out);
         (void)fputs(".\n", out);
     }
+    if (draft->actor != NULL && draft->actor->person != 0) {
+        struct naming naming = {lines->is_open ? &lines->session : NULL, draft->school, ": "};
+        (void)fputs("  " DASH "От чьего имени записано", out);
+        write_named(&naming, draft->actor->person, out);
+        (void)fputs(".\n", out);
+    }
     if (draft->n_events > EVENTS_SHOWN) {
         (void)fprintf(
             out, "  " DASH "Остальное (%zu) не показано.\n", draft->n_events - EVENTS_SHOWN);

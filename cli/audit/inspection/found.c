@@ -210,6 +210,12 @@ bool found_write(const struct inspection *inspection, size_t most, FILE *out)
     if (inspection->heard.count + inspection->silent_count < inspection->heard.members) {
         lines_item(out, "В списке адресов есть не все серверы журнала.");
     }
+    if (inspection->has_other_cluster) {
+        lines_item(out,
+            "Отпечатки в вашей папке сняты с другого журнала. Если вы проверяли с ней эти же "
+            "школы, "
+            "журнал заменили целиком: сообщите учредителю и сохраните папку.");
+    }
     if (inspection->cannot_keep) {
         lines_item(out, "Сохранить отпечатки в папке не удалось.");
     }

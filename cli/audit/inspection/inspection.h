@@ -24,14 +24,14 @@ struct inspected_school {
     uint64_t school;
 
     /* What earlier runs have kept. */
-    uint64_t held;
+    uint64_t held, held_epoch;
     int64_t first_s, last_s;    /* The first and the last run that kept its entries. */
     int64_t accepted_s;         /* When a loss was accepted last. */
     struct witness_time listed; /* The changes of signed results were listed up to there. */
 
     /* What this run has seen. */
     bool is_verified;
-    bool was_recovered; /* Since the last run. */
+    bool has_recoveries;
     enum witness_word word;
     uint64_t entry; /* The first one that differs or is missing, as the school counts them. */
     int64_t seen_s; /* When a run first kept that one. */
@@ -90,6 +90,9 @@ struct inspection {
     struct inspected_sheet *sheets;
     size_t sheet_count, sheet_room;
 
+    uint8_t cluster[UUID_SIZE]; /* Of the certificate. */
+    uint64_t epoch;             /* The highest one that a node has. */
+    bool has_other_cluster;     /* What earlier runs have kept is of another one. */
     struct current_time current;
     struct buffer reported;     /* See dates.h. */
     struct backdated backdated; /* Only what no earlier run has reported. */

@@ -7,7 +7,6 @@
 #include "cli/audit/inspection/lines.h"
 #include "cli/audit/inspection/past.h"
 #include "cli/audit/inspection/sheet_lines.h"
-#include "cli/audit/inspection/sheets.h"
 #include "cli/audit/inspection/signed_results.h"
 #include "cli/common/text.h"
 
@@ -39,7 +38,8 @@ static const struct {
         "у него новый файл endpoints. Если проверка снова неполная, сообщите учредителю: так можно "
         "скрывать подделку."},
     [CONCLUSION_FAILED] = {"Проверка не состоялась и ничего не доказывает.",
-        "Покажите эту страницу администратору и повторите проверку. Если она снова не состоится, "
+        "Проверьте дату на своём компьютере. Покажите эту страницу администратору и повторите "
+        "проверку. Если она снова не состоится, "
         "сообщите учредителю: так можно скрывать подделку."},
     [CONCLUSION_BACKDATED] = {"ЗАПИСИ ВНЕСЕНЫ ЗАДНИМ ЧИСЛОМ: они помечены временем, когда их в "
                               "журнале ещё не было.",
@@ -67,6 +67,19 @@ static const struct {
 
 /* ---- the head ---- */
 
+static const char *sentence_of(const struct inspection *in)
+{
+    if (in->conclusion == CONCLUSION_SAME && !past_has_a_school(in)) {
+        return "Расхождений нет: записи, сделанные до печати вашей ведомости, на месте и не "
+               "изменились.";
+    }
+    if (in->conclusion == CONCLUSION_FIRST && sheet_lines_has_match(in)) {
+        return "Сегодня расхождений нет, но ведомости у вас есть не для всех школ: не доказано, "
+               "что журнал остальных не переписали раньше.";
+    }
+    return conclusions[in->conclusion].sentence;
+}
+
 static void write_school(const struct inspection *in, uint64_t school, FILE *out)
 {
     (void)fputs("Школа     " HANG, out);
@@ -93,11 +106,7 @@ static void write_head(const struct inspection *in, bool has_verified, FILE *out
     }
     (void)fprintf(out, "Когда     " HANG "%s\n", lines_time(in, in->now_s, now));
     lines_text("Кто       " HANG, in->by, out);
-    (void)fprintf(out, "\n\nВЫВОД\n%s\n",
-        in->conclusion == CONCLUSION_SAME && !past_has_a_school(in)
-            ? "Расхождений нет: записи, сделанные до печати вашей ведомости, на месте и не "
-              "изменились."
-            : conclusions[in->conclusion].sentence);
+    (void)fprintf(out, "\n\nВЫВОД\n%s\n", sentence_of(in));
 }
 
 /* ---- what earlier runs have found ---- */
@@ -142,7 +151,6 @@ struct totals {
     size_t schools, with_past;
     size_t left_out; /* Other schools, which only earlier runs have verified. */
     int64_t first_s, last_s, accepted_s;
-    bool was_recovered;
 };
 
 static struct totals totals_of(const struct inspection *in)
@@ -157,7 +165,6 @@ static struct totals totals_of(const struct inspection *in)
         all.entries += school->shown.checkpoint.size;
         all.schools++;
         all.with_past += school->held > 0;
-        all.was_recovered |= school->was_recovered;
         all.last_s = school->last_s > all.last_s ? school->last_s : all.last_s;
         all.accepted_s = school->accepted_s > all.accepted_s ? school->accepted_s : all.accepted_s;
         if (school->first_s != 0 && (all.first_s == 0 || school->first_s < all.first_s)) {
@@ -191,10 +198,7 @@ static void write_past(const struct inspection *in, const struct totals *all, FI
         lines_time(in, all->last_s, time), held);
     for (size_t i = 0; i < in->school_count; i++) {
         const struct inspected_school *school = &in->schools[i];
-        if (school->is_verified && school->held == 0 && !sheets_match(in, school->school)) {
-            lines_begin_school(in, school->school, out);
-            (void)fputs(": с прошлым не сверялось, прежних отпечатков нет.\n", out);
-        } else if (school->is_verified && school->held > 0 && school->last_s != all->last_s) {
+        if (school->is_verified && school->held > 0 && school->last_s != all->last_s) {
             lines_begin_school(in, school->school, out);
             (void)fprintf(out, ": сверено с проверкой от %s, записей %" PRIu64 ".\n",
                 lines_time(in, school->last_s, time), school->held);
@@ -210,16 +214,30 @@ static void write_past(const struct inspection *in, const struct totals *all, FI
     }
 }
 
+static void write_without_past(const struct inspection *in, FILE *out)
+{
+    for (size_t i = 0; i < in->school_count; i++) {
+        const struct inspected_school *school = &in->schools[i];
+        if (school->is_verified && school->school != 0 && !past_knows(in, school)) {
+            lines_begin_school(in, school->school, out);
+            (void)fputs(": с прошлым не сверялось, прежних отпечатков нет.\n", out);
+        }
+    }
+}
+
 static void write_compared(const struct inspection *in, const struct totals *all, FILE *out)
 {
     (void)fputs("\nЧТО СВЕРЕНО\n", out);
     write_present(in, all, out);
     if (all->with_past > 0) {
         write_past(in, all, out);
-    } else if (!in->has_other_evidence && !sheet_lines_has_match(in)) {
-        lines_item(out, "С прошлым не сверялось: в этой папке нет отпечатков от прошлых проверок.");
     }
     sheet_lines_compared(in, out);
+    if (all->with_past > 0 || sheet_lines_has_match(in)) {
+        write_without_past(in, out);
+    } else if (!in->has_other_evidence) {
+        lines_item(out, "С прошлым не сверялось: в этой папке нет отпечатков от прошлых проверок.");
+    }
     if (in->has_other_evidence) {
         lines_item(out, "Журнал сверен и с тем, что названо в --against.");
     }
@@ -236,20 +254,13 @@ static void write_limits(const struct inspection *in, const struct totals *all, 
     if (in->current.own_s == 0) {
         lines_item(out,
             "Все ли записи есть на проверенных серверах: большинство серверов этого не "
-            "подтвердило. "
-            "Поэтому и следующая проверка не докажет по сегодняшней, что запись внесена задним "
-            "числом.");
+            "подтвердило. Поэтому сегодняшняя проверка не поможет найти записи задним числом.");
     }
     if (all->left_out > 0) {
         lines_item(out,
             "Целы ли записи других школ, отпечатки которых есть в папке. Таких школ: %zu. Сегодня "
             "они не проверены, и сказанное выше к ним не относится.",
             all->left_out);
-    }
-    if (all->was_recovered) {
-        lines_item(out,
-            "Что пропало из записей, сделанных после прошлой проверки: с тех пор журнал "
-            "восстанавливали после сбоя.");
     }
     coverage_write_limits(in, out);
     lines_item(out,
@@ -273,9 +284,13 @@ static const char *advice_of(const struct inspection *in)
           "повторите команду: она закончит проверку.";
 }
 
-static void write_advice(const struct inspection *in, FILE *out)
+static void write_advice(const struct inspection *in, bool has_doubts, FILE *out)
 {
-    (void)fprintf(out, "\nЧТО ДЕЛАТЬ\n%s\n", advice_of(in));
+    (void)fprintf(out, "\nЧТО ДЕЛАТЬ\n%s%s\n",
+        has_doubts && in->conclusion <= CONCLUSION_FIRST
+            ? "Сначала выясните то, что названо под заголовком «ЧТО УТОЧНИТЬ». "
+            : "",
+        advice_of(in));
     (void)fprintf(out,
         "%s Не давайте папку администратору: кто может её менять, может подделать и вывод.\n",
         in->is_kept ? "Отпечатки проверенных записей сохранены в папке."
@@ -301,7 +316,7 @@ static bool write_doubts(const struct inspection *in, size_t most, bool *has_mor
     *has_more |= dates_write_doubts(in, most, items.out);
     const bool is_whole = memory_text_flush(&items);
     if (is_whole && items.size > 0) {
-        (void)fprintf(out, "\nЧТО УТОЧНИТЬ, ПРЕЖДЕ ЧЕМ ПОДПИСАТЬ АКТ\n%s", items.text);
+        (void)fprintf(out, "\nЧТО УТОЧНИТЬ\n%s", items.text);
     }
     free(memory_text_close(&items));
     return is_whole;
@@ -314,7 +329,9 @@ static bool write_lines(const struct inspection *in, size_t most, bool *has_more
     if (in->conclusion > CONCLUSION_FIRST) {
         *has_more |= found_write(in, most, out);
     }
+    const long before_doubts = ftell(out);
     const bool is_whole = write_doubts(in, most, has_more, out);
+    const bool has_doubts = ftell(out) > before_doubts;
     if (in->earlier.size > 0) {
         write_earlier(buffer_bytes(&in->earlier), out);
     }
@@ -326,7 +343,7 @@ static bool write_lines(const struct inspection *in, size_t most, bool *has_more
         write_compared(in, &all, out);
         write_limits(in, &all, out);
     }
-    write_advice(in, out);
+    write_advice(in, has_doubts, out);
     return is_whole;
 }
 

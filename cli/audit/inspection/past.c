@@ -14,7 +14,7 @@
 #define LISTED  "listed"
 #define ZONE    "zone"
 
-enum { NUMBER_SIZE = 24, LINE_SIZE = 2 * NUMBER_SIZE };
+enum { NUMBER_SIZE = 24, LINE_SIZE = 3 * NUMBER_SIZE };
 
 struct inspected_school *past_find_school(const struct inspection *inspection, uint64_t id)
 {
@@ -71,15 +71,19 @@ static int64_t read_last_time(const struct witness_school *kept)
 static struct witness_time read_listed(const struct witness_school *kept, int64_t last_s)
 {
     struct buffer text = {0};
+    struct witness_time listed = {0};
     uint64_t time = 0;
-    uint64_t size = 0;
+    const struct checkpoint *held = &kept->held.checkpoint;
     (void)witness_file_read(kept->path, LISTED, LINE_SIZE, &text, NULL);
     struct bytes rest = buffer_bytes(&text);
     const bool is_known = proof_take_number(&rest, ' ', &time) && time <= INT64_MAX &&
-        proof_take_number(&rest, '\n', &size);
+        proof_take_number(&rest, ' ', &listed.size) &&
+        proof_take_number(&rest, '\n', &listed.epoch);
     buffer_deinit(&text);
-    return is_known ? (struct witness_time){.time = (int64_t)time, .size = size}
-                    : (struct witness_time){.time = last_s, .size = kept->held.checkpoint.size};
+    listed.time = (int64_t)time;
+    return is_known
+        ? listed
+        : (struct witness_time){.time = last_s, .size = held->size, .epoch = held->epoch};
 }
 
 static int take_kept(const char *dir, struct witness_school *kept, struct evidence_list *evidence,
@@ -89,7 +93,10 @@ static int take_kept(const char *dir, struct witness_school *kept, struct eviden
     if (school == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
+    inspection->has_other_cluster |=
+        memcmp(kept->held.checkpoint.cluster, inspection->cluster, UUID_SIZE) != 0;
     school->held = kept->held.checkpoint.size;
+    school->held_epoch = kept->held.checkpoint.epoch;
     school->first_s = witness_times_seen(kept, 1);
     school->last_s = read_last_time(kept);
     school->accepted_s = kept->case_count > 0 ? kept->cases[kept->case_count - 1].alarm.raised : 0;
@@ -122,6 +129,7 @@ static void take_tree(struct inspected_school *school, struct against_school *fr
 {
     witness_copy_free(&school->shown);
     school->is_verified = true;
+    school->has_recoveries = from->recoveries.size > 0;
     school->shown = (struct witness_copy){.checkpoint = {.school = from->school,
                                               .epoch = report->against->epoch,
                                               .size = from->tree.size},
@@ -145,7 +153,6 @@ static void take_result(
     const char *dir, struct inspected_school *school, struct against_result *result)
 {
     school->word = result->word;
-    school->was_recovered = result->limit != COMPARISON_NO_LIMIT;
     if (result->word != WITNESS_SAME) {
         school->entry = result->school_index != 0 ? result->school_index : result->size + 1;
         school->seen_s = first_seen(dir, school);
@@ -206,6 +213,24 @@ bool past_has_a_school(const struct inspection *inspection)
     return false;
 }
 
+bool past_knows(const struct inspection *inspection, const struct inspected_school *school)
+{
+    return school->held > 0 || sheets_match(inspection, school->school);
+}
+
+bool past_is_in_sheets(const struct inspection *inspection)
+{
+    size_t known = 0, unknown = 0;
+    for (size_t i = 0; i < inspection->school_count; i++) {
+        const struct inspected_school *school = &inspection->schools[i];
+        if (school->is_verified && school->school != 0) {
+            known += past_knows(inspection, school);
+            unknown += !past_knows(inspection, school);
+        }
+    }
+    return known > 0 && unknown == 0;
+}
+
 /* ---- keeping ---- */
 
 /* The directory holds signed notes. This checkpoint was computed here, so a key signs it that is
@@ -250,11 +275,14 @@ static int keep_listed(const struct witness_school *kept, const struct inspected
     char line[LINE_SIZE];
     struct witness_time listed = school->listed;
     if (school->has_changes) {
-        listed = (struct witness_time){.time = now_s, .size = school->shown.checkpoint.size};
+        listed = (struct witness_time){.time = now_s,
+            .size = school->shown.checkpoint.size,
+            .epoch = school->shown.checkpoint.epoch};
     } else if (school->word == WITNESS_LOST && listed.size >= school->entry) {
         listed.size = school->entry - 1;
     }
-    (void)snprintf(line, sizeof line, "%" PRId64 " %" PRIu64 "\n", listed.time, listed.size);
+    (void)snprintf(line, sizeof line, "%" PRId64 " %" PRIu64 " %" PRIu64 "\n", listed.time,
+        listed.size, listed.epoch);
     return witness_file_replace(kept->path, LISTED, bytes_of(line, strlen(line)), err);
 }
 

@@ -1,7 +1,8 @@
 /* The evidence that `audit` keeps: a hash for each entry that it has verified. The directory has
  * the form of a witness's (proto/proof/witness_dir.h), so `verify --against` reads it too. Each
  * school has two more files. `audited` has the time of the last run that has kept its entries.
- * `listed` has "<time> <size>" of the last one that has listed the changes of signed results.
+ * `listed` has "<time> <size> <epoch>" of the last one that has listed the changes of signed
+ * results.
  *
  * Beside that directory lie two files: `found` has a line for each run that has found a difference,
  * and `zone` has the schools' offset from UTC in minutes.
@@ -30,6 +31,11 @@ int past_note(const char *dir, const struct verify_report *report, struct inspec
 enum witness_word past_word(const struct inspection *inspection);
 /* Whether an earlier run has kept entries of a school that was verified now. */
 bool past_has_a_school(const struct inspection *inspection);
+
+/* Whether an earlier run or a sheet speaks of this school. */
+bool past_knows(const struct inspection *inspection, const struct inspected_school *school);
+/* Whether sheets give a past to all schools that have entries. */
+bool past_is_in_sheets(const struct inspection *inspection);
 
 /* Adds the new entries of each verified school. If entries were lost, the old history stays as an
  * accepted case. No school may have another word than "same" or "lost". */

@@ -34,6 +34,12 @@ static const struct inspected_sheet *next_match(const struct inspection *in, siz
     return NULL;
 }
 
+/* A day ends at another moment in each zone, so one more day is allowed. */
+static bool is_newer_than_its_day(const struct inspected_sheet *sheet)
+{
+    return sheet->last_s / S_IN_DAY > civil_day_number(sheet->received_day) + 1;
+}
+
 /* A school's largest sheet covers the others. So only it and the new ones get a line. */
 void sheet_lines_compared(const struct inspection *inspection, FILE *out)
 {
@@ -45,11 +51,14 @@ void sheet_lines_compared(const struct inspection *inspection, FILE *out)
             continue;
         }
         lines_begin_school(inspection, sheet->checkpoint.school, out);
-        (void)fprintf(out,
-            ": журнал совпадает с ведомостью, полученной %s. Её код подтверждает первые записи "
-            "(%" PRIu64 "), по %s.",
-            words_date(sheet->received_day, day), sheet->checkpoint.size,
-            lines_time(inspection, sheet->last_s, time));
+        (void)fputs(": журнал совпадает с ведомостью, ", out);
+        if (is_newer_than_its_day(sheet)) {
+            (void)fputs("день получения которой нужно уточнить.", out);
+        } else {
+            (void)fprintf(out, "полученной %s.", words_date(sheet->received_day, day));
+        }
+        (void)fprintf(out, " Подтверждены записи школы с первой по %" PRIu64 "-ю, сделанную %s.",
+            sheet->checkpoint.size, lines_time(inspection, sheet->last_s, time));
         if (!sheet->is_new) {
             (void)fprintf(out, " Её добавили при проверке от %s.",
                 lines_time(inspection, sheet->added_s, time));
@@ -69,8 +78,8 @@ static void write_changed(const struct inspection *in, size_t i, FILE *out)
         "-й по %" PRIu64 "-ю, по %s.",
         before != NULL ? before->checkpoint.size + 1 : 1, sheet->checkpoint.size,
         lines_time(in, sheet->last_s, time));
-    (void)fputs(" Какая именно, по коду не узнать: сравните с журналом отметки на бумаге и в "
-                "резервной копии тех дней.",
+    (void)fputs(" Какая именно, по коду не узнать: сравните с журналом распечатки и резервную "
+                "копию тех дней.",
         out);
     if (before != NULL) {
         (void)fprintf(out, " Более ранние записи подтверждает ведомость, полученная %s.",
@@ -97,18 +106,12 @@ void sheet_lines_found(const struct inspection *inspection, FILE *out)
                 "Когда её печатали, записей было %" PRIu64 ", а теперь их %" PRIu64 ".\n",
                 sheet->checkpoint.size, sheet->shown_size);
         } else {
-            (void)fputs("После её печати журнал восстанавливали, и последние записи из тех, "
-                        "которые подтверждает её код, пропали. Теперь она не подтверждает и более "
-                        "ранние. Следующие проверки её сверять не будут.\n",
+            (void)fputs("После её печати журнал восстанавливали, и часть записей, сделанных до "
+                        "печати, пропала. Поэтому по этой ведомости больше ничего нельзя "
+                        "проверить. Следующие проверки её сверять не будут.\n",
                 out);
         }
     }
-}
-
-/* A day ends at another moment in each zone, so one more day is allowed. */
-static bool is_newer_than_its_day(const struct inspected_sheet *sheet)
-{
-    return sheet->last_s / S_IN_DAY > civil_day_number(sheet->received_day) + 1;
 }
 
 void sheet_lines_doubts(const struct inspection *inspection, FILE *out)

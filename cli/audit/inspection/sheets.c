@@ -215,11 +215,13 @@ static int read_kept(
     struct evidence_list list = {0};
     uint64_t day = 0;
     uint64_t added_s = 0;
+    uint64_t epoch = 0;
     int status = witness_file_read(folder, name, NOTE_SIZE_MAX, &text, err);
     struct bytes rest = buffer_bytes(&text);
     if (status == STATUS_OK &&
-        (!proof_take_number(&rest, ' ', &day) || !proof_take_number(&rest, '\n', &added_s) ||
-            day > UINT32_MAX || !civil_day_exists((uint32_t)day) || added_s > UINT32_MAX ||
+        (!proof_take_number(&rest, ' ', &day) || !proof_take_number(&rest, ' ', &added_s) ||
+            !proof_take_number(&rest, '\n', &epoch) || day > UINT32_MAX ||
+            !civil_day_exists((uint32_t)day) || added_s > UINT32_MAX ||
             evidence_parse(&list, name, rest, err) != STATUS_OK ||
             list.pieces[0].kind != EVIDENCE_CHECKPOINT)) {
         status = error_set(err, STATUS_CORRUPT,
@@ -229,7 +231,10 @@ static int read_kept(
     if (sheet != NULL) {
         sheet->received_day = sheet->is_new ? sheet->received_day : (uint32_t)day;
         sheet->added_s = (int64_t)added_s;
-        sheet->was_cut |= strstr(name, LOST) != NULL;
+        /* A further restore may have brought its entries back. */
+        const bool is_tried_again =
+            sheet->is_new && inspection->epoch != 0 && epoch != inspection->epoch;
+        sheet->was_cut |= strstr(name, LOST) != NULL && !is_tried_again;
     } else if (status == STATUS_OK) {
         status = error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
@@ -286,18 +291,19 @@ int sheets_read_kept(const char *folder, struct evidence_list *evidence,
     return status;
 }
 
-static int keep_sheet(const char *path, const struct inspected_sheet *sheet, struct error *err)
+static int keep_sheet(
+    const char *path, const struct inspected_sheet *sheet, uint64_t epoch, struct error *err)
 {
-    char name[sizeof sheet->name + sizeof LOST];
+    char lost[sizeof sheet->name + sizeof LOST];
     struct buffer text = {0};
     const bool is_cut = sheet->word == WITNESS_LOST;
     const char *usual = sheet->name + strlen(SHEETS "/");
-    (void)snprintf(name, sizeof name, "%s%s", usual, is_cut ? LOST : "");
-    text_buffer_add(&text, "%" PRIu32 " %" PRId64 "\n%.*s", sheet->received_day, sheet->added_s,
-        (int)sheet->note.size, (const char *)sheet->note.bytes);
-    const int status = witness_file_replace(path, name, buffer_bytes(&text), err);
+    (void)snprintf(lost, sizeof lost, "%s" LOST, usual);
+    text_buffer_add(&text, "%" PRIu32 " %" PRId64 " %" PRIu64 "\n%.*s", sheet->received_day,
+        sheet->added_s, epoch, (int)sheet->note.size, (const char *)sheet->note.bytes);
+    const int status = witness_file_replace(path, is_cut ? lost : usual, buffer_bytes(&text), err);
     buffer_deinit(&text);
-    return status == STATUS_OK && is_cut ? witness_file_remove(path, usual, err) : status;
+    return status == STATUS_OK ? witness_file_remove(path, is_cut ? usual : lost, err) : status;
 }
 
 int sheets_keep(const char *folder, const struct inspection *inspection, struct error *err)
@@ -307,7 +313,7 @@ int sheets_keep(const char *folder, const struct inspection *inspection, struct 
     for (size_t i = 0; i < inspection->sheet_count && status == STATUS_OK; i++) {
         const struct inspected_sheet *sheet = &inspection->sheets[i];
         if (sheet->is_compared && (sheet->is_new || sheet->word == WITNESS_LOST)) {
-            status = keep_sheet(path, sheet, err);
+            status = keep_sheet(path, sheet, inspection->epoch, err);
         }
     }
     return status;
@@ -318,6 +324,9 @@ int sheets_keep(const char *folder, const struct inspection *inspection, struct 
 void sheets_note(const struct against_result *result, struct inspection *inspection)
 {
     struct inspected_sheet *sheet = find_sheet(inspection, result->evidence->file);
+    if (sheet == NULL) {
+        return;
+    }
     sheet->is_compared = true;
     sheet->word = result->word;
     sheet->shown_size = result->size;

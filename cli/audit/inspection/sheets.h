@@ -1,6 +1,6 @@
 /* Printouts that have left the school, as evidence of the journal's past. The folder `sheets` keeps
- * only their checkpoints. Each file has a line "<day received> <time added>", and the signed note.
- * The file of a sheet that a recovery has cut has the ending .lost.
+ * only their checkpoints. Each file has a line "<day received> <time added> <epoch at that run>",
+ * and the signed note. The file of a sheet that a recovery has cut has the ending .lost.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_INSPECTION_SHEETS_H

@@ -122,7 +122,8 @@ static bool write_school(
     lines_begin_school(in, school->school, out);
     (void)fputs(", ", out);
     write_since(in, school->listed.time, out);
-    (void)fprintf(out, ": изменений %zu.%s\n", count, count > most ? " Вот последние:" : "");
+    (void)fprintf(out, ": изменений %zu. Их время указано по часам школы.%s\n", count,
+        count > most ? " Вот последние:" : "");
     for (size_t left = count; left > 0; left--) {
         const struct bytes line = lines_take(&rest);
         if (left <= most) {
@@ -136,10 +137,12 @@ bool signed_results_write(const struct inspection *inspection, size_t most, FILE
 {
     size_t listed = 0, without = 0, unknown = 0;
     int64_t since_s = 0;
-    bool has_more = false;
+    bool has_more = false, was_recovered = false;
     (void)fputs("\nЧТО ИЗМЕНИЛИ ПОСЛЕ ПОДПИСИ\n", out);
     for (size_t i = 0; i < inspection->school_count; i++) {
         const struct inspected_school *school = &inspection->schools[i];
+        was_recovered |= school->has_changes && school->has_recoveries &&
+            school->listed.epoch != school->shown.checkpoint.epoch;
         if (school->changes.size > 0) {
             listed++;
             has_more |= write_school(inspection, school, most, out);
@@ -156,6 +159,12 @@ bool signed_results_write(const struct inspection *inspection, size_t most, FILE
             out);
         write_since(inspection, since_s, out);
         (void)fputs(".\n", out);
+    }
+    if (was_recovered) {
+        lines_item(out,
+            "Это сказано только об уцелевших записях: журнал восстанавливали. Если при этом "
+            "пропала "
+            "подпись, результаты могли выставить и подписать заново. Сравните их с бумагой.");
     }
     if (unknown > 0 || listed + without == 0) {
         lines_item(out,
