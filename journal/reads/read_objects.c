@@ -74,10 +74,13 @@ static void add_fields(struct read_objects *objects, const ProtobufCMessage *req
 
 void read_objects_of_request(const ProtobufCMessage *request, struct read_objects *objects)
 {
-    const ProtobufCMessageDescriptor *call = request != NULL ? request->descriptor : NULL;
     objects->count = 0;
     objects->next = NULL;
     objects->index = request != NULL ? values_named(request, "as_of_index") : 0;
+    if (request == NULL) {
+        return;
+    }
+    const ProtobufCMessageDescriptor *call = request->descriptor;
     if (call == REQUEST(get_diary)) {
         object_list_add_id(
             objects, READ_OBJECT_PERSON, ((const Zhurnal__V1__GetDiaryRequest *)request)->pupil);
@@ -89,11 +92,10 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
         add_arguments(objects, (const void *)request);
     } else if (call == REQUEST(get_file)) {
         add_file(objects, (const void *)request);
-    } else if (call != NULL) {
+    } else {
         add_fields(objects, request);
     }
-    object_list_finish(
-        objects, call != NULL && objects->count == 0 ? unnamed_of(request) : READ_OBJECT_NONE);
+    object_list_finish(objects, objects->count == 0 ? unnamed_of(request) : READ_OBJECT_NONE);
 }
 
 /* ---- answers ---- */
