@@ -208,6 +208,8 @@ void names_put_signer(struct paper *paper, const Zhurnal__V1__PeriodLock *lock);
 void names_put_owner(struct paper *paper, const Zhurnal__V1__PageSummary *page, const char *name);
 /* The class that the paper is about. */
 void names_put_class(struct paper *paper);
+/* Moves each pupil whose signed name is hidden to the place of the present name. */
+void names_place_hidden(const struct paper *paper, Zhurnal__V1__PagePupil **pupils, size_t count);
 
 /* ---- decision.c: what GetYearResults says ---- */
 

@@ -1,6 +1,9 @@
 /* A name as the staff's papers write it. If it has changed since a signing that the section shows,
  * both names stand there: «Иванова (ныне Петрова) Анна». */
 #include "documents/paper/job.h"
+#include "proto/words/collate.h"
+
+#include <stdlib.h>
 
 static const char *shorten(const char *name, enum name_form form, char out[WORDS_NAME_SIZE])
 {
@@ -91,4 +94,30 @@ void names_put_class(struct paper *paper)
 {
     const uint64_t id = paper->options.id;
     names_put(paper, NAMED(CLASS_ID, id, paper_school_class_name(paper, id)), NAME_WHOLE);
+}
+
+static int by_name(const void *left, const void *right)
+{
+    const Zhurnal__V1__PagePupil *a = *(Zhurnal__V1__PagePupil *const *)left;
+    const Zhurnal__V1__PagePupil *b = *(Zhurnal__V1__PagePupil *const *)right;
+    const int order = collate(a->name, b->name);
+    return order != 0 ? order : (a->person > b->person) - (a->person < b->person);
+}
+
+/* A row out of the alphabet would tell a hidden name's first letter, or that a name is hidden. */
+void names_place_hidden(const struct paper *paper, Zhurnal__V1__PagePupil **pupils, size_t count)
+{
+    const struct signed_state *state = &paper->signed_state;
+    bool has_hidden = false;
+    for (size_t i = 0; state->drawn_at != 0 && i < count; i++) {
+        const Zhurnal__V1__Renamed *renamed =
+            find(state->renamed, state->renamed_count, NAMED(PERSON, pupils[i]->person, ""));
+        if (renamed != NULL && renamed->signed_name[0] == '\0') {
+            pupils[i]->name = renamed->name;
+            has_hidden = true;
+        }
+    }
+    if (has_hidden) {
+        qsort((void *)pupils, count, sizeof *pupils, by_name);
+    }
 }

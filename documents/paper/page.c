@@ -111,6 +111,7 @@ static bool join_parts(struct paper *paper, struct work *w)
     }
     w->pupils = w->parts[0]->pupils;
     w->pupil_count = w->parts[0]->n_pupils;
+    names_place_hidden(paper, w->pupils, w->pupil_count);
     if (paper->level < LEVEL_OF_SIGNATURES) {
         keep_until_last_mark(w);
     }

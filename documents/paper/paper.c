@@ -355,6 +355,13 @@ void job_add_id(struct paper *paper, uint64_t id)
 int job_end_section(struct paper *paper, struct document document, struct error *err)
 {
     bool has_more = paper->options.kind == PAPER_JOURNAL && paper->next_id < paper->id_count;
+    if (document.year_label != NULL) { /* It may be a part of the signed school. */
+        document.year_label =
+            arena_copy(&paper->lasting, document.year_label, strlen(document.year_label));
+        if (document.year_label == NULL) {
+            return STATUS_NO_MEMORY;
+        }
+    }
     signed_state_leave(paper);
     arena_reset(&paper->replies);
     if (is_by_pupil(paper) && document.of == 0) { /* It was only asked whose they are. */

@@ -169,6 +169,7 @@ const Zhurnal__V1__GetClassResponse *signed_state_class(struct paper *paper,
     if (both->pages == NULL || both->results == NULL) {
         return NULL;
     }
+    names_place_hidden(paper, both->pupils, both->n_pupils);
     join_pages(then, now, both);
     for (size_t i = 0; i < then->n_results; i++) {
         if (!signed_state_is_later(paper, then->results[i])) {

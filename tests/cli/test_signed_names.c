@@ -331,6 +331,31 @@ static void a_former_name_can_be_erased(void **state)
     assert_false(archive_has("Ершова"));
 }
 
+static void a_pupil_with_a_hidden_name_stands_in_the_alphabet(void **state)
+{
+    struct rules_fixture *f = close_year(teach(*state));
+    rename_to(f, ANNA, "Яшина", "Мария");
+    STORY(f, HEAD, JUNE, BLOCK, ANNA, f->ledger.last);
+    for (size_t i = 0; i < STAFF_KINDS; i++) {
+        const char *text = print(OF_STAFF[i], QUARTER);
+        expect_text(text, "Соседкин", true);
+        assert_true(strstr(text, "Соседкин") < strstr(text, "Яшина"));
+    }
+}
+
+/* The school of the signing is freed before a caller asks for this. */
+static void the_card_of_a_signed_year_is_described_by_its_year(void **state)
+{
+    struct paper_description before, after;
+    struct rules_fixture *f = teach(*state);
+    (void)print(PAPER_CARD, QUARTER);
+    paper_describe(printed, &before);
+    (void)close_year(f);
+    (void)print(PAPER_CARD, QUARTER);
+    paper_describe(printed, &after);
+    assert_string_equal(after.period, before.period);
+}
+
 static void the_name_of_a_younger_merged_card_is_a_former_name(void **state)
 {
     struct rules_fixture *f = teach(*state);
@@ -412,6 +437,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(two_swapped_names_do_not_swap_the_marks),
         TEST(a_new_surname_needs_no_new_signature),
+        TEST(a_pupil_with_a_hidden_name_stands_in_the_alphabet),
+        TEST(the_card_of_a_signed_year_is_described_by_its_year),
         TEST(a_void_of_a_name_is_a_new_name),
         TEST(a_name_of_any_signing_stays_on_the_paper),
         TEST(a_pupil_without_a_signed_result_is_not_in_the_register),
