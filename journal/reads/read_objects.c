@@ -78,6 +78,7 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
     objects->next = NULL;
     objects->index = request != NULL ? values_named(request, "as_of_index") : 0;
     if (request == NULL) {
+        object_list_finish(objects, READ_OBJECT_NONE);
         return;
     }
     const ProtobufCMessageDescriptor *call = request->descriptor;
