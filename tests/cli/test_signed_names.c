@@ -10,6 +10,7 @@
 #include "tests/lib/test.h"
 
 #include <inttypes.h>
+#include <malloc.h>
 #include <stdlib.h>
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
@@ -351,8 +352,10 @@ static void the_card_of_a_signed_year_is_described_by_its_year(void **state)
     (void)print(PAPER_CARD, QUARTER);
     paper_describe(printed, &before);
     (void)close_year(f);
+    (void)mallopt(M_PERTURB, '?'); /* Freed memory is overwritten. */
     (void)print(PAPER_CARD, QUARTER);
     paper_describe(printed, &after);
+    (void)mallopt(M_PERTURB, 0);
     assert_string_equal(after.period, before.period);
 }
 
