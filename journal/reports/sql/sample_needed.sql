@@ -1,4 +1,4 @@
--- For table_rows.c: the events that corrections.sql may read. They are compared in every sample.
+-- For table_rows.c: the events of sampled kinds that corrections.sql may read. They are compared in every sample.
 -- sample_fill.c puts the same events into the auditor's tables. A row that is forged into this set, or out of it,
 -- is a difference too. is_act: the register also reads the event's row in `entry`.
 -- This runs for each piece. As one statement it takes several times as long, because SQLite is slow to prepare that.
@@ -13,13 +13,12 @@ SELECT id AS since, lead(id, 1, 1 << 62) OVER w AS until, max(last_day) OVER w A
 CREATE TEMP TABLE found AS
 SELECT id, gone, lesson, work, false AS is_act FROM result_event WHERE gone > 0;
 INSERT INTO found
-SELECT id, gone, lesson, work, true FROM result_event WHERE id IN (SELECT gone FROM found);
+SELECT e.id, e.gone, e.lesson, e.work, true FROM (SELECT gone FROM found) f CROSS JOIN result_event e ON e.id = f.gone;
 INSERT INTO found
 SELECT id, gone, lesson, work, true FROM signed CROSS JOIN result_event ON id > since AND id <= until WHERE day <= last_day;
 
 INSERT OR IGNORE INTO needed
-SELECT id, true FROM event WHERE NOT is_sampled(kind)
-UNION ALL SELECT gone, true FROM found WHERE gone > 0
+SELECT gone, true FROM found WHERE gone > 0
 UNION ALL SELECT id, true FROM found WHERE is_act
 UNION ALL SELECT id, false FROM found
 -- The register finds the page of a mark through its lesson.
