@@ -14,11 +14,27 @@ struct found_acts {
     size_t n_at;
 };
 
+/* The head hides a former name after an adoption, and then the change itself is a secret. */
+static bool is_from_hidden_name(struct source *source, const struct unusual_act *act)
+{
+    struct source then;
+    struct source_name name;
+    if (act->act != ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_PUPIL_RENAMED) {
+        return false;
+    }
+    source_init(&then, source->reader, source->facts.school, act->index - 1, source->arena);
+    source_name_of(&then, act->person, &name);
+    return name.lacks_part;
+}
+
 /* For unusual_search.each. A merge is found through each child of the parent. If memory ends, the
  * arena says so. */
 static void keep_act(void *arg, const struct unusual_act *act)
 {
     struct found_acts *found = arg;
+    if (is_from_hidden_name(found->source, act)) {
+        return;
+    }
     for (size_t i = 0; found->at != NULL && i < found->n_at; i++) {
         if (found->at[i]->index == act->index && found->at[i]->event == act->event) {
             return;

@@ -279,7 +279,7 @@ async function pretendDepartment(p) {
 			}
 		],
 		[
-			'a family is told that a name has changed, and never sees the former one',
+			'a family is told that a name has changed, without either name: both may be former ones by now',
 			async () => {
 				const p = await visit('mother');
 				await p.evaluate(installHelpers);
@@ -288,7 +288,7 @@ async function pretendDepartment(p) {
 					(await window.lib('access_notes')).default(document.querySelector('main'), [note]);
 				});
 				const text = await p.textContent('.access-notes');
-				assert.ok(text.includes('Петрова') && !text.includes('Иванова'), text);
+				assert.ok(text.includes('Имя ученика изменено') && !/Петрова|Иванова/.test(text), text);
 				await p.context().close();
 			}
 		]

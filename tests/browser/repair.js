@@ -210,7 +210,7 @@ const TODAY = 20261116,
 				]);
 				await go(teacher, 'home');
 				await teacher.reload();
-				await teacher.waitForSelector('.access-notes li:has-text("→ <b>Ершова")');
+				await teacher.waitForSelector('.access-notes li:has-text("Имя ученика изменено")');
 				await teacher.click('.access-notes summary');
 				await look(teacher, 'notes');
 				await go(teacher, 'week');

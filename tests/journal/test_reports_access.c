@@ -324,6 +324,26 @@ static void an_erased_name_stays_erased_and_its_rows_stay(void **state)
     PERSON_HAS(notes_of(f, GUARDIAN), "LINK_VOIDED Алиева/");
 }
 
+static void the_family_is_not_told_of_a_new_name_once_the_former_one_is_hidden(void **state)
+{
+    struct rules_fixture *f = *state;
+    assert_int_equal(access_rename(f, BY_THE_SECRETARY, ANNA, "Орлова"), 0);
+    PERSON_SAYS(f, HEAD, HEAD, "41:Тайнова|41:Мария|41:Олеговна|41:2015-03-07",
+        "{'person_updated': {'person': %d, 'surname_part': 1, 'given_name_part': 2, "
+        "'patronymic_part': 3, 'birth_date_part': 4}}",
+        ANNA);
+    PERSON_HAS(notes_of(f, ANNA), "PUPIL_RENAMED");
+    PERSON_SAYS(f, HEAD, HEAD, NULL,
+        "{'texts_blocked': {'person': %d, 'categories': [%d], 'before_index': %" PRIu64
+        ", 'reason': 2}}",
+        ANNA, ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_NAME, f->ledger.last);
+    assert_string_equal(notes_of(f, ANNA), "");
+    assert_string_equal(notes_of(f, GUARDIAN), "");
+    assert_int_equal(report_count(register_of(f, MONDAY, MONDAY), "новое имя у ученика"), 2);
+    assert_int_equal(access_rename(f, BY_THE_SECRETARY, ANNA, "Новикова"), 0);
+    PERSON_HAS(notes_of(f, GUARDIAN), "PUPIL_RENAMED Новикова");
+}
+
 int main(void)
 {
 #define TEST(name)      cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
@@ -350,6 +370,7 @@ int main(void)
             the_work_of_september_is_a_few_usual_rows, rules_set_up, rules_tear_down),
         TEST(a_restricted_parent_gets_no_notes_about_the_child),
         TEST(an_erased_name_stays_erased_and_its_rows_stay),
+        TEST(the_family_is_not_told_of_a_new_name_once_the_former_one_is_hidden),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -17,7 +17,7 @@ const SENTENCES = {
 	PARENT_ADDED: linked,
 	OWN_LINK: linked,
 	LINK_VOIDED: note => `${note.personName}: отменена запись о родителе, ${note.otherName}`,
-	PUPIL_RENAMED: note => `Имя ученика изменено. Теперь: ${note.personName}`,
+	PUPIL_RENAMED: () => 'Имя ученика изменено',
 	OWN_MERGE: merged,
 	RECORDS_MERGED: merged,
 	CARD_REPLACED: note => whose(note, 'Ваша карточка с кодами заменена новой', 'карточка с кодами заменена новой'),
