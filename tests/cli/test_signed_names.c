@@ -262,6 +262,7 @@ static void subjects_teachers_and_the_school_keep_their_signed_names(void **stat
     STORY(f, HEAD, MONDAY, "{'school_renamed': {'name': 'Лицей'}}");
     STORY(f, DEPUTY, MONDAY,
         "{'teaching_assigned': {'teacher': 12, 'page': 130, 'from_day': 20260901}}");
+    expect_text(corrections(f), "| Физика | Астрономия |", true);
     expect_text(print(PAPER_SHEET, QUARTER), "Физика (ныне Астрономия)", true);
     expect_text(print(PAPER_JOURNAL, QUARTER), "5А, Физика (ныне Астрономия). II четверть", true);
     const char *page = print(PAPER_PAGE, QUARTER);

@@ -116,6 +116,7 @@ said AS MATERIALIZED (
         WHEN 'comment_added' THEN (SELECT text(id, text_part) FROM comment_added_all WHERE id = v.id)
         WHEN 'attendance_taken' THEN NULL
         WHEN 'work_set' THEN (SELECT 'вес ' || max(weight, 1) FROM work_set_all WHERE id = v.id)
+        WHEN 'subject_defined' THEN (SELECT name FROM subject_defined_all WHERE id = v.id)
         WHEN 'year_decided' THEN (SELECT decision_text(decision) FROM year_decided_all WHERE id = v.id)
         WHEN 'pupil_moved' THEN (SELECT ifnull('из ' || (SELECT name FROM class WHERE class_id = m.from_class) || ' ', '')
                                         || 'в ' || c.name || ' с ' || date_text(v.day)
