@@ -239,6 +239,7 @@ const TODAY = 20261116,
 				await go(head, `person/${pupil}`);
 				assert.match(await printed(), /Ершова \(ныне Карпова\) Майа/);
 				await act(head, 'Скрыть прежнее имя');
+				await head.waitForSelector('text=/Нынешнее имя, Карпова Майа.*, останется/');
 				await look(head, 'hide');
 				await sends(head, '.acts .go');
 				await head.waitForSelector('text=Прежнее имя скрыто');
@@ -247,6 +248,11 @@ const TODAY = 20261116,
 				assert.doesNotMatch(await printed(), /Ершова/);
 				const {surname, patronymic, birthDate} = await personOf(pupil);
 				assert.deepEqual([surname, patronymic, birthDate], ['Карпова', 'Олеговна', '2015-03-07']);
+				await go(head, 'requests');
+				await head.waitForSelector('.matters :text("Скрыто прежнее имя")');
+				const said = await head.textContent('.matters');
+				assert.match(said, /Только прежнее имя.*Нынешнее имя/);
+				assert.doesNotMatch(said, /Срок хранения вышел/);
 			}
 		],
 		[

@@ -141,10 +141,10 @@ export async function unansweredFamilies(reports) {
 export async function unusualAccess() {
 	const days = {from: addDays(today(), -ACCESS_DAYS), to: today()},
 		rows = isHead() ? (await rowsOf('access', days)).filter(row => row.Необычное) : [],
-		kinds = grouped(rows, row => row.Необычное).map(same => `${same[0].Необычное}: ${same.length}`);
+		kinds = grouped(rows, row => row.Необычное).map(same => `${same[0].Необычное} (${same.length})`);
 	return [
 		rows.length > 0 && {
-			text: [h('b', `Необычное в доступе за ${many(ACCESS_DAYS, 'день', 'дня', 'дней')}.`), ` ${kinds.join('; ')}`],
+			text: [h('b', `Необычное в доступе за ${many(ACCESS_DAYS, 'день', 'дня', 'дней')}:`), ` ${kinds.join('; ')}`],
 			link: linkTo(`#/report/access/${days.from}/${days.to}`, 'Реестр доступа')
 		}
 	];

@@ -4,7 +4,7 @@ import {now, when} from '../lib/dates.js';
 import {form} from '../lib/form.js';
 import {me} from '../lib/me.js';
 import {button, fill, h, join, words} from '../lib/ui.js';
-import {CATEGORY, NOTE, NOT_REACHED, REASON, count, countsText, keptText, takesName, whatStays} from './counts.js';
+import {CATEGORY, NAME, NOTE, NOT_REACHED, REASON, count, countsText, keptText, takesName, whatStays} from './counts.js';
 import {takingBack} from './lists.js';
 import {card, facts, later, opener, whose} from './parts.js';
 
@@ -53,8 +53,14 @@ function covered(one) {
 	return box;
 }
 
+/** A leaver's block ends at some entry too, but leaves only a number in place of his name. @param {Case} one */
+const isOfFormerName = one =>
+	one.every(({block, personName}) => block.beforeIndex && block.categories?.join() === NAME && personName && !personName.includes('№'));
+
 /** @param {Case} one */
 export function caseFacts(one, isPupil = false) {
+	if (isOfFormerName(one))
+		return facts({Удаляем: 'Только прежнее имя.', Остаётся: 'Нынешнее имя, дата рождения и остальные записи.', 'Не затронет': NOT_REACHED});
 	const blocks = one.map(x => x.block);
 	return facts({Удаляем: covered(one), Остаётся: whatStays(blocks, isPupil), 'Не затронет': NOT_REACHED});
 }
@@ -159,10 +165,14 @@ export function caseSteps(one, redraw, answer) {
 }
 
 /** Blocks that no open request has. @param {Case} one @param {Redraw} redraw */
-export const caseCard = (one, redraw) =>
-	card(
-		`${one[0].erased ? 'Уничтожено' : 'Скрыто'}: ${whose(one)}`,
-		h('span.dim', REASON[one[0].block.reason || '']),
+export function caseCard(one, redraw) {
+	const done = one[0].erased ? 'Уничтожено' : 'Скрыто',
+		isFormer = isOfFormerName(one);
+	return card(
+		isFormer ? `${done} прежнее имя. Нынешнее: ${whose(one)}` : `${done}: ${whose(one)}`,
+		// Each block must name a reason, and the journal has none that fits a former name.
+		!isFormer && h('span.dim', REASON[one[0].block.reason || '']),
 		h('div.inset', caseFacts(one)),
 		caseSteps(one, redraw)
 	);
+}
