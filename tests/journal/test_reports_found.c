@@ -564,6 +564,11 @@ static void documents_are_registered_with_number_actor_and_hash(void **state)
                          "Подпись страницы | 1 | 30.12.2026 12:00 | 5А, Математика | 2 четверть | "
                          "Юсупова |  | "),
         1);
+    STORY(f, HEAD, 20261230,
+        "{'printout_issued': {'printout_kind': %d, 'year': %d, 'from_day': 20261101, "
+        "'to_day': 20261130, 'sha256': 'AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAE='}}",
+        ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_FOUNDER, YEAR);
+    assert_int_equal(report_count(report_run(f, &call), "| с 01.11.2026 по 30.11.2026 |"), 1);
 }
 
 /* The draft's last event, unless it is the first of its kind. */

@@ -28,7 +28,9 @@ numbered AS (
     SELECT *, row_number() OVER (PARTITION BY kind, recorded / 10000000000 ORDER BY id) AS number FROM document)
 SELECT d.kind AS "Документ", d.number AS "№", date_text(d.recorded) AS "Дата",
        ifnull(d.of, ifnull(p.owner, name(p.pupil)) || ', ' || p.subject_name) AS "О чём",
-       (SELECT period_text(period_kind, number) FROM period_defined q WHERE q.period = d.period) AS "Период",
+       ifnull((SELECT period_text(period_kind, number) FROM period_defined q WHERE q.period = d.period),
+              (SELECT 'с ' || date_text(from_day) || ' по ' || date_text(to_day) FROM printout_issued_all
+               WHERE id = d.id AND printout_kind = 'FOUNDER')) AS "Период",
        name(d.actor) AS "Кто", lower(hex(d.sha256)) AS "SHA-256", d.id >> 10 AS "Запись"
 FROM numbered d LEFT JOIN page p USING (page)
 WHERE d.recorded / 1000000 BETWEEN :from AND :to
