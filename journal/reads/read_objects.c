@@ -9,7 +9,9 @@
 #include "journal/reads/object_list.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/reads/shared/read_rights.h"
 #include "journal/reads/shared/recorded.h"
+#include "journal/rules/deadlines.h"
 #include "proto/codec/values.h"
 #include <zhurnal/v1/absence.pb-c.h>
 #include <zhurnal/v1/account.pb-c.h>
@@ -420,10 +422,38 @@ static uint64_t version_of(struct source *source, const struct read_object *obje
     return facts_stored(&source->facts, &row).count;
 }
 
+/* A line without a role is shown with the reader's first one, which a limited key may lack. */
+static void add_roles_of_key(const struct journal_reader *reader, const ProtobufCMessage *request,
+    struct read_objects *objects, struct arena *arena)
+{
+    const Zhurnal__V1__Actor *asker = values_message(request, "actor");
+    Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
+    struct read_rights rights = {0};
+    struct source now;
+    if (asker != NULL && asker->role != ROLE(UNSPECIFIED)) {
+        return;
+    }
+    source_init(&now, reader, values_named(request, "school"), 0, arena);
+    for (; objects != NULL; objects = objects->next) {
+        for (struct read_object *at = objects->at; at < objects->at + objects->count; at++) {
+            const uint64_t person = at->reader != 0 || asker == NULL ? at->reader : asker->person;
+            if (at->role == 0 && person != actor.person) {
+                actor.person = person;
+                read_rights_init(&rights, &now.facts, &actor, false,
+                    deadlines_day_at(&now.facts, reader->now_ms));
+                read_rights_limit(&rights, reader->caller_roles);
+            }
+            if (at->role == 0 && rights.count > 0) {
+                at->role = (uint32_t)rights.grants[0]->role;
+            }
+        }
+    }
+}
+
 const struct read_objects *read_objects_of_answer(const struct journal_reader *reader,
     const ProtobufCMessage *request, const ProtobufCMessage *reply, struct arena *arena)
 {
-    if (request->descriptor == REQUEST(get_diary)) {
+    if (request->descriptor == REQUEST(get_diary) && reader->caller_roles == 0) {
         return NULL; /* Most reads are diaries, so they take the shortest way. */
     }
     struct read_objects *objects = arena_alloc(arena, sizeof *objects);
@@ -447,6 +477,9 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
     objects->index = source_index(&source);
     for (size_t i = 0; i < objects->count; i++) {
         objects->at[i].version = version_of(&source, &objects->at[i]);
+    }
+    if (reader->caller_roles != 0) {
+        add_roles_of_key(reader, request, objects, arena);
     }
     return objects;
 }

@@ -4,6 +4,7 @@
 #include "base/time_units.h"
 #include "journal/reports/catalogue.h"
 #include "node/access_log/readers_private.h"
+#include "node/service/limited.h"
 #include "node/service/read.h"
 #include <zhurnal/v1/log.pb-c.h>
 
@@ -147,6 +148,16 @@ static void write_line(struct readers *readers, const struct note *note, struct 
     readers_write(readers, line);
 }
 
+/* A key with one role can ask in no other, also when it is refused. */
+static uint32_t role_of(const struct note *note)
+{
+    const uint32_t roles = limited_roles(note->caller) & ~1U;
+    const bool has_one = roles != 0 && (roles & (roles - 1)) == 0;
+    return note->actor->role == 0 && note->actor->person != 0 && has_one
+        ? (uint32_t)__builtin_ctz(roles)
+        : (uint32_t)note->actor->role;
+}
+
 static void note_school(struct readers *readers, const struct note *note, uint64_t school)
 {
     const bool is_wrong = note->code != GRPC_OK && note->code != GRPC_PERMISSION_DENIED;
@@ -157,7 +168,7 @@ static void note_school(struct readers *readers, const struct note *note, uint64
     for (size_t i = 0; i < note->objects->count; i++) {
         const struct read_object *object = &note->objects->at[i];
         line.person = object->reader != 0 ? object->reader : note->actor->person;
-        const uint32_t role = object->role != 0 ? object->role : (uint32_t)note->actor->role;
+        const uint32_t role = object->role != 0 ? object->role : role_of(note);
         line.role = role <= ZHURNAL__V1__ROLE__ROLE_SYSTEM ? role : 0;
         /* A wrong request that names nobody must not be listed for every pupil of the school. */
         line.kind =

@@ -133,6 +133,28 @@ static void a_note_about_a_new_parent_has_a_line_for_him(void **state)
     assert_true(has_line(READ_OBJECT_PERSON, FATHER, 0));
 }
 
+static uint32_t key_roles;
+
+/* A reading_cb. */
+static int record_with_key(struct reading *reading, const void *request, void *reply)
+{
+    struct journal_reader reader = *reading->source.reader;
+    reader.caller_roles = key_roles;
+    lines = read_objects_of_answer(&reader, request, reply, reading->source.arena);
+    return STATUS_OK;
+}
+
+static void a_limited_key_reads_in_a_role_that_both_it_and_the_person_have(void **state)
+{
+    Zhurnal__V1__ListMessagesRequest request = ZHURNAL__V1__LIST_MESSAGES_REQUEST__INIT;
+    STORY(*state, HEAD, MONDAY,
+        "{'teaching_assigned': {'teacher': %d, 'page': %d, 'from_day': 20260901}}", HEAD, PAGE);
+    key_roles =
+        1U << ZHURNAL__V1__ROLE__ROLE_DEPUTY | 1U << ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER;
+    (void)views_read_as(*state, HEAD, 0, VIEWS_CALL(list_messages, record_with_key), &request);
+    assert_int_equal(lines->at[0].role, ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
 
 int main(void)
@@ -143,6 +165,7 @@ int main(void)
         TEST(an_export_has_a_line_for_the_guardian_who_gets_it),
         TEST(a_notice_has_a_line_for_the_parent_whom_it_names),
         TEST(a_note_about_a_new_parent_has_a_line_for_him),
+        TEST(a_limited_key_reads_in_a_role_that_both_it_and_the_person_have),
     };
     return cmocka_run_group_tests_name("journal/read_objects", tests, NULL, NULL);
 }

@@ -20,6 +20,7 @@ from alone import journal_pb2, lesson_pb2, school_pb2  # noqa: E402
 from cluster import SCHOOL, agree, await_leader, found, wait_for  # noqa: E402
 from orders import operate, run  # noqa: E402
 from portals import GUARDIAN, Browser, District, Site, link_parent, openssl, signed_again  # noqa: E402
+from reading import lines  # noqa: E402
 from zhurnal.v1 import entry_pb2, watch_pb2  # noqa: E402
 
 DENIED, OK = grpc.StatusCode.PERMISSION_DENIED, grpc.StatusCode.OK
@@ -147,6 +148,11 @@ def no_role_means_its_roles(nodes, here):
     codes = [read(channel, "GetDiary", pupil=pupil, **asked)[0]
              for channel in (limited, whole) for pupil in (PUPIL, SECOND_PUPIL)]
     count.expect("without a role the head reads only her own child", codes == [OK, DENIED, OK, OK], codes)
+
+    def logged():
+        return [line.role for line in lines(node.data / "reads") if line.certificate == "frontend/diary"]
+    count.expect("  and the access log names the key's role, also for the refusal",
+                 wait_for(lambda: logged() == ["guardian"] * 2), logged())
     grants = journal_pb2.GetAccessResponse.FromString(read(limited, "GetAccess", **asked)[1]).grants
     count.expect("  and has only that grant", [grant.role for grant in grants] == [school_pb2.ROLE_GUARDIAN])
     listeners = [{"actor": {"person": GUARDIAN}}, {"actor": {"person": HEAD, "role": school_pb2.ROLE_HEAD}}]
