@@ -86,17 +86,14 @@ export function keptText({shared, inDrafts, missed}) {
 	);
 }
 
-/** A block of names that ends at some entry is for the former ones. @param {{categories?: string[], beforeIndex?: string}} block */
-export const takesName = block => block.categories?.includes(NAME) && !block.beforeIndex;
-
 /**
  * What no block of these takes.
- * @param {{categories?: string[], beforeIndex?: string}[]} blocks
+ * @param {{categories?: string[]}[]} blocks
  * @param {boolean} isPupil false: the person may be a guardian or of the staff, who have no marks
  */
 export function whatStays(blocks, isPupil) {
 	const kept = isPupil ? 'отметки и пропуски' : 'остальные записи';
-	return blocks.some(takesName)
+	return blocks.some(b => b.categories?.includes(NAME))
 		? `${kept[0].toUpperCase()}${kept.slice(1)}, но уже без имени.`
 		: `Имя${isPupil ? ',' : ' и'} ${kept}: школа обязана хранить журнал.`;
 }

@@ -4,7 +4,7 @@ import {now, when} from '../lib/dates.js';
 import {form} from '../lib/form.js';
 import {me} from '../lib/me.js';
 import {button, fill, h, join, words} from '../lib/ui.js';
-import {CATEGORY, NAME, NOTE, NOT_REACHED, REASON, count, countsText, keptText, takesName, whatStays} from './counts.js';
+import {CATEGORY, NAME, NOTE, NOT_REACHED, REASON, count, countsText, keptText, whatStays} from './counts.js';
 import {takingBack} from './lists.js';
 import {card, facts, later, opener, whose} from './parts.js';
 
@@ -76,7 +76,7 @@ function eraseStep(one, redraw) {
 			kids: [
 				h('small', 'Номер останется в журнале навсегда, поэтому не пишите в нём имён.'),
 				h('p.due', h('b', 'Это нельзя отменить.'), ' Тексты не вернут ни администратор, ни резервная копия.'),
-				one.some(x => takesName(x.block)) &&
+				one.some(x => x.block.categories?.includes(NAME) && !isOfFormerName([x])) &&
 					h(
 						'p.due',
 						h('b', 'Вы уничтожаете имя.'),
