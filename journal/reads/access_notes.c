@@ -5,8 +5,11 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/unusual_acts.h"
+#include "proto/feature_levels.h"
 
 #include <stdlib.h>
+
+#define UNUSUAL(name) ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_##name
 
 struct found_acts {
     struct source *source;
@@ -19,7 +22,7 @@ static bool is_from_hidden_name(struct source *source, const struct unusual_act 
 {
     struct source then;
     struct source_name name;
-    if (act->act != ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_PUPIL_RENAMED) {
+    if (act->act != UNUSUAL(PUPIL_RENAMED)) {
         return false;
     }
     source_init(&then, source->reader, source->facts.school, act->index - 1, source->arena);
@@ -66,11 +69,11 @@ static int by_newest(const void *left, const void *right)
 }
 
 /* The names are those of that time: after a merge or a swap, today's would not tell who was meant.
- */
+ * But a family is not shown the former name of a child in a note that is about something else. */
 static bool add_note(
     struct source *source, const struct unusual_act *act, Zhurnal__V1__GetPersonResponse *out)
 {
-    const bool is_renamed = act->act == ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_PUPIL_RENAMED;
+    const bool is_renamed = act->act == UNUSUAL(PUPIL_RENAMED);
     Zhurnal__V1__AccessNote *note = source_new(source, &zhurnal__v1__access_note__descriptor);
     if (!SOURCE_ADD(source, out, access_notes, note)) {
         return false;
@@ -78,7 +81,11 @@ static bool add_note(
     note->act = act->act;
     note->recorded_at_ms = act->recorded_at_ms;
     note->person = act->person;
-    note->person_name = unusual_acts_name_at(source, act->person, act->index);
+    const bool is_of_names =
+        is_renamed || act->act == UNUSUAL(OWN_MERGE) || act->act == UNUSUAL(RECORDS_MERGED);
+    const bool is_of_today = !is_of_names && source_level(source) >= LEVEL_OF_FAMILIES;
+    note->person_name =
+        unusual_acts_name_at(source, act->person, is_of_today ? source_index(source) : act->index);
     note->other_name = is_renamed ? unusual_acts_name_at(source, act->person, act->index - 1)
                                   : unusual_acts_name_at(source, act->other, act->index);
     note->author_name = unusual_acts_name_at(source, act->author, act->index);

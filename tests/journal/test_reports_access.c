@@ -176,6 +176,8 @@ static void the_head_notices_an_invented_parent_whom_a_merge_has_hidden(void **s
     HEAD_SEES(f, "| родитель добавлен позже | родитель записан | Алиева | Новиков | Иванова |");
     PERSON_HAS(notes_of(f, GUARDIAN), "PARENT_ADDED Алиева/Новиков/Иванова\n");
     PERSON_HAS(notes_of(f, VERA), "PUPIL_RENAMED Орлов/Бакаев/Иванова\n");
+    assert_int_equal(access_rename(f, BY_THE_SECRETARY, ANNA, "Орлова"), 0);
+    PERSON_HAS(notes_of(f, GUARDIAN), "PARENT_ADDED Орлова/Новиков/Иванова\n");
 }
 
 static void the_rules_stop_a_dismissed_teacher(void **state)
