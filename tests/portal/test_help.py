@@ -14,7 +14,7 @@ MANUAL = ROOT / "docs/ru"
 # The files whose Russian texts people see in the portal, and the page of an inspector.
 SOURCES = ("portal/web/**/*.js", "portal/api/*.c", "portal/auth/*.c", "proto/words/*", "journal/reports/sql/**/*.sql",
            "journal/rules/refusals.def", "journal/reads/calls.def", "node/erasure/sheets.c",
-           "documents/import/guardians.c", "documents/import/model/shown.c", "cli/audit/inspection/page.c")
+           "documents/import/guardians.c", "documents/import/model/shown.c", "cli/audit/inspection/*.c")
 COMMENT = re.compile(r"/\*.*?\*/|(?:^|(?<=\s))(?://|--) (?!title:)[^\n]*", re.DOTALL)
 
 
