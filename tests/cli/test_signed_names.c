@@ -345,6 +345,13 @@ static void a_pupil_with_a_hidden_name_stands_in_the_alphabet(void **state)
     }
 }
 
+/* 0 ends that. */
+static void overwrite_freed_memory(int byte)
+{
+    /* The test has one thread. NOLINTNEXTLINE(concurrency-mt-unsafe) */
+    (void)mallopt(M_PERTURB, byte);
+}
+
 /* The school of the signing is freed before a caller asks for this. */
 static void the_card_of_a_signed_year_is_described_by_its_year(void **state)
 {
@@ -353,10 +360,10 @@ static void the_card_of_a_signed_year_is_described_by_its_year(void **state)
     (void)print(PAPER_CARD, QUARTER);
     paper_describe(printed, &before);
     (void)close_year(f);
-    (void)mallopt(M_PERTURB, '?'); /* Freed memory is overwritten. */
+    overwrite_freed_memory('?');
     (void)print(PAPER_CARD, QUARTER);
     paper_describe(printed, &after);
-    (void)mallopt(M_PERTURB, 0);
+    overwrite_freed_memory(0);
     assert_string_equal(after.period, before.period);
 }
 

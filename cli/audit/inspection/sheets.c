@@ -227,7 +227,8 @@ static int read_kept(
         status = error_set(err, STATUS_CORRUPT,
             "%s/%s is damaged. Delete it, and give the sheet again with --sheet", folder, name);
     }
-    struct inspected_sheet *sheet = status == STATUS_OK ? sheet_of(inspection, list.pieces) : NULL;
+    struct inspected_sheet *sheet =
+        status == STATUS_OK && list.count > 0 ? sheet_of(inspection, list.pieces) : NULL;
     if (sheet != NULL) {
         sheet->received_day = sheet->is_new ? sheet->received_day : (uint32_t)day;
         sheet->added_s = (int64_t)added_s;
