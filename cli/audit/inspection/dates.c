@@ -177,6 +177,13 @@ bool dates_write_found(const struct inspection *inspection, size_t most, FILE *o
     return write_entries(inspection, true, most, out);
 }
 
+/* Without --why a recovery gets an English sentence, which is of no use on this page. */
+static bool is_russian(struct bytes text)
+{
+    enum { FIRST_BYTE = 0xD0 }; /* Of most Russian letters in UTF-8. */
+    return text.size > 0 && memchr(text.data, FIRST_BYTE, text.size) != NULL;
+}
+
 static void write_recovery(const struct inspection *in, const struct clock_step *step, FILE *out)
 {
     enum { MEMBERSHIP_WHY = 5 }; /* zhurnal.peer.v1.Membership */
@@ -191,7 +198,7 @@ static void write_recovery(const struct inspection *in, const struct clock_step 
         (void)fprintf(out, " Следующая помечена %s.", lines_time(in, step->to_s, time));
     }
     if (step->payload.size > 0 && wire_first(buffer_bytes(&step->payload), MEMBERSHIP_WHY, &why) &&
-        why.size > 0) {
+        is_russian(why)) {
         (void)fputs(" Названная причина: «", out);
         text_write((const char *)why.data, why.size, out);
         (void)fputs("».", out);
