@@ -24,7 +24,9 @@ count = Count()
 
 
 def date_in(days):
-    return datetime.datetime.strptime(str(day_in(days)), "%Y%m%d").strftime("%d.%m.%Y")
+    """A pattern for the page's time on that day. The school is east of UTC, so its day may be the next one."""
+    dates = (datetime.datetime.strptime(str(day_in(each)), "%Y%m%d") for each in (days, days + 1))
+    return "(" + "|".join(f"{date:%d.%m.%Y}" for date in dates) + ") .{17}"
 
 
 def expect(name, result, *wanted, **more):
@@ -99,7 +101,8 @@ def honest_reset(district, both):
     district.give_mark(4)
     district.at(10)
     result = expect("after an honest reset the page says what happened", both[0].visit(), "same", RESET,
-                    f"с {date_in(9)}", f"на {date_in(7)}", "«NTP спешил»")
+                    "«NTP спешил»")
+    count.expect("  with both times", bool(re.search(f"с {date_in(9)} на {date_in(7)}", result["text"])))
     count.expect("  and lists no entry as a finding", not indexes(result))
     expect("  so does the page of one school", both[1].visit(), "same", RESET)
     expect("  once", both[0].visit(), "same", without=[DOUBTS])
@@ -126,7 +129,7 @@ def forgery(district, both):
         result = expect(f"{visitor.name}: a backdated mark is found", visitor.visit(), "backdated",
                         "ЗАПИСИ ВНЕСЕНЫ ЗАДНИМ ЧИСЛОМ", "(исправление): Щукина Эвридика – 5.", RESET)
         count.expect("  with both dates, and no entry within the tolerance", indexes(result) == [forged] and re.search(
-            f"№ {forged} помечена {date_in(10)} .{{17}}, но {date_in(20)} .{{17}} её ещё не было", result["text"]))
+            f"№ {forged} помечена {date_in(10)}, но {date_in(20)} её ещё не было", result["text"]))
         expect("  the next page only refers to it", visitor.visit(), "same", "ПРЕЖНИЕ ПРОВЕРКИ", "«ЗАПИСИ ВНЕСЕНЫ",
                without=["Щукина"])
     code, said, errors = verify(district, witness.dir)
