@@ -214,7 +214,9 @@ async function storeAsRelease(rows) {
 				await read(teacher, 'До встречи');
 				await cutOff(teacher);
 				await teacher.route('**/Append', route => route.fetch().then(() => route.abort()), {times: 1});
+				const lost = teacher.waitForEvent('requestfailed', request => request.url().endsWith('/Append') && request.postData()?.includes('Не вам'));
 				await say(teacher, 'Не вам');
+				await lost;
 				assert.ok((await ask(neighbour, 'ListMessages', {})).body.messages.some(m => m.text === 'Не вам'));
 				await withdraw(teacher, 'Не вам');
 				await reconnect(teacher);
