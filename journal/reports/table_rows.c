@@ -17,9 +17,7 @@
 /* Whether the register of corrections needs it: see sql/sample_needed.sql. */
 #define EVENT_IS_NEEDED "id IN (SELECT id FROM needed)"
 #define ENTRY_IS_AHEAD  "clock_reset IS NOT NULL AND outcome = 'ACCEPTED'"
-#define ENTRY_IS_NEEDED                                                                        \
-    "entry IN (SELECT id >> 10 FROM needed WHERE is_act UNION ALL SELECT id >> 10 FROM event " \
-    "WHERE NOT is_sampled(kind))"
+#define ENTRY_IS_NEEDED "entry IN (SELECT id >> 10 FROM needed WHERE is_act)"
 
 /* The tables that are not simply read whole. Those of the kinds in sample.h come to these. */
 static const struct {

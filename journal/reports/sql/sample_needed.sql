@@ -1,4 +1,4 @@
--- For table_rows.c: the events of sampled kinds that corrections.sql may read. They are compared in every sample.
+-- For table_rows.c: the events that corrections.sql may read. They are compared in every sample.
 -- sample_fill.c puts the same events into the auditor's tables. A row that is forged into this set, or out of it,
 -- is a difference too. is_act: the register also reads the event's row in `entry`.
 -- This runs for each piece. As one statement it takes several times as long, because SQLite is slow to prepare that.
@@ -18,7 +18,8 @@ INSERT INTO found
 SELECT id, gone, lesson, work, true FROM signed CROSS JOIN result_event ON id > since AND id <= until WHERE day <= last_day;
 
 INSERT OR IGNORE INTO needed
-SELECT gone, true FROM found WHERE gone > 0
+SELECT id, true FROM event WHERE NOT is_sampled(kind)
+UNION ALL SELECT gone, true FROM found WHERE gone > 0
 UNION ALL SELECT id, true FROM found WHERE is_act
 UNION ALL SELECT id, false FROM found
 -- The register finds the page of a mark through its lesson.
