@@ -163,21 +163,30 @@ static int open_file(struct fill *fill, const char *path, bool is_export)
         : checked_pages_open(path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, &fill->db);
 }
 
+static const char *mode_of(const struct fill_options *options)
+{
+    if (options->is_export) {
+        return "PRAGMA journal_mode = MEMORY";
+    }
+    /* An auditor deletes his sample after use, and nobody reads it while it is filled. */
+    if (options->sample != NULL) {
+        return "PRAGMA synchronous = OFF; PRAGMA journal_mode = MEMORY";
+    }
+    /* A reader of a node's file goes on with the tables that it began with. A power cut may undo
+     * the last fills, but leaves the file whole. */
+    return "PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL";
+}
+
 int fill_open(
     struct fill *fill, const char *path, const struct fill_options *options, struct error *err)
 {
-    /* A reader of a node's file goes on with the tables that it began with. A power cut may undo
-     * the last fills, but leaves the file whole. */
-    const char *mode = options->is_export
-        ? "PRAGMA journal_mode = MEMORY"
-        : "PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL";
     *fill = (struct fill){
         .school = options->school, .with_texts = options->with_texts, .sample = options->sample};
     arena_init(&fill->arena, JOURNAL_ARENA_LIMIT);
     fill->status = schema_init(&fill->schema);
     if (fill->status == STATUS_OK && fill_check(fill, open_file(fill, path, options->is_export))) {
         (void)sqlite3_busy_timeout(fill->db, FILL_BUSY_MS);
-        (void)(fill_run(fill, mode) &&
+        (void)(fill_run(fill, mode_of(options)) &&
             fill_run(fill, "PRAGMA cache_size = -65536; BEGIN IMMEDIATE"));
     }
     fill->rows = (struct rows){.db = fill->db, .find = fill_find_row, .arg = fill};

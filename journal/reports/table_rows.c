@@ -17,7 +17,7 @@
 /* Whether the register of corrections needs it: see sql/sample_needed.sql. */
 #define EVENT_IS_NEEDED "id IN (SELECT id FROM needed)"
 #define ENTRY_IS_AHEAD  "clock_reset IS NOT NULL AND outcome = 'ACCEPTED'"
-#define ENTRY_IS_NEEDED "entry IN (SELECT id >> 10 FROM needed WHERE is_act)"
+#define ENTRY_IS_NEEDED "entry IN (SELECT entry FROM needed_entry)"
 
 /* The tables that are not simply read whole. Those of the kinds in sample.h come to these. */
 static const struct {
@@ -51,6 +51,7 @@ struct walk {
     struct row_piece *piece;
     sqlite3 *db;
     bool checks_indexes;
+    bool has_needed;     /* sql/sample_needed.sql has run. */
     int result;          /* The first failure of SQLite. */
     struct buffer value; /* Of the row at work. */
 };
@@ -230,16 +231,38 @@ static void sql_is_sampled(sqlite3_context *context, int count, sqlite3_value **
     sqlite3_result_int(context, sample_kind_of_table(table) != NULL);
 }
 
-/* The query fails if a forger has dropped a table. The set then stays empty, so that the rows can
- * still be read, and show the difference. */
-static int find_needed(sqlite3 *db)
+static int begin_sample(sqlite3 *db)
 {
-    int result = sqlite3_create_function(
+    static const char empty_sets[] = "CREATE TEMP TABLE found (id, gone, lesson, work, is_act);"
+                                     "CREATE TEMP TABLE needed (id INTEGER PRIMARY KEY);"
+                                     "CREATE TEMP TABLE needed_entry (entry INTEGER PRIMARY KEY);";
+    const int result = sqlite3_create_function(
         db, "is_sampled", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, NULL, sql_is_sampled, NULL, NULL);
-    if (result == SQLITE_OK) {
-        result = sqlite3_exec(db, catalogue_sql("sample_needed"), NULL, NULL, NULL);
+    return result == SQLITE_OK ? sqlite3_exec(db, empty_sets, NULL, NULL, NULL) : result;
+}
+
+/* The script fails if a forger has dropped a table. Its set then stays empty, so that the rows can
+ * still be read, and show the difference. */
+static void fill_set(struct walk *walk, const char *script)
+{
+    if (walk->result == SQLITE_OK) {
+        const int result = sqlite3_exec(walk->db, catalogue_sql(script), NULL, NULL, NULL);
+        walk->result = result == SQLITE_ERROR ? SQLITE_OK : result;
     }
-    return result == SQLITE_ERROR ? SQLITE_OK : result;
+}
+
+/* Finding the sets takes longer than reading a piece, so only a piece that reads them does it. */
+static void find_needed(struct walk *walk, const char *table)
+{
+    const bool is_entry = strcmp(table, "entry") == 0;
+    if (!walk->has_needed &&
+        (is_entry || strcmp(table, "found") == 0 || sample_kind_of_table(table) != NULL)) {
+        fill_set(walk, "sample_needed");
+        walk->has_needed = true;
+    }
+    if (is_entry) {
+        fill_set(walk, "sample_needed_entries");
+    }
 }
 
 static void read_tables(struct walk *walk)
@@ -248,7 +271,7 @@ static void read_tables(struct walk *walk)
     /* All is read in one snapshot, which ends when the file is closed. */
     walk->result = sqlite3_exec(walk->db, "BEGIN", NULL, NULL, NULL);
     if (walk->result == SQLITE_OK && piece->choice->n_months > 0) {
-        walk->result = find_needed(walk->db);
+        walk->result = begin_sample(walk->db);
     }
     sqlite3_stmt *filled = prepare(walk, sqlite3_mprintf("SELECT upto, derived FROM filled"));
     sqlite3_stmt *names = prepare(walk, sqlite3_mprintf("%s", table_names));
@@ -262,6 +285,9 @@ static void read_tables(struct walk *walk)
         struct bytes from;
         if (table != NULL && row_piece_wants_table(piece, table, &from) &&
             row_piece_goes_on_at(piece, table, from)) {
+            if (piece->choice->n_months > 0) {
+                find_needed(walk, table);
+            }
             read_table(walk, table, from);
         }
     }
