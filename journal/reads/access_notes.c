@@ -68,8 +68,8 @@ static int by_newest(const void *left, const void *right)
                                 : (a->event < b->event) - (a->event > b->event);
 }
 
-/* The names are those of that time: after a merge or a swap, today's would not tell who was meant.
- * But a family is not shown the former name of a child in a note that is about something else. */
+/* A merge has the names of its time, because today's would not tell who was meant. A note of a new
+ * name has only today's name, because a family is never shown the former name of a child. */
 static bool add_note(
     struct source *source, const struct unusual_act *act, Zhurnal__V1__GetPersonResponse *out)
 {
@@ -81,13 +81,11 @@ static bool add_note(
     note->act = act->act;
     note->recorded_at_ms = act->recorded_at_ms;
     note->person = act->person;
-    const bool is_of_names =
-        is_renamed || act->act == UNUSUAL(OWN_MERGE) || act->act == UNUSUAL(RECORDS_MERGED);
-    const bool is_of_today = !is_of_names && source_level(source) >= LEVEL_OF_FAMILIES;
+    const bool is_merge = act->act == UNUSUAL(OWN_MERGE) || act->act == UNUSUAL(RECORDS_MERGED);
+    const bool is_of_today = is_renamed || (!is_merge && source_level(source) >= LEVEL_OF_FAMILIES);
     note->person_name =
         unusual_acts_name_at(source, act->person, is_of_today ? source_index(source) : act->index);
-    note->other_name = is_renamed ? unusual_acts_name_at(source, act->person, act->index - 1)
-                                  : unusual_acts_name_at(source, act->other, act->index);
+    note->other_name = unusual_acts_name_at(source, act->other, act->index);
     note->author_name = unusual_acts_name_at(source, act->author, act->index);
     return source->arena->status == STATUS_OK;
 }
