@@ -4,6 +4,7 @@
 #include "base/directory.h"
 #include "base/time_text.h"
 #include "base/time_units.h"
+#include "base/wall_clock.h"
 #include "cli/client/session.h"
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
@@ -48,6 +49,16 @@ static struct later_sign *find(const struct later_state *later, enum later_kind 
     return NULL;
 }
 
+/* Within a kind the newest comes first. Of two logs, that is the one of the later epoch. */
+static bool comes_before(const struct later_sign *a, const struct later_sign *b)
+{
+    if (a->kind != b->kind) {
+        return a->kind < b->kind;
+    }
+    const bool is_log = a->kind == LATER_BACKUP || a->kind == LATER_MEMBER;
+    return is_log ? a->id > b->id : a->time_ms > b->time_ms;
+}
+
 /* Of the backups or members of one epoch, only the one that reaches furthest is kept. */
 static void note(struct later_state *later, struct later_sign sign, const char *name)
 {
@@ -65,8 +76,8 @@ static void note(struct later_state *later, struct later_sign sign, const char *
     }
     later->signs = grown;
     size_t at = later->count++;
-    for (; at > 0 && grown[at - 1].time_ms < sign.time_ms; at--) {
-        grown[at] = grown[at - 1]; /* The newest comes first. */
+    for (; at > 0 && comes_before(&sign, &grown[at - 1]); at--) {
+        grown[at] = grown[at - 1];
     }
     grown[at] = sign;
 }
@@ -158,12 +169,13 @@ void later_state_read_orders(
 
 /* ---- other logs ---- */
 
-/* An election adds a record, but no entry. Indexes of different epochs cannot be compared, so there
- * the time counts too. */
+/* The place in the log decides, because an older log may have a date from clocks that were ahead.
+ * The time only tells whether the newest entry is the same: an election or a restore adds a record,
+ * but no entry. */
 static void note_log(struct later_state *later, struct later_sign log, const char *name)
 {
-    const bool is_longer = log.last_index > later->last_index && log.time_ms != later->newest_ms;
-    if (is_longer || (log.id != later->epoch && log.time_ms > later->newest_ms)) {
+    const bool is_further = log.id > later->epoch || log.last_index > later->last_index;
+    if (is_further && log.time_ms != later->newest_ms) {
         note(later, log, name);
     }
 }
@@ -292,11 +304,60 @@ static void print_sign(const struct later_state *later, const struct later_sign 
     buffer_deinit(&line);
 }
 
+/* A backup of an earlier epoch, or with fewer records, lacks something that this state has. */
+static const struct later_sign *find_advisable_backup(const struct later_state *later)
+{
+    for (size_t i = 0; i < later->count; i++) {
+        const struct later_sign *sign = &later->signs[i];
+        if (sign->kind == LATER_BACKUP && sign->id >= later->epoch &&
+            sign->last_index > later->last_index) {
+            return sign;
+        }
+    }
+    return NULL;
+}
+
+static void print_loss(const struct later_state *later, FILE *out)
+{
+    char time[TIME_TEXT_SIZE];
+    const int64_t end_ms = later->newest_ms != 0 ? later->newest_ms : later->made_ms;
+    if (end_ms > wall_clock_ms()) {
+        (void)fprintf(out,
+            "With %s, the schools lose all that was recorded later. Its date is in the future.\n",
+            later->what);
+    } else {
+        (void)fprintf(out, "With %s, the schools lose all entries after %s.\n", later->what,
+            time_text(end_ms, TIME_AS_SECOND_UTC, time));
+    }
+}
+
+static void print_advice(
+    const struct later_state *later, const size_t counts[LATER_KINDS], FILE *out)
+{
+    const struct later_sign *backup = find_advisable_backup(later);
+    if (counts[LATER_MEMBER] > 0) {
+        (void)fputs("Unless this is a rehearsal, go on with the node that answers: see zhurnalctl "
+                    "status.\n",
+            out);
+    } else if (backup != NULL) {
+        (void)fputs("To keep them, restore ", out);
+        text_write(backup->name, strlen(backup->name), out);
+        (void)fputs(" with a new --data directory, and start only that data.\n", out);
+    } else if (counts[LATER_BACKUP] > 0) {
+        (void)fputs("Each of these backups may have entries that the others lack. Read them by "
+                    "restore --look, and restore the right one with a new --data directory.\n",
+            out);
+    } else {
+        (void)fputs(
+            "To keep them, look for a newer backup: on the off-site copy, and on each server.\n",
+            out);
+    }
+}
+
 void later_state_print(const struct later_state *later, const struct context *context)
 {
     FILE *out = context->json ? stderr : stdout;
     size_t counts[LATER_KINDS] = {0};
-    char time[TIME_TEXT_SIZE];
     if (later->count == 0) {
         return;
     }
@@ -312,15 +373,8 @@ void later_state_print(const struct later_state *later, const struct context *co
                 out, "  - more %s: %zu\n", KINDS[kind].several, counts[kind] - SHOWN_OF_KIND);
         }
     }
-    (void)fprintf(out, "With %s, the schools lose all entries after %s.\n%s\n", later->what,
-        time_text(
-            later->newest_ms != 0 ? later->newest_ms : later->made_ms, TIME_AS_SECOND_UTC, time),
-        counts[LATER_MEMBER] > 0
-            ? "Unless this is a rehearsal, go on with the node that answers: see zhurnalctl status."
-            : counts[LATER_BACKUP] > 0
-            ? "To keep them, restore the backup that is named above with a new --data directory, "
-              "and start only that data."
-            : "To keep them, look for a newer backup: on the off-site copy, and on each server.");
+    print_loss(later, out);
+    print_advice(later, counts, out);
     (void)fflush(out);
 }
 

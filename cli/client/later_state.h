@@ -56,7 +56,7 @@ void later_state_search(struct later_state *later, const char *path);
 /* Asks the endpoints and the members that they name. It waits only briefly for each. */
 void later_state_ask_members(struct later_state *later, const struct context *context);
 
-/* The name of the newest evidence, such as the path of a backup. NULL: there is none. */
+/* After only later_state_search(): the path of the newest backup. NULL: there is none. */
 const char *later_state_newest(const struct later_state *later);
 
 /* Prints nothing if there is no evidence. With -o json it prints on standard error. */

@@ -2,6 +2,7 @@
 
 #include "base/hex.h"
 #include "base/time_text.h"
+#include "base/wall_clock.h"
 #include "cli/common/command.h"
 #include "storage/chain/backup_name.h"
 #include "storage/files/blob.h"
@@ -407,7 +408,8 @@ struct unreadable {
     bool may_be_newer;
 };
 
-/* Only its name can say that such a file is older than the last link. */
+/* Only its name can say that such a file is older than the last link. A link with a date in the
+ * future was made under a wrong clock, so then the name says nothing. */
 static void say_unreadable(struct unreadable *look, const char *path)
 {
     struct backup backup;
@@ -420,8 +422,8 @@ static void say_unreadable(struct unreadable *look, const char *path)
     if (err.status != STATUS_NOT_FOUND) { /* The node may have deleted an old one just now. */
         say("%s", err.text);
         look->count++;
-        look->may_be_newer |=
-            made_ms == 0 || look->last == NULL || made_ms >= look->last->head.made_at_ms;
+        look->may_be_newer |= made_ms == 0 || look->last == NULL ||
+            made_ms >= look->last->head.made_at_ms || look->last->head.made_at_ms > wall_clock_ms();
     }
 }
 

@@ -432,12 +432,15 @@ static void disprove_by(const struct record *record)
     }
 }
 
-/* Whoever names a point that the backup reaches means to lose what follows it. */
+/* Whoever names a point that the backup reaches means to lose what follows it. A date in the future
+ * does not tell which times the backup reaches. */
 static bool is_loss_meant(const struct backup_head *head)
 {
-    const bool ends_before_time = restore.is_by_time && restore.until == head->last_index &&
-        restore.by_time.time_ms > head->made_at_ms;
-    return restore.options->look || (restore.options->until != NULL && !ends_before_time);
+    const bool ends_before_time =
+        restore.until == head->last_index && restore.by_time.time_ms > head->made_at_ms;
+    const bool may_miss_time =
+        restore.is_by_time && (ends_before_time || head->made_at_ms > wall_clock_ms());
+    return restore.options->look || (restore.options->until != NULL && !may_miss_time);
 }
 
 static int confirm_loss(const struct backup_head *head, struct error *err)

@@ -3,6 +3,7 @@ ends it. libfaketime changes what a node reads as wall clock, also while it runs
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -12,8 +13,9 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import clocks
+import restores
 from alone import Count, append_surely, refused
-from cluster import await_leader, found, leader_of, wait_for
+from cluster import await_leader, found, kill_all, leader_of, wait_for
 
 MONTH_S = 30 * 86400
 OFF_S = 3
@@ -88,6 +90,8 @@ def two_are_wrong(count, here, library, nodes):
     early = zhurnalctl(here, nodes, "clock", "reset", "--why", "too early")
     count.expect("clock reset warns if the clocks are still wrong", "set the clocks of the nodes" in early.stderr,
                  early.stdout, early.stderr)
+    (here / "backups").mkdir()
+    restores.save(nodes[0], here / "backups/ahead.backup")
     for node in nodes[:2]:
         set_clock(node, 0)
     answer = []
@@ -121,6 +125,45 @@ def restored_until_now(count, here, nodes):
     count.expect("one of them is chosen by its index", f"has {places[0]} records" in done.stdout, done.stderr)
 
 
+def restore_beside(here, nodes, *arguments):
+    shutil.rmtree(here / "restored", ignore_errors=True)
+    return zhurnalctl(here, nodes, "backup", "restore", *arguments, "--data", here / "restored", "--node", "a1")
+
+
+def older_backup_from_the_future(count, here, nodes):
+    """The backup `ahead` has the latest date, and the fewest entries."""
+    node, folder = nodes[0], here / "backups"
+    ahead = folder / "ahead.backup"
+    kill_all(nodes)
+    (here / "damaged").mkdir()
+    shutil.copy(ahead, here / "damaged")
+    (here / "damaged" / time.strftime("zhurnal-a1-%Y%m%dT%H%M%SZ.backup", time.gmtime())).write_bytes(b"")
+    ended = restore_beside(here, nodes, here / "damaged")
+    count.expect("a date in the future does not prove that an unreadable file is older",
+                 ended.returncode == 1 and "may be the newest backup" in ended.stderr, ended.stderr)
+
+    restores.restore(node, here / "backup")
+    newest = restores.save(node, folder / "newest.backup")
+    node.kill()
+    said = restore_beside(here, nodes, newest).stdout
+    count.expect("the newest backup is restored without a warning", "only member" in said and "gone on" not in said,
+                 said)
+    ended = zhurnalctl(here, nodes, "backup", "verify", folder)
+    count.expect("  and verified without one", ended.returncode == 0 and "later entries" not in ended.stderr,
+                 ended.stderr)
+    tomorrow = time.strftime("%Y-%m-%d", time.gmtime(time.time() + 86400))
+    for more in [], ["--until", tomorrow]:
+        said = restore_beside(here, nodes, ahead, *more).stdout
+        count.expect(f"the older backup leads to the newest {more}", f"restore {newest} with" in said, said)
+
+    restores.restore(node, ahead)
+    restores.save(node, folder / "stale.backup")
+    node.kill()
+    said = restore_beside(here, nodes, newest).stdout
+    count.expect("a later epoch with fewer records is named, but not advised",
+                 "stale.backup has" in said and "To keep them, restore" not in said, said)
+
+
 def main():
     if not clocks.PRELOAD or subprocess.run(["zhurnald", "--version"], env={**os.environ, "LD_PRELOAD": clocks.PRELOAD},
                                        capture_output=True, check=False).returncode != 0:
@@ -136,6 +179,7 @@ def main():
             one_is_wrong(count, here, clocks.PRELOAD, nodes)
             two_are_wrong(count, here, clocks.PRELOAD, nodes)
             restored_until_now(count, here, nodes)
+            older_backup_from_the_future(count, here, nodes)
     return count.end()
 
 

@@ -279,7 +279,7 @@ def stale_folder(life: Life) -> str:
     said = district.restore(life.ctl, new[0], folder).out
     first_line, *_, last_line = said.splitlines()
     assert re.search(rf"{last_day}.* \d+ d old", first_line), said
-    assert f"lose all entries after {last_day}" in said and "restore the backup that is named" in last_line, said
+    assert f"lose all entries after {last_day}" in said and "To keep them, restore" in last_line, said
     newer = pathlib.Path(re.search(r"the backup (\S+) has \d+ more records", said)[1])
     shutil.rmtree(new[0].data)
     assert "lose all entries" not in (said := district.restore(life.ctl, new[0], newer).said), said
