@@ -689,7 +689,7 @@ static int make_site(const struct backup_head *head, struct error *err)
     struct state_identity identity = {.epoch = new_epoch_number(head->epoch, wall_clock_ms()),
         .node = options->node,
         .group = head->group};
-    (void)snprintf(why, sizeof why, "restored from the backup of %s, up to index %" PRIu64,
+    (void)snprintf(why, sizeof why, NEW_EPOCH_WHY_RESTORED("%s", "%" PRIu64),
         time_text(head->made_at_ms, TIME_AS_SECOND_UTC, made), restore.until);
     restore.alone = (struct new_epoch){.node = identity.node,
         .epoch = identity.epoch,

@@ -4,13 +4,17 @@
 #include "proto/codec/wire.h"
 #include "storage/members.h"
 
+#include <fnmatch.h>
 #include <inttypes.h>
 #include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-enum { MEMBERSHIP_EPOCH = 2, MEMBERSHIP_CERTAIN_INDEX = 8 }; /* zhurnal.peer.v1.Membership */
+/* zhurnal.peer.v1.Membership */
+enum { MEMBERSHIP_EPOCH = 2, MEMBERSHIP_WHY = 5, MEMBERSHIP_CERTAIN_INDEX = 8 };
+enum { DEFAULT_WHY_SIZE = 128 };
 
 uint64_t new_epoch_number(uint64_t before, int64_t now_ms)
 {
@@ -29,6 +33,24 @@ uint64_t new_epoch_number_in(const struct record *membership)
 uint64_t new_epoch_certain_in(const struct record *membership)
 {
     return wire_scalar(membership->payload, MEMBERSHIP_CERTAIN_INDEX, 0);
+}
+
+static bool is_default_why(struct bytes why)
+{
+    char text[DEFAULT_WHY_SIZE] = "";
+    if (why.size >= sizeof text) {
+        return false;
+    }
+    memcpy(text, why.data, why.size);
+    return strcmp(text, NEW_EPOCH_WHY_RECOVERED) == 0 ||
+        fnmatch(NEW_EPOCH_WHY_RESTORED("+([-0-9: ])UTC", "+([0-9])"), text, FNM_EXTMATCH) == 0;
+}
+
+struct bytes new_epoch_typed_why_in(struct bytes payload)
+{
+    struct bytes why = {0};
+    const bool has_why = payload.size > 0 && wire_first(payload, MEMBERSHIP_WHY, &why);
+    return has_why && !is_default_why(why) ? why : (struct bytes){0};
 }
 
 /* ---- how much of the log is certain ---- */

@@ -8,6 +8,11 @@
 
 enum { NEW_EPOCH_WHO_SIZE = 64 };
 
+/* The reasons that are recorded without --why. They stand in logs, so they must not be reworded. */
+#define NEW_EPOCH_WHY_RECOVERED "recovered: a majority was lost for good"
+#define NEW_EPOCH_WHY_RESTORED(time, index) \
+    "restored from the backup of " time ", up to index " index
+
 struct new_epoch {
     uint64_t node;
     uint64_t epoch; /* Of new_epoch_number(). */
@@ -26,6 +31,8 @@ uint64_t new_epoch_number(uint64_t before, int64_t now_ms);
 /* What a membership record says of its epoch. */
 uint64_t new_epoch_number_in(const struct record *membership);
 uint64_t new_epoch_certain_in(const struct record *membership);
+/* The reason that was given by --why, as a part of the payload. Empty: there was none. */
+struct bytes new_epoch_typed_why_in(struct bytes payload);
 
 /* ---- how much of the log is certain. These functions are pure. ---- */
 

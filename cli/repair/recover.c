@@ -239,7 +239,7 @@ static struct new_epoch plan(const struct found *found)
         .certain_index = found->certain_index,
         .term = newest + 1,
         .who = recover.by,
-        .why = recover.why != NULL ? recover.why : "recovered: a majority was lost for good"};
+        .why = recover.why != NULL ? recover.why : NEW_EPOCH_WHY_RECOVERED};
 }
 
 /* `state` goes first. If this is interrupted, the node has a new epoch and no majority: it can only

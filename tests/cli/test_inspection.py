@@ -430,7 +430,7 @@ def recoveries(story):
     for inspector in story.both:
         inspector.calls([node])
     restore(node, backup)
-    story.expect("a restore that loses nothing", "same", "восстанавливали после сбоя")
+    story.expect("a restore that loses nothing", "same", "восстанавливали после сбоя", without=["Названная причина"])
     story.expect("  it is named once", "same", without=["восстанавливали"])
 
     backup = save(node, story.here / "older.backup")
@@ -440,10 +440,11 @@ def recoveries(story):
     restore(node, story.here / "forged.backup")
     story.expect("a change under cover of a restore", "changed", options=["--accept"])
 
-    restore(node, backup)
+    restore(node, backup, "--why", "Disk failure")
     story.write(5, 5, 5)
     held = (story.one.past / f"{SCHOOL}/leaves").read_bytes()
-    story.expect("a restore that loses entries", "lost", f" {lost}-я по счёту из", "--accept")
+    page, _ = story.expect("a restore that loses entries", "lost", f" {lost}-я по счёту из", "--accept")
+    count.expect("  a typed reason is shown in any language", "Названная причина: «Disk failure»" in page, page)
     story.expect("  the inspector accepts it", "lost", "Вы приняли потерю", options=["--accept"], keeps=True)
     count.expect("  the old evidence stays", (story.one.past / f"{SCHOOL}/cases/1/held/leaves").read_bytes() == held)
     story.expect("  later pages name the exception", "same", "потерю которых проверяющий принял")

@@ -6,7 +6,7 @@
 #include "cli/audit/inspection/past.h"
 #include "cli/common/text.h"
 #include "cli/common/text_buffer.h"
-#include "proto/codec/wire.h"
+#include "cli/repair/new_epoch.h"
 #include "proto/proof/proof_text.h"
 
 #include <inttypes.h>
@@ -177,18 +177,10 @@ bool dates_write_found(const struct inspection *inspection, size_t most, FILE *o
     return write_entries(inspection, true, most, out);
 }
 
-/* Without --why a recovery gets an English sentence, which is of no use on this page. */
-static bool is_russian(struct bytes text)
-{
-    enum { FIRST_BYTE = 0xD0 }; /* Of most Russian letters in UTF-8. */
-    return text.size > 0 && memchr(text.data, FIRST_BYTE, text.size) != NULL;
-}
-
 static void write_recovery(const struct inspection *in, const struct clock_step *step, FILE *out)
 {
-    enum { MEMBERSHIP_WHY = 5 }; /* zhurnal.peer.v1.Membership */
     char time[LOCAL_TIME_SIZE];
-    struct bytes why = {0};
+    const struct bytes why = new_epoch_typed_why_in(buffer_bytes(&step->payload));
     (void)fputs(DASH "Журнал восстанавливали после сбоя.", out);
     if (step->from_s != 0) {
         (void)fprintf(
@@ -197,8 +189,7 @@ static void write_recovery(const struct inspection *in, const struct clock_step 
     if (step->to_s != 0) {
         (void)fprintf(out, " Следующая помечена %s.", lines_time(in, step->to_s, time));
     }
-    if (step->payload.size > 0 && wire_first(buffer_bytes(&step->payload), MEMBERSHIP_WHY, &why) &&
-        is_russian(why)) {
+    if (why.size > 0) {
         (void)fputs(" Названная причина: «", out);
         text_write((const char *)why.data, why.size, out);
         (void)fputs("».", out);
