@@ -318,8 +318,7 @@ static int compare_and_report(const struct context *context)
         comparison_say(made.comparison);
         if (!is_log_right) {
             code = log_is_wrong((struct wrong_record){0});
-        } else if (verify_report_deliver(&made, true, context->json, verify.observer) ==
-                STATUS_OK &&
+        } else if (verify_report_deliver(&made, true, context->json, verify.observer) &&
             comparison_count_differing(made.comparison) == 0) {
             code = EXIT_OK;
         }

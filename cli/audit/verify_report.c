@@ -303,7 +303,7 @@ int verify_report_write(const struct verify_report *report, bool json, FILE *out
     return ferror(out) ? STATUS_IO : STATUS_OK;
 }
 
-int verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
+bool verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
     const struct verify_observer *observer)
 {
     int status = STATUS_OK;
@@ -316,9 +316,9 @@ int verify_report_deliver(const struct verify_report *report, bool is_confirmed,
     if (observer->take != NULL) {
         observer->take(observer->arg, report, is_confirmed);
     } else if (is_confirmed && !against_show_backdated(report->against)) {
-        return STATUS_CORRUPT;
+        return false;
     }
-    return status;
+    return status == STATUS_OK;
 }
 
 void verify_report_say_uncovered(

@@ -60,9 +60,9 @@ struct verify_observer {
     bool lacks_answers;    /* Its exit code is that of --must-compare. */
 };
 
-/* Prints the report, or the failure, and shows it to the observer. Returns as the next, or
- * STATUS_CORRUPT: entries are backdated, and no observer takes the report to judge that. */
-int verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
+/* Prints the report, or the failure, and shows it to the observer. False: it could not be printed,
+ * or entries are backdated and no observer takes the report to judge that. */
+bool verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
     const struct verify_observer *observer);
 
 /* STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */

@@ -265,8 +265,9 @@ static int compare_all(struct job *job)
     memcpy(report.cluster, longest->checkpoint.cluster, UUID_SIZE);
     const bool is_same = against_end(&job->against_kept) == WITNESS_SAME;
     against_show_differences(&job->against_kept, job->order->keys);
-    const int status = verify_report_deliver(&report, is_same, context->json, job->order->observer);
-    return is_same && status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
+    const bool has_passed =
+        verify_report_deliver(&report, is_same, context->json, job->order->observer);
+    return is_same && has_passed ? EXIT_OK : EXIT_REFUSED;
 }
 
 int verify_school(const struct verify_school *order)
