@@ -58,6 +58,12 @@ struct evidence {
     uint32_t received_day;    /* When a printout has left the school. 0: it is no printout. */
 };
 
+/* Whether it is a printout that was given to `audit` by --sheet, now or at an earlier run. */
+static inline bool evidence_is_sheet(const struct evidence *piece)
+{
+    return piece->received_day != 0;
+}
+
 /* Zero it to begin. */
 struct evidence_list {
     struct evidence *pieces;

@@ -411,7 +411,7 @@ static int check_schools_of_evidence(void)
                 piece->file);
             return EXIT_WRONG_USE;
         }
-        const bool is_observers = piece->file == verify.observer->past || piece->received_day != 0;
+        const bool is_observers = piece->file == verify.observer->past || evidence_is_sheet(piece);
         if (!is_observers && !is_about_the_schools(piece->file)) {
             say("%s is about none of the schools that are verified", piece->file);
             return EXIT_WRONG_USE;

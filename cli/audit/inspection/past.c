@@ -182,7 +182,7 @@ int past_note(const char *dir, const struct verify_report *report, struct inspec
                 return STATUS_NO_MEMORY;
             }
             take_result(dir, school, result);
-        } else if (result->evidence->received_day != 0) {
+        } else if (evidence_is_sheet(result->evidence)) {
             sheets_note(result, inspection);
         } else {
             inspection->has_other_evidence = true;

@@ -3,20 +3,16 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "cli/audit/inspection/lines.h"
+#include "cli/audit/inspection/sheets.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
-
-static bool matches(const struct inspected_sheet *sheet)
-{
-    return sheet->is_compared && sheet->word == WITNESS_SAME;
-}
 
 bool sheet_lines_has_match(const struct inspection *inspection)
 {
     bool found = false;
     for (size_t i = 0; i < inspection->sheet_count && !found; i++) {
-        found = matches(&inspection->sheets[i]);
+        found = sheets_is_same(&inspection->sheets[i]);
     }
     return found;
 }
@@ -27,7 +23,7 @@ static const struct inspected_sheet *next_match(const struct inspection *in, siz
     const uint64_t school = in->sheets[from].checkpoint.school;
     for (size_t i = from + (size_t)step;
          i < in->sheet_count && in->sheets[i].checkpoint.school == school; i += (size_t)step) {
-        if (matches(&in->sheets[i])) {
+        if (sheets_is_same(&in->sheets[i])) {
             return &in->sheets[i];
         }
     }
@@ -47,7 +43,7 @@ void sheet_lines_compared(const struct inspection *inspection, FILE *out)
     char time[LOCAL_TIME_SIZE];
     for (size_t i = 0; i < inspection->sheet_count; i++) {
         const struct inspected_sheet *sheet = &inspection->sheets[i];
-        if (!matches(sheet) || (!sheet->is_new && next_match(inspection, i, 1) != NULL)) {
+        if (!sheets_is_same(sheet) || (!sheet->is_new && next_match(inspection, i, 1) != NULL)) {
             continue;
         }
         lines_begin_school(inspection, sheet->checkpoint.school, out);
@@ -121,7 +117,7 @@ void sheet_lines_doubts(const struct inspection *inspection, FILE *out)
     for (size_t i = 0; i < inspection->sheet_count; i++) {
         const struct inspected_sheet *sheet = &inspection->sheets[i];
         (void)words_date(sheet->received_day, day);
-        if (matches(sheet) && is_newer_than_its_day(sheet)) {
+        if (sheets_is_same(sheet) && is_newer_than_its_day(sheet)) {
             lines_item(out,
                 "Ведомость, полученная %s, напечатана позже этого дня: её код подтверждает запись "
                 "от %s. Проверьте день и добавьте её заново. Если день верен, спросите "

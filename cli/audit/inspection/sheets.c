@@ -334,13 +334,17 @@ void sheets_note(const struct against_result *result, struct inspection *inspect
     sheet->last_s = result->last_s;
 }
 
+bool sheets_is_same(const struct inspected_sheet *sheet)
+{
+    return sheet->is_compared && sheet->word == WITNESS_SAME;
+}
+
 bool sheets_match(const struct inspection *inspection, uint64_t school)
 {
     bool found = false;
     for (size_t i = 0; i < inspection->sheet_count && !found; i++) {
         const struct inspected_sheet *sheet = &inspection->sheets[i];
-        found =
-            sheet->is_compared && sheet->word == WITNESS_SAME && sheet->checkpoint.school == school;
+        found = sheets_is_same(sheet) && sheet->checkpoint.school == school;
     }
     return found;
 }

@@ -21,6 +21,8 @@ int sheets_read_kept(const char *folder, struct evidence_list *evidence,
 
 /* Notes what a verification has found about one of them. */
 void sheets_note(const struct against_result *result, struct inspection *inspection);
+/* Whether it was compared, and the journal agrees with it. */
+bool sheets_is_same(const struct inspected_sheet *sheet);
 /* Whether the journal agrees with a sheet of this school. */
 bool sheets_match(const struct inspection *inspection, uint64_t school);
 /* The gravest word of those that were compared. */
