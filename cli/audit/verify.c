@@ -222,14 +222,14 @@ static int take_quietly(
 }
 
 /* A wrong digest does not say which record was changed. If the first copy has one, the second copy
- * shows the record. */
+ * shows the record. Only an observer is told of it, so a plain `verify` does not read that copy. */
 static struct wrong_record find_wrong_record(size_t i)
 {
     const struct records_taker taker = {
         .take = take_quietly, .note = rebuild_note_withheld, .arg = &verify.verifier};
     struct error err = {0};
-    if (i == 0 && verify.verifier.differing_index == 0 && verify.count > 1 &&
-        verify.verifier.counts.records == verify.copies[0].last) {
+    if (verify.observer->take != NULL && i == 0 && verify.verifier.differing_index == 0 &&
+        verify.count > 1 && verify.verifier.counts.records == verify.copies[0].last) {
         (void)verify_copy_read(&verify.copies[1], &verify.session, &taker, &err);
     }
     return (struct wrong_record){.copy = verify.copies[i].name,
