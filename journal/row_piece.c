@@ -1,11 +1,11 @@
 #include "journal/row_piece.h"
 
 #include "base/integer.h"
+#include "journal/facts/sums.h"
 
 #include <string.h>
 
 enum { ROW_FRAME_SIZE = 16 }; /* What a message needs for a row beside its bytes. */
-enum { FIRST_SUM = 0x80 };    /* With this byte the keys of sums begin: see facts/sums.h. */
 
 void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1__RowChoice *choice,
     bool is_list, struct arena *arena)
@@ -108,8 +108,8 @@ struct views_table {
 /* A sum decides no answer, and would only repeat each difference of its table. */
 static bool is_sum(const struct views_table *table, struct bytes key)
 {
-    return strcmp(table->name, "state") == 0 && key.data[0] >= FIRST_SUM &&
-        key.data[0] < FIRST_SUM + JOURNAL_SUMMED;
+    return strcmp(table->name, "state") == 0 && key.data[0] >= SUMS_KEY_FIRST &&
+        key.data[0] < SUMS_KEY_FIRST + JOURNAL_SUMMED;
 }
 
 static void read_table(struct row_piece *piece, struct txn *views, const struct views_table *table)

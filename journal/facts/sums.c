@@ -6,7 +6,6 @@
 
 #include <stdlib.h>
 
-enum { KEY_FIRST = 0x80 }; /* Behind all other rows of `state`, which so stay on one page. */
 enum { PART_SIZE = 8, KEY_SIZE = 1 + PART_SIZE, SUM_SIZE = 8 };
 
 /* CRC-32C is linear, so changes of several rows could cancel in a plain sum. */
@@ -27,7 +26,7 @@ static uint64_t part_of(const struct sums *sums, struct bytes key)
 
 static struct bytes key_of(const struct sums *sums, uint64_t part, uint8_t key[KEY_SIZE])
 {
-    key[0] = (uint8_t)(KEY_FIRST + sums->number);
+    key[0] = (uint8_t)(SUMS_KEY_FIRST + sums->number);
     put_u64_be(key + 1, part);
     return bytes_of(key, KEY_SIZE);
 }

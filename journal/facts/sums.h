@@ -6,7 +6,7 @@
  * finds, and adds the new one. So a stale row stays visible after it was overwritten. The sums
  * stand in the table `state`, and commit with the rows:
  *
- *     key: 128 + the table's number u8 ‖ part u64    value: sum u64
+ *     key: SUMS_KEY_FIRST + the table's number u8 ‖ part u64    value: sum u64
  *
  * A scan checks the order of the rows, their checksums and the sum. It takes a part together with
  * all rows up to the next part that has a sum, so no row escapes it. Each part is scanned before
@@ -19,6 +19,8 @@
 #include "journal/facts/checked.h"
 
 enum { SUMS_SLOTS = 64, SUMS_ONE_PART = 64 };
+/* The sums stand behind all other rows of `state`, which so stay on one page. */
+enum { SUMS_KEY_FIRST = 0x80 };
 
 struct sums_part {
     uint64_t part;

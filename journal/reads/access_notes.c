@@ -9,8 +9,6 @@
 
 #include <stdlib.h>
 
-#define UNUSUAL(name) ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_##name
-
 struct found_acts {
     struct source *source;
     struct unusual_act **at;

@@ -8,8 +8,6 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/records.h"
 
-#define UNUSUAL(name) ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_##name
-
 static const int64_t DAY_MS = INT64_C(24) * 3600 * 1000;
 
 /* A row of a dropped id is not shown, but what was done to that id stays in the register. */

@@ -9,6 +9,8 @@
 #include "journal/reads/shared/source.h"
 #include <zhurnal/v1/account.pb-c.h>
 
+#define UNUSUAL(name) ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_##name
+
 /* The parents of a new pupil are often recorded on several days. */
 enum { UNUSUAL_LINK_AFTER_DAYS = 14 };
 
