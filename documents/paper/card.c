@@ -2,7 +2,7 @@
  * periods that have no final mark yet. */
 #include "documents/paper/job.h"
 #include "proto/feature_levels.h"
-#include "proto/words/collate.h"
+#include "proto/words/name_order.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -304,14 +304,6 @@ static int take_decision(struct paper *paper, const ProtobufCMessage *reply, str
         err);
 }
 
-static int by_name(const void *left, const void *right)
-{
-    const Zhurnal__V1__CardSubject *a = *(Zhurnal__V1__CardSubject *const *)left;
-    const Zhurnal__V1__CardSubject *b = *(Zhurnal__V1__CardSubject *const *)right;
-    const int order = collate(a->name, b->name);
-    return order != 0 ? order : (a->subject > b->subject) - (a->subject < b->subject);
-}
-
 /* The card of a signed year names its subjects as they were signed. It goes to the family, so it
  * has only the present names of persons. */
 static int ask_decision(struct paper *paper, struct error *err)
@@ -325,7 +317,7 @@ static int ask_decision(struct paper *paper, struct error *err)
             const Zhurnal__V1__SubjectDefined *then = paper_school_subject(paper, row->subject);
             row->name = then != NULL ? then->name : row->name;
         }
-        qsort((void *)card->subjects, card->n_subjects, sizeof(void *), by_name);
+        name_order_sort_subjects(card->subjects, card->n_subjects);
     }
     return decision_ask(paper, card->year, card->class_id, w->pupil, take_decision);
 }

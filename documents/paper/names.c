@@ -1,7 +1,7 @@
 /* A name as the staff's papers write it. If it has changed since a signing that the section shows,
  * both names stand there: «Иванова (ныне Петрова) Анна». */
 #include "documents/paper/job.h"
-#include "proto/words/collate.h"
+#include "proto/words/name_order.h"
 
 #include <stdlib.h>
 
@@ -96,14 +96,6 @@ void names_put_class(struct paper *paper)
     names_put(paper, NAMED(CLASS_ID, id, paper_school_class_name(paper, id)), NAME_WHOLE);
 }
 
-static int by_name(const void *left, const void *right)
-{
-    const Zhurnal__V1__PagePupil *a = *(Zhurnal__V1__PagePupil *const *)left;
-    const Zhurnal__V1__PagePupil *b = *(Zhurnal__V1__PagePupil *const *)right;
-    const int order = collate(a->name, b->name);
-    return order != 0 ? order : (a->person > b->person) - (a->person < b->person);
-}
-
 /* A row out of the alphabet would tell a hidden name's first letter, or that a name is hidden. */
 void names_place_hidden(const struct paper *paper, Zhurnal__V1__PagePupil **pupils, size_t count)
 {
@@ -118,6 +110,6 @@ void names_place_hidden(const struct paper *paper, Zhurnal__V1__PagePupil **pupi
         }
     }
     if (has_hidden) {
-        qsort((void *)pupils, count, sizeof *pupils, by_name);
+        name_order_sort_pupils(pupils, count);
     }
 }

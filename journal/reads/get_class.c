@@ -4,6 +4,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/results.h"
 #include "journal/reads/shared/signed_page.h"
+#include "proto/words/name_order.h"
 
 #include <inttypes.h>
 
@@ -87,7 +88,7 @@ static bool read_class(struct response *r)
             ok = SOURCE_ADD(r->source, r->reply, pages, page);
         }
     }
-    pages_sort_pupils(r->reply->pupils, r->reply->n_pupils);
+    name_order_sort_pupils(r->reply->pupils, r->reply->n_pupils);
     pages_sort(r->reply->pages, r->reply->n_pages);
     r->reply->results = r->results.at;
     r->reply->n_results = r->results.n_at;

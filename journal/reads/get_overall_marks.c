@@ -3,6 +3,7 @@
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
+#include "proto/words/name_order.h"
 
 struct response {
     struct source *source;
@@ -120,7 +121,7 @@ static bool add_pupils(struct response *r)
         ok = !is_there(r, ids.at[i], r->last_day) || add_pupil(r, ids.at[i]);
     }
     if (ok) {
-        pages_sort_pupils(r->reply->pupils, r->reply->n_pupils);
+        name_order_sort_pupils(r->reply->pupils, r->reply->n_pupils);
     }
     return ok;
 }

@@ -7,6 +7,7 @@
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/spans.h"
+#include "proto/words/name_order.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -114,7 +115,7 @@ static int read_people(struct response *r)
     if (!ok) {
         return reading_no_memory(r->reading);
     }
-    pages_sort_pupils(r->page->pupils, r->page->n_pupils);
+    name_order_sort_pupils(r->page->pupils, r->page->n_pupils);
     return STATUS_OK;
 }
 

@@ -8,7 +8,7 @@
 #include "journal/reads/proposals.h"
 #include "journal/reads/shared/excuses.h"
 #include "journal/rules/locks.h"
-#include "proto/words/collate.h"
+#include "proto/words/name_order.h"
 
 #include <stdlib.h>
 
@@ -201,14 +201,6 @@ static bool add_subject(struct response *r, uint64_t subject)
     return row->name != NULL;
 }
 
-static int by_name(const void *left, const void *right)
-{
-    const Zhurnal__V1__CardSubject *a = *(Zhurnal__V1__CardSubject *const *)left;
-    const Zhurnal__V1__CardSubject *b = *(Zhurnal__V1__CardSubject *const *)right;
-    int order = collate(a->name, b->name);
-    return order != 0 ? order : (a->subject > b->subject) - (a->subject < b->subject);
-}
-
 /* Without a period for the whole year, only the closing of the year counts. */
 static void find_first_signing(struct response *r)
 {
@@ -303,8 +295,8 @@ int reads_get_report_card(struct reading *reading, const void *request, void *re
         ok = add_subject(&r, r.subjects.at[i]->subject.subject);
     }
     find_first_signing(&r);
-    if (ok && r.reply->n_subjects > 1) {
-        qsort((void *)r.reply->subjects, r.reply->n_subjects, sizeof(void *), by_name);
+    if (ok) {
+        name_order_sort_subjects(r.reply->subjects, r.reply->n_subjects);
     }
     return ok && (!r.asked->for_next_school || add_earlier(&r)) ? STATUS_OK
                                                                 : reading_no_memory(reading);

@@ -644,21 +644,6 @@ Zhurnal__V1__PageSummary *pages_summary(
 
 /* ---- order ---- */
 
-static int by_name(const void *left, const void *right)
-{
-    const Zhurnal__V1__PagePupil *a = *(Zhurnal__V1__PagePupil *const *)left;
-    const Zhurnal__V1__PagePupil *b = *(Zhurnal__V1__PagePupil *const *)right;
-    int order = collate(a->name, b->name);
-    return order != 0 ? order : (a->person > b->person) - (a->person < b->person);
-}
-
-void pages_sort_pupils(Zhurnal__V1__PagePupil **pupils, size_t count)
-{
-    if (count > 1) {
-        qsort(pupils, count, sizeof *pupils, by_name);
-    }
-}
-
 static int by_subject(const void *left, const void *right)
 {
     const Zhurnal__V1__PageSummary *a = *(Zhurnal__V1__PageSummary *const *)left;

@@ -93,8 +93,7 @@ bool pages_teachers(struct source *source, const struct fact *opened, struct day
 /* Who was class teacher on one of the days. */
 bool pages_class_teachers(
     struct source *source, uint64_t class_id, struct day_span days, struct page_teachers *list);
-/* In the order of the Russian alphabet; pages by subject. */
-void pages_sort_pupils(Zhurnal__V1__PagePupil **pupils, size_t count);
+/* By subject, in the order of the Russian alphabet. */
 void pages_sort(Zhurnal__V1__PageSummary **pages, size_t count);
 
 /* With the teachers of those days. NULL: no memory. */
