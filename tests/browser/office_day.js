@@ -86,6 +86,19 @@ async function answersTheTelephone() {
 	assert.equal((await readsOf(`person/${TIMUR}`)).filter(name => name === 'GetPerson').length, 2);
 }
 
+async function showsARenamedSubjectOnce() {
+	async function rename(from, to) {
+		const {facts} = (await school.ask(deputy, 'GetSchool', {})).body,
+			{ref, event} = facts.find(fact => fact.event.subjectDefined?.name === from);
+		await record(deputy, 'DEPUTY', {day: event.day, replaces: ref, subjectDefined: {...event.subjectDefined, name: to}});
+	}
+	await rename('Математика', 'Алгебра и геометрия');
+	await school.go(deputy, `person/${TIMUR}`);
+	const names = await texts(deputy, '.by-subject .unfold');
+	await rename('Алгебра и геометрия', 'Математика');
+	assert.deepEqual(names.filter(name => /^Математика$|и геометрия/.test(name)), ['Алгебра и геометрия']);
+}
+
 async function recordsAReason() {
 	const leader = await school.visit('leader', PHONE),
 		secretary = await school.visit('secretary');
@@ -392,6 +405,7 @@ async function movesNine() {
 	school = await open(process.argv[2]);
 	const tests = [
 		["from any screen a pupil's marks and his mother's number take three actions, by the help", answersTheTelephone],
+		["a pupil's page shows a subject once that was renamed while the tab was open", showsARenamedSubjectOnce],
 		['the class teacher is asked for a reason, the deputy records it, and the secretary sees no marks', recordsAReason],
 		['pages are signed and reopened in one table, which is one read', signsAndReopens],
 		['the programme has the hours of each page, also on paper', showsTheProgramme],

@@ -6,7 +6,7 @@ import {dayText, today} from '../lib/dates.js';
 import {letter} from '../lib/letter.js';
 import {marksMinimum} from '../lib/limits.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
-import {me, periodsOf, periodTabs} from '../lib/me.js';
+import {me, periodsOf, periodTabs, refresh} from '../lib/me.js';
 import {skipsMark} from '../lib/mean.js';
 import {byText, h, heads, hundredths, initials, join, region} from '../lib/ui.js';
 
@@ -16,9 +16,20 @@ import {byText, h, heads, hundredths, initials, join, region} from '../lib/ui.js
  * @typedef {Awaited<ReturnType<typeof readMarks>>} Marks
  */
 
+/**
+ * A diary has only the names of subjects. One that this tab does not know was added or renamed after the tab had read the school.
+ * @type {typeof readPeriod}
+ */
+async function readWithKnownSubjects(pupil, day) {
+	const found = await readPeriod(pupil, day);
+	if (found.subjects.every(subject => subject.id)) return found;
+	await refresh();
+	return readPeriod(pupil, day);
+}
+
 /** @param {import('../diary/period.js').Pupil} pupil @param {string} day as in an address */
 export async function readMarks(pupil, day) {
-	const found = await readPeriod(pupil, day),
+	const found = await readWithKnownSubjects(pupil, day),
 		{period, grade, isYear} = found,
 		terms = periodsOf(grade),
 		earlier = isYear ? terms : terms.filter(p => p.lastDay < (period?.firstDay || 0)).slice(-1),
