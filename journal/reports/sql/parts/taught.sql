@@ -16,7 +16,7 @@ other_kind AS MATERIALIZED (SELECT page, subject_kind FROM optional_page WHERE s
 -- together with nothing, unless all classes that its pupils had then were formed in its shift. Without such a lesson, no
 -- shift is looked for.
 old_lesson AS MATERIALIZED (
-    SELECT 1 FROM lesson_by l JOIN entry e ON e.entry = l.place >> 10 WHERE e.level < level_of_families() LIMIT 1),
+    SELECT 1 FROM lesson_by l WHERE (SELECT level FROM entry WHERE entry = l.place >> 10) < level_of_families() LIMIT 1),
 old_shift AS MATERIALIZED (
     SELECT DISTINCT m.pupil, c.year, max(c.shift, 1) AS shift
     FROM (SELECT id, pupil, class_id FROM pupil_enrolled UNION ALL SELECT id, pupil, to_class FROM pupil_moved) m
