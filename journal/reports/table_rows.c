@@ -233,7 +233,7 @@ static void sql_is_sampled(sqlite3_context *context, int count, sqlite3_value **
 
 static int begin_sample(sqlite3 *db)
 {
-    static const char empty_sets[] = "CREATE TEMP TABLE found (id, gone, lesson, work, is_act);"
+    static const char empty_sets[] = "CREATE TEMP TABLE found (id, kind, gone, lesson, work, is_act);"
                                      "CREATE TEMP TABLE needed (id INTEGER PRIMARY KEY);"
                                      "CREATE TEMP TABLE needed_entry (entry INTEGER PRIMARY KEY);";
     const int result = sqlite3_create_function(

@@ -7,13 +7,15 @@ SELECT id AS since, lead(id, 1, 1 << 62) OVER w AS until, max(last_day) OVER w A
     -- include: signed_periods
 ) WINDOW w AS (ORDER BY id);
 
--- What was corrected or voided, the corrections, and what was recorded after the signing.
+-- What was corrected or voided, the corrections, and what was recorded after the signing. A correction has the
+-- kind of what it corrects.
 INSERT INTO found
-SELECT id, gone, lesson, work, false FROM result_event WHERE gone > 0;
+SELECT id, kind, gone, lesson, work, false FROM result_event WHERE gone > 0;
 INSERT INTO found
-SELECT e.id, e.gone, e.lesson, e.work, true FROM (SELECT gone FROM found) f CROSS JOIN result_event e ON e.id = f.gone;
+SELECT e.id, e.kind, e.gone, e.lesson, e.work, true
+FROM (SELECT kind, gone FROM found) f CROSS JOIN result_event e ON e.kind = f.kind AND e.id = f.gone;
 INSERT INTO found
-SELECT id, gone, lesson, work, true FROM signed CROSS JOIN result_event ON id > since AND id <= until WHERE day <= last_day;
+SELECT id, kind, gone, lesson, work, true FROM signed CROSS JOIN result_event ON id > since AND id <= until WHERE day <= last_day;
 
 INSERT OR IGNORE INTO needed
 SELECT gone FROM found WHERE gone > 0
