@@ -233,14 +233,14 @@ static void run_reports(struct random_school *s)
     }
 }
 
-static void no_call_fails_in_a_school_with_huge_texts(void **state)
+/* Returns how many calls have shortened a text, in this school or an earlier one. */
+static unsigned read_school(uint64_t seed)
 {
     enum { ANSWERS = 3, REQUESTS_MAX = 60 };
     static struct random_school s;
     unsigned with_shortened = 0;
-    (void)state;
-    ledger_rewrite = make_some_huge;
-    random_school_open(&s, from_environment("ZHURNAL_SEED", 5));
+    memset(answers, 0, sizeof answers);
+    random_school_open(&s, seed);
     for (unsigned i = 0; i < s.count; i++) { /* Later events are made from these. */
         const ProtobufCMessage *event = &s.accepted[i].event->base;
         struct bytes encoded;
@@ -256,11 +256,21 @@ static void no_call_fails_in_a_school_with_huge_texts(void **state)
         }
         with_shortened += shortened[k] > 0;
     }
-    /* Otherwise the school shows too little. A new field changes what a seed gives: take another.
-     */
-    assert_in_range(with_shortened, READ_CALLS / 3, READ_CALLS);
     run_reports(&s);
     random_school_close(&s);
+    return with_shortened;
+}
+
+/* A new field changes what a seed gives. So more schools follow while they show too little. */
+static void no_call_fails_in_a_school_with_huge_texts(void **state)
+{
+    enum { SCHOOLS_MAX = 10 };
+    const uint64_t first = from_environment("ZHURNAL_SEED", 5);
+    (void)state;
+    ledger_rewrite = make_some_huge;
+    for (uint64_t seed = first; read_school(seed) < READ_CALLS / 3; seed++) {
+        assert_true(seed < first + SCHOOLS_MAX);
+    }
 }
 
 static int set_up(void **state)

@@ -32,6 +32,7 @@ struct signature {
     uint64_t index;     /* Of the last signing; 0: there was none. */
     uint64_t then, now; /* Hashes of what it says. */
     bool was_unlocked;
+    bool was_checked; /* A WrittenWorkChecked may state the day that the page already shows. */
     Zhurnal__V1__PeriodDefined period; /* As it was then, like the next one. */
     struct day_span year;
 };
@@ -214,6 +215,7 @@ static void note_signing(uint64_t page, uint64_t period, uint64_t index)
     if (page - PAGE < PAGES && period - QUARTER < PERIODS) {
         struct signature *one = &signatures[page - PAGE][period - QUARTER];
         one->index = index;
+        one->was_checked = false;
         one->period = periods[period - QUARTER];
         one->year = school_year;
         one->then = one->now = hash_page(page, &one->period, one->year, 0);
@@ -245,6 +247,10 @@ static void note_event(const Zhurnal__V1__Event *event, uint64_t index)
         note_signing(event->page_signed_off->page, event->page_signed_off->period, index);
     } else if (kind == KIND(YEAR_CLOSED) && event->year_closed->year == YEAR) {
         note_closing(index);
+    } else if (kind == KIND(WRITTEN_WORK_CHECKED)) {
+        for (unsigned i = 0; i < PAGES * PERIODS; i++) {
+            signatures[i / PERIODS][i % PERIODS].was_checked = true;
+        }
     } else if (kind == KIND(UNLOCK_GRANTED) && event->unlock_granted->page - PAGE < PAGES) {
         for (unsigned k = 0; k < PERIODS; k++) {
             signatures[event->unlock_granted->page - PAGE][k].was_unlocked = true;
@@ -273,7 +279,9 @@ static void check_shown(unsigned i, const char *kind)
         if (one->index == 0 || !is_followed(&periods[k]) || (lock == NULL && one->was_unlocked)) {
             continue;
         }
-        if (lock == NULL || lock->index != one->index || lock->changed != (one->now != one->then)) {
+        const bool differs = one->now != one->then;
+        if (lock == NULL || lock->index != one->index ||
+            (lock->changed != differs && (differs || !one->was_checked))) {
             fail_msg("after %s at index %" PRIu64 ", page %u %s in period %u, and GetControl does "
                      "not say so",
                 kind, s.f->ledger.last, PAGE + i,
