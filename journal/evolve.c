@@ -8,6 +8,7 @@
 #include "journal/facts/entries.h"
 #include "journal/facts/homework.h"
 #include "journal/facts/people.h"
+#include "journal/facts/questions.h"
 #include "journal/files/file_rows.h"
 #include "journal/rules/judge.h"
 #include "journal/rules/loads.h"
@@ -90,6 +91,9 @@ static void write_other_rows(struct evolution *e)
         const Zhurnal__V1__Event *event = draft->events[i];
         if (event->kind_case == KIND(HOMEWORK_SET) && event->homework_set->n_pupils > 0) {
             homework_put_pupils(e->facts, e->index, e->offsets[i], event->homework_set);
+        }
+        if (event->kind_case == KIND(MESSAGE_SENT) && event->message_sent->n_choices > 0) {
+            questions_put_places(e->facts, e->index, (uint32_t)i + 1, event->message_sent);
         }
         const struct file_event noted = {.event = event,
             .index = e->index,

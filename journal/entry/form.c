@@ -278,7 +278,9 @@ static bool is_from_actor(const ProtobufCFieldDescriptor *field)
 {
     const ProtobufCMessageDescriptor *sent = &zhurnal__v1__message_sent__descriptor;
     const ProtobufCMessageDescriptor *asked = &zhurnal__v1__data_requested__descriptor;
+    const ProtobufCMessageDescriptor *choice = &zhurnal__v1__choice__descriptor;
     return strstr(field->name, "reason_part") != NULL ||
+        field == protobuf_c_message_descriptor_get_field_by_name(choice, "text_part") ||
         field == protobuf_c_message_descriptor_get_field_by_name(asked, "text_part") ||
         field == protobuf_c_message_descriptor_get_field_by_name(sent, "text_part");
 }

@@ -1,17 +1,21 @@
-/* Messages: who may send, answer and withdraw them. facts/messages.h says who reads them. */
+/* Messages: who may send, answer and withdraw them. facts/messages.h says who reads them, and
+ * facts/questions.h which answers to a question hold. */
 #include "journal/facts/messages.h"
 
+#include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/facts/questions.h"
+#include "journal/rules/deadlines.h"
 #include "journal/rules/judge.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-enum { RECIPIENTS_MAX = 1000 };
+enum { RECIPIENTS_MAX = 1000, QUESTION_DAYS_MAX = 366 };
 enum { REMINDER_PAUSE_MS = 24 * 60 * 60 * 1000 }; /* A reminder may cost an SMS for each family. */
 
 static uint64_t actor(const struct judgement *j)
@@ -331,6 +335,19 @@ static bool check_answer(struct judgement *j)
             judge_refuse(j, RULE_NO_RECIPIENT));
 }
 
+static bool is_good_question(const struct judgement *j, const Zhurnal__V1__MessageSent *sent)
+{
+    bool has_texts = sent->n_choices > 0 && sent->n_choices <= QUESTIONS_CHOICES_MAX;
+    for (size_t i = 0; i < sent->n_choices; i++) {
+        has_texts = has_texts && sent->choices[i]->text_part != 0;
+    }
+    const bool is_for_families = (sent->class_id != 0) != (sent->n_pupils > 0) &&
+        sent->n_pupils <= QUESTIONS_PUPILS_MAX && sent->n_guardians + sent->n_staff == 0;
+    return has_texts && is_for_families && civil_day_exists(sent->answer_by_day) &&
+        sent->answer_by_day >= j->today &&
+        civil_day_number(sent->answer_by_day) - civil_day_number(j->today) <= QUESTION_DAYS_MAX;
+}
+
 static bool rule_message_sent(struct judgement *j)
 {
     const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
@@ -340,6 +357,9 @@ static bool rule_message_sent(struct judgement *j)
     size_t named = sent->n_pupils + sent->n_guardians + sent->n_staff + (sent->class_id != 0);
     if (sent->text_part == 0) {
         return judge_refuse(j, RULE_VALUE_MISSING);
+    }
+    if ((sent->n_choices > 0 || sent->answer_by_day != 0) && !is_good_question(j, sent)) {
+        return judge_refuse(j, RULE_BAD_QUESTION);
     }
     if (messages_is_of_staff((uint32_t)role) && has_left_work(j)) {
         return judge_refuse_about(j, RULE_ROLE_NOT_HELD, actor(j));
@@ -431,6 +451,8 @@ static void derive_message_sent(struct derivation *d)
     d->fact.message.about = e->about != 0 ? e->about : implied_child(d);
     d->fact.message.author_role = derive_byte(d->target.role);
     d->fact.message.is_for_families = e->class_id != 0 || e->n_pupils > 0;
+    d->fact.message.choices = derive_byte((uint32_t)e->n_choices);
+    d->fact.message.answer_by_day = e->answer_by_day;
     add_persons(d, &d->fact.author, 1, d->fact.message.author_role);
     add_persons(d, &d->target.author, d->target.author != d->fact.author, answered_role);
     add_families(d, e);
@@ -479,13 +501,18 @@ static const Zhurnal__V1__EventRef *read_message(const Zhurnal__V1__Event *event
     return event->message_read->ref;
 }
 
-static void derive_act(struct derivation *d)
+static void name_message(struct derivation *d)
 {
-    d->fact.message.of = d->fact.author;
     d->fact.message.message_author = d->target.author;
     d->fact.message.message = d->target.index;
     d->fact.message.message_event = (uint16_t)d->target.event;
     d->fact.message.message_day = d->target.fact != NULL ? d->target.fact->day : 0;
+}
+
+static void derive_act(struct derivation *d)
+{
+    name_message(d);
+    d->fact.message.of = d->fact.author;
     derive_add(d);
 }
 
@@ -567,6 +594,9 @@ static bool rule_reminder_sent(struct judgement *j)
     if (!j->named->message.is_for_families) {
         return judge_refuse(j, RULE_NO_RECIPIENT);
     }
+    if (j->named->message.choices > 0 && j->today > j->named->message.answer_by_day) {
+        return judge_refuse(j, RULE_QUESTION_CLOSED);
+    }
     const struct fact *last = messages_reminder(j->facts, j->named);
     return last == NULL || j->entry->recorded_at_ms - last->recorded_at_ms >= REMINDER_PAUSE_MS ||
         judge_refuse(j, RULE_REMINDED_ALREADY);
@@ -587,11 +617,110 @@ const struct event_row event_reminder_sent = {
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "ListMessages",
     .needs = "the message",
-    .meaning = "the author reminds (напоминание) the families that have not read the message",
+    .meaning = "the author reminds (напоминание) the families that have not read the message, or "
+               "have not answered its question",
     .russian = "Напоминание о сообщении",
     .rule = rule_reminder_sent,
     .refers_to = reminded_message,
     .derive = derive_act,
     .stored_in = rows_of_act,
     .scope = scope_of_message,
+};
+
+/* ---- the answer to a question ---- */
+
+static bool check_guardian(struct judgement *j, const struct question *q, uint64_t pupil)
+{
+    if (!questions_has_guardian(q, actor(j), pupil, j->today)) {
+        return judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+    }
+    /* This comes first, because the later refusals would tell of another class's message. */
+    if (!questions_asks(q, pupil)) {
+        return judge_refuse_about(j, RULE_PUPIL_NOT_ASKED, pupil);
+    }
+    if (messages_withdrawal(j->facts, j->named) != NULL) {
+        return judge_refuse(j, RULE_MESSAGE_WITHDRAWN);
+    }
+    if (q->is_late) {
+        return judge_refuse(j, RULE_QUESTION_CLOSED);
+    }
+    return !questions_has_too_many_answers(q, actor(j), pupil) ||
+        judge_refuse(j, RULE_TOO_MANY_ANSWERS);
+}
+
+static bool check_author(struct judgement *j, const struct question *q, uint64_t pupil)
+{
+    return check_own_message(j) &&
+        (questions_asks(q, pupil) || judge_refuse_about(j, RULE_PUPIL_NOT_ASKED, pupil));
+}
+
+static bool rule_choice_made(struct judgement *j)
+{
+    const Zhurnal__V1__ChoiceMade *e = j->event->choice_made;
+    /* The places of a question are stored only at the end of its entry. */
+    if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT) || j->named->index == j->index) {
+        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+    }
+    const struct question q = questions_open(j->facts, j->named, j->today);
+    const bool is_guardian = (int)j->entry->draft->actor->role == ROLE(GUARDIAN);
+    if (!(is_guardian ? check_guardian(j, &q, e->pupil) : check_author(j, &q, e->pupil))) {
+        return false;
+    }
+    if (e->choice > j->named->message.choices) {
+        return judge_refuse(j, RULE_NO_SUCH_CHOICE);
+    }
+    return e->choice == 0 || q.places[e->choice - 1] == 0 ||
+        questions_places_left(&q, e->choice) > 0 ||
+        questions_choice_of(&q, e->pupil) == e->choice || judge_refuse(j, RULE_CHOICE_FULL);
+}
+
+static const Zhurnal__V1__EventRef *answered_question(const Zhurnal__V1__Event *event)
+{
+    return event->choice_made->ref;
+}
+
+static void derive_choice_made(struct derivation *d)
+{
+    const Zhurnal__V1__ChoiceMade *e = d->event->choice_made;
+    name_message(d);
+    d->fact.message.of = e->pupil;
+    d->fact.message.choice = derive_byte(e->choice);
+    d->fact.message.author_role = derive_byte(d->target.role);
+    if (d->target.fact != NULL && d->target.fact->kind == KIND(MESSAGE_SENT)) {
+        const struct question q = questions_open(
+            d->facts, d->target.fact, deadlines_day_at(d->facts, d->fact.recorded_at_ms));
+        d->fact.message.ends_answer =
+            questions_answer_to_end(&q, merges_kept(d->facts, e->pupil), e->choice);
+    }
+    derive_add(d);
+}
+
+static void rows_of_choice(struct fact_rows *rows, const struct fact *fact)
+{
+    fact_rows_add(rows, ROW_ANSWERS, fact->message.message, fact->message.message_event);
+}
+
+static struct event_scope scope_of_choice(const struct fact *fact)
+{
+    return (struct event_scope){.person = fact->message.of, .is_message = true};
+}
+
+const struct event_row event_choice_made = {
+    .kind = KIND(CHOICE_MADE),
+    .level = LEVEL_OF_FAMILIES,
+    .by = BY_STAFF | BY_GUARDIAN,
+    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
+    .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
+    .texts = TEXTS_OF_PERSON,
+    .after_signing = SIGNED_HARMLESS,
+    .shown_by = "ListMessages",
+    .needs = "a message with choices",
+    .meaning = "a guardian answers a question (ответ на вопрос) for a child, or its author records "
+               "the family's answer; the last one holds",
+    .russian = "Ответ на вопрос",
+    .rule = rule_choice_made,
+    .refers_to = answered_question,
+    .derive = derive_choice_made,
+    .stored_in = rows_of_choice,
+    .scope = scope_of_choice,
 };

@@ -20,7 +20,7 @@
 #include <string.h>
 
 /* What a row is about: its ids are in brackets. A new kind goes at the end, and may need a place in
- * fact_row_has_two_ids() or fact_row_is_single(). */
+ * fact_row_has_two_ids(), fact_row_is_single() or merges_concern(). */
 enum fact_row_kind {
     ROW_SCHOOL = 1,   /* (): registration, UTC offsets, policies, dismissals, extended limits. */
     ROW_YEARS = 2,    /* (): school years and their periods. */
@@ -70,8 +70,10 @@ enum fact_row_kind {
     ROW_PLANNED = 44,      /* (page): its planned works. */
     ROW_MESSAGE_ACTS = 45, /* (index of an entry): withdrawals and reminders of its messages. */
     ROW_HALF_YEARS = 46,   /* (year): which subjects are marked by half-years. */
-    /* (): the newest DaysProgress. (changed day, through_index): the newest FamiliesUnreached. */
-    ROW_DAYS_TOLD = 47,
+    ROW_DAYS_TOLD = 47,    /* (): the newest DaysProgress. */
+    ROW_ANSWERS = 48, /* (index of an entry, number of its event): the answers to that question. */
+    ROW_PLACES = 49,  /* It holds no facts: see questions.h. */
+    ROW_UNREACHED = 50, /* (day, through_index): FamiliesUnreached. The newest one holds. */
     ROW_KINDS,
 };
 
@@ -306,17 +308,29 @@ struct fact {
             uint32_t revision;
         } closing;
         /* MessageSent, one for each that it is for, and one for its author; MessageRead;
-         * MessageWithdrawn; ReminderSent; DiaryAcknowledged. */
+         * MessageWithdrawn; ReminderSent; DiaryAcknowledged; ChoiceMade, with the pupil in `of`. */
         struct {
             uint64_t of;            /* The class or person in whose row it stands. */
             uint64_t message;       /* The message that it refers to: its index */
             uint16_t message_event; /* and its event. */
-            bool is_of_work;  /* `of` has written or got the message as a member of the staff. */
-            uint8_t audience; /* Who reads it through `of`: see messages.h. */
-            uint8_t role, author_role; /* The zhurnal.v1.Role of `of`, or 0; and of the author. */
-            bool is_for_families;      /* The message names a class or pupils. */
-            /* Of a reading, a withdrawal or a reminder: when and by whom its message was sent. */
-            uint32_t message_day;
+            union {
+                struct {
+                    uint8_t audience; /* Who reads it through `of`: see messages.h. */
+                    uint8_t role;     /* The zhurnal.v1.Role of `of`, or 0. */
+                };
+                uint16_t ends_answer; /* Of a ChoiceMade: see questions_answer_to_end(). */
+            };
+            uint8_t author_role;
+            bool is_of_work; /* `of` has written or got the message as a member of the staff. */
+            bool is_for_families; /* The message names a class or pupils. */
+            union {
+                uint8_t choices; /* Of a MessageSent: how many it has. 0: it is no question. */
+                uint8_t choice;  /* Of a ChoiceMade. */
+            };
+            union {
+                uint32_t answer_by_day; /* Of a MessageSent. */
+                uint32_t message_day;   /* Of the others: when and by whom the message was sent. */
+            };
             union {
                 uint64_t message_author;
                 /* Of a MessageSent: its child (conversations.h), or 0. Read it by merges_kept(). A
@@ -474,7 +488,7 @@ static inline bool fact_row_has_two_ids(enum fact_row_kind kind)
     return kind == ROW_DAYS || kind == ROW_FINALS || kind == ROW_MESSAGES || kind == ROW_LOGIN ||
         kind == ROW_ENDED_SESSIONS || kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT ||
         kind == ROW_CALENDAR_ADDRESS || kind == ROW_BLOCKS || kind == ROW_DRAWS ||
-        kind == ROW_SESSIONS || kind == ROW_DAYS_TOLD;
+        kind == ROW_SESSIONS || kind == ROW_ANSWERS || kind == ROW_UNREACHED;
 }
 
 /* Adds a row that has ids. It adds nothing if a is 0, or if the row is listed already: a teacher

@@ -266,6 +266,7 @@ struct fact_list merges_show(
     case ROW_DAYS:
     case ROW_LESSON:
     case ROW_NAMED_BY:
+    case ROW_ANSWERS:
         return is_touched(facts, stored) ? show_renamed(facts, stored) : stored;
     default:
         return show_person(facts, row, stored);

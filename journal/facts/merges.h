@@ -66,7 +66,7 @@ static inline bool merges_concern(struct facts *facts, enum fact_row_kind kind)
     const uint64_t kinds = 1U << ROW_CLASS | 1U << ROW_GROUP | 1U << ROW_PAGE | 1U << ROW_PAGES_OF |
         1U << ROW_PERSON | 1U << ROW_PUPIL | 1U << ROW_DAYS | 1U << ROW_LESSON | 1U << ROW_FINALS |
         1U << ROW_MESSAGES | 1U << ROW_NAMED_BY | 1U << ROW_ACCOUNT | 1U << ROW_SUBSCRIPTION |
-        1U << ROW_PRINTOUT;
+        1U << ROW_PRINTOUT | UINT64_C(1) << ROW_ANSWERS;
     static_assert(ROW_KINDS <= 64, "each kind has a bit");
     return (kinds >> kind & 1) != 0 && merges_exist(facts);
 }

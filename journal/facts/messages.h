@@ -69,7 +69,8 @@ bool messages_each_row(const struct message_reader *reader, messages_row_cb each
 /* Its MessageWithdrawn, and its newest ReminderSent. NULL: there is none. */
 const struct fact *messages_withdrawal(struct facts *facts, const struct fact *sent);
 const struct fact *messages_reminder(struct facts *facts, const struct fact *sent);
-/* The message that one of those two, or a MessageRead, refers to. NULL: the transaction has failed.
+/* The message that one of those two, a MessageRead or a ChoiceMade refers to. NULL: the transaction
+ * has failed.
  */
 const struct fact *messages_of_act(struct facts *facts, const struct fact *act);
 

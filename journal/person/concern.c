@@ -119,7 +119,8 @@ bool concern_has_element(
     struct named named = {0};
     count_named(whom, said, element, &named);
     const bool is_of_own_page = whom_lists(&whom->own_pages, values_named(element, "page"));
-    return named.his > 0 || is_of_own_page ||
+    const bool is_for_all = element->descriptor == &zhurnal__v1__choice__descriptor;
+    return named.his > 0 || is_of_own_page || is_for_all ||
         (named.others == 0 &&
             (!named.has_parts || named.has_text || whom_is_person(whom, said->author)));
 }

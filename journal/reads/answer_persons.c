@@ -101,9 +101,11 @@ static bool add_pupil(void *arg, struct answer_value value)
 {
     const struct asker *asker = arg;
     if (value.message != NULL) {
-        const uint64_t class_id = value.message->descriptor == &zhurnal__v1__receipts__descriptor
-            ? values_named(value.parent, "class_id")
-            : 0;
+        /* The author's lists of a class get one line, and not one for each pupil. */
+        const bool is_of_author = value.message->descriptor == &zhurnal__v1__receipts__descriptor ||
+            (value.message->descriptor == &zhurnal__v1__question__descriptor &&
+                values_message(value.parent, "receipts") != NULL);
+        const uint64_t class_id = is_of_author ? values_named(value.parent, "class_id") : 0;
         object_list_add_id(asker->objects, READ_OBJECT_CLASS, class_id);
         return class_id == 0;
     }

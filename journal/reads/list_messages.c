@@ -4,6 +4,7 @@
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/message_persons.h"
+#include "journal/reads/message_question.h"
 #include "journal/reads/message_readers.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/rules/event_table.h"
@@ -13,7 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { LIMIT_USUAL = 50, LIMIT_MAX = 500, TOKEN_SIZE = 32 };
+enum { LIMIT_USUAL = 50, LIMIT_MAX = 500, OPEN_QUESTIONS_MAX = 20, TOKEN_SIZE = 32 };
 
 /* ---- which ---- */
 
@@ -114,7 +115,9 @@ static void put_state(
     } else if (is_own && source_level(&reading->source) >= LEVEL_OF_SIGNATURES) {
         message->withdraw_until_ms = fact->recorded_at_ms + MESSAGES_WITHDRAW_MS;
     }
-    if (reminder != NULL && (is_own || (is_guardian && message->read_at_ms == 0))) {
+    if (reminder != NULL &&
+        (is_own || (is_guardian && message->read_at_ms == 0) ||
+            message_question_is_open(reading, fact))) {
         message->reminded_at_ms = reminder->recorded_at_ms;
     }
     message->looks_on = ways != 0 && (ways & (WAY_IN_PERSON | WAY_AS_GUARDIAN)) == 0 &&
@@ -162,6 +165,7 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
             (!with_persons ||
                 (message_readers_put(reading, fact, message) &&
                     message_persons_put(reading, fact, ways, message))) &&
+            message_question_put(reading, fact, sent, message) &&
             (!is_read_as_author || put_staff_names(source, sent, message))
         ? message
         : NULL;
@@ -214,6 +218,39 @@ static void put_in_order(struct message_list *list, bool unread_only)
     list->n_at = count;
 }
 
+static int by_last_day(const void *left, const void *right)
+{
+    const uint32_t a = (*(const struct fact *const *)left)->message.answer_by_day;
+    const uint32_t b = (*(const struct fact *const *)right)->message.answer_by_day;
+    return a != b ? (a > b) - (a < b) : by_time(left, right);
+}
+
+/* A message may be in the list several times, once for each child. */
+static bool put_open_questions(struct reading *reading, const struct message_list *list,
+    Zhurnal__V1__ListMessagesResponse *out)
+{
+    struct message_list open = {0};
+    bool ok = true;
+    for (size_t i = 0; ok && i < list->n_at; i++) {
+        ok = !message_question_is_open(reading, list->at[i]) ||
+            SOURCE_ADD(list->source, &open, at, list->at[i]);
+    }
+    if (ok && open.n_at > 1) {
+        qsort(open.at, open.n_at, sizeof *open.at, by_last_day);
+    }
+    for (size_t i = 0; ok && i < open.n_at && out->n_open_questions < OPEN_QUESTIONS_MAX; i++) {
+        if (i > 0 && by_time(&open.at[i - 1], &open.at[i]) == 0) {
+            continue;
+        }
+        Zhurnal__V1__Message *message = read_message(reading, list, open.at[i], false);
+        if (message != NULL && !reading_has_room(reading, &message->base)) {
+            break;
+        }
+        ok = SOURCE_ADD(list->source, out, open_questions, message);
+    }
+    return ok;
+}
+
 int reads_list_messages(struct reading *reading, const void *request, void *reply)
 {
     const Zhurnal__V1__ListMessagesRequest *asked = request;
@@ -223,7 +260,9 @@ int reads_list_messages(struct reading *reading, const void *request, void *repl
         return error_set(reading->err, STATUS_INVALID,
             "messages are listed for one person: name him in actor.person");
     }
-    if (!messages_each_row(&list.actor, add_row, &list)) {
+    if (!messages_each_row(&list.actor, add_row, &list) ||
+        (asked->unread_only && asked->token[0] == '\0' &&
+            !put_open_questions(reading, &list, out))) {
         return reading_no_memory(reading);
     }
     put_in_order(&list, asked->unread_only);

@@ -73,6 +73,7 @@ static Zhurnal__V1__NoticeTopic topic_of(const struct fact *fact)
     case KIND(SUBSTITUTION_SET):
         return TOPIC(SUBSTITUTION);
     case KIND(REMINDER_SENT):
+    case KIND(CHOICE_MADE):
     case KIND(MESSAGE_SENT):
     case KIND(COMMENT_ADDED):
         return TOPIC(MESSAGE);
@@ -276,6 +277,7 @@ static bool put_fact(struct response *r, const struct fact *fact)
     r->draft.recorded_at_ms = r->draft.taken_back ? 0 : fact->recorded_at_ms;
     r->draft.is_comment = fact->kind == KIND(COMMENT_ADDED);
     r->draft.is_reminder = fact->kind == KIND(REMINDER_SENT);
+    r->draft.is_new_answer = fact->kind == KIND(CHOICE_MADE);
     r->page = page_of(fact);
     r->draft.subject_name = source_subject_name(r->source, subject_of(r, r->page));
     switch (fact->kind) {
@@ -630,6 +632,7 @@ static bool add_concerned(struct response *r, const struct fact *fact)
     switch (fact->kind) {
     case KIND(MESSAGE_SENT):
     case KIND(REMINDER_SENT):
+    case KIND(CHOICE_MADE):
         return addressees_each(r->reading, fact, add_reader, r);
     case KIND(SUBSTITUTION_SET):
         return dismissals_is_gone(

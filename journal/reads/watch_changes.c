@@ -4,6 +4,7 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/facts/questions.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/event_scope.h"
@@ -111,6 +112,25 @@ static bool concerns_pupil(const struct read_rights *access, uint64_t pupil)
     return found;
 }
 
+/* Other families learn of an answer only if the question has places, which they see. */
+static bool concerns_answer(
+    const struct message_reader *actor, const struct read_rights *access, const struct fact *answer)
+{
+    const struct fact *sent = messages_of_act(actor->facts, answer);
+    if (sent == NULL || messages_ways(actor, sent) == 0) {
+        return false;
+    }
+    const struct question q = questions_open(actor->facts, sent, actor->today);
+    bool concerns = sent->author == actor->person;
+    for (size_t i = 0; i < sent->message.choices; i++) {
+        concerns = concerns || q.places[i] != 0;
+    }
+    for (size_t i = 0; i < access->count; i++) {
+        concerns = concerns || access->grants[i]->pupil == answer->message.of;
+    }
+    return concerns;
+}
+
 /* A message is a change for those who read it. That it was read is one for its author. */
 static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t pupil)
 {
@@ -127,6 +147,8 @@ static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t
     case KIND(REMINDER_SENT):
         fact = messages_of_act(actor.facts, fact);
         return fact != NULL && messages_ways(&actor, fact) != 0;
+    case KIND(CHOICE_MADE):
+        return concerns_answer(&actor, &r->reading->access, fact);
     default:
         return pupil != 0 && concerns_pupil(&r->reading->access, pupil);
     }

@@ -305,6 +305,8 @@ const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_
 {
     if (notice->is_reminder) {
         snprintf(out, NOTICE_TEXT_SIZE, NOTICE_REMINDER);
+    } else if (notice->is_new_answer) {
+        snprintf(out, NOTICE_TEXT_SIZE, "Записан новый ответ вашей семьи. Он в дневнике.");
     } else if (notice_is_letter(notice)) {
         snprintf(out, NOTICE_TEXT_SIZE, "%s",
             notice->is_for_staff ? "Вам сообщение. Прочитайте его в журнале."

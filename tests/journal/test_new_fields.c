@@ -57,7 +57,7 @@ static void set_field(struct school_draft *draft, ProtobufCMessage *message, uin
     } else if (field_value_size(field->type) == sizeof(uint64_t)) {
         *(uint64_t *)place = ANNA;
     } else {
-        *(uint32_t *)place = 1;
+        *(uint32_t *)place = strstr(field->name, "_day") != NULL ? MONDAY : 1;
     }
 }
 

@@ -155,13 +155,20 @@ static void write_home(struct example_school *s)
     s->excuse = record(s->f);
 }
 
-/* What MessageWithdrawn and ReminderSent name. Those who may not write name a refused entry. */
-static void write_in_each_role(struct example_school *s)
+/* What MessageWithdrawn, ReminderSent and ChoiceMade name. Those who may not write name a refused
+ * entry. */
+static void write_in_each_role(struct example_school *s, bool asks)
 {
+    Zhurnal__V1__Choice choice = ZHURNAL__V1__CHOICE__INIT;
+    Zhurnal__V1__Choice *choices[] = {&choice};
+    choice.text_part = choice.places = 1;
     for (size_t column = 0; column < EXAMPLE_AUTHORS; column++) {
         Zhurnal__V1__MessageSent sent = ZHURNAL__V1__MESSAGE_SENT__INIT;
         Zhurnal__V1__Event event = ZHURNAL__V1__EVENT__INIT;
         sent.text_part = 1;
+        sent.choices = choices;
+        sent.n_choices = asks;
+        sent.answer_by_day = asks ? MONDAY + 7 : 0;
         event.kind_case = KIND(MESSAGE_SENT);
         event.message_sent = &sent;
         (void)examples_draft(s, &event, column, example_authors[column].person);
@@ -296,8 +303,9 @@ void examples_open_school_at(struct example_school *s, int kind, uint32_t level)
     control(s);
     write_home(s);
     serve_home(s, kind);
-    if (kind == KIND(MESSAGE_WITHDRAWN) || kind == KIND(REMINDER_SENT)) {
-        write_in_each_role(s);
+    if (kind == KIND(MESSAGE_WITHDRAWN) || kind == KIND(REMINDER_SENT) ||
+        kind == KIND(CHOICE_MADE)) {
+        write_in_each_role(s, kind == KIND(CHOICE_MADE));
     }
     if (kind == KIND(FILE_DELETED)) {
         store_file(s->f);
@@ -358,6 +366,9 @@ static void complete(struct example_school *s, struct school_draft *draft, size_
         break;
     case KIND(REMINDER_SENT):
         event->reminder_sent->ref = rules_ref(draft, &s->own_messages[column]);
+        break;
+    case KIND(CHOICE_MADE): /* A family answers the head, who has the first column. */
+        event->choice_made->ref = rules_ref(draft, &s->own_messages[is_family ? 0 : column]);
         break;
     case KIND(ENTRY_CORRECTED):
         event->entry_corrected->ref = rules_ref(draft, voidable(s, column));

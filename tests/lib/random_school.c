@@ -81,6 +81,25 @@ static void choose_actor(struct random_school *s, struct recorded *next)
     next->person = below(s, 8) == 0 ? random_fields_id(&s->fields, "teacher") : usual[next->by];
 }
 
+/* Chance alone would spoil most messages, and seldom makes a whole question. */
+static void choose_question(struct random_school *s, Zhurnal__V1__MessageSent *sent)
+{
+    enum { CHOICES = 2 };
+    if (below(s, 8) == 0) {
+        return;
+    }
+    const bool asks = sent->class_id != 0 && sent->reply_to == NULL && below(s, 2) == 0;
+    sent->n_choices = asks ? CHOICES : 0;
+    sent->answer_by_day = asks ? civil_day_of_number(civil_day_number(s->fields.today) + 30) : 0;
+    sent->choices = arena_alloc(&s->arena, CHOICES * sizeof(void *));
+    for (uint32_t i = 0; i < sent->n_choices; i++) {
+        sent->choices[i] = arena_alloc(&s->arena, sizeof **sent->choices);
+        zhurnal__v1__choice__init(sent->choices[i]);
+        sent->choices[i]->text_part = sent->text_part;
+        sent->choices[i]->places = i;
+    }
+}
+
 /* Fills the reference of an event that names another one. */
 static void choose_reference(struct random_school *s, struct recorded *next, ProtobufCMessage *body)
 {
@@ -90,6 +109,7 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
     } rows[] = {{"ref", KIND(MESSAGE_READ), KIND(MESSAGE_SENT)},
         {"ref", KIND(MESSAGE_WITHDRAWN), KIND(MESSAGE_SENT)},
         {"ref", KIND(REMINDER_SENT), KIND(MESSAGE_SENT)},
+        {"ref", KIND(CHOICE_MADE), KIND(MESSAGE_SENT)},
         {"reply_to", KIND(MESSAGE_SENT), KIND(MESSAGE_SENT)},
         {"request", KIND(REQUEST_ANSWERED), KIND(DATA_REQUESTED)},
         {"blocked", KIND(TEXTS_ERASED), KIND(TEXTS_BLOCKED)},
@@ -222,8 +242,10 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
         if (s->looks_back && below(s, 2) == 0) {
             event->day = civil_day_of_number(civil_day_number(MONDAY) - 30 + (int)below(s, 70));
         }
-        if (event->kind_case == KIND(WORK_PLANNED)) { /* The example's day is soon over. */
+        if (event->kind_case == KIND(WORK_PLANNED)) { /* The examples' days are soon over. */
             event->work_planned->due_day = s->fields.today;
+        } else if (event->kind_case == KIND(LESSON_MOVED)) {
+            event->lesson_moved->to_day = s->fields.today;
         }
         follow_accepted(s, &next);
     }
@@ -240,6 +262,9 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
     s->fields.subject = next.person;
     random_fields_change(&s->fields, body, 3 + below(s, 8));
     choose_reference(s, &next, body);
+    if (event->kind_case == KIND(MESSAGE_SENT)) {
+        choose_question(s, event->message_sent);
+    }
     draft->events[draft->draft.n_events++] = event;
     return next;
 }

@@ -25,6 +25,7 @@ LATER_EVENTS = {
     "work_planned": "homework whose text is the name of the work",
     "message_withdrawn": "the message, with a text that says that it is withdrawn",
     "reminder_sent": "the message, which is still unread",
+    "choice_made": "the question's text as a plain message, without its choices and answers",
     "school_renamed": "the new name in GetPage; SchoolRegistered stays as it was recorded",
     "half_year_marks_set": "the means of the half-year in quarters II and IV, and no final mark in I and III",
     "class_shift_set": "the new times of the lessons; ClassFormed stays as it was recorded",

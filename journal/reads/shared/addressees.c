@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/conversations.h"
+#include "journal/facts/questions.h"
 #include "journal/reads/shared/recorded.h"
 
 struct message_reader addressees_actor(const struct reading *reading)
@@ -58,6 +59,7 @@ bool addressees_pupils(struct source *source, const struct fact *fact, struct pu
 struct search {
     struct source *source;
     struct message_reader reader; /* Each candidate in turn. */
+    uint64_t actor;               /* He has made the news, and is not told of it. */
     addressees_cb each;
     void *arg;
 };
@@ -73,7 +75,7 @@ static bool try_guardians(struct search *s, const struct fact *fact, uint64_t pu
 {
     bool ok = true;
     FOR_EACH_GUARDIAN (link, s->reader.facts, pupil, s->reader.today) {
-        if (link.guardian != fact->author &&
+        if (link.guardian != fact->author && link.guardian != s->actor &&
             !guardians_is_closed(
                 conversations_link_then(s->reader.facts, fact, link.guardian, pupil))) {
             ok = ok && s->each(s->arg, link.guardian, pupil, false);
@@ -98,19 +100,41 @@ static bool try_all(struct search *s, const struct fact *fact)
     return ok;
 }
 
+static bool needs_reminder(const struct search *s, const struct question *q, uint64_t pupil)
+{
+    return q->sent->message.choices > 0
+        ? questions_awaits_answer(q, pupil)
+        : messages_receipt(s->reader.facts, q->sent, pupil, s->reader.today) != RECEIPT_READ;
+}
+
 /* A recorded_cb. */
-static bool try_unread(void *arg, uint32_t k, const struct fact *fact)
+static bool try_reminded(void *arg, uint32_t k, const struct fact *fact)
 {
     struct search *s = arg;
+    const struct question q = questions_open(s->reader.facts, fact, s->reader.today);
     struct pupil_ids pupils;
     bool ok = addressees_pupils(s->source, fact, &pupils);
     (void)k;
     for (size_t i = 0; ok && i < pupils.count; i++) {
-        ok = messages_receipt(s->reader.facts, fact, pupils.at[i], s->reader.today) ==
-                RECEIPT_READ ||
-            try_guardians(s, fact, pupils.at[i]);
+        ok = !needs_reminder(s, &q, pupils.at[i]) || try_guardians(s, fact, pupils.at[i]);
     }
     return ok;
+}
+
+/* A guardian's first answer is no news: a notification for each answer would double the SMS. */
+static bool try_family(struct search *s, const struct fact *sent, const struct fact *answer)
+{
+    const struct question q = questions_open(s->reader.facts, sent, s->reader.today);
+    const struct fact *own = facts_find_in(q.answers, answer->index, answer->event);
+    if (own == NULL) {
+        return true;
+    }
+    const struct fact *before =
+        questions_last_answer(&q, own->message.of, (size_t)(own - q.answers.at));
+    const bool is_news = before != NULL ? before->message.choice != own->message.choice
+                                        : messages_is_of_staff(own->message.author_role);
+    s->actor = own->author;
+    return !is_news || try_guardians(s, sent, own->message.of);
 }
 
 bool addressees_each(
@@ -121,10 +145,13 @@ bool addressees_each(
         .reader = {.facts = now, .today = reading->access.today},
         .each = each,
         .arg = arg};
-    const struct fact *sent = fact->kind == KIND(REMINDER_SENT) ? messages_of_act(now, fact) : fact;
+    const struct fact *sent = fact->kind != KIND(MESSAGE_SENT) ? messages_of_act(now, fact) : fact;
     if (sent == NULL || messages_withdrawal(now, sent) != NULL) {
         return true;
     }
+    if (fact->kind == KIND(CHOICE_MADE)) {
+        return try_family(&s, sent, fact);
+    }
     return sent == fact ? try_all(&s, fact)
-                        : recorded_each_of_event(s.source, sent, try_unread, &s);
+                        : recorded_each_of_event(s.source, sent, try_reminded, &s);
 }

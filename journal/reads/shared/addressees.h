@@ -19,8 +19,10 @@ bool addressees_pupils(struct source *source, const struct fact *fact, struct pu
 /* pupil: the child through which a guardian gets it, or 0. False ends the search. */
 typedef bool (*addressees_cb)(void *arg, uint64_t person, uint64_t pupil, bool is_of_work);
 /* For one fact of a MessageSent: all who read it by that fact today, except its author. For a
- * ReminderSent: the guardians of the families that have not read its message. A withdrawn message
- * has none. A person may come twice. False: each() has said so, or there is no memory. */
+ * ReminderSent: the guardians of the families that have not read its message, or have not answered
+ * its question. For a ChoiceMade that changes an answer, or that the author records: the pupil's
+ * other guardians. A withdrawn message has none. A person may come twice. False: each() has said
+ * so, or there is no memory. */
 bool addressees_each(
     struct reading *reading, const struct fact *fact, addressees_cb each, void *arg);
 

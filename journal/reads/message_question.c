@@ -1,0 +1,190 @@
+#include "journal/reads/message_question.h"
+
+#include "journal/facts/questions.h"
+#include "journal/reads/shared/addressees.h"
+#include "journal/reads/shared/recorded.h"
+#include "proto/words/collate.h"
+
+#include <stdlib.h>
+
+/* Roles by the generated names. */
+#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+
+/* The functions that take it return false where there is no memory. */
+struct making {
+    struct reading *reading;
+    struct source *source;
+    struct question question;
+    Zhurnal__V1__Question *out;
+    bool is_withdrawn;
+};
+
+/* The pupil whom the grant gives to the actor in this role, if the actor reads in it. Else 0. */
+static uint64_t pupil_of_grant(const struct read_rights *access, size_t i, uint32_t role)
+{
+    const bool has_role =
+        (uint32_t)access->grants[i]->role == role && (access->role == 0 || access->role == role);
+    return has_role ? access->grants[i]->pupil : 0;
+}
+
+static bool is_asked_about(
+    const struct read_rights *access, const struct question *q, uint64_t pupil)
+{
+    return pupil != 0 && questions_asks(q, pupil) &&
+        questions_has_guardian(q, access->person, pupil, access->today);
+}
+
+bool message_question_is_open(struct reading *reading, const struct fact *fact)
+{
+    const struct read_rights *access = &reading->access;
+    if (fact->message.answer_by_day < access->today ||
+        messages_withdrawal(access->facts, fact) != NULL) {
+        return false;
+    }
+    const struct question q = questions_open(access->facts, fact, access->today);
+    for (size_t i = 0; i < access->count; i++) {
+        const uint64_t pupil = pupil_of_grant(access, i, ROLE(GUARDIAN));
+        if (is_asked_about(access, &q, pupil) && questions_awaits_answer(&q, pupil) &&
+            !questions_has_too_many_answers(&q, access->person, pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- one pupil ---- */
+
+static bool add_made(struct making *m, const struct fact *answer, Zhurnal__V1__AskedPupil *pupil)
+{
+    Zhurnal__V1__MadeChoice *made = source_new(m->source, &zhurnal__v1__made_choice__descriptor);
+    if (!SOURCE_ADD(m->source, pupil, made, made)) {
+        return false;
+    }
+    made->choice = answer->message.choice;
+    made->author = answer->author;
+    made->author_name = source_person_name(m->source, answer->author);
+    made->by_staff = messages_is_of_staff(answer->message.author_role);
+    made->recorded_at_ms = answer->recorded_at_ms;
+    return made->author_name != NULL;
+}
+
+/* A parent who answers twice does not hide from the author that the other one disagrees. */
+static bool add_answers(struct making *m, Zhurnal__V1__AskedPupil *pupil)
+{
+    const struct question *q = &m->question;
+    const struct fact *last = questions_last_answer(q, pupil->pupil, q->answers.count);
+    const struct fact *other = last;
+    while (other != NULL && other->author == last->author) {
+        other = questions_last_answer(q, pupil->pupil, (size_t)(other - q->answers.at));
+    }
+    return last == NULL ||
+        (add_made(m, last, pupil) && (other == NULL || add_made(m, other, pupil)));
+}
+
+/* A merge may make one pupil of two whom the message names. */
+static bool add_pupil(struct making *m, uint64_t id, bool may_answer)
+{
+    for (size_t i = 0; i < m->out->n_pupils; i++) {
+        if (m->out->pupils[i]->pupil == id) {
+            m->out->pupils[i]->may_answer |= may_answer;
+            return true;
+        }
+    }
+    Zhurnal__V1__AskedPupil *pupil = source_new(m->source, &zhurnal__v1__asked_pupil__descriptor);
+    if (!SOURCE_ADD(m->source, m->out, pupils, pupil)) {
+        return false;
+    }
+    pupil->pupil = id;
+    pupil->name = source_person_name(m->source, id);
+    pupil->choice = questions_choice_of(&m->question, id);
+    pupil->may_answer = may_answer;
+    /* A child is not shown that his parents disagree. */
+    const bool is_self = id == m->reading->access.person && !may_answer;
+    return pupil->name != NULL && (is_self || add_answers(m, pupil));
+}
+
+/* ---- whose answers the actor sees ---- */
+
+/* A recorded_cb. */
+static bool add_addressees(void *arg, uint32_t k, const struct fact *fact)
+{
+    struct making *m = arg;
+    struct pupil_ids pupils;
+    bool ok = addressees_pupils(m->source, fact, &pupils);
+    (void)k;
+    for (size_t i = 0; ok && i < pupils.count; i++) {
+        ok = !questions_asks(&m->question, pupils.at[i]) ||
+            add_pupil(m, pupils.at[i], !m->is_withdrawn);
+    }
+    return ok;
+}
+
+static bool add_own_pupils(struct making *m, bool is_for_pupils)
+{
+    const struct read_rights *access = &m->reading->access;
+    const struct question *q = &m->question;
+    bool ok = true;
+    for (size_t i = 0; ok && i < access->count; i++) {
+        const uint64_t child = pupil_of_grant(access, i, ROLE(GUARDIAN));
+        const uint64_t self = pupil_of_grant(access, i, ROLE(PUPIL));
+        if (is_asked_about(access, q, child)) {
+            ok = add_pupil(m, child,
+                !m->out->closed && !questions_has_too_many_answers(q, access->person, child));
+        } else if (is_for_pupils && self != 0 && questions_asks(q, self)) {
+            ok = add_pupil(m, self, false);
+        }
+    }
+    return ok;
+}
+
+static int by_name(const void *left, const void *right)
+{
+    const Zhurnal__V1__AskedPupil *a = *(Zhurnal__V1__AskedPupil *const *)left;
+    const Zhurnal__V1__AskedPupil *b = *(Zhurnal__V1__AskedPupil *const *)right;
+    const int order = collate(a->name, b->name);
+    return order != 0 ? order : (a->pupil > b->pupil) - (a->pupil < b->pupil);
+}
+
+/* ---- the question ---- */
+
+static bool add_choice(struct making *m, const Zhurnal__V1__Choice *said)
+{
+    Zhurnal__V1__QuestionChoice *choice =
+        source_new(m->source, &zhurnal__v1__question_choice__descriptor);
+    if (!SOURCE_ADD(m->source, m->out, choices, choice)) {
+        return false;
+    }
+    choice->text = source_part(m->source, m->question.sent, said->text_part);
+    choice->places = said->places;
+    choice->places_left = questions_places_left(&m->question, (uint32_t)m->out->n_choices);
+    return choice->text != NULL;
+}
+
+bool message_question_put(struct reading *reading, const struct fact *fact,
+    const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message)
+{
+    const struct read_rights *access = &reading->access;
+    if (fact->message.choices == 0 || message->text_withheld) {
+        return true;
+    }
+    struct making m = {.reading = reading,
+        .source = &reading->source,
+        .question = questions_open(access->facts, fact, access->today),
+        .out = source_new(&reading->source, &zhurnal__v1__question__descriptor),
+        .is_withdrawn = message->withdrawn_at_ms != 0};
+    if (m.out == NULL) {
+        return false;
+    }
+    message->question = m.out;
+    m.out->answer_by_day = fact->message.answer_by_day;
+    m.out->closed = m.question.is_late || m.is_withdrawn;
+    bool ok = message->receipts != NULL ? recorded_each_of_event(m.source, fact, add_addressees, &m)
+                                        : add_own_pupils(&m, sent->for_pupils);
+    for (size_t i = 0; ok && i < sent->n_choices; i++) {
+        ok = add_choice(&m, sent->choices[i]);
+    }
+    if (ok && m.out->n_pupils > 1) {
+        qsort((void *)m.out->pupils, m.out->n_pupils, sizeof(void *), by_name);
+    }
+    return ok;
+}

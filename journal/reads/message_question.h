@@ -1,0 +1,17 @@
+/* For ListMessages: the choices of a question, and the answers that the actor may see. Only the
+ * author sees those of other families. Threads: the source's. */
+#ifndef JOURNAL_READS_MESSAGE_QUESTION_H
+#define JOURNAL_READS_MESSAGE_QUESTION_H
+
+#include "journal/reads/shared/reading.h"
+
+/* Whether the actor, as a guardian, can still give an answer that is missing. `fact` is any fact of
+ * a MessageSent. */
+bool message_question_is_open(struct reading *reading, const struct fact *fact);
+
+/* Fills `question`, after `receipts`. Where those are set, the actor reads as the author. False:
+ * there is no memory. */
+bool message_question_put(struct reading *reading, const struct fact *fact,
+    const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message);
+
+#endif
