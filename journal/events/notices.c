@@ -409,7 +409,7 @@ static void derive_families_unreached(struct derivation *d)
 
 static void rows_of_unreached(struct fact_rows *rows, const struct fact *fact)
 {
-    fact_rows_add(rows, ROW_DAYS_TOLD, fact->notices.changed_day, fact->notices.through_index);
+    fact_rows_add(rows, ROW_UNREACHED, fact->notices.changed_day, fact->notices.through_index);
 }
 
 const struct event_row event_families_unreached = {

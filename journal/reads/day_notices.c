@@ -303,14 +303,14 @@ bool day_notices_add_unreached(
         struct facts_walk walk;
         struct fact_row row;
         struct fact_list list;
-        facts_walk_open(&walk, &source->facts, ROW_DAYS_TOLD, day, 0);
+        facts_walk_open(&walk, &source->facts, ROW_UNREACHED, day, 0);
         while (ok && facts_walk_next(&walk, &row, &list)) {
-            FOR_EACH_FACT_IN (fact, &source->facts, list, KIND(FAMILIES_UNREACHED)) {
-                const Zhurnal__V1__Event *event = source_event(source, fact);
-                ok = event->kind_case != KIND(FAMILIES_UNREACHED) ||
-                    event->families_unreached->unreached == 0 ||
-                    SOURCE_ADD(source, reply, unreached, event->families_unreached);
-            }
+            const struct fact *fact =
+                facts_newest_in(&source->facts, list, KIND(FAMILIES_UNREACHED));
+            const Zhurnal__V1__Event *event = fact != NULL ? source_event(source, fact) : NULL;
+            ok = event == NULL || event->kind_case != KIND(FAMILIES_UNREACHED) ||
+                event->families_unreached->unreached == 0 ||
+                SOURCE_ADD(source, reply, unreached, event->families_unreached);
         }
         facts_walk_close(&walk);
     }
