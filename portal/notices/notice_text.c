@@ -306,7 +306,7 @@ const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_
     if (notice->is_reminder) {
         snprintf(out, NOTICE_TEXT_SIZE, NOTICE_REMINDER);
     } else if (notice->is_new_answer) {
-        snprintf(out, NOTICE_TEXT_SIZE, "Записан новый ответ вашей семьи. Он в дневнике.");
+        snprintf(out, NOTICE_TEXT_SIZE, NOTICE_NEW_ANSWER);
     } else if (notice_is_letter(notice)) {
         snprintf(out, NOTICE_TEXT_SIZE, "%s",
             notice->is_for_staff ? "Вам сообщение. Прочитайте его в журнале."
@@ -321,6 +321,10 @@ const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_
 const char *notice_subject(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE])
 {
     char day[NOTICE_DATE_SIZE];
+    if (notice->is_new_answer) {
+        snprintf(out, NOTICE_TEXT_SIZE, "Новый ответ вашей семьи");
+        return out;
+    }
     if (notice_is_letter(notice)) {
         snprintf(out, NOTICE_TEXT_SIZE, "%s %s", notice->is_reminder ? "Напоминание" : "Сообщение",
             notice->is_for_staff ? "в журнале" : "из школы");

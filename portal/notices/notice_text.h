@@ -9,7 +9,8 @@
 enum { NOTICE_TEXT_SIZE = 1600, NOTICE_DATE_SIZE = 32 };
 enum { NOTICE_MONTH = 100 }; /* A day, as 20261123, has its month above so much. */
 
-#define NOTICE_REMINDER "Школа напоминает о своём сообщении. Оно в дневнике."
+#define NOTICE_REMINDER   "Школа напоминает о своём сообщении. Оно в дневнике."
+#define NOTICE_NEW_ANSWER "Записан новый ответ вашей семьи. Он в дневнике."
 
 /* «Марьям. Алгебра, 23 ноября: отметка 4» Returns out. */
 const char *notice_text(const Zhurnal__V1__Notice *notice, char out[NOTICE_TEXT_SIZE]);

@@ -25,6 +25,7 @@ enum heading {
     TAKEN_BACK,
     LETTERS,
     REMINDERS,
+    ANSWERS,
     HEADINGS
 };
 
@@ -42,6 +43,7 @@ static const struct {
     [TAKEN_BACK] = {"исправление", "исправления", "исправлений"},
     [LETTERS] = {"сообщение", "сообщения", "сообщений"},
     [REMINDERS] = {"напоминание", "напоминания", "напоминаний"},
+    [ANSWERS] = {"ответ семьи", "ответа семьи", "ответов семьи"},
 };
 
 static enum heading heading_of(const Notice *notice)
@@ -51,6 +53,9 @@ static enum heading heading_of(const Notice *notice)
     }
     if (notice->is_reminder) {
         return REMINDERS;
+    }
+    if (notice->is_new_answer) {
+        return ANSWERS;
     }
     if (notice->topic == TOPIC(MESSAGE)) {
         return notice->is_comment ? COMMENTS : LETTERS;
@@ -184,6 +189,9 @@ void summary_add_letters(const struct summary *summary, char out[NOTICE_TEXT_SIZ
     }
     if (count_under(summary, REMINDERS) > 0) {
         notice_add(out, "%s" NOTICE_REMINDER, letters > 0 ? " " : "");
+    }
+    if (count_under(summary, ANSWERS) > 0) {
+        notice_add(out, "%s" NOTICE_NEW_ANSWER, out[0] != '\0' ? " " : "");
     }
 }
 

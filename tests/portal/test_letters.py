@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """What a mother of two and a teacher really get on one Tuesday: the digest, late homework, one SMS for a missed day,
-and nothing of a withdrawn message. DIGEST=FILE saves the digest."""
+nothing of a withdrawn message, and the news of a question. DIGEST=FILE saves the digest."""
 import hashlib
 import os
 import pathlib
@@ -10,7 +10,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import BEGAN, CLASS, DEPUTY, FIRST_DAY, PAGE_ID, PUPIL, SECRETARY, TEACHER, YEAR  # noqa: E402
+from alone import BEGAN, CLASS, DEPUTY, FIRST_DAY, PAGE_ID, PUPIL, SECOND_PUPIL, SECRETARY, TEACHER, YEAR  # noqa: E402
 from alone import Count, Node, append_surely, day_in  # noqa: E402
 from post_office import MailServer, Provider  # noqa: E402
 from test_digests import Clock, await_digests, restart, spooled  # noqa: E402
@@ -20,10 +20,10 @@ from waits import wait_for  # noqa: E402
 
 TUESDAY = 8 - BEGAN.weekday()  # In days from today.
 TODAY, TOMORROW = day_in(TUESDAY), day_in(TUESDAY + 1)
-SAID, EIGHTH = 90, 91
+SAID, EIGHTH, FATHER, NEIGHBOUR = 90, 91, 92, 93
 HISTORY, PHYSICS, ALGEBRA, ENGLISH, RUSSIAN = range(101, 106)
 MARK, ABSENCE, HOMEWORK, MESSAGE, TIMETABLE, SUBSTITUTION = range(1, 7)
-ROLES = {DEPUTY: "ROLE_DEPUTY", SECRETARY: "ROLE_SECRETARY", TEACHER: "ROLE_SUBJECT_TEACHER", GUARDIAN: "ROLE_GUARDIAN"}
+ROLES = {DEPUTY: "ROLE_DEPUTY", SECRETARY: "ROLE_SECRETARY", TEACHER: "ROLE_SUBJECT_TEACHER"}
 DIGEST = """Subject: Саид пропустил день. Завтра у него контрольная
 
 САИД, 8А
@@ -55,7 +55,7 @@ class School:
     def record(self, person, day=TODAY, texts=(), **events):
         """Returns the reference to the first event."""
         request = self.node.request(person)
-        request.draft.actor.MergeFrom(type(request.draft.actor)(role=ROLES[person]))
+        request.draft.actor.MergeFrom(type(request.draft.actor)(role=ROLES.get(person, "ROLE_GUARDIAN")))
         for kind, fields in events.items():
             request.draft.events.add(day=day, **{kind: fields})
         for subject, text in texts:
@@ -184,6 +184,30 @@ def an_older_spool(school, here, clock, portal, mail):
     count.expect("a digest that an older portal has sent does not come again", not mail.messages)
 
 
+def a_question(school, portal, provider):
+    def sms_after(person, texts=(), **events):
+        ref = school.record(person, texts=texts, **events)
+        await_rest(school.node, school.index, portal)
+        sent = sorted((sms["to"], sms["text"]) for sms in provider.requests)
+        provider.requests.clear()
+        return ref, sent
+    for guardian, pupil in (FATHER, PUPIL), (NEIGHBOUR, SECOND_PUPIL):
+        school.record(SECRETARY, FIRST_DAY, person_registered=dict(person=guardian),
+                      guardian_linked=dict(guardian=guardian, pupil=pupil, guardian_kind=1))
+    other = "+79287654321"
+    school.subscribe(portal, NEIGHBOUR, SMS, other, lambda: provider.requests.pop()["text"], topics=[MESSAGE])
+    ref, _ = sms_after(TEACHER, [(TEACHER, text) for text in ("Едете в музей?", "Да", "Нет")], message_sent=dict(
+        class_id=CLASS, text_part=1, choices=[dict(text_part=2), dict(text_part=3)], answer_by_day=day_in(TUESDAY + 7)))
+    school.record(FATHER, choice_made=dict(ref=ref, pupil=PUPIL, choice=1))
+    _, sent = sms_after(FATHER, choice_made=dict(ref=ref, pupil=PUPIL, choice=2))
+    count.expect("the mother hears of the father's answer only when he changes it",
+                 sent == [(NUMBER, "Записан новый ответ вашей семьи. Он в дневнике.")], sent)
+    school.record(NEIGHBOUR, message_read=dict(ref=ref))
+    _, sent = sms_after(TEACHER, reminder_sent=dict(ref=ref))
+    count.expect("a reminder goes only to the family without an answer, though it has read the question",
+                 sent == [(other, "Школа напоминает о своём сообщении. Оно в дневнике.")], sent)
+
+
 def main():
     mail, provider = MailServer(), Provider()
     with tempfile.TemporaryDirectory() as directory:
@@ -204,6 +228,8 @@ def main():
             late_homework(school, portal, mail)
             a_teacher(school, portal, mail)
             an_older_spool(school, here, clock, portal, mail)
+            clock.set(TUESDAY + 1, 19)
+            a_question(school, portal, provider)
     return count.end()
 
 

@@ -85,6 +85,18 @@ static void a_digest_has_all_children(void **state)
         "Вам 1 сообщение.");
 }
 
+static void a_new_answer_is_not_called_a_message(void **state)
+{
+    (void)state;
+    add(NULL, TOPIC(MESSAGE), MONDAY)->is_new_answer = true;
+    assert_string_equal(summary_subject(&summary, text), "Новый ответ вашей семьи");
+    summary.digest_day = summary.today = MONDAY;
+    assert_string_equal(summary_text(&summary, text), NOTICE_NEW_ANSWER);
+    add(NULL, TOPIC(MESSAGE), MONDAY);
+    assert_string_equal(summary_subject(&summary, text), "1 сообщение, 1 ответ семьи");
+    assert_string_equal(summary_text(&summary, text), "Вам 1 сообщение. " NOTICE_NEW_ANSWER);
+}
+
 static void a_digest_says_what_is_due_next(void **state)
 {
     (void)state;
@@ -369,6 +381,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
     const struct CMUnitTest tests[] = {
         TEST(a_digest_has_all_children),
+        TEST(a_new_answer_is_not_called_a_message),
         TEST(a_digest_says_what_is_due_next),
         TEST(a_digest_says_where_and_how_the_lessons_are_held),
         TEST(works_and_substitutions_have_their_words),
