@@ -47,6 +47,10 @@ def events_of(contract):
     return {field.name for field in event.oneofs_by_name["kind"].fields}
 
 
+def role_of(who):
+    return "ROLE_SUBJECT_TEACHER" if who == "teacher" else f"ROLE_{who.upper()}"
+
+
 class School:
     def __init__(self, here, today):
         self.programs, self.here, self.numbers = Programs(moment=MOMENT.timestamp()), here, itertools.count(1)
@@ -67,9 +71,8 @@ class School:
         self.people["teacher"] = self.ask("GetPage", "head", page=self.page)["teachers"][0]["person"]
 
     def ask(self, method, who, **request):
-        role = {"teacher": "ROLE_SUBJECT_TEACHER"}.get(who, f"ROLE_{who.upper()}")
         answers = self.node.ask("frontend", f"JournalService/{method}", school=self.school,
-                                actor={"person": self.people[who], "role": role}, **request)
+                                actor={"person": self.people[who], "role": role_of(who)}, **request)
         assert answers, (method, self.node.sentence)
         return answers[0]
 
@@ -79,7 +82,7 @@ class School:
         config, shipped = self.here / "portal.conf", (SOURCE / "deploy/zhurnal-portal.conf").read_text(encoding="utf-8")
         port = portal_configuration(shipped, config, [self.node.port], self.tls, self.school)
         process, self.browsers = start_portal(self.programs, config, port), {}
-        for who in ("teacher", "head"):
+        for who in ("teacher", "head", "guardian"):
             code = self.programs.run("zhurnal-portal", "code", "--config", config, self.people[who], who)
             browser = self.browsers[who] = open_browser(port)
             assert browser.sign_in(who, code.stdout.decode().strip())[0] == 200
@@ -91,7 +94,7 @@ class School:
     def write(self, who, *events, personal=()):
         """Returns the reference to the first event."""
         draft = {"entryId": entry_id(next(self.numbers)), "events": [{"day": TODAY, **event} for event in events],
-                 "actor": {"role": "ROLE_HEAD" if who == "head" else "ROLE_SUBJECT_TEACHER"}}
+                 "actor": {"role": role_of(who)}}
         answer = self.browsers[who].call(APPEND, draft=draft, personal=list(personal))
         assert answer[0] == 200, (events, answer)
         return {"entryId": draft["entryId"], "event": 1}
@@ -116,6 +119,10 @@ class School:
         self.write("teacher", {"entryVoided": {"ref": cancelled}})
         self.write("teacher", {"reminderSent": {"ref": letter("Принесите циркуль")}})
         self.write("teacher", {"messageWithdrawn": {"ref": letter("Экскурсии не будет")}})
+        question = self.write("teacher", {"messageSent": {
+            "pupils": [pupil], "textPart": 1, "choices": [{"textPart": 2, "places": 1}], "answerByDay": TODAY + 3}},
+            personal=[about(pupil, "Едете в музей?"), about(pupil, "Да")])
+        self.write("guardian", {"choiceMade": {"ref": question, "pupil": pupil, "choice": 1}})
         self.write("head", {"schoolRenamed": {"name": "Гимназия № 7"}})
 
 
@@ -141,8 +148,9 @@ class Reader:
 
     def reads_messages(self):
         messages = self.school.ask("ListMessages", "guardian")["messages"]
-        self.expect("a withdrawn message says so, and a reminder doubles nothing",
-                    sorted(each["text"] for each in messages), ["Принесите циркуль", "Сообщение отозвано"])
+        self.expect("a withdrawn message says so, a question is its text, and a reminder or an answer doubles nothing",
+                    sorted(each["text"] for each in messages),
+                    ["Едете в музей?", "Принесите циркуль", "Сообщение отозвано"])
 
     def reads_diary(self):
         def shown(lines):
