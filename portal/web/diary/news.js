@@ -4,7 +4,8 @@ import {addDays, dayOf, dayText, moment, today, WD, weekday} from '../lib/dates.
 import {ATT, DEBT, markText, markWord} from '../lib/marks.js';
 import {school} from '../lib/me.js';
 import {h, initials, inSentence, join, lessonsText, many} from '../lib/ui.js';
-import {addressOf, previewOf, remindedMs} from '../lib/unread.js';
+import {remindedMs} from '../lib/reminded.js';
+import {addressOf, previewOf} from '../lib/unread.js';
 import {svg} from '../lib/svg.js';
 import {isMissed, isUnexplained, lateText, reasonText} from './absence.js';
 import {changeWords, stillNews} from './changes.js';

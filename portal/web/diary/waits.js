@@ -1,11 +1,14 @@
 // «Ждёт вас» on the family's «Главная». Each line stays until it is dealt with.
-import {spanText, today} from '../lib/dates.js';
+import {dayText, spanText, today} from '../lib/dates.js';
 import {isParentOf} from '../lib/family.js';
 import {schoolDays} from '../lib/me.js';
 import {newParents, recognise} from '../lib/new_parents.js';
-import {h} from '../lib/ui.js';
+import {h, join} from '../lib/ui.js';
+import {addressOf, openQuestions} from '../lib/unread.js';
 
 /** @typedef {import('./days.js').Shown} Shown */
+
+const TITLE_LETTERS = 48;
 
 /** @param {string} title @param {string} text @param {HTMLElement} act */
 const line = (title, text, act) => h('li', h('div', h('b', title), h('small', text)), act);
@@ -18,6 +21,17 @@ function signLine({child: {id, given}, weeks}) {
 	return line('Дневник за неделю', `${given}, ${spanText(week.monday, schoolDays(week.monday).at(-1))}`, link);
 }
 
+/** A question stays until each of the shown children has an answer. @param {Api.Message} m @param {Shown[]} shown */
+function questionLine(m, shown) {
+	const {answerByDay, pupils = []} = m.question,
+		owing = shown.filter(({child}) => pupils.some(asked => asked.pupil === child.id && asked.mayAnswer && !asked.choice)),
+		who = join(owing.map(({child}) => child.given)),
+		due = answerByDay === today() ? 'сегодня' : `до ${dayText(answerByDay)}`,
+		title = m.text.length > TITLE_LETTERS ? `${m.text.slice(0, TITLE_LETTERS).replace(/[\s,.:;]+\S*$/, '')}…` : m.text;
+	if (!owing.length || answerByDay < today()) return [];
+	return line(title, `${who}: ответить ${due}`, h('a.press', {href: addressOf(m), 'aria-label': `Ответить: ${title}`}, 'Ответить'));
+}
+
 /** @param {Shown[]} shown @param {import('./kids.js').Child[]} children @param {() => void} redraw */
 export function waitsPart(shown, children, redraw) {
 	const parents = newParents().map(note => {
@@ -28,6 +42,6 @@ export function waitsPart(shown, children, redraw) {
 				};
 			return line('Добавлен родитель', `${who}. Не знаете? Скажите директору.`, h('button', {onclick, 'aria-label': `Знаю. ${who}`}, 'Знаю'));
 		}),
-		lines = [...parents, ...shown.flatMap(signLine)];
+		lines = [...openQuestions().flatMap(m => questionLine(m, shown)), ...parents, ...shown.flatMap(signLine)];
 	return lines.length > 0 && h('section.awaits', h('h2.over-line', 'Ждёт вас'), h('ul.sheet.with-acts', lines));
 }

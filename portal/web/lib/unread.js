@@ -16,8 +16,8 @@ import {h} from './ui.js';
 const AGAIN_MS = 60000,
 	MOST = 99,
 	REQUEST = {unreadOnly: true, limit: MOST + 1};
-/** @type {Message[]} */
-let known = [];
+/** @type {Partial<Api.ListMessagesResponse>} */
+let known = {};
 let whose = '',
 	reported = 0,
 	askedMs = 0,
@@ -29,8 +29,8 @@ export const idOf = ref => `${ref.entryId.replaceAll('/', '_').replaceAll('+', '
 export const addressOf = ({ref}, verb = 'open') => `#/messages/${verb}/${idOf(ref)}`;
 /** Guardians keep the text of some withdrawn messages, and must not take it for news. @param {Message} message */
 export const previewOf = ({text = '', withdrawnAtMs, textWithheld}) => (withdrawnAtMs && !textWithheld ? `Отозвано: ${text}` : text);
-/** A withdrawal ends the reminder too. @param {{remindedAtMs?: string, withdrawnAtMs?: string}} m */
-export const remindedMs = m => (m.withdrawnAtMs ? 0 : Number(m.remindedAtMs || 0));
+/** The questions that wait for this guardian's answer, the nearest last day first. */
+export const openQuestions = () => (whose === me.person && known.openQuestions) || [];
 
 /**
  * The newest first. One text for several classes counts once.
@@ -42,7 +42,7 @@ export function unread(others = []) {
 	const sent = entries();
 	const events = sent.filter(entry => entry.state !== 'refused').flatMap(entry => entry.events),
 		read = new Set(events.map(({messageRead}) => messageRead && idOf(messageRead.ref))),
-		wanted = known.filter(m => !m.pupils?.length || m.pupils.some(pupil => !others.includes(pupil))),
+		wanted = (known.messages || []).filter(m => !m.pupils?.length || m.pupils.some(pupil => !others.includes(pupil))),
 		list = whose === me.person ? wanted.filter(m => m.author !== me.person && !m.readAtMs && !read.has(idOf(m.ref))) : [];
 	return list.filter((m, i) => list.findIndex(x => x.ref.entryId === m.ref.entryId) === i);
 }
@@ -88,7 +88,7 @@ export async function lookForUnread(more) {
 		[given, count = 0] = await Promise.all(more === BACKGROUND ? reads : /** @type {typeof reads} */ (reads.map(read => read.catch(() => {})))),
 		answer = given || (whose !== person && (await findAnswer('ListMessages', REQUEST)));
 	if (!answer || person !== me.person || (mine !== turn && whose === person)) return;
-	known = answer.messages || [];
+	known = answer;
 	reported = count;
 	whose = person;
 	drawBadges();

@@ -5,7 +5,7 @@ import {childIds, children, choose, dot, lastSeen, noteVisit, visitOf} from '../
 import {me} from '../lib/me.js';
 import {having, watch as watchEntries} from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
-import {lookForUnread, unread} from '../lib/unread.js';
+import {lookForUnread, openQuestions, unread} from '../lib/unread.js';
 import {allDays} from '../diary/all.js';
 import {dayRows} from '../diary/day_rows.js';
 import {dayOfRow, holidayPart, laterPart, nextSchoolDay, ownDays} from '../diary/days.js';
@@ -87,6 +87,8 @@ function newsPart(shown, unfold) {
 		h('ul.sheet.news', items.map(newsLine), rest > 0 && h('li', button(`ещё ${rest}`, unfold, 'button.quiet')))
 	);
 }
+
+const stateOfMessages = () => JSON.stringify([unread(), openQuestions()]);
 
 /** A diary that does not open has no weeks, so that it does not hide the others. @param {string[]} pupils @returns {Promise<Week[][]>} */
 async function openDiaries(pupils) {
@@ -197,9 +199,9 @@ export default async function home(root, id, part, which) {
 	);
 	const loadMessages = inTurn(async more => {
 		if (isLeft) return;
-		const before = JSON.stringify(unread());
+		const before = stateOfMessages();
 		await lookForUnread(more);
-		if (JSON.stringify(unread()) !== before) draw();
+		if (stateOfMessages() !== before) draw();
 	});
 	/** @param {{kind?: number}[]} [changes] what the watch has told. Without them somebody waits. */
 	function load(changes) {
@@ -217,8 +219,8 @@ export default async function home(root, id, part, which) {
 	root.append(box);
 	const unwatch = watchEntries(drawReports);
 	for (const {child, weeks} of shown) if (weeks.length && !weeks.some(week => week.storedAtMs)) noteVisit(child.id, askedMs);
-	const told = JSON.stringify(unread());
-	messages.then(() => JSON.stringify(unread()) === told || draw());
+	const told = stateOfMessages();
+	messages.then(() => stateOfMessages() === told || draw());
 	lookAtOthers();
 	document.addEventListener('visibilitychange', onReturn);
 	const afterIndex = Math.min(...opened.flat().map(week => +week.index)),

@@ -97,9 +97,12 @@ function formBelow(el, answers, redraw) {
  */
 function threadPane(id, {isAnswer, child}, key = '') {
 	const [title, line, marks] = [h('h2'), h('span'), h('span')],
+		/** @type {HTMLElement} */
 		body = h('div', {tabindex: 0, role: 'region', 'aria-label': 'Текст сообщений'}),
+		/** @type {HTMLElement} */
 		el = paneOf([title, h('p.dim', line, marks)], body),
 		form = formBelow(el, {answered: isAnswer ? id : '', child}, () => drawAgain()),
+		choosing = {picks: new Map(), redraw: () => drawAgain()},
 		// A refused MessageRead must not be sent in a loop.
 		marked = new Set();
 	/** @type {Thread | undefined} */
@@ -119,7 +122,8 @@ function threadPane(id, {isAnswer, child}, key = '') {
 			isTalk = el.classList.toggle('flow', thread?.kind !== 'announcement');
 		fill(title, name);
 		fill(line, more);
-		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads)), unsent);
+		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads, choosing)), unsent);
+		el.classList.toggle('printable', !!body.querySelector('.answers-paper'));
 		if (!thread) return key;
 		if (isTalk && wasAtEnd) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
 		const {about, other} = thread;
@@ -232,9 +236,11 @@ export default async function messages(root, ...path) {
 		draw();
 		const isNew = store.having('recorded').some(e => +e.index > +answer.index && !e.events[0].messageRead),
 			// Not everybody is told that a link has closed.
-			isClosed = store.having('refused').some(e => e.rule === CLOSED);
+			isClosed = store.having('refused').some(e => e.rule === CLOSED),
+			// A family is not told when another one takes a place.
+			isOutdated = store.having('refused').some(e => e.events[0].choiceMade);
 		if (before && isClosed) pane?.renewReaders?.();
-		if (before && (isNew || isClosed)) reload();
+		if (before && (isNew || isClosed || isOutdated)) reload();
 	}
 	/** @param {number} _ @param {{kind?: number}[]} [changes] */
 	function followJournal(_, changes) {

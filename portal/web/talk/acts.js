@@ -55,15 +55,20 @@ export function withdrawal(m) {
 	return button('Отозвать', () => dialog('Отозвать сообщение?', lines.map(line => line && h('p', line)), answers), 'button.quiet.small');
 }
 
-/** The button, or when the families were reminded. @param {Message} m an own announcement */
-export function reminder(m) {
-	const parts = m.parts.filter(part => part.receipts?.unread),
-		role = writingRoles(m.authorRole).find(one => !isFamily(one));
+/** The role in which she acts on her own announcement. @param {Message} m */
+export const staffRole = m => writingRoles(m.authorRole).find(one => !isFamily(one));
+
+/**
+ * The button, or when the families were reminded.
+ * @param {Message} m an own announcement @param {Api.Message[]} parts those that have a family to remind
+ */
+export function reminder(m, parts = m.parts.filter(part => part.receipts?.unread), text = 'Напомнить этим семьям') {
+	const role = staffRole(m);
 	if (!parts.length || !knowsTalks() || !role || queued('messageWithdrawn', m)) return false;
 	const sent = queued('reminderSent', parts[0]),
 		lastMs = Math.max(sent?.at || 0, ...parts.map(part => +part.remindedAtMs || 0)),
 		remind = () => append({role, what: 'Напоминание', events: eventsOf('reminderSent', parts), needlessIf: ['RULE_REMINDED_ALREADY']});
 	if (sent && sent.state !== 'recorded') return h('p.choice.warn', 'Напоминание ждёт отправки.');
 	if (now() - lastMs < REMINDER_PAUSE_MS) return h('p.choice.dim', `Вы напомнили ${when(lastMs)}. Повторить можно через сутки.`);
-	return h('p.choice', button('Напомнить этим семьям', remind));
+	return h('p.choice', button(text, remind));
 }

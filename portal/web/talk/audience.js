@@ -11,6 +11,7 @@ import {isFamily, isHidden, isMine, knowsTalks, lastOf} from './threads.js';
  * @typedef {object} Sending
  * @property {string} role in which it is written
  * @property {import('../lib/letter.js').To[]} to each MessageSent, without its text
+ * @property {boolean} [isForAll] It is an announcement, so it may ask a question.
  * @property {Json} [shown] the fields of Message by which it is drawn while it waits
  */
 /** @typedef {import('../lib/letter.js').Sentence & Sending} Audience */
@@ -68,6 +69,7 @@ export function toAll({name, role}, whom, {forPupils, isOld}) {
 		name: `${name} – всем родителям${forPupils ? ' и ученикам' : ''}`,
 		note: join([forClassTeacher && teachers, 'Ответы придут только вам.'], ' '),
 		role,
+		isForAll: true,
 		to: whom.map(one => ({...one, ...(forPupils && {forPupils}), ...(forClassTeacher && {forClassTeacher})}))
 	};
 }

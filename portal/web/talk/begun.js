@@ -16,6 +16,7 @@ import {idOf} from '../lib/unread.js';
  *   and «person/» is she with any subject.
  * @property {boolean} [forPupils]
  * @property {string[]} [guardians] those who are ticked, unless all are
+ * @property {import('./asking.js').Typed} [question]
  * @property {boolean} [isOld] see toAll()
  * @property {string} [answered] the id of the message that it answers
  * @property {string} [child] about whom it answers an announcement

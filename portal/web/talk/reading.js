@@ -51,8 +51,14 @@ export async function readEarlier(read, answer) {
 	return withUnread(joined({...answer, messages: without(messages, olderUnread), steps: steps + 1}, next), olderUnread);
 }
 
+/** The badge counts the unread messages, and «Ждёт вас» leads to the open questions. @param {Read} read @returns {Promise<Api.Message[]>} the newest first */
+async function readWaiting(read) {
+	const {messages, openQuestions = []} = await readToLimit(read, {unreadOnly: true, limit: FEW});
+	return [...messages, ...without(openQuestions, messages)].sort((a, b) => +b.recordedAtMs - +a.recordedAtMs);
+}
+
 /**
- * The newest messages, and the older ones that are unread, because the badge counts those too.
+ * The newest messages, and the older ones that are unread or wait for an answer.
  * @param {Read} read
  * @param {number} wantedSteps how many steps to go further back
  * @param {Api.Message[]} shown `olderUnread` of the answer before. It goes back to those that are read or withdrawn by now.
@@ -61,7 +67,7 @@ export async function readEarlier(read, answer) {
 export async function readList(read, wantedSteps = 0, shown = []) {
 	// The office's text for all classes is a message for each.
 	const newest = await readToLimit(read, {limit: grantsOf('ROLE_HEAD', 'ROLE_DEPUTY').length ? MANY : FEW}),
-		unread = newest.nextToken ? (await readToLimit(read, {unreadOnly: true, limit: FEW})).messages : [],
+		unread = newest.nextToken ? await readWaiting(read) : [],
 		sought = without(shown, unread);
 	let answer = withUnread({...newest, steps: 0}, unread);
 	while (answer.nextToken && (answer.steps < wantedSteps || without(sought, answer.messages).length))

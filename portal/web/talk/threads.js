@@ -2,16 +2,18 @@
 import {isClassTeacherOf} from '../lib/family.js';
 import {LEVEL_OF_FAMILIES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {classOf, isHeadOrDeputy, me, ROLE, school} from '../lib/me.js';
+import {remindedMs} from '../lib/reminded.js';
 import {refKey} from '../lib/spans.js';
 import {entries} from '../lib/store.js';
 import {initials, inSentence, join, many} from '../lib/ui.js';
-import {idOf, remindedMs} from '../lib/unread.js';
+import {idOf} from '../lib/unread.js';
 
 /** @typedef {Record<string, any>} Json */
 /**
  * A Message of ListMessages, with more fields. `parts`: the messages of one text for several classes, or itself alone.
  * `above`: the message that it answers. `entry`: its entry in the queue, as long as the journal's answer lacks it.
- * @typedef {Api.Message & {others: Api.Correspondent[], about: Api.MessagePupil[], parts: Api.Message[], above?: Message, entry?: Json}} Message
+ * `listedAt`: the index of that answer.
+ * @typedef {Api.Message & {listedAt: number} & {others: Api.Correspondent[], about: Api.MessagePupil[], parts: Api.Message[], above?: Message, entry?: Json}} Message
  */
 /**
  * @typedef {object} Thread
@@ -28,7 +30,7 @@ export const CLOSED = 'RULE_CONVERSATION_CLOSED';
 
 /** Whether the journal takes withdrawals, reminders, and pupils and class teachers as readers. */
 export const knowsTalks = () => me.level >= LEVEL_OF_SIGNATURES;
-/** Whether a letter can name its child. */
+/** Whether a letter can name its child, and an announcement can ask. */
 export const knowsChildren = () => me.level >= LEVEL_OF_FAMILIES;
 export const isFamily = (role = '') => /GUARDIAN|PUPIL/.test(role);
 /** @param {{author?: string}} m */
@@ -85,7 +87,7 @@ export function messagesOf({messages, index}) {
 		const m = /** @type {Message} */ (completed(one, all)),
 			before = list.at(-1);
 		if (m.classId && before?.classId && before.ref.entryId === m.ref.entryId && before.text === m.text) before.parts.push(m);
-		else list.push({...m, parts: [m], above: m.replyTo && findMessage(list, idOf(m.replyTo))});
+		else list.push({...m, listedAt: +index, parts: [m], above: m.replyTo && findMessage(list, idOf(m.replyTo))});
 	}
 	return list;
 }

@@ -1,18 +1,22 @@
 // Draws the list of threads, a conversation and an announcement.
-import {dayOf, daysBetween, shortDay, today, WD, weekday, when} from '../lib/dates.js';
+import {dayOf, daysBetween, dayText, shortDay, today, WD, weekday, when} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {dot} from '../lib/family.js';
 import {hideLink} from '../lib/hide_link.js';
 import {markWord} from '../lib/marks.js';
-import {classOf, gradeOf, me, periodAt} from '../lib/me.js';
+import {classOf, gradeOf, isHeadOrDeputy, me, periodAt} from '../lib/me.js';
+import {remindedMs} from '../lib/reminded.js';
 import {time} from '../lib/status.js';
 import {dismiss} from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {button, byText, h, hundredths, initials, join} from '../lib/ui.js';
-import {addressOf, previewOf, remindedMs} from '../lib/unread.js';
+import {addressOf, previewOf} from '../lib/unread.js';
 import {reminder, withdrawal} from './acts.js';
+import {choicesLine, familyAnswers} from './answering.js';
+import {authorAnswers} from './answers.js';
 import {mayAnswer} from './audience.js';
 import {readPeriod, taughtPages} from './circles.js';
+import {questionOf, stateOf as questionState} from './questions.js';
 import {circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
@@ -58,16 +62,19 @@ function row(thread, isOpen) {
 	const {short, more} = titleOf(thread),
 		last = lastOf(thread),
 		unread = unreadIn(thread.said),
+		question = questionOf(last),
+		asks = question && (question.date ? 'запись' : 'вопрос'),
+		state = (question && questionState(question, isMine(last))) || progress(last, true),
 		draft = !isOpen && drafts.get(draftKey(thread)),
 		author = isMine(last) ? !last.announcement && 'Вы' : last.author !== thread.other.person && pupilsText(thread.about),
 		before = unread.some(remindedMs) ? 'Напоминание' : author;
 	return h(
 		unread.length ? 'a.new' : 'a',
 		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'data-key': thread.key, 'aria-current': isOpen && 'true'},
-		h('span', h('b', short), ' ', h('span.dim', more)),
+		h('span', h('b', short), ' ', h('span.dim', join([more, asks]))),
 		h('time', shortTime(+last.recordedAtMs)),
 		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, previewOf(last)], ': ')),
-		h('span.note', unread.length ? dot('новое') : thread.closed ? 'закрыта' : progress(last, true))
+		h('span.note', unread.length ? dot('новое') : thread.closed ? 'закрыта' : state)
 	);
 }
 /** @param {Thread[]} threads @param {string} [openKey] the key of the draft that belongs to what is open */
@@ -97,8 +104,11 @@ export function heading(thread) {
 	if (thread.closed) return [name, join([isFamily(thread.other.role) && more, 'Переписка закрыта'], '. ')];
 	if (thread.kind !== 'announcement') return [name, thread.other.role === 'ROLE_GUARDIAN' && thread.about.length ? `Родитель: ${more}` : capital(more)];
 	const isShared = isMine(m) && m.forClassTeacher && m.authorRole !== 'ROLE_CLASS_TEACHER',
-		line = [!isMine(m) && name, readersOf(m), isShared && 'видит и классный руководитель', when(+m.recordedAtMs)];
-	return [`Объявление для ${circleOf(m)}`, join(line.map(text => text && capital(text)), '. ')];
+		question = questionOf(m),
+		due = question && isMine(m) && `ответы до ${dayText(question.lastDay)} включительно`,
+		line = [!isMine(m) && name, readersOf(m), isShared && 'видит и классный руководитель', when(+m.recordedAtMs), due],
+		kind = question ? (question.date ? 'Запись' : 'Вопрос') : 'Объявление';
+	return [join([`${kind} для ${circleOf(m)}`, isMine(m) && question?.date], ' на '), join(line.map(text => text && capital(text)), '. ')];
 }
 /** «Русский язык: 3 2 4, средняя 3,22», for each page on which she teaches this pupil. @param {Api.MessagePupil} about @param {boolean} isNamed */
 export async function marksOf({pupil, name = '', classId, subjectNames = []}, isNamed) {
@@ -150,10 +160,10 @@ const pressLink = (href, text) => h('p.choice', h('a.press', {href}, text));
 /** @param {Message} m @param {string} text */
 const answerLink = (m, text) => mayAnswer(m) && pressLink(addressOf(m, 'answer'), text);
 /** An answer is about one child, so a guardian of several chooses. @param {Message} m an announcement */
-function answerLinks(m) {
+function answerLinks(m, text = 'Ответить') {
 	const children = knowsChildren() ? m.parts.flatMap(part => part.about || []) : [];
-	if (children.length < 2) return answerLink(m, 'Ответить');
-	const link = (/** @type {Api.MessagePupil} */ p) => h('a.press', {href: `${addressOf(m, 'answer')}/${p.pupil}`}, `Ответить: ${pupilsText([p])}`);
+	if (children.length < 2) return answerLink(m, text);
+	const link = (/** @type {Api.MessagePupil} */ p) => h('a.press', {href: `${addressOf(m, 'answer')}/${p.pupil}`}, `${text}: ${pupilsText([p])}`);
 	return h('p.choice', children.filter(p => mayAnswer(forChild(m, p.pupil))).map(link));
 }
 /** Leads from her child's conversation to her own, also before the teacher has answered. @param {Thread} thread */
@@ -203,9 +213,20 @@ function receipts(m) {
 		reminder(m)
 	];
 }
-/** @param {Message} m @param {Thread[]} threads */
-export function announcement(m, threads) {
-	if (!isMine(m)) return [says(m), answerLinks(m)];
+/** @param {Message} m another person's announcement @param {import('./answering.js').Choosing} choosing */
+function received(m, choosing) {
+	const question = questionOf(m);
+	if (!question) return [says(m), answerLinks(m)];
+	return [
+		says(m),
+		question.pupils.length ? familyAnswers(question, m.authorName || '', choosing) : choicesLine(question),
+		answerLinks(m, isHeadOrDeputy(m.authorRole) ? 'Написать в школу' : 'Написать учителю')
+	];
+}
+/** @param {Message} m @param {Thread[]} threads @param {import('./answering.js').Choosing} choosing */
+export function announcement(m, threads, choosing) {
+	if (!isMine(m)) return received(m, choosing);
+	const question = questionOf(m);
 	const answers = threads.flatMap(thread => {
 		const answer = thread.said.find(x => x.above === m),
 			more = thread.other.role === 'ROLE_PUPIL' ? 'ученик' : pupilsText(thread.about);
@@ -213,8 +234,8 @@ export function announcement(m, threads) {
 	});
 	return [
 		says(m, '', m.entry && progress(m)),
-		receipts(m),
-		answers.length > 0 && [h('h3', `Ответили: ${answers.length}`), table(answers)],
-		h('p.choice.dim', 'Каждый ответ открывается как отдельный разговор.')
+		question ? (question.pupils.length ? authorAnswers(m, question) : choicesLine(question)) : receipts(m),
+		answers.length > 0 && [h('h3', `${question ? 'Написали вам' : 'Ответили'}: ${answers.length}`), table(answers)],
+		!question && h('p.choice.dim', 'Каждый ответ открывается как отдельный разговор.')
 	];
 }

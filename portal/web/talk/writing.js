@@ -7,8 +7,10 @@ import {isHeadOrDeputy, me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {button, choice, dialog, field, fill, h} from '../lib/ui.js';
 import {addressOf} from '../lib/unread.js';
+import {questionFields} from './asking.js';
 import {toAll, toFamily, toPerson} from './audience.js';
 import {ALL} from './begun.js';
+import {questionEvent} from './questions.js';
 import {isFamily, knowsTalks} from './threads.js';
 
 /** @typedef {import('./threads.js').Json} Json */
@@ -29,27 +31,33 @@ async function settled(entry) {
  * @param {string} key of its draft
  * @param {Begun} begun Its caller may change it.
  * @param {unknown[]} fields stand before the text
- * @returns {{el: HTMLFormElement, address: (to?: Audience, hint?: string) => void}} It sends to those whom address() has shown last.
+ * @returns {{el: HTMLFormElement, address: (to?: Audience, hint?: string, pupils?: number) => void}}
+ *   It sends to those whom address() has shown last.
  */
 export function messageForm(key, begun, ...fields) {
 	/** @type {Audience | undefined} */
 	let audience;
 	const text = messageField(begun.text ?? begun.opening),
 		readers = h('span.readers-line'),
+		asking = questionFields(begun),
 		error = alert(),
 		go = h('button.go', 'Отправить'),
 		href = location.hash;
 	function keep() {
 		fill(error);
-		if (text.value.trim()) drafts.set(key, {value: {...begun, text: text.value}, what: 'сообщение', href, text: text.value});
+		const shown = text.value.trim() ? text.value : begun.question && 'вопрос без текста';
+		if (shown) drafts.set(key, {value: {...begun, text: text.value}, what: 'сообщение', href, text: shown});
 		else drafts.remove(key);
 	}
 	async function send() {
 		if (!audience) throw Error(readers.textContent);
 		if (!text.value.trim()) throw Error('Напишите текст сообщения.');
 		if (text.value.trim() === begun.opening?.trim()) throw Error('Допишите сообщение: здесь только его начало.');
-		const {role, to, shown} = audience,
-			/** @type {Json} */ entry = store.append({role, what: 'Сообщение', events: to.map(one => messageEvent(one, text.value)), shown});
+		const {role, to} = audience,
+			question = asking.read(),
+			events = to.map(one => (question ? questionEvent(one, text.value, question) : messageEvent(one, text.value))),
+			shown = question ? {question} : audience.shown,
+			/** @type {Json} */ entry = store.append({role, what: 'Сообщение', events, shown});
 		drafts.remove(key);
 		text.readOnly = true;
 		await settled(entry);
@@ -72,11 +80,14 @@ export function messageForm(key, begun, ...fields) {
 	const /** @type {any[]} */ answers = [['Оставить'], ['Да, удалить', erase]],
 		cancel = () => (drafts.get(key) ? dialog('Удалить набранный текст?', [], answers) : erase()),
 		acts = h('p.acts', go, !href.startsWith('#/messages/open/') && button('Отмена', cancel)),
-		el = h('form', {onsubmit: attempt(send), oninput: keep}, fields, h('label', readers, text), error, acts);
+		/** @type {HTMLFormElement} */
+		el = h('form', {onsubmit: attempt(send), oninput: keep}, fields, h('label', readers, text), asking.el, error, acts);
 	return {
 		el,
-		address(to, hint) {
+		address(to, hint, pupils = 0) {
 			audience = to;
+			asking.address(to, pupils);
+			el.classList.toggle('may-ask', asking.el.hasChildNodes());
 			fill(readers, to ? readersLine(to) : h('span.dim', hint));
 		}
 	};
@@ -128,7 +139,7 @@ export async function newMessage(circles, key, begun) {
 		pupilsBox.hidden = !knowsTalks() || !who.value || !!chosen?.child || !!family;
 		fill(whoText, family && !chosen?.child ? 'О ком' : 'Кому');
 		fill(pupilsText, who.value === ALL ? 'И ученикам' : 'Самому ученику');
-		form.address(chosen && audienceIn(chosen, members || [], family, begun), members && begun.guardians ? NO_READER : hint);
+		form.address(chosen && audienceIn(chosen, members || [], family, begun), members && begun.guardians ? NO_READER : hint, members?.length);
 	}
 	/** The pupil whose family will read the letter. */
 	function concerned() {

@@ -1,0 +1,55 @@
+// The answers to a question on paper. The page is hidden on the screen, and the browser prints it in the place of «Сообщения».
+import {link} from '../lib/api.js';
+import {dayOf, dayText, now, shortDay, when} from '../lib/dates.js';
+import {classOf, school} from '../lib/me.js';
+import {richText} from '../lib/text.js';
+import {h, heads, initials, join} from '../lib/ui.js';
+import {originOf} from './questions.js';
+import {circleOf, shortName} from './threads.js';
+
+/** @typedef {import('./questions.js').Asked} Asked */
+/** @typedef {import('./questions.js').Question} Question */
+/** @typedef {import('./threads.js').Message} Message */
+
+/** «16 дек» @param {number} ms */
+export const dateText = ms => shortDay(dayOf(ms)).replace(/^\S+\s/, '');
+/** @param {Message} m @param {Asked} asked */
+export const pupilName = (m, {name, part}) => join([shortName(name), m.parts.length > 1 && classOf(part.classId).name]);
+
+/** @param {Question} question @returns {{label: string, count: number, isOwed?: boolean}[]} */
+export function countsOf({choices, pupils, date}) {
+	const answered = pupils.filter(asked => asked.holds).length,
+		places = choices.reduce((sum, choice) => sum + choice.places, 0);
+	if (date)
+		return [
+			{label: 'Записались', count: answered},
+			{label: 'Свободно', count: places - answered}
+		];
+	return [
+		...choices.map(choice => ({label: choice.label, count: pupils.filter(asked => asked.holds === choice).length})),
+		{label: 'Нет ответа', count: pupils.length - answered, isOwed: true}
+	];
+}
+
+/** @param {Message} m @param {Question} question */
+export function answersPaper(m, question) {
+	const {choices, pupils, date} = question,
+		sorted = [...choices, undefined].flatMap(choice => pupils.filter(asked => asked.holds === choice)),
+		counts = countsOf(question).map(({label, count}) => `${label}: ${count}.`),
+		readMs = link.asOf || now(),
+		day = dayOf(readMs),
+		cellsOf = (/** @type {Asked} */ asked) => [pupilName(m, asked), asked.holds?.label || '–', originOf(question, asked, dateText) || 'нет ответа', ''];
+	return h(
+		'article.answers-paper',
+		h('p', `${school.name}. Для ${circleOf(m)}, ${initials(m.authorName || '')}`),
+		h('h2', date ? `Запись на ${date}` : 'Ответы родителей'),
+		h('p', richText(m.text)),
+		h('p', h('b', join(counts, ' ')), ` На ${dayText(day)} ${Math.floor(day / 10000)} года, ${when(readMs).split(', ')[1]}.`),
+		h(
+			'table',
+			heads('№', 'Ученик', date ? 'Время' : 'Ответ', 'Кто и когда', 'Для пометок'),
+			h('tbody', sorted.map((asked, i) => h('tr', [i + 1, ...cellsOf(asked)].map(text => h('td', text)))))
+		),
+		h('p', 'Ответ в журнале не заменяет письменного согласия.')
+	);
+}
