@@ -23,6 +23,7 @@ BATCH = 20  # So many entries are sent during each step, and as many after it.
 SAME_FORMAT = 3  # Releases from this one on read all that today's nodes store, until the level is raised.
 SAME_LEVEL = 6  # Releases from this one on know today's newest level.
 KNOWS_LIMITS = 5  # Nodes of this release and of later ones take a limited certificate.
+KNOWS_AUDIT = 5  # This release and later ones have the command `audit`.
 
 
 def framed(message):
@@ -169,6 +170,23 @@ class Upgrade:
                        self.browser.sign_in("teacher", self.password)]
             self.expect(f"{when}: the old portal reads, writes and signs in", {each[0] for each in answers} == {200}, answers)
 
+    # ---- the auditor and the witness ----
+
+    def found_visitors(self):
+        for kind in ("auditor", "witness"):
+            self.old.run("zhurnalctl", *self.endpoints, "cert", "issue", f"--{kind}", "region", "--out", self.here / kind)
+        self.nobody_is_accused("before the upgrade", self.old, "first")
+
+    def nobody_is_accused(self, when, programs, conclusion):
+        """The audit uses what the witness and the audit before it have left, whichever release they were."""
+        witness = self.here / "witness"
+        results = [programs.run("zhurnalctl", "audit", self.here / "auditor", "-o", "json", check=False,
+                                *(["--against", witness] if conclusion != "first" else [])),
+                   programs.run("zhurnalctl", "witness", witness, check=False)]
+        said = json.loads(results[0].stdout or "{}")
+        self.expect(f"{when}: the audit and the witness accuse nobody", [each.returncode for each in results] == [0, 0]
+                    and said["conclusion"] == conclusion and not said.get("backdated"), results)
+
     # ---- the upgrade ----
 
     def upgrade(self, node, how):
@@ -282,6 +300,9 @@ class Upgrade:
                                      "--delimited", "--rate", 20, "--retry", WAIT_S, "--acknowledged", self.acknowledged,
                                      stdin=subprocess.PIPE)
         self.old_programs_work("before the upgrade")
+        has_audit = number_of(self.folder) >= KNOWS_AUDIT
+        if has_audit:
+            self.found_visitors()
         self.upgrade("a1", signal.SIGTERM)
         self.a_limited_key_harms_no_old_program()
         self.an_old_node_leads()
@@ -301,8 +322,12 @@ class Upgrade:
             self.no_way_back("a1")
         self.raise_level()
         self.nothing_is_lost()
+        if has_audit:
+            self.nobody_is_accused("after the upgrade", self.new, "same")
         if number_of(self.folder) > 1:  # The first release has no diary.
             self.an_old_diary_shows_a_planned_work()
+        if has_audit:
+            self.nobody_is_accused("at the next visit", self.new, "same")
 
 
 def main():
