@@ -233,9 +233,10 @@ static void sql_is_sampled(sqlite3_context *context, int count, sqlite3_value **
 
 static int begin_sample(sqlite3 *db)
 {
-    static const char empty_sets[] = "CREATE TEMP TABLE found (id, kind, gone, lesson, work, is_act);"
-                                     "CREATE TEMP TABLE needed (id INTEGER PRIMARY KEY);"
-                                     "CREATE TEMP TABLE needed_entry (entry INTEGER PRIMARY KEY);";
+    static const char empty_sets[] =
+        "CREATE TEMP TABLE found (id, kind, gone, lesson, work, is_act);"
+        "CREATE TEMP TABLE needed (id INTEGER PRIMARY KEY);"
+        "CREATE TEMP TABLE needed_entry (entry INTEGER PRIMARY KEY);";
     const int result = sqlite3_create_function(
         db, "is_sampled", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, NULL, sql_is_sampled, NULL, NULL);
     return result == SQLITE_OK ? sqlite3_exec(db, empty_sets, NULL, NULL, NULL) : result;
