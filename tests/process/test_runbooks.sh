@@ -65,7 +65,8 @@ endpoints() { ZHURNAL_ENDPOINTS=$(printf ',%s:7400' "$@") && ZHURNAL_ENDPOINTS=$
 await_well() { on office zhurnalctl status --wait 30 >/dev/null || { on office zhurnalctl status; die "$1"; }; }
 # status_says NODE WORDS: waits until zhurnalctl status names the node with these words.
 status_says() {
-    for _ in $(seq 1200); do
+    local end=$((SECONDS + 300))
+    while ((SECONDS < end)); do
         on office zhurnalctl status >"$home/said" 2>&1 || true
         ! grep -q "$1.*$2" "$home/said" || return 0
         sleep 0.1
@@ -166,10 +167,10 @@ page=$(on portal timeout 30 bash -c 'until exec 3<>/dev/tcp/127.0.0.1/8080; do s
 pass 'the head can sign in at the portal'
 
 printf '\n---- the network of the leader breaks ----\n'
-leader=$(on office zhurnalctl status | sed -nE 's/^school([0-9])\.example leads.*/a\1/p')
+read -r leader host < <(on office zhurnalctl status | awk '$3 == "leader" { print $2, $1 }')
 ip link set "$leader" down
-status_says "school${leader#a}" 'does not answer'
-status_says "^school[^${leader#a}]" 'example leads'
+status_says "$host" 'does not answer'
+status_says 'example leads' '2 of 3 nodes answer'
 sed -i 's/Магомадова/Алиева/' "$office/school.json" # So there is something to record.
 run office 'import school.json --dry-run' 's/ --dry-run//'
 ip link set "$leader" up
