@@ -10,6 +10,9 @@
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
+#include <stdio.h>
+#include <string.h>
+
 enum { FATHER = 32, BORIS_MOTHER = 33, VERA_MOTHER = 34, IDS = 64, THURSDAY = WEDNESDAY + 1 };
 
 #define ASK(fields)  "{'message_sent': {'text_part': 1, " fields "}}"
