@@ -375,6 +375,17 @@ static bool check_other_periods(struct judgement *j, const Zhurnal__V1__PeriodDe
     return true;
 }
 
+/* The paper of a quarter shows the signature of its year too. */
+static bool is_part_of(struct judgement *j, const struct fact *period, uint64_t signed_period)
+{
+    const struct fact *whole =
+        j->level >= LEVEL_OF_FAMILIES ? locks_find_period(j->facts, signed_period) : NULL;
+    return whole != NULL && locks_has_lessons(whole) && locks_has_lessons(period) &&
+        whole->period.period_kind > period->period.period_kind &&
+        whole->period.first_day <= period->period.first_day &&
+        period->period.last_day <= whole->period.last_day;
+}
+
 /* Its days say which lessons are locked. The closing of a year signs all its periods. */
 static bool is_signed_off(struct judgement *j, const struct fact *period)
 {
@@ -389,7 +400,8 @@ static bool is_signed_off(struct judgement *j, const struct fact *period)
             continue;
         }
         FOR_EACH_FACT (signing, j->facts, ROW_PAGE, page->page.page, KIND(PAGE_SIGNED_OFF)) {
-            if (signing->control.period == period->period.period) {
+            if (signing->control.period == period->period.period ||
+                is_part_of(j, period, signing->control.period)) {
                 return true;
             }
         }
