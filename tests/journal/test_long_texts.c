@@ -240,6 +240,8 @@ static unsigned read_school(uint64_t seed)
     static struct random_school s;
     unsigned with_shortened = 0;
     memset(answers, 0, sizeof answers);
+    memset(tried, 0, sizeof tried);
+    memset(random_school_accepted, 0, sizeof random_school_accepted);
     random_school_open(&s, seed);
     for (unsigned i = 0; i < s.count; i++) { /* Later events are made from these. */
         const ProtobufCMessage *event = &s.accepted[i].event->base;
