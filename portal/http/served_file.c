@@ -1,39 +1,10 @@
 #include "portal/http/served_file.h"
 
+#include "base/file_type.h"
+
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
-
-/* A '?' stands for any byte. */
-static const struct {
-    const char *start, *type;
-} PICTURES[] = {
-    {"\xff\xd8\xff", "image/jpeg"},
-    {"\x89PNG\r\n\x1a\n", "image/png"},
-    {"GIF87a", "image/gif"},
-    {"GIF89a", "image/gif"},
-    {"RIFF????WEBPVP", "image/webp"},
-};
-
-static bool begins_with(struct bytes file, const char *start)
-{
-    size_t size = strlen(start);
-    bool is_same = file.size >= size;
-    for (size_t i = 0; is_same && i < size; i++) {
-        is_same = start[i] == '?' || (uint8_t)start[i] == file.data[i];
-    }
-    return is_same;
-}
-
-static const char *picture_type(struct bytes file)
-{
-    for (size_t i = 0; i < sizeof PICTURES / sizeof *PICTURES; i++) {
-        if (begins_with(file, PICTURES[i].start)) {
-            return PICTURES[i].type;
-        }
-    }
-    return NULL;
-}
 
 /* The length of the sign at the start of rest if no name may have it, otherwise 0. Those are the
  * signs of paths, control signs, and the ones that turn the direction of text: with them a program
@@ -61,7 +32,7 @@ static bool may_begin(uint8_t byte)
 
 void served_file_describe(struct served_file *out, struct bytes file, struct bytes name)
 {
-    const char *picture = picture_type(file);
+    const char *picture = file_type_of_picture(file);
     out->type = picture != NULL ? picture : "application/octet-stream";
 
     size_t at = name.size > SERVED_FILE_NAME_MAX ? name.size - SERVED_FILE_NAME_MAX : 0;
