@@ -100,7 +100,8 @@ static void write_other_rows(struct evolution *e)
             .number = (uint32_t)i + 1,
             .offset = e->offsets[i],
             .recorded_at_ms = e->entry->recorded_at_ms,
-            .by_person = draft->actor != NULL};
+            .by_person = draft->actor != NULL,
+            .author = draft->actor != NULL ? draft->actor->person : 0};
         file_rows_note(e->facts, &noted);
     }
     if (e->level >= LEVEL_OF_SECOND_YEAR && e->txn->status == STATUS_OK) {
@@ -275,6 +276,7 @@ static bool belongs_to(const struct fact *fact, const struct fact *voided)
     }
     return voided->kind == KIND(WORK_SET) &&
         ((fact->kind == KIND(MARK_SET) && fact->mark.work == voided->work.work) ||
+            (fact->kind == KIND(HOMEWORK_HANDED_IN) && fact->handed_in.work == voided->work.work) ||
             (fact->kind == KIND(WRITTEN_WORK_CHECKED) && fact->work.work == voided->work.work));
 }
 

@@ -219,7 +219,11 @@ static struct decide_state state_for(struct txn *txn, struct journal *journal, u
 static const Zhurnal__V1__EventRef *named_by(const Zhurnal__V1__Event *event)
 {
     const struct event_row *row = event_table_find((uint32_t)event->kind_case);
-    return row->refers_to != NULL ? row->refers_to(event) : event->replaces;
+    const Zhurnal__V1__EventRef *ref = row->refers_to != NULL ? row->refers_to(event) : NULL;
+    /* A comment is the only event that may either refer to another one or correct it. */
+    const bool may_correct =
+        row->refers_to == NULL || event->kind_case == ZHURNAL__V1__EVENT__KIND_COMMENT_ADDED;
+    return ref == NULL && may_correct ? event->replaces : ref;
 }
 
 static const struct fact *find_named(void *evolution, const Zhurnal__V1__EventRef *ref)

@@ -34,7 +34,7 @@
 #include "storage/views.h"
 
 enum {
-    JOURNAL_SCHEMA = 33, /* The version of all rows. Tables of another one are rebuilt. */
+    JOURNAL_SCHEMA = 34, /* The version of all rows. Tables of another one are rebuilt. */
     /* The limit of the arena for journal_apply(). An entry that needs more is refused, with
      * RULE_TOO_MUCH. So the limit is the same on every node, and no verdict depends on how much
      * memory a machine has. Every version counts alike (costs.h). It is several times what 1,000

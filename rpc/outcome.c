@@ -28,13 +28,19 @@ bool outcome_names_quota(const char *sentence)
     return strstr(sentence, "quota_mib") != NULL;
 }
 
+/* Only the sentence of RULE_TOO_MANY_FILES_TODAY has these words. */
+bool outcome_names_daily_limit(const char *sentence)
+{
+    return strstr(sentence, "daily limit") != NULL;
+}
+
 static struct rpc_result note_upload(struct outcome *outcome, const struct rpc_result *result)
 {
     if (outcome->needs_other_node && grpc_code_is_of_node(result->code)) {
         return (struct rpc_result){.code = GRPC_FAILED_PRECONDITION, .sentence = outcome->sentence};
     }
-    outcome->needs_other_node =
-        result->code == GRPC_FAILED_PRECONDITION && !outcome_names_quota(result->sentence);
+    outcome->needs_other_node = result->code == GRPC_FAILED_PRECONDITION &&
+        !outcome_names_quota(result->sentence) && !outcome_names_daily_limit(result->sentence);
     (void)snprintf(outcome->sentence, sizeof outcome->sentence, "%s", result->sentence);
     return *result;
 }

@@ -23,6 +23,8 @@ bool outcome_is_left_open(enum grpc_code code);
 
 /* Whether an upload was refused because the school's quota is used up. */
 bool outcome_names_quota(const char *sentence);
+/* Whether it was refused because this pupil or guardian has sent too much today. */
+bool outcome_names_daily_limit(const char *sentence);
 
 /* Notes the end of an attempt, and returns what to tell of the call. That is the result itself,
  * unless the outcome is unknown: then it is UNAVAILABLE or DEADLINE_EXCEEDED, and its sentence,

@@ -300,7 +300,8 @@ Zhurnal__V1__WorkKind value_work_kind(const char *title, Zhurnal__V1__WorkKind o
     const ProtobufCEnumDescriptor *kinds = &zhurnal__v1__work_kind__descriptor;
     for (unsigned i = 0; i < kinds->n_values; i++) {
         const struct words_row *row = words_of(WORDS_WORK_KIND, (uint32_t)kinds->values[i].value);
-        if (row->screen[0] != '\0' &&
+        /* In another journal's table, «д/з» is the heading of the homework itself. */
+        if (row->screen[0] != '\0' && row->value != ZHURNAL__V1__WORK_KIND__WORK_KIND_HOMEWORK &&
             (value_is(title, row->name) || value_is(title, row->screen_short) ||
                 value_has(title, row->report))) {
             return (Zhurnal__V1__WorkKind)row->value;

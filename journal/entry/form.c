@@ -32,6 +32,7 @@ struct form {
     /* It names another event, or is a remark on a page. So a text may be about a person whom that
      * event names, or about the teacher of the page. */
     bool refers;
+    bool is_message;
 };
 
 /* ---- the contract ---- */
@@ -274,15 +275,11 @@ static int check_message(struct form *form, const ProtobufCMessage *message)
 
 /* A reason may be about nobody, and a message or a request is often not about those whom it
  * names: the subject is then the actor. */
-static bool is_from_actor(const ProtobufCFieldDescriptor *field)
+static bool is_from_actor(const struct form *form, const ProtobufCFieldDescriptor *field)
 {
-    const ProtobufCMessageDescriptor *sent = &zhurnal__v1__message_sent__descriptor;
     const ProtobufCMessageDescriptor *asked = &zhurnal__v1__data_requested__descriptor;
-    const ProtobufCMessageDescriptor *choice = &zhurnal__v1__choice__descriptor;
-    return strstr(field->name, "reason_part") != NULL ||
-        field == protobuf_c_message_descriptor_get_field_by_name(choice, "text_part") ||
-        field == protobuf_c_message_descriptor_get_field_by_name(asked, "text_part") ||
-        field == protobuf_c_message_descriptor_get_field_by_name(sent, "text_part");
+    return strstr(field->name, "reason_part") != NULL || form->is_message ||
+        field == protobuf_c_message_descriptor_get_field_by_name(asked, "text_part");
 }
 
 static bool may_be_about(
@@ -295,7 +292,7 @@ static bool may_be_about(
         }
     }
     return (form->person_count == 0 && form->refers) ||
-        ((form->person_count != 1 || is_from_actor(field)) &&
+        ((form->person_count != 1 || is_from_actor(form, field)) &&
             (actor == NULL || actor->person == subject));
 }
 
@@ -393,6 +390,7 @@ static int check_event(struct form *form, size_t k)
     const Zhurnal__V1__Event *event = draft->events[k - 1];
     enter(form, "events", k);
     form->person_count = 0;
+    form->is_message = event->kind_case == ZHURNAL__V1__EVENT__KIND_MESSAGE_SENT;
     /* Its page may be a pupil's own, and only the journal knows whose. */
     form->refers = lesson_texts_count(event).in_parts > 0;
     if (event->day == 0 && draft->school != 0) {

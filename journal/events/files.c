@@ -1,7 +1,7 @@
-/* Files of homework come to a school, and go. The events leave rows of files/file_rows.h, and no
- * facts. When a file has expired is no rule: the leader decides it (reads/shared/attachments.h). */
+/* Files come to a school, and go. The events leave rows of files/file_rows.h, and no facts. When a
+ * file has expired is no rule: the leader decides it (reads/shared/file_keeping.h). */
 #include "journal/entry/kind.h"
-#include "journal/files/file_rows.h"
+#include "journal/files/file_quota.h"
 #include "journal/rules/judge.h"
 #include "proto/feature_levels.h"
 
@@ -19,9 +19,8 @@ static bool rule_file_stored(struct judgement *j)
     if (state.file.generation != stored->generation) {
         return judge_refuse(j, RULE_FILE_CHANGED);
     }
-    return state.stored_index != 0 ||
-        file_rows_use(j->facts).bytes + stored->size <= stored->quota_bytes ||
-        judge_refuse(j, RULE_FILES_FULL);
+    const uint32_t refusal = file_quota_refusal(j->facts, stored, &state, j->event->day);
+    return refusal == 0 || judge_refuse(j, (enum rule)refusal);
 }
 
 const struct event_row event_file_stored = {

@@ -4,8 +4,10 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
+#include "journal/facts/handed_in.h"
 #include "journal/facts/people.h"
 #include "journal/rules/judge.h"
+#include "journal/rules/known.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/references.h"
 
@@ -199,11 +201,27 @@ const struct event_row event_attendance_taken = {
     .may_void = may_void_attendance,
 };
 
+/* A correction may keep a work that was voided since: an EntryCorrected cannot leave it out. */
+static bool check_work_for_photos(struct judgement *j, uint64_t lesson, uint64_t id)
+{
+    if (j->replaced != NULL && j->replaced->text.work == id) {
+        return true;
+    }
+    const struct fact *work = derive_work(j->facts, id);
+    if (work == NULL || work->work.lesson != lesson ||
+        work->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_HOMEWORK) {
+        return judge_refuse_about(j, RULE_WORK_UNKNOWN, id);
+    }
+    return known_unheld(
+        j, handed_in_homework(j->facts, facts_with_history(j->facts, ROW_LESSON, lesson, 0), id));
+}
+
 static bool rule_homework_set(struct judgement *j)
 {
     const Zhurnal__V1__HomeworkSet *set = j->event->homework_set;
     struct lesson_place place;
-    if (!lessons_open(j, set->lesson, &place)) {
+    if (!lessons_open(j, set->lesson, &place) ||
+        (set->work != 0 && !check_work_for_photos(j, set->lesson, set->work))) {
         return false;
     }
     for (size_t i = 0; i < set->n_pupils; i++) {
@@ -225,6 +243,7 @@ static void derive_homework_set(struct derivation *d)
 {
     const Zhurnal__V1__HomeworkSet *e = d->event->homework_set;
     d->fact.text.due_day = e->due_day;
+    d->fact.text.work = e->work;
     d->fact.text.is_before_level_12 = d->facts->until_level_11;
     add_text(d, e->lesson);
 }
@@ -235,6 +254,9 @@ static void rows_of_text(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add(rows, ROW_LESSON, fact->text.lesson, 0);
     if (fact->text.due_day != 0) {
         fact_rows_add_days(rows, fact->text.due_day, fact->text.page);
+    }
+    if (fact->kind == KIND(HOMEWORK_SET) && fact->text.work != 0) {
+        fact_rows_add(rows, ROW_PHOTO_WORKS, fact->text.page, 0);
     }
 }
 
@@ -302,19 +324,63 @@ const struct event_row event_note_added = {
     .may_void = may_void_text,
 };
 
+/* The teacher must have seen the photos that hold now. */
+static bool check_answered_work(struct judgement *j, const Zhurnal__V1__CommentAdded *added)
+{
+    const struct fact *named = j->named;
+    if (named == NULL || named->kind != KIND(HOMEWORK_HANDED_IN) ||
+        named->handed_in.lesson != added->lesson || named->handed_in.pupil != added->pupil) {
+        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+    }
+    const struct handed_in last =
+        handed_in_find(j->facts, facts_with_history(j->facts, ROW_LESSON, added->lesson, 0),
+            named->handed_in.work, added->pupil);
+    if (last.fact == NULL || last.fact->index != named->index || last.fact->event != named->event) {
+        return judge_refuse(j, RULE_WORK_REPLACED);
+    }
+    return !added->again || added->text_part != 0 || judge_refuse(j, RULE_VALUE_MISSING);
+}
+
 static bool rule_comment_added(struct judgement *j)
 {
     const Zhurnal__V1__CommentAdded *added = j->event->comment_added;
     struct lesson_place place;
-    return lessons_open(j, added->lesson, &place) && lessons_check_pupil(j, added->pupil, &place) &&
-        judge_time(j, &place);
+    if (!lessons_open(j, added->lesson, &place) || !lessons_check_pupil(j, added->pupil, &place)) {
+        return false;
+    }
+    if (j->replaced != NULL && j->replaced->text.answered_index != 0) {
+        return judge_refuse(j, RULE_NOT_REPLACED);
+    }
+    if (added->answers == NULL) {
+        return added->again ? judge_refuse(j, RULE_VALUE_MISSING) : judge_time(j, &place);
+    }
+    return check_answered_work(j, added) && lessons_judge_answer(j, &place);
+}
+
+static const Zhurnal__V1__EventRef *answered_work(const Zhurnal__V1__Event *event)
+{
+    return event->comment_added->answers;
 }
 
 static void derive_comment_added(struct derivation *d)
 {
     const Zhurnal__V1__CommentAdded *e = d->event->comment_added;
     d->fact.text.pupil = e->pupil;
+    if (e->answers != NULL) {
+        d->fact.text.answered_index = d->target.index;
+        d->fact.text.answered_event = (uint16_t)d->target.event;
+        d->fact.text.again = e->again;
+        d->fact.text.is_silent = e->text_part == 0;
+    }
     add_text(d, e->lesson);
+}
+
+static bool may_void_comment(struct judgement *j)
+{
+    struct lesson_place place;
+    return j->replaced->text.answered_index == 0
+        ? may_void_text(j)
+        : lessons_open(j, j->replaced->text.lesson, &place) && lessons_judge_answer(j, &place);
 }
 
 static struct event_scope scope_of_comment(const struct fact *fact)
@@ -338,12 +404,14 @@ const struct event_row event_comment_added = {
     .after_signing = SIGNED_REFUSED,
     .shown_by = "GetPage GetTimetable GetClass GetDiary",
     .needs = "the lesson, and the pupil on its page",
-    .meaning = "a comment (замечание) on a pupil",
+    .meaning = "a comment (замечание) on a pupil; with `answers` it accepts or returns the "
+               "homework that he has handed in",
     .russian = "Замечание",
     .rule = rule_comment_added,
+    .refers_to = answered_work,
     .derive = derive_comment_added,
     .stored_in = rows_of_text,
     .scope = scope_of_comment,
     .same_key = is_same_comment,
-    .may_void = may_void_text,
+    .may_void = may_void_comment,
 };

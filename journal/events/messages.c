@@ -9,6 +9,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/facts/questions.h"
+#include "journal/rules/attached_files.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/judge.h"
 
@@ -348,14 +349,14 @@ static bool is_good_question(const struct judgement *j, const Zhurnal__V1__Messa
         civil_day_number(sent->answer_by_day) - civil_day_number(j->today) <= QUESTION_DAYS_MAX;
 }
 
-static bool rule_message_sent(struct judgement *j)
+static bool check_message(struct judgement *j)
 {
     const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
     int role = (int)j->entry->draft->actor->role;
     bool only_answers = (role == ROLE(PUPIL) && j->level < LEVEL_OF_SIGNATURES) ||
         (role == ROLE(GUARDIAN) && j->level < LEVEL_OF_LETTERS);
     size_t named = sent->n_pupils + sent->n_guardians + sent->n_staff + (sent->class_id != 0);
-    if (sent->text_part == 0) {
+    if (sent->text_part == 0 && (sent->n_attachments == 0 || sent->n_choices > 0)) {
         return judge_refuse(j, RULE_VALUE_MISSING);
     }
     if ((sent->n_choices > 0 || sent->answer_by_day != 0) && !is_good_question(j, sent)) {
@@ -382,6 +383,16 @@ static bool rule_message_sent(struct judgement *j)
         return judge_refuse(j, RULE_NO_RECIPIENT);
     }
     return (!has_conversations || check_conversations(j)) && check_recipients(j, sent);
+}
+
+/* A guardian's file is mostly about a child, and the erasure of that child must find it. */
+static bool rule_message_sent(struct judgement *j)
+{
+    const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
+    const bool lacks_child = sent->n_attachments > 0 && sent->about == 0 &&
+        (int)j->entry->draft->actor->role == ROLE(GUARDIAN);
+    return check_message(j) && (!lacks_child || judge_refuse(j, RULE_BAD_FILES)) &&
+        attached_files_check(j, sent->attachments, sent->n_attachments);
 }
 
 static const Zhurnal__V1__EventRef *answered_message(const Zhurnal__V1__Event *event)

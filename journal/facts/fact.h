@@ -73,7 +73,8 @@ enum fact_row_kind {
     ROW_DAYS_TOLD = 47,    /* (): the newest DaysProgress. */
     ROW_ANSWERS = 48, /* (index of an entry, number of its event): the answers to that question. */
     ROW_PLACES = 49,  /* It holds no facts: see questions.h. */
-    ROW_UNREACHED = 50, /* (day, through_index): FamiliesUnreached. The newest one holds. */
+    ROW_UNREACHED = 50,   /* (day, through_index): FamiliesUnreached. The newest one holds. */
+    ROW_PHOTO_WORKS = 51, /* (page): its homework that wants photos. */
     ROW_KINDS,
 };
 
@@ -240,16 +241,39 @@ struct fact {
             uint32_t from_day, to_day;
             uint8_t reason;
         } excuse;
-        /* HomeworkSet, NoteAdded, CommentAdded, which alone names a pupil here. */
+        /* HomeworkSet, NoteAdded, CommentAdded. */
         struct {
-            uint64_t lesson, page, pupil;
+            uint64_t lesson, page;
+            union {
+                uint64_t pupil; /* Of a comment. */
+                uint64_t work;  /* Of homework that wants photos. */
+            };
             uint32_t due_day; /* Of homework alone. */
-            /* Only such homework may announce a work (reads/shared/planned_works.h). */
-            bool is_before_level_12 : 1;
-            /* Of homework whose text an EntryCorrected gave: the HomeworkSet that says the rest. */
-            uint32_t whole_offset : 31;
-            uint64_t whole_index;
+            union {
+                struct {
+                    /* Only such homework may announce a work (reads/shared/planned_works.h). */
+                    bool is_before_level_12 : 1;
+                    uint32_t whole_offset : 31;
+                };
+                struct {
+                    uint16_t answered_event;
+                    bool again;
+                    bool is_silent; /* The answer has no text. */
+                };
+            };
+            union {
+                /* Of homework whose text an EntryCorrected gave: the HomeworkSet that says the
+                 * rest stands in this entry, at whole_offset. */
+                uint64_t whole_index;
+                /* Of a comment: the entry of the HomeworkHandedIn that it answers, or 0. */
+                uint64_t answered_index;
+            };
         } text;
+        struct {
+            uint64_t lesson, page, pupil, work;
+            uint8_t photos; /* 0: it takes the work back. */
+            bool by_guardian;
+        } handed_in;
         /* WorkSet, WrittenWorkChecked. */
         struct {
             uint64_t lesson, page, work;

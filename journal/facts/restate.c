@@ -75,6 +75,7 @@ static void put_homework(Zhurnal__V1__HomeworkSet *set, const struct fact *fact,
     set->lesson = fact->text.lesson;
     set->due_day = fact->text.due_day;
     set->text = text;
+    set->work = fact->text.work;
 }
 
 static void put_comment(Zhurnal__V1__CommentAdded *added, const struct fact *fact, uint32_t part)

@@ -1,16 +1,18 @@
 #include "journal/files/file_rows.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/merges.h"
 #include "journal/facts/row.h"
 
 enum {
     OF_STATE = 'F',
-    OF_HOMEWORK = 'H',
+    OF_NAMING = 'H',
     OF_UPLOAD = 'P',
     OF_USE = 'U',
+    OF_DAY = 'D',
     OF_CHANGE = 'C',
     PREFIX_SIZE = 8 + 1 + 1,
-    VALUE_SIZE = SHA256_SIZE + 7 * 8, /* No row is larger. */
+    VALUE_SIZE = SHA256_SIZE + 8 * 8, /* No row is larger. */
 };
 
 /* ---- keys ---- */
@@ -76,6 +78,7 @@ static struct file_state read_state(uint64_t school, const uint8_t *sha256, stru
     state.changed_index = row_get_u64(&row);
     state.uploader = row_get_u64(&row);
     state.uploaded_at_ms = (int64_t)row_get_u64(&row);
+    state.of_family = row_get_u64(&row) != 0;
     return state;
 }
 
@@ -95,7 +98,8 @@ static void put_state(struct facts *facts, const struct file_state *state)
     at = row_put_u64(at, state->head_index);
     at = row_put_u64(at, state->changed_index);
     at = row_put_u64(at, state->uploader);
-    put(facts, &key, value, row_put_u64(at, (uint64_t)state->uploaded_at_ms));
+    at = row_put_u64(at, (uint64_t)state->uploaded_at_ms);
+    put(facts, &key, value, row_put_u64(at, state->of_family));
 }
 
 uint64_t file_rows_upload(struct facts *facts, const uint8_t sha256[SHA256_SIZE], uint64_t person)
@@ -112,26 +116,59 @@ struct file_use file_rows_use(struct facts *facts)
     struct row_reader row = get(facts, &key);
     struct file_use use = {.bytes = row_get_u64(&row)};
     use.count = row_get_u64(&row);
+    use.family_bytes = row_get_u64(&row);
+    use.family_count = row_get_u64(&row);
     return use;
+}
+
+uint64_t file_rows_sent_on(struct facts *facts, uint64_t person, uint32_t day)
+{
+    struct key key = key_of(facts->school, OF_DAY, NULL);
+    key_add(&key, person);
+    struct row_reader row = get(facts, &key);
+    return row_get_u64(&row) == day ? row_get_u64(&row) : 0;
 }
 
 /* ---- events ---- */
 
-/* The file comes to the school, or goes. */
-static void note_change(
-    struct facts *facts, const struct file_event *noted, const struct stored_file *file, bool comes)
+static uint64_t changed(uint64_t sum, uint64_t by, bool comes)
+{
+    return comes ? sum + by : sum - by;
+}
+
+static void count_file(struct facts *facts, const struct file_state *state, bool comes)
 {
     const struct file_use use = file_rows_use(facts);
-    struct key key = key_of(facts->school, OF_USE, NULL);
+    const struct key key = key_of(facts->school, OF_USE, NULL);
     uint8_t value[VALUE_SIZE];
-    uint8_t *at = row_put_u64(value, comes ? use.bytes + file->size : use.bytes - file->size);
-    put(facts, &key, value, row_put_u64(at, comes ? use.count + 1 : use.count - 1));
+    uint8_t *at = row_put_u64(value, changed(use.bytes, state->file.size, comes));
+    at = row_put_u64(at, changed(use.count, 1, comes));
+    at = row_put_u64(at, changed(use.family_bytes, state->of_family ? state->file.size : 0, comes));
+    put(facts, &key, value, row_put_u64(at, changed(use.family_count, state->of_family, comes)));
+}
 
-    key = key_of(0, OF_CHANGE, NULL);
+/* The file comes to the school, or goes. */
+static void note_change(
+    struct facts *facts, const struct file_event *noted, const struct file_state *state, bool comes)
+{
+    const struct stored_file *file = &state->file;
+    struct key key = key_of(0, OF_CHANGE, NULL);
+    uint8_t value[VALUE_SIZE];
+    count_file(facts, state, comes);
     key_add(&key, noted->index);
     key_add(&key, noted->number);
-    at = row_put(row_put_u64(value, file->school), file->sha256, SHA256_SIZE);
+    uint8_t *at = row_put(row_put_u64(value, file->school), file->sha256, SHA256_SIZE);
     put(facts, &key, value, row_put_u64(row_put_u64(at, file->generation), file->size));
+}
+
+static void note_sent(struct facts *facts, const Zhurnal__V1__FileStored *stored, uint32_t day)
+{
+    struct key key = key_of(facts->school, OF_DAY, NULL);
+    uint8_t value[VALUE_SIZE];
+    const uint64_t sent = file_rows_sent_on(facts, stored->uploader, day);
+    key_add(&key, stored->uploader);
+    put(facts, &key, value,
+        row_put_u64(row_put_u64(value, day), sent + file_upload_cost(stored->size)));
 }
 
 static void note_stored(struct facts *facts, const struct file_event *noted)
@@ -142,17 +179,29 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
     }
     struct file_state state = file_rows_state(facts, stored->sha256.data);
     struct key key = key_of(facts->school, OF_UPLOAD, stored->sha256.data);
+    /* A family's file that the staff uploads too comes anew, so that backups learn of it. */
+    if (state.stored_index != 0 && state.of_family && !stored->of_family) {
+        count_file(facts, &state, false);
+        state.stored_index = 0;
+    }
     if (state.stored_index == 0) {
         state.stored_index = noted->index;
         state.file.size = stored->size;
-        note_change(facts, noted, &state.file, true);
+        state.of_family = stored->of_family;
+        note_change(facts, noted, &state, true);
     }
     state.changed_index = noted->index;
-    state.uploader = stored->uploader;
-    state.uploaded_at_ms = noted->recorded_at_ms;
+    /* ListFiles names the uploader of the staff's files, and must name no family. */
+    if (state.of_family == (bool)stored->of_family) {
+        state.uploader = stored->uploader;
+        state.uploaded_at_ms = noted->recorded_at_ms;
+    }
     put_state(facts, &state);
     key_add(&key, stored->uploader);
     put_number(facts, &key, noted->index);
+    if (stored->of_family) {
+        note_sent(facts, stored, noted->event->day);
+    }
 }
 
 static void note_deleted(struct facts *facts, const struct file_event *noted)
@@ -165,7 +214,7 @@ static void note_deleted(struct facts *facts, const struct file_event *noted)
     if (state.stored_index == 0) {
         return; /* An earlier event of this entry has deleted it. */
     }
-    note_change(facts, noted, &state.file, false);
+    note_change(facts, noted, &state, false);
     state.stored_index = 0;
     state.file.generation = state.changed_index = noted->index;
     if (noted->by_person || noted->event->file_deleted->for_erasure) {
@@ -174,39 +223,68 @@ static void note_deleted(struct facts *facts, const struct file_event *noted)
     put_state(facts, &state);
 }
 
-static struct key key_of_homework(
+static struct key key_of_naming(
     uint64_t school, const uint8_t *sha256, uint64_t index, uint32_t offset)
 {
-    struct key key = key_of(school, OF_HOMEWORK, sha256);
+    struct key key = key_of(school, OF_NAMING, sha256);
     key_add(&key, index);
     key_add(&key, offset);
     return key;
 }
 
-static void note_homework(struct facts *facts, const struct file_event *noted)
+struct file_names file_rows_names_of(const Zhurnal__V1__Event *event)
 {
-    const Zhurnal__V1__HomeworkSet *set = noted->event->homework_set;
-    for (size_t i = 0; i < set->n_attachments; i++) {
-        const ProtobufCBinaryData sha256 = set->attachments[i]->sha256;
-        if (sha256.len != SHA256_SIZE) {
-            continue;
-        }
-        const struct key key =
-            key_of_homework(facts->school, sha256.data, noted->index, noted->offset);
-        put_number(facts, &key, set->lesson);
-        struct file_state state = file_rows_state(facts, sha256.data);
-        if (state.stored_index != 0) {
-            state.changed_index = noted->index;
-            put_state(facts, &state);
-        }
+    switch ((int)event->kind_case) {
+    case KIND(HOMEWORK_SET):
+        return (struct file_names){
+            event->homework_set->attachments, event->homework_set->n_attachments};
+    case KIND(HOMEWORK_HANDED_IN):
+        return (struct file_names){
+            event->homework_handed_in->attachments, event->homework_handed_in->n_attachments};
+    case KIND(MESSAGE_SENT):
+        return (struct file_names){
+            event->message_sent->attachments, event->message_sent->n_attachments};
+    default:
+        return (struct file_names){0};
+    }
+}
+
+/* Where read_row() finds the fact of the event. */
+static struct fact_row row_of_event(const struct file_event *noted)
+{
+    const Zhurnal__V1__Event *event = noted->event;
+    if (event->kind_case == KIND(MESSAGE_SENT)) {
+        return (struct fact_row){
+            .kind = ROW_MESSAGES, .a = noted->author, .b = fact_month(event->day)};
+    }
+    return event->kind_case == KIND(HOMEWORK_SET)
+        ? (struct fact_row){.kind = ROW_LESSON, .a = event->homework_set->lesson}
+        : (struct fact_row){.kind = ROW_WORK, .a = event->homework_handed_in->work};
+}
+
+static void note_naming(
+    struct facts *facts, const struct file_event *noted, const uint8_t sha256[SHA256_SIZE])
+{
+    const struct key key = key_of_naming(facts->school, sha256, noted->index, noted->offset);
+    const struct fact_row row = row_of_event(noted);
+    uint8_t value[VALUE_SIZE];
+    put(facts, &key, value, row_put_u64(row_put_u64(row_put_u64(value, row.kind), row.a), row.b));
+    struct file_state state = file_rows_state(facts, sha256);
+    if (state.stored_index != 0) {
+        state.changed_index = noted->index;
+        put_state(facts, &state);
     }
 }
 
 void file_rows_note(struct facts *facts, const struct file_event *noted)
 {
-    if (noted->event->kind_case == KIND(HOMEWORK_SET)) {
-        note_homework(facts, noted);
-    } else if (noted->event->kind_case == KIND(FILE_STORED)) {
+    const struct file_names names = file_rows_names_of(noted->event);
+    for (size_t i = 0; i < names.count; i++) {
+        if (names.at[i]->sha256.len == SHA256_SIZE) {
+            note_naming(facts, noted, names.at[i]->sha256.data);
+        }
+    }
+    if (noted->event->kind_case == KIND(FILE_STORED)) {
         note_stored(facts, noted);
     } else if (noted->event->kind_case == KIND(FILE_DELETED)) {
         note_deleted(facts, noted);
@@ -216,36 +294,58 @@ void file_rows_note(struct facts *facts, const struct file_event *noted)
 /* ---- walks ---- */
 
 /* An EntryCorrected changes only the text, so its attachments are those of the whole event. */
-static struct key key_of_fact(uint64_t school, const uint8_t *sha256, const struct fact *homework)
+static struct key key_of_fact(uint64_t school, const uint8_t *sha256, const struct fact *fact)
 {
-    return homework->text.whole_index != 0
-        ? key_of_homework(school, sha256, homework->text.whole_index, homework->text.whole_offset)
-        : key_of_homework(school, sha256, homework->index, homework->offset);
+    return fact->kind == KIND(HOMEWORK_SET) && fact->text.whole_index != 0
+        ? key_of_naming(school, sha256, fact->text.whole_index, fact->text.whole_offset)
+        : key_of_naming(school, sha256, fact->index, fact->offset);
 }
 
 bool file_rows_names(
-    struct facts *facts, const uint8_t sha256[SHA256_SIZE], const struct fact *homework)
+    struct facts *facts, const uint8_t sha256[SHA256_SIZE], const struct fact *fact)
 {
-    const struct key key = key_of_fact(facts->school, sha256, homework);
+    const struct key key = key_of_fact(facts->school, sha256, fact);
     return get(facts, &key).rest.size > 0;
 }
 
-bool file_rows_each_homework(
-    struct facts *facts, const uint8_t sha256[SHA256_SIZE], file_homework_cb each, void *arg)
+/* The id of a work that was voided may be used again at another lesson. */
+static uint64_t lesson_of_work(struct facts *facts, uint64_t work, uint64_t index)
 {
-    const struct key from = key_of(facts->school, OF_HOMEWORK, sha256);
+    uint64_t lesson = 0;
+    FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(facts, ROW_WORK, work, 0)) {
+        if (fact->kind == KIND(WORK_SET) && fact_stood_at(fact, index)) {
+            lesson = fact->work.lesson;
+        }
+    }
+    return lesson;
+}
+
+/* index: of the entry that names the file. */
+static struct fact_list read_row(struct facts *facts, struct bytes value, uint64_t index)
+{
+    struct row_reader row = row_reader_of(value);
+    const uint64_t kind = row_get_u64(&row);
+    const uint64_t id = row_get_u64(&row);
+    if (kind == ROW_MESSAGES) {
+        return facts_with_history(facts, ROW_MESSAGES, merges_kept(facts, id), row_get_u64(&row));
+    }
+    return facts_with_history(
+        facts, ROW_LESSON, kind == ROW_WORK ? lesson_of_work(facts, id, index) : id, 0);
+}
+
+bool file_rows_each_naming(
+    struct facts *facts, const uint8_t sha256[SHA256_SIZE], file_naming_cb each, void *arg)
+{
+    const struct key from = key_of(facts->school, OF_NAMING, sha256);
     struct checked_walk walk;
     struct bytes key, value;
     bool goes_on = true;
     checked_walk_open(&walk, facts->txn, facts->table, key_bytes(&from), from.size);
     while (goes_on && checked_walk_next(&walk, &key, &value)) {
-        struct row_reader row = row_reader_of(value);
-        const struct fact_list lesson = facts_with_history(facts, ROW_LESSON, row_get_u64(&row), 0);
-        for (size_t i = 0; goes_on && i < lesson.count; i++) {
-            if (lesson.at[i].kind == KIND(HOMEWORK_SET)) {
-                const struct key its = key_of_fact(facts->school, sha256, &lesson.at[i]);
-                goes_on = !bytes_equal(key_bytes(&its), key) || each(arg, lesson, &lesson.at[i]);
-            }
+        const struct fact_list row = read_row(facts, value, get_u64_be(key.data + from.size));
+        for (size_t i = 0; goes_on && i < row.count; i++) {
+            const struct key its = key_of_fact(facts->school, sha256, &row.at[i]);
+            goes_on = !bytes_equal(key_bytes(&its), key) || each(arg, row, &row.at[i]);
         }
     }
     checked_walk_close(&walk);
@@ -306,7 +406,7 @@ struct backup_lists {
 static bool add_for_backup(void *arg, const struct file_state *state)
 {
     const struct backup_lists *lists = arg;
-    if (state->stored_index != 0 && state->stored_index <= lists->index) {
+    if (file_is_for_backup(state, lists->index)) {
         return stored_files_add(lists->kept, &state->file);
     }
     return lists->deleted == NULL || !file_is_deleted_by_head(state) ||

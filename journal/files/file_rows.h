@@ -1,11 +1,12 @@
-/* What the log says about the files of homework. All rows stand in the table `facts`, under
+/* What the log says about the files of a school. All rows stand in the table `facts`, under
  * school u64 ‖ ROW_FILES u8 ‖ a letter:
  *
  *     letter and key                  value
  *     F sha256                        struct file_state
- *     H sha256 ‖ index ‖ offset       the lesson of a HomeworkSet that names the file
+ *     H sha256 ‖ index ‖ offset       the lesson, work or author of an event that names the file
  *     P sha256 ‖ person               the index of this person's last upload
  *     U                               struct file_use
+ *     D person                        a day, and what this pupil or guardian has uploaded on it
  *     C index ‖ event, in school 0    a file that was stored or deleted there
  *
  * They are no facts, because facts count against the limits of an entry: homework of levels 1 to 9
@@ -29,12 +30,19 @@ struct file_state {
     uint64_t changed_index;  /* The last entry that uploaded, named or deleted it. */
     uint64_t uploader;       /* The next two are of the last upload. */
     int64_t uploaded_at_ms;
+    bool of_family; /* Only pupils and guardians have uploaded it since its last deletion. */
 };
 
 static inline bool file_is_deleted_by_head(const struct file_state *state)
 {
     return state->stored_index == 0 && state->head_index != 0 &&
         state->head_index == state->file.generation;
+}
+
+/* The files of families are never copied beside a backup. */
+static inline bool file_is_for_backup(const struct file_state *state, uint64_t last_index)
+{
+    return state->stored_index != 0 && state->stored_index <= last_index && !state->of_family;
 }
 
 /* All zeros but school and hash, if the file was never uploaded. */
@@ -46,8 +54,18 @@ uint64_t file_rows_upload(struct facts *facts, const uint8_t sha256[SHA256_SIZE]
 /* The files that the school has now. */
 struct file_use {
     uint64_t bytes, count;
+    uint64_t family_bytes, family_count; /* These are a part of the two above. */
 };
 struct file_use file_rows_use(struct facts *facts);
+
+/* The least that an upload counts against a limit: each one leaves an entry in the log. */
+enum { FILE_UPLOAD_COST_MIN = 64 << 10 };
+static inline uint64_t file_upload_cost(uint64_t size)
+{
+    return size > FILE_UPLOAD_COST_MIN ? size : FILE_UPLOAD_COST_MIN;
+}
+/* The cost of what the person has uploaded on that day as a pupil or guardian. */
+uint64_t file_rows_sent_on(struct facts *facts, uint64_t person, uint32_t day);
 
 /* An accepted event, and where it stands. */
 struct file_event {
@@ -56,20 +74,28 @@ struct file_event {
     uint32_t number, offset;
     int64_t recorded_at_ms;
     bool by_person;
+    uint64_t author;
 };
 /* Writes at once what the event changes. Most kinds change nothing. */
 void file_rows_note(struct facts *facts, const struct file_event *noted);
 
 /* ---- walks; each function returns false if each() said so ---- */
 
-/* Whether the HomeworkSet behind this fact names the file. */
+/* The files that a HomeworkSet, a HomeworkHandedIn or a MessageSent names. Others name none. */
+struct file_names {
+    Zhurnal__V1__Attachment **at;
+    size_t count;
+};
+struct file_names file_rows_names_of(const Zhurnal__V1__Event *event);
+
+/* Whether the event behind this fact names the file. */
 bool file_rows_names(
-    struct facts *facts, const uint8_t sha256[SHA256_SIZE], const struct fact *homework);
-/* Gives each version of each homework that names the file, also those that are gone. lesson: the
- * row in which it stands. */
-typedef bool (*file_homework_cb)(void *arg, struct fact_list lesson, const struct fact *homework);
-bool file_rows_each_homework(
-    struct facts *facts, const uint8_t sha256[SHA256_SIZE], file_homework_cb each, void *arg);
+    struct facts *facts, const uint8_t sha256[SHA256_SIZE], const struct fact *fact);
+/* Gives a fact of each event that names the file, the oldest first, also of those that are gone.
+ * row: the row in which it stands. */
+typedef bool (*file_naming_cb)(void *arg, struct fact_list row, const struct fact *fact);
+bool file_rows_each_naming(
+    struct facts *facts, const uint8_t sha256[SHA256_SIZE], file_naming_cb each, void *arg);
 
 /* Gives the files that were ever uploaded, by school and hash, from `from` on. It goes on into the
  * next schools, whatever facts->school is. */

@@ -119,7 +119,9 @@ bool concern_has_element(
     struct named named = {0};
     count_named(whom, said, element, &named);
     const bool is_of_own_page = whom_lists(&whom->own_pages, values_named(element, "page"));
-    const bool is_for_all = element->descriptor == &zhurnal__v1__choice__descriptor;
+    /* The choices and the files of a message, and the photos of a work, go with their event. */
+    const bool is_for_all = said->event->kind_case == KIND(MESSAGE_SENT) ||
+        said->event->kind_case == KIND(HOMEWORK_HANDED_IN);
     return named.his > 0 || is_of_own_page || is_for_all ||
         (named.others == 0 &&
             (!named.has_parts || named.has_text || whom_is_person(whom, said->author)));
@@ -406,7 +408,10 @@ static enum concern concern_of(const struct question *q, struct said *said, unsi
     if (said_message(said->event) == NULL) {
         return CONCERN_NONE;
     }
-    if (is_by_other_family(q->whom, said) || may_be_request_of_another(q->whom, said)) {
+    /* A work is the pupil's, whoever of his family has sent it. */
+    const bool is_work = said->is_accepted && said->event->kind_case == KIND(HOMEWORK_HANDED_IN);
+    if ((is_by_other_family(q->whom, said) && !is_work) ||
+        may_be_request_of_another(q->whom, said)) {
         return CONCERN_FOREIGN;
     }
     if (said->event->kind_case == KIND(MESSAGE_SENT)) {

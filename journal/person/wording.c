@@ -28,7 +28,7 @@ static const struct {
     {SECTION(ABSENCES), {KIND(ATTENDANCE_TAKEN), KIND(ABSENCE_EXCUSED), KIND(ABSENCE_REPORTED)}},
     {SECTION(LESSONS),
         {KIND(COMMENT_ADDED), KIND(HOMEWORK_SET), KIND(LESSON_HELD), KIND(WORK_PLANNED),
-            KIND(NOTE_ADDED), KIND(WORK_SET), KIND(PLAN_SET)}},
+            KIND(NOTE_ADDED), KIND(WORK_SET), KIND(PLAN_SET), KIND(HOMEWORK_HANDED_IN)}},
     {SECTION(MESSAGES),
         {KIND(MESSAGE_SENT), KIND(MESSAGE_READ), KIND(MESSAGE_WITHDRAWN), KIND(REMINDER_SENT),
             KIND(CHOICE_MADE), KIND(DIARY_ACKNOWLEDGED)}},
@@ -188,6 +188,8 @@ static const struct wording_field FIELDS[] = {
 
     FIELD("restricted", FLAG, "доступ к данным ученика закрыт"),
     FIELD("one_time", FLAG, "одноразовый код"),
+    FIELD("again", FLAG, "вернули на доработку"),
+    FIELD("of_family", LEFT_OUT, "the uploader tells it"),
     FIELD("weekly", FLAG, "каждую неделю"),
     FIELD("ended", FLAG, "отключён"),
 
@@ -218,6 +220,7 @@ static const struct wording_field FIELDS[] = {
 
     FIELD("ref", REFERENCE, "К записи"),
     FIELD("replaces", REFERENCE, "Вместо записи"),
+    FIELD("answers", REFERENCE, "Ответ на сданную работу"),
     FIELD("reply_to", REFERENCE, "Ответ на сообщение"),
     FIELD_OF("RequestAnswered", "request", REFERENCE, "На запрос"),
     FIELD_OF("TextsErased", "blocked", REFERENCE, "По записи"),

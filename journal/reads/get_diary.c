@@ -15,6 +15,7 @@
 #include "journal/reads/shared/lesson.h"
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/results.h"
+#include "journal/reads/works_to_hand_in.h"
 #include "proto/words/promotion.h"
 
 #include <inttypes.h>
@@ -352,8 +353,10 @@ int reads_get_diary(struct reading *reading, const void *request, void *reply)
     status = status == STATUS_OK && asked->with_voided_marks ? read_voided_marks(&d) : status;
     status = status == STATUS_OK ? read_planned_works(&d, &pages, asked) : status;
     status = status == STATUS_OK && asked->with_hours ? read_hours(&d) : status;
-    if (status == STATUS_OK && !diary_missed_read(d.source, d.pupil, &d.lines, d.reply)) {
-        return reading_no_memory(reading);
+    if (status != STATUS_OK) {
+        return status;
     }
-    return status;
+    ok = diary_missed_read(d.source, d.pupil, &d.lines, d.reply) &&
+        (!asked->with_handed_in || works_to_hand_in_of_diary(reading, d.pupil, d.days, d.reply));
+    return ok ? STATUS_OK : reading_no_memory(reading);
 }

@@ -7,6 +7,7 @@
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/spans.h"
+#include "journal/reads/works_to_hand_in.h"
 #include "proto/words/name_order.h"
 
 #include <assert.h>
@@ -499,5 +500,9 @@ int reads_get_page(struct reading *reading, const void *request, void *reply)
     }
     int status = reading_check_days(reading, &r.days);
     status = status == STATUS_OK ? read_page(&r, asked->with_former_plans) : status;
+    if (status == STATUS_OK && asked->handed_in_work != 0 &&
+        !works_to_hand_in_of_page(r.source, r.opened, asked->handed_in_work, r.page)) {
+        return reading_no_memory(reading);
+    }
     return status == STATUS_OK && asked->with_voided_marks ? read_voided_marks(&r) : status;
 }

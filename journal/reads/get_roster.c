@@ -347,6 +347,8 @@ static uint64_t pupil_of_record(const struct fact *fact)
         return fact->attendance.pupil;
     case KIND(COMMENT_ADDED):
         return fact->text.pupil;
+    case KIND(HOMEWORK_HANDED_IN):
+        return fact->handed_in.pupil;
     case KIND(FINAL_MARK_SET):
     case KIND(MARKS_BROUGHT):
         return fact->final.pupil;

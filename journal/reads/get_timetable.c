@@ -15,6 +15,7 @@
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/schedule.h"
 #include "journal/reads/shared/whole_school.h"
+#include "journal/reads/works_to_hand_in.h"
 #include "journal/rules/imports.h"
 
 #include <inttypes.h>
@@ -481,7 +482,8 @@ static bool read_page(struct timetable *t, struct planned_page *page)
     bool ok = pass_earlier_topics(t, page);
     t->works = (struct planned_works){.bells = t->works.bells};
     if (ok && t->teacher != 0 && read_rights_to_page(&t->reading->access, page->opened)) {
-        ok = planned_works_add(t->source, page->opened, page->days, &t->works);
+        ok = planned_works_add(t->source, page->opened, page->days, &t->works) &&
+            (!t->with_gaps || works_to_hand_in_waiting(t->source, page->opened, t->reply));
     }
     for (int64_t day = civil_day_number(page->days.from); ok && day <= last; day++) {
         ok = read_day(t, page, civil_day_of_number(day));

@@ -1,6 +1,8 @@
-/* ListFiles and GetFileUse: what the files of homework take. */
+/* ListFiles and GetFileUse: what the files of a school take. */
+#include "journal/files/file_quota.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/attachments.h"
+#include "journal/reads/shared/file_keeping.h"
+#include "journal/reads/shared/named_files.h"
 #include "journal/rules/deadlines.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 #include <zhurnal/v1/file.pb-c.h>
@@ -20,7 +22,7 @@ struct listing {
 static bool collect(void *arg, const struct file_state *state)
 {
     struct listing *listing = arg;
-    if (state->file.school == listing->school && state->stored_index != 0) {
+    if (state->file.school == listing->school && state->stored_index != 0 && !state->of_family) {
         listing->has_memory = stored_files_add(&listing->files, &state->file);
     }
     return state->file.school == listing->school && listing->has_memory;
@@ -38,7 +40,7 @@ static bool add_file(
     struct source *source, const struct stored_file *file, Zhurnal__V1__ListFilesResponse *reply)
 {
     const struct file_state state = file_rows_state(&source->facts, file->sha256);
-    const struct attachments_need need = attachments_need_of(source, &state);
+    const struct file_need need = file_keeping_need(source, &state);
     Zhurnal__V1__ListedFile *listed = source_new(source, &zhurnal__v1__listed_file__descriptor);
     uint8_t *sha256 = arena_alloc(source->arena, SHA256_SIZE);
     if (sha256 == NULL || !SOURCE_ADD(source, reply, files, listed)) {
@@ -51,10 +53,11 @@ static bool add_file(
     listed->uploader_name = source_person_name(source, state.uploader);
     listed->uploaded_at_ms = state.uploaded_at_ms;
     listed->homeworks = need.homeworks;
+    listed->messages = need.messages;
     listed->kept_to_day =
         deadlines_day_at(&source->facts, need.is_erased ? source->reader->now_ms : need.until_ms);
     if (need.newest != NULL) {
-        listed->name = attachments_name(source, need.newest, file->sha256);
+        listed->name = named_files_name(source, need.newest, file->sha256);
         listed->homework = source_ref(source, need.newest);
         listed->page = need.newest->text.page;
         listed->day = need.newest->day;
@@ -79,6 +82,9 @@ int reads_list_files(struct reading *reading, const void *request, void *reply)
     out->used_bytes = use.bytes;
     out->quota_bytes = source->reader->file_quota;
     out->count = (uint32_t)use.count;
+    out->family_bytes = use.family_bytes;
+    out->family_count = (uint32_t)use.family_count;
+    out->full_for_families = file_quota_is_full(&source->facts, out->quota_bytes);
     (void)file_rows_each(
         &source->facts, &(struct stored_file){.school = asked->school}, collect, &listing);
     if (listing.files.count > 1) {

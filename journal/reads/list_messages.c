@@ -7,6 +7,7 @@
 #include "journal/reads/message_question.h"
 #include "journal/reads/message_readers.h"
 #include "journal/reads/shared/addressees.h"
+#include "journal/reads/shared/attachments.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/judge.h"
 
@@ -128,6 +129,26 @@ static void put_state(
                 : !message->looks_on);
 }
 
+static bool put_content(struct source *source, const struct fact *fact,
+    const Zhurnal__V1__MessageSent *sent, unsigned ways, Zhurnal__V1__Message *message)
+{
+    struct attached_files files = {0};
+    if (message->text_withheld) {
+        message->text =
+            source_copy(source, ways == 0 ? MESSAGES_CLOSED_TEXT : MESSAGES_WITHDRAWN_TEXT);
+        return message->text != NULL;
+    }
+    message->only_files = sent->text_part == 0 && sent->n_attachments > 0;
+    message->text = message->only_files
+        ? source_copy(source, "Сообщение с файлом")
+        : source_stated_part(source, fact, sent->text_part, &message->text_state);
+    const bool ok =
+        sent->n_attachments == 0 || attachments_list(source, (struct fact_list){0}, fact, &files);
+    message->files = files.at;
+    message->n_files = files.n_at;
+    return ok && message->text != NULL;
+}
+
 static Zhurnal__V1__Message *read_message(struct reading *reading, const struct message_list *list,
     const struct fact *fact, bool with_persons)
 {
@@ -148,9 +169,6 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
     message->author = fact->author;
     message->author_role = (Zhurnal__V1__Role)fact->message.author_role;
     message->text_withheld = ways == 0 || messages_is_withheld(&list->actor, fact);
-    message->text = message->text_withheld
-        ? source_copy(source, ways == 0 ? MESSAGES_CLOSED_TEXT : MESSAGES_WITHDRAWN_TEXT)
-        : source_stated_part(source, fact, sent->text_part, &message->text_state);
     message->reply_to = sent->reply_to;
     message->class_id = sent->class_id;
     const size_t families = sent->about != 0 ? sent->n_guardians > 0 : sent->n_guardians;
@@ -160,7 +178,8 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
     message->read_at_ms = read_at_ms(list, fact);
     message->author_name = source_person_name(source, fact->author);
     put_state(reading, fact, ways, message);
-    return message->ref != NULL && message->text != NULL && message->author_name != NULL &&
+    return message->ref != NULL && message->author_name != NULL &&
+            put_content(source, fact, sent, ways, message) &&
             message_persons_put_pupils(reading, fact, sent, message) &&
             (!with_persons ||
                 (message_readers_put(reading, fact, message) &&

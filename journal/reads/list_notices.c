@@ -6,6 +6,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/guardians.h"
+#include "journal/facts/handed_in.h"
 #include "journal/facts/notices.h"
 #include "journal/facts/people.h"
 #include "journal/reads/absence_sms.h"
@@ -75,8 +76,9 @@ static Zhurnal__V1__NoticeTopic topic_of(const struct fact *fact)
     case KIND(REMINDER_SENT):
     case KIND(CHOICE_MADE):
     case KIND(MESSAGE_SENT):
-    case KIND(COMMENT_ADDED):
         return TOPIC(MESSAGE);
+    case KIND(COMMENT_ADDED):
+        return handed_in_is_silent_answer(fact) ? TOPIC(UNSPECIFIED) : TOPIC(MESSAGE);
     case KIND(LESSON_CANCELLED):
     case KIND(LESSON_MOVED):
         return TOPIC(TIMETABLE);

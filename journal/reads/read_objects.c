@@ -1,12 +1,14 @@
 #include "journal/reads/read_objects.h"
 
 #include "base/integer.h"
+#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/homework.h"
 #include "journal/facts/merges.h"
 #include "journal/files/file_rows.h"
 #include "journal/reads/answer_persons.h"
 #include "journal/reads/object_list.h"
+#include "journal/reads/shared/attachments.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/read_rights.h"
@@ -345,34 +347,55 @@ static void of_erasures(
 }
 
 struct file_owner {
-    struct source *source;
-    uint64_t pupil;
+    struct adding adding;
+    struct reading reading;
+    const uint8_t *sha256;
+    uint64_t pupil; /* Of the homework that names the file. */
     bool is_shared;
 };
 
-static bool find_owner(void *arg, struct fact_list lesson, const struct fact *homework)
+static void note_homework(struct file_owner *owner, const struct fact *homework)
 {
-    struct file_owner *owner = arg;
+    struct source *source = owner->adding.source;
     Zhurnal__V1__HomeworkSet set = ZHURNAL__V1__HOMEWORK_SET__INIT;
-    const uint64_t of_page = answer_persons_of_own_page(owner->source, homework->text.page);
-    (void)lesson;
-    homework_get_pupils(&owner->source->facts, homework, &set);
+    const uint64_t of_page = answer_persons_of_own_page(source, homework->text.page);
+    homework_get_pupils(&source->facts, homework, &set);
     const uint64_t pupil = of_page != 0 ? of_page : set.n_pupils == 1 ? set.pupils[0] : 0;
-    owner->is_shared = pupil == 0 || (owner->pupil != 0 && owner->pupil != pupil);
+    owner->is_shared |= pupil == 0 || (owner->pupil != 0 && owner->pupil != pupil);
     owner->pupil = pupil;
-    return !owner->is_shared;
 }
 
-/* A file is a pupil's data if all homework that names it is for this pupil alone. */
+/* Two families may have sent the same bytes. Neither must learn that the other one opens them. */
+static bool find_owner(void *arg, struct fact_list row, const struct fact *fact)
+{
+    struct file_owner *owner = arg;
+    struct adding *a = &owner->adding;
+    if (fact->kind == KIND(HOMEWORK_SET)) {
+        note_homework(owner, fact);
+    } else if (!attachments_may_read(&owner->reading, row, fact, owner->sha256)) {
+        return true;
+    } else if (fact->kind == KIND(HOMEWORK_HANDED_IN)) {
+        object_list_add_id(a->objects, READ_OBJECT_PERSON, fact->handed_in.pupil);
+    } else if (!fact->message.is_for_families || fact->message.about != 0) {
+        object_list_add_id(
+            a->objects, READ_OBJECT_PERSON, merges_kept(&a->source->facts, fact->message.about));
+        (void)recorded_each_of_event(a->source, fact, add_objects_of_fact, a);
+    }
+    return true;
+}
+
+/* The file of homework is a pupil's data if all homework that names it is for this pupil alone. */
 static void of_file(
     struct source *source, const void *asked, const void *reply, struct read_objects *objects)
 {
     const Zhurnal__V1__GetFileRequest *request = asked;
+    struct file_owner owner = {.adding = {source, objects}, .sha256 = request->sha256.data};
+    struct error err;
     (void)reply;
     add_file(objects, request);
-    struct file_owner owner = {.source = source};
     if (request->sha256.len == SHA256_SIZE) {
-        (void)file_rows_each_homework(&source->facts, request->sha256.data, find_owner, &owner);
+        reading_begin(&owner.reading, source->reader, &request->base, source->arena, &err);
+        (void)file_rows_each_naming(&source->facts, owner.sha256, find_owner, &owner);
     }
     object_list_add_id(objects, READ_OBJECT_PERSON, owner.is_shared ? 0 : owner.pupil);
 }

@@ -78,7 +78,8 @@ static void retire_along(
     }
     for (unsigned i = 0; i < fill->schema.kind_count; i++) {
         const struct schema_table *table = fill->schema.kinds[i];
-        if (schema_has(table, "work")) {
+        /* Homework only names the work for its photos, and stays without it. */
+        if (schema_has(table, "work") && table->kind != KIND(HOMEWORK_SET)) {
             retire_by(fill, table, is_lesson ? of_works : of_work, id, gone);
         }
         if (is_lesson && schema_has(table, "lesson")) {

@@ -196,6 +196,15 @@ bool lessons_judge_time(
     return true;
 }
 
+bool lessons_judge_answer(struct judgement *j, const struct lesson_place *place)
+{
+    const struct deadline_work work = {.page = place->page->page.page, .day = place->day};
+    return (!place->until_limit ||
+               lessons_judge_time(
+                   j, place, LIMIT_MARK, deadlines_last_checking_day(j->facts, &work))) &&
+        lessons_judge_time(j, place, LIMIT_NONE, place->day);
+}
+
 bool lessons_may_void(struct judgement *j, uint64_t lesson)
 {
     struct lesson_place place;

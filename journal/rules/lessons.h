@@ -38,6 +38,9 @@ bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_plac
  * the event corrects what this person may not change. day: of the limit. */
 bool lessons_judge_time(
     struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
+/* The same for the answer to a handed-in work, and for its void. It has no time limit, but a
+ * substitute answers only for as long as he may mark the work. */
+bool lessons_judge_answer(struct judgement *j, const struct lesson_place *place);
 /* Whether the actor may void j->replaced, which was recorded at this lesson. The same right and the
  * same time limit hold as for recording it. */
 bool lessons_may_void(struct judgement *j, uint64_t lesson);

@@ -91,6 +91,12 @@ enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day)
     return find_lock(j, page, 0, 0, day);
 }
 
+bool locks_is_day_signed(struct facts *facts, uint64_t page, uint32_t day)
+{
+    struct judgement j = {.facts = facts, .level = JOURNAL_LEVEL_MAX};
+    return locks_of_day(&j, page, day) != LOCK_NONE;
+}
+
 bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(UNLOCK_GRANTED)) {

@@ -26,6 +26,8 @@ const struct fact *locks_find_signing(
 
 /* For lessons of that day. */
 enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day);
+/* Whether that day is signed off or in a closed year, also if it is unlocked for now. */
+bool locks_is_day_signed(struct facts *facts, uint64_t page, uint32_t day);
 /* Whether an unlock of a period with lessons on that day is in force, signed off or not. */
 bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day);
 /* For the period's final marks. */

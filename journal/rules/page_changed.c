@@ -18,7 +18,8 @@ static bool lesson_changed(struct facts *facts, uint64_t lesson, uint64_t seen_i
 {
     const struct fact_list list = facts_with_history(facts, ROW_LESSON, lesson, 0);
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
-        if (is_after(fact, seen_index)) {
+        /* The page does not show handed-in works, and a family must not delay its signing. */
+        if (is_after(fact, seen_index) && fact->kind != KIND(HOMEWORK_HANDED_IN)) {
             return true;
         }
     }

@@ -64,7 +64,7 @@ static bool add_change(void *arg, uint64_t index, const struct stored_file *file
     facts_init(&facts, &listing->views, listing->journal->facts, &listing->arena, file->school);
     const struct file_state state = file_rows_state(&facts, file->sha256);
     arena_reset(&listing->arena);
-    if (state.stored_index != 0 && state.stored_index <= listing->last_index) {
+    if (file_is_for_backup(&state, listing->last_index)) {
         return stored_files_add(&listing->kept, &state.file);
     }
     return !file_is_deleted_by_head(&state) || stored_files_add(listing->deleted, &state.file);

@@ -2,7 +2,7 @@
 #ifndef NODE_FILES_FILES_PRIVATE_H
 #define NODE_FILES_FILES_PRIVATE_H
 
-#include "journal/reads/shared/attachments.h"
+#include "journal/files/file_rows.h"
 #include "node/common/logline.h"
 #include "node/files/files.h"
 #include "node/service/read.h"
@@ -96,7 +96,7 @@ void mend_end(struct files *files);
 
 enum { SWEEP_STEP_FILES = 256 };
 
-enum sweep_step { SWEEP_FOLLOW, SWEEP_COPIES, SWEEP_ROWS, SWEEP_SCAN, SWEEP_NONE };
+enum sweep_step { SWEEP_FOLLOW, SWEEP_COPIES, SWEEP_ROWS, SWEEP_ROOM, SWEEP_SCAN, SWEEP_NONE };
 
 struct sweep {
     struct pool_job job;
@@ -105,7 +105,7 @@ struct sweep {
     bool is_running, is_recording, may_expire;
     bool knows_ages;   /* The time holds for files that are older than this node, too. */
     uint64_t began_ms; /* Of the step. */
-    uint64_t look_ms, follow_ms, round_ms, scan_ms; /* When each is due. */
+    uint64_t look_ms, follow_ms, round_ms, room_ms, scan_ms; /* When each is due. */
     int64_t
         round_stamp_ms; /* The log's time, and the term that this node led, at the last round. */
     uint64_t round_term;
@@ -118,6 +118,7 @@ struct sweep {
     uint64_t followed; /* All changes up to this index were acted on. 0: no round has begun. */
     bool has_ended;    /* The step has come to the end of its walk. */
     struct stored_file round_at, scan_at;
+    uint64_t room_school; /* The last one that was looked at. */
     uint64_t scanned_bytes;
     struct stored_files lacking, expired;  /* The expired ones are of one school. */
     bool is_for_erasure[SWEEP_STEP_FILES]; /* Of each expired one. */
@@ -161,7 +162,8 @@ struct files {
     /* Their addresses stand for two callers of the pool. So files never take the threads of the
      * front end that asks for them, and its pages do not wait. */
     char writing, reading;
-    struct rate_limits allowances;
+    /* One portal serves the families of many schools, and they must not hold up its teachers. */
+    struct rate_limits allowances, family_allowances;
     LIST_HEAD(files_holds, files_hold) holds;
     LIST_HEAD(fetch_list, fetch) fetches;
     size_t fetch_count;
@@ -198,7 +200,8 @@ bool files_is_up_to_date(const struct files *files);
 /* ---- record.c: entries in the name of this node ---- */
 
 /* err->status is STATUS_OK if the entry was accepted at this index, STATUS_PRECONDITION if the
- * school's quota is used up, and otherwise says that another attempt may succeed. */
+ * school's quota or the uploader's daily limit is used up, and otherwise says that another attempt
+ * may succeed. */
 typedef void (*files_recorded_cb)(void *arg, uint64_t index, const struct error *err);
 /* Gives the draft an id, and the entry to the leader. `recorded` may run inside this function. */
 void files_record(

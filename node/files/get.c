@@ -1,5 +1,6 @@
 /* GetFile and SaveBackupFile: read this node's copy, check its hash, and send it in pieces. If the
  * copy is missing or damaged, the file comes from another member. */
+#include "journal/reads/shared/attachments.h"
 #include "node/files/files_private.h"
 #include "node/service/access.h"
 #include <zhurnal/v1/backup.pb-c.h>
@@ -36,7 +37,7 @@ static int find_for_backup(struct get *get, struct reading *reading)
 {
     const struct file_state state = file_rows_state(&reading->source.facts, get->file.sha256);
     get->file = state.file;
-    return state.stored_index != 0
+    return file_is_for_backup(&state, UINT64_MAX)
         ? STATUS_OK
         : error_set(reading->err, STATUS_NOT_FOUND, "the school has no such file");
 }

@@ -1,14 +1,14 @@
 /* PutFile: takes the bytes, flushes them here, has the other members fetch them, and records a
  * FileStored when a majority of the voters has a copy. */
+#include "base/file_type.h"
 #include "base/integer.h"
+#include "journal/files/file_quota.h"
+#include "journal/reads/shared/attachments.h"
 #include "node/files/files_private.h"
 #include "node/service/access.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-
-/* The least that an upload counts against the allowance: each one leaves an entry in the log. */
-enum { UPLOAD_COSTS_MIN = 64 << 10 };
 
 struct put;
 
@@ -45,6 +45,21 @@ static void drop_data(struct read *read)
     files_let_go(&put->hold);
 }
 
+/* Where an upload is counted, and under which name. */
+struct allowance {
+    struct rate_limits *limits;
+    uint64_t caller;
+};
+
+static struct allowance allowance_of(
+    struct files *files, const struct identity *caller, const Zhurnal__V1__PutFileRequest *request)
+{
+    const uint64_t certificate = get_u64_le(caller->certificate_sha256);
+    return attachments_is_of_family((uint32_t)request->actor->role)
+        ? (struct allowance){&files->family_allowances, certificate ^ request->school}
+        : (struct allowance){&files->allowances, certificate};
+}
+
 /* ---- the log ---- */
 
 static void on_recorded(void *arg, uint64_t index, const struct error *err)
@@ -67,15 +82,23 @@ static void on_recorded(void *arg, uint64_t index, const struct error *err)
     read_release(&put->read);
 }
 
-static void record(struct put *put)
+/* It borrows from the upload. */
+static Zhurnal__V1__FileStored event_of(struct put *put)
 {
     Zhurnal__V1__FileStored stored = ZHURNAL__V1__FILE_STORED__INIT;
-    struct draft_builder builder;
     stored.sha256 = (ProtobufCBinaryData){.data = put->file.sha256, .len = SHA256_SIZE};
     stored.size = put->file.size;
     stored.uploader = put->actor.person;
     stored.generation = put->file.generation;
     stored.quota_bytes = put->files->service->config->file_quota;
+    stored.of_family = attachments_is_of_family((uint32_t)put->actor.role);
+    return stored;
+}
+
+static void record(struct put *put)
+{
+    Zhurnal__V1__FileStored stored = event_of(put);
+    struct draft_builder builder;
     draft_builder_init(&builder, put->file.school);
     builder.event.day = put->day;
     builder.event.kind_case = ZHURNAL__V1__EVENT__KIND_FILE_STORED;
@@ -169,8 +192,9 @@ static void on_written(struct read *read)
     struct driver_member members[DRIVER_MEMBERS_MAX];
     unsigned count = driver_members(group_driver(service->group), members);
     drop_data(read);
-    rate_limit_note(&put->files->allowances, get_u64_le(read->caller.certificate_sha256),
-        put->got > UPLOAD_COSTS_MIN ? put->got : UPLOAD_COSTS_MIN, uv_now(service->loop));
+    const struct allowance allowance = allowance_of(put->files, &read->caller, &put->request);
+    rate_limit_note(
+        allowance.limits, allowance.caller, file_upload_cost(put->got), uv_now(service->loop));
     error_set(&put->failure, STATUS_UNAVAILABLE, "this node does not know the members yet");
     for (unsigned i = 0; i < count; i++) {
         if (members[i].node != service->store->state.identity.node) {
@@ -197,14 +221,20 @@ static int check(struct put *put, struct reading *reading)
         return error_set(reading->err, STATUS_INVALID,
             "the bytes do not have the stated sha256: send the file again");
     }
+    if (attachments_is_of_family((uint32_t)put->actor.role) &&
+        !file_type_is_photo_or_pdf(bytes_of(put->data, put->got))) {
+        return error_set(reading->err, STATUS_INVALID,
+            "a pupil or a guardian can send only JPEG, PNG and PDF files");
+    }
     memcpy(put->file.sha256, hash, SHA256_SIZE);
     const struct file_state state = file_rows_state(facts, hash);
-    uint64_t quota = put->files->service->config->file_quota;
     put->file.generation = state.file.generation;
     put->day = reading->access.today;
-    if (state.stored_index == 0 && file_rows_use(facts).bytes + put->got > quota) {
+    const Zhurnal__V1__FileStored stored = event_of(put);
+    const struct verdict verdict = {
+        .outcome = VERDICT_REFUSED, .rule = file_quota_refusal(facts, &stored, &state, put->day)};
+    if (verdict.rule != 0) {
         char sentence[VERDICT_SENTENCE_SIZE];
-        const struct verdict verdict = {.outcome = VERDICT_REFUSED, .rule = RULE_FILES_FULL};
         return error_set(reading->err, STATUS_PRECONDITION, "%s",
             verdict_sentence(&verdict, VERDICT_ENGLISH, sentence));
     }
@@ -258,14 +288,20 @@ static int check_first(
             "size is %" PRIu64 ": a file has at least 1 byte, and at most %d (10 MiB)",
             request->size, STORED_FILE_MAX);
     }
+    if (request->size > STORED_FILE_FAMILY_MAX &&
+        attachments_is_of_family((uint32_t)request->actor->role)) {
+        return error_set(err, STATUS_INVALID,
+            "size is %" PRIu64 ": a file of a pupil or a guardian has at most %d bytes (2 MiB)",
+            request->size, STORED_FILE_FAMILY_MAX);
+    }
     if (request->sha256.len != 0 && request->sha256.len != SHA256_SIZE) {
         return error_set(err, STATUS_INVALID, "sha256 must have 32 bytes, or be left out");
     }
     if (service->is_look_only) {
         return error_set(err, STATUS_PRECONDITION, "%s", GROUP_LOOK_ONLY);
     }
-    if (rate_limit_is_reached(&service->files->allowances, get_u64_le(identity->certificate_sha256),
-            uv_now(service->loop), &report)) {
+    const struct allowance allowance = allowance_of(service->files, identity, request);
+    if (rate_limit_is_reached(allowance.limits, allowance.caller, uv_now(service->loop), &report)) {
         if (report) {
             log_warn("a caller uploads too much, and is rate-limited: name=%s", identity->name);
         }
@@ -356,7 +392,7 @@ static void on_half_close(struct rpc_call *call)
 static void on_start(struct rpc_call *call)
 {
     static const struct error err = {.status = STATUS_DENIED,
-        .text = "only a front end of the school uploads files, for a teacher"};
+        .text = "only a front end of the school uploads files, for one of its people"};
     const struct identity *identity = rpc_call_identity(call);
     if (identity == NULL || identity->kind != IDENTITY_FRONTEND) {
         rpc_call_fail(call, &err);

@@ -24,7 +24,8 @@ static void end(struct recording *recording, uint64_t index, int status, const c
 
 static int status_of(uint32_t rule)
 {
-    return rule == RULE_FILES_FULL ? STATUS_PRECONDITION : STATUS_UNAVAILABLE;
+    return rule == RULE_FILES_FULL || rule == RULE_TOO_MANY_FILES_TODAY ? STATUS_PRECONDITION
+                                                                        : STATUS_UNAVAILABLE;
 }
 
 static void on_forwarded(

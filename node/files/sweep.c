@@ -3,6 +3,7 @@
  *     follow   acts on each file that the log has stored or deleted since the last step
  *     a round  after a start and every few hours: removes the copies that the log does not name,
  *              then looks for each file that it names. A leader also records which have expired
+ *     room     on the leader: expires checked works early in a school that is near its quota
  *     scan     reads all copies from the disk, slowly and without end, and checks their hashes
  *
  * An act of destruction begins a round too. The leader lets the files that it takes expire. Rounds
@@ -12,6 +13,8 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "journal/coverage.h"
+#include "journal/facts/epochs.h"
+#include "journal/reads/shared/file_keeping.h"
 #include "journal/rules/deadlines.h"
 #include "node/files/files_private.h"
 #include "proto/feature_levels.h"
@@ -31,6 +34,8 @@ enum {
     /* The log names a copy within the time of a call, or never. */
     UNNAMED_MS = 24 * 3600 * MS_IN_S,
     STEP_FILES = SWEEP_STEP_FILES,
+    ROOM_MS = 5 * MS_IN_S,
+    ROOM_PAUSE_FACTOR = 10, /* The pause after a step is longer by so many times its own time. */
     SCAN_BYTES_A_SECOND = 1 << 20,
     SCAN_FILE_MS = 20,
     SCAN_PAUSE_MS = 10 * MS_IN_S,
@@ -88,7 +93,7 @@ static bool is_erased(struct step *step, const struct file_state *state)
         return false;
     }
     struct source *source = files_view_school(&step->view, state->file.school);
-    return coverage_has_blocks(&source->facts) && attachments_need_of(source, state).is_erased &&
+    return coverage_has_blocks(&source->facts) && file_keeping_need(source, state).is_erased &&
         is_good(step);
 }
 
@@ -110,7 +115,8 @@ static void check_backup_disk(struct step *step)
 static void purge_backups(struct step *step, const struct file_state *state)
 {
     const char *directory = step->files->service->config->backup.directory;
-    if (directory[0] == '\0' || !(file_is_deleted_by_head(state) || is_erased(step, state))) {
+    if (directory[0] == '\0' ||
+        !(file_is_deleted_by_head(state) || (!state->of_family && is_erased(step, state)))) {
         return;
     }
     if (!step->has_purged) {
@@ -202,20 +208,44 @@ static void walk_copies(struct step *step)
     free(found.at);
 }
 
-/* By the log's time, unless that is ahead of the sure time. */
+/* Sets the reader's time to the log's, unless that is ahead of the sure time. */
+static int64_t set_time(struct step *step)
+{
+    const int64_t log_ms = step->progress.last_stamp_ms;
+    step->view.reader.now_ms = log_ms < step->sweep->sure_ms ? log_ms : step->sweep->sure_ms;
+    return step->view.reader.now_ms;
+}
+
+/* The expired files of this step are of this school. */
+static void note_expiry(struct step *step, struct source *source)
+{
+    step->sweep->day = deadlines_day_at(&source->facts, step->view.reader.now_ms);
+    step->sweep->seen_index = step->progress.index;
+}
+
+/* No backup has the files of families, so a restore loses them. */
+static bool is_lost_by_restore(struct step *step, const struct file_state *state)
+{
+    size_t count = 0;
+    const struct epochs_recovery *list = state->of_family
+        ? epochs_list(
+              &step->view.views, step->view.reader.journal->state, 0, &step->view.arena, &count)
+        : NULL;
+    return list != NULL && count > 0 && state->changed_index < list[count - 1].index &&
+        !file_store_has(&step->files->store, &state->file);
+}
+
 static void look_at_need(struct step *step, const struct file_state *state)
 {
     struct sweep *sweep = step->sweep;
     struct source *source = files_view_school(&step->view, state->file.school);
-    int64_t now_ms = step->progress.last_stamp_ms;
-    now_ms = now_ms < sweep->sure_ms ? now_ms : sweep->sure_ms;
-    step->view.reader.now_ms = now_ms;
-    const struct attachments_need need = attachments_need_of(source, state);
-    if ((need.is_erased || (sweep->knows_ages && need.until_ms <= now_ms)) &&
+    const int64_t now_ms = set_time(step);
+    const struct file_need need = file_keeping_need(source, state);
+    if ((need.is_erased || (sweep->knows_ages && need.until_ms <= now_ms) ||
+            is_lost_by_restore(step, state)) &&
         stored_files_add(&sweep->expired, &state->file)) {
         sweep->is_for_erasure[sweep->expired.count - 1] = need.is_erased;
-        sweep->day = deadlines_day_at(&source->facts, now_ms);
-        sweep->seen_index = step->progress.index;
+        note_expiry(step, source);
     }
 }
 
@@ -244,6 +274,28 @@ static bool look_at_row(void *arg, const struct file_state *state)
         look_at_need(step, state);
     }
     return is_good(step);
+}
+
+/* ---- room ---- */
+
+/* Goes on to the next school that has files to give up, or to the end of the schools. */
+static void make_room(struct step *step)
+{
+    struct sweep *sweep = step->sweep;
+    struct journal_reader *reader = &step->view.reader;
+    (void)set_time(step);
+    while (sweep->expired.count == 0) {
+        if (!journal_next_school(reader->views, reader->journal, &sweep->room_school)) {
+            sweep->room_school = 0;
+            return;
+        }
+        if (turn_to_school(step, sweep->room_school)) {
+            file_keeping_choose_early(reader, sweep->room_school,
+                step->files->service->config->file_quota, STEP_FILES, &sweep->expired);
+        }
+    }
+    memset(sweep->is_for_erasure, 0, sizeof sweep->is_for_erasure);
+    note_expiry(step, files_view_school(&step->view, sweep->room_school));
 }
 
 /* ---- scan ---- */
@@ -291,6 +343,8 @@ static void run(struct pool_job *job)
         follow(&step);
     } else if (sweep->step == SWEEP_COPIES) {
         walk_copies(&step);
+    } else if (sweep->step == SWEEP_ROOM) {
+        make_room(&step);
     } else {
         sweep->has_ended = file_rows_each(
             &step.all, &from, sweep->step == SWEEP_SCAN ? scan_row : look_at_row, &step);
@@ -368,6 +422,9 @@ static void plan_next(struct files *files, uint64_t now_ms)
     struct sweep *sweep = &files->sweep;
     if (sweep->step == SWEEP_FOLLOW) {
         sweep->follow_ms = now_ms + FOLLOW_MS;
+    } else if (sweep->step == SWEEP_ROOM) {
+        sweep->room_ms = now_ms + (sweep->room_school == 0 ? ROOM_MS : 0) +
+            ROOM_PAUSE_FACTOR * (now_ms - sweep->began_ms);
     } else if (sweep->step == SWEEP_SCAN) {
         sweep->scan_ms = now_ms + SCAN_FILE_MS +
             sweep->scanned_bytes * MS_IN_S / SCAN_BYTES_A_SECOND +
@@ -400,7 +457,8 @@ static void on_done(struct pool_job *job)
     }
     if (sweep->status != STATUS_OK) {
         log_warn("the files cannot be compared with the log: %s", status_text(sweep->status));
-        sweep->follow_ms = sweep->round_ms = sweep->scan_ms = now_ms + FILES_RETRY_MS;
+        sweep->follow_ms = sweep->round_ms = sweep->room_ms = sweep->scan_ms =
+            now_ms + FILES_RETRY_MS;
         return;
     }
     if (sweep->expired.count > 0 && !files->stops) {
@@ -447,6 +505,7 @@ void sweep_turn(struct files *files, uint64_t now_ms)
     sweep->has_lacked_time |= sweep->round != SWEEP_NONE && sweep->sure_ms == 0;
     bool has_news = sweep->followed != 0 && status.applied.index > sweep->followed;
     sweep->step = has_news && now_ms >= sweep->follow_ms          ? SWEEP_FOLLOW
+        : sweep->may_expire && now_ms >= sweep->room_ms           ? SWEEP_ROOM
         : sweep->round != SWEEP_NONE && now_ms >= sweep->round_ms ? sweep->round
         : sweep->round == SWEEP_NONE && now_ms >= sweep->scan_ms  ? SWEEP_SCAN
                                                                   : SWEEP_NONE;

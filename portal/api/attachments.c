@@ -20,7 +20,9 @@
 #include <string.h>
 
 enum {
-    FILE_SIZE_MAX = 10 << 20, /* As PutFileRequest states it. */
+    /* These two are as PutFile states them. */
+    FILE_SIZE_MAX = 10 << 20,
+    FAMILY_FILE_SIZE_MAX = 2 << 20,
     /* The limits of a person are made for entries. So many bytes of a file count as one. */
     BYTES_FOR_ONE = 8,
     HASH_DIGITS = 2 * SHA256_SIZE,
@@ -63,14 +65,24 @@ static void on_over(void *arg)
     free(transfer);
 }
 
+/* The path of an upload ends with the role. */
+static bool is_upload_of_family(const struct http_request *request)
+{
+    const ProtobufCEnumValue *role = protobuf_c_enum_descriptor_get_value_by_name(
+        &zhurnal__v1__role__descriptor, request->path + strlen(ATTACHMENTS_PATH));
+    return role != NULL && family_has_role(role->value);
+}
+
 /* Holds memory for a file of this size. NULL: the person or the process has none left. */
 static struct transfer *admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, size_t size)
 {
     struct portal_shared *shared = portal->shared;
     bool is_upload = strcmp(request->method, "POST") == 0;
+    const size_t uploads_max =
+        is_upload_of_family(request) ? ATTACHMENTS_FAMILY_UPLOADS_MAX : ATTACHMENTS_UPLOADS_MAX;
     bool fits = is_upload
-        ? shared->upload_bytes + size <= ATTACHMENTS_UPLOADS_MAX
+        ? shared->upload_bytes + size <= uploads_max
         : shared->fetch_bytes + shared->sent_files.memory_bytes + size <= ATTACHMENTS_FETCHES_MAX;
     struct transfer *transfer = fits ? malloc(sizeof *transfer) : NULL;
     if (transfer == NULL) {
@@ -94,11 +106,14 @@ unsigned attachments_admit_large(
     struct portal *portal, struct http_request *request, const struct portal_session *session)
 {
     const char *length = http_header(request, "Content-Length");
-    uint64_t size = length != NULL ? strtoull(length, NULL, DECIMAL) : FILE_SIZE_MAX;
-    if (size > FILE_SIZE_MAX || strcmp(request->method, "POST") != 0) {
+    const bool is_of_family = is_upload_of_family(request);
+    const uint64_t size_max = is_of_family ? FAMILY_FILE_SIZE_MAX : FILE_SIZE_MAX;
+    uint64_t size = length != NULL ? strtoull(length, NULL, DECIMAL) : size_max;
+    if (size > size_max || strcmp(request->method, "POST") != 0) {
         return HTTP_TOO_LARGE;
     }
-    if (session->family_role != 0) { /* After 401 a browser keeps the file for the next sign-in. */
+    /* After 401 a browser keeps the file for the next sign-in. */
+    if (session->family_role != 0 && !is_of_family) {
         return answer_status(session->lacks_code ? GRPC_UNAUTHENTICATED : GRPC_PERMISSION_DENIED);
     }
     request->body_max = (size_t)size;
@@ -143,22 +158,37 @@ static const struct portal_session *find_actor(struct portal *portal, struct htt
 
 /* ---- uploads ---- */
 
+static const char *why_not_stored_for_family(const struct nodes_answer *answer)
+{
+    if (answer->code == GRPC_INVALID_ARGUMENT) {
+        return "Отправить можно только фото или PDF не больше 2 МБ.";
+    }
+    if (answer->code != GRPC_FAILED_PRECONDITION) {
+        return answer->code == GRPC_PERMISSION_DENIED ? "Отправлять файлы вам сейчас нельзя."
+                                                      : NULL;
+    }
+    if (outcome_names_daily_limit(answer->sentence)) {
+        return "За один день можно отправить не больше 30 МБ файлов. Попробуйте завтра.";
+    }
+    return outcome_names_quota(answer->sentence) ? "У школы кончилось место для фото."
+                                                 : "На сервере журнала кончилось место для фото.";
+}
+
 static const char *why_not_stored(
     const struct portal_shared *shared, const struct nodes_answer *answer)
 {
     enum grpc_code code = answer->code;
     if (code != GRPC_FAILED_PRECONDITION) {
-        return code == GRPC_PERMISSION_DENIED ? "Файлы прикладывает учитель, который ведёт урок."
-                                              : NULL;
+        return code == GRPC_PERMISSION_DENIED ? "В этой роли прикладывать файлы нельзя." : NULL;
     }
     if (outcome_names_quota(answer->sentence)) {
         return "У школы кончилось место для файлов. Директор может удалить ненужные, а пока дайте "
-               "в задании ссылку.";
+               "в тексте ссылку.";
     }
     return shared->level != 0 && shared->level < LEVEL_OF_PROMISES
         ? "Журнал ещё не принимает файлы: администратор не закончил его обновление."
         : "На сервере журнала кончилось место для файлов. Скажите администратору, а пока дайте в "
-          "задании ссылку.";
+          "тексте ссылку.";
 }
 
 struct upload {
@@ -177,7 +207,9 @@ static void on_stored(void *arg, const struct nodes_answer *answer)
         answer_error(upload->request,
             &(struct answer_error){.code = answer->code != GRPC_OK ? answer->code : GRPC_INTERNAL,
                 .message = answer->sentence,
-                .russian = why_not_stored(upload->shared, answer)});
+                .russian = is_upload_of_family(upload->request)
+                    ? why_not_stored_for_family(answer)
+                    : why_not_stored(upload->shared, answer)});
     }
     free(text);
     free(upload);

@@ -1,4 +1,4 @@
-/* /api/files/: uploads and fetches the files of homework. docs/api/portal-http.md has the contract.
+/* /api/files/: uploads and fetches files. docs/api/portal-http.md has the contract.
  *
  * A browser never runs such a file. Only a raster picture, known by its bytes, gets the type of a
  * picture; every other file is a download.
@@ -14,7 +14,12 @@
 #define ATTACHMENTS_PATH "/api/files/"
 #define ATTACHMENTS_TYPE "application/octet-stream"
 
-enum { ATTACHMENTS_UPLOADS_MAX = 64 << 20, ATTACHMENTS_FETCHES_MAX = 128 << 20 };
+enum {
+    ATTACHMENTS_UPLOADS_MAX = 64 << 20,
+    /* A family's upload is admitted only below this. The rest stays for the staff. */
+    ATTACHMENTS_FAMILY_UPLOADS_MAX = 32 << 20,
+    ATTACHMENTS_FETCHES_MAX = 128 << 20,
+};
 
 /* For a request to ATTACHMENTS_PATH whose body has grown large. Returns 0, or the HTTP status that
  * refuses it. */

@@ -6,7 +6,11 @@
 
 #include "base/sha256.h"
 
-enum { STORED_FILE_MAX = 10 << 20, STORED_FILE_HEX_SIZE = 2 * SHA256_SIZE + 1 };
+enum {
+    STORED_FILE_MAX = 10 << 20,
+    STORED_FILE_FAMILY_MAX = 2 << 20, /* Of a file that a pupil or a guardian sends. */
+    STORED_FILE_HEX_SIZE = 2 * SHA256_SIZE + 1,
+};
 
 struct stored_file {
     uint64_t school;

@@ -133,7 +133,9 @@ static void check_functions(const char *name, const struct event_row *row)
     demand(name,
         row->may_void != NULL || has(row, EVENT_IS_KEPT) || has(row, EVENT_ANY_WRITER_CORRECTS),
         "add .may_void, or the flag EVENT_IS_KEPT or EVENT_ANY_WRITER_CORRECTS");
-    demand(name, row->refers_to == NULL || has(row, EVENT_IS_ACT),
+    /* named_by() of journal.c lets a comment that refers to nothing correct another one. */
+    demand(name,
+        row->refers_to == NULL || has(row, EVENT_IS_ACT) || row->kind == KIND(COMMENT_ADDED),
         "add EVENT_IS_ACT: an event with .refers_to cannot use Event.replaces");
 }
 

@@ -2,6 +2,7 @@
  * is needed. Seeded histories are compared with a model that keeps plain lists. */
 #include "base/civil_day.h"
 #include "journal/reads/shared/attachments.h"
+#include "journal/reads/shared/file_keeping.h"
 #include "proto/feature_levels.h"
 #include "tests/lib/random.h"
 #include "tests/lib/rules_fixture.h"
@@ -46,7 +47,7 @@ static int look(struct reading *reading, const void *request, void *reply)
     seen.err = *reading->err;
     seen.state = file_rows_state(&reading->source.facts, hash_of(seen.file).data);
     seen.use = file_rows_use(&reading->source.facts);
-    seen.until_ms = attachments_need_of(&reading->source, &seen.state).until_ms;
+    seen.until_ms = file_keeping_need(&reading->source, &seen.state).until_ms;
     return STATUS_OK;
 }
 
@@ -206,13 +207,15 @@ static void who_reads_the_homework_reads_the_file(void **state)
     (void)set(f, (struct saying){TEACHER, LESSON, .files = 1 << 1});
     for (size_t i = 0; i < sizeof readers / sizeof *readers; i++) {
         assert_int_equal(open_as(f, readers[i], 1), STATUS_OK);
-        assert_int_equal(seen.upload, readers[i] == TEACHER ? STATUS_OK : STATUS_DENIED);
+        /* A family uploads only if it names its role. */
+        assert_int_equal(seen.upload, readers[i] < GUARDIAN ? STATUS_OK : STATUS_DENIED);
     }
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
         assert_int_equal(open_as(f, others[i], 2), STATUS_NOT_FOUND);
         const struct error unknown = seen.err;
         assert_int_equal(open_as(f, others[i], 1), STATUS_NOT_FOUND);
         assert_string_equal(seen.err.text, unknown.text);
+        assert_int_equal(seen.upload, others[i] == OTHER_TEACHER ? STATUS_OK : STATUS_DENIED);
     }
 }
 

@@ -3,6 +3,7 @@
 #include "journal/coverage.h"
 #include "journal/person/export_person.h"
 #include "journal/reads/shared/attachments.h"
+#include "journal/reads/shared/file_keeping.h"
 #include "journal/reads/watch_changes.h"
 #include "journal/reports/catalogue.h"
 #include "proto/codec/json.h"
@@ -459,7 +460,7 @@ static void answers_are_the_same_before_and_after_the_scrub(void **state)
 
 static struct {
     int open;
-    struct attachments_need need;
+    struct file_need need;
 } seen;
 
 static int look(struct reading *reading, const void *request, void *reply)
@@ -471,7 +472,7 @@ static int look(struct reading *reading, const void *request, void *reply)
     memset(hash, 1, sizeof hash);
     seen.open = attachments_open(reading, hash, &file, &name);
     const struct file_state state = file_rows_state(&reading->source.facts, hash);
-    seen.need = attachments_need_of(&reading->source, &state);
+    seen.need = file_keeping_need(&reading->source, &state);
     return STATUS_OK;
 }
 

@@ -2,6 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "proto/codec/json.h"
+#include "tests/lib/photos_fixture.h"
 #include "tests/lib/test.h"
 
 #include <string.h>
@@ -306,6 +307,9 @@ void examples_open_school_at(struct example_school *s, int kind, uint32_t level)
     if (kind == KIND(MESSAGE_WITHDRAWN) || kind == KIND(REMINDER_SENT) ||
         kind == KIND(CHOICE_MADE)) {
         write_in_each_role(s, kind == KIND(CHOICE_MADE));
+    }
+    if (kind == KIND(HOMEWORK_HANDED_IN)) {
+        photos_prepare(s->f);
     }
     if (kind == KIND(FILE_DELETED)) {
         store_file(s->f);

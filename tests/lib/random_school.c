@@ -7,6 +7,7 @@
 #include "proto/codec/json.h"
 #include "proto/codec/values.h"
 #include "tests/lib/environment.h"
+#include "tests/lib/photos_fixture.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
@@ -100,6 +101,17 @@ static void choose_question(struct random_school *s, Zhurnal__V1__MessageSent *s
     }
 }
 
+/* Chance alone never names a file that was uploaded. */
+static void choose_file(struct random_school *s, Zhurnal__V1__MessageSent *sent)
+{
+    for (size_t i = 0; i < sent->n_attachments && below(s, 8) != 0; i++) {
+        zhurnal__v1__attachment__init(sent->attachments[i]);
+        sent->attachments[i]->sha256 = photos_hash(PHOTOS_FILE);
+        sent->attachments[i]->size = PHOTOS_SIZE;
+        sent->attachments[i]->name_part = sent->text_part;
+    }
+}
+
 /* Fills the reference of an event that names another one. */
 static void choose_reference(struct random_school *s, struct recorded *next, ProtobufCMessage *body)
 {
@@ -110,6 +122,7 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
         {"ref", KIND(MESSAGE_WITHDRAWN), KIND(MESSAGE_SENT)},
         {"ref", KIND(REMINDER_SENT), KIND(MESSAGE_SENT)},
         {"ref", KIND(CHOICE_MADE), KIND(MESSAGE_SENT)},
+        {"answers", KIND(COMMENT_ADDED), KIND(HOMEWORK_HANDED_IN)},
         {"reply_to", KIND(MESSAGE_SENT), KIND(MESSAGE_SENT)},
         {"request", KIND(REQUEST_ANSWERED), KIND(DATA_REQUESTED)},
         {"blocked", KIND(TEXTS_ERASED), KIND(TEXTS_BLOCKED)},
@@ -120,6 +133,12 @@ static void choose_reference(struct random_school *s, struct recorded *next, Pro
             return;
         }
         next->event->message_sent->class_id = 0;
+    }
+    if (kind == KIND(COMMENT_ADDED)) {
+        if (!s->has_kind[KIND(HOMEWORK_HANDED_IN)] || below(s, 2) == 0) {
+            return;
+        }
+        next->event->day = MONDAY;
     }
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         if (rows[i].kind == kind) {
@@ -246,6 +265,8 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
             event->work_planned->due_day = s->fields.today;
         } else if (event->kind_case == KIND(LESSON_MOVED)) {
             event->lesson_moved->to_day = s->fields.today;
+        } else if (event->kind_case == KIND(HOMEWORK_HANDED_IN)) {
+            event->day = MONDAY;
         }
         follow_accepted(s, &next);
     }
@@ -264,6 +285,7 @@ static struct recorded add_event(struct random_school *s, struct recorded next)
     choose_reference(s, &next, body);
     if (event->kind_case == KIND(MESSAGE_SENT)) {
         choose_question(s, event->message_sent);
+        choose_file(s, event->message_sent);
     }
     draft->events[draft->draft.n_events++] = event;
     return next;
@@ -392,6 +414,9 @@ void random_school_open(struct random_school *s, uint64_t seed)
         report_set_timetable(s->f, OTHER_PAGE, SET_UP_DAY, 8);
     }
     rules_hold_lesson(s->f, LESSON, MONDAY, 1);
+    if (s->f->ledger.level >= LEVEL_OF_FAMILIES) {
+        photos_prepare(s->f);
+    }
     random_school_note_set_up(s);
     for (unsigned i = 1; i < example_count; i++) {
         s->first_rounds[i] = below(s, ROUNDS);

@@ -39,7 +39,7 @@ class Browser:
         sent = {"Content-Type": "application/json", **self.headers_sent, **dict(headers)}
         if self.cookie:
             sent["Cookie"] = self.cookie
-        connection.request(method, path, None if body is None else json.dumps(body), sent)
+        connection.request(method, path, body if body is None or isinstance(body, bytes) else json.dumps(body), sent)
         answer = connection.getresponse()
         self.headers = answer.headers
         text = answer.read()

@@ -15,7 +15,7 @@ from test_releases import Count
 from week import open_browser
 
 SOURCE = HERE.parents[1]
-LESSON, NEXT_WEEK = 1001, {"fromDay": TODAY + 3, "toDay": TODAY + 7}
+LESSON, WORK, NEXT_WEEK = 1001, 1002, {"fromDay": TODAY + 3, "toDay": TODAY + 7}
 FORMAT_OF_ANNOUNCEMENTS = 4  # The first release whose diary shows announced works.
 FORMAT_OF_PLANNED_WORKS = 5
 
@@ -26,6 +26,7 @@ LATER_EVENTS = {
     "message_withdrawn": "the message, with a text that says that it is withdrawn",
     "reminder_sent": "the message, which is still unread",
     "choice_made": "the question's text as a plain message, without its choices and answers",
+    "homework_handed_in": "the homework as plain text, and no comment for a work that is only accepted",
     "school_renamed": "the new name in GetPage; SchoolRegistered stays as it was recorded",
     "half_year_marks_set": "the means of the half-year in quarters II and IV, and no final mark in I and III",
     "class_shift_set": "the new times of the lessons; ClassFormed stays as it was recorded",
@@ -110,7 +111,8 @@ class School:
         pupil = self.people["pupil"]
         self.write("teacher", {"lessonHeld": {"lesson": LESSON, "page": self.page, "slot": 8, "topic": "Повторение"}},
                    {"markSet": {"pupil": pupil, "lesson": LESSON, "slot": 1, "mark": mark(4)}},
-                   {"homeworkSet": {"lesson": LESSON, "dueDay": TODAY + 3, "text": "№ 5"}},
+                   {"workSet": {"work": WORK, "lesson": LESSON, "workKind": "WORK_KIND_HOMEWORK"}},
+                   {"homeworkSet": {"lesson": LESSON, "dueDay": TODAY + 3, "text": "№ 5", "work": WORK}},
                    {"homeworkSet": {"lesson": LESSON, "dueDay": TODAY + 4, "pupils": [pupil], "textPart": 1}},
                    personal=[about(pupil, "Карточка 3")])
         self.write("teacher", plan(3, "TEST"))
@@ -124,6 +126,19 @@ class School:
             personal=[about(pupil, "Едете в музей?"), about(pupil, "Да")])
         self.write("guardian", {"choiceMade": {"ref": question, "pupil": pupil, "choice": 1}})
         self.write("head", {"schoolRenamed": {"name": "Гимназия № 7"}})
+        self.send_photo(pupil)
+
+    def send_photo(self, pupil):
+        status, stored = self.browsers["guardian"].ask("POST", "/api/files/ROLE_GUARDIAN", b"\xff\xd8\xff photo",
+                                                       {"Content-Type": "application/octet-stream"})[:2]
+        assert status == 200, stored
+        files = [{"sha256": stored["sha256"], "size": stored["size"], "namePart": 1}]
+        name = [about(pupil, "1.jpg")]
+        work = self.write("guardian", {"homeworkHandedIn": {"pupil": pupil, "work": WORK, "attachments": files}},
+                          personal=name)
+        self.write("teacher", {"commentAdded": {"pupil": pupil, "lesson": LESSON, "answers": work}})
+        self.write("guardian", {"messageSent": {"staff": [self.people["teacher"]], "about": pupil,
+                                                "attachments": files}}, personal=name)
 
 
 class Reader:
@@ -145,12 +160,13 @@ class Reader:
         self.expect("the page has the lesson, its mark and homework, and the school's new name",
                     [lesson["topic"], lesson["marks"][0]["mark"], [each["text"] for each in lesson["homework"]],
                      page["schoolName"]], ["Повторение", mark(4), ["№ 5", "Карточка 3"], "Гимназия № 7"])
+        self.expect("an accepted work is no comment", lesson.get("comments", []), [])
 
     def reads_messages(self):
         messages = self.school.ask("ListMessages", "guardian")["messages"]
         self.expect("a withdrawn message says so, a question is its text, and a reminder or an answer doubles nothing",
                     sorted(each["text"] for each in messages),
-                    ["Едете в музей?", "Принесите циркуль", "Сообщение отозвано"])
+                    ["Едете в музей?", "Принесите циркуль", "Сообщение отозвано", "Сообщение с файлом"])
 
     def reads_diary(self):
         def shown(lines):

@@ -1,83 +1,59 @@
 #include "journal/reads/shared/attachments.h"
 
-#include "base/civil_day.h"
-#include "base/time_units.h"
 #include "journal/entry/kind.h"
-#include "journal/facts/clock_resets.h"
+#include "journal/facts/handed_in.h"
 #include "journal/facts/people.h"
+#include "journal/reads/shared/addressees.h"
+#include "journal/reads/shared/file_keeping.h"
 #include "journal/reads/shared/lesson.h"
+#include "journal/reads/shared/named_files.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 #include "proto/feature_levels.h"
+#include "proto/words/words.h"
 
 #include <inttypes.h>
 
-/* ---- which homework has the file ---- */
-
-/* The version that this homework has corrected; NULL: it is the first. */
-static const struct fact *corrected_by(struct fact_list lesson, const struct fact *homework)
-{
-    FOR_EACH_FACT_WITH_HISTORY (fact, lesson) {
-        if (fact->kind == KIND(HOMEWORK_SET) && fact->gone_index == homework->index &&
-            fact->gone_event == homework->event) {
-            return fact;
-        }
-    }
-    return NULL;
-}
-
-/* Only uploads and homework behind the index `after` count. */
-static bool has_file(struct facts *facts, const uint8_t *sha256, uint64_t after,
-    struct fact_list lesson, const struct fact *homework)
-{
-    while (
-        homework != NULL && homework->index > after && file_rows_names(facts, sha256, homework)) {
-        if (homework->text.whole_index == 0 &&
-            file_rows_upload(facts, sha256, homework->author) > after) {
-            return true;
-        }
-        homework = corrected_by(lesson, homework);
-    }
-    return false;
-}
-
-char *attachments_name(
-    struct source *source, const struct fact *homework, const uint8_t sha256[SHA256_SIZE])
-{
-    const Zhurnal__V1__Event *event = source_event(source, homework);
-    size_t count = event->kind_case == KIND(HOMEWORK_SET) ? event->homework_set->n_attachments : 0;
-    for (size_t i = 0; i < count; i++) {
-        const Zhurnal__V1__Attachment *named = event->homework_set->attachments[i];
-        if (named->sha256.len == SHA256_SIZE &&
-            memcmp(named->sha256.data, sha256, SHA256_SIZE) == 0) {
-            return source_copy(source, named->name);
-        }
-    }
-    return source_copy(source, "");
-}
+#define FILE_STATE(name) ZHURNAL__V1__ATTACHED_FILE_STATE__ATTACHED_FILE_STATE_##name
 
 /* ---- uploading ---- */
+
+bool attachments_is_of_family(uint32_t role)
+{
+    return role == ZHURNAL__V1__ROLE__ROLE_PUPIL || role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN;
+}
+
+/* An actor without a role uploads as one of the staff. */
+static bool acts_in(const struct read_rights *access, uint32_t roles)
+{
+    bool acts = false;
+    for (size_t i = 0; i < access->count && !acts; i++) {
+        const uint32_t role = (uint32_t)access->grants[i]->role;
+        acts = (roles >> role & 1) != 0 &&
+            (access->role == role || (access->role == 0 && !attachments_is_of_family(role)));
+    }
+    return acts;
+}
 
 int attachments_check_upload(struct reading *reading)
 {
     const struct journal_reader *reader = reading->source.reader;
-    const struct read_rights *access = &reading->access;
-    uint32_t level = journal_progress(reader->views, reader->journal).level;
+    const uint32_t level = journal_progress(reader->views, reader->journal).level;
     if (level < LEVEL_OF_PROMISES) {
         return error_set(reading->err, STATUS_PRECONDITION,
             "files need feature level %d, and the cluster has level %" PRIu32
             ": upgrade all nodes, then run zhurnalctl level raise",
             LEVEL_OF_PROMISES, level);
     }
-    uint32_t may = event_table_find(KIND(HOMEWORK_SET))->by;
-    for (size_t i = 0; i < access->count; i++) {
-        uint32_t role = (uint32_t)access->grants[i]->role;
-        if ((may >> role & 1) != 0 && (access->role == 0 || access->role == role)) {
-            return STATUS_OK;
-        }
-    }
-    return error_set(reading->err, STATUS_DENIED,
-        "only a person who may set homework can upload files: a subject teacher or a substitute");
+    uint32_t roles = event_table_find(KIND(HOMEWORK_SET))->by;
+    roles |= level >= LEVEL_OF_FAMILIES ? event_table_find(KIND(MESSAGE_SENT))->by : 0;
+    return acts_in(&reading->access, roles)
+        ? STATUS_OK
+        : error_set(reading->err, STATUS_DENIED,
+              "only a person who may set homework, or from feature level %d on write messages, can "
+              "upload files. A pupil or a guardian must name that role",
+              LEVEL_OF_FAMILIES);
 }
 
 /* ---- reading ---- */
@@ -98,7 +74,7 @@ static bool is_in_diary(
 }
 
 /* The actor reads the homework on its page, or in the diary of somebody who was ever there. */
-static bool may_read(struct reading *reading, const struct fact *homework)
+static bool may_read_homework(struct reading *reading, const struct fact *homework)
 {
     const struct fact *opened = pages_find(&reading->source, homework->text.page);
     bool may = read_rights_to_page(&reading->access, opened);
@@ -116,7 +92,37 @@ static bool may_read(struct reading *reading, const struct fact *homework)
     return may;
 }
 
-/* What the homework in force that the actor may read says of the file. */
+/* Photos that were replaced are for nobody. */
+static bool may_read_work(struct reading *reading, struct fact_list lesson, const struct fact *work)
+{
+    const struct read_rights *access = &reading->access;
+    const uint64_t pupil = work->handed_in.pupil;
+    return !access->reads_all &&
+        handed_in_find(&reading->source.facts, lesson, work->handed_in.work, pupil).fact == work &&
+        (read_rights_as_family(access, pupil) ||
+            read_rights_to_page(access, pages_find(&reading->source, work->handed_in.page)));
+}
+
+static bool may_read_message(struct reading *reading, const struct fact *sent)
+{
+    const struct message_reader actor = addressees_actor(reading);
+    return (!reading->access.reads_all || messages_is_of_staff(sent->message.author_role)) &&
+        messages_ways(&actor, sent) != 0 && !messages_is_withheld(&actor, sent);
+}
+
+bool attachments_may_read(struct reading *reading, struct fact_list row, const struct fact *fact,
+    const uint8_t sha256[SHA256_SIZE])
+{
+    if (!facts_in_force(&reading->source.facts, fact)) {
+        return false;
+    }
+    const bool may = fact->kind == KIND(HOMEWORK_SET) ? may_read_homework(reading, fact)
+        : fact->kind == KIND(MESSAGE_SENT)            ? may_read_message(reading, fact)
+                                                      : may_read_work(reading, row, fact);
+    return may && named_files_state(&reading->source, fact, sha256) == 0;
+}
+
+/* What the events that the actor may read say of the file. */
 struct opening {
     struct reading *reading;
     struct file_state state;
@@ -125,18 +131,15 @@ struct opening {
     const struct fact *having; /* The newest that has the file; NULL: none. */
 };
 
-static bool look_at(void *arg, struct fact_list lesson, const struct fact *homework)
+static bool look_at(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct opening *o = arg;
     struct facts *facts = &o->reading->source.facts;
     const uint8_t *sha256 = o->state.file.sha256;
-    if (facts_in_force(facts, homework) && may_read(o->reading, homework) &&
-        source_files_state(&o->reading->source, homework) == 0) {
+    if (attachments_may_read(o->reading, row, fact, sha256)) {
         o->is_named = true;
-        o->was_had = o->was_had || has_file(facts, sha256, 0, lesson, homework);
-        if (has_file(facts, sha256, o->state.head_index, lesson, homework)) {
-            o->having = homework;
-        }
+        o->was_had = o->was_had || named_files_had(facts, sha256, row, fact);
+        o->having = named_files_has(facts, &o->state, row, fact) ? fact : o->having;
     }
     return true;
 }
@@ -146,10 +149,11 @@ int attachments_open(struct reading *reading, const uint8_t sha256[SHA256_SIZE],
 {
     struct source *source = &reading->source;
     struct opening o = {.reading = reading, .state = file_rows_state(&source->facts, sha256)};
-    (void)file_rows_each_homework(&source->facts, sha256, look_at, &o);
+    (void)file_rows_each_naming(&source->facts, sha256, look_at, &o);
     if (!o.is_named) {
         return error_set(reading->err, STATUS_NOT_FOUND,
-            "no homework that this person may read has a file with this hash");
+            "no homework, handed-in work or message that this person may read has a file with "
+            "this hash");
     }
     /* This answer is the same whether or not somebody else has uploaded the file. */
     if (!o.was_had) {
@@ -158,104 +162,49 @@ int attachments_open(struct reading *reading, const uint8_t sha256[SHA256_SIZE],
     }
     if (o.having == NULL || o.state.stored_index == 0) {
         return error_set(reading->err, STATUS_PRECONDITION, "%s",
-            o.having == NULL ? "the head has deleted this file" : "this file has expired");
+            o.having == NULL && o.state.head_index != 0 ? "the head has deleted this file"
+                                                        : "this file has expired");
     }
     *file = o.state.file;
-    *name = attachments_name(source, o.having, sha256);
+    *name = named_files_name(source, o.having, sha256);
     return *name != NULL ? STATUS_OK : reading_no_memory(reading);
 }
 
-/* ---- keeping ---- */
+/* ---- in answers ---- */
 
-/* The last day of the homework's school year. Level 1 accepts homework outside any year. */
-static uint32_t last_day_of(struct source *source, const struct fact *homework)
+static bool describe(struct source *source, struct fact_list row, const struct fact *fact,
+    const Zhurnal__V1__Attachment *named, Zhurnal__V1__AttachedFile *file)
 {
-    const struct fact *opened = pages_find(source, homework->text.page);
-    uint32_t day = homework->day;
-    FOR_EACH_FACT (year, &source->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
-        if (opened != NULL && year->year.year == opened->page.year && year->year.last_day > day) {
-            day = year->year.last_day;
-        }
+    const Zhurnal__V1__TextState hidden = named_files_state(source, fact, named->sha256.data);
+    if (hidden != ZHURNAL__V1__TEXT_STATE__TEXT_STATE_UNSPECIFIED) {
+        file->state = FILE_STATE(HIDDEN);
+        file->name = source_copy(
+            source, words_hidden_text(hidden == ZHURNAL__V1__TEXT_STATE__TEXT_STATE_ERASED));
+        return file->name != NULL;
     }
-    return day;
+    const struct file_state state = file_rows_state(&source->facts, named->sha256.data);
+    file->name = source_part(source, fact, named->name_part);
+    file->sha256 = named->sha256;
+    file->size = named->size;
+    file->state = FILE_STATE(DELETED);
+    if (named_files_has(&source->facts, &state, row, fact)) {
+        file->state = FILE_STATE(STORED);
+        file->kept_to_day =
+            deadlines_day_at(&source->facts, file_keeping_until_ms(source, row, fact));
+    }
+    return file->name != NULL;
 }
 
-/* If the record cannot be read, the log's reader fails, and nothing is decided. */
-static int64_t time_of(struct source *source, uint64_t index)
+bool attachments_list(struct source *source, struct fact_list row, const struct fact *fact,
+    struct attached_files *files)
 {
-    struct record record;
-    if (!log_read(source->reader->log, index, &record)) {
-        txn_fail(source->facts.txn, STATUS_CORRUPT);
-        return 0;
+    const struct file_names names = file_rows_names_of(source_event(source, fact));
+    bool ok = true;
+    for (size_t i = 0; ok && i < names.count; i++) {
+        assert(names.at[i]->sha256.len == SHA256_SIZE); /* The rule has checked it. */
+        Zhurnal__V1__AttachedFile *file =
+            source_new(source, &zhurnal__v1__attached_file__descriptor);
+        ok = SOURCE_ADD(source, files, at, file) && describe(source, row, fact, names.at[i], file);
     }
-    return entry_recorded_at(record.payload);
-}
-
-/* A file that the entry at this index has left unused stays until then. A ClockReset counts only
- * while the entry's time is still to come, so one that was made under wrong clocks deletes nothing.
- */
-static int64_t unused_until_ms(struct source *source, uint64_t index, int64_t recorded_ms)
-{
-    const int64_t since_ms = recorded_ms > source->reader->now_ms
-        ? clock_resets_cap(&source->facts, index, recorded_ms)
-        : recorded_ms;
-    return since_ms + ATTACHMENTS_UNUSED_DAYS * (int64_t)MS_IN_DAY;
-}
-
-/* How long this version of a homework needs its files. Whatever else ends a homework's claim on a
- * file belongs here. */
-static int64_t needed_until_ms(struct source *source, const struct fact *homework)
-{
-    uint32_t last_day = last_day_of(source, homework);
-    int64_t until_ms = civil_day_exists(last_day)
-        ? (civil_day_number(last_day) + 1 + ATTACHMENTS_YEAR_DAYS) * (int64_t)MS_IN_DAY
-        : homework->recorded_at_ms + ATTACHMENTS_YEAR_DAYS * (int64_t)MS_IN_DAY;
-    if (facts_in_force(&source->facts, homework)) {
-        return until_ms;
-    }
-    int64_t unused_ms =
-        unused_until_ms(source, homework->gone_index, time_of(source, homework->gone_index));
-    return unused_ms < until_ms ? unused_ms : until_ms;
-}
-
-struct needing {
-    struct source *source;
-    const struct file_state *state;
-    struct attachments_need need;
-    bool has_erased; /* An act covers the files of a homework that has it. */
-};
-
-static bool add_need(void *arg, struct fact_list lesson, const struct fact *homework)
-{
-    struct needing *n = arg;
-    if (!has_file(
-            &n->source->facts, n->state->file.sha256, n->state->head_index, lesson, homework)) {
-        return true;
-    }
-    const Zhurnal__V1__TextState state = source_files_state(n->source, homework);
-    if (state == ZHURNAL__V1__TEXT_STATE__TEXT_STATE_ERASED) {
-        n->has_erased = true;
-        return true;
-    }
-    int64_t until_ms = needed_until_ms(n->source, homework);
-    n->need.until_ms = until_ms > n->need.until_ms ? until_ms : n->need.until_ms;
-    if (facts_in_force(&n->source->facts, homework)) {
-        n->need.homeworks++;
-        n->need.newest = state == 0 ? homework : n->need.newest;
-    }
-    return true;
-}
-
-struct attachments_need attachments_need_of(struct source *source, const struct file_state *state)
-{
-    struct needing n = {.source = source, .state = state};
-    (void)file_rows_each_homework(&source->facts, state->file.sha256, add_need, &n);
-    n.need.is_erased = n.has_erased && n.need.until_ms == 0;
-    /* The entry that names an upload may still wait in a browser. */
-    const int64_t waits_until_ms =
-        unused_until_ms(source, state->changed_index, state->uploaded_at_ms);
-    if (!n.need.is_erased && waits_until_ms > n.need.until_ms) {
-        n.need.until_ms = waits_until_ms;
-    }
-    return n.need;
+    return ok;
 }

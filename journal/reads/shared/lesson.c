@@ -1,6 +1,7 @@
 #include "journal/reads/shared/lesson.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/handed_in.h"
 #include "journal/facts/people.h"
 #include "journal/reads/shared/planned_works.h"
 #include "journal/reads/shared/work_checking.h"
@@ -32,6 +33,19 @@ static uint32_t corrections_of(struct fact_list list, const struct fact *fact)
 
 /* ---- homework ---- */
 
+const struct fact *reading_work_of(struct source *source, const struct fact *homework)
+{
+    if (homework->text.work == 0) {
+        return NULL;
+    }
+    FOR_EACH_FACT (work, &source->facts, ROW_LESSON, homework->text.lesson, KIND(WORK_SET)) {
+        if (work->work.work == homework->text.work) {
+            return work;
+        }
+    }
+    return NULL;
+}
+
 Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct fact *fact)
 {
     Zhurnal__V1__PageHomework *homework = arena_alloc(source->arena, sizeof *homework);
@@ -56,6 +70,7 @@ Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct 
     homework->pupils = set->pupils;
     homework->n_attachments = set->n_attachments;
     homework->attachments = set->attachments;
+    homework->work = reading_work_of(source, fact) != NULL ? set->work : 0;
     return homework->text != NULL && homework->ref != NULL ? homework : NULL;
 }
 
@@ -242,7 +257,7 @@ static bool add_mark(struct viewing *v, const struct fact *fact)
 
 static bool add_comment(struct viewing *v, const struct fact *fact)
 {
-    if (v->pupil != 0 && v->pupil != fact->text.pupil) {
+    if ((v->pupil != 0 && v->pupil != fact->text.pupil) || handed_in_is_silent_answer(fact)) {
         return true;
     }
     Zhurnal__V1__PageComment *comment = arena_alloc(v->source->arena, sizeof *comment);
@@ -295,7 +310,7 @@ static bool add_fact(struct viewing *v, const struct fact *fact)
     case KIND(NOTE_ADDED):
         return add_note(v, fact);
     default:
-        return true; /* The lesson itself, and when a work was checked. */
+        return true; /* The lesson itself, what was handed in, and when a work was checked. */
     }
 }
 

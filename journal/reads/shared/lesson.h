@@ -25,6 +25,8 @@ bool reading_was_called(
 
 /* Homework, as pages and diaries show it. NULL: no memory. */
 Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct fact *fact);
+/* The WorkSet for the photos of this homework. NULL: it wants none, or the work was voided. */
+const struct fact *reading_work_of(struct source *source, const struct fact *homework);
 /* Leaves out the names of all pupils but this one: they are not for his family. False: it is given
  * to others by name, and not to him. pupil 0: all may know. */
 bool reading_homework_narrow(Zhurnal__V1__PageHomework *homework, uint64_t pupil);

@@ -75,7 +75,8 @@ static bool add_works(struct search *s)
 {
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &s->source->facts, s->facts, KIND(WORK_SET)) {
-        if (ok && fact->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER) {
+        if (ok && fact->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER &&
+            fact->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_HOMEWORK) {
             ok = add_work(s, fact);
         }
     }

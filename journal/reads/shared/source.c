@@ -271,7 +271,7 @@ static const Zhurnal__V1__Event *as_merged(
     return own;
 }
 
-static Zhurnal__V1__TextState state_of(enum coverage coverage)
+Zhurnal__V1__TextState source_state_of(enum coverage coverage)
 {
     return coverage == COVERAGE_ERASED ? STATE(ERASED)
         : coverage == COVERAGE_BLOCKED ? STATE(BLOCKED)
@@ -288,7 +288,7 @@ Zhurnal__V1__TextState source_files_state(struct source *source, const struct fa
     const uint64_t index = is_corrected ? homework->text.whole_index : homework->index;
     const Zhurnal__V1__Event *event =
         event_at(source, index, is_corrected ? homework->text.whole_offset : homework->offset);
-    return state_of(coverage_at(source, index, event));
+    return source_state_of(coverage_at(source, index, event));
 }
 
 /* The event as answers have it. Each call decodes it anew, so it may be changed. */
@@ -437,7 +437,8 @@ static struct part part_of(struct source *source, const struct fact *fact, uint3
         .part = number,
         .sealed = entry->parts[number - 1]};
     if (coverage_has_blocks(&source->facts)) {
-        part.state = state_of(coverage_of_text(source->reader->journal, &source->facts, &text));
+        part.state =
+            source_state_of(coverage_of_text(source->reader->journal, &source->facts, &text));
     }
     if (part.state == STATE(UNSPECIFIED)) {
         part.text = entry_text(text.sealed);

@@ -12,6 +12,7 @@
 #ifndef JOURNAL_READS_SHARED_SOURCE_H
 #define JOURNAL_READS_SHARED_SOURCE_H
 
+#include "journal/coverage.h"
 #include "journal/facts/tally.h"
 #include "journal/journal.h"
 #include <zhurnal/v1/page.pb-c.h>
@@ -126,6 +127,7 @@ Zhurnal__V1__TextState source_part_state(
     struct source *source, const struct fact *fact, uint32_t number);
 /* The same text for programs: a hidden one is "". */
 char *source_open_part(struct source *source, const struct fact *fact, uint32_t number);
+Zhurnal__V1__TextState source_state_of(enum coverage coverage);
 /* Of a string of source_event() itself, not of a copy. A text in a draft is never erased. */
 Zhurnal__V1__TextState source_draft_state(const char *text);
 /* Files are hidden like notes, if each pupil whom their homework is for has his notes hidden. */

@@ -19,12 +19,14 @@ to_absent AS ( -- from absences to their marks, because there are more marks
     WHERE a.code = 'ABSENT' AND a.day BETWEEN (SELECT day FROM first) AND (SELECT to_day FROM span)
     UNION ALL SELECT m.* FROM work_set w CROSS JOIN absence a USING (lesson)
     CROSS JOIN mark_set m ON m.work = w.work AND m.pupil = a.pupil
-    WHERE a.code = 'ABSENT' AND a.day BETWEEN (SELECT day FROM first) AND (SELECT to_day FROM span)),
+    WHERE w.work_kind <> 'HOMEWORK' -- a pupil who was absent does his homework too
+    AND a.code = 'ABSENT' AND a.day BETWEEN (SELECT day FROM first) AND (SELECT to_day FROM span)),
 work AS MATERIALIZED (
     SELECT w.lesson, last_checking_day(l.page, w.day, w.work_kind = 'COMPOSITION') AS last_day,
            checked_day(w.lesson, w.work) AS checked
     FROM work_set w JOIN lesson_held l USING (lesson)
-    WHERE w.day BETWEEN (SELECT day FROM first) AND (SELECT to_day FROM span) AND w.work_kind <> 'ANSWER'),
+    WHERE w.day BETWEEN (SELECT day FROM first) AND (SELECT to_day FROM span)
+    AND w.work_kind NOT IN ('ANSWER', 'HOMEWORK')),
 -- Where a class learns a subject in groups, a pupil who is in none of them has no lessons.
 here AS MATERIALIZED (
     SELECT m.pupil, m.class_id, m.from_day FROM last JOIN member m ON last.day >= m.from_day AND last.day < m.until),

@@ -1,0 +1,24 @@
+/* Homework that wants photos, with what was handed in, for pages, diaries and a teacher's week.
+ * Threads: the source's. Each function returns false where there is no memory. */
+#ifndef JOURNAL_READS_WORKS_TO_HAND_IN_H
+#define JOURNAL_READS_WORKS_TO_HAND_IN_H
+
+#include "journal/reads/shared/reading.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+/* A returned work waits in the diary for so long after its homework was given. */
+enum { WORKS_TO_HAND_IN_RETURNED_DAYS = 30 };
+
+/* Sets work_to_hand_in. */
+bool works_to_hand_in_of_page(struct source *source, const struct fact *opened, uint64_t work,
+    Zhurnal__V1__GetPageResponse *reply);
+
+/* Fills works_to_hand_in. The rest of the reply must be complete. */
+bool works_to_hand_in_of_diary(struct reading *reading, uint64_t pupil, struct day_span days,
+    Zhurnal__V1__GetDiaryResponse *reply);
+
+/* Adds to works_to_check those of this page that it lacks. */
+bool works_to_hand_in_waiting(
+    struct source *source, const struct fact *opened, Zhurnal__V1__GetTimetableResponse *reply);
+
+#endif

@@ -1,0 +1,14 @@
+/* The files that a HomeworkHandedIn or a MessageSent names. Unlike those of homework they are
+ * personal, and each must be on the nodes before its entry is accepted. */
+#ifndef JOURNAL_RULES_ATTACHED_FILES_H
+#define JOURNAL_RULES_ATTACHED_FILES_H
+
+#include "journal/rules/judge.h"
+
+enum { ATTACHED_FILES_MAX = 4 };
+
+/* False, with the entry refused: they are too many, a name is not in a part, or the actor has not
+ * uploaded one of them. */
+bool attached_files_check(struct judgement *j, Zhurnal__V1__Attachment *const *files, size_t count);
+
+#endif
