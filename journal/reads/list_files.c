@@ -125,6 +125,8 @@ int reads_get_file_use(struct reading *reading, const void *request, void *reply
         school->name = all.schools[i]->name;
         school->used_bytes = use.bytes;
         school->count = (uint32_t)use.count;
+        school->family_bytes = use.family_bytes;
+        school->family_count = (uint32_t)use.family_count;
     }
     return status;
 }
