@@ -113,6 +113,7 @@ struct sweep {
     uint64_t again_ms;    /* The last pause after a round that had left something. */
     int64_t sure_ms;      /* Of the step: group_sure_ms(). */
     bool has_lacked_time; /* A step of the last round had no agreed time. */
+    bool began_alone;     /* This node was the only member when the round began. */
     /* The thread writes the rest. */
     int status;
     uint64_t followed; /* All changes up to this index were acted on. 0: no round has begun. */

@@ -223,26 +223,27 @@ static void note_expiry(struct step *step, struct source *source)
     step->sweep->seen_index = step->progress.index;
 }
 
-/* No backup has the files of families, so a restore loses them. */
+/* No backup has the files of families, so a restore loses them. Only a node that was alone knows
+ * that nobody has a file. A later leader may just not have fetched it yet. */
 static bool is_lost_by_restore(struct step *step, const struct file_state *state)
 {
+    if (!step->sweep->began_alone || !state->of_family ||
+        file_store_has(&step->files->store, &state->file)) {
+        return false;
+    }
     size_t count = 0;
-    const struct epochs_recovery *list = state->of_family
-        ? epochs_list(
-              &step->view.views, step->view.reader.journal->state, 0, &step->view.arena, &count)
-        : NULL;
-    return list != NULL && count > 0 && state->changed_index < list[count - 1].index &&
-        !file_store_has(&step->files->store, &state->file);
+    const struct epochs_recovery *list = epochs_list(
+        &step->view.views, step->view.reader.journal->state, 0, &step->view.arena, &count);
+    return list != NULL && count > 0 && state->stored_index < list[count - 1].index;
 }
 
-static void look_at_need(struct step *step, const struct file_state *state)
+static void look_at_need(struct step *step, const struct file_state *state, bool is_lost)
 {
     struct sweep *sweep = step->sweep;
     struct source *source = files_view_school(&step->view, state->file.school);
     const int64_t now_ms = set_time(step);
     const struct file_need need = file_keeping_need(source, state);
-    if ((need.is_erased || (sweep->knows_ages && need.until_ms <= now_ms) ||
-            is_lost_by_restore(step, state)) &&
+    if ((need.is_erased || (sweep->knows_ages && need.until_ms <= now_ms) || is_lost) &&
         stored_files_add(&sweep->expired, &state->file)) {
         sweep->is_for_erasure[sweep->expired.count - 1] = need.is_erased;
         note_expiry(step, source);
@@ -269,33 +270,32 @@ static bool look_at_row(void *arg, const struct file_state *state)
         return is_good(step);
     }
     sweep->has_left = sweep->has_left || is_erased(step, state);
-    look_for(step, &state->file);
+    const bool is_lost = is_lost_by_restore(step, state);
+    if (!is_lost) {
+        look_for(step, &state->file);
+    }
     if (sweep->may_expire) {
-        look_at_need(step, state);
+        look_at_need(step, state, is_lost);
     }
     return is_good(step);
 }
 
 /* ---- room ---- */
 
-/* Goes on to the next school that has files to give up, or to the end of the schools. */
+/* A step takes one school, because it reads all files of a school that is near its quota. */
 static void make_room(struct step *step)
 {
     struct sweep *sweep = step->sweep;
     struct journal_reader *reader = &step->view.reader;
-    (void)set_time(step);
-    while (sweep->expired.count == 0) {
-        if (!journal_next_school(reader->views, reader->journal, &sweep->room_school)) {
-            sweep->room_school = 0;
-            return;
-        }
-        if (turn_to_school(step, sweep->room_school)) {
-            file_keeping_choose_early(reader, sweep->room_school,
-                step->files->service->config->file_quota, STEP_FILES, &sweep->expired);
-        }
+    if (!journal_next_school(reader->views, reader->journal, &sweep->room_school)) {
+        sweep->room_school = 0;
+    } else if (turn_to_school(step, sweep->room_school)) {
+        (void)set_time(step);
+        file_keeping_choose_early(reader, sweep->room_school,
+            step->files->service->config->file_quota, STEP_FILES, &sweep->expired);
+        memset(sweep->is_for_erasure, 0, sizeof sweep->is_for_erasure);
+        note_expiry(step, files_view_school(&step->view, sweep->room_school));
     }
-    memset(sweep->is_for_erasure, 0, sizeof sweep->is_for_erasure);
-    note_expiry(step, files_view_school(&step->view, sweep->room_school));
 }
 
 /* ---- scan ---- */
@@ -467,11 +467,18 @@ static void on_done(struct pool_job *job)
     plan_next(files, now_ms);
 }
 
+static bool is_alone(const struct files *files)
+{
+    struct driver_member members[DRIVER_MEMBERS_MAX];
+    return driver_members(group_driver(files->service->group), members) == 1;
+}
+
 /* Also after an act, when this node has become the leader, when the log's time has leapt, and when
  * the clocks agree again. */
 static void begin_round_if_due(
-    struct sweep *sweep, const struct group_status *status, uint64_t now_ms)
+    struct files *files, const struct group_status *status, uint64_t now_ms)
 {
+    struct sweep *sweep = &files->sweep;
     bool is_due = now_ms >= sweep->round_ms || sweep->act_index > sweep->round_index ||
         (sweep->has_lacked_time && sweep->sure_ms != 0) ||
         (sweep->may_expire &&
@@ -482,6 +489,7 @@ static void begin_round_if_due(
         sweep->round_ms = now_ms;
         sweep->round_index = status->applied.index;
         sweep->has_left = sweep->has_lacked_time = false;
+        sweep->began_alone = is_alone(files);
         sweep->round_term = sweep->may_expire ? status->driver.term : 0;
         sweep->round_stamp_ms = status->applied.last_stamp_ms;
     }
@@ -501,7 +509,7 @@ void sweep_turn(struct files *files, uint64_t now_ms)
     sweep->sure_ms = group_sure_ms(files->service->group);
     sweep->knows_ages = group_sure_for_old_ms(files->service->group) != 0;
     sweep->may_expire = status.driver.role == DRIVER_LEADER && sweep->sure_ms != 0;
-    begin_round_if_due(sweep, &status, now_ms);
+    begin_round_if_due(files, &status, now_ms);
     sweep->has_lacked_time |= sweep->round != SWEEP_NONE && sweep->sure_ms == 0;
     bool has_news = sweep->followed != 0 && status.applied.index > sweep->followed;
     sweep->step = has_news && now_ms >= sweep->follow_ms          ? SWEEP_FOLLOW
