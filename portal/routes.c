@@ -101,7 +101,8 @@ static const struct route {
     {"/api/export/totals", "POST", .take = download_take_totals, .users = FOR_READERS_TOO},
     {"/api/export/person", "POST", .take = download_take_person, .users = FOR_FAMILIES_TOO},
     {LOADS_PATH, "POST", .take = loads_take, .type = LOADS_TYPE},
-    {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE},
+    {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE,
+        .users = FOR_FAMILIES_TOO},
     {ATTACHMENTS_PATH, "GET", .take = attachments_take_fetch, .users = FOR_FAMILIES_TOO},
     {"/paper/", .take = print_take, .type = "", .users = FOR_FAMILIES_TOO},
     {"/api/changes", "POST", .take = question_take, .users = FOR_FAMILIES_TOO, .is_read = true},
@@ -237,4 +238,12 @@ unsigned routes_admit_large(struct portal *portal, struct http_request *request)
     return calls_admit(portal, request, session, SHARE_OF_LARGE)
         ? 0
         : answer_status(GRPC_RESOURCE_EXHAUSTED);
+}
+
+void routes_refuse_body(struct http_request *request, unsigned status)
+{
+    const bool is_file = begins_with(request->path, ATTACHMENTS_PATH);
+    answer_refused_body(request, status,
+        is_file ? attachments_why_too_large(request)
+                : "Слишком много данных за один раз. Разделите их на части.");
 }

@@ -5,7 +5,6 @@
 #include "base/time_units.h"
 #include "base/version.h"
 #include "base/wall_clock.h"
-#include "portal/api/answer.h"
 #include "portal/api/genuine.h"
 #include "portal/api/send_code.h"
 #include "portal/https_texts.h"
@@ -13,6 +12,7 @@
 #include "portal/notices/cluster_mail.h"
 #include "portal/notices/notices.h"
 #include "portal/portal.h"
+#include "portal/routes.h"
 #include "portal/site_routes.h"
 #include "rpc/orders/settings.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -580,7 +580,7 @@ static int open_listeners(struct site *site, struct error *err)
         .key = texts.key,
         .handle = site_routes_take,
         .admit_large = site_routes_admit_large,
-        .refuse = answer_refused_body,
+        .refuse = routes_refuse_body,
         .add_headers = site_routes_add_headers,
         .answered = site_routes_note_answer,
         .arg = site};

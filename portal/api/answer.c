@@ -182,12 +182,12 @@ void answer_overload(struct http_request *request, unsigned retry_after_s)
     send_error(request, GRPC_RESOURCE_EXHAUSTED, object, retry_after_s);
 }
 
-void answer_refused_body(struct http_request *request, unsigned status)
+void answer_refused_body(struct http_request *request, unsigned status, const char *too_large)
 {
     if (status == HTTP_TOO_LARGE) {
         send_object(request, status,
-            error_object(GRPC_INVALID_ARGUMENT, "the body is too large: send less at once",
-                "Слишком много данных за один раз. Разделите их на части."),
+            error_object(
+                GRPC_INVALID_ARGUMENT, "the body is too large: send less at once", too_large),
             no_header);
         return;
     }

@@ -28,8 +28,8 @@ void answer_code(struct http_request *request, enum grpc_code code, const char *
 /* The portal has too much to do, and has done nothing for this request. A browser repeats it. */
 enum { ANSWER_OVERLOAD_S = 2 };
 void answer_overload(struct http_request *request, unsigned retry_after_s);
-/* As refuse of struct http_options. */
-void answer_refused_body(struct http_request *request, unsigned status);
+/* The body was not read. too_large is the Russian sentence for the status 413. */
+void answer_refused_body(struct http_request *request, unsigned status, const char *too_large);
 /* The header Range names no byte of a file of this size. */
 void answer_refused_range(struct http_request *request, uint64_t size);
 /* The cluster refused. Adds the rule and the whole verdict, or the fields that are wrong. */

@@ -36,6 +36,8 @@ enum {
 /* Fields of GetFileResponse. */
 enum { FIELD_SIZE = 2, FIELD_NAME = 3, FIELD_DATA = 4 };
 
+static const char ONLY_PHOTO_OR_PDF[] = "Отправить можно только фото или PDF не больше 2 МБ.";
+
 /* ---- allowances ---- */
 
 /* What one request holds until it is over. */
@@ -79,10 +81,13 @@ static struct transfer *admit(struct portal *portal, struct http_request *reques
 {
     struct portal_shared *shared = portal->shared;
     bool is_upload = strcmp(request->method, "POST") == 0;
+    const bool is_of_family = is_upload_of_family(request);
     const size_t uploads_max =
-        is_upload_of_family(request) ? ATTACHMENTS_FAMILY_UPLOADS_MAX : ATTACHMENTS_UPLOADS_MAX;
+        is_of_family ? ATTACHMENTS_FAMILY_UPLOADS_MAX : ATTACHMENTS_UPLOADS_MAX;
+    const size_t least = is_of_family ? ATTACHMENTS_FAMILY_UPLOAD_MIN : 0;
+    const size_t held = size > least ? size : least;
     bool fits = is_upload
-        ? shared->upload_bytes + size <= uploads_max
+        ? shared->upload_bytes + held <= uploads_max
         : shared->fetch_bytes + shared->sent_files.memory_bytes + size <= ATTACHMENTS_FETCHES_MAX;
     struct transfer *transfer = fits ? malloc(sizeof *transfer) : NULL;
     if (transfer == NULL) {
@@ -97,7 +102,7 @@ static struct transfer *admit(struct portal *portal, struct http_request *reques
         free(transfer);
         return NULL;
     }
-    hold_bytes(transfer, size);
+    hold_bytes(transfer, held);
     http_on_over(request, on_over, transfer);
     return transfer;
 }
@@ -120,6 +125,12 @@ unsigned attachments_admit_large(
     return admit(portal, request, session, (size_t)size) != NULL
         ? 0
         : answer_status(GRPC_RESOURCE_EXHAUSTED);
+}
+
+const char *attachments_why_too_large(const struct http_request *request)
+{
+    return is_upload_of_family(request) ? ONLY_PHOTO_OR_PDF
+                                        : "Файл больше 10 МБ. Уменьшите его или дайте ссылку.";
 }
 
 static void refuse_busy(struct http_request *request)
@@ -161,7 +172,7 @@ static const struct portal_session *find_actor(struct portal *portal, struct htt
 static const char *why_not_stored_for_family(const struct nodes_answer *answer)
 {
     if (answer->code == GRPC_INVALID_ARGUMENT) {
-        return "Отправить можно только фото или PDF не больше 2 МБ.";
+        return ONLY_PHOTO_OR_PDF;
     }
     if (answer->code != GRPC_FAILED_PRECONDITION) {
         return answer->code == GRPC_PERMISSION_DENIED ? "Отправлять файлы вам сейчас нельзя."
@@ -221,6 +232,10 @@ void attachments_take_upload(struct portal *portal, struct http_request *request
     const struct portal_session *session =
         find_actor(portal, request, request->path + strlen(ATTACHMENTS_PATH), &actor);
     if (session == NULL) {
+        return;
+    }
+    if (session->only_reads && !is_upload_of_family(request)) {
+        signin_refuse_sending(portal, request);
         return;
     }
     /* A large body was admitted while it arrived. */

@@ -18,6 +18,9 @@ enum {
     ATTACHMENTS_UPLOADS_MAX = 64 << 20,
     /* A family's upload is admitted only below this. The rest stays for the staff. */
     ATTACHMENTS_FAMILY_UPLOADS_MAX = 32 << 20,
+    /* A smaller one counts as so much. So at most 64 are on their way, and half of the calls that a
+     * connection to a node can have open stay for marks. */
+    ATTACHMENTS_FAMILY_UPLOAD_MIN = 512 << 10,
     ATTACHMENTS_FETCHES_MAX = 128 << 20,
 };
 
@@ -25,6 +28,8 @@ enum {
  * refuses it. */
 unsigned attachments_admit_large(
     struct portal *portal, struct http_request *request, const struct portal_session *session);
+/* What to tell the person who has sent this request, if its body is too large. */
+const char *attachments_why_too_large(const struct http_request *request);
 
 void attachments_take_upload(struct portal *portal, struct http_request *request);
 void attachments_take_fetch(struct portal *portal, struct http_request *request);

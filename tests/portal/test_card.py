@@ -312,11 +312,13 @@ def two_nodes_die(nodes, a, b, phone):
     forged = lesson()
     attempts = (lambda: pupil.writes(forged), lambda: pupil.changes_password(OTHER_PASSWORD, PASSWORD),
                 lambda: pupil.api("POST", "codes", {})[0],
+                lambda: pupil.api("POST", "files/ROLE_SUBJECT_TEACHER", "x",
+                                  {"Content-Type": "application/octet-stream"})[0],
                 lambda: pupil.ask("POST", f"/paper/page/{PAGE_ID}/0/ROLE_SUBJECT_TEACHER/{'1' * 32}")[0])
     # One late heartbeat on a busy machine turns the refusal into 503, "try again". Any other answer counts.
     answers = [wait_for(lambda attempt=attempt: (status := attempt()) != 503 and status) for attempt in attempts]
     count.expect("reserve only reads: the pupil who has seen it records nothing when the majority is back",
-                 answers == [401, 403, 401, 401], answers)
+                 answers == [401, 403, 401, 401, 401], answers)
     count.expect("reserve codes are apart: it is no numbered code",
                  pupil.begin(password=OTHER_PASSWORD).type(seen) == 400)
     reserve = teacher.copy()
