@@ -587,7 +587,7 @@ const struct command verify_command = {
             "                  compares all rows, except that in the tables for reports it\n"
             "                  compares the lessons of only one or two months. It always\n"
             "                  compares what the register of corrections needs. No choice\n"
-            "                  compares the files of homework or the access log.\n"
+            "                  compares the uploaded files or the access log.\n"
             "  --seed N        Compares the same sample of rows as an earlier report with\n"
             "                  this seed.\n"
             "  --must-compare  Exits with code 3 if some database rows or a whole node were\n"

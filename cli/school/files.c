@@ -1,4 +1,4 @@
-/* zhurnalctl files: the files of homework. */
+/* zhurnalctl files: the files of homework, of handed-in works and of messages. */
 #include "base/base64.h"
 #include "base/civil_day.h"
 #include "base/file.h"
@@ -59,12 +59,13 @@ static int print_use(void *arg, const ProtobufCMessage *message)
         printf("No school has files. Each may have %.0f MiB.\n", (double)use->quota_bytes / MIB);
         return EXIT_OK;
     }
-    table_init(&table, ">school\tname\t>files\t>MiB\t>of quota");
+    table_init(&table, ">school\tname\t>files\t>MiB\t>of quota\t>families' MiB");
     for (size_t i = 0; i < use->n_schools; i++) {
         const Zhurnal__V1__SchoolFileUse *school = use->schools[i];
-        table_add(&table, "%" PRIu64 "\t%s\t%" PRIu32 "\t%.1f\t%.0f %%", school->school,
+        table_add(&table, "%" PRIu64 "\t%s\t%" PRIu32 "\t%.1f\t%.0f %%\t%.1f", school->school,
             school->name, school->count, (double)school->used_bytes / MIB,
-            PERCENT * (double)school->used_bytes / (double)use->quota_bytes);
+            PERCENT * (double)school->used_bytes / (double)use->quota_bytes,
+            (double)school->family_bytes / MIB);
     }
     int code = write_table(&table);
     printf("Each school may have %.0f MiB.\n", (double)use->quota_bytes / MIB);
@@ -86,7 +87,7 @@ static int print_list(void *arg, const ProtobufCMessage *message)
     const Zhurnal__V1__ListFilesResponse *list = (const void *)message;
     struct cli_table table;
     (void)arg;
-    table_init(&table, "sha256\t>bytes\t>homeworks\tkept to\tuploader\tname");
+    table_init(&table, "sha256\t>bytes\t>homeworks\t>messages\tkept to\tuploader\tname");
     for (size_t i = 0; i < list->n_files; i++) {
         const Zhurnal__V1__ListedFile *file = list->files[i];
         const unsigned day = file->kept_to_day;
@@ -97,14 +98,22 @@ static int print_list(void *arg, const ProtobufCMessage *message)
         }
         (void)snprintf(person, sizeof person, "person %" PRIu64, file->uploader);
         char date[CIVIL_DAY_TEXT_SIZE];
-        table_add(&table, "%s\t%" PRIu64 "\t%" PRIu32 "\t%s\t%s\t%s", hex, file->size,
-            file->homeworks, civil_day_text(day, date),
+        table_add(&table, "%s\t%" PRIu64 "\t%" PRIu32 "\t%" PRIu32 "\t%s\t%s\t%s", hex, file->size,
+            file->homeworks, file->messages, civil_day_text(day, date),
             file->uploader_name[0] != '\0' ? file->uploader_name : person, file->name);
     }
     int code = write_table(&table);
     printf("Files: %" PRIu32 ", with %.1f of %.0f MiB.%s\n", list->count,
         (double)list->used_bytes / MIB, (double)list->quota_bytes / MIB,
-        list->count > list->n_files ? " Only the largest are shown." : "");
+        list->count - list->family_count > list->n_files ? " Only the largest are shown." : "");
+    if (list->family_count > 0) {
+        printf("Files of families among them: %" PRIu32 ", with %.1f MiB. They are not listed.\n",
+            list->family_count, (double)list->family_bytes / MIB);
+    }
+    if (list->full_for_families) {
+        puts("Families have no room for more photos. Teachers can check the works that wait, the\n"
+             "head can delete files, or an operator can raise quota_mib.");
+    }
     return code;
 }
 
@@ -148,7 +157,7 @@ static int put(const struct context *context, char *path)
     struct error err;
     uint8_t sha256[SHA256_SIZE];
     if (actor() == NULL) {
-        say("for which teacher? give --person ID");
+        say("for whom? give --person ID");
         return EXIT_WRONG_USE;
     }
     int status = file_read(path, STORED_FILE_MAX, &contents, &err);
@@ -274,14 +283,17 @@ static const struct option_row options[] = {
 
 const struct command files_command = {
     .name = "files",
-    .summary = "lists, uploads and downloads the files attached to homework",
+    .summary = "lists, uploads and downloads the files of homework and messages",
     .help = "zhurnalctl files\n"
-            "    Shows how much disk space the homework files of each school use. This\n"
-            "    overview requires an operator's or an auditor's certificate. On a server it\n"
-            "    needs no options.\n"
+            "    Shows how much disk space the files of each school use, and how much of it\n"
+            "    is from families. Their files do not count against uploads of the staff, so\n"
+            "    a school may be above its quota for a while. This overview requires an\n"
+            "    operator's or an auditor's certificate. On a server it needs no options.\n"
             "\n"
             "zhurnalctl files list --school ID [--person ID --role ROLE]\n"
             "    Lists the school's largest files, and the date until which each is kept.\n"
+            "    A file that only messages have is listed without its name. The files of\n"
+            "    families are only counted.\n"
             "\n"
             "zhurnalctl files put FILE --school ID --person ID\n"
             "    Uploads a file on behalf of a teacher, with the certificate of a front end\n"
@@ -290,8 +302,9 @@ const struct command files_command = {
             "    connection, increase --timeout.\n"
             "\n"
             "zhurnalctl files get HASH [FILE] --school ID [--person ID --role ROLE]\n"
-            "    Downloads a homework file, checks its hash, and writes it to FILE or to\n"
-            "    standard output. HASH is hexadecimal, or base64 as \"files put\" prints it.\n"
+            "    Downloads a file, checks its hash, and writes it to FILE or to standard\n"
+            "    output. HASH is hexadecimal, or base64 as \"files put\" prints it. An auditor\n"
+            "    gets no file of a family.\n"
             "  --min-index INDEX  Waits until the node has applied the log up to INDEX.\n",
     .options = options,
     .operands_max = 3,

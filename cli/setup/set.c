@@ -371,7 +371,7 @@ const struct command set_command = {
             "  links        The speed of the network between the nodes: fast or slow. After a\n"
             "               change, restart the nodes one at a time.\n"
             "  prefer       The id of the node that should be the leader.\n"
-            "  quota_mib    The disk quota for each school's homework files, in MiB.\n"
+            "  quota_mib    The disk quota for each school's files, in MiB.\n"
             "  language     The language of \"status\", \"check\" and the alerts: en or ru.\n"
             "  require_address, require_copy, require_alerts\n"
             "               on or off. While one is on, \"check\" warns of a public address\n"

@@ -170,7 +170,7 @@ def all_is_listed(story):
         missing = [name for name in names if row_of(place, name) is None]
         count.expect(f"{place}: each of {len(names)} has a row", names and not missing, *missing)
     topics = {row_of("FILES", name).topic for name in story.files if row_of("FILES", name)}
-    count.expect("the node has had real use", topics >= {"HOMEWORK", "READS", "WITNESSES", "SETTINGS", "REPORTS"})
+    count.expect("the node has had real use", topics >= {"FILES", "READS", "WITNESSES", "SETTINGS", "REPORTS"})
     coverages = {(row.topic, row.coverage) for row in ROWS if row.coverage != "BY_TABLES"}
     count.expect("each topic has one coverage", len(coverages) == len(dict(coverages)) == len(WORDS) + 1)
 
