@@ -1,20 +1,28 @@
-"""Files of homework in the little school of alone.py, for tests with real nodes."""
+"""Files of homework and of families in the little school of alone.py, for tests with real nodes."""
+import collections
 import hashlib
 import random
 import time
 
 import grpc
 
-from alone import (DEPUTY, FIRST_DAY, HEAD, PUPIL, SECRETARY, TEACHER, WAIT_S, YEAR, append, entry_pb2,
+from alone import (DEPUTY, FIRST_DAY, HEAD, PUPIL, SECRETARY, TEACHER, WAIT_S, YEAR, append, day_in, entry_pb2,
                    lesson_pb2, school_pb2)
-from zhurnal.v1 import file_pb2, file_pb2_grpc
+from zhurnal.v1 import erasure_pb2, file_pb2, file_pb2_grpc
 
 PARENT, OTHER_PARENT, OTHER_PUPIL, OTHER_CLASS = 30, 31, 32, 33
 MIB = 1 << 20
+JPEG, PNG, PDF = b"\xff\xd8\xff\xe0", b"\x89PNG\r\n\x1a\n", b"%PDF-1.7\n"
+Work = collections.namedtuple("Work", "id lesson day")
 
 
 def content(seed, size=100_000):
     return random.Random(seed).randbytes(size)
+
+
+def photo(seed, size=100_000, start=JPEG):
+    """Only its first bytes are those of a picture. A node looks at nothing else."""
+    return start + content(seed, size - len(start))
 
 
 def digest(data):
@@ -126,6 +134,89 @@ def void(node, homework):
 def delete(node, data):
     request = node.request(HEAD, school_pb2.ROLE_HEAD)
     request.draft.events.add(day=FIRST_DAY).file_deleted.sha256 = digest(data)
+    record(node, request)
+
+
+def block(node):
+    """Blocks the notes of PUPIL. Returns the id of the entry."""
+    request = node.request(HEAD, school_pb2.ROLE_HEAD)
+    blocked = request.draft.events.add(day=FIRST_DAY).texts_blocked
+    blocked.person, blocked.reason = PUPIL, erasure_pb2.ERASURE_REASON_WITHDRAWN
+    blocked.categories.append(erasure_pb2.TEXT_CATEGORY_NOTE)
+    record(node, request)
+    return request.draft.entry_id
+
+
+def erase(node, block_id):
+    request = node.request(HEAD, school_pb2.ROLE_HEAD)
+    erased = request.draft.events.add(day=FIRST_DAY).texts_erased
+    erased.blocked.entry_id, erased.blocked.event, erased.act_number = block_id, 1, "1"
+    return record(node, request)
+
+
+def role_of(person):
+    return {PARENT: school_pb2.ROLE_GUARDIAN, OTHER_PARENT: school_pb2.ROLE_GUARDIAN,
+            TEACHER: school_pb2.ROLE_SUBJECT_TEACHER}.get(person, school_pb2.ROLE_PUPIL)
+
+
+def send(node, data, person=PUPIL):
+    """Uploads in the person's role, as a family must."""
+    return put(node, data, actor=entry_pb2.Actor(person=person, role=role_of(person)))
+
+
+def add_homework_with_photos(request, work):
+    request.draft.events.add(day=work.day, work_set=dict(
+        work=work.id, lesson=work.lesson, work_kind="WORK_KIND_HOMEWORK", weight=1, marks=1))
+    request.draft.events.add(day=work.day, homework_set=dict(lesson=work.lesson, text="§ 13", work=work.id))
+
+
+def want_photos(node):
+    """Records a new lesson whose homework is handed in as photos."""
+    request = node.mark(5)
+    day, lesson = request.draft.events[0].day, request.draft.events[0].lesson_held.lesson
+    work = Work(1_000_000 + lesson, lesson, day)
+    add_homework_with_photos(request, work)
+    record(node, request)
+    return work
+
+
+def attached(request, subject, *files):
+    """Adds the names of the files to the request, and returns the attachments."""
+    for _ in files:
+        request.personal.add(subject=subject, basis="BASIS_LAW", text="лист.jpg")
+    first = len(request.personal) - len(files) + 1
+    return [dict(sha256=digest(data), size=len(data), name_part=part) for part, data in enumerate(files, first)]
+
+
+def add_handing_in(request, work, pupil, *photos):
+    request.draft.events.add(day=work.day, homework_handed_in=dict(
+        pupil=pupil, work=work.id, attachments=attached(request, pupil, *photos)))
+
+
+def hand_in(node, work, *photos, pupil=PUPIL):
+    """Uploads the photos, and hands them in. Returns the id of the entry."""
+    for data in photos:
+        send(node, data, pupil)
+    request = node.request(pupil, school_pb2.ROLE_PUPIL)
+    add_handing_in(request, work, pupil, *photos)
+    record(node, request)
+    return request.draft.entry_id
+
+
+def accept(node, work, handed_in, pupil=PUPIL):
+    request = node.request(TEACHER, school_pb2.ROLE_SUBJECT_TEACHER)
+    request.draft.events.add(day=work.day, comment_added=dict(
+        pupil=pupil, lesson=work.lesson, answers=dict(entry_id=handed_in, event=1)))
+    record(node, request)
+
+
+def write_with(node, data, author=PARENT):
+    """PARENT and TEACHER write to each other about PUPIL. The message has only this file."""
+    send(node, data, author)
+    request = node.request(author, role_of(author))
+    to = dict(staff=[TEACHER]) if author == PARENT else dict(guardians=[PARENT])
+    request.draft.events.add(day=day_in(0), message_sent=dict(
+        about=PUPIL, attachments=attached(request, author, data), **to))
     record(node, request)
 
 

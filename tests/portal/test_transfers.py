@@ -1,10 +1,7 @@
 """Slow readers, a full node and a crowd of watches trouble nobody else, and each refusal says what it is."""
 import contextlib
-import http.client
-import json
 import os
 import pathlib
-import socket
 import subprocess
 import sys
 import tempfile
@@ -12,36 +9,14 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import HEAD, PUPIL, TEACHER, WAIT_S, Count, Node, entry_pb2, journal_pb2  # noqa: E402
 from cluster import await_leader, found, wait_for  # noqa: E402
-from files import MIB, OTHER_PARENT, PARENT, content, digest, found_school, give  # noqa: E402
+from files import MIB, OTHER_PARENT, PARENT, content, found_school, give  # noqa: E402
 from test_portal import Portal  # noqa: E402
+from transfers import ask, begin, path_of  # noqa: E402
 
 UPLOAD = "/api/files/ROLE_SUBJECT_TEACHER"
 # As in docs/limits.md.
 FILES_OF_PERSON, WATCHES_OF_CERTIFICATE = 5, 100
 count = Count()
-
-
-def begin(browser, path, body=None, **headers):
-    """Returns the connection. Its small buffer leaves a large answer with the portal until it is read."""
-    connection = http.client.HTTPConnection("127.0.0.1", browser.port, timeout=WAIT_S)
-    connection.connect()
-    connection.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 17)
-    kind = "octet-stream" if path == UPLOAD else "json"
-    connection.request("POST" if body else "GET", path, body,
-                       {"Cookie": browser.cookie, "Content-Type": f"application/{kind}", **headers})
-    return contextlib.closing(connection)
-
-
-def ask(*request, **headers):
-    with begin(*request, **headers) as connection:
-        answer = connection.getresponse()
-        answer.body = answer.read()
-    answer.error = json.loads(answer.body) if answer.status >= 400 and answer.body else {}
-    return answer
-
-
-def path_of(data):
-    return f"/api/files/{digest(data).hex()}/ROLE_UNSPECIFIED"
 
 
 def copies(portal):

@@ -10,7 +10,7 @@ import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 import clocks  # noqa: E402
-from alone import FIRST_DAY, SECRETARY, TEACHER, Count, refused, school_pb2  # noqa: E402
+from alone import FIRST_DAY, TEACHER, Count, refused, school_pb2  # noqa: E402
 from cluster import Member, agree, await_leader, found, free_ports, kill_all, member, wait_for  # noqa: E402
 import files  # noqa: E402
 from files import MIB, content, copies, digest, get, give, holds, put, put_once  # noqa: E402
@@ -59,8 +59,9 @@ def wrong_uploads(node):
     count.expect_refused("too many bytes", invalid, "as many bytes", tried(b"abc", size=2, piece=1))
     count.expect_refused("another hash", invalid, "sha256", tried(b"abc", sha256=digest(SMALL)))
     count.expect_refused("another school", Code.PERMISSION_DENIED, "not for school", tried(b"abc", school=78))
-    for who in (files.PARENT, SECRETARY):
-        count.expect_refused("only teachers upload", Code.PERMISSION_DENIED, "set homework", tried(b"abc", person=who))
+    count.expect_refused("a parent who names no role", Code.PERMISSION_DENIED, "must name that role",
+                         tried(b"abc", person=files.PARENT))
+    count.expect_refused("a stranger", Code.PERMISSION_DENIED, "", tried(b"abc", person=999))
     count.expect("a refused upload leaves nothing", not copies(node, b"abc"))
     request = node.request(TEACHER, school_pb2.ROLE_SUBJECT_TEACHER)
     stored = request.draft.events.add(day=FIRST_DAY).file_stored

@@ -7,11 +7,11 @@ import tempfile
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, HEAD, PUPIL, Count, refused, school_pb2  # noqa: E402
+from alone import PUPIL, Count, refused  # noqa: E402
 import clocks  # noqa: E402
 from cluster import await_leader, found, kill_all, wait_for  # noqa: E402
 import files  # noqa: E402
-from zhurnal.v1 import erasure_pb2  # noqa: E402
+from files import block, erase  # noqa: E402
 
 OWN, SHARED = files.content(1), files.content(2)
 count = Count()
@@ -27,22 +27,6 @@ def give_to_pupil(node, *contents):
         files.put(node, data)
         homework.attachments.add(name="задачи.pdf", sha256=files.digest(data), size=len(data))
     files.record(node, request)
-
-
-def block(node):
-    request = node.request(HEAD, school_pb2.ROLE_HEAD)
-    blocked = request.draft.events.add(day=FIRST_DAY).texts_blocked
-    blocked.person, blocked.reason = PUPIL, erasure_pb2.ERASURE_REASON_WITHDRAWN
-    blocked.categories.append(erasure_pb2.TEXT_CATEGORY_NOTE)
-    files.record(node, request)
-    return request.draft.entry_id
-
-
-def erase(node, block_id):
-    request = node.request(HEAD, school_pb2.ROLE_HEAD)
-    erased = request.draft.events.add(day=FIRST_DAY).texts_erased
-    erased.blocked.entry_id, erased.blocked.event, erased.act_number = block_id, 1, "1"
-    return files.record(node, request)
 
 
 def beside(node, data):

@@ -12,11 +12,11 @@ import time
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import FIRST_DAY, HEAD, PUPIL, Count, refused, school_pb2  # noqa: E402
+from alone import Count, refused  # noqa: E402
 import clocks  # noqa: E402
 from cluster import IDS, agree, await_leader, found, wait_for  # noqa: E402
 import files  # noqa: E402
-from zhurnal.v1 import erasure_pb2  # noqa: E402
+from files import block, erase  # noqa: E402
 
 DAY_S = 86400
 UPLOAD = files.content(1)
@@ -65,22 +65,6 @@ def put_day(node, days_ago):
     path.parent.mkdir(exist_ok=True)
     path.write_text(f"{at}000\tauditor/inspector\t77\t0\t-\t0\tGetDiary\tperson:9\t1\tOK\n", encoding="utf-8")
     return path
-
-
-def block(node):
-    request = node.request(HEAD, school_pb2.ROLE_HEAD)
-    blocked = request.draft.events.add(day=FIRST_DAY).texts_blocked
-    blocked.person, blocked.reason = PUPIL, erasure_pb2.ERASURE_REASON_WITHDRAWN
-    blocked.categories.append(erasure_pb2.TEXT_CATEGORY_NOTE)
-    files.record(node, request)
-    return request.draft.entry_id
-
-
-def erase(node, block_id):
-    request = node.request(HEAD, school_pb2.ROLE_HEAD)
-    erased = request.draft.events.add(day=FIRST_DAY).texts_erased
-    erased.blocked.entry_id, erased.blocked.event, erased.act_number = block_id, 1, "1"
-    return files.record(node, request)
 
 
 def saved_jumps(node):
