@@ -62,6 +62,13 @@ def size_of(directory):
     return blocks * 512
 
 
+def used_in(directory):
+    """Returns how many bytes LMDB uses: the rest does not grow with the log. Its first two pages name the last."""
+    page, at_last_page = os.sysconf("SC_PAGE_SIZE"), 136
+    with next(directory.rglob("data.mdb")).open("rb") as file:
+        return page * (1 + max(struct.unpack_from("Q", file.read(page), at_last_page)[0] for _ in range(2)))
+
+
 def wait_for(what, condition, seconds):
     """Returns the first result of condition() that is true."""
     end = time.monotonic() + seconds

@@ -2,7 +2,6 @@
 import os
 import shutil
 import statistics
-import struct
 import subprocess
 import time
 
@@ -19,7 +18,8 @@ import scrub
 import slow_link
 import ten_years
 import trees
-from clusters import Certificates, Failure, Generator, Schools, Zhurnal, await_alike, first_entry_ms, run, size_of
+from clusters import (Certificates, Failure, Generator, Schools, Zhurnal, await_alike, first_entry_ms, run, size_of,
+                      used_in)
 
 FILLING = Schools(seed=101, count=12, first_day=20250901)  # They write a million entries in a year.
 
@@ -40,13 +40,6 @@ class Bench:
 
 BATCH, BATCHES = 20000, 50
 TURN = 4000  # Entries that a long and a short log get in turns.
-
-
-def used_in(directory):
-    """Returns how many of them LMDB uses: the rest does not grow with the log. Its first two pages name the last."""
-    page, at_last_page = os.sysconf("SC_PAGE_SIZE"), 136
-    with next(directory.rglob("data.mdb")).open("rb") as file:
-        return page * (1 + max(struct.unpack_from("Q", file.read(page), at_last_page)[0] for _ in range(2)))
 
 
 def beside_short_log(bench, generator):
