@@ -108,7 +108,7 @@ const STUBS = {
 		export const send = (path, request) => fresh('Append', request);`,
 	'lib/me.js': `export const me = {person: '1', session: host.session, short: 'У.', level: 11, role: 'ROLE_SUBJECT_TEACHER', roles: []}, school = {}, holds = () => true, periodsOf = () => [], subjectOf = () => ({});`,
 	'lib/device.js': `export const isOwn = () => host.isOwn, onOwn = () => {}, keep = async () => {}, find = async () => [];`,
-	'lib/files.js': `export const upload = async () => {};`,
+	'lib/files.js': `export const uploadFilesOf = async (entry, uploaded) => entry.files.forEach(file => uploaded.add(file));`,
 	'lib/drafts.js': `export const watch = () => {}, turnTo = async () => {}, all = () => [], hasFailed = () => false;`
 };
 class Element {

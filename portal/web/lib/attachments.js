@@ -1,12 +1,13 @@
-// Shows the files of a homework. A picture stands in the page, and every other file is saved. No file ever runs: the portal
+// Shows attached files. A picture stands in the page, and every other file is saved. No file ever runs: the portal
 // calls a file a picture only by its bytes, and all other files get a type that browsers do not open.
 import {Failure, post, read, stored} from './api.js';
 import {me} from './me.js';
 import {fill, h} from './ui.js';
 
 /**
- * sha256 is in base64. A file of a draft or of a waiting entry has its bytes in blob.
- * @typedef {{name?: string, sha256?: string, size?: number | string, blob?: Blob}} Attachment
+ * sha256 is in base64. A file of a draft or of a waiting entry has its bytes in blob. Only one of a message or of a handed-in
+ * work has a state.
+ * @typedef {{name?: string, sha256?: string, size?: number | string, blob?: Blob, state?: string}} Attachment
  */
 
 // The text of a homework by which the teacher says that there is none.
@@ -48,7 +49,7 @@ const kept = new Map();
 /** @type {Promise<unknown>} */
 let queue = Promise.resolve();
 
-/** The teacher's own file needs no download after it is recorded. @param {{sha256: string, blob: Blob}} file */
+/** A person's own file needs no download after it is recorded. @param {{sha256: string, blob: Blob}} file */
 export function remember({sha256, blob}) {
 	if (RASTER.test(blob.type)) kept.set(`${me.person}/${sha256}`, Promise.resolve(blob));
 }
@@ -107,13 +108,14 @@ export async function fetchAgain({sha256 = ''}) {
 	}
 }
 /** @param {Attachment} file @param {string} role */
-function bytesOf({sha256 = '', blob}, role) {
+function bytesOf({sha256 = '', blob, state}, role) {
 	if (blob) return Promise.resolve(blob);
 	const key = `${me.person}/${sha256}`;
 	let bytes = kept.get(key);
 	if (!bytes) {
 		// One at a time, so that a week of photos leaves the network to marks and pages.
-		bytes = queue.then(() => download(sha256, role));
+		// No device stores a child's photo or a file of a message.
+		bytes = queue.then(() => (state ? fetchWhole : download)(sha256, role));
 		queue = bytes.catch(() => kept.delete(key));
 		kept.set(key, bytes);
 		for (const old of [...kept.keys()].slice(0, -KEPT_MAX)) kept.delete(old);
@@ -159,13 +161,13 @@ async function enlarge(blob, name) {
 /**
  * One file: its picture if it is one, its name and its size.
  * @param {Attachment} file
- * @param {{role?: string, isLarge?: boolean, isQuiet?: boolean, more?: unknown}} [how] isQuiet: a picture waits for a press.
- * more: what stands at the end of the line
+ * @param {{role?: string, isLarge?: boolean, isQuiet?: boolean, detail?: string, more?: unknown}} [how] isQuiet: a picture waits for a
+ * press. detail: what follows the size. more: what stands at the end of the line
  * @returns {HTMLElement}
  */
-export function showFile(file, {role = me.role, isLarge = false, isQuiet = false, more} = {}) {
+export function showFile(file, {role = me.role, isLarge = false, isQuiet = false, detail = '', more} = {}) {
 	const name = safeName(file.name),
-		size = sizeText(file.size),
+		size = sizeText(file.size) + detail,
 		el = h(isLarge ? 'li.file.large' : 'li.file');
 	/** @type {(title: unknown, note: unknown, picture?: unknown) => unknown} */
 	const draw = (title, note, picture) => fill(el, picture, h('span', title, h('small', note)), more);
@@ -178,7 +180,7 @@ export function showFile(file, {role = me.role, isLarge = false, isQuiet = false
 		if (!isAsked) draw(name, `${size}, открывается…`);
 		try {
 			const blob = await bytesOf(file, role),
-				img = await pictureOf(blob, `Фото к заданию: ${name}`),
+				img = await pictureOf(blob, name),
 				show = () => enlarge(blob, name);
 			if (img)
 				draw(

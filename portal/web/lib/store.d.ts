@@ -21,6 +21,8 @@ export interface Entry {
 	rule?: Api.Rule;
 	what: string;
 	due: number;
+	files: import('./files.js').Prepared[];
+	isUploaded?: boolean;
 	done?: Promise<Entry>;
 	[field: string]: any;
 }

@@ -236,11 +236,12 @@ vault.watch(() => {
 
 // All events of a lesson have its day. A final mark is judged by the marks of all days, and a void may name one.
 const mayBuildOn = (entry, first) =>
-	entry.page === first.page && entry.events.some(e => e.finalMarkSet || e.entryVoided || e.day === first.events[0].day);
+	entry.page && entry.page === first.page && entry.events.some(e => e.finalMarkSet || e.entryVoided || e.day === first.events[0].day);
+const isHeld = (entry, held) => held.some(first => first === entry || mayBuildOn(entry, first));
 // Those that wait neither for her look, nor behind one that does.
 function sendable() {
 	const shown = foreign();
-	return list.filter(e => isUnsent(e) && !shown.some(first => first === e || (e.page && mayBuildOn(e, first))));
+	return list.filter(e => isUnsent(e) && !isHeld(e, shown));
 }
 async function send() {
 	if (sending) return;
@@ -248,13 +249,13 @@ async function send() {
 	clearTimeout(timer);
 	// A file that does not go up holds back only the entries that may build on its lesson: a full disk may last for weeks.
 	const held = [],
-		mayGo = e => !held.some(first => mayBuildOn(e, first));
+		mayGo = e => !isHeld(e, held);
 	for (let entry; !status.signedOut && (entry = sendable().find(mayGo));) {
 		await entry.kept;
 		if (!isUnsent(entry) || (await sendOne(entry))) continue;
 		for (const e of having('saving')) e.state = 'waiting';
 		tell();
-		if (!entry.files?.some(file => !uploaded.has(file))) break;
+		if (!lacksFile(entry)) break;
 		held.push(entry);
 	}
 	sending = false;
@@ -268,22 +269,10 @@ async function send() {
 const unreached = () => {
 	throw Object.assign(new api.Failure({}, true), {isUnreached: true});
 };
-// A majority has the files before it gets the entry that names them. Each attempt sends those that this window has not
-// sent: the school may have deleted a file that nothing named for weeks.
-const uploaded = new WeakSet();
+const uploaded = new WeakSet(),
+	lacksFile = entry => entry.files?.some(file => !uploaded.has(file));
 async function deliver(entry) {
-	for (const file of entry.files || []) {
-		if (uploaded.has(file)) continue;
-		const {upload} = await import('./files.js').catch(unreached);
-		try {
-			await upload(file, entry.role);
-		} catch (error) {
-			const isForGood = !error.offline && error.code !== 8 && error.code !== 16;
-			// An earlier attempt may have recorded the entry. Then only the journal's answer to it counts.
-			if (!isForGood || !entry.isUploaded) throw Object.assign(error, {isVerdict: isForGood});
-		}
-		uploaded.add(file);
-	}
+	if (lacksFile(entry)) await (await import('./files.js').catch(unreached)).uploadFilesOf(entry, uploaded);
 	if (!list.includes(entry)) return undefined;
 	if (entry.files?.length && !entry.isUploaded) {
 		entry.isUploaded = true;
@@ -296,7 +285,7 @@ async function deliver(entry) {
 	if (!list.includes(entry)) return undefined;
 	return (page ? (await joining()).sendUnlessDouble(entry, page) : api.send('JournalService/Append', entry.text)).catch(async error => {
 		if (error.rule) await (await rest.load().catch(() => null))?.explainRefusal(entry, error);
-		if (error.rule && (entry.page || entry.isAgain)) await (await joining()).rejoin(entry, error);
+		if (error.rule && (entry.page || entry.isAgain || entry.isUploaded)) await (await joining()).rejoin(entry, error);
 		throw error;
 	});
 }

@@ -32,20 +32,25 @@ function sorted() {
 /** @type {(n: number, one: string, few: string, lots: string) => string} */
 const agreeing = (n, ...forms) => many(n, ...forms).replace(/^\d+./, '');
 
+/** @param {Entry[][]} lessons @param {Entry[]} others */
+function refusedText(lessons, others) {
+	const n = lessons.length + others.length,
+		areAll = (/** @type {(entry: Entry) => unknown} */ isOfKind) => !lessons.length && others.every(isOfKind);
+	if (!others.length) return `${agreeing(n, 'Не записан', 'Не записаны', 'Не записано')} ${many(n, 'урок', 'урока', 'уроков')}`;
+	if (areAll(isMark)) return `${agreeing(n, 'Не записана', 'Не записаны', 'Не записано')} ${many(n, 'отметка', 'отметки', 'отметок')}`;
+	if (areAll(entry => entry.events[0].messageSent))
+		return `${agreeing(n, 'Не отправлено', 'Не отправлены', 'Не отправлено')} ${many(n, 'письмо', 'письма', 'писем')}`;
+	if (areAll(entry => entry.events[0].homeworkHandedIn?.attachments))
+		return `${agreeing(n, 'Не сдана', 'Не сданы', 'Не сдано')} ${many(n, 'работа', 'работы', 'работ')}`;
+	return `Не записано: ${n}`;
+}
 /** For the status line. */
 export function summary() {
 	const {lessons, others} = sorted(),
 		n = lessons.length + others.length,
 		{length: open} = conflicts(),
-		text = !others.length
-			? `${agreeing(n, 'Не записан', 'Не записаны', 'Не записано')} ${many(n, 'урок', 'урока', 'уроков')}`
-			: !lessons.length && others.every(isMark)
-				? `${agreeing(n, 'Не записана', 'Не записаны', 'Не записано')} ${many(n, 'отметка', 'отметки', 'отметок')}`
-				: !lessons.length && others.every(entry => entry.events[0].messageSent)
-					? `${agreeing(n, 'Не отправлено', 'Не отправлены', 'Не отправлено')} ${many(n, 'письмо', 'письма', 'писем')}`
-					: `Не записано: ${n}`,
 		differ = many(open, 'запись расходится', 'записи расходятся', 'записей расходятся');
-	return join([n && text, open && `${differ}. Выберите ${open > 1 ? 'верные' : 'верную'}`], '. ');
+	return join([n && refusedText(lessons, others), open && `${differ}. Выберите ${open > 1 ? 'верные' : 'верную'}`], '. ');
 }
 
 /** «Тема, перекличка и 3 отметки» @param {Pick<Entry, 'events'>[]} group */

@@ -1,5 +1,5 @@
 // Makes new entries of a refused one. A refusal uses up an entry's id, and only a verdict makes it certain. So an entry that
-// was sent gets a new id nowhere but in rejoin().
+// was sent gets a new id only after its verdict.
 import * as api from '../lib/api.js';
 import {isForSome} from '../lib/book.js';
 import {me} from '../lib/me.js';
@@ -42,13 +42,24 @@ export function nextId(id, part = 0) {
  * @returns {Entry}
  */
 function successor(old, events, part = 0) {
-	const {role, pupil, page, works, plans, due, href, at, n} = old,
+	const {role, pupil, page, works, plans, shown, due, href, at, n} = old,
 		what = events.every(e => e.lessonHeld) ? old.what.replace(/: .*/, ': урок и его тема') : old.what,
-		named = events.flatMap(e => filesOf(e.homeworkSet || {})).map(file => file.sha256),
+		named = events.flatMap(e => filesOf(e.homeworkSet || e.homeworkHandedIn || e.messageSent || {})).map(file => file.sha256),
 		files = (old.files || []).filter((/** @type {Json} */ file) => named.includes(file.sha256)),
 		slot = slotOf(old, store.entries()),
-		same = {role, pupil, page, slot, works, plans, what, due, href, at, n: n + part / 1000, hasWaited: old.hasWaited || old.state === 'waiting'};
+		same = {role, pupil, page, slot, works, plans, shown, what, due, href, at, n: n + part / 1000, hasWaited: old.hasWaited || old.state === 'waiting'};
 	return store.makeEntry({...same, id: nextId(old.id, part), events, files, state: 'saving', joins: (old.joins || 0) + 1, conflict: null});
+}
+
+/**
+ * Sends a refused work or message as a new entry, and uploads its files again.
+ * @param {Entry} old
+ * @param {{events?: Json[], isSecondTry?: boolean}} [how] isSecondTry: nobody has asked for it, so it is not repeated
+ */
+export function sendAnew(old, {events = eventsOf(old), isSecondTry = false} = {}) {
+	const entry = Object.assign(successor(old, events), {isSecondTry});
+	for (const file of entry.files) file.sentAt = 0;
+	return store.replace([old], [entry]);
 }
 
 /** What the question about a conflict shows. It needs no network. @type {(step: Plan['steps'][0], lesson: Plan['lesson'], page: Partial<Api.GetPageResponse>) => Json} */
@@ -152,6 +163,11 @@ export async function rejoin(entry, refusal) {
 		isAway = rule === 'RULE_PUPIL_NOT_ON_PAGE',
 		// A pupil who has left meanwhile must not cost the others the lesson that begins with his mark.
 		isToSplit = isAway && entry.events.some(namesPupils) && !entry.events.every(namesPupils);
+	if (rule === 'RULE_FILE_NOT_UPLOADED' && !entry.isSecondTry) {
+		if (store.entries().includes(entry)) await sendAnew(entry, {isSecondTry: true});
+		return;
+	}
+	if (!entry.page && !entry.isAgain) return;
 	if (!entry.isAgain && !isToSplit && ![...CLASHES, ...FOLLOWS].includes(rule)) return;
 	// Entries are written by the school's feature level, which a start is still reading.
 	if (!me.person) throw later();
