@@ -24,7 +24,7 @@ const ROLES = {
 		more: ['report', 'genuine', 'person', 'export', 'files', 'codes', 'staff', 'teaching', 'groups', 'page', 'class', 'absences', 'overall', 'papers', 'load', 'year', 'council', 'debts', 'requests']
 	},
 	office: {of: ['ROLE_SECRETARY'], places: ['people', 'codes', 'printouts', 'plan', 'report', 'messages'], more: ['load', 'person']},
-	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'missed', 'calendar', 'privacy']},
+	family: {of: ['ROLE_GUARDIAN', 'ROLE_PUPIL'], places: ['home', 'week', 'subjects', 'messages'], more: ['subject', 'task', 'missed', 'calendar', 'privacy']},
 	department: {of: ['ROLE_HEAD', 'ROLE_DEPUTY', 'ROLE_SECRETARY'], places: ['district', 'colleagues'], more: ['codes']}
 };
 // A screen is a module. Its title, and its style sheets.
@@ -38,6 +38,7 @@ const SCREENS = {
 	week: ['Дневник', 'diary'],
 	subjects: ['Предметы', 'diary'],
 	subject: ['Предмет', 'diary'],
+	task: ['Задание', 'diary', 'task'],
 	missed: ['Пропуски', 'diary'],
 	calendar: ['Календарь', 'diary'],
 	messages: ['Сообщения', 'diary', 'talk'],
@@ -72,7 +73,7 @@ const SCREENS = {
 	account: ['Вход и пароль', 'sessions']
 };
 // The tab under which a screen without its own stands.
-const TAB_OF = {staff: 'people', person: 'people', subject: 'subjects', missed: 'subjects', report: 'results', year: 'start', council: 'start', debts: 'results'};
+const TAB_OF = {staff: 'people', person: 'people', subject: 'subjects', missed: 'subjects', task: 'home', report: 'results', year: 'start', council: 'start', debts: 'results'};
 // Addresses of earlier releases, and where they lead.
 const MOVED = [
 	[/^#\/signoff/, '#/journals'],

@@ -11,6 +11,7 @@ import {richText} from '../lib/text.js';
 import {h, initials, join} from '../lib/ui.js';
 import {SUBJECT_KIND} from '../lib/words.js';
 import {isMissed, lateText, missedPart} from './absence.js';
+import {handInLine} from './handed_in.js';
 import {isLost, isTask, subjectById, tasksOf} from './hours.js';
 import {isDone, setDone} from './ticks.js';
 
@@ -96,11 +97,12 @@ function askLink(hour, child) {
 
 const personal = () => h('span.aside', 'Личное задание: ');
 /** @param {Hour} hour @param {View} view */
-const dueTasks = (hour, {child, since}) =>
+const dueTasks = (hour, {child, since, week}) =>
 	tasksOf(hour).map(task => [
 		hour.carried?.includes(task) && h('p.aside', `Было задано на ${dayText(task.dueDay || 0)}, перенесено:`),
 		h('p.hw', task.pupils && personal(), richText(task.text), isNew(task, since) && [' ', dot('новое')], askLink(hour, child)),
-		showFiles(task.attachments)
+		showFiles(task.attachments),
+		handInLine(task, child.id, week)
 	]);
 
 /** The first grade gets no homework. @param {Hour} hour @param {Child} child */
@@ -109,17 +111,19 @@ const isUnsaid = (hour, child) => hour.homeworkAwaited && subjectById(hour.subje
 export const isAwaited = (hour, child) => isUnsaid(hour, child) && hour.day >= today() && !hour.lesson;
 
 /** @param {Hour} hour @param {View} view */
-function homework(hour, {child, since}) {
-	if (tasksOf(hour).length) return dueTasks(hour, {child, since});
+function homework(hour, view) {
+	const {child} = view;
+	if (tasksOf(hour).length) return dueTasks(hour, view);
 	if (isAwaited(hour, child)) return h('p.dim', 'Задание ещё не записано');
 	return !isLost(hour) && !hour.subjectKind && !hour.tests.length && !isUnsaid(hour, child) && h('p.dim', 'Не задано');
 }
 
-/** What the child would have copied from the board. @param {Hour} hour */
-const setTasks = hour =>
-	(hour.lesson?.homework || []).filter(isTask).map(({text, dueDay, attachments, pupils}) => {
-		const due = dueDay && (daysBetween(hour.day, dueDay) > 7 ? dayText(dueDay) : `${WD[weekday(dueDay)]} ${dueDay % 100}`);
-		return [h('p', pupils && personal(), richText(text), due && [' ', h('span.aside', `к ${due}`)]), showFiles(attachments)];
+/** What the child would have copied from the board. @param {Hour} hour @param {View} view */
+const setTasks = (hour, {child, week}) =>
+	(hour.lesson?.homework || []).filter(isTask).map(task => {
+		const {text, dueDay, attachments, pupils} = task,
+			due = dueDay && (daysBetween(hour.day, dueDay) > 7 ? dayText(dueDay) : `${WD[weekday(dueDay)]} ${dueDay % 100}`);
+		return [h('p', pupils && personal(), richText(text), due && [' ', h('span.aside', `к ${due}`)]), showFiles(attachments), handInLine(task, child.id, week)];
 	});
 
 /** A missed lesson has two kinds of homework, so each gets a name. @param {Hour} hour @param {View} view */
@@ -127,7 +131,7 @@ function content(hour, view) {
 	/** @type {(name: string, parts?: string | unknown[]) => HTMLElement[]} */
 	const row = (name, parts) => (parts?.length ? [h('dt', name), h('dd', parts)] : []),
 		rows = row('Тема', hour.lesson?.topic);
-	if (isMissed(hour)) rows.push(...row('Задали', setTasks(hour)), ...row('К уроку', dueTasks(hour, view)));
+	if (isMissed(hour)) rows.push(...row('Задали', setTasks(hour, view)), ...row('К уроку', dueTasks(hour, view)));
 	return [!isMissed(hour) && homework(hour, view), rows.length > 0 && h('dl', rows)];
 }
 

@@ -5,6 +5,7 @@ import {schoolDays} from '../lib/me.js';
 import {newParents, recognise} from '../lib/new_parents.js';
 import {h, join} from '../lib/ui.js';
 import {addressOf, openQuestions} from '../lib/unread.js';
+import {addressOfWork, returnedWorks} from './handed_in.js';
 
 /** @typedef {import('./days.js').Shown} Shown */
 
@@ -32,6 +33,13 @@ function questionLine(m, shown) {
 	return line(title, `${who}: ответить ${due}`, h('a.press', {href: addressOf(m), 'aria-label': `Ответить: ${title}`}, 'Ответить'));
 }
 
+/** @param {Shown} shown */
+const returnedLines = ({child: {id, given}, weeks}) =>
+	returnedWorks(id, weeks).map(work => {
+		const link = h('a.press', {href: addressOfWork(id, work), 'aria-label': `Открыть: ${work.subjectName}, ${given}`}, 'Открыть');
+		return line(work.subjectName, `${given}: работу вернули на доработку`, link);
+	});
+
 /** @param {Shown[]} shown @param {import('./kids.js').Child[]} children @param {() => void} redraw */
 export function waitsPart(shown, children, redraw) {
 	const parents = newParents().map(note => {
@@ -42,6 +50,6 @@ export function waitsPart(shown, children, redraw) {
 				};
 			return line('Добавлен родитель', `${who}. Не знаете? Скажите директору.`, h('button', {onclick, 'aria-label': `Знаю. ${who}`}, 'Знаю'));
 		}),
-		lines = [...openQuestions().flatMap(m => questionLine(m, shown)), ...parents, ...shown.flatMap(signLine)];
+		lines = [...openQuestions().flatMap(m => questionLine(m, shown)), ...shown.flatMap(returnedLines), ...parents, ...shown.flatMap(signLine)];
 	return lines.length > 0 && h('section.awaits', h('h2.over-line', 'Ждёт вас'), h('ul.sheet.with-acts', lines));
 }

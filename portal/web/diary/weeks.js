@@ -3,6 +3,7 @@
 import {answerOf, call, freshOrStored, onRestore, showsNewest, whole} from '../lib/api.js';
 import {addDays} from '../lib/dates.js';
 import * as device from '../lib/device.js';
+import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {me, school} from '../lib/me.js';
 import {isTask} from './hours.js';
 import {orElse} from './renew.js';
@@ -22,7 +23,13 @@ onRestore(() => recent.clear());
 const recentKey = (pupil, monday) => [me.person, pupil, monday].join();
 
 /** @param {string} pupil @param {number} first a Monday @param {number} last a Monday */
-const requestFor = (pupil, first, last = first) => ({pupil, fromDay: first, toDay: addDays(last, 6), withHours: true});
+const requestFor = (pupil, first, last = first) => ({
+	pupil,
+	fromDay: first,
+	toDay: addDays(last, 6),
+	withHours: true,
+	...(me.level >= LEVEL_OF_FAMILIES && {withHandedIn: true})
+});
 
 /** When the newest mark, comment, homework or planned work of these hours was recorded. @param {Hour[]} hours */
 export const newestMs = hours =>
@@ -81,7 +88,7 @@ export async function newestMsOfWeek(pupil, monday) {
 	return newestMs((await readWeek(pupil, monday)).hours);
 }
 
-/** One week of a longer answer. Its results and signatures stay those of all weeks. @param {Diary} diary @param {number} monday @returns {Diary} */
+/** One week of a longer answer. Its results, signatures and works to hand in stay those of all weeks. @param {Diary} diary @param {number} monday @returns {Diary} */
 function cutWeek(diary, monday) {
 	const sunday = addDays(monday, 6),
 		lines = diary.lessons || [],

@@ -344,7 +344,7 @@ export async function whole(method, request, portion = call) {
 		// An hour names its lines by their numbers in its own portion.
 		const before = all.lessons.length;
 		all.hours?.push(...(more.hours || []).map(hour => ({...hour, line: hour.line && hour.line + before, dueLine: hour.dueLine && hour.dueLine + before})));
-		for (const list of ['missedDays', 'plannedWorks', 'remoteDays', 'days', 'changes']) if (more[list]) (all[list] ||= []).push(...more[list]);
+		for (const list of ['missedDays', 'plannedWorks', 'remoteDays', 'days', 'changes', 'worksToHandIn']) if (more[list]) (all[list] ||= []).push(...more[list]);
 		all.nextSchoolDay = more.nextSchoolDay;
 		all.lessons.push(...(more.lessons || []));
 	}

@@ -9,6 +9,7 @@ import {lookForUnread, openQuestions, unread} from '../lib/unread.js';
 import {allDays} from '../diary/all.js';
 import {dayRows} from '../diary/day_rows.js';
 import {dayOfRow, holidayPart, laterPart, nextSchoolDay, ownDays} from '../diary/days.js';
+import {watchSentWorks} from '../diary/handed_in.js';
 import {hoursOn, lastBell} from '../diary/hours.js';
 import {readReports} from '../diary/illness.js';
 import {kids} from '../diary/kids.js';
@@ -28,8 +29,8 @@ import {retakesOf} from '../year/later.js';
 // A test is checked within ten days, and its marks stand at the day on which it was written.
 const WEEKS_BACK = [-14, -7],
 	NEWS_SHOWN = 3,
-	// The kinds of a lesson, its roll call, homework, works and marks. They change no message and no report of an absence.
-	ONLY_IN_DIARY = [123, 126, 129, 130, 131, 132];
+	// The kinds of a lesson, its roll call, homework, works, marks and handing in. They change no message and no report of an absence.
+	ONLY_IN_DIARY = [123, 126, 129, 130, 131, 132, 229];
 
 /**
  * The weeks around today, and after holidays the first week of school. Without a network some may be missing.
@@ -217,7 +218,7 @@ export default async function home(root, id, part, which) {
 
 	draw();
 	root.append(box);
-	const unwatch = watchEntries(drawReports);
+	const unwatchers = [watchEntries(drawReports), watchSentWorks(draw)];
 	for (const {child, weeks} of shown) if (weeks.length && !weeks.some(week => week.storedAtMs)) noteVisit(child.id, askedMs);
 	const told = stateOfMessages();
 	messages.then(() => stateOfMessages() === told || draw());
@@ -230,6 +231,6 @@ export default async function home(root, id, part, which) {
 		clearTimeout(timer);
 		document.removeEventListener('visibilitychange', onReturn);
 		stop();
-		unwatch();
+		for (const unwatch of unwatchers) unwatch();
 	};
 }

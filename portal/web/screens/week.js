@@ -5,6 +5,7 @@ import {BACKGROUND, watch} from '../lib/api.js';
 import {ofDay, paper, schoolDays} from '../lib/me.js';
 import {form} from '../lib/form.js';
 import {children, choose, dot, isParentOf, visitOf} from '../lib/family.js';
+import {watchSentWorks} from '../diary/handed_in.js';
 import {daysAhead, hoursOn} from '../diary/hours.js';
 import {kids} from '../diary/kids.js';
 import {lessonList} from '../diary/lesson.js';
@@ -133,9 +134,11 @@ export default async function week(root, id, day, part) {
 		markArrows();
 	});
 	const reload = inTurn(load),
+		unwatch = watchSentWorks(draw),
 		stop = watch({pupils: [pupil], afterIndex: diary.index}, (seen, changes) => (!seen || seen > +diary.index) && reload(changes && BACKGROUND));
 	return () => {
 		isLeft = true;
 		stop();
+		unwatch();
 	};
 }

@@ -1,0 +1,59 @@
+// Homework that is handed in as photos, as «Главная» and «Дневник» show it. ../screens/task.js sends it.
+import {markWord} from '../lib/marks.js';
+import {entries, watch} from '../lib/store.js';
+import {h} from '../lib/ui.js';
+
+/** @import {Homework, Week} from './hours.js' */
+
+/** @param {string} pupil @param {Api.WorkToHandIn} work @param {number} day of a week whose diary has the work */
+export const addressOfWork = (pupil, {work, day: given}, day = given) => `#/task/${pupil}/${work}/${day}`;
+
+/** This browser's last entry for the work, unless the week shows it already. @param {string} pupil @param {string} work @param {Week} week */
+export function sentWork(pupil, work, week) {
+	const entry = entries().findLast(({events: [{homeworkHandedIn: sent}]}) => sent?.pupil === pupil && sent.work === work);
+	return entry && !(+entry.index <= +week.index) ? entry : undefined;
+}
+
+/** Calls f when such an entry has changed its state. @param {() => unknown} f @returns {() => unknown} stops that */
+export function watchSentWorks(f) {
+	const states = () => String(entries().flatMap(e => (e.events[0].homeworkHandedIn ? [e.id, e.state] : [])));
+	let before = states();
+	return watch(() => {
+		if (before === states()) return;
+		before = states();
+		f();
+	});
+}
+
+/** @param {Api.HandedInWork} handedIn */
+export const isReturned = ({state}) => state === 'HANDED_IN_STATE_RETURNED';
+/** @param {Api.HandedInWork} handedIn */
+export function stateText(handedIn) {
+	if (isReturned(handedIn)) return 'Работу вернули на доработку';
+	if (handedIn.state === 'HANDED_IN_STATE_MARKED') return `Проверено, отметка ${markWord(handedIn.mark)}`;
+	return handedIn.state === 'HANDED_IN_STATE_ACCEPTED' ? 'Работа принята' : 'Сдано, ждёт проверки';
+}
+
+/** Each answer has all returned works, so only the newest one is asked. @param {string} pupil @param {Week[]} weeks */
+export function returnedWorks(pupil, weeks) {
+	const [week] = [...weeks].sort((a, b) => +b.index - +a.index),
+		works = new Map((week?.worksToHandIn || []).map(work => [work.work, work]));
+	return [...works.values()].filter(({work, closed, handedIn}) => !closed && handedIn?.some(isReturned) && sentWork(pupil, work, week)?.state !== 'recorded');
+}
+
+/** The way to the work, under its homework. @param {Homework} task @param {string} pupil @param {Week} [week] */
+export function handInLine(task, pupil, week) {
+	const work = week?.worksToHandIn?.find(one => one.work === task.work);
+	if (!week || !work) return null;
+	const entry = sentWork(pupil, work.work, week),
+		[handedIn] = work.handedIn || [],
+		/** @type {(look: string, text: string) => HTMLElement} */
+		line = (look, text) => h('p.hand-in', h(look, {href: addressOfWork(pupil, work, week.monday)}, text));
+	if (entry?.files.length) {
+		if (entry.state === 'refused') return line('a.bad', handedIn ? 'Новые фото не сданы' : 'Не сдано');
+		if (entry.state === 'waiting') return line('a', handedIn ? 'Новые фото ждут отправки' : 'Ещё не сдано: ждёт отправки');
+		return line('a', 'Отправляется…');
+	}
+	if (handedIn) return line('a', stateText(handedIn));
+	return work.closed ? null : line('a.press', 'Сдать фото');
+}

@@ -1,0 +1,256 @@
+// A homework that is handed in as photos: the task, the choice of photos, their way to the school, and the teacher's answer.
+import {isReturned, sentWork, stateText, watchSentWorks} from '../diary/handed_in.js';
+import {inTurn} from '../diary/renew.js';
+import {readerWith, readWeek} from '../diary/weeks.js';
+import {BACKGROUND, link, watch} from '../lib/api.js';
+import {showFile, showFiles} from '../lib/attachments.js';
+import {addDays, dayOf, dayText, monday, now, today, until, weekday, when} from '../lib/dates.js';
+import * as drafts from '../lib/drafts.js';
+import {children, choose, isParentOf} from '../lib/family.js';
+import {attachmentsOf, filePicker, FILES_MAX, once, sentFile} from '../lib/file_picker.js';
+import {alert} from '../lib/form.js';
+import * as store from '../lib/store.js';
+import {richText} from '../lib/text.js';
+import {dialog, fill, h, initials, inSentence, join} from '../lib/ui.js';
+import {sendAnew} from '../queue/resend.js';
+
+/** @import {Prepared} from '../lib/files.js' */
+/** @import {Entry} from '../lib/store.js' */
+/**
+ * @typedef {object} Task
+ * @property {string} pupil
+ * @property {string} role in which the family acts
+ * @property {Api.WorkToHandIn} work
+ * @property {ReturnType<filePicker>} picker has the photos that are chosen and not sent
+ * @property {HTMLElement} error
+ */
+
+const BY_DAY = ['к воскресенью', 'к понедельнику', 'ко вторнику', 'к среде', 'к четвергу', 'к пятнице', 'к субботе'];
+
+/** @param {Api.WorkToHandIn} work */
+const isOpen = ({closed, handedIn = []}) => !closed && handedIn.every(one => isReturned(one) || one.state === 'HANDED_IN_STATE_WAITING');
+// A pressed button is mostly gone with its step. Its `data-row` then gives the focus to the beginning of the next step.
+const STEP = {'data-row': 'step'};
+/** @param {string} title */
+const overLine = title => h('h2.over-line', {...STEP, tabindex: -1}, title);
+/** @param {string} text @param {() => unknown} onclick */
+const button = (text, onclick, look = 'button') => h(look, {...STEP, onclick}, text);
+
+/** «Сдать к среде, 16 декабря, до 9:20» @param {Api.WorkToHandIn} work */
+function dueText({dueAtMs}) {
+	if (!dueAtMs) return '';
+	const day = dayOf(+dueAtMs - 1),
+		[, time] = until(+dueAtMs).split(', ');
+	return join([`Сдать ${BY_DAY[weekday(day)]}`, dayText(day), time !== '24:00' && `до ${time}`]);
+}
+
+/** Without photos it takes the work back. @param {Task} task @param {Prepared[]} photos */
+function handIn({pupil, role, work: {work, day, subjectName}}, photos) {
+	const files = photos.map((photo, i) => ({...photo, name: `Фото ${i + 1}.jpg`})),
+		what = `${subjectName}: ${files.length ? 'работа' : 'отзыв работы'}`;
+	store.append({role, what, files, events: [{day, homeworkHandedIn: {pupil, work, attachments: attachmentsOf(files, pupil)}}]});
+}
+
+// ---- photos that are not sent ----
+
+/** @param {Task} task */
+function chosenLeaves({picker}) {
+	const leaves = picker.files.map((file, i) =>
+		picker.once([file.sha256, i], () => {
+			const more = h('button.quiet', {...STEP, onclick: () => picker.remove(file), 'aria-label': `Убрать фото ${i + 1}`}, 'Убрать');
+			return showFile({...file, name: `Фото ${i + 1}.jpg`}, {more});
+		})
+	);
+	const text = picker.isBusy() ? 'Фото готовится…' : leaves.length ? 'Ещё фото' : 'Добавить фото';
+	return h('ul.files.leaves-of-work', leaves, leaves.length < FILES_MAX && h('li', h('button.more', {id: 'more', onclick: () => picker.input.click()}, text)));
+}
+
+/** @param {Task} task */
+function choosingPart(task) {
+	const {work, role, picker, error} = task,
+		{length} = picker.files,
+		family = role === 'ROLE_PUPIL' ? ' и ваши родители' : ', ребёнок и его родители';
+	function send() {
+		if (picker.isBusy()) return fill(error, 'Фото ещё готовится. Нажмите кнопку ещё раз.');
+		if (!length) return fill(error, 'Сначала добавьте фото работы.');
+		handIn(task, picker.files);
+		return picker.set([]);
+	}
+	const notes = [
+		work.handedIn && 'Новые фото заменят все прежние.',
+		!work.handedIn && now() > +work.dueAtMs && 'Срок прошёл, но сдать ещё можно.',
+		work.filesFull && 'Сейчас у школы нет места для фото, и работа может не отправиться.'
+	];
+	return [
+		overLine(length ? `Ваша работа: ${length} фото, можно до ${FILES_MAX}` : `Ваша работа: можно до ${FILES_MAX} фото`),
+		h('div.sheet', chosenLeaves(task), h('p.fine', length ? 'Нажмите на фото и проверьте, что всё читается.' : 'Снимайте каждую страницу отдельно, при хорошем свете.')),
+		h(
+			'div.act-of',
+			error,
+			notes.map(note => note && isOpen(work) && h('p', note)),
+			isOpen(work) ? button('Сдать работу', send, 'button.go.full') : h('p', 'Эти фото не сданы, и сдать их уже нельзя. Уберите их.'),
+			h('p.fine', `Увидят учитель, классный руководитель, завучи, директор${family}. Одноклассники не увидят. Место и время съёмки из фото убираются.`)
+		)
+	];
+}
+
+// ---- an entry on its way ----
+
+/** @param {Task} task @param {Entry} entry */
+function refusal({work}, {why, rule, files}) {
+	const advice = [
+		!rule && work.filesFull && 'Учитель видит, что места нет.',
+		'Фото остались на этом устройстве.',
+		!rule && 'Отправьте их позже или покажите тетрадь на уроке.'
+	];
+	const title = `${files.length ? 'Не сдано' : 'Забрать работу не удалось'}: ${inSentence(why).replace(/\.?$/, '.')}`;
+	return h('p.refusal', {role: 'alert'}, h('b', title), files.length > 0 && ` ${join(advice, ' ')}`);
+}
+
+/** @param {Entry} entry */
+function waitingNote({state, isAtRisk, isUploaded}) {
+	if (state !== 'waiting') return h('p', h('b.unsent', 'Отправляется…'));
+	return [
+		h('p', h('b.unsent', link.state === 'offline' ? 'Ещё не сдано: ждёт сети' : 'Ещё не сдано: ждёт отправки')),
+		isAtRisk === 'failed'
+			? h('p.bad', 'Этот браузер не сохранил фото. Не закрывайте страницу, пока работа не отправится.')
+			: h('p', 'Фото сохранены на этом устройстве. Когда появится связь, откройте дневник, и работа отправится сама.'),
+		isUploaded && h('p.fine', 'Возможно, работа уже дошла до школы. Это станет видно, когда появится связь.')
+	];
+}
+
+/** @param {Task} task @param {Entry} entry */
+function sendingPart(task, entry) {
+	const {files} = entry,
+		isRefused = entry.state === 'refused',
+		leaves = files.map(file => once(['sending', file.sha256, file.name], () => showFile(file))),
+		drop = () => store.dismiss(entry),
+		takeOut = () => {
+			task.picker.set(files);
+			drop();
+		},
+		mayRepeat = isOpen(task.work) && entry.rule !== 'RULE_HANDED_IN_TOO_OFTEN',
+		acts = isRefused
+			? [mayRepeat && button('Попробовать ещё раз', () => sendAnew(entry), 'button.go'), button('Убрать', drop)]
+			: entry.state === 'waiting' && button('Не отправлять', takeOut);
+	return [
+		files.length > 0 && overLine(`${task.work.handedIn ? 'Новая' : 'Ваша'} работа: ${files.length} фото`),
+		isRefused && refusal(task, entry),
+		files.length > 0
+			? h('div.sheet', h('ul.files.leaves-of-work.not-sent', leaves), !isRefused && waitingNote(entry))
+			: !isRefused && h('p.act-of', h('b.unsent', 'Работа ещё у учителя: отзыв ждёт отправки')),
+		acts && h('div.act-of', h('p.line', acts))
+	];
+}
+
+// ---- what the journal has ----
+
+/** @param {Api.HandedInWork} handedIn */
+function answerPart(handedIn) {
+	const {answer, again} = handedIn,
+		// Until the teacher answers again, the journal gives the words with which an earlier work was returned.
+		isEarlier = again && +answer?.recordedAtMs < +handedIn.recordedAtMs;
+	return h(
+		isReturned(handedIn) ? 'div.due' : 'div.verdict',
+		h('p', h(isReturned(handedIn) ? 'b.warn' : 'b', stateText(handedIn))),
+		answer?.text && h('p', isEarlier && h('span.dim', 'Замечание к прежней работе: '), richText(answer.text)),
+		answer && h('small', join([answer.authorName && initials(answer.authorName), when(+answer.recordedAtMs)]))
+	);
+}
+
+/** @param {Task} task @param {Api.HandedInWork} handedIn */
+function handedInPart({role}, {files = [], state, recordedAtMs, late, byGuardian}) {
+	const keptToDay = Math.max(0, ...files.map(file => file.keptToDay || 0)),
+		// The photos of a checked work go earlier if the school lacks room.
+		keeping = () => (state === 'HANDED_IN_STATE_WAITING' ? `хранятся по ${dayText(keptToDay)}` : `удалятся не позже ${dayText(addDays(keptToDay, 1))}`),
+		leaves = files.map((file, i) => once(['recorded', file.sha256, file.state, i], () => sentFile(file, {role})));
+	return [
+		overLine(join([`Сдано ${when(+recordedAtMs).replace(', ', ' в ')}`, late && 'после срока', byGuardian && 'отправлено родителем'])),
+		h(
+			'div.sheet',
+			h('ul.files.leaves-of-work', leaves),
+			h('p.fine', keptToDay > 0 && `Фото ${keeping()}. `, 'Отметка и слова учителя останутся в дневнике.')
+		)
+	];
+}
+
+/** What the family can do with a work that it has handed in. @param {Task} task @param {Api.HandedInWork} handedIn */
+function actsPart(task, handedIn) {
+	const pick = () => task.picker.input.click(),
+		/** @type {any[]} */ answers = [['Оставить'], ['Да, забрать', () => handIn(task, [])]],
+		takeBack = () => dialog('Забрать работу?', h('p', 'Учитель больше не увидит эти фото. Работа снова будет не сдана.'), answers);
+	return h(
+		'div.act-of',
+		task.error,
+		isReturned(handedIn) ? button('Сдать заново', pick, 'button.go.full') : h('p.line', button('Заменить фото', pick), button('Забрать работу', takeBack))
+	);
+}
+
+/** @param {Task} task @param {import('../diary/hours.js').Week} week */
+function parts(task, week) {
+	const {pupil, work, picker} = task,
+		[handedIn] = work.handedIn || [],
+		entry = sentWork(pupil, work.work, week),
+		isChoosing = !entry && (picker.files.length > 0 || picker.isBusy() || (!handedIn && isOpen(work))),
+		homework = week.hours.flatMap(hour => [...hour.due, ...(hour.lesson?.homework || [])]).find(one => one.work === work.work),
+		subject = week.hours.find(hour => hour.page === work.page)?.subject,
+		askAt = join([`#/messages/${pupil}/subject`, subject, work.dueDay], '/');
+	return [
+		h('h1', work.subjectName),
+		h('p.lead', dueText(work)),
+		handedIn && answerPart(handedIn),
+		work.closed && h('p.act-of', 'Сдать фото уже нельзя: журнал за этот период закрыт.'),
+		handedIn && isOpen(work) && !entry && !isChoosing && actsPart(task, handedIn),
+		h('div.sheet', h('p', richText(work.text || '')), homework?.attachments && once(['task', homework.ref.entryId], () => h('div', showFiles(homework.attachments)))),
+		entry && sendingPart(task, entry),
+		isChoosing && choosingPart(task),
+		handedIn && handedInPart(task, handedIn),
+		subject && h('p.act-of', h('a', {href: askAt}, 'Спросить учителя'))
+	];
+}
+
+/** @param {HTMLElement} root @param {string} id of the pupil @param {string} workId @param {string} day of a week whose diary has the work */
+export default async function taskScreen(root, id, workId, day) {
+	const pupil = choose(id),
+		role = isParentOf(pupil) ? 'ROLE_GUARDIAN' : 'ROLE_PUPIL',
+		first = monday(+day || today()),
+		key = `task/${pupil}/${workId}`,
+		href = location.hash,
+		[all, opened] = await Promise.all([children(), readWeek(pupil, first)]),
+		name = all.length > 1 && h('span.aside', all.find(child => child.id === pupil)?.given),
+		header = h('header.dhead', h('nav.kids', {'aria-label': 'Назад'}, h('a.back', {href: '#/home'}, '‹ Главная')), name),
+		/** @type {HTMLElement} */
+		box = h('div.diary.task'),
+		error = alert(),
+		picker = filePicker(/** @type {Prepared[]} */ (drafts.get(key)?.files || []), error, keep);
+	let week = opened,
+		isLeft = false;
+	const workOf = () => week.worksToHandIn?.find(one => one.work === workId);
+	function keep() {
+		const {files} = picker;
+		if (files.length) drafts.set(key, {value: {}, what: 'работа', href, text: `${workOf()?.subjectName}: ${files.length} фото`, files});
+		else drafts.remove(key);
+		draw();
+	}
+	function draw() {
+		const work = workOf(),
+			gone = [h('h1', 'Задания здесь нет'), h('p.act-of', 'Учитель больше не просит сдать его как фото, или адрес устарел.')];
+		fill(box, header, work ? parts({pupil, role, work, picker, error}, week) : gone);
+	}
+	const load = inTurn(async more => {
+		if (isLeft) return;
+		week = await readWeek(pupil, first, readerWith(more));
+		draw();
+	});
+	function followQueue() {
+		draw();
+		if (/recorded|refused/.test(sentWork(pupil, workId, week)?.state || '')) load();
+	}
+	draw();
+	root.append(box, picker.input);
+	const stops = [watchSentWorks(followQueue), watch({pupils: [pupil], afterIndex: week.index}, (_, changes) => load(changes && BACKGROUND))];
+	return () => {
+		isLeft = true;
+		for (const stop of stops) stop();
+	};
+}
