@@ -29,11 +29,13 @@ export const readersLine = ({lead = 'Кому:', name, note, warnings = []}) => 
 	note && [name.endsWith('.') ? ' ' : '. ', h('span.dim', note)]
 ];
 
+/** A text for one pupil's family is erased with that pupil, and any other with its author. @param {To} to @returns {string} */
+export const erasedWith = to => (to.pupils?.length === 1 ? to.pupils[0] : me.person);
 /**
- * A text for one pupil's family is erased with that pupil, and any other with its author. Older levels refuse `about`.
+ * Older levels refuse `about`.
  * @param {To} to @param {string} text @param {string} [subject] with whom it is erased instead
  */
-export function messageEvent({about: child, ...to}, text, subject = to.pupils?.length === 1 ? to.pupils[0] : me.person) {
+export function messageEvent({about: child, ...to}, text, subject = erasedWith(to)) {
 	return {messageSent: {...to, ...(child && me.level >= LEVEL_OF_FAMILIES && {about: child}), textPart: about(subject, text)}};
 }
 

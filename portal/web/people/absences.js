@@ -34,7 +34,7 @@ export function excuseForm(pupil) {
 }
 
 /** School days in a row with one reason are one absence. @param {Api.GetDiaryResponse} diary @returns {Absence[]} */
-function absencesIn({lessons = [], missedDays = []}) {
+export function absencesIn({lessons = [], missedDays = []}) {
 	/** @type {Absence[]} */
 	const all = [];
 	let last;

@@ -19,7 +19,7 @@ import {begunAt, begunFor, begunIn} from '../talk/begun.js';
 import {circles} from '../talk/circles.js';
 import {closedDraft, closedNotice} from '../talk/closed.js';
 import {readEarlier, readList} from '../talk/reading.js';
-import {CLOSED, findMessage, forChild, isFamily, knowsTalks, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
+import {CLOSED, findMessage, forChild, isFamily, knowsTalks, lastOf, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
 import {announcement, conversation, draftKey, heading, inbox, marksOf} from '../talk/views.js';
 import {messageForm, newMessage} from '../talk/writing.js';
 
@@ -84,7 +84,7 @@ function formBelow(el, answers, redraw) {
 		if (form) form.el.hidden = !!thread?.closed;
 		fill(notice, thread?.closed && closedNotice(thread, family));
 		if (thread) askForReaders(thread);
-		return thread?.closed && begun && closedDraft(begun.text || '', () => discard(key));
+		return thread?.closed && begun && closedDraft(begun.text || drafts.get(key)?.text || '', () => discard(key));
 	}
 	return {draw, forgetReaders: () => (askedFor = '')};
 }
@@ -125,7 +125,9 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads, choosing)), unsent);
 		el.classList.toggle('printable', !!body.querySelector('.answers-paper'));
 		if (!thread) return key;
-		if (isTalk && wasAtEnd) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
+		// The files in the form take room from the conversation, which is then no longer at its end.
+		const hasSent = before && thread.said.length > before.said.length && lastOf(thread).entry;
+		if (isTalk && (wasAtEnd || hasSent)) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
 		const {about, other} = thread;
 		marks.hidden = !!thread.closed;
 		if (!before && isFamily(other.role)) Promise.all(about.map(p => marksOf(p, about.length > 1))).then(lines => fill(marks, lines), () => {});

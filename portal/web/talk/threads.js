@@ -27,10 +27,12 @@ import {idOf} from '../lib/unread.js';
  */
 
 export const CLOSED = 'RULE_CONVERSATION_CLOSED';
+// The journal gives this text for a message that has none.
+export const ONLY_FILES = 'Сообщение с файлом';
 
 /** Whether the journal takes withdrawals, reminders, and pupils and class teachers as readers. */
 export const knowsTalks = () => me.level >= LEVEL_OF_SIGNATURES;
-/** Whether a letter can name its child, and an announcement can ask. */
+/** Whether a letter can name its child and have files, and an announcement can ask. */
 export const knowsChildren = () => me.level >= LEVEL_OF_FAMILIES;
 export const isFamily = (role = '') => /GUARDIAN|PUPIL/.test(role);
 /** @param {{author?: string}} m */
@@ -49,15 +51,14 @@ export function queued(kind, m) {
 export const unreadIn = said =>
 	said.flatMap(m => m.parts).filter(m => !isMine(m) && !m.readAtMs && !m.textWithheld && !queued('messageRead', m));
 
-/** @param {Json} entry @returns {Json[]} */
+/** @param {import('../lib/store.js').Entry} entry @returns {Json[]} */
 function messagesIn(entry) {
-	/** @type {Json[]} */
-	const events = entry.events;
-	return events.flatMap(({messageSent: sent}, i) => {
+	return entry.events.flatMap(({messageSent: sent}, i) => {
 		if (!sent) return [];
-		const named = ['staff', 'guardians'].flatMap(field => sent[field] || []),
+		const named = [...(sent.staff || []), ...(sent.guardians || [])],
 			others = sent.replyTo ? undefined : named.map(person => ({person, role: sent.guardians && 'ROLE_GUARDIAN'})),
-			written = {author: me.person, authorRole: entry.role, recordedAtMs: entry.at, text: entry.personal[sent.textPart - 1]?.text};
+			content = {text: entry.personal[sent.textPart - 1]?.text || ONLY_FILES, onlyFiles: !sent.textPart, files: entry.files},
+			written = {author: me.person, authorRole: entry.role, recordedAtMs: entry.at, ...content};
 		return {...sent, ...written, others, about: sent.about ? [{pupil: sent.about}] : [], ...entry.shown, ref: {entryId: entry.id, event: i + 1}, entry};
 	});
 }

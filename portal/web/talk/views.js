@@ -16,6 +16,8 @@ import {choicesLine, familyAnswers} from './answering.js';
 import {authorAnswers} from './answers.js';
 import {mayAnswer} from './audience.js';
 import {readPeriod, taughtPages} from './circles.js';
+import {excuseOffer} from './excuse.js';
+import {filesOfMessage, waysAfterRefusal} from './files.js';
 import {questionOf, stateOf as questionState} from './questions.js';
 import {circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
 
@@ -73,7 +75,7 @@ function row(thread, isOpen) {
 		{href: addressOf(thread.said.findLast(m => !m.entry) || last), 'data-key': thread.key, 'aria-current': isOpen && 'true'},
 		h('span', h('b', short), ' ', h('span.dim', join([more, asks]))),
 		h('time', shortTime(+last.recordedAtMs)),
-		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, previewOf(last)], ': ')),
+		h('span.last', draft ? `Черновик: ${draft.text}` : join([before, join([last.files?.length && !last.onlyFiles && 'С файлом', previewOf(last)], '. ')], ': ')),
 		h('span.note', unread.length ? dot('новое') : thread.closed ? 'закрыта' : state)
 	);
 }
@@ -138,8 +140,8 @@ function readersNote(m) {
 	if (!others.length) return own?.role === 'ROLE_GUARDIAN' && h('b', 'Только вам');
 	return (names.length > 1 || !m.others.length) && h('b', `Кому: ${join(names, names.length === 2 ? ' и ' : ', ')}`);
 }
-/** @param {Message} m @param {string} [origin] who wrote it, and when @param {unknown} [state] see progress() */
-function says(m, origin, state) {
+/** @param {Message} m @param {string} [origin] who wrote it, and when @param {unknown} [state] see progress() @param {unknown} [below] */
+function says(m, origin, state, below) {
 	const isRefused = m.entry?.state === 'refused',
 		drop = isRefused && button('Убрать', () => dismiss(m.entry), 'button.quiet.small'),
 		why = m.entry?.rule !== CLOSED && m.entry?.why?.replace(/\.$/, ''),
@@ -147,9 +149,12 @@ function says(m, origin, state) {
 		// Initials end with a full stop of their own.
 		stopAfter = (/** @type {unknown} */ note) => (String(note instanceof Node ? note.textContent : note).endsWith('.') ? ' ' : '. ');
 	return h(
-		isMine(m) && !m.announcement ? 'p.says.mine' : unreadIn([m]).length ? 'p.says.new' : 'p.says',
+		isMine(m) && !m.announcement ? 'div.says.mine' : unreadIn([m]).length ? 'div.says.new' : 'div.says',
 		h('small', all.map((note, i) => [i > 0 && stopAfter(all[i - 1]), note]), !m.entry && hideLink(/** @type {any} */ (m))),
-		m.textWithheld ? h('span.dim', m.text) : isRefused ? h('s.bad', richText(m.text)) : richText(m.text)
+		m.textWithheld ? h('span.dim', m.text) : !m.onlyFiles && (isRefused ? h('s.bad', richText(m.text)) : richText(m.text)),
+		filesOfMessage(m),
+		isRefused && waysAfterRefusal(m),
+		below
 	);
 }
 /** @param {Message} m */
@@ -179,9 +184,10 @@ export function conversation(thread, answered) {
 		shown = new Set(said),
 		quoteOnce = (/** @type {Message | undefined} */ m) => m && !shown.has(m) && shown.add(m) && quote(m),
 		isWatched = kind === 'watched',
+		withNote = said.findLast(m => isFamily(m.authorRole) && !isMine(m) && m.files?.some(file => file.keptToDay)),
 		author = (/** @type {Message} */ m) => (isMine(m) ? 'Вы' : isWatched && initials(m.authorName || ''));
 	return [
-		said.map(m => [quoteOnce(m.above), says(m, join([author(m), when(+m.recordedAtMs)]), progress(m))]),
+		said.map(m => [quoteOnce(m.above), says(m, join([author(m), when(+m.recordedAtMs)]), progress(m), m === withNote && excuseOffer(m))]),
 		quoteOnce(answered),
 		isWatched && ownTalkLink(thread)
 	];

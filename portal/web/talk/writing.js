@@ -1,8 +1,9 @@
 // The form of a message: under a conversation, and behind «Написать», where its readers are chosen.
 import * as drafts from '../lib/drafts.js';
 import {readerBoxes, readFamily} from '../lib/family_readers.js';
+import {attachmentsOf} from '../lib/file_picker.js';
 import {alert, attempt} from '../lib/form.js';
-import {messageEvent, messageField, NO_READER, readersLine} from '../lib/letter.js';
+import {erasedWith, messageEvent, messageField, NO_READER, readersLine} from '../lib/letter.js';
 import {isHeadOrDeputy, me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {button, choice, dialog, field, fill, h} from '../lib/ui.js';
@@ -10,8 +11,9 @@ import {addressOf} from '../lib/unread.js';
 import {questionFields} from './asking.js';
 import {toAll, toFamily, toPerson} from './audience.js';
 import {ALL} from './begun.js';
+import {fileFields} from './files.js';
 import {questionEvent} from './questions.js';
-import {isFamily, knowsTalks} from './threads.js';
+import {isFamily, knowsTalks, ONLY_FILES} from './threads.js';
 
 /** @typedef {import('./threads.js').Json} Json */
 /** @typedef {import('./audience.js').Audience} Audience */
@@ -20,11 +22,31 @@ import {isFamily, knowsTalks} from './threads.js';
 
 const KEPT = 'Письма хранятся в журнале. Их могут прочесть директор и проверяющий.';
 
-/** Waits until the entry is recorded or refused, or has to wait for the network. @param {Json} entry */
+/**
+ * Waits until the entry is recorded or refused, or has to wait for the network.
+ * @param {store.Entry} entry
+ * @returns {Promise<store.Entry>} the entry, or the one that has taken its place because its files had to be uploaded again
+ */
 async function settled(entry) {
+	const current = () => store.entries().find(e => e.n === entry.n) || entry;
 	let stop = () => false;
-	await new Promise(done => (stop = store.watch(() => entry.state === 'saving' || done(entry))));
+	await new Promise(done => (stop = store.watch(() => current().state === 'saving' || done(entry))));
 	stop();
+	return current();
+}
+
+/**
+ * @param {Audience} audience @param {string} text @param {import('../lib/files.js').Prepared[]} files
+ * @param {Parameters<questionEvent>[2]} [question]
+ */
+function appendMessage({role, to, shown}, text, files, question) {
+	if (files.length && role === 'ROLE_GUARDIAN' && !to[0].about)
+		throw Error('В этом разговоре не указано, о ком он. Чтобы отправить файл, нажмите «Написать» и выберите ребёнка.');
+	const events = to.map(one => {
+		const {messageSent} = question ? questionEvent(one, text, question) : messageEvent(one, text);
+		return {messageSent: {...messageSent, attachments: attachmentsOf(files, erasedWith(one))}};
+	});
+	return store.append({role, what: 'Сообщение', events, files, shown: question ? {question} : shown});
 }
 
 /**
@@ -41,27 +63,28 @@ export function messageForm(key, begun, ...fields) {
 		readers = h('span.readers-line'),
 		asking = questionFields(begun),
 		error = alert(),
+		attached = fileFields(key, text, error, keep),
 		go = h('button.go', 'Отправить'),
 		href = location.hash;
 	function keep() {
 		fill(error);
-		const shown = text.value.trim() ? text.value : begun.question && 'вопрос без текста';
-		if (shown) drafts.set(key, {value: {...begun, text: text.value}, what: 'сообщение', href, text: shown});
+		const {files} = attached.picker,
+			shown = text.value.trim() ? text.value : files.length ? ONLY_FILES : begun.question && 'вопрос без текста';
+		if (shown) drafts.set(key, {value: {...begun, text: text.value}, what: 'сообщение', href, text: shown, files});
 		else drafts.remove(key);
 	}
 	async function send() {
 		if (!audience) throw Error(readers.textContent);
-		if (!text.value.trim()) throw Error('Напишите текст сообщения.');
-		if (text.value.trim() === begun.opening?.trim()) throw Error('Допишите сообщение: здесь только его начало.');
-		const {role, to} = audience,
-			question = asking.read(),
-			events = to.map(one => (question ? questionEvent(one, text.value, question) : messageEvent(one, text.value))),
-			shown = question ? {question} : audience.shown,
-			/** @type {Json} */ entry = store.append({role, what: 'Сообщение', events, shown});
+		if (attached.picker.isBusy()) throw Error('Файл ещё готовится. Нажмите кнопку ещё раз.');
+		const {files} = attached.picker,
+			question = asking.read();
+		if (!text.value.trim() && (!files.length || question)) throw Error('Напишите текст сообщения.');
+		if (text.value.trim() === begun.opening?.trim() && !files.length) throw Error('Допишите сообщение: здесь только его начало.');
+		const sending = settled(appendMessage(audience, text.value, files, question));
 		drafts.remove(key);
-		text.readOnly = true;
-		await settled(entry);
-		text.readOnly = false;
+		attached.lock(true);
+		const entry = await sending;
+		attached.lock(false);
 		// Whoever has gone on meanwhile finds a refusal under «Не записано».
 		if (!el.isConnected) return;
 		if (entry.state === 'refused') {
@@ -70,6 +93,9 @@ export function messageForm(key, begun, ...fields) {
 			throw Error(entry.why);
 		}
 		text.value = '';
+		attached.picker.set([]);
+		// That counts as a change of the form, which would keep its question as a new draft.
+		drafts.remove(key);
 		if (href.startsWith('#/messages/open/')) text.focus();
 		else location.replace(addressOf({ref: {entryId: entry.id, event: 1}}));
 	}
@@ -79,14 +105,15 @@ export function messageForm(key, begun, ...fields) {
 	}
 	const /** @type {any[]} */ answers = [['Оставить'], ['Да, удалить', erase]],
 		cancel = () => (drafts.get(key) ? dialog('Удалить набранный текст?', [], answers) : erase()),
-		acts = h('p.acts', go, !href.startsWith('#/messages/open/') && button('Отмена', cancel)),
+		acts = h('p.acts', go, !href.startsWith('#/messages/open/') && button('Отмена', cancel), attached.button),
 		/** @type {HTMLFormElement} */
-		el = h('form', {onsubmit: attempt(send), oninput: keep}, fields, h('label', readers, text), asking.el, error, acts);
+		el = h('form', {onsubmit: attempt(send), oninput: keep}, fields, h('label', readers, text), attached.el, asking.el, error, acts);
 	return {
 		el,
 		address(to, hint, pupils = 0) {
 			audience = to;
 			asking.address(to, pupils);
+			attached.address(to?.role);
 			el.classList.toggle('may-ask', asking.el.hasChildNodes());
 			fill(readers, to ? readersLine(to) : h('span.dim', hint));
 		}
