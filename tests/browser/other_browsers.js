@@ -1,8 +1,12 @@
 // node other_browsers.js OUTPUT: the main steps in WebKit, the engine of Safari, and in Firefox. Chromium looks at the journal.
 const assert = require('node:assert/strict');
 const {once} = require('node:events');
+const {writeFileSync} = require('node:fs');
 const {createServer} = require('node:http');
+const {dirname, join} = require('node:path');
+const {cameraPhoto, hasMetadata} = require('./camera.js');
 const {ENTER, inBrowser} = require('./drivers.js');
+const {photosOf, wantPhotos} = require('./handing_in_lib.js');
 const {open, run, PASSWORD} = require('./lib.js');
 const {startNetwork} = require('./network.js');
 
@@ -26,7 +30,7 @@ async function startSite() {
 	let witness;
 	async function setUp() {
 		witness = await school.visit('lapina');
-		await (await school.visit('mother')).context().close();
+		for (const who of ['mother', 'pupil']) await (await school.visit(who)).context().close();
 	}
 	async function signIn(p, who, isOwn = false) {
 		network.turn('up');
@@ -109,6 +113,19 @@ async function startSite() {
 			await signIn(p, 'mother');
 			await follow(p, `${network.address}#/week/101`);
 			await shows(p, 'main', /Алгебра.*№ 498, 505/);
+		},
+		async 'a pupil hands in a photo, which arrives upright and without its metadata'(p, page) {
+			const work = await wantPhotos(school, witness, {page, slot: 10, text: 'Задача 7'}),
+				path = join(dirname(process.argv[2]), 'IMG_20261118_183000.jpg');
+			writeFileSync(path, await cameraPhoto(witness));
+			await signIn(p, 'pupil');
+			await follow(p, `${network.address}#/task/101/${work.work}/${TODAY}`);
+			await p.type('input[type=file]', path);
+			await shows(p, '.task h2', /1 фото/);
+			await p.click('.task .go');
+			await shows(p, '.verdict', /Сдано/);
+			const [photo] = await photosOf(school, witness, work);
+			assert.deepEqual([photo.width, photo.height, photo.isTopRed, hasMetadata(photo.bytes)], [1200, 1600, true, false]);
 		}
 	};
 	const tests = Object.entries({WebKit: ALGEBRA, Firefox: PHYSICS}).flatMap(([name, page]) =>

@@ -2,6 +2,7 @@
 const assert = require('node:assert/strict');
 const {createHash, randomBytes} = require('node:crypto');
 const {readFileSync} = require('node:fs');
+const {cameraPhoto, exif} = require('./camera.js');
 const {checkScreen, needs, settled} = require('./lib.js');
 
 const TODAY = 20261217,
@@ -9,38 +10,6 @@ const TODAY = 20261217,
 	BINARY = 'application/octet-stream';
 const hashOf = (bytes, as) => createHash('sha256').update(bytes).digest(as);
 const named = (name, bytes) => ({name, sha256: hashOf(bytes, 'base64'), size: bytes.length});
-
-// The APP1 segment of a camera that was held upright at 43° north, with the time of the photo.
-function exif() {
-	const u16 = n => Buffer.from([n >> 8, n & 255]),
-		u32 = n => Buffer.concat([u16(n >> 16), u16(n & 0xffff)]),
-		field = (tag, type, count, value) => [u16(tag), u16(type), u32(count), value];
-	const tiff = Buffer.concat([
-		...[Buffer.from('MM\0*'), u32(8), u16(3)],
-		...field(0x0112, 3, 1, u32(6 << 16)), // Orientation
-		...field(0x0132, 2, 20, u32(50)), // DateTime
-		...field(0x8825, 4, 1, u32(70)), // GPSInfo
-		...[u32(0), Buffer.from('2026:12:17 10:42:00\0'), u16(2)],
-		...field(1, 2, 2, Buffer.from('N\0\0\0')),
-		...field(2, 5, 3, u32(100)),
-		...[0, 43, 1, 19, 1, 4, 1].map(u32)
-	]);
-	return Buffer.concat([u16(0xffe1), u16(tiff.length + 8), Buffer.from('Exif\0\0'), tiff]);
-}
-// A photo of 3200 × 2400 pixels that lies on its side: its red half is the top.
-async function cameraPhoto(p) {
-	const url = await p.evaluate(() => {
-		const canvas = Object.assign(document.createElement('canvas'), {width: 3200, height: 2400}),
-			pen = canvas.getContext('2d');
-		for (const [x, colour] of ['red', 'blue'].entries()) {
-			pen.fillStyle = colour;
-			pen.fillRect(x * 1600, 0, 1600, 2400);
-		}
-		return canvas.toDataURL('image/jpeg');
-	});
-	const jpeg = Buffer.from(url.split(',')[1], 'base64');
-	return Buffer.concat([jpeg.subarray(0, 2), exif(), jpeg.subarray(2)]);
-}
 
 module.exports = (school, window) => {
 	const {visit, go, ask, sends, address} = school;
@@ -194,7 +163,7 @@ module.exports = (school, window) => {
 			}
 		],
 		[
-			'a parent of another class cannot fetch a file by its hash, and only a teacher uploads',
+			'a parent of another class cannot fetch a file by its hash, and uploads only photos and PDFs',
 			async () => {
 				needs('a file that is too large');
 				const guardian = await visit('guardian'),
@@ -210,7 +179,8 @@ module.exports = (school, window) => {
 				assert.equal(await status(get(stranger, sheet, ROLE)), 401);
 
 				assert.equal(await status(put(stranger, 'x')), 401);
-				assert.equal(await status(put(guardian, 'x', 'ROLE_GUARDIAN')), 403);
+				assert.equal(await status(put(guardian, 'x', 'ROLE_GUARDIAN')), 400);
+				assert.equal(await status(put(guardian, 'x')), 403);
 				assert.equal(await status(put(window(), 'x', ROLE, 'text/plain')), 400, 'a form of another site can send this type');
 				assert.equal(await status(put(window(), Buffer.alloc((10 << 20) + 1))), 413);
 				for (const path of ['', 'ab/ROLE_HEAD', `${hashOf(sheet, 'hex')}`, `${hashOf(sheet, 'hex')}/x`])

@@ -1,0 +1,319 @@
+// node handing_in.js OUTPUT: the family's side of handing in work, and files in messages. The school is in test_evening.py.
+// PICTURES=FOLDER saves the screens.
+const assert = require('node:assert/strict');
+const {readFileSync} = require('node:fs');
+const {cameraPhoto, exif, hasMetadata, pagePhoto} = require('./camera.js');
+const {handedIn, photosOf, recordAsTeacher, wantPhotos} = require('./handing_in_lib.js');
+const {open, alter, checkScreen, flaws, hold, needs, run, settled, PHONE} = require('./lib.js');
+const {count, stored, until} = require('./network.js');
+const {cutOff, follow, reconnect, say, shows, stepsIn, texts} = require('./talk_lib.js');
+
+const [UMAR, ALGEBRA, HISTORY, PHYSICS] = ['101', '514', '515', '516'],
+	TODAY = 20261118,
+	UPLOAD = '**/api/files/ROLE*',
+	NO_ROOM = {status: 409, json: {code: 9, ru: 'У школы кончилось место для фото.'}},
+	BUSY = {status: 429, json: {code: 8}},
+	TOO_MANY = {status: 409, json: {code: 9, ru: 'За один день можно отправить не больше 30 МБ файлов. Попробуйте завтра.'}},
+	PDF = Buffer.from('%PDF-1.4 заявление'),
+	NOTE = 'Умара выписали, завтра придёт.';
+
+const press = (p, name) => p.getByRole('button', {name}).click();
+/** Waits for a text, whatever spaces it has. */
+const says = (p, selector, text) => shows(p, selector, new RegExp(text.replaceAll(' ', '\\s*')));
+const choose = (p, files) =>
+	p.setInputFiles('input[type=file]', Object.entries(files).map(([name, buffer]) => ({name, buffer, mimeType: 'application/octet-stream'})));
+const hasPictures = (p, selector, n) => p.waitForFunction(([where, wanted]) => document.querySelectorAll(`${where} img`).length === wanted, [selector, n]);
+/** How many rows of the device's stores have a file. */
+const storedFiles = p =>
+	p.evaluate(async () => (await Promise.all(['entries', 'drafts', 'pages'].map(window.rows))).flat().filter(row => row.blobs?.length).length);
+/** Puts a message to the teacher into the queue, and stays on the screen. */
+const write = (p, text) =>
+	p.evaluate(async words => {
+		const [{append, about}, {me}] = await Promise.all(['store', 'me'].map(window.lib));
+		append({role: me.role, what: 'Сообщение', events: [{messageSent: {staff: ['201'], textPart: about(me.person, words)}}]});
+	}, text);
+async function look(p, name) {
+	assert.deepEqual(await flaws(p, 'wcag22aa'), [], name);
+	if (process.env.PICTURES) await p.screenshot({path: `${process.env.PICTURES}/2-${name}.png`});
+}
+
+(async () => {
+	const school = await open(process.argv[2]),
+		{go, sends} = school,
+		{own, read, begin} = stepsIn(school);
+	let teacher, pupil, mother, physics;
+	async function setUp() {
+		[teacher, pupil, mother] = [await own('lapina'), await own('pupil', PHONE), await own('mother', PHONE)];
+	}
+	const openTask = (p, {work}) => go(p, `task/${UMAR}/${work}/${TODAY}`);
+	async function addPage(p, heading) {
+		await choose(p, {'стр.jpg': await pagePhoto(p, heading)});
+		await says(p, '.task h2', 'Ваша работа: 1 фото');
+	}
+	async function handIn(p, heading) {
+		await addPage(p, heading);
+		await sends(p, () => press(p, 'Сдать работу'));
+		await says(p, '.verdict', 'Сдано, ждёт проверки');
+	}
+	async function answer(work, text, again) {
+		const {ref} = await handedIn(school, teacher, work),
+			personal = text ? [{subject: UMAR, basis: 'BASIS_LAW', text}] : [];
+		await recordAsTeacher(school, teacher, {commentAdded: {pupil: UMAR, lesson: work.lesson, answers: ref, again, textPart: personal.length}}, personal);
+	}
+	/** Lets the first upload seem to succeed, as if the school had deleted the file since. */
+	const loseUpload = p => p.route(UPLOAD, route => route.fulfill({json: {}}), {times: 1});
+
+	const ofWorks = [
+		[
+			'a pupil hands in photos from the first screen; they arrive small, upright and without metadata',
+			async () => {
+				physics = await wantPhotos(school, teacher, {page: PHYSICS, slot: 3, text: '№ 412, 415. Решить задачи, сделать <b>проверку</b>.'});
+				await go(pupil, 'home');
+				await look(pupil, 'home');
+				await follow(pupil, pupil.getByRole('link', {name: 'Сдать фото'}));
+				assert.deepEqual(await texts(pupil, '.task :is(h1, .lead)'), ['Физика', 'Сдать к четвергу, 19 ноября, до 11:40']);
+				await press(pupil, 'Сдать работу');
+				await says(pupil, '[role=alert]', 'Сначала добавьте фото');
+				await choose(pupil, {'Грозный, дом 5.jpg': await pagePhoto(pupil, '№ 412'), 'снимок.png': await pagePhoto(pupil, '№ 415', 'png')});
+				await hasPictures(pupil, '.task', 2);
+				await stored(pupil);
+				await school.reload(pupil);
+				await hasPictures(pupil, '.task', 2);
+				await look(pupil, 'attach');
+				await checkScreen(pupil, 'chosen photos');
+				await choose(pupil, {'IMG_20261118_183000.jpg': await cameraPhoto(pupil)});
+				await hasPictures(pupil, '.task', 3);
+
+				const appends = await hold(pupil, '**/Append');
+				await press(pupil, 'Сдать работу');
+				const route = await appends.next();
+				assert.doesNotMatch(await pupil.innerText('.task'), /Сдано/, 'the photos are there, and the entry is not');
+				await Promise.all([appends.end(), route.continue()]);
+				await says(pupil, '.verdict', 'Сдано, ждёт проверки');
+				assert.ok(await pupil.evaluate(() => document.activeElement.closest('.task')), 'the focus stays on the screen');
+				await look(pupil, 'handed-in');
+				const photos = await photosOf(school, teacher, physics);
+				assert.deepEqual(
+					photos.map(({name, width, height, isTopRed, bytes}) => [name, width, height, isTopRed, hasMetadata(bytes)]),
+					[
+						['Фото 1.jpg', 600, 800, false, false],
+						['Фото 2.jpg', 600, 800, false, false],
+						['Фото 3.jpg', 1200, 1600, true, false]
+					]
+				);
+			}
+		],
+		[
+			'the mother finds the work in the diary, takes it back and sends another; no device stores the photos',
+			async () => {
+				needs('a pupil hands in');
+				await go(mother, `week/${UMAR}/${TODAY}`);
+				await follow(mother, mother.getByRole('link', {name: /Сдано,.ждёт/}));
+				await hasPictures(mother, '.task', 3);
+				await stored(mother);
+				assert.deepEqual([await storedFiles(mother), await storedFiles(pupil)], [0, 0]);
+				await press(mother, 'Забрать работу');
+				await sends(mother, () => press(mother, 'Да, забрать'));
+				await says(mother, '.task', 'Добавить фото');
+				assert.equal(await handedIn(school, teacher, physics), undefined);
+				await handIn(mother, '№ 413');
+				await says(mother, '.task h2', 'отправлено родителем');
+				await openTask(pupil, physics);
+				await Promise.all([pupil.waitForEvent('filechooser'), press(pupil, 'Заменить фото')]);
+				await addPage(pupil, '№ 414');
+				await sends(pupil, () => press(pupil, 'Сдать работу'));
+				await mother.locator('.task h2', {hasText: /родителем/}).waitFor({state: 'detached'});
+			}
+		],
+		[
+			'a returned work waits on the first screen until it is handed in again; an accepted or marked one stays as it is',
+			async () => {
+				needs('the mother finds');
+				await answer(physics, 'В № 415 потерян минус. Исправь и сделай <i>проверку</i>.', true);
+				await go(pupil, 'home');
+				await says(pupil, '.awaits', 'Умар: работу вернули');
+				await look(pupil, 'home-returned');
+				await follow(pupil, pupil.getByRole('link', {name: /^Открыть: Физика/}));
+				await says(pupil, '.due', 'сделай <i>проверку</i>.Лапина В. С.');
+				await hasPictures(pupil, '.task', 1);
+				await look(pupil, 'returned');
+				await checkScreen(pupil, 'a returned work');
+				await handIn(pupil, '№ 415 заново');
+				await says(pupil, '.verdict', 'Замечание к прежней работе');
+				await go(pupil, 'home');
+				assert.deepEqual(await texts(pupil, '.awaits'), []);
+
+				await openTask(pupil, physics);
+				await answer(physics);
+				await says(pupil, '.verdict', 'Работа принята');
+				assert.deepEqual(await texts(pupil, '.task .act-of button'), []);
+				await recordAsTeacher(school, teacher, {markSet: {pupil: UMAR, work: physics.work, slot: 1, mark: {markKind: 'MARK_KIND_NUMBER', number: 5}}});
+				await says(pupil, '.verdict', 'отметка 5');
+				await look(pupil, 'marked');
+			}
+		],
+		[
+			'deleted and hidden photos and a closed journal are said in words',
+			async () => {
+				needs('a returned work');
+				await alter(pupil, 'GetDiary', diary => {
+					const files = ['DELETED', 'HIDDEN'].map(state => ({name: 'Фото 1.jpg', state: `ATTACHED_FILE_STATE_${state}`}));
+					for (const work of diary.worksToHandIn || []) Object.assign(work, {closed: true, handedIn: [{...work.handedIn[0], state: 'HANDED_IN_STATE_WAITING', files}]});
+					return diary;
+				});
+				await openTask(pupil, physics);
+				assert.deepEqual(await texts(pupil, '.task li'), ['Файл уже удалён из журнала.', 'Файл скрыт школой.']);
+				await says(pupil, '.task', 'Сдать фото уже нельзя');
+				assert.deepEqual(await texts(pupil, '.task button'), []);
+				await look(pupil, 'closed');
+			}
+		],
+		[
+			'what is no photo, cannot be opened or is one too many gets its sentence; without a network the work waits, and goes by itself',
+			async () => {
+				const work = await wantPhotos(school, teacher, {page: ALGEBRA, slot: 6, text: '№ 412, 415. Решить уравнения, сделать проверку.'});
+				await openTask(pupil, work);
+				await choose(pupil, {'работа.pdf': PDF, 'IMG_1.HEIC': Buffer.concat([Buffer.from('\0\0\0\x18ftypheic'), exif()])});
+				await says(pupil, '[role=alert]', '«работа.pdf» – не фото.*«IMG_1.HEIC».*Сохраните его как JPEG');
+				const five = await Promise.all([1, 2, 3, 4, 5].map(async n => [`${n}.jpg`, await pagePhoto(pupil, `Страница ${n}`)]));
+				await choose(pupil, Object.fromEntries(five));
+				await says(pupil, '[role=alert]', '«5.jpg» не добавлен');
+				for (const n of [4, 3]) await press(pupil, `Убрать фото ${n}`);
+
+				await cutOff(pupil);
+				await press(pupil, 'Сдать работу');
+				await says(pupil, '.unsent', 'ждёт сети');
+				await press(pupil, 'Не отправлять');
+				await press(pupil, 'Сдать работу');
+				await says(pupil, '.unsent', 'ждёт сети');
+				await stored(pupil);
+				await school.reload(pupil);
+				await hasPictures(pupil, '.not-sent', 2);
+				await look(pupil, 'offline');
+				assert.equal(await handedIn(school, teacher, work), undefined);
+				await follow(pupil, pupil.getByRole('link', {name: '‹ Главная'}));
+				await says(pupil, '.hand-in', 'Ещё не сдано');
+				await reconnect(pupil);
+				await says(pupil, '.hand-in', 'Сдано, ждёт проверки');
+				assert.equal((await photosOf(school, teacher, work)).length, 2);
+				await until(pupil, async () => !(await window.rows('entries')).length);
+			},
+			true
+		],
+		[
+			'a waiting or refused work keeps its photos and holds up nothing; a photo that the school has lost is uploaded again',
+			async () => {
+				const work = await wantPhotos(school, teacher, {page: HISTORY, slot: 7, text: 'Таблица по § 12'});
+				await openTask(pupil, work);
+				await addPage(pupil, '§ 12');
+				let upload = BUSY;
+				await pupil.context().route(UPLOAD, route => route.fulfill(upload));
+				await press(pupil, 'Сдать работу');
+				await says(pupil, '.unsent', 'ждёт отправки');
+				await sends(pupil, () => write(pupil, 'Фото не уходит'));
+				await cutOff(pupil);
+				upload = NO_ROOM;
+				await write(pupil, 'Можно позже?');
+				await reconnect(pupil, /Жд[ёу]т|Записывается/);
+				await says(pupil, '.refusal', 'Не сдано: у школы кончилось место для фото.');
+				await school.state(pupil, 'Не сдана 1 работа');
+				assert.ok((await school.ask(teacher, 'ListMessages', {})).body.messages.some(m => m.text === 'Можно позже?'));
+				await stored(pupil);
+				await school.reload(pupil);
+				await hasPictures(pupil, '.not-sent', 1);
+				await look(pupil, 'full');
+
+				await pupil.context().unrouteAll();
+				await loseUpload(pupil);
+				const refusal = pupil.waitForResponse(r => r.url().endsWith('/Append') && !r.ok());
+				await press(pupil, 'Попробовать ещё раз');
+				assert.equal((await (await refusal).json()).rule, 'RULE_FILE_NOT_UPLOADED');
+				await says(pupil, '.verdict', 'Сдано, ждёт проверки');
+				assert.equal((await photosOf(school, teacher, work))[0].width, 600);
+			},
+			true
+		]
+	];
+
+	const ofMessages = [
+		[
+			'the teacher sends a file without a text, and the mother saves it',
+			async () => {
+				await begin(teacher, 'Мусаев Умар', '7А');
+				await choose(teacher, {'Заявление на планетарий.pdf': PDF});
+				await says(teacher, '.attached', 'Заявление');
+				await sends(teacher, () => press(teacher, 'Отправить'));
+				await read(mother, /Сообщение.с.файлом/);
+				const [download] = await Promise.all([mother.waitForEvent('download'), press(mother, /Заявление/)]);
+				assert.deepEqual(readFileSync(await download.path()), PDF);
+			}
+		],
+		[
+			'the mother sends a note, and no refusal costs her text; the class teacher records the illness beside it',
+			async () => {
+				needs('the teacher sends a file');
+				const exceptions = [{pupil: UMAR, code: 'ATTENDANCE_CODE_ABSENT'}];
+				await recordAsTeacher(school, teacher, {attendanceTaken: {lesson: '51418', exceptions}});
+				await read(mother, /Сообщение.с.файлом/);
+				await mother.fill('textarea', NOTE);
+				await choose(mother, {'справка.docx': Buffer.from('PK'), 'скан.pdf': Buffer.concat([PDF, Buffer.alloc(3 << 20)])});
+				await says(mother, '[role=alert]', 'не фото и не PDF.*занимает 3 МБ, а можно не больше 2 МБ');
+				await choose(mother, {'Поликлиника 3.jpg': await pagePhoto(mother, 'Справка')});
+				await hasPictures(mother, '.attached', 1);
+				await look(mother, 'file-phone');
+				await mother.route(UPLOAD, route => route.fulfill(TOO_MANY), {times: 1});
+				await press(mother, 'Отправить');
+				await says(mother, '[role=alert]', 'Попробуйте завтра');
+				await stored(mother);
+				await school.reload(mother);
+				assert.equal(await mother.inputValue('textarea'), NOTE);
+				await hasPictures(mother, '.attached', 1);
+				await loseUpload(mother);
+				await say(mother, NOTE);
+				await mother.waitForFunction(() => !document.querySelector('textarea').value && document.querySelector('.attached').hidden);
+
+				await read(teacher, /Умара.выписали/);
+				await hasPictures(teacher, '.says', 1);
+				await says(teacher, '.says .choice', 'Пропуски 18 ноября не подтверждены');
+				await says(teacher, '.says .photo', 'Фото.jpg.*Хранится по 18 декабря');
+				await look(teacher, 'file');
+				await checkScreen(teacher, 'a file in a conversation');
+				assert.equal(await storedFiles(teacher), 0);
+				const [{absenceExcused}] = await sends(teacher, () => press(teacher, 'Отметить: болезнь'));
+				assert.deepEqual(absenceExcused, {pupil: UMAR, fromDay: TODAY, toDay: TODAY, absenceReason: 'ABSENCE_REASON_ILLNESS'});
+				await says(teacher, '.says .choice', 'причина записана');
+				await school.reload(teacher);
+				await hasPictures(teacher, '.says', 1);
+				await settled(teacher);
+				assert.deepEqual(await texts(teacher, '.says .choice'), []);
+			},
+			true
+		],
+		[
+			'a message with a file waits for the network; if the file is refused then, the text can go alone',
+			async () => {
+				needs('the mother sends a note');
+				await read(mother, /Умара.выписали/);
+				await cutOff(mother);
+				for (const text of ['Первая страница', 'Вторая страница']) {
+					await choose(mother, {'a.jpg': await pagePhoto(mother, text)});
+					await hasPictures(mother, '.attached', 1);
+					await say(mother, text);
+				}
+				await stored(mother);
+				assert.equal(await count(mother, 'entries'), 2);
+				await mother.context().route(UPLOAD, route => route.fulfill(NO_ROOM), {times: 1});
+				await reconnect(mother, /Жд[ёу]т|Записывается/);
+				await says(mother, '.says', 'кончилось место.*Первая страница');
+				await look(mother, 'file-refused');
+				await sends(mother, () => press(mother, /Отправить.без.файлов/));
+				const {messages} = (await school.ask(teacher, 'ListMessages', {})).body;
+				assert.deepEqual(messages.slice(0, 2).map(m => [m.text, m.files?.length]), [['Первая страница', undefined], ['Вторая страница', 1]]);
+			},
+			true
+		]
+	];
+	const isGood = await run([...ofWorks, ...ofMessages], school.windows, setUp);
+	await school.close();
+	process.exit(isGood ? 0 : 1);
+})();
