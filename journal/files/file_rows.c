@@ -78,7 +78,8 @@ static struct file_state read_state(uint64_t school, const uint8_t *sha256, stru
     state.changed_index = row_get_u64(&row);
     state.uploader = row_get_u64(&row);
     state.uploaded_at_ms = (int64_t)row_get_u64(&row);
-    state.of_family = row_get_u64(&row) != 0;
+    state.of_family = row_get_u8(&row) != 0;
+    state.was_of_staff = row_get_u8(&row) != 0;
     return state;
 }
 
@@ -99,7 +100,7 @@ static void put_state(struct facts *facts, const struct file_state *state)
     at = row_put_u64(at, state->changed_index);
     at = row_put_u64(at, state->uploader);
     at = row_put_u64(at, (uint64_t)state->uploaded_at_ms);
-    put(facts, &key, value, row_put_u64(at, state->of_family));
+    put(facts, &key, value, row_put_u8(row_put_u8(at, state->of_family), state->was_of_staff));
 }
 
 uint64_t file_rows_upload(struct facts *facts, const uint8_t sha256[SHA256_SIZE], uint64_t person)
@@ -191,6 +192,7 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
         note_change(facts, noted, &state, true);
     }
     state.changed_index = noted->index;
+    state.was_of_staff = state.was_of_staff || !stored->of_family;
     /* ListFiles names the uploader of the staff's files, and must name no family. */
     if (state.of_family == (bool)stored->of_family) {
         state.uploader = stored->uploader;

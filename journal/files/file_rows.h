@@ -30,7 +30,8 @@ struct file_state {
     uint64_t changed_index;  /* The last entry that uploaded, named or deleted it. */
     uint64_t uploader;       /* The next two are of the last upload. */
     int64_t uploaded_at_ms;
-    bool of_family; /* Only pupils and guardians have uploaded it since its last deletion. */
+    bool of_family;    /* Only pupils and guardians have uploaded it since its last deletion. */
+    bool was_of_staff; /* The staff has uploaded it at any time, so a backup may have it. */
 };
 
 static inline bool file_is_deleted_by_head(const struct file_state *state)

@@ -116,7 +116,7 @@ static void purge_backups(struct step *step, const struct file_state *state)
 {
     const char *directory = step->files->service->config->backup.directory;
     if (directory[0] == '\0' ||
-        !(file_is_deleted_by_head(state) || (!state->of_family && is_erased(step, state)))) {
+        !(file_is_deleted_by_head(state) || (state->was_of_staff && is_erased(step, state)))) {
         return;
     }
     if (!step->has_purged) {

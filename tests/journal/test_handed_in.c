@@ -545,6 +545,22 @@ static void a_block_hides_the_childs_files_and_the_erasure_takes_them(void **sta
     }
 }
 
+/* An expired file of the staff stays beside the backups that list it. */
+static void an_erasure_finds_the_file_of_a_message_after_it_has_expired(void **state)
+{
+    struct rules_fixture *f = *state;
+    upload(f, CLASS_TEACHER, 1);
+    STORY(f, CLASS_TEACHER, MONDAY, "{'message_sent': {'pupils': [41], 'attachments': [%s]}}",
+        named(1));
+    Zhurnal__V1__FileDeleted *expired =
+        DRAFT_ADD(ledger_begin(&f->ledger, MONDAY), file_deleted, FILE_DELETED);
+    expired->sha256 = photos_hash(1);
+    assert_int_equal(rules_end_as(f, &ledger_node), 0);
+    assert_true(!opens(f, GUARDIAN, 1) && !seen.need.is_erased);
+    erase(f, STORY(f, HEAD, MONDAY, BLOCK, ANNA));
+    assert_true(!opens(f, GUARDIAN, 1) && seen.need.is_erased);
+}
+
 static void a_block_of_one_entry_takes_a_wrong_photo(void **state)
 {
     struct rules_fixture *f = *state;
@@ -709,6 +725,7 @@ int main(void)
         CASE(photos_are_for_the_family_and_for_those_who_read_the_page),
         CASE(a_file_in_a_message_is_for_whoever_reads_its_text),
         CASE(a_block_hides_the_childs_files_and_the_erasure_takes_them),
+        CASE(an_erasure_finds_the_file_of_a_message_after_it_has_expired),
         CASE(a_block_of_one_entry_takes_a_wrong_photo),
         CASE(the_childs_export_names_the_work_whoever_has_sent_it),
         CASE(the_files_of_families_are_kept_briefly_and_beside_no_backup),

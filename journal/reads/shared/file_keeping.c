@@ -156,7 +156,11 @@ static void note_checking(struct needing *n, struct fact_list row, const struct 
 static bool add_need(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct needing *n = arg;
-    if (!named_files_has(&n->source->facts, n->state, row, fact)) {
+    /* A file that has expired may still be beside a backup, where an erasure must find it. */
+    const bool is_its = n->state->stored_index == 0 && fact->kind != KIND(HOMEWORK_SET)
+        ? fact->index > n->state->head_index
+        : named_files_has(&n->source->facts, n->state, row, fact);
+    if (!is_its) {
         return true;
     }
     const Zhurnal__V1__TextState state = named_files_state(n->source, fact, n->state->file.sha256);
