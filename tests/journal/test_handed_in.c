@@ -423,6 +423,16 @@ static void the_photos_go_with_a_voided_work_and_stay_without_their_homework(voi
     assert_null(on_page(f));
 }
 
+static void a_merge_does_not_hurry_the_end_of_an_unchecked_work(void **state)
+{
+    struct rules_fixture *f = *state;
+    HAND_IN(f, ANNA, ANNA, 1);
+    STORY(f, TEACHER, MONDAY, FIVE, VERA);
+    STORY(f, HEAD, MONDAY, STORY_MERGE, ANNA, VERA);
+    assert_int_equal(days_kept(f, 1), FILE_KEEPING_FAMILY_DAYS);
+    assert_false(seen.need.is_checked);
+}
+
 static void two_merged_pupils_have_one_work(void **state)
 {
     struct rules_fixture *f = *state;
@@ -720,6 +730,7 @@ int main(void)
         CASE(a_family_can_neither_fill_the_lesson_nor_delay_its_signing),
         CASE(a_substitute_answers_for_as_long_as_he_may_mark),
         CASE(the_photos_go_with_a_voided_work_and_stay_without_their_homework),
+        CASE(a_merge_does_not_hurry_the_end_of_an_unchecked_work),
         CASE(two_merged_pupils_have_one_work),
         cmocka_unit_test(the_state_follows_from_what_was_recorded_last),
         CASE(photos_are_for_the_family_and_for_those_who_read_the_page),

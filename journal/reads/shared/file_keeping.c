@@ -6,6 +6,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/handed_in.h"
+#include "journal/facts/merges.h"
 #include "journal/facts/messages.h"
 #include "journal/reads/shared/named_files.h"
 #include "journal/reads/shared/pages.h"
@@ -92,13 +93,15 @@ static const struct fact *replaced_by(struct source *source, const struct fact *
     return NULL;
 }
 
-/* The answer or the mark for this very work; NULL: there is none. */
+/* The answer or the mark for this very work; NULL: there is none. After a merge by mistake it could
+ * be the mark of another pupil, so a merged pupil's work is kept like an unchecked one. */
 static const struct fact *checked_by(
     struct source *source, struct fact_list lesson, const struct fact *work)
 {
     const struct handed_in last =
         handed_in_find(&source->facts, lesson, work->handed_in.work, work->handed_in.pupil);
-    return last.fact == work ? last.checked : NULL;
+    return last.fact == work && !merges_name(&source->facts, work->handed_in.pupil) ? last.checked
+                                                                                    : NULL;
 }
 
 static int64_t of_work_ms(struct source *source, struct fact_list lesson, const struct fact *work)
