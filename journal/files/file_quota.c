@@ -6,7 +6,8 @@ uint32_t file_quota_refusal(struct facts *facts, const Zhurnal__V1__FileStored *
     const struct file_state *state, uint32_t day)
 {
     if (upload->of_family &&
-        file_rows_sent_on(facts, upload->uploader, day) + file_upload_cost(upload->size) >
+        file_rows_sent_on(facts, upload->uploader, day) +
+                file_rows_family_cost(facts, upload, state) >
             FILE_QUOTA_FAMILY_DAY) {
         return RULE_TOO_MANY_FILES_TODAY;
     }

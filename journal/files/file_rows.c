@@ -122,6 +122,14 @@ struct file_use file_rows_use(struct facts *facts)
     return use;
 }
 
+uint64_t file_rows_family_cost(
+    struct facts *facts, const Zhurnal__V1__FileStored *upload, const struct file_state *state)
+{
+    const bool is_repeated =
+        file_rows_upload(facts, state->file.sha256, upload->uploader) > state->file.generation;
+    return file_upload_cost(is_repeated ? 0 : upload->size);
+}
+
 uint64_t file_rows_sent_on(struct facts *facts, uint64_t person, uint32_t day)
 {
     struct key key = key_of(facts->school, OF_DAY, NULL);
@@ -162,14 +170,13 @@ static void note_change(
     put(facts, &key, value, row_put_u64(row_put_u64(at, file->generation), file->size));
 }
 
-static void note_sent(struct facts *facts, const Zhurnal__V1__FileStored *stored, uint32_t day)
+static void note_sent(struct facts *facts, uint64_t person, uint32_t day, uint64_t cost)
 {
     struct key key = key_of(facts->school, OF_DAY, NULL);
     uint8_t value[VALUE_SIZE];
-    const uint64_t sent = file_rows_sent_on(facts, stored->uploader, day);
-    key_add(&key, stored->uploader);
-    put(facts, &key, value,
-        row_put_u64(row_put_u64(value, day), sent + file_upload_cost(stored->size)));
+    const uint64_t sent = file_rows_sent_on(facts, person, day);
+    key_add(&key, person);
+    put(facts, &key, value, row_put_u64(row_put_u64(value, day), sent + cost));
 }
 
 static void note_stored(struct facts *facts, const struct file_event *noted)
@@ -180,6 +187,10 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
     }
     struct file_state state = file_rows_state(facts, stored->sha256.data);
     struct key key = key_of(facts->school, OF_UPLOAD, stored->sha256.data);
+    if (stored->of_family) {
+        note_sent(facts, stored->uploader, noted->event->day,
+            file_rows_family_cost(facts, stored, &state));
+    }
     /* A family's file that the staff uploads too comes anew, so that backups learn of it. */
     if (state.stored_index != 0 && state.of_family && !stored->of_family) {
         count_file(facts, &state, false);
@@ -201,9 +212,6 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
     put_state(facts, &state);
     key_add(&key, stored->uploader);
     put_number(facts, &key, noted->index);
-    if (stored->of_family) {
-        note_sent(facts, stored, noted->event->day);
-    }
 }
 
 static void note_deleted(struct facts *facts, const struct file_event *noted)

@@ -65,6 +65,10 @@ static inline uint64_t file_upload_cost(uint64_t size)
 {
     return size > FILE_UPLOAD_COST_MIN ? size : FILE_UPLOAD_COST_MIN;
 }
+/* The same for the daily limit of a family. A repeated upload needs no room, so it costs the least.
+ * `state` is that of the file before the upload. */
+uint64_t file_rows_family_cost(
+    struct facts *facts, const Zhurnal__V1__FileStored *upload, const struct file_state *state);
 /* The cost of what the person has uploaded on that day as a pupil or guardian. */
 uint64_t file_rows_sent_on(struct facts *facts, uint64_t person, uint32_t day);
 

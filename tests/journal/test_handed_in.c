@@ -703,7 +703,11 @@ static void a_family_member_sends_only_so_much_a_day(void **state)
     assert_int_equal(photos_try_upload(f, sent), RULE_TOO_MANY_FILES_TODAY);
     upload(f, GUARDIAN, sent.file);
     sent.day = TUESDAY;
-    assert_int_equal(photos_try_upload(f, sent), 0);
+    sent.size = STORED_FILE_FAMILY_MAX;
+    sent.file++;
+    for (int attempt = 0; attempt < 2 * FILE_QUOTA_FAMILY_DAY / STORED_FILE_FAMILY_MAX; attempt++) {
+        assert_int_equal(photos_try_upload(f, sent), 0);
+    }
 }
 
 static int forget(void **state)
