@@ -5,6 +5,7 @@
 #include "journal/person/wording.h"
 #include "journal/reads/shared/event_scope.h"
 #include "journal/reads/shared/pages.h"
+#include "journal/rules/event_table.h"
 #include "journal/text_uses.h"
 #include "proto/codec/wire.h"
 
@@ -28,11 +29,6 @@ struct question {
     struct source *source;
     const struct whom *whom;
 };
-
-bool concern_is_family(uint32_t role)
-{
-    return role == ROLE(GUARDIAN) || role == ROLE(PUPIL);
-}
 
 /* ---- whom an event names ---- */
 
@@ -132,7 +128,7 @@ bool concern_has_element(
 static bool is_by_other_family(const struct whom *whom, const struct said *said)
 {
     return !whom_is_either(whom, said->author) &&
-        (concern_is_family(said->role) ||
+        (event_table_is_family(said->role) ||
             ((said->role == 0 || !said->is_accepted) &&
                 whom_lists(&whom->other_guardians, said->author)));
 }
@@ -141,7 +137,7 @@ static bool is_by_other_family(const struct whom *whom, const struct said *said)
 static bool may_be_request_of_another(const struct whom *whom, const struct said *said)
 {
     return said->event->kind_case == KIND(DATA_REQUESTED) &&
-        said->event->data_requested->requester == 0 && !concern_is_family(said->role) &&
+        said->event->data_requested->requester == 0 && !event_table_is_family(said->role) &&
         whom->other_guardians.count > 0;
 }
 
@@ -220,7 +216,7 @@ static void note_party(const struct whom *whom, const struct said *said, struct 
 {
     bool is_his = whom_is_person(whom, said->author);
     thread->is_his |= is_his;
-    thread->is_his_as_family |= is_his && concern_is_family(said->role);
+    thread->is_his_as_family |= is_his && event_table_is_family(said->role);
 }
 
 static struct thread read_thread(const struct question *q, const struct said *said)
@@ -266,9 +262,9 @@ static bool is_not_about_sibling(const struct question *q, const struct said *fi
     const struct whom_ids *siblings = &q->whom->siblings;
     struct facts *facts = &q->source->facts;
     uint64_t teacher = merges_kept(facts,
-        !concern_is_family(first->role) ? first->author
-            : sent->n_staff == 1        ? sent->staff[0]
-                                        : 0);
+        !event_table_is_family(first->role) ? first->author
+            : sent->n_staff == 1            ? sent->staff[0]
+                                            : 0);
     uint32_t day = first->event->day;
     bool is_sure = siblings->count == 0 ||
         (teacher != 0 && is_his_teacher(facts, teacher, q->whom->person.at[0], day));
@@ -384,11 +380,11 @@ static enum concern concern_by_target(
     }
     bool is_author = whom_is_person(q->whom, said->author);
     if (said->event->kind_case == KIND(MESSAGE_READ)) { /* It is about its reader alone. */
-        return is_author && (concern_is_family(said->role) || of_target == CONCERN_HIS)
+        return is_author && (event_table_is_family(said->role) || of_target == CONCERN_HIS)
             ? CONCERN_HIS
             : CONCERN_NONE;
     }
-    if (of_target == CONCERN_HIS || (is_author && concern_is_family(said->role))) {
+    if (of_target == CONCERN_HIS || (is_author && event_table_is_family(said->role))) {
         return CONCERN_HIS;
     }
     /* The reason why a teacher has voided a mark is about that pupil, whatever its subject says. */
@@ -441,7 +437,7 @@ static enum concern concern_of(const struct question *q, struct said *said, unsi
         return CONCERN_HIS;
     }
     if (named.others > 0) { /* A guardian has signed a diary, or asked about a child. */
-        return whom_is_person(q->whom, said->author) && concern_is_family(said->role)
+        return whom_is_person(q->whom, said->author) && event_table_is_family(said->role)
             ? CONCERN_HIS
             : CONCERN_NONE;
     }

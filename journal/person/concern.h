@@ -24,9 +24,6 @@ bool concern_has_text(struct source *source, const struct whom *whom, const stru
 bool concern_has_text_on_own_page(
     struct source *source, const struct whom *whom, const struct said *said, uint32_t part);
 
-/* Whether the role is that of a guardian or a pupil. */
-bool concern_is_family(uint32_t role);
-
 /* What an accepted roll call says of the pupil. NULL: he was there. */
 const struct fact *concern_absence(
     const struct whom *whom, struct fact_list lesson, uint64_t index, uint32_t event);

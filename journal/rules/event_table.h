@@ -41,6 +41,12 @@ enum event_by {
     BY_ALL_WHO_RECORD = BY_STAFF | BY_SUBSTITUTE | BY_SECRETARY,
 };
 
+/* Whether the zhurnal.v1.Role is that of a pupil or a guardian. */
+static inline bool event_table_is_family(uint32_t role)
+{
+    return role == ZHURNAL__V1__ROLE__ROLE_PUPIL || role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN;
+}
+
 /* Which limit an event is judged by (rules/deadlines.h). */
 enum event_limit {
     LIMIT_NONE,

@@ -4,6 +4,7 @@
 #include "base/integer.h"
 #include "journal/files/file_quota.h"
 #include "journal/reads/shared/attachments.h"
+#include "journal/rules/event_table.h"
 #include "node/files/files_private.h"
 #include "node/service/access.h"
 
@@ -55,7 +56,7 @@ static struct allowance allowance_of(
     struct files *files, const struct identity *caller, const Zhurnal__V1__PutFileRequest *request)
 {
     const uint64_t certificate = get_u64_le(caller->certificate_sha256);
-    return attachments_is_of_family((uint32_t)request->actor->role)
+    return event_table_is_family((uint32_t)request->actor->role)
         ? (struct allowance){&files->family_allowances, certificate ^ request->school}
         : (struct allowance){&files->allowances, certificate};
 }
@@ -91,7 +92,7 @@ static Zhurnal__V1__FileStored event_of(struct put *put)
     stored.uploader = put->actor.person;
     stored.generation = put->file.generation;
     stored.quota_bytes = put->files->service->config->file_quota;
-    stored.of_family = attachments_is_of_family((uint32_t)put->actor.role);
+    stored.of_family = event_table_is_family((uint32_t)put->actor.role);
     return stored;
 }
 
@@ -221,7 +222,7 @@ static int check(struct put *put, struct reading *reading)
         return error_set(reading->err, STATUS_INVALID,
             "the bytes do not have the stated sha256: send the file again");
     }
-    if (attachments_is_of_family((uint32_t)put->actor.role) &&
+    if (event_table_is_family((uint32_t)put->actor.role) &&
         !file_type_is_photo_or_pdf(bytes_of(put->data, put->got))) {
         return error_set(reading->err, STATUS_INVALID,
             "a pupil or a guardian can send only JPEG, PNG and PDF files");
@@ -289,7 +290,7 @@ static int check_first(
             request->size, STORED_FILE_MAX);
     }
     if (request->size > STORED_FILE_FAMILY_MAX &&
-        attachments_is_of_family((uint32_t)request->actor->role)) {
+        event_table_is_family((uint32_t)request->actor->role)) {
         return error_set(err, STATUS_INVALID,
             "size is %" PRIu64 ": a file of a pupil or a guardian has at most %d bytes (2 MiB)",
             request->size, STORED_FILE_FAMILY_MAX);

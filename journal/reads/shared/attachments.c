@@ -19,11 +19,6 @@
 
 /* ---- uploading ---- */
 
-bool attachments_is_of_family(uint32_t role)
-{
-    return role == ZHURNAL__V1__ROLE__ROLE_PUPIL || role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN;
-}
-
 /* An actor without a role uploads as one of the staff. */
 static bool acts_in(const struct read_rights *access, uint32_t roles)
 {
@@ -31,7 +26,7 @@ static bool acts_in(const struct read_rights *access, uint32_t roles)
     for (size_t i = 0; i < access->count && !acts; i++) {
         const uint32_t role = (uint32_t)access->grants[i]->role;
         acts = (roles >> role & 1) != 0 &&
-            (access->role == role || (access->role == 0 && !attachments_is_of_family(role)));
+            (access->role == role || (access->role == 0 && !event_table_is_family(role)));
     }
     return acts;
 }

@@ -11,9 +11,6 @@
 #include "journal/files/file_rows.h"
 #include "journal/reads/shared/reading.h"
 
-/* Whether an upload in this zhurnal.v1.Role is one of a family. */
-bool attachments_is_of_family(uint32_t role);
-
 /* STATUS_DENIED: the actor records nothing that has files. STATUS_PRECONDITION: the feature level
  * does not know his files yet. */
 int attachments_check_upload(struct reading *reading);
