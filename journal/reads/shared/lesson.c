@@ -274,6 +274,7 @@ static bool add_comment(struct viewing *v, const struct fact *fact)
         source_stated_part(v->source, fact, v->source->is_shared ? 0 : part, &comment->text_state);
     comment->ref = source_ref(v->source, fact);
     comment->recorded_at_ms = fact->recorded_at_ms;
+    comment->is_answer = fact->text.answered_index != 0;
     v->lesson->comments[v->lesson->n_comments++] = comment;
     return comment->text != NULL && comment->ref != NULL;
 }
