@@ -142,7 +142,7 @@ function nameOf(request) {
 			async () => {
 				await record({staffAway: {person: OTHER, fromDay: TODAY, toDay: 20261119}});
 				await atSharedComputer('deputy');
-				const reads = ['GetControl', 'ListAbsences', 'ListMessages', 'ListSessions', 'school', 'GetTimetable', 'GetTimetable', 'GetTimetable', 'ListPersons', 'ListPersons'],
+				const reads = ['GetControl', 'ListAbsences', 'ListFiles', 'ListMessages', 'ListSessions', 'school', 'GetTimetable', 'GetTimetable', 'GetTimetable', 'ListPersons', 'ListPersons'],
 					reports = ['absent', 'attendance', 'gaps', 'results_counts', 'silent_days'],
 					isDrawn = () => shared.waitForSelector('.desk:has(table.absent):has-text("Бисултанов"):not(:has-text("Считается"))');
 				await inWaves(shared, restart(shared), [START, [...reads, ...reports]], {isDrawn});

@@ -1,5 +1,5 @@
 // What waits for the head and the deputies, besides lessons without a teacher and outages. Each function gives some tasks.
-import {BACKGROUND, call, link} from '../lib/api.js';
+import {BACKGROUND, call, link, send} from '../lib/api.js';
 import {askPortal} from '../lib/attention.js';
 import {addDays, dayText, spanText, today} from '../lib/dates.js';
 import {LEVEL_OF_FAMILIES, LEVEL_OF_PROMISES, LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
@@ -148,6 +148,14 @@ export async function unusualAccess() {
 			link: linkTo(`#/report/access/${days.from}/${days.to}`, 'Реестр доступа')
 		}
 	];
+}
+
+/** @returns {Tasks} */
+export async function roomForPhotos() {
+	if (me.level < LEVEL_OF_FAMILIES || link.state) return [];
+	const {fullForFamilies} = await send('FileService/ListFiles', {actor: {role: me.role}, limit: 1}),
+		text = [h('b', 'Кончилось место для файлов.'), ' Семьи не могут сдать работу или прислать справку. Попросите администратора добавить места.'];
+	return [!!fullForFamilies && {text, link: linkTo('#/files', 'Файлы заданий'), due: today()}];
 }
 
 /** @returns {Tasks} */

@@ -40,8 +40,8 @@ export default async function control(root) {
 			),
 		late = [gapsSection(pages, button('Продлить срок', extend, 'button.link')), extension],
 		closing = closingSections();
-	const {servers, conflicts, dataRequests, unansweredFamilies, retakes, unusualAccess, cards} = tasks;
-	for (const source of [servers, conflicts, dataRequests, outages, () => unansweredFamilies(reports), retakes, unusualAccess, cards])
+	const {servers, conflicts, dataRequests, unansweredFamilies, retakes, unusualAccess, cards, roomForPhotos} = tasks;
+	for (const source of [servers, conflicts, dataRequests, outages, () => unansweredFamilies(reports), retakes, unusualAccess, cards, roomForPhotos])
 		waiting.add(source());
 	for (const source of [tasks.earlierRemarks, tasks.changedPages, tasks.founderPage, tasks.classesWithoutPages]) waiting.add(source(pages));
 	const [teachers] = await Promise.all([away, pages, waiting.add(away.then(uncovered)), waiting.add(tasks.remarks(pages))]);

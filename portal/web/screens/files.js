@@ -1,4 +1,4 @@
-// The files of the school's homework: how much of the quota they take, and the head's way to delete one at once.
+// The school's files: how much of the quota they take, and the head's way to delete one at once.
 import {call, send} from '../lib/api.js';
 import {safeName, showFile, sizeText} from '../lib/attachments.js';
 import {dayText, when} from '../lib/dates.js';
@@ -22,7 +22,9 @@ export default async function files(root) {
 		// The answer has to show a deletion that was just recorded.
 		const {index: minIndex} = await call('GetAccess'),
 			answer = await send('FileService/ListFiles', {actor: {role: me.role}, minIndex, limit: PORTION, skip}),
-			{usedBytes = 0, quotaBytes = 0, count = 0} = answer;
+			{usedBytes = 0, quotaBytes = 0, count = 0, familyBytes = 0, familyCount = 0, fullForFamilies} = answer,
+			// The files of families are only counted.
+			listed = count - familyCount;
 		shown = [...shown.slice(0, skip), ...(answer.files || [])];
 		fill(
 			use,
@@ -32,15 +34,21 @@ export default async function files(root) {
 				`, ${many(count, 'файл', 'файла', 'файлов')}.`
 			),
 			h('meter', {min: 0, max: quotaBytes, value: usedBytes, 'aria-label': 'Занятое место'}),
-			+usedBytes >= +quotaBytes * NEARLY_FULL &&
-				h('p.warn', 'Место кончается. Удалите ненужные файлы или попросите администратора добавить места.')
+			familyCount > 0 &&
+				h('p', `Из них от семей: ${sizeText(familyBytes)}, ${many(familyCount, 'файл', 'файла', 'файлов')}. В списке их нет, журнал удаляет их сам.`),
+			(fullForFamilies || +usedBytes >= +quotaBytes * NEARLY_FULL) &&
+				h(
+					'p.warn',
+					fullForFamilies ? 'Место кончилось: семьи не могут отправлять фото.' : 'Место кончается.',
+					' Удалите ненужные файлы или попросите администратора добавить места.'
+				)
 		);
 		fill(
 			list,
-			count
+			listed
 				? [h('h2', 'Сначала самые большие'), h('ul.talks', shown.map(line))]
-				: h('p', 'В заданиях нет файлов.'),
-			shown.length < count &&
+				: h('p', 'Файлов от сотрудников нет.'),
+			shown.length < listed &&
 				h(
 					'p.choice',
 					button('Показать ещё', () => attempt(() => read(shown.length)))
@@ -59,7 +67,7 @@ export default async function files(root) {
 			};
 		/** @type {any} */
 		const answers = [['Оставить'], ['Удалить', () => attempt(remove)]];
-		dialog(`Удалить «${name}»?`, h('p', 'Семьи и учителя больше не смогут его открыть. Текст задания останется.'), answers);
+		dialog(`Удалить «${name}»?`, h('p', 'Семьи и учителя больше не смогут его открыть. Текст задания или сообщения останется.'), answers);
 	}
 	/** @param {Api.ListedFile} file */
 	const line = file =>
@@ -67,13 +75,14 @@ export default async function files(root) {
 			'li',
 			file.homeworks
 				? h('ul.files', showFile(file, {isQuiet: true}))
-				: h('span', 'Файл без задания', h('small', sizeText(file.size))),
+				: h('span', file.messages ? 'Файл из сообщения' : 'Файл без задания', h('small', sizeText(file.size))),
 			h(
 				'span',
 				join([file.uploaderName && initials(file.uploaderName), when(+file.uploadedAtMs)]),
 				h(
 					'small',
 					file.homeworks && [h('a', {href: `#/page/${file.page}/${file.day}`}, `Урок ${dayText(file.day)}`), '. '],
+					file.homeworks && file.messages && 'Есть и в сообщении. ',
 					file.keptToDay && `Хранится до ${dayText(file.keptToDay)} ${Math.floor(file.keptToDay / 10000)} года.`
 				)
 			),
