@@ -30,7 +30,7 @@ const ROLES = {
 // A screen is a module. Its title, and its style sheets.
 const SCREENS = {
 	today: ['Неделя', 'today', 'lesson'],
-	page: ['Журнал', 'journal', 'lesson'],
+	page: ['Журнал', 'journal', 'lesson', 'checking'],
 	topics: ['Тематический план', 'load'],
 	class: ['Мой класс', 'journal'],
 	absences: ['Пропуски', 'office'],

@@ -57,7 +57,8 @@ function pageOf({marks, brought = []}) {
 }
 
 async function checkMeans() {
-	const {makeBook, mean, isShort} = await load('book.js');
+	const {makeBook} = await load('book.js'),
+		{mean, isShort} = await load('book_means.js');
 	await openSchool({});
 	for (const each of cases.means) {
 		const book = makeBook(pageOf(each), {period: QUARTER});
@@ -66,7 +67,8 @@ async function checkMeans() {
 }
 
 async function checkHalfYears() {
-	const {makeBook, mean, isShort} = await load('book.js'),
+	const {makeBook} = await load('book.js'),
+		{mean, isShort} = await load('book_means.js'),
 		{earlierQuarter, skipsMark} = await load('mean.js'),
 		{school} = await load('me.js'),
 		quarters = [1, 2, 3, 4].map(number => ({period: `${number}`, periodKind: 'PERIOD_KIND_QUARTER', number, firstDay: number})),

@@ -1,15 +1,16 @@
 // A page of the journal as a table: pupils down, works across. A lesson has a column for answers and one for each work.
-import {addDays, dayInput, dayText, today} from './dates.js';
+import {addDays, dayText, today} from './dates.js';
 import {marksMinimum} from './limits.js';
 import {holds} from './me.js';
 import {ATT, markText, markWord} from './marks.js';
-import {BY_HALF_YEARS, meanOf} from './mean.js';
+import {BY_HALF_YEARS} from './mean.js';
 import {WORK_KIND} from './words.js';
 
-// What a teacher may choose for a lesson: kind, weight, marks that a pupil gets for it, name, short name, recorded names.
+// The kinds of works: kind, weight, marks that a pupil gets for it, name, short name, recorded names.
 // A name is recorded as the title of a work, so journals hold every name that a release has used.
 // Those follow the numbers here, and stay when the kind is reworded in proto/words/words.def.
-export const WORKS = [
+const KINDS = [
+	['WORK_KIND_HOMEWORK', 1, 1, 'Домашняя работа'],
 	['WORK_KIND_INDEPENDENT', 2, 1, 'Самостоятельная работа'],
 	['WORK_KIND_TEST', 3, 1, 'Контрольная работа'],
 	['WORK_KIND_DICTATION', 3, 2, 'Диктант'],
@@ -21,8 +22,12 @@ export const WORKS = [
 	const {name, short} = WORK_KIND[kind];
 	return [kind, weight, marks, name, short, [name, ...recorded]];
 });
+// Only «Сдать фото» makes a column for homework. A teacher may choose the others for a lesson.
+export const HOMEWORK = 'WORK_KIND_HOMEWORK';
+export const WORKS = KINDS.filter(([kind]) => kind !== HOMEWORK);
+export const isHomework = work => work?.workKind === HOMEWORK;
 /** @type {(kind: string) => any[]} */
-export const workOf = kind => WORKS.find(w => w[0] === kind) || WORKS.at(-1);
+export const workOf = kind => KINDS.find(w => w[0] === kind) || KINDS.at(-1);
 export function nameOf(work) {
 	const [, , , name, , recorded] = workOf(work.workKind),
 		title = work.title?.toLowerCase();
@@ -142,7 +147,7 @@ function announce(planned, lessons, idOf) {
 
 function columns(lesson) {
 	const works = [...(lesson.works || []).filter(w => !w.isVoided), ...(lesson.unset || [])];
-	const answers = !works.length || (lesson.marks || []).some(m => !+(m.work || 0)) || lesson.day === today() || lesson.unset;
+	const answers = works.every(isHomework) || (lesson.marks || []).some(m => !+(m.work || 0)) || lesson.day === today() || lesson.unset;
 	return [
 		...(answers ? [{key: `${lesson.place}/0`, lesson, work: null, weight: 1, two: false}] : []),
 		...works.map(w => ({key: `${lesson.place}/${w.work}`, lesson, work: w, weight: w.weight || 1, two: w.marks === 2}))
@@ -168,7 +173,7 @@ function fillColumn(book, col, j, index) {
 	for (const [pupil, code] of book.pencil.get(lesson.place) || [])
 		if (index.has(pupil)) Object.assign(book.cells[index.get(pupil)][j], {att: code, attPencil: true});
 	for (const c of lesson.comments || [])
-		if (index.has(c.pupil) && c.text) (book.cells[index.get(c.pupil)][j].comments ||= []).push(c);
+		if (index.has(c.pupil) && c.text && !c.isAnswer) (book.cells[index.get(c.pupil)][j].comments ||= []).push(c);
 }
 
 export const isFinal = (b, j) => !b.cols[j].lesson;
@@ -179,21 +184,6 @@ export const cellText = c =>
 		.map(m => m?.text)
 		.filter(Boolean)
 		.join('/');
-
-const given = (b, i) => b.cells[i].slice(0, b.end);
-// A debt is no mark.
-const marksOf = (b, i) =>
-	[...given(b, i).flatMap(c => c.marks), ...b.pupils[i].brought, ...b.pupils[i].earlier].filter(m => m?.mark && m.mark.markKind !== 'MARK_KIND_DEBT');
-const numbers = (b, i) => marksOf(b, i).filter(m => +m.text);
-// Weighted, in hundredths, rounded as the journal does. Of what is recorded or on its way; debts do not count.
-export function mean(b, i, j = b.end) {
-	const known = b.cells[i][j].mean;
-	if (j !== b.end || (known !== undefined && ![...given(b, i), ...b.pupils[i].earlier].some(c => c.by))) return known || 0;
-	return meanOf(numbers(b, i).map(m => ({number: +m.text, weight: m.weight || 1})));
-}
-// The overall mark that the journal proposes. There is none while a mark that it counts is on its way.
-export const proposal = (b, i, j) => (!b.cells[i].slice(0, j).some(c => c.by) && b.cells[i][j].proposal) || '';
-export const isShort = (b, i) => b.isMarked && !b.isYear && !b.isSkipped && marksOf(b, i).length < b.minimum;
 
 // Surname and given name; the patronymic too where two have both in common.
 export const called = (all, p) => {
@@ -231,26 +221,3 @@ export function shut(b, may, j) {
 // The day on which a pupil has to be there for a mark in the column.
 export const dayOf = ({lesson, period}) => (lesson ? lesson.day : Math.min(today(), period?.lastDay));
 export const onPage = (p, day) => !p.away.some(days => holds(days, day));
-const isAtHome = (away, day) => away.plans.some(plan => holds(plan, day));
-// Why the pupil takes no mark and no absence on that day; '' if he does.
-export function whyAway(p, day) {
-	const away = p.away.find(days => holds(days, day));
-	if (!away) return '';
-	return isAtHome(away, day) ? 'В этот день ученик на домашнем обучении: у него своя страница.' : 'В этот день ученика не было на этой странице.';
-}
-// Beside the name: the days away, as far as the period has them.
-export function awayText(b, p) {
-	const {firstDay = 0, lastDay = Infinity} = b.period || {},
-		short = day => dayInput(day).slice(0, 5);
-	const texts = p.away.map(away => {
-		const from = Math.max(away.fromDay, firstDay),
-			to = Math.min(away.toDay || Infinity, lastDay),
-			[begins, ends] = [from > firstDay, to < lastDay];
-		if (from > to || (!begins && !ends)) return '';
-		const atHome = isAtHome(away, from) && isAtHome(away, to);
-		if (begins && ends) return `${atHome ? 'на дому' : 'нет'} ${short(from)}${to > from ? `–${short(to)}` : ''}`;
-		if (atHome) return begins ? `на дому с ${short(from)}` : `на дому по ${short(to)}`;
-		return begins ? `по ${short(addDays(from, -1))}` : `с ${short(addDays(to, 1))}`;
-	});
-	return texts.filter(Boolean).join(', ');
-}

@@ -83,7 +83,7 @@ const KINDS = {
 			marks.find(isIt).refused = {mark: set.mark, by: c.by};
 		}
 	},
-	commentAdded: (answer, added, c) => putInto(answer, 'comments', {...added, text: textOf(c.by, added.textPart)}, c),
+	commentAdded: (answer, added, c) => putInto(answer, 'comments', {...added, text: textOf(c.by, added.textPart), isAnswer: !!added.answers}, c),
 	finalMarkSet(answer, set, c) {
 		const isIt = r => r.pupil === set.pupil && r.period === set.period;
 		if (!answer.results.some(isIt)) answer.results.push({pupil: set.pupil, period: set.period});

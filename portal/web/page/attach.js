@@ -20,11 +20,11 @@ const LATER = [8, 16];
  * @param {() => void} changed is called when form.files has changed
  */
 export function makeAttach(form, role, changed) {
-	const list = h('ul.files.fold'),
-		error = h('p.bad', {role: 'alert'}),
+	const /** @type {HTMLElement} */ list = h('ul.files.fold'),
+		/** @type {HTMLElement} */ error = h('p.bad', {role: 'alert'}),
 		count = h('span.brief'),
 		input = h('input', {type: 'file', multiple: true, hidden: true, onchange: () => add([...input.files])}),
-		button = h('button.attach', {onclick: () => input.click()}, 'Фото или файл', count);
+		/** @type {HTMLElement} */ button = h('button.attach', {onclick: () => input.click()}, 'Фото или файл', count);
 	// Of each file its line, and under it how its upload goes.
 	/** @type {Map<Attachment, {line: HTMLElement, note: HTMLElement, isRefused?: boolean}>} */
 	const lines = new Map();

@@ -31,13 +31,14 @@ export function homeworkFor(page, lessons, book, coming) {
 			input.value.trim() === recorded
 				? forget()
 				: drafts.set(key, {value: input.value, what: `задание ${page.name}`, name: page.name, href, text: input.value}),
+		/** @type {HTMLTextAreaElement} */
 		input = h('textarea', {rows: 2, maxlength: 2000, value: drafts.get(key)?.value ?? recorded, oninput});
 	/** @param {Event} e */
 	function onsubmit(e) {
 		e.preventDefault();
 		const {at, old} = find(),
 			text = input.value.trim(),
-			set = text && {homeworkSet: {lesson: at.lesson, text, dueDay: coming.day, attachments: old?.attachments}};
+			set = text && {homeworkSet: {lesson: at.lesson, text, dueDay: coming.day, attachments: old?.attachments, work: old?.work}};
 		forget();
 		if (at && text !== (old?.text || ''))
 			lessons.record(at, [instead(old?.ref, set)], `задание на ${dayText(coming.day)}`, lessonLimit(at.day));

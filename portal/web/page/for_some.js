@@ -21,8 +21,11 @@ export default function askForSome(page, lessons, host, old) {
 		first = drafts.get(key)?.value || old || {},
 		day = first.dueDay || +lessons.formOf(lesson).dueDay,
 		pupils = all.filter(p => onPage(p, lesson.day)),
+		/** @type {HTMLInputElement[]} */
 		ticks = pupils.map(p => h('input', {type: 'checkbox', value: p.id, checked: first.pupils?.includes(p.id)})),
+		/** @type {HTMLTextAreaElement} */
 		text = h('textarea', {rows: 3, maxlength: MOST.homework, value: first.text}),
+		/** @type {HTMLSelectElement} */
 		due = select([...new Set([day, ...page.nextDays(lesson)])].sort().map(d => [d, shortDay(d)]), {}, day),
 		error = alert();
 	const typed = () => ({pupils: ticks.filter(x => x.checked).map(x => x.value), text: text.value.trim(), dueDay: +due.value});
@@ -38,7 +41,7 @@ export default function askForSome(page, lessons, host, old) {
 	function record(set) {
 		// The lesson may have been recorded since the dialog opened.
 		const now = host.lesson(),
-			fact = set && {homeworkSet: {lesson: now.lesson, ...set, attachments: old?.attachments}};
+			fact = set && {homeworkSet: {lesson: now.lesson, ...set, attachments: old?.attachments, work: old?.work}};
 		lessons.record(now, [instead(old?.ref, fact)], 'задание отдельным ученикам', lessonLimit(now.day));
 		close();
 	}
@@ -62,5 +65,5 @@ export default function askForSome(page, lessons, host, old) {
 			error,
 			h('p.choice', h('button.go', 'Записать'), old && button('Убрать задание', () => record()), button('Отмена', close))
 		),
-		el = dialog('Задание отдельным ученикам', form, []);
+		/** @type {HTMLDialogElement} */ el = dialog('Задание отдельным ученикам', form, []);
 }

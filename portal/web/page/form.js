@@ -1,7 +1,9 @@
 // The form of a lesson: topic, homework with its files and its day, and the one button that records them.
 import {NOTHING_SET} from '../lib/attachments.js';
-import {shortDay, until} from '../lib/dates.js';
+import {clock, shortDay, until} from '../lib/dates.js';
+import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {lessonLimit, markLimit} from '../lib/limits.js';
+import {me} from '../lib/me.js';
 import {fill, h, select, small, tooLong} from '../lib/ui.js';
 import {makeAttach} from './attach.js';
 import {isTouched} from './lesson.js';
@@ -36,7 +38,8 @@ export function makeForm(page, lessons, lesson, host) {
 			e.preventDefault();
 			attach.add([...data.files]);
 		};
-	const topic = h('textarea.topic', {rows: 1, maxlength: MOST.topic, oninput: keep('topic')}),
+	const /** @type {HTMLElement} */ topic = h('textarea.topic', {rows: 1, maxlength: MOST.topic, oninput: keep('topic')}),
+		/** @type {HTMLElement} */
 		homework = h('textarea.hw', {
 			rows: 3,
 			maxlength: MOST.homework,
@@ -45,6 +48,20 @@ export function makeForm(page, lessons, lesson, host) {
 		}),
 		long = h('p.bad', {role: 'alert'}),
 		due = select([], {'aria-label': 'К какому уроку', class: 'due-day', onchange: keep('dueDay')});
+	const tickPhotos = () => {
+			form.photos = photos.checked;
+			changed();
+		},
+		/** @type {HTMLInputElement} */ photos = h('input', {type: 'checkbox', onchange: tickPhotos}),
+		photosNote = h('small.fold'),
+		/** @type {HTMLElement} */ photosLine = h('label.same.hand', photos, 'Сдать фото', photosNote);
+	function drawPhotos() {
+		const at = page.timetable.find(l => l.page.page === page.id && l.day === +form.dueDay),
+			limit = at?.toMinute ? `До начала урока: ${shortDay(at.day)}, ${clock(at.fromMinute || 0)}. ` : '';
+		photosLine.hidden = me.level < LEVEL_OF_FAMILIES || form.homework === NOTHING_SET;
+		photos.checked = form.photos;
+		fill(photosNote, form.photos ? [limit, !form.was.photos && 'В журнале появится столбец «д/з».'] : form.was.photos && 'Сданные фото и отметки останутся.');
+	}
 	/** Homework is given only by the teacher's own act, so a text is offered and not filled in. @type {(label: string, text: string) => Node} */
 	const offer = (label, text) =>
 		small(label, () => {
@@ -52,13 +69,13 @@ export function makeForm(page, lessons, lesson, host) {
 			changed();
 			if (text !== NOTHING_SET) homework.focus();
 		});
-	const offers = h(
+	const /** @type {HTMLElement} */ offers = h(
 			'p.offers',
 			lesson.planHomework && offer(`Из плана: ${lesson.planHomework}`, lesson.planHomework),
 			offer(NOTHING_SET, NOTHING_SET)
 		),
 		promises = parallels.map(() => h('small.fold')),
-		erase = h('button.quiet.small', {onclick: host.erase}, 'Стереть черновик');
+		/** @type {HTMLElement} */ erase = h('button.quiet.small', {onclick: host.erase}, 'Стереть черновик');
 	/** @type {(l: import('./parallel.js').Parallel, i: number) => Node} */
 	const same = (l, i) => {
 		const onchange = (/** @type {any} */ e) => {
@@ -95,6 +112,7 @@ export function makeForm(page, lessons, lesson, host) {
 		attach.error,
 		attach.list,
 		h('div.line', attach.button, due),
+		photosLine,
 		host.some,
 		parallels.map(same),
 		h('div.record', h('button.go', 'Записать урок', h('kbd', 'Ctrl'), h('kbd', 'Enter'))),
@@ -121,6 +139,7 @@ export function makeForm(page, lessons, lesson, host) {
 		erase.hidden = !isTouched(form) && !page.pencil.get(lesson.place)?.size;
 		parallels.forEach((l, i) => fill(promises[i], promiseOf(l, form.files.length > 0)));
 		attach.draw();
+		drawPhotos();
 	}
 	return {
 		el,

@@ -2,12 +2,14 @@
 // The cursor stands on a pupil and a column, not on a place: a page that is read anew never moves it.
 import {fill, h, hundredths, join} from '../lib/ui.js';
 import {dayInput, dayText, month, today, WD, weekday, WEEKDAY} from '../lib/dates.js';
-import {awayText, called, cellText, dayOf, isFinal, isShort, mean, onPage, shut, workOf} from '../lib/book.js';
+import {called, cellText, dayOf, isFinal, isHomework, onPage, shut, workOf} from '../lib/book.js';
+import {isShort, mean} from '../lib/book_means.js';
 import {DEBT, FAILING, WORDS, markText, rankOf} from '../lib/marks.js';
 import {MONTH} from '../lib/words.js';
+import {awayText} from './days_away.js';
 
-// may: who may write. leave(next) is asked before the cursor moves, and may keep it; moved(turned) hears when it has.
-export function makeGrid(first, {may, scale, leave, moved, key}) {
+// id: of the page. may: who may write. leave(next) is asked before the cursor moves, and may keep it; moved(turned) hears when it has.
+export function makeGrid(first, {id, may, scale, leave, moved, key}) {
 	const at = {i: 0, j: 0, draft: undefined}; // draft: what is typed in the cursor's cell, and not sent
 	let b = first,
 		td = [],
@@ -40,6 +42,14 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 	const when = lesson => (lesson.day > today() ? 'future' : lesson.day === today() ? 'today' : '');
 	const remoteOn = lesson => b.remoteDays?.find(remote => remote.day === lesson.day);
 	const plannedAt = ({lesson}) => (lesson?.day > today() ? lesson.announced?.[0] : undefined);
+	// The heading of homework leads to its photos. Enter on that link is no key of the table.
+	function workName(lesson, work) {
+		const name = workOf(work.workKind)[4];
+		if (!isHomework(work)) return name;
+		const href = `#/page/${id}/${lesson.day}/photos/${work.work}`,
+			stop = e => e.stopPropagation();
+		return h('a.photos', {href, title: 'Сданные работы', onclick: stop, onkeydown: e => e.key === 'Enter' && stop(e)}, name);
+	}
 
 	// Three lines of heads: month, day, work. A lesson with two works has two columns under one day. A year has no lessons,
 	// and one line.
@@ -67,7 +77,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 			return h(
 				'th',
 				{class: `work ${when(c.lesson)}${c.two ? ' two' : ''}${planned ? ' planned' : ''}`, onclick: () => go(at.i, j)},
-				work ? [h('span', workOf(work.workKind)[4]), h('span', work.weight > 1 ? `×${work.weight}` : '')] : h('span.sr', 'ответы')
+				work ? [h('span', workName(c.lesson, work)), h('span', work.weight > 1 ? `×${work.weight}` : '')] : h('span.sr', 'ответы')
 			);
 		});
 		dayRow.append(...days);
@@ -113,7 +123,7 @@ export function makeGrid(first, {may, scale, leave, moved, key}) {
 	function keepLesson(lesson) {
 		const own = b.cols.flatMap((c, j) => (c.lesson === lesson ? j : [])),
 			day = lesson.day === today() ? 'Сегодня' : dayInput(lesson.day).slice(0, 5),
-			title = j => h('th.mine', b.cols[j].work ? workOf(b.cols[j].work.workKind)[4] : day);
+			title = j => h('th.mine', b.cols[j].work ? workName(lesson, b.cols[j].work) : day);
 		fill(thead, h('tr', h('th.who', 'Ученик'), b.isMarked && [own.length < 3 && h('th.before', 'Было'), h('th.avg', 'Ср.')], own.map(title)));
 		rows.forEach((row, i) => {
 			before[i] = h('td.before');

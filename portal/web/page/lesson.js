@@ -1,10 +1,12 @@
 // Topic, homework and roll call of a page's lessons: their drafts, and the entries that record them.
-import {isForSome} from '../lib/book.js';
+import {NOTHING_SET} from '../lib/attachments.js';
+import {HOMEWORK, isForSome, isHomework} from '../lib/book.js';
 import {addDays, dayText} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
 import {lessonLimit, markLimit} from '../lib/limits.js';
 import {ATT, CODE} from '../lib/marks.js';
 import {me} from '../lib/me.js';
+import {isSame} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
 import {join} from '../lib/ui.js';
 import {CORRECTION_REASON} from '../lib/words.js';
@@ -12,7 +14,7 @@ import {CORRECTION_REASON} from '../lib/words.js';
 /** @import {Attachment} from '../lib/attachments.js' */
 /** @import {Lesson} from '../lib/book.js' */
 /** @import {Entry} from '../lib/store.js' */
-/** @typedef {{topic: string, homework: string, dueDay: string, files: Attachment[]}} Fields */
+/** @typedef {{topic: string, homework: string, dueDay: string, files: Attachment[], photos: boolean}} Fields photos: «Сдать фото» */
 /**
  * What is being written about a lesson. was: what the journal has. same: the pages that get this homework too.
  * @typedef {Fields & {was: Fields, same: string[], refused?: Entry}} Form
@@ -45,7 +47,7 @@ export function instead(ref, fact, why = SLIP, subject = me.person) {
 }
 
 /** @type {(keyof Fields)[]} */
-const FIELDS = ['topic', 'homework', 'dueDay', 'files'];
+const FIELDS = ['topic', 'homework', 'dueDay', 'files', 'photos'];
 /** As an event names them. @param {Attachment[]} files */
 const attachments = files => files.map(({name, sha256, size}) => ({name, sha256, size: String(size ?? 0)}));
 /** @type {(a: Fields, b: Fields, key: keyof Fields) => boolean} */
@@ -60,6 +62,8 @@ export const withBytes = (named, kept) => named.map(file => kept?.find(k => k.sh
 /** Papers and older programs show only the text of a homework, so files alone get one. @param {Fields} fields */
 export const textOf = ({homework, files}) =>
 	homework.trim() || (!files.length ? '' : files.every(f => /\.jpg$/.test(f.name || '')) ? 'Задание на фото' : 'Задание в файле');
+/** @param {Fields} fields */
+const wantsPhotos = fields => fields.photos && !['', NOTHING_SET].includes(textOf(fields));
 
 /** @type {(page: string, lesson: {day: number, slot: number}) => string} */
 export const draftKey = (page, lesson) => `lesson/${page}/${lesson.day}/${lesson.slot}`;
@@ -73,11 +77,11 @@ export const draftKey = (page, lesson) => `lesson/${page}/${lesson.day}/${lesson
  */
 export function keepDraft({id, name}, lesson, fields, roll = [], same = []) {
 	const key = draftKey(id, lesson),
-		{topic, homework, dueDay, files} = fields,
+		{topic, homework, dueDay, files, photos} = fields,
 		parts = [
 			roll.length && 'перекличка',
 			topic !== undefined && 'тема',
-			(homework ?? dueDay ?? files) !== undefined && 'задание'
+			(homework ?? dueDay ?? files ?? photos) !== undefined && 'задание'
 		],
 		text = join(parts);
 	if (!text) return drafts.get(key) && drafts.remove(key);
@@ -106,6 +110,7 @@ export function makeLessons(page) {
 				Object.assign(form, {
 					homework: set.text,
 					dueDay: String(set.dueDay),
+					photos: !!set.work,
 					files: withBytes(set.attachments || [], refused?.files)
 				});
 			if (attendanceTaken && !isTaken)
@@ -126,12 +131,14 @@ export function makeLessons(page) {
 		const {
 				text = '',
 				dueDay = page.nextDays(lesson)[0] || addDays(lesson.day, 1),
-				attachments: files = []
+				attachments: files = [],
+				work
 			} = lesson.given || {},
 			now = {
 				topic: lesson.topic || lesson.planTopic || '',
 				homework: text,
 				dueDay: String(dueDay),
+				photos: !!work,
 				files: withBytes(files, lesson.given?.by?.files)
 			},
 			form = forms.get(lesson.place) || newForm(lesson, now);
@@ -174,7 +181,7 @@ export function makeLessons(page) {
 	 */
 	function record(lesson, events, what, due, files) {
 		const unset = (lesson.unset || []).filter(w => !events.some(e => e.workSet?.workKind === w.workKind));
-		store.append({
+		const entry = store.append({
 			role: page.may?.role,
 			events: [...(lesson.isHeld ? [] : [held(lesson)]), ...unset.map(workSet => ({workSet})), ...events].map(e => ({day: lesson.day, ...e})),
 			what: `${page.title}: ${what}`,
@@ -185,6 +192,10 @@ export function makeLessons(page) {
 			pupil: page.here.pupil,
 			files: files
 		});
+		// Until this entry is recorded a pupil may still hand in. So only then is it certain that the column is empty.
+		for (const {work, ref} of lesson.homework || [])
+			if (work && events.some(e => isSame(e.replaces || e.entryVoided?.ref, ref) && !e.homeworkSet?.work))
+				entry.done?.then(async () => (await import('./unused_column.js')).default(page, entry, work)).catch(() => {});
 		// Its topic has gone with it, and is no draft any more.
 		const form = !lesson.isHeld && forms.get(lesson.place);
 		if (!form) return;
@@ -210,6 +221,16 @@ export function makeLessons(page) {
 		page.pencil.delete(lesson.place);
 		keep(lesson);
 	}
+	/** The events that give the homework of the form, or take it away. @type {(lesson: Lesson, form: Form) => Api.NewEvent[]} */
+	function homeworkEvents({lesson, given, works = [], homework = []}, form) {
+		const text = textOf(form),
+			// A column that has stayed after «Сдать фото» was unticked is used again.
+			old = given?.work || works.find(w => isHomework(w) && !w.isVoided && !homework.some(x => x.text && x.work === w.work))?.work,
+			work = wantsPhotos(form) ? old || store.newNumber() : undefined,
+			named = form.files.length > 0 && {attachments: attachments(form.files)},
+			set = instead(given?.ref, text && {homeworkSet: {lesson, text, dueDay: +form.dueDay, work, ...named}});
+		return work && !old ? [{workSet: {work, lesson, workKind: HOMEWORK, weight: 1, marks: 1}}, set] : [set];
+	}
 	/**
 	 * One press, one entry: topic, homework and roll call stand or fall together.
 	 * @param {Lesson} lesson
@@ -222,13 +243,10 @@ export function makeLessons(page) {
 			events = [];
 		if (lesson.isHeld && form.topic.trim() !== (lesson.topic || '')) events.push(instead(lesson.ref, held(lesson)));
 		if (page.pencil.get(lesson.place)?.size || (!lesson.attendanceTaken && areAllThere)) events.push(rollEvent(lesson));
-		const isNew = text !== was.homework || (text && form.dueDay !== was.dueDay) || !isEqual(form, was, 'files'),
-			named = files.length > 0 && {attachments: attachments(files)};
-		if (isNew)
-			events.push(
-				instead(lesson.given?.ref, text && {homeworkSet: {lesson: lesson.lesson, text, dueDay: +form.dueDay, ...named}})
-			);
-		const isOfLesson = (/** @type {Api.NewEvent} */ e) => e.lessonHeld || (e.homeworkSet && !isForSome(e)) || e.attendanceTaken || (e.workSet && lesson.unset);
+		const isNew = text !== was.homework || (text && touched(form).some(key => key !== 'topic' && key !== 'homework'));
+		if (isNew) events.push(...homeworkEvents(lesson, form));
+		const isOfLesson = (/** @type {Api.NewEvent} */ e) =>
+			e.lessonHeld || (e.homeworkSet && !isForSome(e)) || e.attendanceTaken || (e.workSet && (lesson.unset || isHomework(e.workSet)));
 		// A file of a parallel class has no bytes here. This homework has it only if this teacher uploads it too.
 		const mustGoUp = (/** @type {Attachment} */ file) => file.blob || !was.files.some(old => old.sha256 === file.sha256);
 		if (lesson.refused && lesson.refused.events.every(isOfLesson)) store.dismiss(lesson.refused);

@@ -9,7 +9,6 @@ import {me} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {button, fill, h, join, newLines, small} from '../lib/ui.js';
-import askForSome from './for_some.js';
 import {makeForm} from './form.js';
 import {isTouched, textOf} from './lesson.js';
 import {copyHomework} from './parallel.js';
@@ -152,8 +151,14 @@ export function makeLessonBox(page, lessons, host) {
 			now = stampOf(given, mayGive);
 		if (now === drawnSome) return;
 		drawnSome = now;
+		/** The dialog is no part of the teacher's first screen. @param {Homework} [old] */
+		const ask = old =>
+			import('./for_some.js').then(
+				form => form.default(page, lessons, host, old),
+				() => host.ask('Нет связи со школой. Обновите страницу, когда она появится.', [['Закрыть', host.leave]])
+			);
 		/** @type {(text: string, old?: Homework) => unknown} */
-		const opener = (text, old) => mayGive && button(text, () => askForSome(page, lessons, host, old), 'button.quiet.small');
+		const opener = (text, old) => mayGive && button(text, () => ask(old), 'button.quiet.small');
 		/** @param {Homework} x */
 		const line = x => h(sent(x.by) ? 'div.pencil' : 'div', task(page, host.book(), x), h('p', sent(x.by), ' ', !x.textState && opener('Исправить или убрать', x)));
 		fill(some, given.map(line), h('p', opener('Задать отдельным ученикам')));

@@ -66,8 +66,9 @@ export const markedPeriods = (grade, subject) => periodsOf(grade).filter(p => !s
 /**
  * @param {Api.PageSummary} here the page's summary
  * @param {number | string} [day] of the period to open, or the word for the year
+ * @param {string} [handedInWork] the answer also has what pupils have handed in for this work
  */
-export async function openPage(here, day) {
+export async function openPage(here, day, handedInWork) {
 	const id = here.page,
 		grants = grantsFor(id),
 		may = grants.length ? {role: grants[0].role, grants} : null,
@@ -88,7 +89,7 @@ export async function openPage(here, day) {
 	async function load() {
 		const fromDay = period ? period.firstDay : school.year?.firstDay || 0,
 			toDay = period && !isYear ? period.lastDay : 0,
-			request = {page: id, fromDay, toDay};
+			request = {page: id, fromDay, toDay, handedInWork};
 		// The first portion has all final marks.
 		[answer, answerBefore] = await Promise.all([isYear ? call('GetPage', request) : whole('GetPage', request), readQuarter(id, before)]);
 		store.settle(id, answer.index);

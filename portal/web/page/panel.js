@@ -5,9 +5,11 @@ import {dayText, shortDay, today, weekday, WEEKDAY, when} from '../lib/dates.js'
 import * as drafts from '../lib/drafts.js';
 import {hideLink} from '../lib/hide_link.js';
 import {history} from '../lib/history.js';
-import {cellText, dayOf, isFinal, isShort, mean, NO_MARKS, onPage, proposal, rollAt, surname, whyAway, workOf, WORKS} from '../lib/book.js';
+import {cellText, dayOf, isFinal, isHomework, NO_MARKS, onPage, rollAt, surname, workOf, WORKS} from '../lib/book.js';
+import {isShort, mean, proposal} from '../lib/book_means.js';
 import {ABSENT, DEBT, EXEMPT, FAILED, NOT_ASSESSED, PASSED, WORDS, rangeOf, spelled} from '../lib/marks.js';
 import {homeworkFor} from './coming.js';
+import {whyAway} from './days_away.js';
 import {makeLessonBox, said, sent} from './lessonbox.js';
 import {kindAndWeight, makePlanning} from './planning.js';
 
@@ -103,7 +105,7 @@ export function makePanel(page, lessons, grid, write, host) {
 		if (sayHere) line(small('Здесь', sayHere), ' уже в классе');
 		if (first?.timeliness === 'TIMELINESS_LATE' && !first.extendedLater) warn('Позже срока');
 		if (first?.timeliness === 'TIMELINESS_IMPORTED') line('Перенесено из прежнего журнала');
-		if (text && roll.att === ABSENT && !final) warn('Пропуск урока, а отметка есть: завуч это увидит');
+		if (text && roll.att === ABSENT && !final && !isHomework(b.cols[j].work)) warn('Пропуск урока, а отметка есть: завуч это увидит');
 		const isCorrected = c.marks.some(m => m?.corrections),
 			told = c.marks.filter(m => m?.corrections || m?.recordedAtMs);
 		if (text && !typed && told.length)
@@ -199,7 +201,7 @@ export function makePanel(page, lessons, grid, write, host) {
 			may = !grid.shut();
 		if (isOpen) return h('div.fold', works(l), planning.offer(), keys());
 		if (l.day > today()) return page.may && b.mayBegin && [h('dt.sr', 'Задать'), h('dd', homeworkFor(page, lessons, grid.book, l), planning.offer())];
-		const unchecked = (l.works || []).filter(w => !w.isVoided && w.workKind !== 'WORK_KIND_ANSWER' && !w.checkedDay && !w.by);
+		const unchecked = (l.works || []).filter(w => !w.isVoided && w.workKind !== 'WORK_KIND_ANSWER' && !isHomework(w) && !w.checkedDay && !w.by);
 		return [
 			may &&
 				unchecked.length > 0 &&

@@ -53,7 +53,7 @@ const agrees = (title, kids, yes, no) =>
  */
 async function copyTo(target, given) {
 	const {page: id, className: name} = target.page,
-		fields = {homework: textOf(given), files: given.files};
+		fields = {homework: textOf(given), files: given.files, ...(given.photos && {photos: true})};
 	// A lesson in which nothing is written needs no question, and so no network.
 	if (!+target.lesson && !drafts.get(draftKey(id, target)) && !store.entries().some(e => e.page === id)) {
 		keepDraft({id, name}, target, fields);
@@ -64,7 +64,7 @@ async function copyTo(target, given) {
 		lesson = /** @type {Lesson} */ (page.book().lessons.find(l => l.day === target.day && l.slot === target.slot)),
 		form = lessons.formOf(lesson),
 		old = textOf(form);
-	if (old === fields.homework && isEqual(form, given, 'files')) return;
+	if (old === fields.homework && isEqual(form, given, 'files') && (form.photos || !given.photos)) return;
 	const question = [h('p', `На урок ${shortDay(target.day)} уже есть задание:`), h('p', `«${old}»`)];
 	if (old && !(await agrees(`Заменить задание ${name}?`, question, 'Заменить', 'Оставить прежнее'))) return;
 	Object.assign(form, fields);

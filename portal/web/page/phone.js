@@ -32,7 +32,7 @@ export function makePhone(page, grid, write, panel, offerOf) {
 		head = h('div.lessonhead'),
 		due = makeDue(page),
 		named = h('p.named'),
-		dock = h('div.dock');
+		/** @type {HTMLElement} */ dock = h('div.dock');
 	/** @type {View} */
 	let view = 'period';
 	const lesson = () => /** @type {Lesson} */ (grid.book().cols[grid.at.j].lesson);
@@ -43,6 +43,7 @@ export function makePhone(page, grid, write, panel, offerOf) {
 		/** @type {(k: string) => Node} */
 		mark = k => key(k === DEBT ? '•' : k, () => write.touch(k), {'data-t': CAPTIONS[k], 'aria-label': k === DEBT && 'Долг'}),
 		lastKeys = [key('Стереть', write.erase), key('Здесь', () => offerOf()?.sayHere?.(), {'data-t': 'уже в классе'})],
+		/** @type {HTMLElement} */
 		pad = h(
 			'div.pad',
 			{role: 'group', 'aria-label': 'Отметки'},

@@ -96,7 +96,7 @@ export default async function signedPage(root, here, id) {
 		e.preventDefault();
 		grid.go(grid.at.i + steps[e.key][0], grid.at.j + steps[e.key][1], true);
 	}
-	const grid = makeGrid(book, {may: null, scale: scaleOf(subjectOf(here.subject)), leave: () => true, moved, key}),
+	const grid = makeGrid(book, {id: here.page, may: null, scale: scaleOf(subjectOf(here.subject)), leave: () => true, moved, key}),
 		who = `${lock.byClosing ? 'Год закрыт' : 'Подпись'}: ${initials(lock.authorName)}, ${when(+lock.recordedAtMs)}.`,
 		differs = lock.changed
 			? [h('h2.warn', CHANGED), h('dl', changes), whoChanged(lock)]

@@ -16,7 +16,7 @@ export const stampOf = (...facts) =>
 	);
 
 /** The task names its day unless that is `day`. @type {(page: Pick<Page, 'may'>, book: Book, homework: Homework, day?: number) => Node} */
-export function task(page, book, {pupils = [], text, dueDay, attachments, by}, day) {
+export function task(page, book, {pupils = [], text, dueDay, attachments, work, by}, day) {
 	/** @param {string} id */
 	const named = id => {
 		const pupil = book.pupils.find(p => p.id === id);
@@ -27,6 +27,7 @@ export function task(page, book, {pupils = [], text, dueDay, attachments, by}, d
 		pupils.length > 0 && h('b', `${pupils.map(named).join(', ')}: `),
 		richText(text),
 		dueDay && dueDay !== day && h('span.dim', ` к ${shortDay(dueDay)}`),
+		work && h('span.dim', ', сдать фото'),
 		showFiles(attachments && withBytes(attachments, by?.files), {role: page.may?.role})
 	);
 }

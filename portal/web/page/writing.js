@@ -3,7 +3,8 @@ import {button, h, hundredths, join, many} from '../lib/ui.js';
 import {dayText, today} from '../lib/dates.js';
 import {isOverall, me, subjectOf} from '../lib/me.js';
 import * as store from '../lib/store.js';
-import {cellText, dayOf, isFinal, mean, nameOf, NO_MARKS, proposal, rollAt, whyAway, workOf} from '../lib/book.js';
+import {cellText, dayOf, isFinal, isHomework, nameOf, NO_MARKS, rollAt, workOf} from '../lib/book.js';
+import {mean, proposal} from '../lib/book_means.js';
 import {
 	ABSENT,
 	DEBT,
@@ -19,6 +20,7 @@ import {
 	spelled
 } from '../lib/marks.js';
 import {lessonLimit, markLimit, periodLimit} from '../lib/limits.js';
+import {whyAway} from './days_away.js';
 import {CAME_LATER, REASSESSED, SLIP, instead} from './lesson.js';
 
 // The same physical key in both layouts: who forgot to switch still writes «Н».
@@ -216,7 +218,7 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 		if (old && (isOthers || isFinal(b, j) || b.cols[j].lesson.day !== today()))
 			return {head: turn(b.pupils[i], old, draft || 'убрать'), reasons: WHY};
 		// The roll call is wrong, or the work was written on another day: then both stand. Enter takes what is more likely.
-		if (!old && draft !== DEBT && rollAt(b, i, j).att === ABSENT)
+		if (!old && draft !== DEBT && !isHomework(b.cols[j].work) && rollAt(b, i, j).att === ABSENT)
 			return {
 				head: `${b.pupils[i].name}: стоит «${ABSENT}». Ученик был на уроке?`,
 				answers: done => {
@@ -350,11 +352,15 @@ export function makeWriting(page, lessons, grid, beside, {changed, focusPanel, s
 	// One entry takes back the marks that the question has counted. Each has its own copy of the reason, which is erased with its pupil.
 	function eraseColumn() {
 		undo();
-		const {lesson, work, period} = grid.book().cols[at.j],
-			marks = columnMarks(),
+		const {lesson, work, period} = grid.book().cols[at.j];
+		if (work && lesson.homework?.some(x => x.text && x.work === work.work)) {
+			tell('В этот столбец сдают фото. Чтобы убрать его, сначала снимите в задании галочку «Сдать фото».');
+			return;
+		}
+		const marks = columnMarks(),
 			name = lesson ? join([dayText(lesson.day), work && nameOf(work)]) : period.name,
 			count = many(marks.length, 'отметка', 'отметки', 'отметок'),
-			stays = h('span.dim', ' Отметки исчезнут из таблицы и из дневников. Если они нужны, сначала поставьте их в верный столбец.', lesson && ' Тема, пропуски и комментарии не изменятся.');
+			stays = h('span.dim', ' Отметки исчезнут из таблицы и из дневников. Если они нужны, сначала поставьте их в верный столбец.', isHomework(work) && ' Сданные фото больше нельзя будет открыть.', lesson && ' Тема, пропуски и комментарии не изменятся.');
 		const put = why => {
 			const events = marks.map(m => ({day: lesson?.day || m.day, ...instead(m.ref, undefined, why, m.pupil)}));
 			if (work) events.push(instead(work.ref, undefined, why));

@@ -64,10 +64,10 @@ export const KINDS = {
 	homeworkSet: {
 		standing: lesson => lesson.homework,
 		isRival: (mine, ...more) => (mine.pupils?.length ? isRivalForSome : isRivalForAll)(mine, ...more),
-		value: fact => [fact.text, fact.dueDay, pupilsOf(fact), filesOf(fact).map(file => file.sha256).sort()],
+		value: fact => [fact.text, fact.dueDay, pupilsOf(fact), filesOf(fact).map(file => file.sha256).sort(), fact.work],
 		text(fact, page, other) {
 			const names = join(pupilsOf(fact).map(pupil => pupilName(page, pupil)));
-			return join([names, fact.text, ...filesOf(fact).map(file => file.name), fact.dueDay !== other?.dueDay && `к ${dayText(fact.dueDay)}`], '\n');
+			return join([names, fact.text, ...filesOf(fact).map(file => file.name), fact.work && 'Сдать фото', fact.dueDay !== other?.dueDay && `к ${dayText(fact.dueDay)}`], '\n');
 		},
 		title: () => 'Домашнее задание'
 	},
@@ -109,8 +109,9 @@ export const KINDS = {
 	},
 	commentAdded: {
 		standing: lesson => lesson.comments,
-		// Two comments on a pupil do not contradict each other.
-		isRival: (mine, theirs, entry, event) => mine.pupil === theirs.pupil && (event.replaces || commentOf(mine) === commentOf(theirs)),
+		// Two comments on a pupil do not contradict each other. A work may be returned twice with the same words.
+		isRival: (mine, theirs, entry, event) =>
+			mine.pupil === theirs.pupil && !mine.answers && !theirs.isAnswer && (event.replaces || commentOf(mine) === commentOf(theirs)),
 		text: commentOf,
 		title: (fact, page) => `${pupilName(page, fact.pupil)}, комментарий`
 	},

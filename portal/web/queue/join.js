@@ -62,7 +62,7 @@ function merge({entry, page, histories}, event, theirs) {
 		return !replaces && (!held.topic || isOffered) ? {...held, topic: theirs.topic} : undefined;
 	}
 	if (set && !replaces && set.dueDay === theirs.dueDay && (!wordsOf(set) || !wordsOf(theirs) || set.text === theirs.text))
-		return {...set, text: wordsOf(set) || theirs.text, attachments: filesOfBoth(theirs, set)};
+		return {...set, text: wordsOf(set) || theirs.text, attachments: filesOfBoth(theirs, set), work: set.work || theirs.work};
 	if (!roll || !replaces) return undefined;
 	const base = histories.get(refKey(replaces))?.find(v => isSame(v.fact.ref, replaces))?.fact.event.attendanceTaken || entry.base;
 	return base && mergeRolls(roll, theirs, base);
@@ -90,20 +90,27 @@ function judgeVoid(scene, event) {
 	const found = last && standingAt(scene, last.ref);
 	return found && {outcome: 'conflict', event, ...found};
 }
+/** A column takes the photos of one homework. So hers cannot share it with a homework that stays beside hers. @type {(scene: Scene, work: string) => boolean} */
+function isColumnTaken({entry, lesson}, work) {
+	const holder = lesson.homework?.find(x => x.work === work);
+	return !!holder && entry.events.some(e => e.homeworkSet?.work && !KINDS.homeworkSet.isRival(e.homeworkSet, holder, entry, e));
+}
 /** @type {(scene: Scene, event: Json, kind: string) => Step} */
 function judgeFact(scene, event, kind) {
 	const {entry, lesson, page} = scene,
 		mine = event[kind],
 		standing = KINDS[kind].standing(lesson, page) || [],
 		latest = event.replaces && scene.histories.get(refKey(event.replaces))?.at(-1)?.fact.ref,
-		rivals = standing.filter(fact => KINDS[kind].isRival(mine, fact, entry, event, latest)),
+		rivals = standing.filter(fact => KINDS[kind].isRival(mine, fact, entry, event, latest) && !(event.workSet && isColumnTaken(scene, fact.work))),
 		same = rivals.find(fact => isEqual(kind, mine, fact, page)),
 		theirs = same || rivals.find(fact => fact.dueDay === mine.dueDay) || rivals[0];
 	if (standing.some(fact => isSame(fact.ref, event.replaces))) return {outcome: 'new', event, kind};
 	if (same) return {outcome: 'equal', event, kind, theirs};
 	// She corrects what somebody has taken away.
 	if (!theirs) return {outcome: event.replaces ? 'conflict' : 'new', event, kind};
-	const both = merge(scene, event, theirs);
+	// She has not seen that the other device wants photos, so her homework does not take that back.
+	if (event.homeworkSet && theirs.work && !entry.works?.includes(theirs.work)) mine.work ||= theirs.work;
+	const both = isEqual(kind, mine, theirs, page) ? mine : merge(scene, event, theirs);
 	if (!both) return {outcome: 'conflict', event, kind, theirs};
 	if (isEqual(kind, both, theirs, page)) return {outcome: 'moot', event, kind, theirs};
 	return {outcome: 'merged', event: replacing({...event, [kind]: both}, theirs.ref), kind, theirs};
@@ -154,6 +161,8 @@ export function compare(entry, page, histories = new Map()) {
 		for (const key of ['lesson', 'work']) if (ids.has(fact[key])) fact[key] = ids.get(fact[key]);
 		if (event.lessonHeld && !event.replaces) known.add(fact.lesson);
 		if (event.workSet) known.add(fact.work);
+		// The other device has unticked «Сдать фото», and the column is gone.
+		if (event.homeworkSet && !known.has(fact.work)) delete fact.work;
 		const step = [fact.lesson, fact.work].every(id => !id || known.has(id)) && judge(scene, event);
 		if (!step) return undefined;
 		if (event.workSet && step.theirs && step.theirs.work !== fact.work) {

@@ -233,7 +233,7 @@ export async function choose(entry, text) {
 		[said] = eventsOf(entry),
 		// A correction keeps the day.
 		/** @type {Json} */ event = {...said, day: theirs?.day || said.day};
-	if (text) event.homeworkSet = {...said.homeworkSet, text, attachments: filesOfBoth(theirs, said.homeworkSet)};
+	if (text) event.homeworkSet = {...said.homeworkSet, text, attachments: filesOfBoth(theirs, said.homeworkSet), work: said.homeworkSet.work || theirs.work};
 	if (text && isForSome(said)) event.homeworkSet.pupils = [...new Set([theirs, said.homeworkSet].flatMap(pupilsOf))];
 	const chosen = said.entryVoided ? {...event, entryVoided: {...said.entryVoided, ref: theirs.ref}} : replacing(event, theirs?.ref);
 	if (store.entries().includes(entry)) await carryOut(entry, {...unchanged(entry), steps: [{outcome: 'new', event: chosen, kind: ''}]}, {});

@@ -15,7 +15,7 @@ import {makeWriting} from '../page/writing.js';
 import {makePanel} from '../page/panel.js';
 import {NARROW, makePhone} from '../page/phone.js';
 
-export default async function page(root, id, day, slot) {
+export default async function page(root, id, day, slot, work) {
 	const day0 = +day || today(),
 		mine = (...roles) => grantsOf(...roles).filter(g => g.page === id);
 	// A page or a substitution may be younger than the sign-in.
@@ -42,6 +42,7 @@ export default async function page(root, id, day, slot) {
 
 	const here = pages.find(p => p.page === id);
 	if (day === 'signed') return (await import('../page/signed.js')).default(root, here, slot);
+	if (slot === 'photos') return (await import('../checking/screen.js')).default(root, here, day0, work);
 
 	const me = await openPage(here, day),
 		{period} = me;
@@ -58,6 +59,7 @@ export default async function page(root, id, day, slot) {
 	let write, panel, phone;
 	const lessons = makeLessons(me),
 		grid = makeGrid(me.book(), {
+			id,
 			may: me.may,
 			scale: me.scale,
 			leave: then => write.commit(then),

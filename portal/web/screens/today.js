@@ -39,11 +39,15 @@ export default async function teacher(root, asked) {
 		first = monday(+asked || holidays?.back || addDays(shownDay(), 1)),
 		last = addDays(first, 6),
 		[from, to] = [-21, 13].map(n => addDays(monday(today()), n));
+	const toCheck = h('div');
 	let lessons, index;
 	async function load() {
 		const answers = await Promise.all([read(from, to), (first < from || last > to) && read(first, last)]);
 		lessons = answers.flatMap(answer => answer.lessons || []);
 		index = +answers[0].index;
+		const works = answers[0].worksToCheck;
+		if (works) import('../today/to_check.js').then(list => list.default(toCheck, works, lessons)).catch(() => {});
+		else fill(toCheck);
 	}
 	const opening = Promise.all([load(), ownPages(), call('GetControl', ofYear(), me.role)]),
 		notice = sessionNotice(() => import('../sessions/notice.js')),
@@ -69,6 +73,7 @@ export default async function teacher(root, asked) {
 		title,
 		notice,
 		todo,
+		toCheck,
 		retakes,
 		remarks.length > 0 && h('section.due', h('h2', 'Замечания завуча'), h('ul', remarks.map(remark))),
 		plan,
