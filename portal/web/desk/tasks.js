@@ -150,10 +150,13 @@ export async function unusualAccess() {
 	];
 }
 
+// A list that skips all files has only the sums, and costs the node nothing.
+const ALL_FILES = 2 ** 32 - 1;
+
 /** @returns {Tasks} */
 export async function roomForPhotos() {
 	if (me.level < LEVEL_OF_FAMILIES || link.state) return [];
-	const {fullForFamilies} = await send('FileService/ListFiles', {actor: {role: me.role}, limit: 1}),
+	const {fullForFamilies} = await send('FileService/ListFiles', {actor: {role: me.role}, skip: ALL_FILES}),
 		text = [h('b', 'Кончилось место для файлов.'), ' Семьи не могут сдать работу или прислать справку. Попросите администратора добавить места.'];
 	return [!!fullForFamilies && {text, link: linkTo('#/files', 'Файлы заданий'), due: today()}];
 }
