@@ -332,6 +332,7 @@ static void a_returned_work_waits_in_the_diary_and_is_not_late_again(void **stat
     STORY(f, TEACHER, MONDAY, RETURN, ANNA, story_ref(work));
     assert_int_equal(f->verdict.events[0].timeliness, ZHURNAL__V1__TIMELINESS__TIMELINESS_NA);
     assert_int_equal(page_at(f, 0)->lessons[0]->n_comments, 1);
+    assert_true(page_at(f, 0)->lessons[0]->comments[0]->is_answer);
     const Zhurnal__V1__HandedInWork *shown =
         diary_of(f, GUARDIAN, ANNA, THURSDAY)->works_to_hand_in[0]->handed_in[0];
     assert_int_equal(shown->state, HANDED_IN_STATE(RETURNED));
