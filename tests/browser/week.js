@@ -149,6 +149,9 @@ async function tuesday() {
 	await send(pupil, /Лапина.*Увидят учитель и ваши родители/, 'Как решать пятое?');
 	await section(pupil, 'Сообщения');
 	await pupil.sees('.inbox .last', /^Вы: Как решать пятое\? \| В субботу идём в музей$/);
+	// The night passes only at the school, so tomorrow her browser takes its copies for new. She needs this letter offline.
+	await teacher.sees('.inbox', /Как решать пятое/);
+	await stored(teacher.p);
 }
 
 async function wednesday() {
