@@ -298,7 +298,7 @@ async function news() {
 	await p.keyboard.type(' и конец');
 	await handIn(BLINOV, history);
 	await sees(p, '.notes', 'работу заменили');
-	assert.deepEqual([await chosen(p), await p.inputValue('.answering input')], ['Блинов Иван', 'Начало и конец']);
+	assert.deepEqual([await chosen(p), await p.inputValue('.answer-bar input')], ['Блинов Иван', 'Начало и конец']);
 
 	await press(p, '5');
 	await handIn(BLINOV, history);
@@ -320,8 +320,8 @@ async function news() {
 	await sees(p, '.notes', 'заменил фото');
 	await look(p, '2-refused');
 	await press(p, 'Понятно');
-	assert.deepEqual([await signOf(p, 'Блинов'), await p.inputValue('.answering input')], ['ждёт', 'Начало и конец']);
-	await p.fill('.answering input', '');
+	assert.deepEqual([await signOf(p, 'Блинов'), await p.inputValue('.answer-bar input')], ['ждёт', 'Начало и конец']);
+	await p.fill('.answer-bar input', '');
 
 	// The same words return a work a second time, also from the queue.
 	await rowOf(p, 'Валиев').click();
@@ -380,7 +380,7 @@ async function onAPhone() {
 	await p.fill('dialog textarea', 'В № 415 потерян минус.');
 	await look(p, '2-return');
 	await press(p, 'Отмена');
-	assert.equal(await p.inputValue('.answering input'), 'В № 415 потерян минус.');
+	assert.equal(await p.inputValue('.answer-bar input'), 'В № 415 потерян минус.');
 	await press(p, 'Вернуть на');
 	await p.click('dialog .go');
 	await p.goBack();
@@ -402,7 +402,7 @@ async function others() {
 		await rowOf(p, 'Агеев').click();
 		await p.locator('.leaf img').nth(1).waitFor();
 		await p.keyboard.press('5');
-		assert.deepEqual([await p.locator('.answering').count(), await signOf(p, 'Агеев')], [0, '2']);
+		assert.deepEqual([await p.locator('.answer-bar').count(), await signOf(p, 'Агеев')], [0, '2']);
 		await press(p, 'Следующая');
 		assert.equal(await chosen(p), 'Блинов Иван');
 		await look(p, '2-reader');
@@ -434,7 +434,7 @@ async function others() {
 	await handIn(AMINA, reading, ['mother', 'ROLE_GUARDIAN']);
 	await openWorks(p, reading);
 	await sees(p, '.viewer header', 'отправил родитель');
-	assert.deepEqual(await texts(p, '.answering button:visible'), ['Принять', 'Вернуть на доработку']);
+	assert.deepEqual(await texts(p, '.answer-bar button:visible'), ['Принять', 'Вернуть на доработку']);
 	await p.keyboard.press('5');
 	await sees(p, '.pop', 'отметок не ставят');
 	await answered(p, () => press(p, 'Принять'));

@@ -83,7 +83,7 @@ function notesOf({state, answer, mark, comments, refused}, dismiss) {
 /** @type {(page: import('../page/model.js').Page, acts: Acts, input: Node, toComment: () => void) => HTMLElement} */
 const buttonsOf = (page, acts, input, toComment) =>
 	h(
-		'div.answering',
+		'div.answer-bar',
 		page.isMarked && h('div.digits', marksOf(page).reverse().map(mark => button(mark, () => acts.answer(mark)))),
 		button(['Принять ', page.isMarked && h('span', 'без отметки')], () => acts.answer(ACCEPT)),
 		input,
