@@ -16,7 +16,7 @@ import * as store from '../lib/store.js';
  * @property {Api.HandedInWork} [handed]
  * @property {string} [state] one of the four below, if something is handed in
  * @property {Mark} [mark]
- * @property {{ref: Api.EventRef, text?: string}} [answer]
+ * @property {{ref: Api.EventRef, text?: string, recordedAtMs?: string}} [answer]
  * @property {Entry} [by] the last entry about it that is not recorded yet
  * @property {Entry} [refused]
  * @property {string[]} comments those of the lesson that answer no work

@@ -70,8 +70,9 @@ function keysOf({isMarked, scale}) {
 }
 
 /** What was said to this pupil, and what could not be said. @type {(row: Row, dismiss: () => void) => unknown[]} */
-function notesOf({state, answer, mark, comments, refused}, dismiss) {
-	const title = state === RETURNED ? 'Возвращено' : state === WAITING ? 'В прошлый раз' : 'Комментарий';
+function notesOf({state, handed, answer, mark, comments, refused}, dismiss) {
+	const isEarlier = state === WAITING || Number(answer?.recordedAtMs) < Number(handed?.recordedAtMs),
+		title = state === RETURNED ? 'Возвращено' : isEarlier ? 'В прошлый раз' : 'Комментарий';
 	return [
 		refused && h('p.bad', {role: 'alert'}, h('b', 'Не записано. '), refused.why, ' ', !refused.conflict && small('Понятно, убрать', dismiss)),
 		answer?.text && h('p', h('span.dim', `${title}: `), answer.text),
