@@ -232,7 +232,7 @@ export default async function checking(root, here, day, work) {
 	body.dataset.view = 'pupils';
 	document.querySelector('.bar nav')?.after(...screen.heads);
 	root.append(...screen.parts);
-	// Opening a work is shown to its family. So one opens by itself only for a teacher who has come to check it.
+	// Opening a work is recorded in the access log. So one opens by itself only for a teacher who has come to check it.
 	const begun = first.rows.find(row => answers.draftOf(row).sign || answers.draftOf(row).text);
 	screen.choose(NARROW.matches || first.whyShut ? undefined : begun || screen.next);
 
