@@ -7,7 +7,7 @@ const {follow, plain, texts} = require('./talk_lib.js');
 
 const FOR_EVERYONE = ['README', 'offline'];
 // The tests type on an English keyboard.
-const KEYS = {Н: 'y', '↓': 'ArrowDown'};
+const KEYS = {Н: 'y', В: 'd', '↓': 'ArrowDown'};
 
 /**
  * @param {import('playwright-core').Page} p
@@ -36,7 +36,7 @@ function byHelp(p, ...pages) {
 		/** Presses what the school's data names, and not the help: a pupil, a day, a lesson or a message. */
 		pick: (selector, hasText) => click(p.locator(selector, {hasText})),
 		fill: (name, text) => p.getByRole('textbox', {name: named(name)}).fill(text),
-		tick: name => p.getByRole('checkbox', {name: named(name)}).check(),
+		tick: (name, role = 'checkbox') => p.getByRole(role, {name: named(name)}).check(),
 		async choose(name, hasText) {
 			const list = p.getByRole('combobox', {name: named(name)});
 			await list.selectOption(await list.locator('option', {hasText}).getAttribute('value'));
@@ -59,9 +59,9 @@ function byHelp(p, ...pages) {
 			}
 			assert.match(text, pattern);
 		},
-		/** Fails if axe-core finds a flaw. PICTURES=DIR saves the screen. */
-		async look(name) {
-			const found = await flaws(p);
+		/** Fails if axe-core finds a flaw, also by these further tags. PICTURES=DIR saves the screen. */
+		async look(name, ...tags) {
+			const found = await flaws(p, ...tags);
 			if (process.env.PICTURES) await p.screenshot({path: `${process.env.PICTURES}/${name}.png`});
 			assert.deepEqual(found, [], name);
 		}
