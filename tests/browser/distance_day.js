@@ -65,6 +65,7 @@ async function setting() {
 
 async function handingIn() {
 	await pupil.sees('.hand-in', /^Сдать фото$/);
+	assert.equal(await pupil.p.locator('main .test').count(), 0, 'homework is not framed like a test');
 	await look(pupil, '3-home');
 	await pupil.press('Сдать фото');
 	await addPhotos(pupil, 'Добавить фото', '№ 412', '№ 415');

@@ -1,6 +1,6 @@
 // A lesson's line: number and time, subject and room, what has changed, topic, homework, and a mark or a tick at the right edge.
 import {showFiles} from '../lib/attachments.js';
-import {nameOf} from '../lib/book.js';
+import {isHomework, nameOf} from '../lib/book.js';
 import {clock, daysBetween, dayText, today, WD, weekday} from '../lib/dates.js';
 import {dot, peek} from '../lib/family.js';
 import {history} from '../lib/history.js';
@@ -34,7 +34,7 @@ export const kindName = ({workKind}) => nameOf({workKind});
 
 /** The works that were held, and those that are still only planned. @param {Hour} hour */
 function works(hour) {
-	const held = (hour.lesson?.works || []).filter(work => work.workKind !== 'WORK_KIND_ANSWER'),
+	const held = (hour.lesson?.works || []).filter(work => work.workKind !== 'WORK_KIND_ANSWER' && !isHomework(work)),
 		planned = hour.tests.filter(test => !held.some(work => work.workKind === test.workKind));
 	return [...held, ...planned].map(work => {
 		// A frame around a long title would break into several.

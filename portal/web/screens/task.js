@@ -165,7 +165,7 @@ function handedInPart({role}, {files = [], state, recordedAtMs, late, byGuardian
 		keeping = () => (state === 'HANDED_IN_STATE_WAITING' ? `хранятся по ${dayText(keptToDay)}` : `удалятся не позже ${dayText(addDays(keptToDay, 1))}`),
 		leaves = files.map((file, i) => once(['recorded', file.sha256, file.state, i], () => sentFile(file, {role})));
 	return [
-		overLine(join([`Сдано ${when(+recordedAtMs).replace(', ', ' в ')}`, late && 'после срока', byGuardian && 'отправлено родителем'])),
+		overLine(join([`Сдано ${when(+recordedAtMs).replace(', ', ' в ')}`, late && 'позже срока', byGuardian && 'отправлено родителем'])),
 		h(
 			'div.sheet',
 			h('ul.files.leaves-of-work', leaves),
