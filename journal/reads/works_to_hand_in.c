@@ -83,6 +83,22 @@ static bool put_homework(
     return put_due_time(s, homework, out);
 }
 
+/* The one in force that wants photos for this work, or else the last one that did. NULL: none. */
+static const struct fact *find_homework(const struct search *s, uint64_t work)
+{
+    struct facts *facts = &s->source->facts;
+    const struct fact *homework = NULL;
+    FOR_EACH_FACT_WITH_HISTORY (
+        fact, facts_with_history(facts, ROW_PHOTO_WORKS, s->opened->page.page, 0)) {
+        const bool is_recorded = facts->as_of == 0 || fact->index <= facts->as_of;
+        if (fact->text.work == work && is_recorded && reading_work_of(s->source, fact) != NULL &&
+            (homework == NULL || !facts_in_force(facts, homework))) {
+            homework = fact;
+        }
+    }
+    return homework;
+}
+
 /* `homework` may be out of force. NULL: no memory. */
 static Zhurnal__V1__WorkToHandIn *new_work(struct search *s, const struct fact *homework)
 {
@@ -180,14 +196,7 @@ bool works_to_hand_in_of_page(struct source *source, const struct fact *opened, 
     Zhurnal__V1__GetPageResponse *reply)
 {
     struct search s = {.source = source, .opened = opened};
-    const struct fact *homework = NULL;
-    FOR_EACH_FACT_WITH_HISTORY (
-        fact, facts_with_history(&source->facts, ROW_PHOTO_WORKS, opened->page.page, 0)) {
-        if (fact->text.work == work && reading_work_of(source, fact) != NULL &&
-            (homework == NULL || !facts_in_force(&source->facts, homework))) {
-            homework = fact;
-        }
-    }
+    const struct fact *homework = find_homework(&s, work);
     if (homework == NULL) {
         return true;
     }
@@ -252,16 +261,19 @@ static bool is_shown(
     return is;
 }
 
-/* is_wanted false: it is added only if it was returned. */
-static bool add_to_diary(struct search *s, const struct fact *homework, bool is_wanted,
+/* is_in_days false: it is added only if it was returned. A homework that wants photos no more is
+ * added only if the pupil has handed in, so that the family still sees what the school holds. */
+static bool add_to_diary(struct search *s, const struct fact *homework, bool is_in_days,
     Zhurnal__V1__GetDiaryResponse *reply)
 {
     struct facts *facts = &s->source->facts;
     const struct fact_list lesson = row_of(s, homework->text.lesson);
     const struct handed_in found = handed_in_find(facts, lesson, homework->text.work, s->pupil);
-    const bool is_returned = found.state == HANDED_IN_STATE(RETURNED) &&
+    const bool is_wanted = facts_in_force(facts, homework);
+    const bool is_returned = is_wanted && found.state == HANDED_IN_STATE(RETURNED) &&
         !locks_is_day_signed(facts, homework->text.page, homework->day);
-    if (!(is_wanted || is_returned) || reading_work_of(s->source, homework) == NULL ||
+    if (!(is_in_days || is_returned) || !(is_wanted || found.fact != NULL) ||
+        find_homework(s, homework->text.work) != homework ||
         people_on_page(facts, s->opened, s->pupil, homework->day) == NULL ||
         !handed_in_is_given_to(facts, homework, s->pupil)) {
         return true;
@@ -290,10 +302,11 @@ bool works_to_hand_in_of_diary(struct reading *reading, uint64_t pupil, struct d
         if (pages_is_again(&pages, i)) {
             continue;
         }
-        FOR_EACH_FACT (homework, &s.source->facts, ROW_PHOTO_WORKS, s.opened->page.page, ANY_KIND) {
-            const bool is_wanted = is_shown(reply, days, homework);
-            if (ok && (is_wanted || is_within(homework->day, lately))) {
-                ok = add_to_diary(&s, homework, is_wanted, reply);
+        FOR_EACH_FACT_WITH_HISTORY (homework,
+            facts_with_history(&s.source->facts, ROW_PHOTO_WORKS, s.opened->page.page, 0)) {
+            const bool is_in_days = is_shown(reply, days, homework);
+            if (ok && (is_in_days || is_within(homework->day, lately))) {
+                ok = add_to_diary(&s, homework, is_in_days, reply);
             }
         }
     }

@@ -232,6 +232,22 @@ async function look(p, name) {
 				assert.equal((await photosOf(school, teacher, work))[0].width, 600);
 			},
 			true
+		],
+		[
+			'the family still finds its photos after the teacher has stopped asking for them',
+			async () => {
+				const work = await wantPhotos(school, teacher, {page: HISTORY, slot: 8, text: 'Карта'});
+				await openTask(pupil, work);
+				await handIn(pupil, 'Карта');
+				const {lessons} = (await school.ask(teacher, 'GetPage', {page: HISTORY, fromDay: TODAY, toDay: TODAY})).body,
+					[{ref, text, dueDay}] = lessons.find(l => l.lesson === work.lesson).homework;
+				await recordAsTeacher(school, teacher, {homeworkSet: {lesson: work.lesson, text, dueDay}, replaces: ref});
+				await go(mother, `week/${UMAR}/${TODAY}`);
+				await follow(mother, mother.locator(`.what > .hand-in a[href*="${work.work}"]`));
+				await hasPictures(mother, '.task', 1);
+				await says(mother, '.task', 'больше не просит');
+				assert.deepEqual(await texts(mother, '.task .act-of button'), []);
+			}
 		]
 	];
 

@@ -416,7 +416,12 @@ static void the_photos_go_with_a_voided_work_and_stay_without_their_homework(voi
     assert_true(page_at(f, 0)->work_to_hand_in->closed && on_page(f) != NULL);
     assert_string_equal(page_at(f, 0)->work_to_hand_in->text, "");
     assert_true(opens(f, TEACHER, 1));
+    const Zhurnal__V1__GetDiaryResponse *diary = diary_of(f, GUARDIAN, ANNA, MONDAY);
+    assert_int_equal(diary->n_works_to_hand_in, 1);
+    assert_true(diary->works_to_hand_in[0]->closed && diary->works_to_hand_in[0]->n_handed_in == 1);
+    assert_int_equal(diary_of(f, VERA, VERA, MONDAY)->n_works_to_hand_in, 0);
     assert_int_equal(story_void(f, TEACHER, MONDAY, work_set), 0);
+    assert_int_equal(diary_of(f, GUARDIAN, ANNA, MONDAY)->n_works_to_hand_in, 0);
     assert_null(page_at(f, 0)->work_to_hand_in);
     assert_string_equal(readers_of(f, 1), "");
     assert_int_equal(days_kept(f, 1), FILE_KEEPING_FAMILY_UNUSED_DAYS);

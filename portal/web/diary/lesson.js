@@ -126,6 +126,10 @@ const setTasks = (hour, {child, week}) =>
 		return [h('p', pupils && personal(), richText(text), due && [' ', h('span.aside', `к ${due}`)]), showFiles(attachments), handInLine(task, child.id, week)];
 	});
 
+/** A work that was handed in before the teacher took back her wish for photos. No homework names it. @param {Hour} hour @param {View} view */
+const formerWorks = ({lesson}, {child, week}) =>
+	(week?.worksToHandIn || []).filter(work => work.closed && !work.text && work.lesson === lesson?.lesson).map(work => handInLine(work, child.id, week));
+
 /** A missed lesson has two kinds of homework, so each gets a name. @param {Hour} hour @param {View} view */
 function content(hour, view) {
 	/** @type {(name: string, parts?: string | unknown[]) => HTMLElement[]} */
@@ -194,6 +198,7 @@ function line(hour, view) {
 			title(hour),
 			changes(hour),
 			content(hour, view),
+			formerWorks(hour, view),
 			comments.map(comment => h('p.told', richText(comment.text), isNew(comment, view.since) && [' ', dot('новое')])),
 			lateText(hour) && h('p.dim', lateText(hour))
 		),
