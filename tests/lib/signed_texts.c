@@ -160,14 +160,17 @@ static uint64_t hash_short_cells(const char *text)
     return sum;
 }
 
+/* A text that was taken with «ныне» shows two signings, at which a name was not the same. If that
+ * name goes back to the first one, the paper gives the second one as its former name. */
 static void compare(const struct signed_texts *t, const struct signed_text *one, char *now)
 {
     char *then = strdup(one->text);
+    const bool may_name_other_signing = strstr(then, NOW) != NULL && strstr(now, NOW) != NULL;
     signed_texts_compared++;
     signed_texts_renamed += strstr(now, NOW) != NULL;
     keep_former_names(then);
     keep_former_names(now);
-    const bool is_same = has_hidden(then) || has_hidden(now)
+    const bool is_same = has_hidden(then) || has_hidden(now) || may_name_other_signing
         ? hash_short_cells(then) == hash_short_cells(now)
         : strcmp(then, now) == 0;
     if (!is_same) {
