@@ -166,6 +166,14 @@ async function look(p, name) {
 				await says(pupil, '.task', 'Сдать фото уже нельзя');
 				assert.deepEqual(await texts(pupil, '.task button'), []);
 				await look(pupil, 'closed');
+				await says(pupil, '.task', 'журнал за этот период закрыт');
+				await alter(pupil, 'GetDiary', diary => {
+					for (const {due = [], lesson} of diary.lessons || []) for (const task of [...due, ...(lesson?.homework || [])]) delete task.work;
+					for (const work of diary.worksToHandIn || []) work.closed = true;
+					return diary;
+				});
+				await school.reload(pupil);
+				await says(pupil, '.task', 'учитель их больше не просит');
 			}
 		],
 		[

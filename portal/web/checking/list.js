@@ -7,6 +7,8 @@ import {ACCEPTED, RETURNED, WAITING} from './rows.js';
 
 /** @import {Row, Sheet} from './rows.js' */
 
+const FULL = 'У школы кончилось место для фото: ученики не могут сдать работу. Скажите директору.';
+
 /** @param {Row} row */
 export function handedText({handed, isAbsent}) {
 	if (!handed) return join(['не сдано', isAbsent && 'отсутствует']);
@@ -22,22 +24,15 @@ export function signOf({state = '', mark, by, refused}, pencil) {
 	return h(isWord ? 'em' : 'b', {class: join(['sign', look], ' ')}, text === DEBT ? '•' : text, (pencil || by) && h('span.sr', ', не записано'));
 }
 
-/** Why nothing more can be handed in. @param {Api.WorkToHandIn} work */
-function whyClosed({closed, text, filesFull}) {
-	if (closed) return text ? 'Страница подписана: сдать работу уже нельзя.' : 'Задание больше не просит фото: новых работ не будет.';
-	return filesFull && 'У школы кончилось место для фото: ученики не могут сдать работу. Скажите директору.';
-}
-
 /** @param {import('./answers.js').Answers} answers @param {(row: Row) => void} choose */
 export function makeList(answers, choose) {
 	const header = h('header'),
 		table = h('table.handed'),
 		/** @type {HTMLElement} */ el = h('nav', {'aria-label': 'Ученики'}, header, table);
 	/** @type {(sheet: Sheet, chosen?: Row) => void} */
-	function draw({work, rows}, chosen) {
+	function draw({work, rows, whyClosed}, chosen) {
 		const waiting = rows.filter(answers.waits).length,
-			handed = rows.filter(row => row.handed).length,
-			why = whyClosed(work);
+			handed = rows.filter(row => row.handed).length;
 		/** @param {Row} row */
 		const line = row =>
 			h(
@@ -52,7 +47,7 @@ export function makeList(answers, choose) {
 			h('p', h('b', `Сдали ${handed} из ${rows.length}.`), waiting ? ` Ждут проверки ${waiting}` : handed > 0 && ' Всё проверено'),
 			h('small.task', work.text),
 			work.dueAtMs && h('small', `Срок: ${until(+work.dueAtMs)}`),
-			why && h(work.closed ? 'small' : 'p.warn', why)
+			whyClosed ? h('small', whyClosed) : work.filesFull && h('p.warn', FULL)
 		);
 		fill(table, heads('Ученик', h('th.at', 'Сдано'), `д/з ${shortDay(work.day).slice(3)}`), h('tbody', rows.map(line)));
 	}

@@ -24,7 +24,10 @@ import * as store from '../lib/store.js';
  * @property {string[]} before the pupil's last marks
  * @property {number} mean
  */
-/** @typedef {{work: Api.WorkToHandIn, lesson: Lesson, rows: Row[], whyShut: string | null}} Sheet */
+/**
+ * whyShut: why the reader cannot answer. whyClosed: why nothing can be handed in any more.
+ * @typedef {{work: Api.WorkToHandIn, lesson: Lesson, rows: Row[], whyShut: string | null, whyClosed: string}} Sheet
+ */
 
 export const [WAITING, RETURNED, ACCEPTED, MARKED] = ['WAITING', 'RETURNED', 'ACCEPTED', 'MARKED'].map(name => `HANDED_IN_STATE_${name}`);
 const MARKS_SHOWN = 3;
@@ -85,5 +88,7 @@ export function readSheet(page) {
 		for (const entry of entries) apply(row, cells[j], lesson, entry);
 		return row;
 	});
-	return {work, lesson, rows, whyShut: shut(book, page.may, j)};
+	const isWanted = lesson.homework?.some(x => x.work === work.work),
+		cause = isWanted ? 'Страница подписана: сдать работу уже нельзя.' : 'Задание больше не просит фото: новых работ не будет.';
+	return {work, lesson, rows, whyShut: shut(book, page.may, j), whyClosed: work.closed ? cause : ''};
 }

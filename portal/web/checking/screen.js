@@ -13,7 +13,7 @@ import {ACCEPT, RETURN, makeAnswers, marksOf} from './answers.js';
 import {makeList, signOf} from './list.js';
 import {makePhotos} from './photos.js';
 import {RETURNED, WAITING, readSheet} from './rows.js';
-import {askToReturn, makeViewer} from './viewer.js';
+import {NO_RETURN, askToReturn, makeViewer} from './viewer.js';
 
 /** @import {Row, Sheet} from './rows.js' */
 
@@ -110,6 +110,7 @@ class Checking {
 	whyNot(sign) {
 		const marks = marksOf(this.page);
 		if (this.sheet.whyShut) return this.sheet.whyShut;
+		if (sign === RETURN && this.sheet.whyClosed) return NO_RETURN;
 		if (sign === ACCEPT || sign === RETURN) return !this.row?.handed && 'Эта работа не сдана.';
 		if (!this.page.isMarked) return `${NO_MARKS} Работу можно принять или вернуть.`;
 		return sign !== DEBT && !marks.includes(sign) && `Отметки «${sign}» здесь нет. Ставят ${join(marks)}.`;

@@ -9,6 +9,7 @@ import {RETURNED, WAITING} from './rows.js';
 /** @import {Row, Sheet} from './rows.js' */
 /** @typedef {{answer: (sign: string) => void, sendBack: () => void, erase: () => void, undo: () => void, comment: () => void, steps: () => Node[]}} Acts */
 
+export const NO_RETURN = 'Вернуть работу нельзя: задание больше не принимает фото.';
 const TEXT_MAX = 500;
 const USUAL = ['Фото не читается', 'Сделано не всё'];
 
@@ -54,12 +55,12 @@ export function askToReturn(row, answers, done) {
 	el.addEventListener('cancel', () => done(false));
 }
 
-/** @param {import('../page/model.js').Page} page */
-function keysOf({isMarked, scale}) {
+/** @param {import('../page/model.js').Page} page @param {boolean} mayReturn */
+function keysOf({isMarked, scale}, mayReturn) {
 	const keys = [
 		isMarked && [scale.hasPass ? '+ −' : rangeOf(scale), 'отметка и дальше'],
 		['П', 'принять'],
-		['В', 'вернуть'],
+		mayReturn && ['В', 'вернуть'],
 		['К', 'комментарий'],
 		['Enter', 'пропустить'],
 		['↑ ↓', 'по списку'],
@@ -81,16 +82,12 @@ function notesOf({state, handed, answer, mark, comments, refused}, dismiss) {
 	];
 }
 
-/** @type {(page: import('../page/model.js').Page, acts: Acts, input: Node, toComment: () => void) => HTMLElement} */
-const buttonsOf = (page, acts, input, toComment) =>
-	h(
-		'div.answer-bar',
-		page.isMarked && h('div.digits', marksOf(page).reverse().map(mark => button(mark, () => acts.answer(mark)))),
-		button(['Принять ', page.isMarked && h('span', 'без отметки')], () => acts.answer(ACCEPT)),
-		input,
-		button(['Вернуть ', h('span', 'на доработку')], acts.sendBack),
-		button('Комментарий', toComment, 'button.phone')
-	);
+/** The buttons stay while the work changes, and so does the focus. @param {import('../page/model.js').Page} page @param {Acts} acts */
+const buttonsOf = (page, acts) => ({
+	digits: page.isMarked && h('div.digits', marksOf(page).reverse().map(mark => button(mark, () => acts.answer(mark)))),
+	accept: button(['Принять ', page.isMarked && h('span', 'без отметки')], () => acts.answer(ACCEPT)),
+	sendBack: button(['Вернуть ', h('span', 'на доработку')], acts.sendBack)
+});
 
 /**
  * @param {import('../page/model.js').Page} page
@@ -115,9 +112,9 @@ export function makeViewer(page, answers, photos, acts) {
 		bar.classList.add('unfolded');
 		input.focus();
 	}
-	const bar = buttonsOf(page, acts, input, toComment);
+	const {digits, accept, sendBack} = buttonsOf(page, acts),
+		/** @type {HTMLElement} */ bar = h('div.answer-bar', digits, accept, input, sendBack, button('Комментарий', toComment, 'button.phone'));
 	const [title, notes, said, foot] = [h('div'), h('div.notes'), h('p.said', {role: 'status'}), h('footer', {tabindex: -1})],
-		keys = keysOf(page),
 		el = h('section.viewer', {'aria-label': 'Работа'}, h('header', title, acts.steps()), notes, photos, foot);
 	let drawnSaid = '';
 
@@ -132,7 +129,7 @@ export function makeViewer(page, answers, photos, acts) {
 	 * @param {Row | undefined} row
 	 * @param {{last: string, warning: string}} news last: the answer that can be undone
 	 */
-	function draw({whyShut}, row, {last, warning}) {
+	function draw({whyShut, whyClosed}, row, {last, warning}) {
 		shown = row;
 		const text = (row && answers.draftOf(row).text) || '',
 			marksBefore = row && row.before.length > 0 && join([`Было: ${row.before.join(' ')}`, row.mean > 0 && `средняя ${hundredths(row.mean)}`]),
@@ -144,11 +141,17 @@ export function makeViewer(page, answers, photos, acts) {
 			row && h('p.dim', row.handed && 'Сдано ', handedText(row), row.handed?.byGuardian && ', отправил родитель', marksBefore && `. ${marksBefore}`),
 			mayErase && button(row.mark && row.state !== RETURNED ? 'Убрать отметку' : 'Убрать ответ', acts.erase, 'button.quiet.small')
 		);
-		fill(notes, warning && h('p.warn', {role: 'alert'}, warning), row && notesOf(row, dismiss));
+		fill(
+			notes,
+			warning && h('p.warn', {role: 'alert'}, warning),
+			row && notesOf(row, dismiss),
+			row?.handed && whyClosed && !whyShut && h('p.dim', NO_RETURN)
+		);
+		sendBack.hidden = !!whyClosed;
 		// A screen reader says each change.
 		if (last !== drawnSaid) fill(said, last && [h('span', last), button('Отменить', acts.undo, 'button.quiet.small')]);
 		drawnSaid = last;
-		fill(foot, whyShut ? h('p.dim', h('b', 'Только чтение. '), whyShut) : row && [said, bar, keys]);
+		fill(foot, whyShut ? h('p.dim', h('b', 'Только чтение. '), whyShut) : row && [said, bar, keysOf(page, !whyClosed)]);
 	}
 	return {el, draw, toComment, foot: /** @type {HTMLElement} */ (foot)};
 }

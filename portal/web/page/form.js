@@ -6,7 +6,7 @@ import {lessonLimit, markLimit} from '../lib/limits.js';
 import {me} from '../lib/me.js';
 import {fill, h, select, small, tooLong} from '../lib/ui.js';
 import {makeAttach} from './attach.js';
-import {isTouched} from './lesson.js';
+import {isTouched, photoColumnOf, wantsPhotos} from './lesson.js';
 import {parallelsOf, promiseOf} from './parallel.js';
 
 export const MOST = {topic: 500, homework: 2000};
@@ -54,13 +54,15 @@ export function makeForm(page, lessons, lesson, host) {
 		},
 		/** @type {HTMLInputElement} */ photos = h('input', {type: 'checkbox', onchange: tickPhotos}),
 		photosNote = h('small.fold'),
+		/** @type {HTMLElement} */ photosEnd = h('p.warn', 'Сдать фото будет нельзя. Сданные фото и отметки останутся.'),
 		/** @type {HTMLElement} */ photosLine = h('label.same.hand', photos, 'Сдать фото', photosNote);
 	function drawPhotos() {
 		const at = page.timetable.find(l => l.page.page === page.id && l.day === +form.dueDay),
 			limit = at?.toMinute ? `До начала урока: ${shortDay(at.day)}, ${clock(at.fromMinute || 0)}. ` : '';
 		photosLine.hidden = me.level < LEVEL_OF_FAMILIES || form.homework === NOTHING_SET;
 		photos.checked = form.photos;
-		fill(photosNote, form.photos ? [limit, !form.was.photos && 'В журнале появится столбец «д/з».'] : form.was.photos && 'Сданные фото и отметки останутся.');
+		fill(photosNote, form.photos && [limit, !photoColumnOf(lesson) && 'В журнале появится столбец «д/з».']);
+		photosEnd.hidden = !form.was.photos || wantsPhotos(form);
 	}
 	/** Homework is given only by the teacher's own act, so a text is offered and not filled in. @type {(label: string, text: string) => Node} */
 	const offer = (label, text) =>
@@ -113,6 +115,7 @@ export function makeForm(page, lessons, lesson, host) {
 		attach.list,
 		h('div.line', attach.button, due),
 		photosLine,
+		photosEnd,
 		host.some,
 		parallels.map(same),
 		h('div.record', h('button.go', 'Записать урок', h('kbd', 'Ctrl'), h('kbd', 'Enter'))),

@@ -63,7 +63,10 @@ export const withBytes = (named, kept) => named.map(file => kept?.find(k => k.sh
 export const textOf = ({homework, files}) =>
 	homework.trim() || (!files.length ? '' : files.every(f => /\.jpg$/.test(f.name || '')) ? 'Задание на фото' : 'Задание в файле');
 /** @param {Fields} fields */
-const wantsPhotos = fields => fields.photos && !['', NOTHING_SET].includes(textOf(fields));
+export const wantsPhotos = fields => fields.photos && !['', NOTHING_SET].includes(textOf(fields));
+/** The column «д/з» for the lesson's homework. One that has stayed after «Сдать фото» was unticked is used again. @param {Lesson} lesson */
+export const photoColumnOf = ({given, works = [], homework = []}) =>
+	given?.work || works.find(w => isHomework(w) && !w.isVoided && !homework.some(x => x.text && x.work === w.work))?.work;
 
 /** @type {(page: string, lesson: {day: number, slot: number}) => string} */
 export const draftKey = (page, lesson) => `lesson/${page}/${lesson.day}/${lesson.slot}`;
@@ -222,10 +225,10 @@ export function makeLessons(page) {
 		keep(lesson);
 	}
 	/** The events that give the homework of the form, or take it away. @type {(lesson: Lesson, form: Form) => Api.NewEvent[]} */
-	function homeworkEvents({lesson, given, works = [], homework = []}, form) {
-		const text = textOf(form),
-			// A column that has stayed after «Сдать фото» was unticked is used again.
-			old = given?.work || works.find(w => isHomework(w) && !w.isVoided && !homework.some(x => x.text && x.work === w.work))?.work,
+	function homeworkEvents(place, form) {
+		const {lesson, given} = place,
+			text = textOf(form),
+			old = photoColumnOf(place),
 			work = wantsPhotos(form) ? old || store.newNumber() : undefined,
 			named = form.files.length > 0 && {attachments: attachments(form.files)},
 			set = instead(given?.ref, text && {homeworkSet: {lesson, text, dueDay: +form.dueDay, work, ...named}});
