@@ -347,6 +347,35 @@ async function news() {
 	assert.equal((await read(history)).of(VALIEV).state, 'HANDED_IN_STATE_RETURNED');
 }
 
+async function overtaken() {
+	const work = await wantPhotos(teacher, PHYSICS, YESTERDAY, 4),
+		p = await school.visit('lapina', LAPTOP),
+		stateOf = async pupil => (await read(work)).of(pupil).state.replace('HANDED_IN_STATE_', '');
+	for (const pupil of [AGEEV, BLINOV, VALIEV, GROMOV]) await handIn(pupil, work);
+	await openWorks(p, work);
+	await settled(p);
+	await cutOff(p);
+	for (const key of ['+', '+', '+', 'g', 'Enter']) await p.keyboard.press(key);
+	await school.state(p, 'Ждут');
+	const commentAdded = {pupil: AGEEV, lesson: `${PHYSICS}1`, answers: (await read(work)).of(AGEEV).ref, again: true, textPart: 1},
+		returned = await school.record(teacher, TEACHER, {day: YESTERDAY, commentAdded}, [{subject: AGEEV, basis: 'BASIS_LAW', text: 'Перепиши'}]);
+	assert.equal(returned.status, 200, returned.body.message);
+	await handIn(BLINOV, work);
+	await record(teacher, TEACHER, {day: YESTERDAY, markSet: {pupil: GROMOV, work: work.work, slot: 1, mark: {markKind: 'MARK_KIND_PASSED'}}});
+	await reconnect(p, /Жд[ёу]т.\d|Записывается/);
+	assert.deepEqual(await Promise.all([AGEEV, BLINOV, VALIEV, GROMOV].map(stateOf)), ['RETURNED', 'WAITING', 'MARKED', 'MARKED']);
+	for (const [surname, why] of [['Громов', 'работу оценили'], ['Блинов', 'фото заменили'], ['Агеев', 'вернули на доработку с другого устройства']]) {
+		await rowOf(p, surname).click();
+		await sees(p, '.notes .bad', why);
+		if (surname !== 'Агеев') await press(p, 'Понятно');
+	}
+	await p.click('.state');
+	await press(p, 'Отправить снова');
+	await recorded(p);
+	assert.equal(await stateOf(AGEEV), 'MARKED');
+	await p.context().close();
+}
+
 async function badFiles() {
 	needs('a slip');
 	const p = teacher,
@@ -495,6 +524,7 @@ async function fullAndSigned() {
 		['25 works take at most 30 key presses', wholeClass],
 		['a slip is undone, and a work is marked, accepted or returned', answers],
 		['news move nothing, and an answer to replaced photos is refused', news, true],
+		['an answer that has waited yields to new photos and to another answer', overtaken, true],
 		['a file that cannot be shown says why', badFiles, true],
 		['on a phone', onAPhone],
 		['readers have no buttons, a substitute checks, and grade 1 has no marks', others],

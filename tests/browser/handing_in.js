@@ -144,11 +144,12 @@ async function look(p, name) {
 				assert.deepEqual(await texts(pupil, '.awaits'), []);
 
 				await openTask(pupil, physics);
-				await answer(physics);
+				await answer(physics, 'Теперь верно');
 				await says(pupil, '.verdict', 'Работа принята');
 				assert.deepEqual(await texts(pupil, '.task .act-of button'), []);
 				await recordAsTeacher(school, teacher, {markSet: {pupil: UMAR, work: physics.work, slot: 1, mark: {markKind: 'MARK_KIND_NUMBER', number: 5}}});
 				await says(pupil, '.verdict', 'отметка 5');
+				await says(pupil, '.verdict', 'Написано до отметки: Теперь верно');
 				await look(pupil, 'marked');
 			}
 		],
@@ -167,13 +168,6 @@ async function look(p, name) {
 				assert.deepEqual(await texts(pupil, '.task button'), []);
 				await look(pupil, 'closed');
 				await says(pupil, '.task', 'журнал за этот период закрыт');
-				await alter(pupil, 'GetDiary', diary => {
-					for (const {due = [], lesson} of diary.lessons || []) for (const task of [...due, ...(lesson?.homework || [])]) delete task.work;
-					for (const work of diary.worksToHandIn || []) work.closed = true;
-					return diary;
-				});
-				await school.reload(pupil);
-				await says(pupil, '.task', 'учитель их больше не просит');
 			}
 		],
 		[

@@ -69,9 +69,11 @@ export function makeAnswers(page, host) {
 		rubOut(row);
 		if (draft.sign && (draft.seen || row.handed) && !isSame(draft.seen, row.handed?.ref)) host.replaced(row);
 		else {
-			const events = eventsOf(sheet, row, draft);
+			const events = eventsOf(sheet, row, draft),
+				{id: pupil, handed, state, answer} = row,
+				seen = handed && draft.sign !== DEBT ? {work: sheet.work.work, pupil, ref: handed.ref, state, answer: answer?.ref} : undefined;
 			if (row.refused && !row.refused.conflict) store.dismiss(row.refused);
-			if (events.length) record(sheet.lesson, events, `д/з, ${row.name}: ${spelled(draft.sign || 'комментарий')}`, 0);
+			if (events.length) record(sheet.lesson, events, `д/з, ${row.name}: ${spelled(draft.sign || 'комментарий')}`, 0, [], seen);
 			keep(row, {text: ''});
 		}
 		host.changed();

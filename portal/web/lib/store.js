@@ -280,7 +280,7 @@ async function deliver(entry) {
 	}
 	// The journal would take these twice. And a voided work would take along marks that another device has put meanwhile.
 	const needsLook = e => (e.entryVoided ? entry.works?.length : !e.replaces && (e.homeworkSet || e.workSet || e.commentAdded)),
-		page = entry.state === 'waiting' && entry.events.some(needsLook) && (await readDay(entry)),
+		page = entry.state === 'waiting' && (entry.seen || entry.events.some(needsLook)) && (await readDay(entry)),
 		joining = () => rest.load().catch(unreached);
 	if (!list.includes(entry)) return undefined;
 	return (page ? (await joining()).sendUnlessDouble(entry, page) : api.send('JournalService/Append', entry.text)).catch(async error => {
@@ -294,7 +294,8 @@ export function passRefusal(error) {
 	if (error.offline || error.code === 8 || error.code === 16) throw error;
 }
 // A planned work stands on a later day than its event.
-export const readDay = ({page, plans, events: [{day}]}) => api.fresh('GetPage', {page, fromDay: day, toDay: plans ? 0 : day}).catch(passRefusal);
+export const readDay = ({page, plans, seen, events: [{day}]}) =>
+	api.fresh('GetPage', {page, fromDay: day, toDay: plans ? 0 : day, handedInWork: seen?.work}).catch(passRefusal);
 function arrive(id, index) {
 	const entry = find(id);
 	gone.add(id);

@@ -14,6 +14,7 @@ import {CORRECTION_REASON} from '../lib/words.js';
 /** @import {Attachment} from '../lib/attachments.js' */
 /** @import {Lesson} from '../lib/book.js' */
 /** @import {Entry} from '../lib/store.js' */
+/** @import {Seen} from '../queue/overtaken.js' */
 /** @typedef {{topic: string, homework: string, dueDay: string, files: Attachment[], photos: boolean}} Fields photos: «Сдать фото» */
 /**
  * What is being written about a lesson. was: what the journal has. same: the pages that get this homework too.
@@ -180,9 +181,9 @@ export function makeLessons(page) {
 	});
 	/**
 	 * A lesson begins to exist with the first thing that is written in it, and so does the column of a work that was announced.
-	 * @type {(lesson: Lesson, events: Api.NewEvent[], what: string, due: number, files?: Attachment[]) => void}
+	 * @type {(lesson: Lesson, events: Api.NewEvent[], what: string, due: number, files?: Attachment[], seen?: Seen) => void}
 	 */
-	function record(lesson, events, what, due, files) {
+	function record(lesson, events, what, due, files, seen) {
 		const unset = (lesson.unset || []).filter(w => !events.some(e => e.workSet?.workKind === w.workKind));
 		const entry = store.append({
 			role: page.may?.role,
@@ -193,7 +194,8 @@ export function makeLessons(page) {
 			slot: lesson.slot,
 			works: (lesson.works || []).map(w => w.work),
 			pupil: page.here.pupil,
-			files: files
+			files,
+			seen
 		});
 		// Until this entry is recorded a pupil may still hand in. So only then is it certain that the column is empty.
 		for (const {work, ref} of lesson.homework || [])

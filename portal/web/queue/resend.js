@@ -7,6 +7,7 @@ import {isSame} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
 import {KINDS, filesOf, pupilsOf, slotOf} from './facts.js';
 import {compare, eventsOf, filesOfBoth, refKey, replacing, targetOf} from './join.js';
+import {whyOvertaken} from './overtaken.js';
 
 /** @import {Entry} from '../lib/store.js' */
 /** @typedef {import('./facts.js').Json} Json */
@@ -174,6 +175,11 @@ export async function rejoin(entry, refusal) {
 	const read = await readFor(entry),
 		plan = read && compare(entry, read.page, read.histories);
 	if (!store.entries().includes(entry) || entry.state === 'recorded') return;
+	const overtaken = read && !entry.isAgain && whyOvertaken(entry, read.page);
+	if (overtaken) {
+		refusal.message = overtaken;
+		return;
+	}
 	// A verdict of long ago may have missed what the page has now.
 	const mayPass = plan && (!changesNothing(plan) || FOLLOWS.includes(rule)) && (entry.joins || 0) < JOINS_MAX;
 	if (isToSplit) for (const step of plan?.steps || []) if (step.outcome === 'new' && namesPupils(step.event)) step.outcome = 'apart';
@@ -186,8 +192,9 @@ export async function rejoin(entry, refusal) {
 }
 
 /**
- * The journal takes the same homework, work or comment twice. If the page has one, the entry must be joined. But an earlier
- * attempt may still be on its way. So this uses up the id by a request that is refused, because its lesson stands already.
+ * The journal takes the same homework, work or comment twice. If the page has one, the entry must be joined. An overtaken
+ * answer must be stopped too. But an earlier attempt may still be on its way. So this uses up the id by a request that is refused,
+ * because its lesson stands already.
  * @param {Entry} entry
  * @param {Api.GetPageResponse} page GetPage of its day
  * @returns {Promise<Api.AppendResponse>} the journal's answer
@@ -195,7 +202,7 @@ export async function rejoin(entry, refusal) {
 export async function sendUnlessDouble(entry, page) {
 	const send = (/** @type {string | object} */ request) => api.send('JournalService/Append', request),
 		plan = !JSON.stringify(page).includes(entry.id) && compare(entry, page);
-	if (!plan || changesNothing(plan) || !plan.lesson.lesson) return send(entry.text);
+	if (!plan || (changesNothing(plan) && !whyOvertaken(entry, page)) || !plan.lesson.lesson) return send(entry.text);
 	const request = JSON.parse(entry.text),
 		{lesson, day, slot} = plan.lesson;
 	request.draft.events.unshift({day, lessonHeld: {lesson, page: entry.page, slot}});

@@ -145,15 +145,22 @@ function sendingPart(task, entry) {
 
 // ---- what the journal has ----
 
-/** @param {Api.HandedInWork} handedIn */
-function answerPart(handedIn) {
-	const {answer, again} = handedIn,
-		// Until the teacher answers again, the journal gives the words with which an earlier work was returned.
-		isEarlier = again && +answer?.recordedAtMs < +handedIn.recordedAtMs;
+/** What the teacher's words are, unless they came with the last answer. @param {Api.HandedInWork} handedIn @param {Api.PageMark[]} marks */
+function titleOfWords({answer, again, state, recordedAtMs}, marks) {
+	// Until the teacher answers again, the journal gives the words with which an earlier work was returned.
+	if (again && +answer.recordedAtMs < +recordedAtMs) return 'Замечание к прежней работе: ';
+	// They may be those of a return, which the journal does not tell from others.
+	return state === 'HANDED_IN_STATE_MARKED' && !marks.some(mark => mark.recordedAtMs === answer.recordedAtMs) && 'Написано до отметки: ';
+}
+
+/** @param {Api.HandedInWork} handedIn @param {Api.PageMark[]} marks of the week */
+function answerPart(handedIn, marks) {
+	const {answer} = handedIn,
+		title = answer && titleOfWords(handedIn, marks);
 	return h(
 		isReturned(handedIn) ? 'div.due' : 'div.verdict',
 		h('p', h(isReturned(handedIn) ? 'b.warn' : 'b', stateText(handedIn))),
-		answer?.text && h('p', isEarlier && h('span.dim', 'Замечание к прежней работе: '), richText(answer.text)),
+		answer?.text && h('p', title && h('span.dim', title), richText(answer.text)),
 		answer && h('small', join([answer.authorName && initials(answer.authorName), when(+answer.recordedAtMs)]))
 	);
 }
@@ -198,7 +205,7 @@ function parts(task, week) {
 	return [
 		h('h1', work.subjectName),
 		h('p.lead', dueText(work)),
-		handedIn && answerPart(handedIn),
+		handedIn && answerPart(handedIn, week.hours.flatMap(hour => hour.lesson?.marks || [])),
 		work.closed && h('p.act-of', `Сдать фото уже нельзя: ${work.text ? 'журнал за этот период закрыт' : 'учитель их больше не просит'}.`),
 		handedIn && isOpen(work) && !entry && !isChoosing && actsPart(task, handedIn),
 		work.text && h('div.sheet', h('p', richText(work.text)), homework?.attachments && once(['task', homework.ref.entryId], () => h('div', showFiles(homework.attachments)))),
