@@ -232,6 +232,20 @@ async function look(p, name) {
 				assert.equal((await (await refusal).json()).rule, 'RULE_FILE_NOT_UPLOADED');
 				await says(pupil, '.verdict', 'Сдано, ждёт проверки');
 				assert.equal((await photosOf(school, teacher, work))[0].width, 600);
+
+				await cutOff(pupil);
+				await addPage(pupil, '§ 12, начисто');
+				await press(pupil, 'Сдать работу');
+				await says(pupil, '.unsent', 'ждёт сети');
+				await recordAsTeacher(school, teacher, {markSet: {pupil: UMAR, work: work.work, slot: 1, mark: {markKind: 'MARK_KIND_NUMBER', number: 3}}});
+				await reconnect(pupil, /Жд[ёу]т|Записывается/);
+				assert.deepEqual(await texts(pupil, '.refusal'), ['Новые фото не сданы: учитель успел проверить прежние фото, и в журнале остались они.']);
+				await school.state(pupil, 'Новые фото не сданы');
+				await answer(work, 'Перепиши', true);
+				await says(pupil, '.task', 'теперь можно сдать их');
+				assert.deepEqual(await texts(pupil, '.refusal'), []);
+				await press(pupil, 'Попробовать ещё раз');
+				await says(pupil, '.verdict', 'Сдано, ждёт проверки');
 			},
 			true
 		],

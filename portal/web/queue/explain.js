@@ -32,6 +32,10 @@ export async function explainRefusal(entry, refusal) {
 		if (name) refusal.message += ` (${name})`;
 	} else if (rule === 'RULE_PAGE_LOCKED' && result && result.page !== about) {
 		refusal.message += ` (закрыта ${await nameOfPage(result.pupil, about)})`;
+	} else if (rule === 'RULE_WORK_CHECKED') {
+		refusal.message = events[0].homeworkHandedIn?.attachments?.length
+			? 'учитель успел проверить прежние фото, и в журнале остались они'
+			: 'учитель успел её проверить';
 	} else if (rule === 'RULE_SUBJECT_HAS_RESULTS' && subjectOf(about).name) {
 		refusal.message += ` (${subjectOf(about).name})`;
 	} else if (rule === 'RULE_STANDS_ALREADY' && events.every(e => e.pupilEnrolled || e.pupilMoved || e.pupilLeft)) {

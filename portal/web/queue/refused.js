@@ -40,6 +40,7 @@ function refusedText(lessons, others) {
 	if (areAll(isMark)) return `${agreeing(n, 'Не записана', 'Не записаны', 'Не записано')} ${many(n, 'отметка', 'отметки', 'отметок')}`;
 	if (areAll(entry => entry.events[0].messageSent))
 		return `${agreeing(n, 'Не отправлено', 'Не отправлены', 'Не отправлено')} ${many(n, 'письмо', 'письма', 'писем')}`;
+	if (areAll(entry => entry.rule === 'RULE_WORK_CHECKED' && entry.files.length)) return 'Новые фото не сданы';
 	if (areAll(entry => entry.events[0].homeworkHandedIn?.attachments))
 		return `${agreeing(n, 'Не сдана', 'Не сданы', 'Не сдано')} ${many(n, 'работа', 'работы', 'работ')}`;
 	return `Не записано: ${n}`;

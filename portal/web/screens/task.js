@@ -98,12 +98,16 @@ function choosingPart(task) {
 
 /** @param {Task} task @param {Entry} entry */
 function refusal({work}, {why, rule, files}) {
+	if (rule === 'RULE_WORK_CHECKED' && files.length && work.handedIn?.some(isReturned) && !work.closed)
+		return h('p.act-of', 'Эти фото не сданы. Работу вернули, поэтому теперь можно сдать их или убрать и снять новые.');
 	const advice = [
 		!rule && work.filesFull && 'Учитель видит, что места нет.',
-		'Фото остались на этом устройстве.',
+		rule !== 'RULE_WORK_CHECKED' && 'Фото остались на этом устройстве.',
 		!rule && 'Отправьте их позже или покажите тетрадь на уроке.'
 	];
-	const title = `${files.length ? 'Не сдано' : 'Забрать работу не удалось'}: ${inSentence(why).replace(/\.?$/, '.')}`;
+	const failure = !files.length ? 'Забрать работу не удалось' : work.handedIn ? 'Новые фото не сданы' : 'Не сдано',
+		// The journal begins its sentence with the kind of the event.
+		title = `${failure}: ${inSentence(why).replace(/^сдача работы: /, '').replace(/\.?$/, '.')}`;
 	return h('p.refusal', {role: 'alert'}, h('b', title), files.length > 0 && ` ${join(advice, ' ')}`);
 }
 
