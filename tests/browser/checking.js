@@ -458,6 +458,7 @@ async function others() {
 	await answered(p, () => p.click('dialog .go'));
 	await handIn(AGEEV, algebra);
 	await sees(p, '.handed tr', 'заново');
+	await sees(p, '.answer-bar button', 'Принять с отметкой 2');
 	await answered(p, () => press(p, '2'));
 	assert.equal((await read(algebra)).of(AGEEV).state, 'HANDED_IN_STATE_ACCEPTED', 'the mark that stands already checks the new photos');
 	await rowOf(p, 'Соколов').click();

@@ -246,6 +246,8 @@ async function look(p, name) {
 				assert.deepEqual(await texts(pupil, '.refusal'), []);
 				await press(pupil, 'Попробовать ещё раз');
 				await says(pupil, '.verdict', 'Сдано, ждёт проверки');
+				await answer(work);
+				await says(pupil, '.verdict', 'Работа принята, отметка 3');
 			},
 			true
 		],

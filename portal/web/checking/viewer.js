@@ -1,5 +1,5 @@
 // The chosen work: what is known of it, its photos, and the buttons that answer it.
-import {rangeOf, spelled} from '../lib/marks.js';
+import {DEBT, rangeOf, spelled} from '../lib/marks.js';
 import * as store from '../lib/store.js';
 import {button, dialog, fill, h, hundredths, join, small} from '../lib/ui.js';
 import {ACCEPT, marksOf} from './answers.js';
@@ -85,7 +85,7 @@ function notesOf({state, handed, answer, mark, comments, refused}, dismiss) {
 /** The buttons stay while the work changes, and so does the focus. @param {import('../page/model.js').Page} page @param {Acts} acts */
 const buttonsOf = (page, acts) => ({
 	digits: page.isMarked && h('div.digits', marksOf(page).reverse().map(mark => button(mark, () => acts.answer(mark)))),
-	accept: button(['Принять ', page.isMarked && h('span', 'без отметки')], () => acts.answer(ACCEPT)),
+	accept: button('Принять', () => acts.answer(ACCEPT)),
 	sendBack: button(['Вернуть ', h('span', 'на доработку')], acts.sendBack)
 });
 
@@ -147,6 +147,7 @@ export function makeViewer(page, answers, photos, acts) {
 			row && notesOf(row, dismiss),
 			row?.handed && whyClosed && !whyShut && h('p.dim', NO_RETURN)
 		);
+		fill(accept, 'Принять ', page.isMarked && h('span', row?.mark && row.mark.text !== DEBT ? `с отметкой ${row.mark.text}` : 'без отметки'));
 		sendBack.hidden = !!whyClosed;
 		// A screen reader says each change.
 		if (last !== drawnSaid) fill(said, last && [h('span', last), button('Отменить', acts.undo, 'button.quiet.small')]);

@@ -31,7 +31,8 @@ export const isReturned = ({state}) => state === 'HANDED_IN_STATE_RETURNED';
 export function stateText(handedIn) {
 	if (isReturned(handedIn)) return 'Работу вернули на доработку';
 	if (handedIn.state === 'HANDED_IN_STATE_MARKED') return `Проверено, отметка ${markWord(handedIn.mark)}`;
-	return handedIn.state === 'HANDED_IN_STATE_ACCEPTED' ? 'Работа принята' : 'Сдано, ждёт проверки';
+	if (handedIn.state !== 'HANDED_IN_STATE_ACCEPTED') return 'Сдано, ждёт проверки';
+	return handedIn.mark && handedIn.mark.markKind !== 'MARK_KIND_DEBT' ? `Работа принята, отметка ${markWord(handedIn.mark)}` : 'Работа принята';
 }
 
 /** Each answer has all returned works, so only the newest one is asked. @param {string} pupil @param {Week[]} weeks */
