@@ -307,7 +307,7 @@ async function news() {
 	await sees(p, '.handed tr', 'заново');
 	await p.keyboard.type(' и конец');
 	await handIn(BLINOV, history);
-	await sees(p, '.notes', 'работу заменили');
+	await sees(p, '.notes', 'работу заменили, пока');
 	assert.deepEqual([await chosen(p), await p.inputValue('.answer-bar input')], ['Блинов Иван', 'Начало и конец']);
 
 	await press(p, '5');
@@ -345,6 +345,17 @@ async function news() {
 	await p.waitForSelector('.sign.waiting');
 	await reconnect(p);
 	assert.equal((await read(history)).of(VALIEV).state, 'HANDED_IN_STATE_RETURNED');
+
+	await handIn(ERSHOV, history);
+	await rowOf(p, 'Ершов').filter({hasText: 'ждёт'}).click();
+	await p.fill('.answer-bar input', 'Не видно ответа');
+	await families.handIn(ERSHOV, history, []);
+	await sees(p, '.notes', 'работу забрали, пока');
+	await rowOf(p, 'Агеев').click();
+	await p.click('.loose button');
+	assert.equal(await p.inputValue('.answer-bar input'), 'Не видно ответа');
+	await press(p, 'Стереть черновик');
+	await school.state(p, 'Всё записано');
 }
 
 async function overtaken() {
@@ -415,6 +426,8 @@ async function onAPhone() {
 	await sees(p, '.lessonhead', 'Громов Иван');
 	await recorded(p);
 	await look(p, '2-one');
+	const boxes = await p.locator('.answer-bar > button').evaluateAll(all => all.map(one => `${one.offsetTop} ${one.offsetHeight}`));
+	assert.deepEqual(boxes, Array(3).fill(boxes[0]), 'the answers stand in one even row');
 	await press(p, 'Вернуть на');
 	await p.fill('dialog textarea', 'В № 415 потерян минус.');
 	await look(p, '2-return');

@@ -168,6 +168,8 @@ async function look(p, name) {
 				assert.deepEqual(await texts(pupil, '.task button'), []);
 				await look(pupil, 'closed');
 				await says(pupil, '.task', 'журнал за этот период закрыт');
+				await openTask(pupil, {work: '1'});
+				await says(pupil, '.task', 'этот дневник вам закрыт');
 			}
 		],
 		[
@@ -180,6 +182,7 @@ async function look(p, name) {
 				const five = await Promise.all([1, 2, 3, 4, 5].map(async n => [`${n}.jpg`, await pagePhoto(pupil, `Страница ${n}`)]));
 				await choose(pupil, Object.fromEntries(five));
 				await says(pupil, '[role=alert]', '«5.jpg» не добавлен');
+				await says(pupil, '.task h2', '4 фото, больше добавить нельзя');
 				for (const n of [4, 3]) await press(pupil, `Убрать фото ${n}`);
 
 				await cutOff(pupil);

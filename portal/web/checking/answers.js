@@ -93,6 +93,8 @@ export function makeAnswers(page, host) {
 		flush,
 		/** Whether the work still needs an answer. @param {Row} row */
 		waits: row => row.state === WAITING && (pending !== row.id || draftOf(row).sign === DEBT),
+		/** Whether a comment is typed that no answer will take along. @param {Row} row */
+		hasLooseText: row => !!draftOf(row).text && !draftOf(row).sign && row.state !== WAITING,
 		/** @type {(row: Row, sign: string, why?: string) => void} */
 		put(row, sign, why) {
 			if (pending !== row.id) flush();

@@ -1,7 +1,7 @@
 // The pupils as the journal's column «д/з», with the time at which each has handed in.
 import {shortDay, until, when} from '../lib/dates.js';
 import {DEBT} from '../lib/marks.js';
-import {fill, h, heads, join} from '../lib/ui.js';
+import {fill, h, heads, join, small} from '../lib/ui.js';
 import {ACCEPT, RETURN} from './answers.js';
 import {ACCEPTED, RETURNED, WAITING} from './rows.js';
 
@@ -45,6 +45,7 @@ export function makeList(answers, choose) {
 		fill(
 			header,
 			h('p', h('b', `Сдали ${handed} из ${rows.length}.`), waiting ? ` Ждут проверки ${waiting}` : handed > 0 && ' Всё проверено'),
+			rows.filter(answers.hasLooseText).map(row => h('p.loose', 'Черновик комментария: ', small(row.name, () => choose(row)))),
 			h('small.task', work.text),
 			work.dueAtMs && h('small', `Срок: ${until(+work.dueAtMs)}`),
 			whyClosed ? h('small', whyClosed) : work.filesFull && h('p.warn', FULL)

@@ -17,7 +17,8 @@ import {NO_RETURN, askToReturn, makeViewer} from './viewer.js';
 
 /** @import {Row, Sheet} from './rows.js' */
 
-const REPLACED = 'работу заменили или забрали, пока вы её смотрели';
+/** @param {Row} row */
+const replacedText = row => `работу ${row.handed ? 'заменили' : 'забрали'}, пока вы её смотрели`;
 /** The same physical keys work in both layouts. @type {Record<string, string>} */
 const SIGNS = {п: ACCEPT, g: ACCEPT, '.': DEBT, ю: DEBT, '/': DEBT, '+': PASSED, '=': PASSED, '-': FAILED};
 
@@ -36,7 +37,7 @@ class Checking {
 			sheet: () => this.sheet,
 			changed: () => this.draw(),
 			replaced: row => {
-				this.warning = `${row.name}: ответ не записан, потому что ${REPLACED}.`;
+				this.warning = `${row.name}: ответ не записан, потому что ${replacedText(row)}.`;
 				this.last = {id: '', text: ''};
 			}
 		});
@@ -48,6 +49,7 @@ class Checking {
 			erase: () => this.erase(),
 			undo: () => this.undo(),
 			comment: () => this.comment(),
+			dropText: () => this.dropText(),
 			steps: () => this.steps()
 		});
 		this.beside = makeBeside(() => this.viewer.foot);
@@ -141,6 +143,10 @@ class Checking {
 		if (this.answers.waits(row)) this.beside.tell('Комментарий запишется вместе с отметкой или ответом.');
 		else this.answers.write(row);
 	}
+	dropText() {
+		if (this.row) this.answers.keep(this.row, {text: ''});
+		this.choose(this.row);
+	}
 	erase() {
 		const {row} = this;
 		if (!row || this.sheet.whyShut) return;
@@ -190,7 +196,7 @@ class Checking {
 	update(sheet) {
 		const seen = this.row?.handed?.ref;
 		this.sheet = sheet;
-		if (seen && this.row && !isSame(seen, this.row.handed?.ref)) this.warning = `${this.row.name}: ${REPLACED}.`;
+		if (seen && this.row && !isSame(seen, this.row.handed?.ref)) this.warning = `${this.row.name}: ${replacedText(this.row)}.`;
 		this.draw();
 	}
 	draw() {

@@ -7,7 +7,7 @@ import {handedText} from './list.js';
 import {RETURNED, WAITING} from './rows.js';
 
 /** @import {Row, Sheet} from './rows.js' */
-/** @typedef {{answer: (sign: string) => void, sendBack: () => void, erase: () => void, undo: () => void, comment: () => void, steps: () => Node[]}} Acts */
+/** @typedef {{answer: (sign: string) => void, sendBack: () => void, erase: () => void, undo: () => void, comment: () => void, dropText: () => void, steps: () => Node[]}} Acts */
 
 export const NO_RETURN = 'Вернуть работу нельзя: задание больше не принимает фото.';
 const TEXT_MAX = 500;
@@ -145,6 +145,7 @@ export function makeViewer(page, answers, photos, acts) {
 			notes,
 			warning && h('p.warn', {role: 'alert'}, warning),
 			row && notesOf(row, dismiss),
+			row && answers.hasLooseText(row) && h('p', 'Комментарий не записан. ', small('Стереть черновик', acts.dropText)),
 			row?.handed && whyClosed && !whyShut && h('p.dim', NO_RETURN)
 		);
 		fill(accept, 'Принять ', page.isMarked && h('span', row?.mark && row.mark.text !== DEBT ? `с отметкой ${row.mark.text}` : 'без отметки'));

@@ -69,6 +69,7 @@ function chosenLeaves({picker}) {
 function choosingPart(task) {
 	const {work, role, picker, error} = task,
 		{length} = picker.files,
+		room = length < FILES_MAX ? `можно ещё ${FILES_MAX - length}` : 'больше добавить нельзя',
 		family = role === 'ROLE_PUPIL' ? ' и ваши родители' : ', ребёнок и его родители';
 	function send() {
 		if (picker.isBusy()) return fill(error, 'Фото ещё готовится. Нажмите кнопку ещё раз.');
@@ -82,7 +83,7 @@ function choosingPart(task) {
 		work.filesFull && 'Сейчас у школы нет места для фото, и работа может не отправиться.'
 	];
 	return [
-		overLine(length ? `Ваша работа: ${length} фото, можно до ${FILES_MAX}` : `Ваша работа: можно до ${FILES_MAX} фото`),
+		overLine(length ? `Ваша работа: ${length} фото, ${room}` : `Ваша работа: можно до ${FILES_MAX} фото`),
 		h('div.sheet', chosenLeaves(task), h('p.fine', length ? 'Нажмите на фото и проверьте, что всё читается.' : 'Снимайте каждую страницу отдельно, при хорошем свете.')),
 		h(
 			'div.act-of',
@@ -245,7 +246,7 @@ export default async function taskScreen(root, id, workId, day) {
 	}
 	function draw() {
 		const work = workOf(),
-			gone = [h('h1', 'Задания здесь нет'), h('p.act-of', 'Учитель больше не просит сдать его как фото, или адрес устарел.')];
+			gone = [h('h1', 'Задания здесь нет'), h('p.act-of', 'Возможно, учитель больше не просит фото, адрес устарел или этот дневник вам закрыт.')];
 		fill(box, header, work ? parts({pupil, role, work, picker, error}, week) : gone);
 	}
 	const load = inTurn(async more => {
