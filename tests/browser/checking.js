@@ -500,13 +500,14 @@ async function fullAndSigned() {
 	await school.go(head, 'control');
 	await settled(head);
 	assert.doesNotMatch(plain(await head.textContent('.for-you')), /Кончилось место/);
-	const letter = pdf(999),
+	while (await families.upload(AGEEV, pdf(400000)));
+	// A full school deletes checked photos at any moment. The teacher's file takes more room than that frees.
+	const letter = pdf(1500000),
 		attachments = [{sha256: hashOf(letter, 'base64'), size: letter.length, namePart: 1}],
 		headers = {'Content-Type': 'application/octet-stream'};
 	assert.ok((await teacher.request.post(`${school.address}api/files/${TEACHER}`, {data: letter, headers})).ok());
 	const sent = await school.record(teacher, TEACHER, {day: TODAY, messageSent: {pupils: [UMAR], attachments}}, [{subject: UMAR, basis: 'BASIS_LAW', text: 'Лист.pdf'}]);
 	assert.equal(sent.status, 200, sent.body.message);
-	while (await families.upload(AGEEV, pdf(400000)));
 	await openWorks(teacher, history);
 	await sees(teacher, '.checking nav', 'кончилось место для фото');
 	await school.go(head, 'control');
