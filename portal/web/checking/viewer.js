@@ -86,7 +86,7 @@ function notesOf({state, handed, answer, mark, comments, refused}, dismiss) {
 const buttonsOf = (page, acts) => ({
 	digits: page.isMarked && h('div.digits', marksOf(page).reverse().map(mark => button(mark, () => acts.answer(mark)))),
 	accept: button('Принять', () => acts.answer(ACCEPT)),
-	sendBack: button(['Вернуть ', h('span', 'на доработку')], acts.sendBack)
+	sendBack: /** @type {HTMLElement} */ (button(['Вернуть ', h('span', 'на доработку')], acts.sendBack))
 });
 
 /**

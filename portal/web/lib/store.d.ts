@@ -15,6 +15,7 @@ export interface Entry {
 	plans?: Api.WorkKind;
 	slot?: number;
 	works?: string[];
+	seen?: import('../queue/overtaken.js').Seen;
 	role: string;
 	at: number;
 	href: string;

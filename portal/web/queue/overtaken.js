@@ -16,7 +16,7 @@ const ANSWERED = {
  * @returns {string} why the entry must not be recorded unasked, or ''
  */
 export function whyOvertaken(entry, {workToHandIn}) {
-	const /** @type {Seen | undefined} */ seen = entry.seen;
+	const {seen} = entry;
 	if (!seen || !workToHandIn) return '';
 	const now = workToHandIn.handedIn?.find(one => one.pupil === seen.pupil);
 	if (!now) return 'Пока ответ ждал отправки, работу забрали.';

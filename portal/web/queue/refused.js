@@ -72,7 +72,7 @@ export function contents(group) {
 }
 /** It is gone for good, so this asks once more. @param {Entry[]} group */
 function dropButton(group) {
-	const sure = button('Да, убрать урок', () => group.forEach(store.dismiss)),
+	const /** @type {HTMLElement} */ sure = button('Да, убрать урок', () => group.forEach(store.dismiss)),
 		ask = button('Убрать', () => {
 			ask.replaceWith(sure);
 			sure.focus();
