@@ -45,6 +45,11 @@ async function answer(p, choice) {
 		await look(teacher, 'told');
 		await sends(teacher, () => teacher.click('dialog .go'));
 	}
+	async function linkGuardian(guardian, pupil, restricted = false) {
+		const guardianLinked = {guardian, pupil, guardianKind: 'GUARDIAN_KIND_PARENT', restricted},
+			{status, body} = await school.record(head, 'ROLE_HEAD', {day: 20261116, guardianLinked});
+		assert.equal(status, 200, body.message);
+	}
 
 	const tests = [
 		[
@@ -205,6 +210,24 @@ async function answer(p, choice) {
 				await read(head, 'ярмарку');
 				assert.equal(await head.locator('.families table').count(), 1);
 				assert.match(await line(head, '.families tr'), /Ислам, 5А Да.*Раяна, 5Б Нет/);
+			}
+		],
+		[
+			'a teacher who is a mother in the class answers her own question as a parent',
+			async () => {
+				needs('the teacher asks');
+				await linkGuardian('201', '103');
+				await school.reload(teacher);
+				await go(teacher, 'home');
+				await follow(teacher, teacher.getByRole('link', {name: /^Ответить: Планетарий/}));
+				assert.equal(await teacher.locator('.answering').count(), 1, 'only for her child');
+				assert.doesNotMatch(await line(teacher, '.talk'), /Отозвать|Дадаев/);
+				assert.match(await line(teacher, '.inbox [aria-current]'), /ждёт ответа/);
+				await sends(teacher, () => answer(teacher, 'Да'));
+				await says(teacher, '.answered', 'ответ записан Да');
+				await go(teacher, 'class');
+				await read(teacher, 'Планетарий');
+				assert.match(await line(teacher, '.families tr'), /Да Магомадова Л\. А\./, 'and not «со слов семьи»');
 			}
 		],
 		[

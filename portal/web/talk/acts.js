@@ -5,6 +5,7 @@ import {append, dismiss, makeEntry} from '../lib/store.js';
 import {button, dialog, h} from '../lib/ui.js';
 import {drawBadges} from '../lib/unread.js';
 import {writingRoles} from './audience.js';
+import {questionOf} from './questions.js';
 import {isFamily, isMine, knowsTalks, queued} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
@@ -39,10 +40,12 @@ function withdraw({parts, entry}, role) {
 /** The button, or what has become of the withdrawal. @param {Message} m */
 export function withdrawal(m) {
 	const [role] = writingRoles(m.authorRole),
+		question = questionOf(m),
 		sent = queued('messageWithdrawn', m);
 	if (m.textWithheld) return false;
 	if (m.withdrawnAtMs || sent?.state === 'recorded') return h('b', 'Отозвано автором');
 	if (sent) return h('span.warn', 'Отзыв ждёт отправки');
+	if (question && !question.isForAuthor) return false;
 	if (!isMine(m) || !knowsTalks() || !role || !(m.entry ? m.entry.state !== 'refused' : now() < +m.withdrawUntilMs)) return false;
 	const lines = [
 			m.entry?.state === 'waiting'

@@ -1,10 +1,12 @@
 // A question as the screens show it: its parts joined, and with the answers that are still in this browser's queue.
 import {when} from '../lib/dates.js';
+import {childIds} from '../lib/family.js';
 import {messageEvent} from '../lib/letter.js';
 import {me} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {about, append, dismiss, entries} from '../lib/store.js';
 import {initials, inSentence, join, many} from '../lib/ui.js';
+import {isFamily, isMine} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
 /**
@@ -22,8 +24,8 @@ import {initials, inSentence, join, many} from '../lib/ui.js';
  * @property {{entry: import('../lib/store.js').Entry, choice?: Choice}} [unsent] this browser's last answer, if it waits or was refused
  */
 /**
- * `date` is empty unless the choices are times of one day.
- * @typedef {{choices: Choice[], pupils: Asked[], date: string, lastDay: number, closed: boolean}} Question
+ * `date` is empty unless the choices are times of one day. `isForAuthor`: the reader sees it as its author, and not as a parent.
+ * @typedef {{choices: Choice[], pupils: Asked[], date: string, lastDay: number, closed: boolean, isForAuthor: boolean}} Question
  */
 
 const TIME = /^(\d{1,2}\s\p{L}+), (\d{1,2}:\d\d)$/u;
@@ -60,8 +62,12 @@ export function questionOf(m) {
 			const label = TIME.exec(date && text)?.[2] || text;
 			return {number: i + 1, text, label, places, left, isFull: places > 0 && !left};
 		}),
-		pupils = m.parts.flatMap(part => (part.question?.pupils || []).map(asked => withQueue(asked, part, choices, m.listedAt)));
-	return {choices, pupils, date, lastDay, closed};
+		pupils = m.parts.flatMap(part => (part.question?.pupils || []).map(asked => withQueue(asked, part, choices, m.listedAt))),
+		own = pupils.filter(asked => childIds().includes(asked.pupil)),
+		// A teacher may ask the class of her own child. The journal then gives her all pupils, and lets her record after the last day.
+		isForAuthor = isMine(m) && !(isFamily(me.role) && own.length),
+		asParent = isMine(m) ? own.map(asked => ({...asked, mayAnswer: !closed})) : pupils;
+	return {choices, pupils: isForAuthor ? pupils : asParent, date, lastDay, closed, isForAuthor};
 }
 
 /**
@@ -103,13 +109,13 @@ export function originOf({choices}, {made: [last, before]}, timeText = when) {
 	);
 }
 
-/** What a row of the list says about a question. @param {Question} question @param {boolean} isAuthor */
-export function stateOf(question, isAuthor) {
+/** What a row of the list says about a question. @param {Question} question */
+export function stateOf(question) {
 	const {choices, pupils, date} = question,
 		answered = pupils.filter(asked => asked.holds).length,
 		places = choices.reduce((sum, choice) => sum + choice.places, 0);
 	if (!pupils.length) return '';
-	if (isAuthor) return date ? `занято ${answered} из ${places}` : `ответили ${answered} из ${pupils.length}`;
+	if (question.isForAuthor) return date ? `занято ${answered} из ${places}` : `ответили ${answered} из ${pupils.length}`;
 	if (pupils.some(asked => asked.unsent)) return 'ответ не записан';
 	if (answered === pupils.length) return date ? 'вы записаны' : 'ответ записан';
 	return hasRoom(question) && pupils.some(asked => asked.mayAnswer && !asked.holds) ? 'ждёт ответа' : '';

@@ -66,7 +66,7 @@ function row(thread, isOpen) {
 		unread = unreadIn(thread.said),
 		question = questionOf(last),
 		asks = question && (question.date ? 'запись' : 'вопрос'),
-		state = (question && questionState(question, isMine(last))) || progress(last, true),
+		state = (question && questionState(question)) || progress(last, true),
 		draft = !isOpen && drafts.get(draftKey(thread)),
 		author = isMine(last) ? !last.announcement && 'Вы' : last.author !== thread.other.person && pupilsText(thread.about),
 		before = unread.some(remindedMs) ? 'Напоминание' : author;
@@ -107,7 +107,7 @@ export function heading(thread) {
 	if (thread.kind !== 'announcement') return [name, thread.other.role === 'ROLE_GUARDIAN' && thread.about.length ? `Родитель: ${more}` : capital(more)];
 	const isShared = isMine(m) && m.forClassTeacher && m.authorRole !== 'ROLE_CLASS_TEACHER',
 		question = questionOf(m),
-		due = question && isMine(m) && `ответы до ${dayText(question.lastDay)} включительно`,
+		due = question?.isForAuthor && `ответы до ${dayText(question.lastDay)} включительно`,
 		line = [!isMine(m) && name, readersOf(m), isShared && 'видит и классный руководитель', when(+m.recordedAtMs), due],
 		kind = question ? (question.date ? 'Запись' : 'Вопрос') : 'Объявление';
 	return [join([`${kind} для ${circleOf(m)}`, isMine(m) && question?.date], ' на '), join(line.map(text => text && capital(text)), '. ')];
@@ -219,7 +219,7 @@ function receipts(m) {
 		reminder(m)
 	];
 }
-/** @param {Message} m another person's announcement @param {import('./answering.js').Choosing} choosing */
+/** @param {Message} m another person's announcement, or an own question about her child @param {import('./answering.js').Choosing} choosing */
 function received(m, choosing) {
 	const question = questionOf(m);
 	if (!question) return [says(m), answerLinks(m)];
@@ -231,8 +231,8 @@ function received(m, choosing) {
 }
 /** @param {Message} m @param {Thread[]} threads @param {import('./answering.js').Choosing} choosing */
 export function announcement(m, threads, choosing) {
-	if (!isMine(m)) return received(m, choosing);
 	const question = questionOf(m);
+	if (!(question ? question.isForAuthor : isMine(m))) return received(m, choosing);
 	const answers = threads.flatMap(thread => {
 		const answer = thread.said.find(x => x.above === m),
 			more = thread.other.role === 'ROLE_PUPIL' ? 'ученик' : pupilsText(thread.about);
