@@ -231,6 +231,20 @@ async function answer(p, choice) {
 			}
 		],
 		[
+			'the author learns whose bookings end before she withdraws the question',
+			async () => {
+				needs('an answer waits');
+				await read(teacher, 'Поговорим');
+				await press(teacher, 'Отозвать');
+				const warning = await line(teacher, 'dialog');
+				assert.match(warning, /Вы отмените 2 записи: Воскресенский[^;]* \(18:15\); Дадаев Ислам \(17:45\)\..*Уведомления об этом они не получат/);
+				await look(teacher, 'withdraw');
+				await sends(teacher, () => press(teacher, 'Да, отозвать'));
+				await read(mother, /отозва/i);
+				assert.doesNotMatch(await line(mother, '.talk'), /17:45/);
+			}
+		],
+		[
 			'after the last day only the author records, and below level 13 nothing is asked',
 			async () => {
 				needs('the teacher asks');

@@ -2,8 +2,9 @@
 import {now, when} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import {append, dismiss, makeEntry} from '../lib/store.js';
-import {button, dialog, h} from '../lib/ui.js';
+import {button, dialog, h, inSentence, join, many} from '../lib/ui.js';
 import {drawBadges} from '../lib/unread.js';
+import {pupilName} from './answers_paper.js';
 import {writingRoles} from './audience.js';
 import {questionOf} from './questions.js';
 import {isFamily, isMine, knowsTalks, queued} from './threads.js';
@@ -11,6 +12,7 @@ import {isFamily, isMine, knowsTalks, queued} from './threads.js';
 /** @typedef {import('./threads.js').Message} Message */
 
 const READS_AT_ONCE = 100,
+	NAMED_MAX = 10,
 	REMINDER_PAUSE_MS = 24 * 3600000;
 /** @param {string} kind @param {Api.Message[]} parts */
 const eventsOf = (kind, parts) => parts.map(({ref}) => ({[kind]: {ref}}));
@@ -37,6 +39,18 @@ function withdraw({parts, entry}, role) {
 	append(said);
 	if (isWaiting) dismiss(entry);
 }
+/** The table goes with the question, so this is the author's last look at it. @param {Message} m @param {import('./questions.js').Question} question */
+function lostAnswers(m, {pupils, date}) {
+	const names = pupils.flatMap(asked => (asked.holds ? `${pupilName(m, asked)} (${inSentence(asked.holds.label)})` : [])),
+		count = date ? many(names.length, 'запись', 'записи', 'записей') : many(names.length, 'ответ', 'ответа', 'ответов'),
+		rest = names.length > NAMED_MAX && `и ещё ${names.length - NAMED_MAX}`;
+	if (!names.length) return [];
+	return [
+		h('b', `Вы отмените ${count}: ${join([join(names.slice(0, NAMED_MAX), '; '), rest], ' ')}.`),
+		`Семьи больше не увидят ${date ? 'своё время' : 'свой ответ'}. Уведомления об этом они не получат, поэтому предупредите их сами.`,
+		'Таблицы у вас тоже не будет. Чтобы сохранить список, сначала нажмите «Печать».'
+	];
+}
 /** The button, or what has become of the withdrawal. @param {Message} m */
 export function withdrawal(m) {
 	const [role] = writingRoles(m.authorRole),
@@ -48,6 +62,7 @@ export function withdrawal(m) {
 	if (question && !question.isForAuthor) return false;
 	if (!isMine(m) || !knowsTalks() || !role || !(m.entry ? m.entry.state !== 'refused' : now() < +m.withdrawUntilMs)) return false;
 	const lines = [
+			...(question ? lostAnswers(m, question) : []),
 			m.entry?.state === 'waiting'
 				? 'Оно больше не будет отправляться. Если оно успело дойти, журнал отзовёт его, когда вернётся сеть.'
 				: 'Вместо текста получатели увидят, что сообщение отозвано. В журнале школы текст сохранится.',
