@@ -42,6 +42,7 @@ async function answer(p, choice) {
 		await press(teacher, row);
 		const select = teacher.locator('dialog select');
 		await select.selectOption(await select.locator('option', {hasText: option}).first().getAttribute('value'));
+		assert.match(await line(teacher, 'dialog small'), /Если у ученика есть родители/);
 		await look(teacher, 'told');
 		await sends(teacher, () => teacher.click('dialog .go'));
 	}
@@ -166,6 +167,7 @@ async function answer(p, choice) {
 				await read(teacher, 'Планетарий');
 				const rows = await texts(teacher, '.families tbody tr');
 				assert.match(rows[0], /нет ответа/);
+				assert.match(rows.join(), /родителей в журнале нет или они ещё не входили/, 'a pupil may have no guardian');
 				assert.match(rows.at(-1), /^Дадаев Ислам Нет Дадаев Р\. О\., 16 ноя\S*\. Было «да»: Дадаева П\. А\./);
 				assert.match(await line(teacher, '.tally'), /Напомнить 1 семье/, 'the other families have never signed in');
 				await look(teacher, 'table');

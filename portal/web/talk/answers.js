@@ -4,6 +4,7 @@ import {button, choice as choiceField, dialog, field, h, heads, inSentence, join
 import {reminder, staffRole} from './acts.js';
 import {answersPaper, countsOf, dateText, pupilName} from './answers_paper.js';
 import {hasRoom, originOf, placesText, sendChoice} from './questions.js';
+import {UNREACHED} from './threads.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */
 /** @typedef {import('./questions.js').Choice} Choice */
@@ -15,7 +16,7 @@ const unreadOf = ({part, pupil}) => part.receipts?.unread?.find(p => p.pupil ===
 /** @param {Asked} asked */
 const isReachable = asked => !unreadOf(asked)?.neverSignedIn;
 /** @param {Asked} asked */
-const readingText = asked => (isReachable(asked) ? (unreadOf(asked) ? 'не прочитали' : 'прочитали') : 'ещё не входили в журнал');
+const readingText = asked => (isReachable(asked) ? (unreadOf(asked) ? 'не прочитали' : 'прочитали') : UNREACHED);
 
 /**
  * The row says either whose answer it is, or which time. The dialog asks for the other one.
@@ -33,7 +34,7 @@ function askForWords(m, {choices, pupils, date}, role, {asked, choice}) {
 		const whose = asked || pupils.find(one => one.pupil === list.value);
 		if (whose) sendChoice(role, whose, choice?.number ?? Number(list.value));
 	}
-	const note = h('small', 'Ответ будет записан от вашего имени. Родители увидят его в журнале.'),
+	const note = h('small', 'Ответ будет записан от вашего имени. Если у ученика есть родители в журнале, они его увидят.'),
 		acts = h('p.choice', h('button.go', 'Записать'), button('Отмена', () => el.close())),
 		form = h('form.family-word', {onsubmit}, h('p', h('b', asked ? pupilName(m, asked) : choice?.text)), field(asked ? 'Ответ' : 'Ученик', list), note, acts),
 		/** @type {HTMLDialogElement} */
@@ -85,7 +86,7 @@ function notBooked(m, owing) {
 	return [
 		h('h3', `Не записались: ${owing.length}`),
 		h('p.dim', names(owing.filter(isReachable))),
-		unreached.length > 0 && h('p.dim', `${names(unreached)}: родители ещё не входили в журнал, напоминание не дойдёт.`)
+		unreached.length > 0 && h('p.dim', `${names(unreached)}: ${UNREACHED}. Напоминание не дойдёт.`)
 	];
 }
 /** The table has only what is recorded. What waits, or was refused, stands above it. @param {Message} m @param {Asked} asked */

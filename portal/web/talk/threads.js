@@ -26,6 +26,8 @@ import {idOf} from '../lib/unread.js';
  * @property {Message[]} said the oldest first
  */
 
+// The journal's neverSignedIn is also set for a pupil who has no guardian.
+export const UNREACHED = 'родителей в журнале нет или они ещё не входили';
 export const CLOSED = 'RULE_CONVERSATION_CLOSED';
 // The journal gives this text for a message that has none.
 export const ONLY_FILES = 'Сообщение с файлом';

@@ -19,7 +19,7 @@ import {readPeriod, taughtPages} from './circles.js';
 import {excuseOffer} from './excuse.js';
 import {filesOfMessage, waysAfterRefusal} from './files.js';
 import {questionOf, stateOf as questionState} from './questions.js';
-import {circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, unreadIn} from './threads.js';
+import {circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, UNREACHED, unreadIn} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
 /** @typedef {import('./threads.js').Thread} Thread */
@@ -200,7 +200,7 @@ const byName = byText((/** @type {Api.MessagePupil} */ p) => p.name || '');
 function unreadFamilies(part) {
 	const pupils = [...(part.receipts?.unread || [])].sort(byName),
 		nameOf = (/** @type {Api.MessagePupil} */ p) => join([shortName(p.name), !part.classId && classOf(p.classId).name]),
-		stateOf = (/** @type {Api.MessagePupil} */ p) => `родители ${p.neverSignedIn ? 'ещё не входили в журнал' : 'не прочитали'}`;
+		stateOf = (/** @type {Api.MessagePupil} */ p) => (p.neverSignedIn ? UNREACHED : 'родители не прочитали');
 	if (pupils.length <= UNREAD_ROWS) return table(pupils.map(p => [nameOf(p), h('span.warn', stateOf(p))]));
 	return [...new Set(pupils.map(stateOf))].map(state =>
 		h('p', h('span.warn', `${capital(state)}: `), join(pupils.filter(p => stateOf(p) === state).map(nameOf), '; '))
