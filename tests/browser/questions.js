@@ -1,7 +1,7 @@
 // node questions.js OUTPUT: an announcement that asks. The school is in test_questions.py. PICTURES=FOLDER saves the screens.
 const assert = require('node:assert/strict');
 const {open, alter, checkScreen, flaws, needs, run, settled, PHONE} = require('./lib.js');
-const {stored} = require('./network.js');
+const {installHelpers, stored} = require('./network.js');
 const {cutOff, follow, plain, reconnect, say, shows, stepsIn, texts} = require('./talk_lib.js');
 
 const WIDE = {width: 1366, height: 768},
@@ -169,8 +169,11 @@ async function answer(p, choice) {
 				assert.match(rows[0], /нет ответа/);
 				assert.match(rows.join(), /родителей в журнале нет или они ещё не входили/, 'a pupil may have no guardian');
 				assert.match(rows.at(-1), /^Дадаев Ислам Нет Дадаев Р\. О\., 16 ноя\S*\. Было «да»: Дадаева П\. А\./);
-				assert.match(await line(teacher, '.tally'), /Напомнить 1 семье/, 'the other families have never signed in');
+				assert.match(await line(teacher, '.tally'), /Напомнить родителям 1 ученика/, 'the other families have never signed in');
 				await look(teacher, 'table');
+				await teacher.setViewportSize(PHONE.viewport);
+				await look(teacher, 'table-phone');
+				await teacher.setViewportSize(WIDE);
 				await checkScreen(teacher, 'the table');
 				assert.ok((await sends(teacher, () => press(teacher, /Напомнить/)))[0].reminderSent);
 				await recordWords(/слов: Воскресенский/, 'Да');
@@ -212,6 +215,12 @@ async function answer(p, choice) {
 				await read(head, 'ярмарку');
 				assert.equal(await head.locator('.families table').count(), 1);
 				assert.match(await line(head, '.families tr'), /Ислам, 5А Да.*Раяна, 5Б Нет/);
+
+				// «Главная» has the children in the order of these grants.
+				await father.evaluate(installHelpers);
+				await father.evaluate(async () => (await window.lib('me')).me.grants.reverse());
+				await read(father, 'ярмарку');
+				assert.match(await line(father, '.talk'), /Раяна: ответ.*Ислам: ответ.*школу: Раяна.*школу: Ислам/);
 			}
 		],
 		[

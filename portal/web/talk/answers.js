@@ -1,10 +1,10 @@
 // What the author of a question sees: the counts, the table of answers, the reminder, and «Записать со слов».
 import {dismiss} from '../lib/store.js';
-import {button, choice as choiceField, dialog, field, h, heads, inSentence, join, many, region} from '../lib/ui.js';
+import {button, choice as choiceField, dialog, field, h, heads, inSentence, join, region} from '../lib/ui.js';
 import {reminder, staffRole} from './acts.js';
 import {answersPaper, countsOf, dateText, pupilName} from './answers_paper.js';
 import {hasRoom, originOf, placesText, sendChoice} from './questions.js';
-import {UNREACHED} from './threads.js';
+import {ofPupils, UNREACHED} from './threads.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */
 /** @typedef {import('./questions.js').Choice} Choice */
@@ -103,7 +103,7 @@ export function authorAnswers(m, question) {
 	const {pupils, date, closed} = question,
 		owing = pupils.filter(asked => !asked.holds),
 		reached = closed || !hasRoom(question) ? [] : owing.filter(isReachable),
-		remind = reminder(m, [...new Set(reached.map(asked => asked.part))], `Напомнить ${many(reached.length, 'семье', 'семьям', 'семьям')}`),
+		remind = reminder(m, [...new Set(reached.map(asked => asked.part))], `Напомнить родителям ${ofPupils(reached.length)}`),
 		counts = countsOf(question).map(({label, count, isOwed}) => h(isOwed && count ? 'span.warn' : 'span', `${label} `, h('b', count)));
 	return [
 		h('div.tally', counts, h('div.acts', remind, button('Печать', () => print()))),

@@ -6,7 +6,7 @@ import {me} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {about, append, dismiss, entries} from '../lib/store.js';
 import {initials, inSentence, join, many} from '../lib/ui.js';
-import {isFamily, isMine} from './threads.js';
+import {byOwnChild, isFamily, isMine} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
 /**
@@ -67,7 +67,7 @@ export function questionOf(m) {
 		// A teacher may ask the class of her own child. The journal then gives her all pupils, and lets her record after the last day.
 		isForAuthor = isMine(m) && !(isFamily(me.role) && own.length),
 		asParent = isMine(m) ? own.map(asked => ({...asked, mayAnswer: !closed})) : pupils;
-	return {choices, pupils: isForAuthor ? pupils : asParent, date, lastDay, closed, isForAuthor};
+	return {choices, pupils: isForAuthor ? pupils : asParent.sort(byOwnChild), date, lastDay, closed, isForAuthor};
 }
 
 /**

@@ -1,5 +1,5 @@
 // Sorts the journal's messages, and those that are on their way, into conversations and announcements.
-import {isClassTeacherOf} from '../lib/family.js';
+import {childIds, isClassTeacherOf} from '../lib/family.js';
 import {LEVEL_OF_FAMILIES, LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {classOf, isHeadOrDeputy, me, ROLE, school} from '../lib/me.js';
 import {remindedMs} from '../lib/reminded.js';
@@ -41,6 +41,8 @@ export const isFamily = (role = '') => /GUARDIAN|PUPIL/.test(role);
 export const isMine = m => m.author === me.person;
 /** Its text is withheld because of a restriction. @param {Message} m */
 export const isHidden = m => m.textWithheld && !m.withdrawnAtMs;
+/** A guardian's children stand in the order of «Главная». @type {(a: {pupil: string}, b: {pupil: string}) => number} */
+export const byOwnChild = (a, b) => childIds().indexOf(a.pupil) - childIds().indexOf(b.pupil);
 /** @param {Thread} thread */
 export const lastOf = ({said}) => said[said.length - 1];
 

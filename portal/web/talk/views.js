@@ -19,7 +19,7 @@ import {readPeriod, taughtPages} from './circles.js';
 import {excuseOffer} from './excuse.js';
 import {filesOfMessage, waysAfterRefusal} from './files.js';
 import {questionOf, stateOf as questionState} from './questions.js';
-import {circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, UNREACHED, unreadIn} from './threads.js';
+import {byOwnChild, circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, UNREACHED, unreadIn} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
 /** @typedef {import('./threads.js').Thread} Thread */
@@ -166,7 +166,7 @@ const pressLink = (href, text) => h('p.choice', h('a.press', {href}, text));
 const answerLink = (m, text) => mayAnswer(m) && pressLink(addressOf(m, 'answer'), text);
 /** An answer is about one child, so a guardian of several chooses. @param {Message} m an announcement */
 function answerLinks(m, text = 'Ответить') {
-	const children = knowsChildren() ? m.parts.flatMap(part => part.about || []) : [];
+	const children = knowsChildren() ? m.parts.flatMap(part => part.about || []).sort(byOwnChild) : [];
 	if (children.length < 2) return answerLink(m, text);
 	const link = (/** @type {Api.MessagePupil} */ p) => h('a.press', {href: `${addressOf(m, 'answer')}/${p.pupil}`}, `${text}: ${pupilsText([p])}`);
 	return h('p.choice', children.filter(p => mayAnswer(forChild(m, p.pupil))).map(link));
