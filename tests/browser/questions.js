@@ -256,6 +256,22 @@ async function answer(p, choice) {
 			}
 		],
 		[
+			'the answer of a parent whose diary has been closed is marked, also on paper',
+			async () => {
+				needs('the questions wait');
+				await read(father, 'Планетарий');
+				const address = father.url().split('#/')[1];
+				await linkGuardian('302', '101', true);
+				await read(teacher, 'Планетарий');
+				await says(teacher, '.families tr', 'Дадаев Ислам.*Дадаев Р. О.: дневник закрыт с 16 ноября');
+				await look(teacher, 'restricted');
+				assert.equal(plain(await teacher.textContent('.answers-paper')).match(/дневник закрыт/g).length, 1);
+				await go(father, address);
+				assert.match(await line(father, '.talk header'), /Сообщения здесь нет.*вам недоступно/);
+				await linkGuardian('302', '101');
+			}
+		],
+		[
 			'after the last day only the author records, and below level 13 nothing is asked',
 			async () => {
 				needs('the teacher asks');

@@ -102,7 +102,7 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		/** @type {HTMLElement} */
 		el = paneOf([title, h('p.dim', line, marks)], body),
 		form = formBelow(el, {answered: isAnswer ? id : '', child}, () => drawAgain()),
-		choosing = {picks: new Map(), redraw: () => drawAgain()},
+		choosing = {picks: new Map(), restricted: new Map(), redraw: () => drawAgain()},
 		// A refused MessageRead must not be sent in a loop.
 		marked = new Set();
 	/** @type {Thread | undefined} */
@@ -118,7 +118,7 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		drawAgain = () => draw(all, threads);
 		key ||= thread ? draftKey(thread) : '';
 		const unsent = form.draw(key, thread, answered),
-			[name, more] = thread ? heading(thread) : ['Сообщения здесь нет', 'Оно не было отправлено, слишком старое или написано не вам.'],
+			[name, more] = thread ? heading(thread) : ['Сообщения здесь нет', 'Оно не было отправлено, слишком старое или вам недоступно.'],
 			isTalk = el.classList.toggle('flow', thread?.kind !== 'announcement');
 		fill(title, name);
 		fill(line, more);

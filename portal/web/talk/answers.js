@@ -4,6 +4,7 @@ import {button, choice as choiceField, dialog, field, h, heads, inSentence, join
 import {reminder, staffRole} from './acts.js';
 import {answersPaper, countsOf, dateText, pupilName} from './answers_paper.js';
 import {hasRoom, originOf, placesText, sendChoice} from './questions.js';
+import {restrictedMark} from './restricted.js';
 import {ofPupils, UNREACHED} from './threads.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */
@@ -60,7 +61,7 @@ function byPupils(m, question) {
 				'tr',
 				h('th', {scope: 'row'}, pupilName(m, asked)),
 				asked.holds ? h('td', asked.holds.label) : h('td.warn', 'нет ответа'),
-				h('td.dim', originOf(question, asked, dateText) || readingText(asked)),
+				h('td.dim', originOf(question, asked, dateText) || readingText(asked), restrictedMark(asked)),
 				actCell(m, question, {asked})
 			);
 	return [heads('Ученик', 'Ответ', 'Кто и когда', h('td')), groups.map(group => group.length > 0 && h('tbody', group.map(row)))];
@@ -70,10 +71,11 @@ function byTimes(m, question) {
 	/** @param {Choice} choice */
 	function rows(choice) {
 		const row = (/** @type {unknown[]} */ ...cells) => h('tr', h('th', {scope: 'row'}, h('b', choice.label)), cells),
+			origin = (/** @type {Asked} */ asked) => h('td.dim', originOf(question, asked, dateText), restrictedMark(asked)),
 			booked = question.pupils.filter(asked => asked.holds === choice),
 			left = choice.places - booked.length;
 		return [
-			booked.map(asked => row(h('td', pupilName(m, asked)), h('td.dim', originOf(question, asked, dateText)), actCell(m, question, {asked}))),
+			booked.map(asked => row(h('td', pupilName(m, asked)), origin(asked), actCell(m, question, {asked}))),
 			left > 0 && row(h('td.dim', choice.places > 1 ? `свободно: ${left}` : 'свободно'), h('td'), actCell(m, question, {choice}))
 		];
 	}

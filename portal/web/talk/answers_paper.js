@@ -5,6 +5,7 @@ import {classOf, school} from '../lib/me.js';
 import {richText} from '../lib/text.js';
 import {h, heads, initials, join} from '../lib/ui.js';
 import {originOf} from './questions.js';
+import {restrictedMark} from './restricted.js';
 import {circleOf, shortName} from './threads.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */
@@ -38,7 +39,8 @@ export function answersPaper(m, question) {
 		counts = countsOf(question).map(({label, count}) => `${label}: ${count}.`),
 		readMs = link.asOf || now(),
 		day = dayOf(readMs),
-		cellsOf = (/** @type {Asked} */ asked) => [pupilName(m, asked), asked.holds?.label || '–', originOf(question, asked, dateText) || 'нет ответа', ''];
+		origin = (/** @type {Asked} */ asked) => [originOf(question, asked, dateText) || 'нет ответа', restrictedMark(asked)],
+		cellsOf = (/** @type {Asked} */ asked) => [pupilName(m, asked), asked.holds?.label || '–', origin(asked), ''];
 	return h(
 		'article.answers-paper',
 		h('p', `${school.name}. Для ${circleOf(m)}, ${initials(m.authorName || '')}`),
