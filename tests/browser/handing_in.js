@@ -311,14 +311,14 @@ async function look(p, name) {
 
 				await read(teacher, /Умара.выписали/);
 				await hasPictures(teacher, '.says', 1);
-				await says(teacher, '.says .choice', 'Пропуски 18 ноября не подтверждены');
+				await says(teacher, '.says .choice', 'Пропуски 18 ноября: причина не указана');
 				await says(teacher, '.says .photo', 'Фото.jpg.*Хранится по 18 декабря');
 				await look(teacher, 'file');
 				await checkScreen(teacher, 'a file in a conversation');
 				assert.equal(await storedFiles(teacher), 0);
 				const [{absenceExcused}] = await sends(teacher, () => press(teacher, 'Отметить: болезнь'));
 				assert.deepEqual(absenceExcused, {pupil: UMAR, fromDay: TODAY, toDay: TODAY, absenceReason: 'ABSENCE_REASON_ILLNESS'});
-				await says(teacher, '.says .choice', 'причина записана');
+				await says(teacher, '.says .choice', 'причина записана – болезнь');
 				await school.reload(teacher);
 				await hasPictures(teacher, '.says', 1);
 				await settled(teacher);

@@ -82,6 +82,7 @@ async function answer(p, choice) {
 				await says(teacher, '.preview', 'получается 44');
 				await teacher.getByLabel('с', {exact: true}).fill('16:00');
 				await teacher.fill('textarea', TALK);
+				assert.match(await line(teacher, '.preview'), /выберут время\. Всего вариантов: 12\./);
 				assert.equal(await teacher.getByLabel('Ответить до').inputValue(), '19.11.2026');
 				await look(teacher, 'write');
 				await checkScreen(teacher, 'the form');
@@ -94,7 +95,7 @@ async function answer(p, choice) {
 				needs('the teacher asks');
 				await go(mother, 'home');
 				await says(mother, '.awaits', 'Планетарий');
-				assert.match(await line(mother, '.awaits li'), /^Планетарий.*ответить сегодня.*\| Поговорим.*до 19 ноября.*\| В субботу/);
+				assert.match(await line(mother, '.awaits li'), /^Планетарий.*ответить сегодня.*\| Поговорим.*встреча 20 ноября, ответить до 19 ноября.*\| В субботу/);
 				await look(mother, 'home');
 				await follow(mother, mother.locator('.awaits a').first());
 				assert.deepEqual([await mother.locator('.answering :checked').count(), await mother.isDisabled('.answering .go')], [0, true]);
@@ -190,6 +191,7 @@ async function answer(p, choice) {
 				await read(teacher, 'Поговорим');
 				await recordWords(/слов: 18:15/, 'Воскресенский');
 				await says(teacher, '.families tr', '18:15 Воскресенский.*со слов семьи');
+				assert.match(plain(await teacher.textContent('.answers-paper')), /свободно17:30.*Ислам17:45.*свободно18:00/);
 				await look(teacher, 'times');
 				await teacher.setViewportSize(PHONE.viewport);
 				await look(teacher, 'times-phone');
@@ -249,6 +251,7 @@ async function answer(p, choice) {
 				await press(teacher, 'Отозвать');
 				const warning = await line(teacher, 'dialog');
 				assert.match(warning, /Вы отмените 2 записи: Воскресенский[^;]* \(18:15\); Дадаев Ислам \(17:45\)\..*Уведомления об этом они не получат/);
+				assert.match(warning, /Отозвать можно не позже: /);
 				await look(teacher, 'withdraw');
 				await sends(teacher, () => press(teacher, 'Да, отозвать'));
 				await read(mother, /отозва/i);

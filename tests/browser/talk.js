@@ -298,6 +298,8 @@ async function storeAsRelease(rows) {
 				await write(english, ['Всем', 'Хор (№ 2'], 'Спевка в четверг');
 				assert.equal(await readers('Спевка в среду'), 'teacher english neighbour');
 				assert.equal(await readers('Спевка в четверг'), 'teacher english mother');
+				await read(mother, 'Спевка в четверг');
+				assert.match((await texts(mother, '.talk h2'))[0], /^Объявление для группы \(.+\)$/, 'with its subject');
 			}
 		],
 		[
@@ -318,7 +320,7 @@ async function storeAsRelease(rows) {
 					[teacher, 'Родителям', ['семье']],
 					[teacher, 'Дадаева Петимат Алиевна', ['заболел', 'поняла', 'вопрос']],
 					[teacher, 'Воскресенская Александра Константиновна', ['спасибо', 'выздоравливайте']],
-					[mother, 'Объявление для группы', ['группе']],
+					[mother, 'Объявление для группы (математика)', ['группе']],
 					[mother, 'Магомадова Луиза Ахмедовна', ['семье', 'заболел', 'поняла', 'вопрос']],
 					[neighbour, 'Магомадова Луиза Ахмедовна', ['спасибо', 'выздоравливайте']]
 				]) {

@@ -1,4 +1,5 @@
 // «Ждёт вас» on the family's «Главная». Each line stays until it is dealt with.
+import {sharedDate} from '../lib/booking.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {isParentOf} from '../lib/family.js';
 import {schoolDays} from '../lib/me.js';
@@ -24,13 +25,14 @@ function signLine({child: {id, given}, weeks}) {
 
 /** A question stays until each of the shown children has an answer. @param {Api.Message} m @param {Shown[]} shown */
 function questionLine(m, shown) {
-	const {answerByDay, pupils = []} = m.question,
+	const {answerByDay, choices = [], pupils = []} = m.question,
+		date = sharedDate(choices),
 		owing = shown.filter(({child}) => pupils.some(asked => asked.pupil === child.id && asked.mayAnswer && !asked.choice)),
 		who = join(owing.map(({child}) => child.given)),
 		due = answerByDay === today() ? 'сегодня' : `до ${dayText(answerByDay)}`,
 		title = m.text.length > TITLE_LETTERS ? `${m.text.slice(0, TITLE_LETTERS).replace(/[\s,.:;]+\S*$/, '')}…` : m.text;
 	if (!owing.length || answerByDay < today()) return [];
-	return line(title, `${who}: ответить ${due}`, h('a.press', {href: addressOf(m), 'aria-label': `Ответить: ${title}`}, 'Ответить'));
+	return line(title, `${who}: ${date && `встреча ${date}, `}ответить ${due}`, h('a.press', {href: addressOf(m), 'aria-label': `Ответить: ${title}`}, 'Ответить'));
 }
 
 /** @param {Shown} shown */

@@ -32,15 +32,28 @@ export function countsOf({choices, pupils, date}) {
 	];
 }
 
+/** A booking also has its free times, for those who come without one. @param {Message} m @param {Question} question */
+function paperRows(m, question) {
+	const {choices, pupils, date} = question,
+		origin = (/** @type {Asked} */ asked) => [originOf(question, asked, dateText) || 'нет ответа', restrictedMark(asked)],
+		row = (/** @type {unknown[]} */ ...cells) => h('tr', cells.map(cell => h('td', cell)));
+	let number = 0;
+	return [...choices, undefined].map(choice => {
+		const having = pupils.filter(asked => asked.holds === choice),
+			left = date && choice ? choice.places - having.length : 0;
+		return [
+			having.map(asked => row(++number, pupilName(m, asked), choice?.label || '–', origin(asked), '')),
+			left > 0 && row('', choice?.places === 1 ? 'свободно' : `свободно: ${left}`, choice?.label, '', '')
+		];
+	});
+}
+
 /** @param {Message} m @param {Question} question */
 export function answersPaper(m, question) {
-	const {choices, pupils, date} = question,
-		sorted = [...choices, undefined].flatMap(choice => pupils.filter(asked => asked.holds === choice)),
+	const {date} = question,
 		counts = countsOf(question).map(({label, count}) => `${label}: ${count}.`),
 		readMs = link.asOf || now(),
-		day = dayOf(readMs),
-		origin = (/** @type {Asked} */ asked) => [originOf(question, asked, dateText) || 'нет ответа', restrictedMark(asked)],
-		cellsOf = (/** @type {Asked} */ asked) => [pupilName(m, asked), asked.holds?.label || '–', origin(asked), ''];
+		day = dayOf(readMs);
 	return h(
 		'article.answers-paper',
 		h('p', `${school.name}. Для ${circleOf(m)}, ${initials(m.authorName || '')}`),
@@ -50,7 +63,7 @@ export function answersPaper(m, question) {
 		h(
 			'table',
 			heads('№', 'Ученик', date ? 'Время' : 'Ответ', 'Кто и когда', 'Для пометок'),
-			h('tbody', sorted.map((asked, i) => h('tr', [i + 1, ...cellsOf(asked)].map(text => h('td', text)))))
+			h('tbody', paperRows(m, question))
 		),
 		h('p', 'Ответ в журнале не заменяет письменного согласия.')
 	);

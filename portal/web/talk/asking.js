@@ -103,7 +103,7 @@ function timesPreview(times, pupils) {
 		const starts = startsOf(times),
 			places = starts.length * placesIn(times.places),
 			lack = places < pupils && `Мест меньше, чем учеников: ${places} на ${pupils}.`;
-		return [h('small', join([`Родители выберут одно из ${starts.length}.`, lack], ' ')), join(starts)];
+		return [h('small', join([`Родители выберут время. Всего вариантов: ${starts.length}.`, lack], ' ')), join(starts)];
 	} catch (error) {
 		return h('small', /** @type {Error} */ (error).message);
 	}

@@ -8,6 +8,7 @@ import * as store from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
 
 const ROLE = 'ROLE_CLASS_TEACHER',
+	ILLNESS = 'ABSENCE_REASON_ILLNESS',
 	// A file may be about the absences of so many days before it.
 	DAYS_BACK = 28;
 
@@ -16,19 +17,21 @@ function offer({pupil, name}, {fromDay, toDay}) {
 	const el = h('p.choice'),
 		days = spanText(fromDay, toDay),
 		isItsReason = (/** @type {Api.Event} */ {absenceExcused: e}) => e?.pupil === pupil && e.fromDay === fromDay,
-		event = excuseEvent({pupil, fromDay, toDay, absenceReason: 'ABSENCE_REASON_ILLNESS'});
+		event = excuseEvent({pupil, fromDay, toDay, absenceReason: ILLNESS});
 	function record() {
 		for (const old of store.having('refused').filter(e => e.events.some(isItsReason))) store.dismiss(old);
 		store.append({role: ROLE, what: `Причина пропуска, ${name}`, events: [event]});
 	}
 	let drawn = '';
 	function draw() {
-		const {state = 'none', why = ''} = store.entries().findLast(e => e.events.some(isItsReason)) || {};
+		const {state = 'none', why = '', events = []} = store.entries().findLast(e => e.events.some(isItsReason)) || {},
+			// She may have recorded another reason on another screen.
+			named = events.find(isItsReason)?.absenceExcused?.absenceReason === ILLNESS ? ' – болезнь' : '';
 		if (state === drawn) return;
 		drawn = state;
-		if (state === 'recorded') fill(el, h('output', `Пропуски ${days}: причина записана.`));
+		if (state === 'recorded') fill(el, h('output', `Пропуски ${days}: причина записана${named}.`));
 		else if (state === 'saving' || state === 'waiting') fill(el, h('output.dim', `Пропуски ${days}: причина ждёт отправки.`));
-		else fill(el, h('span.dim', `Пропуски ${days} не подтверждены.`), button('Отметить: болезнь', record), why && h('span.bad', {role: 'alert'}, why));
+		else fill(el, h('span.dim', `Пропуски ${days}: причина не указана.`), button('Отметить: болезнь', record), why && h('span.bad', {role: 'alert'}, why));
 	}
 	addEventListener('hashchange', store.watch(draw), {once: true});
 	return el;

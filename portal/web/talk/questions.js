@@ -1,4 +1,5 @@
 // A question as the screens show it: its parts joined, and with the answers that are still in this browser's queue.
+import {sharedDate, TIME} from '../lib/booking.js';
 import {when} from '../lib/dates.js';
 import {childIds} from '../lib/family.js';
 import {messageEvent} from '../lib/letter.js';
@@ -29,13 +30,6 @@ import {byOwnChild, isFamily, isMine} from './threads.js';
  * @typedef {{choices: Choice[], pupils: Asked[], date: string, lastDay: number, closed: boolean, isForAuthor: boolean}} Question
  */
 
-const TIME = /^(\d{1,2}\s\p{L}+), (\d{1,2}:\d\d)$/u;
-
-/** @param {Api.QuestionChoice[]} choices */
-function sharedDate(choices) {
-	const dates = new Set(choices.map(({text, places}) => (places && TIME.exec(text)?.[1]) || ''));
-	return dates.size === 1 ? [...dates][0] : '';
-}
 /** The entries of this browser that answer for this pupil, the oldest first. @param {Api.Message} part @param {string} pupil */
 const sentFor = (part, pupil) =>
 	entries().filter(({events: [first]}) => first?.choiceMade?.pupil === pupil && refKey(first.choiceMade.ref) === refKey(part.ref));
