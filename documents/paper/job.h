@@ -192,6 +192,9 @@ const Zhurnal__V1__GetClassResponse *signed_state_class(struct paper *paper,
 /* ---- names.c: names that may have changed since a signing ---- */
 
 #define NAME_CHANGED " (имя изменено)"
+/* They stand for a pupil whom the page does not name. A new name must not show in their place, so
+ * names_put() knows them by their address. */
+extern const char names_unlisted[], names_left[];
 
 struct named {
     Zhurnal__V1__Renamed__OfCase of;

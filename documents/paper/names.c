@@ -5,6 +5,9 @@
 
 #include <stdlib.h>
 
+const char names_unlisted[] = "Вне списка";
+const char names_left[] = "выбывший ученик";
+
 static const char *shorten(const char *name, enum name_form form, char out[WORDS_NAME_SIZE])
 {
     return form == NAME_SHORT   ? words_first(name, 2, out)
@@ -16,6 +19,9 @@ static const char *shorten(const char *name, enum name_form form, char out[WORDS
 static const Zhurnal__V1__Renamed *find(
     Zhurnal__V1__Renamed *const *list, size_t count, struct named named)
 {
+    if (named.name == names_unlisted || named.name == names_left) {
+        return NULL;
+    }
     for (size_t i = 0; i < count; i++) {
         /* All members of the oneof are ids, at the same place. */
         if (list[i]->of_case == named.of && list[i]->person == named.id) {
@@ -102,8 +108,8 @@ void names_place_hidden(const struct paper *paper, Zhurnal__V1__PagePupil **pupi
     const struct signed_state *state = &paper->signed_state;
     bool has_hidden = false;
     for (size_t i = 0; state->drawn_at != 0 && i < count; i++) {
-        const Zhurnal__V1__Renamed *renamed =
-            find(state->renamed, state->renamed_count, NAMED(PERSON, pupils[i]->person, ""));
+        const Zhurnal__V1__Renamed *renamed = find(state->renamed, state->renamed_count,
+            NAMED(PERSON, pupils[i]->person, pupils[i]->name));
         if (renamed != NULL && renamed->signed_name[0] == '\0') {
             pupils[i]->name = renamed->name;
             has_hidden = true;

@@ -154,7 +154,7 @@ static bool add_unlisted(
         Zhurnal__V1__PagePupil *pupil = find_pupil(year->pupils, year->n_pupils, person);
         if (pupil == NULL && (pupil = JOB_NEW(paper, page_pupil)) != NULL) {
             pupil->person = person;
-            pupil->name = (char *)(uintptr_t) "Вне списка";
+            pupil->name = (char *)(uintptr_t)names_unlisted;
         }
         w->pupils = arena_grow(&paper->replies, w->pupils, w->pupil_count, sizeof pupil, &room);
         if (pupil == NULL || w->pupils == NULL) {
@@ -496,8 +496,7 @@ static void write_homework(
     for (size_t i = 0; i < homework->n_pupils; i++) {
         const char *name = name_of_pupil(w, homework->pupils[i]);
         html_text(html, i == 0 ? " (только " : ", ");
-        names_put(paper,
-            NAMED(PERSON, homework->pupils[i], name[0] != '\0' ? name : "выбывший ученик"),
+        names_put(paper, NAMED(PERSON, homework->pupils[i], name[0] != '\0' ? name : names_left),
             NAME_SHORT);
     }
     html_text(html, ")");
