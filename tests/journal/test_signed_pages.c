@@ -10,6 +10,7 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "tests/lib/environment.h"
+#include "tests/lib/photos_fixture.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/signed_texts.h"
@@ -32,7 +33,10 @@ struct signature {
     uint64_t index;     /* Of the last signing; 0: there was none. */
     uint64_t then, now; /* Hashes of what it says. */
     bool was_unlocked;
-    bool was_checked; /* A WrittenWorkChecked may state the day that the page already shows. */
+    /* GetControl may then count a change that GetPage does not show. A WrittenWorkChecked may state
+     * the day that the page has already. A pupil's own page may get a plan for days after he left.
+     */
+    bool may_count_more;
     Zhurnal__V1__PeriodDefined period; /* As it was then, like the next one. */
     struct day_span year;
 };
@@ -215,7 +219,7 @@ static void note_signing(uint64_t page, uint64_t period, uint64_t index)
     if (page - PAGE < PAGES && period - QUARTER < PERIODS) {
         struct signature *one = &signatures[page - PAGE][period - QUARTER];
         one->index = index;
-        one->was_checked = false;
+        one->may_count_more = false;
         one->period = periods[period - QUARTER];
         one->year = school_year;
         one->then = one->now = hash_page(page, &one->period, one->year, 0);
@@ -249,7 +253,11 @@ static void note_event(const Zhurnal__V1__Event *event, uint64_t index)
         note_closing(index);
     } else if (kind == KIND(WRITTEN_WORK_CHECKED)) {
         for (unsigned i = 0; i < PAGES * PERIODS; i++) {
-            signatures[i / PERIODS][i % PERIODS].was_checked = true;
+            signatures[i / PERIODS][i % PERIODS].may_count_more = true;
+        }
+    } else if (kind == KIND(INDIVIDUAL_PLAN_SET)) {
+        for (unsigned k = 0; k < PERIODS; k++) { /* Only the last page can be a pupil's own. */
+            signatures[PAGES - 1][k].may_count_more = true;
         }
     } else if (kind == KIND(UNLOCK_GRANTED) && event->unlock_granted->page - PAGE < PAGES) {
         for (unsigned k = 0; k < PERIODS; k++) {
@@ -281,7 +289,7 @@ static void check_shown(unsigned i, const char *kind)
         }
         const bool differs = one->now != one->then;
         if (lock == NULL || lock->index != one->index ||
-            (lock->changed != differs && (differs || !one->was_checked))) {
+            (lock->changed != differs && (differs || !one->may_count_more))) {
             fail_msg("after %s at index %" PRIu64 ", page %u %s in period %u, and GetControl does "
                      "not say so",
                 kind, s.f->ledger.last, PAGE + i,
@@ -453,6 +461,9 @@ static void set_up(struct rules_fixture *f)
         LESSON, WEDNESDAY);
     STORY(f, TEACHER, MONDAY,
         "{'work_set': {'lesson': %d, 'work': 1100, 'work_kind': 2, 'weight': 2}}", LESSON);
+    if (f->ledger.level >= LEVEL_OF_FAMILIES) {
+        photos_prepare(f);
+    }
     STORY(f, TEACHER, MONDAY, STORY_FINAL, ANNA, QUARTER, 3);
     STORY(f, HEAD, MONDAY, "{'journal_started': {}}");
     /* These two can be removed, or merged into another pupil. */
@@ -464,7 +475,7 @@ static void set_up(struct rules_fixture *f)
 }
 
 /* Entries before this may have dismissed the head, so a refusal is no failure. */
-static void end_as_head(struct rules_fixture *f)
+static void end_if_accepted(struct rules_fixture *f)
 {
     if (rules_end(f) == 0) {
         note_event(f->ledger.draft->events[0], f->ledger.last);
@@ -484,14 +495,14 @@ static void sign(struct rules_fixture *f, enum mode mode)
             off->page = page;
             off->period = mode >= YEAR_SIGNED ? WHOLE_YEAR : QUARTER;
             off->seen_index = f->ledger.last;
-            end_as_head(f);
+            end_if_accepted(f);
         }
     }
     if (mode == YEAR_CLOSED) {
         struct school_draft *d = rules_begin(f, HEAD, ROLE(HEAD), s.fields.today);
         Zhurnal__V1__YearClosed *closed = DRAFT_ADD(d, year_closed, YEAR_CLOSED);
         closed->year = YEAR;
-        end_as_head(f);
+        end_if_accepted(f);
     }
 }
 
@@ -503,7 +514,29 @@ static void unlock(struct rules_fixture *f)
     granted->period = QUARTER;
     granted->to_day = s.fields.today;
     granted->reason_part = draft_part(d, HEAD, ZHURNAL__V1__BASIS__BASIS_SERVICE, "Пересдача");
-    end_as_head(f);
+    end_if_accepted(f);
+}
+
+/* Chance alone seldom does these two while PAGE is open and another page is signed. */
+static void hand_in_and_delete_photo(struct rules_fixture *f)
+{
+    struct school_draft *d = rules_begin(f, ANNA, ROLE(PUPIL), MONDAY);
+    Zhurnal__V1__HomeworkHandedIn *handed = DRAFT_ADD(d, homework_handed_in, HOMEWORK_HANDED_IN);
+    Zhurnal__V1__Attachment photo = ZHURNAL__V1__ATTACHMENT__INIT;
+    Zhurnal__V1__Attachment *photos[] = {&photo};
+    photo.sha256 = photos_hash(PHOTOS_FILE);
+    photo.size = PHOTOS_SIZE;
+    photo.name_part = draft_part(d, ANNA, ZHURNAL__V1__BASIS__BASIS_LAW, "Фото 1.jpg");
+    handed->pupil = ANNA;
+    handed->work = PHOTOS_WORK;
+    handed->attachments = photos;
+    handed->n_attachments = 1;
+    end_if_accepted(f);
+
+    d = rules_begin(f, HEAD, ROLE(HEAD), s.fields.today);
+    Zhurnal__V1__FileDeleted *deleted = DRAFT_ADD(d, file_deleted, FILE_DELETED);
+    deleted->sha256 = photos_hash(PHOTOS_FILE);
+    end_if_accepted(f);
 }
 
 static void record(unsigned entries)
@@ -547,6 +580,9 @@ static void run_school(uint64_t number)
     s.looks_back = true;
     record(number / MODES % 2 != 0 ? ENTRIES / 2 : 0);
     sign(s.f, (enum mode)(number % MODES));
+    if (s.f->ledger.level >= LEVEL_OF_FAMILIES) {
+        hand_in_and_delete_photo(s.f);
+    }
     s.round = ROUNDS;
     record(ENTRIES * 2 / 3);
     unlock(s.f);
