@@ -42,7 +42,7 @@ export function returnedWorks(pupil, weeks) {
 	return [...works.values()].filter(({work, closed, handedIn}) => !closed && handedIn?.some(isReturned) && sentWork(pupil, work, week)?.state !== 'recorded');
 }
 
-/** The way to the work, under its homework. @param {Homework} task @param {string} pupil @param {Week} [week] */
+/** The way to the work, under its homework. @param {Pick<Homework, 'work'>} task @param {string} pupil @param {Week} [week] */
 export function handInLine(task, pupil, week) {
 	const work = week?.worksToHandIn?.find(one => one.work === task.work);
 	if (!week || !work) return null;
