@@ -186,7 +186,7 @@ const plain = text => text.replace(/\s+/g, ' ').trim();
 				const give = async text => {
 					await teacher.click('.lessonbox .do button');
 					await teacher.fill('.hw', text);
-					await teacher.check('.same input >> nth=0');
+					await teacher.check('.same:not(.hand) input >> nth=0');
 					await sends(teacher, () => teacher.click('text=Записать урок'));
 				};
 				const drafts = () =>

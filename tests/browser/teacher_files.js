@@ -284,7 +284,7 @@ module.exports = (school, window) => {
 				await go(teacher, `page/${from.page}/${day}/${slot}`);
 				await teacher.click('text=Исправить тему или задание');
 				await teacher.fill('.hw', 'Решить лист');
-				await teacher.check('.same input');
+				await teacher.check('.same:not(.hand) input');
 				await sends(teacher, () => teacher.click('text=Записать урок'));
 				await teacher.waitForSelector('dialog, .state:has-text("Черновик: урок")');
 				if (await teacher.isVisible('dialog')) await teacher.click('dialog >> text="Заменить"');

@@ -27,8 +27,8 @@ const cases = {
 		assert.equal(marks.spelled(`4/${marks.DEBT}`), '4/долг');
 		assert.equal(marks.spelled(marks.NOT_ASSESSED), 'н/а');
 	},
-	'a teacher can choose every kind of work'() {
-		const offered = book.WORKS.map((/** @type {string[]} */ work) => work[0]);
+	'a teacher can choose every kind of work, and homework by «Сдать фото»'() {
+		const offered = [...book.WORKS.map((/** @type {string[]} */ work) => work[0]), book.HOMEWORK];
 		assert.deepEqual(offered.sort(), Object.keys(words.WORK_KIND).sort());
 	},
 	'a reworded kind of work is still recognised by its recorded name'() {

@@ -7,7 +7,7 @@ from peak.screens import request
 POLL_S = 25
 PAUSE_MAX_S = 30
 AGAIN_S = (10, 30)
-OF_LESSON = {123, 126, 129, 130, 131, 132}  # ONLY_IN_DIARY of portal/web/screens/home.js
+OF_LESSON = {123, 126, 129, 130, 131, 132, 229}  # ONLY_IN_DIARY of portal/web/screens/home.js
 ACCESS = request("POST", "api/JournalService/GetAccess", {"minIndex": "$index"}, "background")
 
 
