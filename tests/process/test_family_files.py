@@ -93,7 +93,10 @@ def limits(nodes):
                          refused(send, node, photo(5, 2 * MIB + 1)))
     largest, small = photo(6, 2 * MIB, files.PNG), photo(7, 100)
     for turn in range(15):
-        send(nodes[turn % 3], largest, files.OTHER_PUPIL)
+        # A repeated upload costs little of the limit, so each is another file. All would not fit into the quota.
+        other = photo(100 + turn, 2 * MIB, files.PNG)
+        send(nodes[turn % 3], other, files.OTHER_PUPIL)
+        files.delete(node, other)
     for each in nodes:
         count.expect_refused(f"{each.id} counts the 30 MiB that all nodes have taken", Code.FAILED_PRECONDITION,
                              "daily limit", refused(send, each, small, files.OTHER_PUPIL))
