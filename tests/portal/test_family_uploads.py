@@ -87,7 +87,13 @@ def crowd(node, portal, pupil, teacher):
 
 def no_room(node, portal, pupil, teacher):
     greedy = portal.signed_in(SECOND_PUPIL, "greedy")
-    answers = [told(ask(greedy, AS_PUPIL, photo(1, 2 * MIB))) for _ in range(16)]
+    answers = []
+    for turn in range(16):
+        # A repeated upload costs little of the limit, so each is another file. All would not fit into the quota.
+        data = photo(100 + turn, 2 * MIB)
+        answers.append(told(ask(greedy, AS_PUPIL, data)))
+        if answers[-1] == (200, None):
+            files.delete(node, data)
     count.expect("the daily limit", answers == [(200, None)] * 15 +
                  [(409, "За один день можно отправить не больше 30 МБ файлов. Попробуйте завтра.")], answers[-1])
     assert ask(pupil, AS_PUPIL, photo(7, 2 * MIB)).status == 200

@@ -233,7 +233,8 @@ class Counting(Relay):
 def kinds_by_number():
     """A change names its kind by number, so the first screen and its copy in the benchmark have numbers."""
     root = pathlib.Path(__file__).resolve().parents[2]
-    names = "lesson_held attendance_taken homework_set work_set written_work_checked mark_set homework_handed_in".split()
+    names = ("lesson_held", "attendance_taken", "homework_set", "work_set", "written_work_checked", "mark_set",
+             "homework_handed_in")
     numbers = [entry_pb2.Event.DESCRIPTOR.fields_by_name[name].number for name in names]
     for path, name in (("portal/web/screens/home.js", "ONLY_IN_DIARY"), ("tests/bench/peak/tabs.py", "OF_LESSON")):
         listed = re.search(name + r" = .([\d, ]+)", (root / path).read_text())[1]
