@@ -513,6 +513,7 @@ int site_open(struct site *site, const struct portal_config *config, struct erro
     site->config = *config;
     TAILQ_INIT(&site->schools);
     TAILQ_INIT(&site->shared.unsent);
+    heavy_work_init(&site->shared.heavy, &site->loop, uv_available_parallelism());
     tls_library_init();
     int status = keys_open(&keys, config->key, err); /* Also while there is no school. */
     explicit_bzero(&keys, sizeof keys);

@@ -9,7 +9,6 @@
 
 #include <jansson.h>
 
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,7 +20,7 @@ struct archiving {
     struct http_request *request;
     struct year_archive_options options;
     char year[YEAR_SIZE];
-    uv_work_t work;
+    struct heavy_job work;
     struct nodes_blocking caller;
     unsigned place; /* The node that has answered last. */
     atomic_uint percent;
@@ -69,9 +68,9 @@ static bool take_message(void *arg, struct bytes message)
 
 /* portal/api/document_job.h cannot make these calls: an archive needs the newest data, and the
  * messages of a stream one by one. */
-static void make_on_pool(uv_work_t *work)
+static void make_on_pool(void *arg)
 {
-    struct archiving *job = work->data;
+    struct archiving *job = arg;
     job->archive = year_archive_create(&job->options);
     if (job->archive == NULL) {
         job->status = error_set(&job->err, STATUS_NO_MEMORY, "out of memory");
@@ -137,10 +136,9 @@ static void end(struct archiving *job)
     free(job);
 }
 
-static void on_made(uv_work_t *work, int status)
+static void on_made(void *arg)
 {
-    struct archiving *job = work->data;
-    assert(status == 0); /* Nobody cancels the work. */
+    struct archiving *job = arg;
     if (job->status == STATUS_OK) {
         send_zip(job);
     } else {
@@ -153,12 +151,13 @@ static void begin(struct archiving *job)
 {
     struct portal *portal = job->portal;
     portal->shared->archiving = job;
-    job->work.data = job;
-    if (nodes_blocking_open(&job->caller, &portal->config, &job->err) != STATUS_OK ||
-        uv_queue_work(portal->loop, &job->work, make_on_pool, on_made) != 0) {
+    if (nodes_blocking_open(&job->caller, &portal->config, &job->err) != STATUS_OK) {
         answer_error(job->request, &(struct answer_error){.code = GRPC_UNAVAILABLE});
         end(job);
+        return;
     }
+    job->work = (struct heavy_job){.run = make_on_pool, .done = on_made, .arg = job};
+    heavy_work_add(&portal->shared->heavy, HEAVY_ARCHIVE, &job->work);
 }
 
 /* An archive takes a thread of the pool for up to a minute, so a portal makes one at a time. */

@@ -2,6 +2,7 @@
 #ifndef PORTAL_API_CONTEXT_H
 #define PORTAL_API_CONTEXT_H
 
+#include "portal/admission/heavy_work.h"
 #include "portal/admission/person_limits.h"
 #include "portal/auth/login_limits.h"
 #include "portal/auth/sessions.h"
@@ -29,7 +30,7 @@ struct portal_shared {
     struct sent_files sent_files;
     unsigned watches, asking_pages; /* Open pages that have a watch, and that ask. */
     /* There is one pool, so these limits hold for all schools together. */
-    unsigned hashes;              /* Passwords that are being hashed, or wait for it. */
+    struct heavy_work heavy;
     unsigned sendings;            /* Codes that are on their way to an address. */
     unsigned looks;               /* Schools that are being checked (genuine.h). */
     struct archiving *archiving;  /* The archive that is being made. NULL: none is. */

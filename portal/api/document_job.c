@@ -2,31 +2,29 @@
 
 #include <assert.h>
 
-static void take_on_pool(uv_work_t *work)
+static void take_on_pool(void *arg)
 {
-    struct document_job *job = work->data;
+    struct document_job *job = arg;
     job->status = job->calls->take(job->calls->arg, buffer_bytes(&job->reply), &job->err);
-    if (job->status == STATUS_OK && job->calls->next.request == NULL) {
-        job->status = job->write_file(job->arg, &job->err);
-    }
-}
-
-static void on_taken(uv_work_t *work, int status)
-{
-    struct document_job *job = work->data;
-    assert(status == 0); /* Nobody cancels the work. */
     buffer_deinit(&job->reply);
-    document_job_run(job);
 }
 
-static void give_to_pool(struct document_job *job, struct bytes reply)
+static void write_on_pool(void *arg)
 {
-    job->work.data = job;
-    if (buffer_append(&job->reply, reply.data, reply.size) != STATUS_OK ||
-        uv_queue_work(job->portal->loop, &job->work, take_on_pool, on_taken) != 0) {
-        buffer_deinit(&job->reply);
-        job->done(job->arg, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
-    }
+    struct document_job *job = arg;
+    job->status = job->write_file(job->arg, &job->err);
+    job->write_file = NULL;
+}
+
+static void on_step_done(void *arg)
+{
+    document_job_run(arg);
+}
+
+static void give_to_pool(struct document_job *job, void (*step)(void *arg))
+{
+    job->step = (struct heavy_job){.run = step, .done = on_step_done, .arg = job};
+    heavy_work_add(&job->portal->shared->heavy, job->kind, &job->step);
 }
 
 static void on_answer(void *arg, const struct nodes_answer *answer)
@@ -36,26 +34,28 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
     if (answer->as_of_ms != 0 && (calls->old_ms == 0 || answer->as_of_ms < calls->old_ms)) {
         job->request->as_of_ms = calls->old_ms = answer->as_of_ms;
     }
-    if (answer->code == GRPC_OK && job->write_file != NULL) {
-        give_to_pool(job, answer->reply);
-    } else if (answer->code == GRPC_OK) {
-        job->status = calls->take(calls->arg, answer->reply, &job->err);
-        document_job_run(job);
-    } else if (calls->take_refusal != NULL && calls->take_refusal(calls->arg, answer->code)) {
-        assert(job->write_file == NULL); /* Only take_on_pool() would call it. */
-        document_job_run(job);
+    if (answer->code != GRPC_OK) {
+        if (calls->take_refusal != NULL && calls->take_refusal(calls->arg, answer->code)) {
+            document_job_run(job);
+        } else {
+            job->done(job->arg, answer);
+        }
+    } else if (buffer_append(&job->reply, answer->reply.data, answer->reply.size) == STATUS_OK) {
+        give_to_pool(job, take_on_pool);
     } else {
-        job->done(job->arg, answer);
+        job->done(job->arg, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
     }
 }
 
 void document_job_run(struct document_job *job)
 {
     const struct document_call *call = &job->calls->next;
-    if (job->status != STATUS_OK || call->request == NULL) {
-        job->done(job->arg, NULL);
-    } else {
+    if (job->status == STATUS_OK && call->request != NULL) {
         assert(!call->is_stream); /* The portal joins the messages of an answer. */
         nodes_call_encoded(job->portal->cluster, call->request, on_answer, job);
+    } else if (job->status == STATUS_OK && job->write_file != NULL) {
+        give_to_pool(job, write_on_pool);
+    } else {
+        job->done(job->arg, NULL);
     }
 }

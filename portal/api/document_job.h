@@ -14,8 +14,8 @@ struct document_job {
     struct portal *portal;
     struct http_request *request;
     struct document_calls *calls;
-    /* Runs after the last answer. It runs on the pool, and the answers are taken there too. NULL:
-     * the document writes no file, so it is made on the loop, and never waits for the pool. */
+    enum heavy_kind kind; /* Each answer is taken on the pool, within the share of this kind. */
+    /* Runs once on the pool, after the last answer. It may be NULL. */
     int (*write_file)(void *arg, struct error *err);
     /* Runs once, maybe inside document_job_run(), and may free the job. refusal NULL: no call has
      * failed, and `status` says whether the document is made. */
@@ -24,7 +24,7 @@ struct document_job {
 
     int status;
     struct error err;
-    uv_work_t work;
+    struct heavy_job step;
     struct buffer reply; /* While the pool has it. */
 };
 

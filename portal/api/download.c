@@ -162,6 +162,7 @@ static struct download *begin_download(struct portal *portal, struct http_reques
     download->kind = kind;
     download->job = (struct document_job){.portal = portal,
         .request = request,
+        .kind = HEAVY_EXPORT,
         .write_file = kind->write_file,
         .done = end_download,
         .arg = download};

@@ -17,7 +17,7 @@ struct load {
     struct portal *portal;
     struct http_request *request; /* NULL once the feed has begun. */
     struct http_feed *feed;       /* NULL before that, and after the browser has gone. */
-    uv_work_t on_pool;
+    struct heavy_job step;
     struct load_work work;
     uint64_t index; /* What is read is at least as new; then the index of the last entry. */
     size_t recorded;
@@ -176,17 +176,17 @@ static void on_roster(void *arg, const struct nodes_answer *answer)
     }
 }
 
-static void run_step(uv_work_t *on_pool)
+static void run_step(void *arg)
 {
-    struct load *load = on_pool->data;
+    struct load *load = arg;
     load_work_step(&load->work);
 }
 
-static void after_step(uv_work_t *on_pool, int status)
+static void after_step(void *arg)
 {
-    struct load *load = on_pool->data;
+    struct load *load = arg;
     struct load_work *work = &load->work;
-    if (status != 0 || work->status == STATUS_NO_MEMORY) {
+    if (work->status == STATUS_NO_MEMORY) {
         fail(load, &BUSY);
     } else if (work->status == STATUS_UNIMPLEMENTED) {
         fail(load,
@@ -217,8 +217,8 @@ static void after_step(uv_work_t *on_pool, int status)
 
 static void work_on_pool(struct load *load)
 {
-    load->on_pool.data = load;
-    (void)uv_queue_work(load->portal->loop, &load->on_pool, run_step, after_step);
+    load->step = (struct heavy_job){.run = run_step, .done = after_step, .arg = load};
+    heavy_work_add(&load->portal->shared->heavy, HEAVY_IMPORT, &load->step);
 }
 
 /* ---- who may ---- */

@@ -26,6 +26,9 @@ struct print {
     struct paper_options options;
     struct paper *paper;
     char path[PATH_SIZE]; /* Without the entry's id. */
+    char
+        address[CONFIG_TEXT_SIZE]; /* A copy, because a reload may change the school's meanwhile. */
+    char policy[POLICY_SIZE], *html; /* Of the finished paper. */
 };
 
 /* ---- the request ---- */
@@ -128,6 +131,7 @@ static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
 static void end(struct print *print)
 {
     paper_free(print->paper);
+    free(print->html);
     free(print);
 }
 
@@ -137,20 +141,15 @@ static void refuse(struct print *print, const struct nodes_answer *refusal)
     end(print);
 }
 
-static void show(struct print *print)
+/* On the pool. */
+static int write_html(void *arg, struct error *err)
 {
-    char policy[POLICY_SIZE];
+    struct print *print = arg;
     char bar[MARKUP_SIZE];
-    write_policy(paper_style(print->paper), policy);
+    write_policy(paper_style(print->paper), print->policy);
     write_bar(print, bar);
-    char *html = paper_html(print->paper, bar);
-    if (html == NULL) {
-        refuse(print, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
-        return;
-    }
-    answer_document(print->job.request, html, policy);
-    free(html);
-    end(print);
+    print->html = paper_html(print->paper, bar);
+    return print->html != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
 static void on_done(void *arg, const struct nodes_answer *refusal)
@@ -163,7 +162,8 @@ static void on_done(void *arg, const struct nodes_answer *refusal)
             &(struct nodes_answer){.code = (enum grpc_code)status_to_grpc(print->job.status),
                 .sentence = print->job.err.text});
     } else {
-        show(print);
+        answer_document(print->job.request, print->html, print->policy);
+        end(print);
     }
 }
 
@@ -186,8 +186,12 @@ void print_take(struct portal *portal, struct http_request *request)
         answer_sentence(request, &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED});
         return;
     }
-    print->job =
-        (struct document_job){.portal = portal, .request = request, .done = on_done, .arg = print};
+    print->job = (struct document_job){.portal = portal,
+        .request = request,
+        .kind = HEAVY_PAPER,
+        .write_file = write_html,
+        .done = on_done,
+        .arg = print};
     if (session == NULL || session->needs_password) {
         refusal.code = GRPC_UNAUTHENTICATED;
     } else if (!calls_admit(portal, request, session, SHARE_OF_PRINT)) {
@@ -205,7 +209,8 @@ void print_take(struct portal *portal, struct http_request *request)
         print->options.school = session->school;
         print->options.person = session->person;
         print->options.session = session->id;
-        print->options.address = portal->config.address;
+        print->options.address =
+            memcpy(print->address, portal->config.address, sizeof print->address);
         print->paper = paper_create(&print->options);
         refusal.code = print->paper != NULL ? GRPC_OK : GRPC_RESOURCE_EXHAUSTED;
     }

@@ -130,7 +130,8 @@ static void redrawing_answer(struct portal *portal, struct http_request *request
         answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
         return;
     }
-    r->job = (struct document_job){.portal = portal, .request = request, .arg = r};
+    r->job =
+        (struct document_job){.portal = portal, .request = request, .kind = HEAVY_PAPER, .arg = r};
     r->options = *options;
     r->answer = answer;
     draw(r, &r->then, on_then);

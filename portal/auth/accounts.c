@@ -20,28 +20,29 @@ enum { LAG_MS = 60000 }; /* No node is waited for that lags for longer. */
 /* ---- hashing on the pool ---- */
 
 enum {
-    HASHES_MAX = 64, /* More would wait for seconds, and so would all other work of the pool. */
+    HASHES_MAX = 64, /* More would wait for seconds. */
     /* Whoever tries many logins leaves room to those who have signed in there before. */
     HASHES_OF_STRANGERS = HASHES_MAX / 2,
 };
-
-/* False: so many wait already. */
-static bool queue_hash(
-    struct portal *portal, unsigned most, uv_work_t *work, uv_work_cb run, uv_after_work_cb done)
-{
-    if (portal->shared->hashes >= most || uv_queue_work(portal->loop, work, run, done) != 0) {
-        return false;
-    }
-    portal->shared->hashes++;
-    return true;
-}
-
-/* ---- checking a password ---- */
 
 struct origin {
     uint8_t bytes[SESSION_ADDRESS_SIZE];
     size_t size;
 };
+
+/* False: so many wait already, or half as many of this address. */
+static bool queue_hash(
+    struct portal *portal, struct heavy_job *job, const struct origin *origin, unsigned most)
+{
+    job->origin = bytes_of(origin->bytes, origin->size);
+    if (!heavy_work_has_room(&portal->shared->heavy, HEAVY_HASH, job->origin, most)) {
+        return false;
+    }
+    heavy_work_add(&portal->shared->heavy, HEAVY_HASH, job);
+    return true;
+}
+
+/* ---- checking a password ---- */
 
 /* A login, and the browser or the address where it is tried. */
 struct place {
@@ -50,7 +51,7 @@ struct place {
 };
 
 struct check {
-    uv_work_t work;
+    struct heavy_job job;
     struct portal *portal;
     uint8_t login[KEYS_LOGIN_SIZE];
     char address[MAIL_ADDRESS_SIZE]; /* The login in its plain form, if it is an e-mail address. */
@@ -193,17 +194,16 @@ static void end_unless_newer(struct check *check)
 }
 
 /* On the pool. */
-static void on_verify(uv_work_t *work)
+static void on_verify(void *arg)
 {
-    struct check *check = work->data;
+    struct check *check = arg;
     check->is_right = keys_verify(check->hash, check->secret);
 }
 
-static void on_verified(uv_work_t *work, int status)
+static void on_verified(void *arg)
 {
-    struct check *check = work->data;
-    check->portal->shared->hashes--;
-    if (status == 0 && check->is_right && check->found.person != 0) {
+    struct check *check = arg;
+    if (check->is_right && check->found.person != 0) {
         end_check(check, GRPC_OK);
     } else {
         end_unless_newer(check);
@@ -296,8 +296,8 @@ static void on_credential(void *arg, const struct nodes_answer *answer)
         (check->is_newest &&
             memcmp(before.credential, check->found.credential, sizeof before.credential) == 0)) {
         end_unless_newer(check);
-    } else if (!queue_hash(check->portal, check->is_known ? HASHES_MAX : HASHES_OF_STRANGERS,
-                   &check->work, on_verify, on_verified)) {
+    } else if (!queue_hash(check->portal, &check->job, &check->origin,
+                   check->is_known ? HASHES_MAX : HASHES_OF_STRANGERS)) {
         end_check(check, GRPC_RESOURCE_EXHAUSTED);
     }
 }
@@ -331,7 +331,7 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
         done(arg, &(struct accounts_found){.code = GRPC_RESOURCE_EXHAUSTED});
         return;
     }
-    check->work.data = check;
+    check->job = (struct heavy_job){.run = on_verify, .done = on_verified, .arg = check};
     check->portal = portal;
     check->done = done;
     check->arg = arg;
@@ -361,8 +361,11 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
 
 /* ---- a new password or code ---- */
 
+static const char BUSY[] = "too many passwords are being set: try again";
+
 struct change {
-    uv_work_t work;
+    struct heavy_job job;
+    struct origin origin;
     struct portal *portal;
     struct keys keys; /* A copy, because a reload may change the school's meanwhile. */
     struct new_credential credential;
@@ -407,17 +410,16 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
 }
 
 /* On the pool. */
-static void on_hash(uv_work_t *work)
+static void on_hash(void *arg)
 {
-    struct change *change = work->data;
+    struct change *change = arg;
     change->is_hashed = credential_entry_make(&change->entry, &change->keys, &change->credential);
 }
 
-static void on_hashed(uv_work_t *work, int status)
+static void on_hashed(void *arg)
 {
-    struct change *change = work->data;
-    change->portal->shared->hashes--;
-    if (status == 0 && change->is_hashed) {
+    struct change *change = arg;
+    if (change->is_hashed) {
         const char *sealed = change->entry.sealed;
         if (change->hash_out != NULL) {
             sha256_of(bytes_of(sealed, strlen(sealed)), change->hash_out);
@@ -456,9 +458,14 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     change->credential.role = choose_role(answer->message);
     if (change->credential.role == 0) {
         fail_change(change, GRPC_PERMISSION_DENIED, ACCOUNTS_NO_ROLE);
-    } else if (!queue_hash(change->portal, HASHES_MAX, &change->work, on_hash, on_hashed)) {
-        fail_change(change, GRPC_RESOURCE_EXHAUSTED, ACCOUNTS_BUSY);
+    } else if (!queue_hash(change->portal, &change->job, &change->origin, HASHES_MAX)) {
+        fail_change(change, GRPC_RESOURCE_EXHAUSTED, BUSY);
     }
+}
+
+bool accounts_is_busy(const struct nodes_answer *answer)
+{
+    return answer->sentence == BUSY;
 }
 
 void accounts_set(
@@ -472,7 +479,10 @@ void accounts_set(
             &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED, .sentence = "out of memory"});
         return;
     }
-    own->work.data = own;
+    own->job = (struct heavy_job){.run = on_hash, .done = on_hashed, .arg = own};
+    if (change->address != NULL) {
+        own->origin.size = accounts_origin(change->address, own->origin.bytes);
+    }
     own->portal = portal;
     own->keys = portal->keys;
     own->credential = (struct new_credential){.school = portal->config.school,

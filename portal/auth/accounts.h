@@ -7,8 +7,6 @@
 
 /* The sentence with which accounts_set() refuses an actor without a role. */
 #define ACCOUNTS_NO_ROLE "the person has no role in this school today"
-/* And anybody, while too many hashes wait. */
-#define ACCOUNTS_BUSY "too many passwords are being set: try again"
 
 /* ---- checking a password ---- */
 
@@ -76,6 +74,7 @@ struct accounts_change {
     uint64_t session; /* The actor's. */
     uint64_t person;  /* The person who signs in by it. */
     const char *login, *secret;
+    const char *address; /* Of the actor's browser. NULL: it is a command. */
     bool one_time;
     int64_t expires_ms; /* 0: never. */
     /* Optional: gets what accounts_found.credential will be. Must live until done is called. */
@@ -84,5 +83,7 @@ struct accounts_change {
 /* answer: that of the call that failed, or of Append. */
 void accounts_set(
     struct portal *portal, const struct accounts_change *change, nodes_cb done, void *arg);
+/* Whether accounts_set() has done nothing, because too many hashes wait. */
+bool accounts_is_busy(const struct nodes_answer *answer);
 
 #endif

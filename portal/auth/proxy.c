@@ -106,6 +106,8 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
         answer_json(request, json_object());
     } else if (answer->is_unknown) {
         answer_code(request, answer->code, "Неизвестно, записано ли это. Повторите ещё раз.");
+    } else if (accounts_is_busy(answer)) {
+        answer_overload(request, ANSWER_OVERLOAD_S);
     } else {
         answer_refusal(request, answer);
     }
@@ -125,6 +127,7 @@ static void record(struct portal *portal, struct http_request *request,
         .person = person,
         .login = login != NULL ? login : unknown,
         .secret = code,
+        .address = session->address,
         .one_time = true,
         .expires_ms = login != NULL ? 0 : LONG_AGO_MS};
     accounts_set(portal, &change, on_recorded, request);

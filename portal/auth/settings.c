@@ -52,8 +52,7 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
     } else if (answer->code == GRPC_PERMISSION_DENIED) {
         answer_code(renewal->request, answer->code,
             "В школе у вас пока нет роли. Придумайте пароль в первый день учёбы или работы.");
-    } else if (answer->code == GRPC_RESOURCE_EXHAUSTED &&
-        strcmp(answer->sentence, ACCOUNTS_BUSY) == 0) {
+    } else if (accounts_is_busy(answer)) {
         answer_overload(renewal->request, ANSWER_OVERLOAD_S);
     } else if (answer->code != GRPC_OK) {
         answer_refusal(renewal->request, answer);
@@ -85,6 +84,7 @@ static void renew(struct renewal *renewal)
         .person = renewal->of.person,
         .login = renewal->login,
         .secret = renewal->secret,
+        .address = renewal->of.address,
         .credential = renewal->of.credential};
     accounts_set(renewal->portal, &change, on_renewed, renewal);
 }
@@ -264,6 +264,8 @@ static void on_issued(void *arg, const struct nodes_answer *answer)
     } else if (answer->is_unknown) {
         answer_code(issue->request, answer->code,
             "Неизвестно, действует ли ещё прежний пароль или код. Выдайте код ещё раз.");
+    } else if (accounts_is_busy(answer)) {
+        answer_overload(issue->request, ANSWER_OVERLOAD_S);
     } else {
         answer_refusal(issue->request, answer);
     }
@@ -301,6 +303,7 @@ void settings_take_code(struct portal *portal, struct http_request *request)
             .person = strtoull(person, NULL, DECIMAL),
             .login = login,
             .secret = issue->code,
+            .address = session->address,
             .one_time = true,
             .expires_ms = signin_now_ms() + (int64_t)CODE_DAYS * MS_IN_DAY};
         accounts_set(portal, &change, on_issued, issue);
