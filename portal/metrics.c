@@ -87,16 +87,14 @@ static void write_requests(FILE *out, const struct request_sums *total)
 
 static void write_overload(FILE *out, const struct read_queue *queue)
 {
-    static const char *const kinds[READ_KINDS] = {
-        [READ_OF_SCREEN] = "screen", [READ_IN_BACKGROUND] = "background"};
     begin(out, "reads_waiting", "gauge", "Reads that wait for their turn.");
     (void)fprintf(out, "zhurnal_portal_reads_waiting %u\n", queue->all.waiting);
     begin(
         out, "overload_refusals_total", "counter", "Reads that were refused because of overload.");
-    for (size_t i = 0; i < READ_KINDS; i++) {
-        (void)fprintf(out, "zhurnal_portal_overload_refusals_total{kind=\"%s\"} %" PRIu64 "\n",
-            kinds[i], queue->refusals[i]);
-    }
+    (void)fprintf(out,
+        "zhurnal_portal_overload_refusals_total{kind=\"screen\"} %" PRIu64 "\n"
+        "zhurnal_portal_overload_refusals_total{kind=\"background\"} %" PRIu64 "\n",
+        queue->screen_refusals, queue->background_refusals);
 }
 
 static void write_schools(FILE *out, const struct site *site)

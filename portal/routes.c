@@ -58,16 +58,18 @@ static const struct route {
      * type without being allowed to. NULL: JSON. "": any, so the function checks the site. */
     const char *type;
     enum route_users users;
-    /* It takes its turn with the other reads (admit.h). So does any request in the background. */
-    bool is_read;
-    bool is_report;
+    /* ADMIT_READ takes its turn with the other reads (admit.h). So does any request in the
+     * background, unless it is always finished. */
+    enum admit_work work;
+    bool is_always_finished;
     /* A person waits for it, and it is quick on a healthy day. So its time says how the portal
      * stands (request_times.h). */
     bool is_timed;
 } ROUTES[] = {
     {"/api/session", "POST", .take = entrance_take_password, .users = FOR_ANYBODY},
-    {"/api/session", "DELETE", .take = entrance_take_end, .users = FOR_ANYBODY},
-    {"/api/session", .take = entrance_take, .users = FOR_FAMILIES_TOO, .is_read = true,
+    {"/api/session", "DELETE", .take = entrance_take_end, .users = FOR_ANYBODY,
+        .is_always_finished = true},
+    {"/api/session", .take = entrance_take, .users = FOR_FAMILIES_TOO, .work = ADMIT_READ,
         .is_timed = true},
     {"/api/session/card", "POST", .take = card_signin_take_code, .users = FOR_FAMILIES_TOO},
     {"/api/session/code", "POST", .take = mail_code_take, .users = FOR_ANYBODY},
@@ -77,7 +79,8 @@ static const struct route {
     {"/api/school", "GET", .take = signin_take_school, .users = FOR_ANYBODY},
     {"/api/session/password", "POST", .take = settings_take_password, .users = FOR_FAMILIES_TOO},
     {"/api/sessions", .take = settings_take_sessions, .users = FOR_FAMILIES_TOO},
-    {"/api/sessions/", .take = settings_take_sessions, .users = FOR_FAMILIES_TOO},
+    {"/api/sessions/", .take = settings_take_sessions, .users = FOR_FAMILIES_TOO,
+        .is_always_finished = true},
     {"/api/notices", .take = subscriptions_take, .users = FOR_FAMILIES_TOO},
     {SUBSCRIPTIONS_PUSH_PATH, "POST", .take = subscriptions_take, .users = FOR_FAMILIES_TOO},
     {"/api/calendar", "POST", .take = calendar_feed_take_address, .users = FOR_FAMILIES_TOO},
@@ -105,16 +108,17 @@ static const struct route {
         .users = FOR_FAMILIES_TOO},
     {ATTACHMENTS_PATH, "GET", .take = attachments_take_fetch, .users = FOR_FAMILIES_TOO},
     {"/paper/", .take = print_take, .type = "", .users = FOR_FAMILIES_TOO},
-    {"/api/changes", "POST", .take = question_take, .users = FOR_FAMILIES_TOO, .is_read = true},
+    {"/api/changes", "POST", .take = question_take, .users = FOR_FAMILIES_TOO, .work = ADMIT_READ},
     /* A save never waits. A watch stays open, and reports take turns at the node. */
-    {"/api/JournalService/Append", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,
-        .is_timed = true},
+    {"/api/JournalService/Append", "POST", .take = calls_take_save, .users = FOR_FAMILIES_TOO,
+        .is_always_finished = true, .is_timed = true},
     {"/api/" WATCH_CALL, "POST", .take = watch_take, .users = FOR_FAMILIES_TOO},
     {"/api/ReportService/RunReport", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,
-        .is_report = true},
+        .work = ADMIT_REPORT},
     {"/api/ReportService/GetTotals", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,
-        .is_report = true},
-    {API, "POST", .take = calls_take, .users = FOR_FAMILIES_TOO, .is_read = true, .is_timed = true},
+        .work = ADMIT_REPORT},
+    {API, "POST", .take = calls_take, .users = FOR_FAMILIES_TOO, .work = ADMIT_READ,
+        .is_timed = true},
     {API, .take = take_unknown, .users = FOR_FAMILIES_TOO},
 };
 
@@ -189,10 +193,10 @@ static void take_admitted(struct portal *portal, struct http_request *request)
 
 /* Who has to take a turn with this request. NULL: it does not wait. A route that needs no session
  * must not keep one alive. */
-static const struct portal_session *find_reader(
+static struct portal_session *find_reader(
     struct portal *portal, const struct http_request *request, const struct route *route)
 {
-    if (!route->is_read && !admit_is_background(request)) {
+    if (route->is_always_finished || (route->work != ADMIT_READ && !admit_is_background(request))) {
         return NULL;
     }
     return route->users == FOR_ANYBODY
@@ -204,15 +208,15 @@ void routes_take(struct portal *portal, struct http_request *request)
 {
     request->epoch = nodes_epoch(portal->cluster);
     const struct route *route = find(request);
-    const struct portal_session *reader =
-        route != NULL ? find_reader(portal, request, route) : NULL;
+    struct portal_session *reader = route != NULL ? find_reader(portal, request, route) : NULL;
     if ((route == NULL || route->is_timed) && !admit_is_background(request)) {
         request->came_ms = http_came_ms(request);
         request->is_signed_in = reader != NULL ||
-            (route != NULL && !route->is_read && cookies_session(portal, request, NULL) != NULL);
+            (route != NULL && route->work != ADMIT_READ &&
+                cookies_session(portal, request, NULL) != NULL);
     }
     if (reader != NULL) {
-        admit_request(portal, request, reader, route->is_report, take_admitted);
+        admit_request(portal, request, reader, route->work, take_admitted);
     } else if (route != NULL) {
         take_admitted(portal, request);
     } else if (!manifest_take(portal, request)) {

@@ -14,7 +14,8 @@ struct admitted {
     struct read_turn turn; /* First: the queue returns a pointer to it. */
     struct portal *portal;
     struct http_request *request;
-    bool is_report;
+    enum admit_work work;
+    uint8_t token_sha256[SHA256_SIZE]; /* The session may end while the read waits. */
     void (*then)(struct portal *, struct http_request *);
 };
 
@@ -28,8 +29,8 @@ bool admit_is_background(const struct http_request *request)
 static void log_refusals(uv_timer_t *timer)
 {
     struct portal_admission *admission = timer->data;
-    const uint64_t in_background = admission->queue.refusals[READ_IN_BACKGROUND];
-    const uint64_t of_screens = admission->queue.refusals[READ_OF_SCREEN];
+    const uint64_t in_background = admission->queue.background_refusals;
+    const uint64_t of_screens = admission->queue.screen_refusals;
     if (in_background + of_screens > admission->logged) {
         admission->logged = in_background + of_screens;
         (void)fprintf(stderr,
@@ -41,13 +42,23 @@ static void log_refusals(uv_timer_t *timer)
     }
 }
 
+static void begin_read(struct portal_admission *admission, struct admitted *admitted)
+{
+    struct portal *portal = admitted->portal;
+    struct portal_session *session = sessions_of_token(&portal->sessions, admitted->token_sha256);
+    if (session != NULL && admitted->turn.kind == READ_OF_SCREEN) {
+        read_priority_note_screen(&session->priority, uv_now(portal->loop));
+    }
+    if (admitted->work == ADMIT_REPORT) {
+        read_queue_end(&admission->queue, &admitted->turn);
+    }
+    admitted->then(portal, admitted->request);
+}
+
 static void follow_turn(struct portal_admission *admission, struct admitted *admitted)
 {
     if (admitted->turn.state == READ_RUNS) {
-        if (admitted->is_report) {
-            read_queue_end(&admission->queue, &admitted->turn);
-        }
-        admitted->then(admitted->portal, admitted->request);
+        begin_read(admission, admitted);
     } else if (admitted->turn.state == READ_IS_REFUSED) {
         if (!uv_is_active((uv_handle_t *)&admission->log_timer)) {
             log_refusals(&admission->log_timer);
@@ -63,7 +74,15 @@ static void on_look_time(uv_timer_t *timer)
     struct portal_admission *admission = timer->data;
     struct read_turn *turn;
     while ((turn = read_queue_next(&admission->queue, uv_now(timer->loop))) != NULL) {
-        follow_turn(admission, (struct admitted *)turn);
+        struct admitted *admitted = (struct admitted *)turn;
+        if (turn->state == READ_RUNS && admitted->work != ADMIT_OTHER &&
+            http_has_left(admitted->request)) {
+            read_queue_end(&admission->queue, turn);
+            /* A program that has only closed its own half of the connection will ask again. */
+            answer_overload(admitted->request, ANSWER_OVERLOAD_S);
+        } else {
+            follow_turn(admission, admitted);
+        }
     }
     if (admission->queue.all.waiting == 0) {
         (void)uv_timer_stop(timer);
@@ -83,7 +102,7 @@ static void on_over(void *arg)
 }
 
 void admit_request(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, bool is_report,
+    struct portal_session *session, enum admit_work work,
     void (*then)(struct portal *, struct http_request *))
 {
     struct portal_admission *admission = portal->shared->admission;
@@ -92,12 +111,12 @@ void admit_request(struct portal *portal, struct http_request *request,
         answer_error(request, &(struct answer_error){.code = GRPC_UNAVAILABLE});
         return;
     }
+    const enum read_kind kind = admit_is_background(request)
+        ? READ_IN_BACKGROUND
+        : read_priority_take(&session->priority, uv_now(portal->loop));
     *admitted = (struct admitted){
-        .turn = {.kind = admit_is_background(request) ? READ_IN_BACKGROUND : READ_OF_SCREEN},
-        .portal = portal,
-        .request = request,
-        .is_report = is_report,
-        .then = then};
+        .turn = {.kind = kind}, .portal = portal, .request = request, .work = work, .then = then};
+    memcpy(admitted->token_sha256, session->token_sha256, SHA256_SIZE);
     http_on_over(request, on_over, admitted);
     /* Whoever knows only her password has another share than the teacher herself. */
     read_queue_add(&admission->queue, &admitted->turn, session->school,

@@ -21,11 +21,17 @@ void admit_close(struct portal_admission *admission);
 /* Whether the request says that nobody waits for it. */
 bool admit_is_background(const struct http_request *request);
 
+enum admit_work {
+    ADMIT_OTHER, /* It may change something, so it is done also if its caller has left. */
+    ADMIT_READ,
+    ADMIT_REPORT, /* It gives its place back as it begins, because reports take turns at the node.
+                   */
+};
+
 /* Calls `then` when it is the request's turn, perhaps at once. Or it refuses the request. The
- * session need not be checked yet, and may end meanwhile. A report gives its place back as it
- * begins. */
+ * session need not be checked yet, and may end meanwhile. */
 void admit_request(struct portal *portal, struct http_request *request,
-    const struct portal_session *session, bool is_report,
+    struct portal_session *session, enum admit_work work,
     void (*then)(struct portal *, struct http_request *));
 
 #endif

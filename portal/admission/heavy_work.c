@@ -38,6 +38,11 @@ bool heavy_work_has_room(
     return all < most && of_origin < most / 2;
 }
 
+bool heavy_work_is_busy(const struct heavy_work *heavy, enum heavy_kind kind)
+{
+    return heavy->shares[kind].running == heavy->shares[kind].threads;
+}
+
 static void run_on_pool(uv_work_t *work)
 {
     const struct heavy_job *job = work->data;

@@ -10,9 +10,6 @@ struct read_user {
     LIST_ENTRY(read_user) link;
 };
 
-static const uint64_t PATIENCE_MS[READ_KINDS] = {
-    [READ_OF_SCREEN] = READ_QUEUE_SCREEN_MS, [READ_IN_BACKGROUND] = READ_QUEUE_BACKGROUND_MS};
-
 void read_queue_init(struct read_queue *queue)
 {
     *queue = (struct read_queue){0};
@@ -55,11 +52,11 @@ static uint64_t limit_of(const struct read_queue *queue, enum read_kind kind, en
 {
     const uint64_t limit = state == READ_RUNS
         ? READ_QUEUE_RUNNING + READ_QUEUE_RUNNING * queue->round_trip_ms / READ_QUEUE_TRIP_MS
-        : READ_QUEUE_WAITING;
+        : READ_QUEUE_WAITING + (kind < READ_OF_SCREEN ? READ_QUEUE_RESERVED : 0);
     return kind == READ_IN_BACKGROUND ? limit / 2 : limit;
 }
 
-/* A person's own limit is the same for both kinds, or one screen with many reads would have her
+/* A person's own limit is the same for all kinds, or one screen with many reads would have her
  * prefetch refused by a calm portal. */
 static bool has_own_room(
     const struct read_queue *queue, const struct read_turn *turn, enum read_state state)
@@ -113,7 +110,11 @@ static void set_state(
     }
     turn->state = state;
     turn->since_ms = now_ms;
-    queue->refusals[turn->kind] += state == READ_IS_REFUSED;
+    if (state == READ_IS_REFUSED && turn->kind == READ_IN_BACKGROUND) {
+        queue->background_refusals++;
+    } else if (state == READ_IS_REFUSED) {
+        queue->screen_refusals++;
+    }
     if (is_counted(state)) {
         TAILQ_INSERT_TAIL(list_of(queue, turn), turn, link);
         count_turn(queue, turn, true);
@@ -136,7 +137,7 @@ static void release_slow(struct read_queue *queue, uint64_t now_ms)
 /* The first turn that may run now, of this kind or of one that goes before it. */
 static struct read_turn *find_startable(const struct read_queue *queue, enum read_kind last)
 {
-    for (enum read_kind kind = READ_OF_SCREEN;
+    for (enum read_kind kind = 0;
          kind <= last && queue->all.running < limit_of(queue, kind, READ_RUNS); kind++) {
         struct read_turn *turn;
         TAILQ_FOREACH (turn, &queue->waiting[kind], link) {
@@ -176,8 +177,10 @@ struct read_turn *read_queue_next(struct read_queue *queue, uint64_t now_ms)
         return turn;
     }
     for (size_t kind = 0; kind < READ_KINDS; kind++) {
+        const uint64_t patience_ms =
+            kind == READ_IN_BACKGROUND ? READ_QUEUE_BACKGROUND_MS : READ_QUEUE_SCREEN_MS;
         turn = TAILQ_FIRST(&queue->waiting[kind]);
-        if (turn != NULL && now_ms - turn->since_ms >= PATIENCE_MS[kind]) {
+        if (turn != NULL && now_ms - turn->since_ms >= patience_ms) {
             turn->is_over_own_share = is_over_own_share(queue, turn);
             set_state(queue, turn, READ_IS_REFUSED, now_ms);
             return turn;

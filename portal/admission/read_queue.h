@@ -2,7 +2,7 @@
  *
  * Only a few reads are under way at once. So the loop, the connections to the nodes and the nodes
  * hold little work, and a save, which never waits here, finds little before it. The other reads
- * wait: screens before the background, and otherwise in the order of their arrival.
+ * wait: in the order of enum read_kind, and within a kind in the order of their arrival.
  *
  * A read is refused for its own long wait, which needs no knowledge of the machine. A school has a
  * third of each limit, and a person a third of that. So whoever sends much waits behind himself.
@@ -19,6 +19,7 @@ enum {
     /* The background gets only the first half of each of these two limits. */
     READ_QUEUE_RUNNING = 48,
     READ_QUEUE_WAITING = 1000, /* Each keeps a connection, and saves must find one too. */
+    READ_QUEUE_RESERVED = 200, /* Further places to wait in, which new screens cannot take. */
     READ_QUEUE_SHARE = 3,
     READ_QUEUE_SCREEN_MS = 2000,
     READ_QUEUE_BACKGROUND_MS = 1000,
@@ -30,7 +31,13 @@ enum {
     READ_QUEUE_TRIP_MS = 10,
 };
 
-enum read_kind { READ_OF_SCREEN, READ_IN_BACKGROUND, READ_KINDS };
+enum read_kind {
+    READ_AFTER_SAVE,
+    READ_OF_BEGUN_SCREEN,
+    READ_OF_SCREEN, /* Of a new one. read_priority.h tells these three apart. */
+    READ_IN_BACKGROUND,
+    READ_KINDS
+};
 enum read_state {
     READ_WAITS,
     READ_RUNS,
@@ -57,7 +64,7 @@ LIST_HEAD(read_users, read_user);
 struct read_queue {
     uint64_t round_trip_ms; /* To the nodes. The owner sets it. */
     struct turn_counts all;
-    uint64_t refusals[READ_KINDS];
+    uint64_t screen_refusals, background_refusals;
     /* Private. The oldest turn is the first. */
     struct read_turns waiting[READ_KINDS], running;
     struct read_users schools;

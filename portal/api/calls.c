@@ -240,3 +240,12 @@ void calls_take(struct portal *portal, struct http_request *request)
 {
     calls_take_with(portal, request, request->path + strlen("/api/"), 1, call);
 }
+
+void calls_take_save(struct portal *portal, struct http_request *request)
+{
+    struct portal_session *session = signin_session(portal, request);
+    if (session != NULL) {
+        read_priority_note_save(&session->priority, uv_now(portal->loop));
+    }
+    calls_take(portal, request);
+}

@@ -47,10 +47,20 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
     }
 }
 
+/* Only while others wait, because a program may close its own half of the connection and still
+ * read. */
+static bool is_needless(const struct document_job *job)
+{
+    return !job->records && heavy_work_is_busy(&job->portal->shared->heavy, job->kind) &&
+        http_has_left(job->request);
+}
+
 void document_job_run(struct document_job *job)
 {
     const struct document_call *call = &job->calls->next;
-    if (job->status == STATUS_OK && call->request != NULL) {
+    if (job->status == STATUS_OK && call->request != NULL && is_needless(job)) {
+        job->done(job->arg, &(struct nodes_answer){.code = GRPC_CANCELLED});
+    } else if (job->status == STATUS_OK && call->request != NULL) {
         assert(!call->is_stream); /* The portal joins the messages of an answer. */
         nodes_call_encoded(job->portal->cluster, call->request, on_answer, job);
     } else if (job->status == STATUS_OK && job->write_file != NULL) {

@@ -1,7 +1,7 @@
 /* Makes the calls of a document for one request, one after the other. None of them may be a stream.
  *
- * A job is never cancelled. If the browser goes away, the request stays valid until done() answers
- * it (portal/http/http.h). Threads: the loop's. */
+ * If the browser goes away, the job may end with GRPC_CANCELLED. The request stays valid until
+ * done() answers it (portal/http/http.h). Threads: the loop's. */
 #ifndef PORTAL_API_DOCUMENT_JOB_H
 #define PORTAL_API_DOCUMENT_JOB_H
 
@@ -15,6 +15,7 @@ struct document_job {
     struct http_request *request;
     struct document_calls *calls;
     enum heavy_kind kind; /* Each answer is taken on the pool, within the share of this kind. */
+    bool records; /* One of its calls is a save, so it is finished also if the browser has left. */
     /* Runs once on the pool, after the last answer. It may be NULL. */
     int (*write_file)(void *arg, struct error *err);
     /* Runs once, maybe inside document_job_run(), and may free the job. refusal NULL: no call has

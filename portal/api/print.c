@@ -217,6 +217,7 @@ void print_take(struct portal *portal, struct http_request *request)
     if (refusal.code != GRPC_OK) {
         refuse(print, &refusal);
     } else {
+        print->job.records = print->options.is_registered;
         print->job.calls = paper_calls(print->paper);
         document_job_run(&print->job);
     }

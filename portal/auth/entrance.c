@@ -47,6 +47,7 @@ static const struct portal_session *open_session(struct entrance *entrance)
     struct portal *portal = entrance->portal;
     struct portal_session *from = &entrance->session;
     char token[TICKET_TEXT_SIZE];
+    read_priority_note_screen(&from->priority, uv_now(portal->loop));
     if (entrance->found.level >= LEVEL_OF_PROMISES) {
         return cookies_issue(portal, entrance->request, from, token)
             ? sessions_adopt(&portal->sessions, from, uv_now(portal->loop), token)

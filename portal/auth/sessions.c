@@ -120,7 +120,7 @@ struct portal_session *sessions_of_token(
     return session;
 }
 
-const struct portal_session *sessions_peek(struct sessions *sessions, const char *token)
+struct portal_session *sessions_peek(struct sessions *sessions, const char *token)
 {
     uint8_t sha256[SHA256_SIZE];
     if (token == NULL) {

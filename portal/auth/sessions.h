@@ -8,6 +8,7 @@
 #define PORTAL_AUTH_SESSIONS_H
 
 #include "base/sha256.h"
+#include "portal/admission/read_priority.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -83,6 +84,7 @@ struct portal_session {
     uint64_t old_reads;
     int64_t began_ms; /* Since 1970 UTC. */
     uint64_t seen_ms;
+    struct read_priority priority;
     uint8_t token_sha256[SHA256_SIZE];
     TAILQ_ENTRY(portal_session) bucket; /* Those with similar tokens. */
     TAILQ_ENTRY(portal_session) age;    /* All: first the one that was silent for longest. */
@@ -118,7 +120,7 @@ void sessions_end_all_of(struct sessions *sessions, struct portal_session *sessi
 struct portal_session *sessions_find(struct sessions *sessions, const char *token, uint64_t now_ms);
 
 /* The same, but it does not count as a use. */
-const struct portal_session *sessions_peek(struct sessions *sessions, const char *token);
+struct portal_session *sessions_peek(struct sessions *sessions, const char *token);
 /* The same by the token's hash. */
 struct portal_session *sessions_of_token(
     struct sessions *sessions, const uint8_t token_sha256[SHA256_SIZE]);

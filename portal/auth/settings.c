@@ -62,6 +62,7 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
         cookies_keep_device(renewal->portal, renewal->request, session, renewal->of.credential);
         snprintf(session->login, sizeof session->login, "%s", renewal->login);
         session->needs_password = false;
+        read_priority_note_screen(&session->priority, uv_now(renewal->portal->loop));
         memcpy(session->credential, renewal->of.credential, sizeof session->credential);
         sessions_end_others(&renewal->portal->sessions, session);
         char ticket[TICKET_TEXT_SIZE];

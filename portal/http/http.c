@@ -14,6 +14,7 @@
 #include <gnutls/abstract.h>
 #include <netdb.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -377,6 +378,13 @@ uint64_t http_came_ms(const struct http_request *request)
     return info.tcpi_last_data_recv < now_ms - connection->answered_ms
         ? now_ms - info.tcpi_last_data_recv
         : connection->answered_ms;
+}
+
+bool http_has_left(const struct http_request *request)
+{
+    const struct connection *connection = connection_of(exchange_of(request)->connection);
+    return connection != NULL &&
+        poll(&(struct pollfd){.fd = connection->fd, .events = POLLRDHUP}, 1, 0) == 1;
 }
 
 void http_address(const struct http_request *request, char *out, size_t size)

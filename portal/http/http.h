@@ -56,6 +56,8 @@ void http_on_over(struct http_request *request, void (*over)(void *arg), void *a
 /* When the request's last byte reached this machine, by the steady clock. A portal that is stalled
  * reads it much later. Ask before the request begins to wait for anything. */
 uint64_t http_came_ms(const struct http_request *request);
+/* Whether the browser has closed its connection, or only the half on which it sends. */
+bool http_has_left(const struct http_request *request);
 /* The address at the other end: a browser's, or a proxy's. */
 void http_address(const struct http_request *request, char *out, size_t size);
 

@@ -1,4 +1,5 @@
 /* The order in which reads take their turn under overload. The clock is the test's own. */
+#include "portal/admission/read_priority.h"
 #include "portal/admission/read_queue.h"
 #include "tests/lib/test.h"
 
@@ -78,6 +79,59 @@ static void screens_go_before_the_background_and_in_their_order(void **state)
     assert_int_equal(poll->state, READ_RUNS);
 }
 
+static void a_read_after_a_save_goes_first_and_then_a_begun_screen(void **state)
+{
+    (void)state;
+    add_many(READ_OF_SCREEN, READ_QUEUE_RUNNING);
+    const struct read_turn *of_new = add(READ_OF_SCREEN, SCHOOL, ANNA);
+    const struct read_turn *of_begun = add(READ_OF_BEGUN_SCREEN, SCHOOL, ANNA);
+    const struct read_turn *after_save = add(READ_AFTER_SAVE, SCHOOL, BORIS);
+    const struct read_turn *const order[] = {after_save, of_begun, of_new};
+    for (size_t i = 0; i < 3; i++) {
+        assert_null(next());
+        read_queue_end(&queue, &turns[i]);
+        assert_ptr_equal(next(), order[i]);
+    }
+}
+
+static void new_screens_leave_places_to_those_that_go_first(void **state)
+{
+    (void)state;
+    add_many(READ_OF_SCREEN, READ_QUEUE_RUNNING + READ_QUEUE_WAITING);
+    assert_int_equal(add(READ_OF_SCREEN, SCHOOL, ANNA)->state, READ_IS_REFUSED);
+    assert_int_equal(add(READ_AFTER_SAVE, SCHOOL, ANNA)->state, READ_WAITS);
+    add_many(READ_OF_BEGUN_SCREEN, READ_QUEUE_RESERVED);
+    assert_int_equal(queue.all.waiting, READ_QUEUE_WAITING + READ_QUEUE_RESERVED);
+    assert_int_equal(queue.screen_refusals, 2);
+}
+
+static void a_priority_gives_nobody_a_larger_share(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < READ_QUEUE_WAITING; i++) {
+        (void)add(READ_AFTER_SAVE, SCHOOL, BORIS);
+    }
+    assert_int_equal(queue.all.running, OF_PERSON);
+    assert_int_equal(add(READ_OF_SCREEN, SCHOOL, ANNA)->state, READ_RUNS);
+}
+
+static void a_priority_ends_after_some_reads_or_some_time(void **state)
+{
+    struct read_priority priority = {0};
+    (void)state;
+    assert_int_equal(read_priority_take(&priority, now_ms), READ_OF_SCREEN);
+    read_priority_note_save(&priority, now_ms);
+    read_priority_note_screen(&priority, now_ms);
+    for (unsigned i = 0; i < READ_PRIORITY_OF_SAVE + READ_PRIORITY_OF_SCREEN; i++) {
+        assert_int_equal(read_priority_take(&priority, now_ms + READ_PRIORITY_MS - 1),
+            i < READ_PRIORITY_OF_SAVE ? READ_AFTER_SAVE : READ_OF_BEGUN_SCREEN);
+    }
+    assert_int_equal(read_priority_take(&priority, now_ms), READ_OF_SCREEN);
+    read_priority_note_save(&priority, now_ms);
+    read_priority_note_screen(&priority, now_ms);
+    assert_int_equal(read_priority_take(&priority, now_ms + READ_PRIORITY_MS), READ_OF_SCREEN);
+}
+
 static void the_background_leaves_room_to_screens(void **state)
 {
     (void)state;
@@ -86,7 +140,7 @@ static void the_background_leaves_room_to_screens(void **state)
     assert_int_equal(queue.all.waiting, READ_QUEUE_WAITING / 2);
     assert_int_equal(add(READ_OF_SCREEN, SCHOOL, ANNA)->state, READ_RUNS);
     add_many(READ_OF_SCREEN, (READ_QUEUE_RUNNING + READ_QUEUE_WAITING) / 2 - 1);
-    assert_int_equal(queue.refusals[READ_OF_SCREEN], 0);
+    assert_int_equal(queue.screen_refusals, 0);
     assert_int_equal(add(READ_OF_SCREEN, SCHOOL, ANNA)->state, READ_IS_REFUSED);
 }
 
@@ -99,9 +153,9 @@ static void the_background_is_refused_first(void **state)
     for (uint64_t waited_ms = 0; waited_ms <= READ_QUEUE_SCREEN_MS; waited_ms++, now_ms++) {
         while (next() != NULL) {
         }
-        assert_int_equal(queue.refusals[READ_IN_BACKGROUND],
+        assert_int_equal(queue.background_refusals,
             waited_ms < READ_QUEUE_BACKGROUND_MS ? 0 : READ_QUEUE_RUNNING / 2);
-        assert_int_equal(queue.refusals[READ_OF_SCREEN] > 0, waited_ms == READ_QUEUE_SCREEN_MS);
+        assert_int_equal(queue.screen_refusals > 0, waited_ms == READ_QUEUE_SCREEN_MS);
     }
     assert_int_equal(queue.all.waiting, 0);
 }
@@ -180,6 +234,10 @@ int main(void)
 #define CASE(function) cmocka_unit_test_setup_teardown(function, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         CASE(screens_go_before_the_background_and_in_their_order),
+        CASE(a_read_after_a_save_goes_first_and_then_a_begun_screen),
+        CASE(new_screens_leave_places_to_those_that_go_first),
+        CASE(a_priority_gives_nobody_a_larger_share),
+        CASE(a_priority_ends_after_some_reads_or_some_time),
         CASE(the_background_leaves_room_to_screens),
         CASE(the_background_is_refused_first),
         CASE(a_greedy_person_waits_behind_himself),

@@ -1,0 +1,32 @@
+/* Which reads of a session go first under overload.
+ *
+ * A person needs a whole screen, and a teacher needs to see what she has saved. So a save, and the
+ * first read of a screen, let the session's next few reads pass the new screens of others. The
+ * portal concludes that from what it has seen, and asks no browser. A read that has passed others
+ * earns nothing, so whoever reads without end has to queue again. */
+#ifndef PORTAL_ADMISSION_READ_PRIORITY_H
+#define PORTAL_ADMISSION_READ_PRIORITY_H
+
+#include "portal/admission/read_queue.h"
+
+enum {
+    READ_PRIORITY_MS = 3000, /* A slow phone needs about so long to fetch a screen's modules. */
+    READ_PRIORITY_OF_SCREEN = 16,
+    READ_PRIORITY_OF_SAVE = 4,
+};
+
+/* All zeros: no read goes first. */
+struct read_priority {
+    struct priority_reads {
+        unsigned left;
+        uint64_t until_ms;
+    } after_save, of_screen;
+};
+
+void read_priority_note_save(struct read_priority *priority, uint64_t now_ms);
+/* A read of the kind READ_OF_SCREEN has got its turn, or the person has signed in. */
+void read_priority_note_screen(struct read_priority *priority, uint64_t now_ms);
+/* The kind of the next read that the person waits for. */
+enum read_kind read_priority_take(struct read_priority *priority, uint64_t now_ms);
+
+#endif
