@@ -4,6 +4,7 @@
 #include "base/sha256.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
+#include "portal/http/http_daemons.h"
 
 #include <microhttpd.h>
 
@@ -141,7 +142,6 @@ enum {
     /* It holds the headers, and the cookies once more. A proxy for OpenID Connect sets large ones.
      */
     CONNECTION_MEMORY = 48 << 10,
-    RUNS_IN_TURN = 32,
     STATUSES_IN_CLASS = 100,
     FEED_BLOCK = 4 << 10,
     FEED_UNREAD_MAX = 1 << 20,
@@ -156,16 +156,14 @@ struct connection {
 };
 
 struct http {
-    struct MHD_Daemon *daemon;
-    uv_poll_t poll;   /* libmicrohttpd's own epoll descriptor. */
-    uv_timer_t timer; /* When libmicrohttpd wants to run next. */
+    uv_loop_t *loop;
+    struct http_daemons daemons;
     struct http_options options;
     unsigned connections;
     /* For the browser: to send a request, or to take its answer. The first for longest. */
     TAILQ_HEAD(, connection) waiting;
     unsigned unanswered; /* Requests that were handed over and have no answer yet. */
     unsigned feeds;
-    bool has_accepted, is_closing;
     uint64_t answers[HTTP_STATUS_CLASSES];
 };
 
@@ -206,46 +204,6 @@ struct http_feed {
 static struct exchange *exchange_of(const struct http_request *request)
 {
     return (struct exchange *)(uintptr_t)request;
-}
-
-/* ---- the loop ---- */
-
-static void turn(struct http *http);
-
-static void on_timer(uv_timer_t *timer)
-{
-    turn(timer->data);
-}
-
-static void on_poll(uv_poll_t *poll, int status, int events)
-{
-    (void)status;
-    (void)events;
-    turn(poll->data);
-}
-
-/* Lets libmicrohttpd do what it can, and asks when it wants to go on. */
-static void turn(struct http *http)
-{
-    MHD_UNSIGNED_LONG_LONG wait_ms;
-    /* It accepts only ten connections in a run. A save on a new one would wait in the kernel. */
-    unsigned runs = 0;
-    do {
-        http->has_accepted = false;
-        /* Its requests may be newer than the loop's time. */
-        uv_update_time(http->timer.loop);
-        (void)MHD_run(http->daemon);
-    } while (http->has_accepted && ++runs < RUNS_IN_TURN);
-    if (MHD_get_timeout(http->daemon, &wait_ms) == MHD_YES) {
-        (void)uv_timer_start(&http->timer, on_timer, wait_ms, 0);
-    } else {
-        (void)uv_timer_stop(&http->timer);
-    }
-    if (http->is_closing && http->unanswered == 0 && http->feeds == 0) {
-        uv_close((uv_handle_t *)&http->poll, NULL);
-        uv_close((uv_handle_t *)&http->timer, NULL);
-        MHD_stop_daemon(http->daemon);
-    }
 }
 
 /* ---- connections ---- */
@@ -291,7 +249,6 @@ static void on_connection(void *arg, struct MHD_Connection *connection, void **o
     struct connection *new = calloc(1, sizeof *new);
     *own = new;
     http->connections++;
-    http->has_accepted = true;
     if (new != NULL) { /* Without memory it is never closed to make room. */
         new->fd =
             MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
@@ -519,7 +476,8 @@ static void resume(struct exchange *exchange)
     if (exchange->is_suspended) {
         exchange->is_suspended = false;
         MHD_resume_connection(exchange->connection);
-        (void)uv_timer_start(&exchange->http->timer, on_timer, 0, 0);
+        http_daemons_wake(&exchange->http->daemons,
+            MHD_get_connection_info(exchange->connection, MHD_CONNECTION_INFO_DAEMON)->daemon);
     }
 }
 
@@ -652,8 +610,8 @@ static void on_departure_closed(uv_handle_t *poll)
 static void watch_departure(struct http_feed *feed)
 {
     const struct connection *connection = connection_of(feed->exchange->connection);
-    feed->has_departure = connection != NULL &&
-        uv_poll_init(feed->http->poll.loop, &feed->departure, connection->fd) == 0;
+    feed->has_departure =
+        connection != NULL && uv_poll_init(feed->http->loop, &feed->departure, connection->fd) == 0;
     if (feed->has_departure) {
         feed->departure.data = feed;
         (void)uv_poll_start(&feed->departure, UV_DISCONNECT, on_departure);
@@ -751,24 +709,29 @@ static int listen_at(const struct http_options *options, int *out, struct error 
     return STATUS_OK;
 }
 
-static struct MHD_Daemon *start(struct http *http, int fd)
+static struct MHD_Daemon *start_daemon(void *arg)
 {
+    struct http *http = arg;
     const struct http_options *options = &http->options;
     const bool has_tls = options->key != NULL;
-    const unsigned flags =
-        MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME | (has_tls ? (unsigned)MHD_USE_TLS : 0);
+    const unsigned flags = MHD_USE_EPOLL | MHD_USE_NO_LISTEN_SOCKET | MHD_ALLOW_SUSPEND_RESUME |
+        (has_tls ? (unsigned)MHD_USE_TLS : 0);
     struct MHD_OptionItem tls[] = {
         {has_tls ? MHD_OPTION_HTTPS_CERT_CALLBACK : MHD_OPTION_END, 0,
             (void *)(uintptr_t)https_give_certificate},
         {MHD_OPTION_HTTPS_PRIORITIES, 0, (void *)(uintptr_t)HTTPS_PRIORITIES},
         {MHD_OPTION_END, 0, NULL},
     };
-    return MHD_start_daemon(flags, 0, NULL, NULL, on_request, http, MHD_OPTION_LISTEN_SOCKET, fd,
-        MHD_OPTION_NOTIFY_COMPLETED, on_completed, http, MHD_OPTION_NOTIFY_CONNECTION,
-        on_connection, http, MHD_OPTION_CONNECTION_LIMIT,
-        options->connections_max + SPARE_CONNECTIONS, MHD_OPTION_CONNECTION_TIMEOUT,
-        (unsigned)HTTP_IDLE_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)CONNECTION_MEMORY,
-        MHD_OPTION_ARRAY, tls, MHD_OPTION_END);
+    return MHD_start_daemon(flags, 0, NULL, NULL, on_request, http, MHD_OPTION_NOTIFY_COMPLETED,
+        on_completed, http, MHD_OPTION_NOTIFY_CONNECTION, on_connection, http,
+        MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)HTTP_IDLE_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT,
+        (size_t)CONNECTION_MEMORY, MHD_OPTION_ARRAY, tls, MHD_OPTION_END);
+}
+
+static bool is_in_use(void *arg)
+{
+    const struct http *http = arg;
+    return http->unanswered > 0 || http->feeds > 0;
 }
 
 bool http_takes_certificate(const char *certificate, const char *key)
@@ -807,6 +770,7 @@ int http_open(
     if (http == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
+    http->loop = loop;
     http->options = *options;
     TAILQ_INIT(&http->waiting);
     int status = listen_at(options, &fd, err);
@@ -814,38 +778,35 @@ int http_open(
         free(http);
         return status;
     }
-    if (options->key == NULL || http_set_certificate(http, options->certificate, options->key)) {
-        http->daemon = start(http, fd);
-    }
-    if (http->daemon == NULL) {
+    http->daemons = (struct http_daemons){.listener = fd,
+        .connections_max = options->connections_max + SPARE_CONNECTIONS,
+        .start = start_daemon,
+        .is_in_use = is_in_use,
+        .arg = http};
+    if ((options->key != NULL && !http_set_certificate(http, options->certificate, options->key)) ||
+        !http_daemons_open(&http->daemons, loop)) {
         (void)close(fd);
         free(http);
         return error_set(err, STATUS_INVALID, "the web server does not start%s",
             options->key != NULL ? ": check certificate and key under [https]" : "");
     }
-    const union MHD_DaemonInfo *info = MHD_get_daemon_info(http->daemon, MHD_DAEMON_INFO_EPOLL_FD);
-    (void)uv_poll_init(loop, &http->poll, info->epoll_fd);
-    (void)uv_timer_init(loop, &http->timer);
-    http->poll.data = http->timer.data = http;
-    (void)uv_poll_start(&http->poll, UV_READABLE, on_poll);
     *out = http;
     return STATUS_OK;
 }
 
 void http_close(struct http *http)
 {
-    int fd = MHD_quiesce_daemon(http->daemon);
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    http->is_closing = true;
-    (void)uv_timer_start(&http->timer, on_timer, 0, 0);
+    http_daemons_close(&http->daemons);
 }
 
 void http_free(struct http *http)
 {
-    if (http != NULL && http->options.key != NULL) {
+    if (http == NULL) {
+        return;
+    }
+    if (http->options.key != NULL) {
         https_forget();
     }
+    http_daemons_deinit(&http->daemons);
     free(http);
 }

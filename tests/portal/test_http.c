@@ -1,15 +1,19 @@
 /* The portal's door for browsers, without the portal. */
 #include "portal/http/http.h"
+#include "portal/http/http_daemons.h"
 #include "tests/lib/ports.h"
 #include "tests/lib/test.h"
 
+#include <glob.h>
 #include <netinet/in.h>
 #include <signal.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 enum { CONNECTIONS = 10, SILENT = 200, LATE_MS = 20000, OK = 200, LARGE = 8 << 20 };
+enum { PAGES = 2 * HTTP_CONNECTIONS_OF_DAEMON + 1 };
 
 static const char request[] = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
 static const char large_request[] = "GET /large HTTP/1.1\r\nHost: x\r\n\r\n";
@@ -19,7 +23,9 @@ struct fixture {
     uv_timer_t timer;
     struct http *http;
     int port;
-    bool late;
+    bool late, is_closed;
+    struct http_request *held[PAGES];
+    size_t held_count;
 };
 
 /* More than the kernel takes for somebody who reads nothing. */
@@ -27,7 +33,11 @@ static void on_request(void *arg, struct http_request *asked)
 {
     static uint8_t large[LARGE];
     size_t size = strcmp(asked->path, "/large") == 0 ? sizeof large : 0;
-    (void)arg;
+    struct fixture *f = arg;
+    if (strcmp(asked->path, "/held") == 0) {
+        f->held[f->held_count++] = asked;
+        return;
+    }
     http_answer(asked,
         &(struct http_answer){.status = OK, .body = bytes_of(large, size), .is_static = true});
 }
@@ -37,12 +47,15 @@ static void on_late(uv_timer_t *timer)
     ((struct fixture *)timer->data)->late = true;
 }
 
-static int set_up(void **state)
+static int open_server(void **state, unsigned connections_max)
 {
     static struct fixture f;
     f = (struct fixture){.port = free_port()};
-    const struct http_options options = {
-        .host = "127.0.0.1", .port = f.port, .connections_max = CONNECTIONS, .handle = on_request};
+    const struct http_options options = {.host = "127.0.0.1",
+        .port = f.port,
+        .connections_max = connections_max,
+        .handle = on_request,
+        .arg = &f};
     assert_int_equal(uv_loop_init(&f.loop), 0);
     (void)uv_timer_init(&f.loop, &f.timer);
     f.timer.data = &f;
@@ -52,11 +65,23 @@ static int set_up(void **state)
     return 0;
 }
 
+static int set_up(void **state)
+{
+    return open_server(state, CONNECTIONS);
+}
+
+static int set_up_large(void **state)
+{
+    return open_server(state, HTTP_CONNECTIONS_MAX);
+}
+
 static int tear_down(void **state)
 {
     struct fixture *f = *state;
     uv_close((uv_handle_t *)&f->timer, NULL);
-    http_close(f->http);
+    if (!f->is_closed) {
+        http_close(f->http);
+    }
     (void)uv_run(&f->loop, UV_RUN_DEFAULT);
     http_free(f->http);
     return uv_loop_close(&f->loop);
@@ -145,6 +170,89 @@ static void one_turn_takes_many_connections(void **state)
     }
 }
 
+/* Each daemon of libmicrohttpd has one. */
+static size_t count_epolls(void)
+{
+    glob_t found;
+    size_t count = 0;
+    assert_int_equal(glob("/proc/self/fd/*", 0, NULL, &found), 0); // NOLINT(concurrency-mt-unsafe)
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        char target[64] = "";
+        count += readlink(found.gl_pathv[i], target, sizeof target - 1) > 0 &&
+            strstr(target, "eventpoll") != NULL;
+    }
+    globfree(&found);
+    return count;
+}
+
+static int hold_request(struct fixture *f)
+{
+    static const char held[] = "GET /held HTTP/1.1\r\nHost: x\r\n\r\n";
+    const size_t before = f->held_count;
+    const int fd = connect_to(f);
+    assert_int_equal(send(fd, held, sizeof held - 1, MSG_NOSIGNAL), sizeof held - 1);
+    while (f->held_count == before && !f->late) {
+        (void)uv_run(&f->loop, UV_RUN_ONCE);
+    }
+    assert_false(f->late);
+    return fd;
+}
+
+static void many_open_requests_are_spread_and_all_get_their_last_answer(void **state)
+{
+    struct fixture *f = *state;
+    int fds[PAGES];
+    const size_t epolls = count_epolls();
+    for (size_t i = 0; i < PAGES; i++) {
+        fds[i] = hold_request(f);
+    }
+    assert_int_equal(count_epolls(), epolls + 2);
+    http_close(f->http);
+    f->is_closed = true;
+    for (size_t i = 0; i < PAGES; i++) {
+        http_answer(f->held[i], &(struct http_answer){.status = OK});
+    }
+    for (size_t i = 0; i < PAGES; i++) {
+        char byte;
+        await_answer(f, fds[i]);
+        assert_int_equal(recv(fds[i], &byte, 1, 0), 1);
+        (void)close(fds[i]);
+    }
+}
+
+static void a_request_knows_that_its_browser_has_left(void **state)
+{
+    struct fixture *f = *state;
+    const int fd = hold_request(f);
+    assert_false(http_has_left(f->held[0]));
+    (void)close(fd);
+    while (!http_has_left(f->held[0]) && !f->late) {
+        (void)uv_run(&f->loop, UV_RUN_NOWAIT);
+    }
+    assert_false(f->late);
+    http_answer(f->held[0], &(struct http_answer){.status = OK});
+}
+
+static void without_descriptors_it_rests_until_a_connection_ends(void **state)
+{
+    struct fixture *f = *state;
+    struct rlimit limit;
+    const int first = connect_to(f);
+    assert_true(ask(f, first));
+    const int second = connect_to(f);
+    assert_int_equal(getrlimit(RLIMIT_NOFILE, &limit), 0);
+    assert_int_equal(setrlimit(RLIMIT_NOFILE, &(struct rlimit){0, limit.rlim_max}), 0);
+    (void)uv_run(&f->loop, UV_RUN_ONCE);
+    assert_int_equal(setrlimit(RLIMIT_NOFILE, &limit), 0);
+    (void)uv_run(&f->loop, UV_RUN_NOWAIT);
+    assert_int_equal(send(second, request, sizeof request - 1, MSG_NOSIGNAL), sizeof request - 1);
+    (void)uv_run(&f->loop, UV_RUN_NOWAIT);
+    assert_int_equal(http_answers(f->http, OK / 100), 1);
+    (void)close(first);
+    await_answer(f, second);
+    (void)close(second);
+}
+
 int main(void)
 {
     /* As every program that has sockets of libuv must. */
@@ -153,6 +261,10 @@ int main(void)
         TEST_WITH_FIXTURE(silent_strangers_keep_nobody_out),
         TEST_WITH_FIXTURE(strangers_who_read_no_answer_keep_nobody_out),
         TEST_WITH_FIXTURE(one_turn_takes_many_connections),
+        cmocka_unit_test_setup_teardown(
+            many_open_requests_are_spread_and_all_get_their_last_answer, set_up_large, tear_down),
+        TEST_WITH_FIXTURE(a_request_knows_that_its_browser_has_left),
+        TEST_WITH_FIXTURE(without_descriptors_it_rests_until_a_connection_ends),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
