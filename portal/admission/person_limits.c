@@ -15,11 +15,11 @@ static void regain(struct share *share, uint64_t now_ms)
 
 /* Forgets those who use nothing on its way. */
 static struct share *find(
-    struct person_limits *person_limits, const struct portal_session *session, uint64_t now_ms)
+    struct shares *shares, const struct portal_session *session, uint64_t now_ms)
 {
     struct share *found = NULL;
     struct share *next;
-    for (struct share *share = LIST_FIRST(person_limits); share != NULL; share = next) {
+    for (struct share *share = LIST_FIRST(shares); share != NULL; share = next) {
         next = LIST_NEXT(share, link);
         regain(share, now_ms);
         if (share->person == session->person && share->school == session->school &&
@@ -34,7 +34,7 @@ static struct share *find(
 }
 
 static struct share *add(
-    struct person_limits *person_limits, const struct portal_session *session, uint64_t now_ms)
+    struct shares *shares, const struct portal_session *session, uint64_t now_ms)
 {
     struct share *share = calloc(1, sizeof *share);
     if (share != NULL) {
@@ -42,7 +42,7 @@ static struct share *add(
         share->person = session->person;
         share->lacks_code = session->lacks_code;
         share->sent_ms = now_ms;
-        LIST_INSERT_HEAD(person_limits, share, link);
+        LIST_INSERT_HEAD(shares, share, link);
     }
     return share;
 }
@@ -50,10 +50,11 @@ static struct share *add(
 struct places *person_limits_take(struct person_limits *person_limits,
     const struct portal_session *session, unsigned count, size_t bytes, uint64_t now_ms)
 {
-    struct share *share = find(person_limits, session, now_ms);
+    struct shares *shares = &person_limits->lists[person_list_of(session->person)];
+    struct share *share = find(shares, session, now_ms);
     unsigned most = count > 1 ? SHARE_PLACES / 2 : SHARE_PLACES;
     if (share == NULL) {
-        share = add(person_limits, session, now_ms);
+        share = add(shares, session, now_ms);
     }
     if (share == NULL || share->places + count > most || share->bytes + bytes > SHARE_BYTES) {
         return NULL;
@@ -76,9 +77,11 @@ void places_give_back(struct places *places)
 
 void person_limits_deinit(struct person_limits *person_limits)
 {
-    struct share *share;
-    while ((share = LIST_FIRST(person_limits)) != NULL) {
-        LIST_REMOVE(share, link);
-        free(share);
+    for (size_t i = 0; i < PERSON_LISTS; i++) {
+        struct share *share;
+        while ((share = LIST_FIRST(&person_limits->lists[i])) != NULL) {
+            LIST_REMOVE(share, link);
+            free(share);
+        }
     }
 }

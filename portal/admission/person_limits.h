@@ -6,6 +6,8 @@
 #ifndef PORTAL_ADMISSION_PERSON_LIMITS_H
 #define PORTAL_ADMISSION_PERSON_LIMITS_H
 
+#include "portal/common/person_lists.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -35,7 +37,10 @@ struct share {
     uint64_t sent_ms;
     LIST_ENTRY(share) link;
 };
-LIST_HEAD(person_limits, share);
+
+struct person_limits {
+    LIST_HEAD(shares, share) lists[PERSON_LISTS];
+};
 
 /* Places that one request has taken. */
 struct places {

@@ -61,7 +61,7 @@ struct portal {
     struct sign_outs *sign_outs;
     struct genuine *genuine;
     struct listeners *listeners;
-    LIST_HEAD(, asking_page) asking_pages;
+    LIST_HEAD(, asking_page) asking_pages[PERSON_LISTS];
     LIST_HEAD(, session_check) checks; /* Sessions that are being checked. */
     struct login_limits login_limits;
     struct person_limits person_limits;

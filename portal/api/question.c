@@ -96,7 +96,7 @@ static struct asking_page *find_page(
     struct asking_page *page;
     struct asking_page *oldest = NULL;
     unsigned count = 0;
-    LIST_FOREACH(page, &portal->asking_pages, link)
+    LIST_FOREACH(page, &portal->asking_pages[person_list_of(wish->person)], link)
     {
         if (page->listener.wish.person != wish->person) {
             continue;
@@ -132,7 +132,7 @@ static bool add_page(struct portal *portal, struct http_request *request,
         free(page);
         return false;
     }
-    LIST_INSERT_HEAD(&portal->asking_pages, page, link);
+    LIST_INSERT_HEAD(&portal->asking_pages[person_list_of(wish->person)], page, link);
     portal->shared->asking_pages++;
     (void)uv_timer_init(portal->loop, &page->timer);
     page->timer.data = page;
@@ -150,7 +150,7 @@ static void take_question(struct portal *portal, struct http_request *request,
     struct asking_page *page = fits ? find_page(portal, &wish, asked->after_index) : NULL;
     if (page != NULL) {
         LIST_REMOVE(page, link);
-        LIST_INSERT_HEAD(&portal->asking_pages, page, link);
+        LIST_INSERT_HEAD(&portal->asking_pages[person_list_of(wish.person)], page, link);
         answer_from(page, request, asked->after_index);
     } else if (!fits || !add_page(portal, request, &wish, asked->after_index)) {
         answer_question(portal, request, asked->after_index, true);

@@ -20,6 +20,21 @@ void sessions_init(struct sessions *sessions)
     for (size_t i = 0; i < SESSIONS_BUCKETS; i++) {
         TAILQ_INIT(&sessions->buckets[i]);
     }
+    for (size_t i = 0; i < PERSON_LISTS; i++) {
+        TAILQ_INIT(&sessions->by_person[i]);
+    }
+}
+
+static void add_as_newest(struct sessions *sessions, struct portal_session *session)
+{
+    TAILQ_INSERT_TAIL(&sessions->all, session, age);
+    TAILQ_INSERT_TAIL(&sessions->by_person[person_list_of(session->person)], session, of_person);
+}
+
+static void remove_from_order(struct sessions *sessions, struct portal_session *session)
+{
+    TAILQ_REMOVE(&sessions->all, session, age);
+    TAILQ_REMOVE(&sessions->by_person[person_list_of(session->person)], session, of_person);
 }
 
 static struct session_list *bucket_of(
@@ -30,7 +45,7 @@ static struct session_list *bucket_of(
 
 void sessions_end(struct sessions *sessions, struct portal_session *session)
 {
-    TAILQ_REMOVE(&sessions->all, session, age);
+    remove_from_order(sessions, session);
     TAILQ_REMOVE(bucket_of(sessions, session->token_sha256), session, bucket);
     sessions->count--;
     free(session);
@@ -85,7 +100,7 @@ struct portal_session *sessions_adopt(struct sessions *sessions, const struct po
     *session = *from;
     session->seen_ms = now_ms;
     sha256_of(bytes_of(token, strlen(token)), session->token_sha256);
-    TAILQ_INSERT_TAIL(&sessions->all, session, age);
+    add_as_newest(sessions, session);
     TAILQ_INSERT_TAIL(bucket_of(sessions, session->token_sha256), session, bucket);
     sessions->count++;
     return session;
@@ -141,8 +156,8 @@ struct portal_session *sessions_find(struct sessions *sessions, const char *toke
     struct portal_session *session = sessions_of_token(sessions, sha256);
     if (session != NULL) {
         session->seen_ms = now_ms;
-        TAILQ_REMOVE(&sessions->all, session, age);
-        TAILQ_INSERT_TAIL(&sessions->all, session, age);
+        remove_from_order(sessions, session);
+        add_as_newest(sessions, session);
     }
     return session;
 }
@@ -150,10 +165,11 @@ struct portal_session *sessions_find(struct sessions *sessions, const char *toke
 struct portal_session *sessions_next(
     struct sessions *sessions, const struct portal_session *of, struct portal_session *last)
 {
-    struct portal_session *next =
-        last == NULL ? TAILQ_FIRST(&sessions->all) : TAILQ_NEXT(last, age);
+    struct portal_session *next = last == NULL
+        ? TAILQ_FIRST(&sessions->by_person[person_list_of(of->person)])
+        : TAILQ_NEXT(last, of_person);
     while (next != NULL && !is_of_same(next, of)) {
-        next = TAILQ_NEXT(next, age);
+        next = TAILQ_NEXT(next, of_person);
     }
     return next;
 }

@@ -9,6 +9,7 @@
 
 #include "base/sha256.h"
 #include "portal/admission/read_priority.h"
+#include "portal/common/person_lists.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -86,14 +87,16 @@ struct portal_session {
     uint64_t seen_ms;
     struct read_priority priority;
     uint8_t token_sha256[SHA256_SIZE];
-    TAILQ_ENTRY(portal_session) bucket; /* Those with similar tokens. */
-    TAILQ_ENTRY(portal_session) age;    /* All: first the one that was silent for longest. */
+    TAILQ_ENTRY(portal_session) bucket;    /* Those with similar tokens. */
+    TAILQ_ENTRY(portal_session) age;       /* All: first the one that was silent for longest. */
+    TAILQ_ENTRY(portal_session) of_person; /* In the same order. */
 };
 
 TAILQ_HEAD(session_list, portal_session);
 
 struct sessions {
     struct session_list buckets[SESSIONS_BUCKETS];
+    struct session_list by_person[PERSON_LISTS];
     struct session_list all;
     size_t count;
 };

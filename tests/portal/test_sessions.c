@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ANNA = 41, BORIS = 42 };
+enum { ANNA = 41, BORIS = ANNA + PERSON_LISTS }; /* They share a list. */
 
 static struct sessions sessions;
 
@@ -236,7 +236,7 @@ static void a_guesser_gains_nothing_by_a_good_password(void **state)
 
 static void nobody_takes_more_than_his_places(void **state)
 {
-    struct person_limits person_limits = LIST_HEAD_INITIALIZER(person_limits);
+    struct person_limits person_limits = {0};
     const struct portal_session anna = {.school = 77, .person = ANNA};
     const struct portal_session boris = {.school = 77, .person = BORIS};
     const struct portal_session namesake = {.school = 78, .person = ANNA};
@@ -263,7 +263,7 @@ static void nobody_takes_more_than_his_places(void **state)
 
 static void who_has_sent_too_much_waits(void **state)
 {
-    struct person_limits person_limits = LIST_HEAD_INITIALIZER(person_limits);
+    struct person_limits person_limits = {0};
     const struct portal_session anna = {.school = 77, .person = ANNA};
     const struct portal_session boris = {.school = 77, .person = BORIS};
     (void)state;
@@ -275,7 +275,33 @@ static void who_has_sent_too_much_waits(void **state)
     places_give_back(person_limits_take(&person_limits, &anna, 1, SHARE_BYTES_PER_S, 1010));
     /* All is regained in the end, and nobody is remembered. */
     places_give_back(person_limits_take(&person_limits, &boris, 1, 0, UINT32_MAX));
-    assert_null(LIST_NEXT(LIST_FIRST(&person_limits), link));
+    assert_null(LIST_NEXT(LIST_FIRST(&person_limits.lists[person_list_of(ANNA)]), link));
+    person_limits_deinit(&person_limits);
+}
+
+static void a_request_meets_few_other_persons(void **state)
+{
+    enum { PERSONS = 10000 };
+    struct person_limits person_limits = {0};
+    char token[SESSION_TOKEN_SIZE];
+    (void)state;
+    for (uint64_t person = 1; person <= PERSONS; person++) {
+        const struct portal_session *session = sign_in(1000 * person, 0, token);
+        places_give_back(person_limits_take(&person_limits, session, 1, 1, 0));
+    }
+    for (size_t i = 0; i < PERSON_LISTS; i++) {
+        size_t met = 0;
+        const struct share *share;
+        const struct portal_session *session;
+        LIST_FOREACH(share, &person_limits.lists[i], link)
+        {
+            met++;
+        }
+        TAILQ_FOREACH (session, &sessions.by_person[i], of_person) {
+            met++;
+        }
+        assert_in_range(met, 1, 2 * (PERSONS / PERSON_LISTS + 1));
+    }
     person_limits_deinit(&person_limits);
 }
 
@@ -295,6 +321,7 @@ int main(void)
         cmocka_unit_test(a_guesser_gains_nothing_by_a_good_password),
         cmocka_unit_test(nobody_takes_more_than_his_places),
         cmocka_unit_test(who_has_sent_too_much_waits),
+        TEST(a_request_meets_few_other_persons),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
