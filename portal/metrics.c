@@ -10,6 +10,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
+#include <sys/time.h>
 
 enum { HTTP_TOO_LARGE = 413 };
 
@@ -97,6 +99,19 @@ static void write_overload(FILE *out, const struct read_queue *queue)
         queue->screen_refusals, queue->background_refusals);
 }
 
+/* The process's time would include heavy work, which has threads of its own. */
+static void write_loop_cpu(FILE *out)
+{
+    struct rusage used = {0};
+    struct timeval sum;
+    (void)getrusage(RUSAGE_THREAD, &used);
+    timeradd(&used.ru_utime, &used.ru_stime, &sum);
+    begin(out, "loop_cpu_seconds_total", "counter",
+        "CPU time of the thread that serves all requests.");
+    (void)fprintf(
+        out, "zhurnal_portal_loop_cpu_seconds_total %ld.%06ld\n", sum.tv_sec, sum.tv_usec);
+}
+
 static void write_schools(FILE *out, const struct site *site)
 {
     static const char *const results[SIGN_IN_RESULTS] = {[SIGN_IN_OK] = "ok",
@@ -158,6 +173,7 @@ static void take_metrics(const struct site *site, struct http_request *request)
         write_portal(out, site);
         write_requests(out, &site->request_times.total);
         write_overload(out, &site->admission.queue);
+        write_loop_cpu(out);
         write_schools(out, site);
         write_notices(out, site);
     }
