@@ -122,7 +122,8 @@ export async function prepare(file, allowed = 'any') {
 }
 
 /**
- * Ends when a majority of the nodes has the file. It may be repeated. It fails as a call of api.js does.
+ * Ends when a majority of the nodes has the file. It may be repeated. It fails as a call of api.js does, and the error has
+ * `isForGood` if a later attempt would fail too.
  * A file without bytes is one of another homework, and is fetched first.
  * @param {Prepared} file
  * @param {string} role
@@ -132,7 +133,9 @@ export async function upload(file, role) {
 	if (now() - (file.sentAt || 0) < RECENT_MS) return;
 	const sending = underWay.get(file.sha256) || send(file, role).finally(() => underWay.delete(file.sha256));
 	underWay.set(file.sha256, sending);
-	await sending;
+	await sending.catch((/** @type {{offline?: boolean, code?: number}} */ error) => {
+		throw Object.assign(error, {isForGood: !error.offline && !TRIED_AGAIN.includes(error.code || 0)});
+	});
 	file.sentAt = now();
 }
 // A lesson may be recorded while its file is still on the way.
@@ -158,8 +161,8 @@ async function send(file, role) {
 export async function uploadFilesOf(entry, uploaded) {
 	for (const file of entry.files) {
 		if (uploaded.has(file)) continue;
-		await upload(file, entry.role).catch((/** @type {{offline?: boolean, code?: number}} */ error) => {
-			const isForGood = !error.offline && !TRIED_AGAIN.includes(error.code || 0);
+		await upload(file, entry.role).catch((/** @type {{isForGood: boolean}} */ error) => {
+			const {isForGood} = error;
 			// An earlier attempt may have recorded the entry. Then only the journal's answer to it counts.
 			if (!isForGood || !entry.isUploaded) throw Object.assign(error, {isVerdict: isForGood});
 		});

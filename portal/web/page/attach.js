@@ -7,12 +7,10 @@ import {fill, h} from '../lib/ui.js';
 // Most lessons have no file, so this is no part of the teacher's first page.
 const files = () =>
 	import('../lib/files.js').catch(() => {
-		throw Object.assign(Error('Нет связи со школой. Обновите страницу, когда она появится.'), {offline: true});
+		throw Error('Нет связи со школой. Обновите страницу, когда она появится.');
 	});
 
 const FILES_MAX = 10;
-// Codes of gRPC after which an upload is tried again with its entry.
-const LATER = [8, 16];
 
 /**
  * @param {import('./lesson.js').Form} form
@@ -63,9 +61,9 @@ export function makeAttach(form, role, changed) {
 			await (await files()).upload(/** @type {any} */ (file), role);
 			say('');
 		} catch (failure) {
-			const {offline, code, message} = /** @type {any} */ (failure),
+			const {isForGood, message} = /** @type {Error & {isForGood?: boolean}} */ (failure),
 				again = h('button.small', {onclick: () => send(file)}, 'Повторить');
-			made.isRefused = !offline && !LATER.includes(code);
+			made.isRefused = isForGood;
 			if (made.isRefused) say('bad', `Не загружен. ${message} `, again);
 			else say('warn', 'Пока не загружен. Урок можно записать: файл уйдёт вместе с ним. ', again);
 		}
