@@ -158,6 +158,12 @@ static inline bool facts_in_force(const struct facts *facts, const struct fact *
     return facts->as_of == 0 ? fact->gone_index == 0 : fact_counts_as_of(fact, facts->as_of);
 }
 
+/* Whether the fact was recorded by now, or by facts->as_of. It may be out of force. */
+static inline bool facts_is_recorded(const struct facts *facts, const struct fact *fact)
+{
+    return facts->as_of == 0 || fact->index <= facts->as_of;
+}
+
 /* The newest fact in force of this kind in a row with one id. NULL: there is none. */
 const struct fact *facts_newest(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);

@@ -72,8 +72,7 @@ static struct day_span days_away(const struct fact *away)
 /* Whether it is a StaffAway that stands or once stood. */
 static bool is_absence(const struct search *s, const struct fact *fact)
 {
-    return fact->kind == KIND(STAFF_AWAY) &&
-        (s->facts->as_of == 0 || fact->index <= s->facts->as_of);
+    return fact->kind == KIND(STAFF_AWAY) && facts_is_recorded(s->facts, fact);
 }
 
 static bool is_former_absence(const struct search *s, const struct fact *fact)

@@ -90,8 +90,8 @@ static const struct fact *find_homework(const struct search *s, uint64_t work)
     const struct fact *homework = NULL;
     FOR_EACH_FACT_WITH_HISTORY (
         fact, facts_with_history(facts, ROW_PHOTO_WORKS, s->opened->page.page, 0)) {
-        const bool is_recorded = facts->as_of == 0 || fact->index <= facts->as_of;
-        if (fact->text.work == work && is_recorded && reading_work_of(s->source, fact) != NULL &&
+        if (fact->text.work == work && facts_is_recorded(facts, fact) &&
+            reading_work_of(s->source, fact) != NULL &&
             (homework == NULL || !facts_in_force(facts, homework))) {
             homework = fact;
         }
