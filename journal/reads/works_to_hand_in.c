@@ -99,6 +99,15 @@ static const struct fact *find_homework(const struct search *s, uint64_t work)
     return homework;
 }
 
+/* Whether find_homework() gives this one. The rules allow only one in force for a work, so that one
+ * needs no search. */
+static bool holds_for_its_work(const struct search *s, const struct fact *homework)
+{
+    return facts_in_force(&s->source->facts, homework)
+        ? reading_work_of(s->source, homework) != NULL
+        : find_homework(s, homework->text.work) == homework;
+}
+
 /* `homework` may be out of force. NULL: no memory. */
 static Zhurnal__V1__WorkToHandIn *new_work(struct search *s, const struct fact *homework)
 {
@@ -273,7 +282,7 @@ static bool add_to_diary(struct search *s, const struct fact *homework, bool is_
     const bool is_returned = is_wanted && found.state == HANDED_IN_STATE(RETURNED) &&
         !locks_is_day_signed(facts, homework->text.page, homework->day);
     if (!(is_in_days || is_returned) || !(is_wanted || found.fact != NULL) ||
-        find_homework(s, homework->text.work) != homework ||
+        !holds_for_its_work(s, homework) ||
         people_on_page(facts, s->opened, s->pupil, homework->day) == NULL ||
         !handed_in_is_given_to(facts, homework, s->pupil)) {
         return true;

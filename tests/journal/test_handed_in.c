@@ -429,6 +429,25 @@ static void the_photos_go_with_a_voided_work_and_stay_without_their_homework(voi
     assert_null(on_page(f));
 }
 
+static void a_diary_has_each_work_once_and_only_with_its_column(void **state)
+{
+    struct rules_fixture *f = *state;
+    static const char correct[] = "{'entry_corrected': {'ref': %s, 'homework': '№ %d'}}";
+    HAND_IN(f, ANNA, ANNA, 1);
+    const struct rules_event second = STORY(f, TEACHER, MONDAY, correct, story_ref(homework), 2);
+    const Zhurnal__V1__GetDiaryResponse *diary = diary_of(f, GUARDIAN, ANNA, MONDAY);
+    assert_int_equal(diary->n_works_to_hand_in, 1);
+    assert_string_equal(diary->works_to_hand_in[0]->text, "№ 2");
+    assert_int_equal(story_void(f, TEACHER, MONDAY, second), 0);
+    assert_int_equal(diary_of(f, GUARDIAN, ANNA, MONDAY)->n_works_to_hand_in, 1);
+    STORY(f, TEACHER, MONDAY, "{'homework_set': {'lesson': 1000, 'text': '№ 3', 'work': 1150}}");
+    diary = diary_of(f, GUARDIAN, ANNA, MONDAY);
+    assert_int_equal(diary->n_works_to_hand_in, 1);
+    assert_string_equal(diary->works_to_hand_in[0]->text, "№ 3");
+    assert_int_equal(story_void(f, TEACHER, MONDAY, work_set), 0);
+    assert_int_equal(diary_of(f, GUARDIAN, ANNA, MONDAY)->n_works_to_hand_in, 0);
+}
+
 static void a_merge_does_not_hurry_the_end_of_an_unchecked_work(void **state)
 {
     struct rules_fixture *f = *state;
@@ -740,6 +759,7 @@ int main(void)
         CASE(a_family_can_neither_fill_the_lesson_nor_delay_its_signing),
         CASE(a_substitute_answers_for_as_long_as_he_may_mark),
         CASE(the_photos_go_with_a_voided_work_and_stay_without_their_homework),
+        CASE(a_diary_has_each_work_once_and_only_with_its_column),
         CASE(a_merge_does_not_hurry_the_end_of_an_unchecked_work),
         CASE(two_merged_pupils_have_one_work),
         cmocka_unit_test(the_state_follows_from_what_was_recorded_last),
