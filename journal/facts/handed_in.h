@@ -33,6 +33,15 @@ struct handed_in {
 struct handed_in handed_in_find(
     const struct facts *facts, struct fact_list lesson, uint64_t work, uint64_t pupil);
 
+struct handed_in_list {
+    struct handed_in *at; /* In the facts' arena, by the ids of the pupils. */
+    size_t count;
+};
+
+/* The same for each pupil who has a work handed in, in two walks of the row. False: no memory. */
+bool handed_in_find_all(
+    struct facts *facts, struct fact_list lesson, uint64_t work, struct handed_in_list *all);
+
 /* The HomeworkSet in force that wants photos for this work; NULL: there is none. */
 const struct fact *handed_in_homework(
     const struct facts *facts, struct fact_list lesson, uint64_t work);

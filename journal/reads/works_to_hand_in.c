@@ -179,22 +179,11 @@ static bool add_handed_in(struct source *source, struct fact_list lesson,
         (answer == NULL || put_answer(source, answer, out));
 }
 
-/* The state of the pupil's work, if this fact is the one that holds for it. Otherwise nothing. */
-static struct handed_in state_by(
-    const struct search *s, struct fact_list lesson, const struct fact *fact, uint64_t work)
+static uint32_t count_waiting(struct handed_in_list all)
 {
-    const struct handed_in found = fact->handed_in.work == work
-        ? handed_in_find(&s->source->facts, lesson, work, fact->handed_in.pupil)
-        : (struct handed_in){0};
-    return found.fact == fact ? found : (struct handed_in){0};
-}
-
-static uint32_t count_waiting(const struct search *s, const struct fact *homework)
-{
-    const struct fact_list lesson = row_of(s, homework->text.lesson);
     uint32_t count = 0;
-    FOR_EACH_FACT_IN (fact, &s->source->facts, lesson, KIND(HOMEWORK_HANDED_IN)) {
-        count += state_by(s, lesson, fact, homework->text.work).state == HANDED_IN_STATE(WAITING);
+    for (size_t i = 0; i < all.count; i++) {
+        count += all.at[i].state == HANDED_IN_STATE(WAITING);
     }
     return count;
 }
@@ -214,16 +203,31 @@ bool works_to_hand_in_of_page(struct source *source, const struct fact *opened, 
         return false;
     }
     const struct fact_list lesson = row_of(&s, homework->text.lesson);
-    bool ok = true;
-    FOR_EACH_FACT_IN (fact, &source->facts, lesson, KIND(HOMEWORK_HANDED_IN)) {
-        const struct handed_in found = state_by(&s, lesson, fact, work);
-        ok = ok && (found.fact == NULL || add_handed_in(source, lesson, &found, out));
+    struct handed_in_list all = {0};
+    bool ok = handed_in_find_all(&source->facts, lesson, work, &all);
+    for (size_t i = 0; ok && i < all.count; i++) {
+        ok = add_handed_in(source, lesson, &all.at[i], out);
     }
-    out->waiting = count_waiting(&s, homework);
+    out->waiting = count_waiting(all);
     return ok;
 }
 
 /* ---- a teacher's week ---- */
+
+/* A page may have hundreds of such homework, so the memory of each list is given back. */
+static bool find_waiting(const struct search *s, const struct fact *homework, uint32_t *waiting)
+{
+    struct facts *facts = &s->source->facts;
+    const struct fact_list lesson = row_of(s, homework->text.lesson);
+    const struct arena_mark mark = arena_mark(facts->arena);
+    struct handed_in_list all;
+    if (!handed_in_find_all(facts, lesson, homework->text.work, &all)) {
+        return false;
+    }
+    *waiting = count_waiting(all);
+    arena_return(facts->arena, &mark);
+    return true;
+}
 
 bool works_to_hand_in_waiting(
     struct source *source, const struct fact *opened, Zhurnal__V1__GetTimetableResponse *reply)
@@ -235,10 +239,11 @@ bool works_to_hand_in_waiting(
         }
     }
     FOR_EACH_FACT (homework, &source->facts, ROW_PHOTO_WORKS, opened->page.page, ANY_KIND) {
-        const uint32_t waiting =
-            locks_is_day_signed(&source->facts, opened->page.page, homework->day)
-            ? 0
-            : count_waiting(&s, homework);
+        uint32_t waiting = 0;
+        if (!locks_is_day_signed(&source->facts, opened->page.page, homework->day) &&
+            !find_waiting(&s, homework, &waiting)) {
+            return false;
+        }
         if (waiting == 0) {
             continue;
         }

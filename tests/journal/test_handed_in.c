@@ -474,6 +474,27 @@ static void two_merged_pupils_have_one_work(void **state)
     assert_int_equal(waiting_in_week(f), 1);
 }
 
+static void each_pupil_of_a_page_has_the_state_of_his_own_work(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event of_vera = HAND_IN(f, VERA, VERA, 1);
+    HAND_IN(f, ANNA, ANNA, 2);
+    HAND_IN(f, BORIS_MOTHER, BORIS, 3);
+    HAND_IN(f, ANNA, ANNA, 4);
+    assert_int_equal(waiting_in_week(f), 3);
+    STORY(f, TEACHER, MONDAY, RETURN, VERA, story_ref(of_vera));
+    STORY(f, TEACHER, MONDAY, FIVE, BORIS);
+    assert_int_equal(waiting_in_week(f), 1);
+    HAND_IN(f, ANNA, ANNA, 0);
+    HAND_IN(f, VERA, VERA, 5);
+    const Zhurnal__V1__WorkToHandIn *work = page_at(f, 0)->work_to_hand_in;
+    assert_true(work->n_handed_in == 2 && work->waiting == 1);
+    const Zhurnal__V1__HandedInWork *first = work->handed_in[0], *second = work->handed_in[1];
+    assert_true(first->pupil == BORIS && first->state == HANDED_IN_STATE(MARKED));
+    assert_true(second->pupil == VERA && second->state == HANDED_IN_STATE(WAITING));
+    assert_true(second->again && !first->again);
+}
+
 /* A model of one pupil's work. */
 static void the_state_follows_from_what_was_recorded_last(void **state)
 {
@@ -760,6 +781,7 @@ int main(void)
         CASE(a_substitute_answers_for_as_long_as_he_may_mark),
         CASE(the_photos_go_with_a_voided_work_and_stay_without_their_homework),
         CASE(a_diary_has_each_work_once_and_only_with_its_column),
+        CASE(each_pupil_of_a_page_has_the_state_of_his_own_work),
         CASE(a_merge_does_not_hurry_the_end_of_an_unchecked_work),
         CASE(two_merged_pupils_have_one_work),
         cmocka_unit_test(the_state_follows_from_what_was_recorded_last),
