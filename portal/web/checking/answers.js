@@ -1,10 +1,10 @@
 // From the teacher's answer to an entry. An answer is pencil at first, so that a slip can be rubbed out without a trace.
+import {RETURNED, WAITING} from '../diary/handed_in.js';
 import * as drafts from '../lib/drafts.js';
 import {DEBT, FAILED, PASSED, markOf, numbersOf, spelled} from '../lib/marks.js';
 import {isSame} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
 import {instead, makeLessons} from '../page/lesson.js';
-import {RETURNED, WAITING} from './rows.js';
 
 /** @import {Row, Sheet} from './rows.js' */
 /**

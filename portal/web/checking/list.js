@@ -1,9 +1,9 @@
 // The pupils as the journal's column «д/з», with the time at which each has handed in.
+import {ACCEPTED, RETURNED, WAITING} from '../diary/handed_in.js';
 import {shortDay, until, when} from '../lib/dates.js';
 import {DEBT} from '../lib/marks.js';
 import {fill, h, heads, join, small} from '../lib/ui.js';
 import {ACCEPT, RETURN} from './answers.js';
-import {ACCEPTED, RETURNED, WAITING} from './rows.js';
 
 /** @import {Row, Sheet} from './rows.js' */
 

@@ -1,4 +1,5 @@
 // What each pupil has handed in for one work, and how the teacher has answered. Entries on their way count too.
+import {ACCEPTED, MARKED, RETURNED, WAITING} from '../diary/handed_in.js';
 import {called, cellText, isHomework, onPage, rollAt, shut} from '../lib/book.js';
 import {mean} from '../lib/book_means.js';
 import {ABSENT, ATT, DEBT} from '../lib/marks.js';
@@ -14,7 +15,7 @@ import * as store from '../lib/store.js';
  * @property {string} id
  * @property {string} name
  * @property {Api.HandedInWork} [handed]
- * @property {string} [state] one of the four below, if something is handed in
+ * @property {Api.HandedInState} [state] if something is handed in
  * @property {Mark} [mark]
  * @property {{ref: Api.EventRef, text?: string, recordedAtMs?: string}} [answer]
  * @property {Entry} [by] the last entry about it that is not recorded yet
@@ -29,7 +30,6 @@ import * as store from '../lib/store.js';
  * @typedef {{work: Api.WorkToHandIn, lesson: Lesson, rows: Row[], whyShut: string | null, whyClosed: string}} Sheet
  */
 
-export const [WAITING, RETURNED, ACCEPTED, MARKED] = ['WAITING', 'RETURNED', 'ACCEPTED', 'MARKED'].map(name => `HANDED_IN_STATE_${name}`);
 const MARKS_SHOWN = 3;
 
 /** Does to the row what the journal will do. @type {(row: Row, cell: Cell, lesson: Lesson, entry: Entry) => void} */

@@ -1,4 +1,5 @@
 // The teacher goes through the photos of one homework. The choice is a pupil, and not a place in the list, so news never move it.
+import {RETURNED, WAITING} from '../diary/handed_in.js';
 import {NO_MARKS} from '../lib/book.js';
 import {dayOf, dayText, today} from '../lib/dates.js';
 import {DEBT, FAILED, PASSED, spelled} from '../lib/marks.js';
@@ -12,7 +13,7 @@ import {NARROW} from '../page/phone.js';
 import {ACCEPT, RETURN, makeAnswers, marksOf} from './answers.js';
 import {makeList, signOf} from './list.js';
 import {makePhotos} from './photos.js';
-import {RETURNED, WAITING, readSheet} from './rows.js';
+import {readSheet} from './rows.js';
 import {NO_RETURN, askToReturn, makeViewer} from './viewer.js';
 
 /** @import {Row, Sheet} from './rows.js' */

@@ -1,10 +1,10 @@
 // The chosen work: what is known of it, its photos, and the buttons that answer it.
+import {RETURNED, WAITING} from '../diary/handed_in.js';
 import {DEBT, rangeOf, spelled} from '../lib/marks.js';
 import * as store from '../lib/store.js';
 import {button, dialog, fill, h, hundredths, join, small} from '../lib/ui.js';
 import {ACCEPT, marksOf} from './answers.js';
 import {handedText} from './list.js';
-import {RETURNED, WAITING} from './rows.js';
 
 /** @import {Row, Sheet} from './rows.js' */
 /** @typedef {{answer: (sign: string) => void, sendBack: () => void, erase: () => void, undo: () => void, comment: () => void, dropText: () => void, steps: () => Node[]}} Acts */

@@ -5,6 +5,12 @@ import {h} from '../lib/ui.js';
 
 /** @import {Homework, Week} from './hours.js' */
 
+// Other folders take the states from here too, so the family's first screen needs no further module.
+export const WAITING = 'HANDED_IN_STATE_WAITING',
+	RETURNED = 'HANDED_IN_STATE_RETURNED',
+	ACCEPTED = 'HANDED_IN_STATE_ACCEPTED',
+	MARKED = 'HANDED_IN_STATE_MARKED';
+
 /** @param {string} pupil @param {Api.WorkToHandIn} work @param {number} day of a week whose diary has the work */
 export const addressOfWork = (pupil, {work, day: given}, day = given) => `#/task/${pupil}/${work}/${day}`;
 
@@ -26,20 +32,18 @@ export function watchSentWorks(f) {
 }
 
 /** @param {Api.HandedInWork} handedIn */
-export const isReturned = ({state}) => state === 'HANDED_IN_STATE_RETURNED';
-/** @param {Api.HandedInWork} handedIn */
-export function stateText(handedIn) {
-	if (isReturned(handedIn)) return 'Работу вернули на доработку';
-	if (handedIn.state === 'HANDED_IN_STATE_MARKED') return `Проверено, отметка ${markWord(handedIn.mark)}`;
-	if (handedIn.state !== 'HANDED_IN_STATE_ACCEPTED') return 'Сдано, ждёт проверки';
-	return handedIn.mark && handedIn.mark.markKind !== 'MARK_KIND_DEBT' ? `Работа принята, отметка ${markWord(handedIn.mark)}` : 'Работа принята';
+export function stateText({state, mark}) {
+	if (state === RETURNED) return 'Работу вернули на доработку';
+	if (state === MARKED) return `Проверено, отметка ${markWord(mark)}`;
+	if (state !== ACCEPTED) return 'Сдано, ждёт проверки';
+	return mark && mark.markKind !== 'MARK_KIND_DEBT' ? `Работа принята, отметка ${markWord(mark)}` : 'Работа принята';
 }
 
 /** Each answer has all returned works, so only the newest one is asked. @param {string} pupil @param {Week[]} weeks */
 export function returnedWorks(pupil, weeks) {
 	const [week] = [...weeks].sort((a, b) => +b.index - +a.index),
 		works = new Map((week?.worksToHandIn || []).map(work => [work.work, work]));
-	return [...works.values()].filter(({work, closed, handedIn}) => !closed && handedIn?.some(isReturned) && sentWork(pupil, work, week)?.state !== 'recorded');
+	return [...works.values()].filter(({work, closed, handedIn}) => !closed && handedIn?.[0].state === RETURNED && sentWork(pupil, work, week)?.state !== 'recorded');
 }
 
 /** The way to the work, under its homework. @param {Pick<Homework, 'work'>} task @param {string} pupil @param {Week} [week] */

@@ -1,13 +1,14 @@
 // An answer to a handed-in work has no key, so the journal takes it whatever has become of the work while the entry waited.
+import {ACCEPTED, MARKED, RETURNED} from '../diary/handed_in.js';
 import {isSame} from '../lib/overlay.js';
 
 /** The work as the teacher saw it when she answered. @typedef {{work: string, pupil: string, ref: Api.EventRef, state?: string, answer?: Api.EventRef}} Seen */
 
 /** @type {Record<string, string>} */
 const ANSWERED = {
-	HANDED_IN_STATE_RETURNED: 'вернули на доработку',
-	HANDED_IN_STATE_ACCEPTED: 'приняли',
-	HANDED_IN_STATE_MARKED: 'оценили'
+	[RETURNED]: 'вернули на доработку',
+	[ACCEPTED]: 'приняли',
+	[MARKED]: 'оценили'
 };
 
 /**
@@ -23,7 +24,7 @@ export function whyOvertaken(entry, {workToHandIn}) {
 	if (!isSame(now.ref, seen.ref)) return 'Пока ответ ждал отправки, фото заменили. Посмотрите новые.';
 	const isAsSeen = now.state === seen.state && (!now.answer || isSame(now.answer.ref, seen.answer)),
 		// Two marks are compared like any others, in join.js.
-		areMarks = now.state === 'HANDED_IN_STATE_MARKED' && entry.events.some(e => e.markSet);
+		areMarks = now.state === MARKED && entry.events.some(e => e.markSet);
 	if (isAsSeen || areMarks || !ANSWERED[now.state]) return '';
 	return `Пока ответ ждал отправки, работу ${ANSWERED[now.state]} с другого устройства. Действует то, что в журнале.`;
 }

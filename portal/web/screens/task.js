@@ -1,5 +1,5 @@
 // A homework that is handed in as photos: the task, the choice of photos, their way to the school, and the teacher's answer.
-import {isReturned, sentWork, stateText, watchSentWorks} from '../diary/handed_in.js';
+import {MARKED, RETURNED, WAITING, sentWork, stateText, watchSentWorks} from '../diary/handed_in.js';
 import {inTurn} from '../diary/renew.js';
 import {readerWith, readWeek} from '../diary/weeks.js';
 import {BACKGROUND, link, watch} from '../lib/api.js';
@@ -27,8 +27,10 @@ import {sendAnew} from '../queue/resend.js';
 
 const BY_DAY = ['к воскресенью', 'к понедельнику', 'ко вторнику', 'к среде', 'к четвергу', 'к пятнице', 'к субботе'];
 
+/** @param {Api.HandedInWork} handedIn */
+const isReturned = ({state}) => state === RETURNED;
 /** @param {Api.WorkToHandIn} work */
-const isOpen = ({closed, handedIn = []}) => !closed && handedIn.every(one => isReturned(one) || one.state === 'HANDED_IN_STATE_WAITING');
+const isOpen = ({closed, handedIn = []}) => !closed && handedIn.every(one => isReturned(one) || one.state === WAITING);
 // A pressed button is mostly gone with its step. Its `data-row` then gives the focus to the beginning of the next step.
 const STEP = {'data-row': 'step'};
 /** @param {string} title */
@@ -155,7 +157,7 @@ function titleOfWords({answer, again, state, recordedAtMs}, marks) {
 	// Until the teacher answers again, the journal gives the words with which an earlier work was returned.
 	if (again && +answer.recordedAtMs < +recordedAtMs) return 'Замечание к прежней работе: ';
 	// They may be those of a return, which the journal does not tell from others.
-	return state === 'HANDED_IN_STATE_MARKED' && !marks.some(mark => mark.recordedAtMs === answer.recordedAtMs) && 'Написано до отметки: ';
+	return state === MARKED && !marks.some(mark => mark.recordedAtMs === answer.recordedAtMs) && 'Написано до отметки: ';
 }
 
 /** @param {Api.HandedInWork} handedIn @param {Api.PageMark[]} marks of the week */
@@ -174,7 +176,7 @@ function answerPart(handedIn, marks) {
 function handedInPart({role}, {files = [], state, recordedAtMs, late, byGuardian}) {
 	const keptToDay = Math.max(0, ...files.map(file => file.keptToDay || 0)),
 		// The photos of a checked work go earlier if the school lacks room.
-		keeping = () => (state === 'HANDED_IN_STATE_WAITING' ? `хранятся по ${dayText(keptToDay)}` : `удалятся не позже ${dayText(addDays(keptToDay, 1))}`),
+		keeping = () => (state === WAITING ? `хранятся по ${dayText(keptToDay)}` : `удалятся не позже ${dayText(addDays(keptToDay, 1))}`),
 		leaves = files.map((file, i) => once(['recorded', file.sha256, file.state, i], () => sentFile(file, {role})));
 	return [
 		overLine(join([`Сдано ${when(+recordedAtMs).replace(', ', ' в ')}`, late && 'позже срока', byGuardian && 'отправлено родителем'])),
