@@ -85,6 +85,12 @@ static int put_details(struct buffer *details, const struct verdict *verdict, co
         status = status_details_add_text(
             details, "ru", verdict_sentence(verdict, VERDICT_RUSSIAN, russian));
     }
+    if (status == STATUS_OK && verdict->kind != 0) {
+        struct verdict bare = *verdict;
+        bare.kind = 0;
+        status = status_details_add_text(
+            details, "ru-x-bare", verdict_sentence(&bare, VERDICT_RUSSIAN, russian));
+    }
     arena_reset(&arena);
     return status;
 }

@@ -222,6 +222,10 @@ static void add_verdict(json_t *object, struct bytes details, struct arena *aren
         (void)json_object_set(object, "rule", json_object_get(verdict, "rule"));
         (void)json_object_set_new(object, "verdict", verdict);
     }
+    const char *bare = status_details_find_text(details, "ru-x-bare", arena);
+    if (bare != NULL) {
+        (void)json_object_set_new(object, "ruBare", json_string(bare));
+    }
 }
 
 /* Returns "" for a text that is not UTF-8. */

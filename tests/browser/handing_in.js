@@ -159,7 +159,7 @@ async function look(p, name) {
 				needs('a returned work');
 				await alter(pupil, 'GetDiary', diary => {
 					const files = ['DELETED', 'HIDDEN'].map(state => ({name: 'Фото 1.jpg', state: `ATTACHED_FILE_STATE_${state}`}));
-					for (const work of diary.worksToHandIn || []) Object.assign(work, {closed: true, handedIn: [{...work.handedIn[0], state: 'HANDED_IN_STATE_WAITING', files}]});
+					for (const work of diary.worksToHandIn || []) Object.assign(work, {closed: true, text: undefined, handedIn: [{...work.handedIn[0], state: 'HANDED_IN_STATE_WAITING', files}]});
 					return diary;
 				});
 				await openTask(pupil, physics);
@@ -167,7 +167,11 @@ async function look(p, name) {
 				await says(pupil, '.task', 'Сдать фото уже нельзя');
 				assert.deepEqual(await texts(pupil, '.task button'), []);
 				await look(pupil, 'closed');
+				// A homework without a text still wants its photos.
 				await says(pupil, '.task', 'журнал за этот период закрыт');
+				await go(pupil, `week/${UMAR}/${TODAY}`);
+				await pupil.locator(`.hand-in a[href*="${physics.work}"]`).first().waitFor({state: 'attached'});
+				assert.equal(await pupil.locator(`.hour:has-text("Скорость") .hand-in a[href*="${physics.work}"]`).count(), 0);
 				await openTask(pupil, {work: '1'});
 				await says(pupil, '.task', 'этот дневник вам закрыт');
 			}
@@ -260,15 +264,23 @@ async function look(p, name) {
 				const work = await wantPhotos(school, teacher, {page: HISTORY, slot: 8, text: 'Карта'});
 				await openTask(pupil, work);
 				await handIn(pupil, 'Карта');
+				await cutOff(pupil);
+				await addPage(pupil, 'Карта, начисто');
+				await press(pupil, 'Сдать работу');
+				await says(pupil, '.unsent', 'ждёт сети');
 				const {lessons} = (await school.ask(teacher, 'GetPage', {page: HISTORY, fromDay: TODAY, toDay: TODAY})).body,
 					[{ref, text, dueDay}] = lessons.find(l => l.lesson === work.lesson).homework;
 				await recordAsTeacher(school, teacher, {homeworkSet: {lesson: work.lesson, text, dueDay}, replaces: ref});
+				await reconnect(pupil, /Жд[ёу]т|Записывается/);
+				assert.deepEqual(await texts(pupil, '.refusal b'), ['Новые фото не сданы: учитель больше не просит сдать это задание как фото.']);
+				await press(pupil, 'Убрать');
 				await go(mother, `week/${UMAR}/${TODAY}`);
 				await follow(mother, mother.locator(`.what > .hand-in a[href*="${work.work}"]`));
 				await hasPictures(mother, '.task', 1);
 				await says(mother, '.task', 'больше не просит');
 				assert.deepEqual(await texts(mother, '.task .act-of button'), []);
-			}
+			},
+			true
 		]
 	];
 

@@ -128,7 +128,9 @@ const setTasks = (hour, {child, week}) =>
 
 /** A work that was handed in before the teacher took back her wish for photos. No homework names it. @param {Hour} hour @param {View} view */
 const formerWorks = ({lesson}, {child, week}) =>
-	(week?.worksToHandIn || []).filter(work => work.closed && !work.text && work.lesson === lesson?.lesson).map(work => handInLine(work, child.id, week));
+	(week?.worksToHandIn || [])
+		.filter(work => work.lesson === lesson?.lesson && !lesson.homework?.some(task => task.work === work.work))
+		.map(work => handInLine(work, child.id, week));
 
 /** A missed lesson has two kinds of homework, so each gets a name. @param {Hour} hour @param {View} view */
 function content(hour, view) {

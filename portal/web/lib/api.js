@@ -6,9 +6,9 @@ import * as proxy from './proxy.js';
 
 // offline: nobody knows whether it was recorded. Everything else is an answer of the school.
 export class Failure extends Error {
-	constructor({code = 0, message = '', ru = '', rule, verdict = {about: ''}}, offline) {
+	constructor({code = 0, message = '', ru = '', ruBare = '', rule, verdict = {about: ''}}, offline) {
 		super(ru || message);
-		Object.assign(this, {code, offline, ru, rule, about: verdict.about});
+		Object.assign(this, {code, offline, ru, ruBare, rule, about: verdict.about});
 	}
 }
 // Why nothing was answered: 'offline' without a network, 'silent' if the portal is reached and the journal is not.

@@ -20,7 +20,7 @@ async function nameOfPage(pupil, page) {
 /**
  * Changes the message of the refusal.
  * @param {Entry} entry
- * @param {{rule: string, message: string, about?: string}} refusal
+ * @param {{rule: string, message: string, ruBare?: string, about?: string}} refusal
  */
 export async function explainRefusal(entry, refusal) {
 	const {rule, about} = refusal,
@@ -36,6 +36,9 @@ export async function explainRefusal(entry, refusal) {
 		refusal.message = events[0].homeworkHandedIn?.attachments?.length
 			? 'учитель успел проверить прежние фото, и в журнале остались они'
 			: 'учитель успел её проверить';
+	} else if (events[0]?.homeworkHandedIn) {
+		// Each screen says what has failed before this sentence.
+		refusal.message = refusal.ruBare || refusal.message;
 	} else if (rule === 'RULE_SUBJECT_HAS_RESULTS' && subjectOf(about).name) {
 		refusal.message += ` (${subjectOf(about).name})`;
 	} else if (rule === 'RULE_STANDS_ALREADY' && events.every(e => e.pupilEnrolled || e.pupilMoved || e.pupilLeft)) {

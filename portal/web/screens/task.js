@@ -109,8 +109,7 @@ function refusal({work}, {why, rule, files}) {
 		!rule && 'Отправьте их позже или покажите тетрадь на уроке.'
 	];
 	const failure = !files.length ? 'Забрать работу не удалось' : work.handedIn ? 'Новые фото не сданы' : 'Не сдано',
-		// The journal begins its sentence with the kind of the event.
-		title = `${failure}: ${inSentence(why).replace(/^сдача работы: /, '').replace(/\.?$/, '.')}`;
+		title = `${failure}: ${inSentence(why).replace(/\.?$/, '.')}`;
 	return h('p.refusal', {role: 'alert'}, h('b', title), files.length > 0 && ` ${join(advice, ' ')}`);
 }
 
@@ -213,7 +212,7 @@ function parts(task, week) {
 		h('h1', work.subjectName),
 		h('p.lead', dueText(work)),
 		handedIn && answerPart(handedIn, week.hours.flatMap(hour => hour.lesson?.marks || [])),
-		work.closed && h('p.act-of', `Сдать фото уже нельзя: ${work.text ? 'журнал за этот период закрыт' : 'учитель их больше не просит'}.`),
+		work.closed && h('p.act-of', `Сдать фото уже нельзя: ${homework ? 'журнал за этот период закрыт' : 'учитель их больше не просит'}.`),
 		handedIn && isOpen(work) && !entry && !isChoosing && actsPart(task, handedIn),
 		work.text && h('div.sheet', h('p', richText(work.text)), homework?.attachments && once(['task', homework.ref.entryId], () => h('div', showFiles(homework.attachments)))),
 		entry && sendingPart(task, entry),
