@@ -192,9 +192,6 @@ const Zhurnal__V1__GetClassResponse *signed_state_class(struct paper *paper,
 /* ---- names.c: names that may have changed since a signing ---- */
 
 #define NAME_CHANGED " (имя изменено)"
-/* They stand for a pupil whom the page does not name. A new name must not show in their place, so
- * names_put() knows them by their address. */
-extern const char names_unlisted[], names_left[];
 
 struct named {
     Zhurnal__V1__Renamed__OfCase of;
@@ -202,6 +199,10 @@ struct named {
     const char *name; /* As an answer has it. */
 };
 #define NAMED(of, id, name) ((struct named){ZHURNAL__V1__RENAMED__OF_##of, (id), (name)})
+/* Words in the place of a pupil whom the page does not name. No new name can show there. */
+#define NAMED_NOBODY(words) ((struct named){.name = (words)})
+/* A row whose name is NULL is «Вне списка». */
+struct named names_of_row(const Zhurnal__V1__PagePupil *row);
 
 enum name_form { NAME_WHOLE, NAME_SHORT /* Without the patronymic. */, NAME_INITIALS };
 

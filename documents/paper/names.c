@@ -5,9 +5,6 @@
 
 #include <stdlib.h>
 
-const char names_unlisted[] = "Вне списка";
-const char names_left[] = "выбывший ученик";
-
 static const char *shorten(const char *name, enum name_form form, char out[WORDS_NAME_SIZE])
 {
     return form == NAME_SHORT   ? words_first(name, 2, out)
@@ -19,9 +16,6 @@ static const char *shorten(const char *name, enum name_form form, char out[WORDS
 static const Zhurnal__V1__Renamed *find(
     Zhurnal__V1__Renamed *const *list, size_t count, struct named named)
 {
-    if (named.name == names_unlisted || named.name == names_left) {
-        return NULL;
-    }
     for (size_t i = 0; i < count; i++) {
         /* All members of the oneof are ids, at the same place. */
         if (list[i]->of_case == named.of && list[i]->person == named.id) {
@@ -73,6 +67,11 @@ static void put(
     } else {
         put_both(html, former, present, renamed->of_case == ZHURNAL__V1__RENAMED__OF_PERSON);
     }
+}
+
+struct named names_of_row(const Zhurnal__V1__PagePupil *row)
+{
+    return row->name != NULL ? NAMED(PERSON, row->person, row->name) : NAMED_NOBODY("Вне списка");
 }
 
 void names_put(struct paper *paper, struct named named, enum name_form form)

@@ -154,7 +154,7 @@ static bool add_unlisted(
         Zhurnal__V1__PagePupil *pupil = find_pupil(year->pupils, year->n_pupils, person);
         if (pupil == NULL && (pupil = JOB_NEW(paper, page_pupil)) != NULL) {
             pupil->person = person;
-            pupil->name = (char *)(uintptr_t)names_unlisted;
+            pupil->name = NULL;
         }
         w->pupils = arena_grow(&paper->replies, w->pupils, w->pupil_count, sizeof pupil, &room);
         if (pupil == NULL || w->pupils == NULL) {
@@ -479,10 +479,10 @@ static void write_marks(struct paper *paper, struct work *w)
 
 /* ---- topics ---- */
 
-static const char *name_of_pupil(const struct work *w, uint64_t person)
+static struct named name_of_pupil(const struct work *w, uint64_t person)
 {
     const Zhurnal__V1__PagePupil *pupil = find_pupil(w->pupils, w->pupil_count, person);
-    return pupil != NULL ? pupil->name : "";
+    return pupil != NULL ? names_of_row(pupil) : NAMED(PERSON, person, "");
 }
 
 static void write_homework(
@@ -494,10 +494,10 @@ static void write_homework(
         return;
     }
     for (size_t i = 0; i < homework->n_pupils; i++) {
-        const char *name = name_of_pupil(w, homework->pupils[i]);
+        const struct named named = name_of_pupil(w, homework->pupils[i]);
         html_text(html, i == 0 ? " (только " : ", ");
-        names_put(paper, NAMED(PERSON, homework->pupils[i], name[0] != '\0' ? name : names_left),
-            NAME_SHORT);
+        names_put(
+            paper, named.name[0] != '\0' ? named : NAMED_NOBODY("выбывший ученик"), NAME_SHORT);
     }
     html_text(html, ")");
 }
@@ -570,7 +570,7 @@ static void write_correction(
     char day[WORDS_SIZE];
     const Zhurnal__V1__Version *last = NULL;
     html_begin(html, "li", NULL);
-    names_put(paper, NAMED(PERSON, c->mark->pupil, name_of_pupil(w, c->mark->pupil)), NAME_SHORT);
+    names_put(paper, name_of_pupil(w, c->mark->pupil), NAME_SHORT);
     html_format(html, ", %s: ", words_day(c->lesson->day, day));
     for (size_t i = 0; i < c->history->n_versions; i++) {
         const Zhurnal__V1__Version *version = c->history->versions[i];

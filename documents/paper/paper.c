@@ -413,12 +413,12 @@ void job_put_name(
     char other[WORDS_NAME_SIZE];
     unsigned same = 0;
     unsigned stays = 0;
-    words_first(pupils[i]->name, 2, name);
+    const struct named named = names_of_row(pupils[i]);
+    words_first(named.name, 2, name);
     for (size_t k = 0; k < count; k++) {
-        same += strcmp(words_first(pupils[k]->name, 2, other), name) == 0;
+        same += strcmp(words_first(names_of_row(pupils[k]).name, 2, other), name) == 0;
     }
-    names_put(paper, NAMED(PERSON, pupils[i]->person, pupils[i]->name),
-        same > 1 ? NAME_WHOLE : NAME_SHORT);
+    names_put(paper, named, same > 1 ? NAME_WHOLE : NAME_SHORT);
     html_begin(html, "small", NULL);
     for (size_t k = 0; paper->level >= LEVEL_OF_SIGNATURES && k < pupils[i]->n_stays; k++) {
         const Zhurnal__V1__Span *stay = pupils[i]->stays[k];

@@ -240,6 +240,25 @@ static void a_name_of_any_signing_stays_on_the_paper(void **state)
     expect_on_staff_papers(QUARTER, "Ершова", false);
 }
 
+/* A late order takes Boris, who has a mark, and Vera off the page for the whole year. */
+static void a_pupil_whom_the_page_does_not_name_gets_no_new_name(void **state)
+{
+    struct rules_fixture *f = teach(*state);
+    STORY(f, TEACHER, MONDAY,
+        "{'homework_set': {'lesson': %d, 'text_part': 1, 'pupils': [%d, %d]}}", LESSON, BORIS,
+        VERA);
+    rules_move_pupil(f, BORIS, CLASS, OTHER_CLASS, SET_UP_DAY);
+    rules_move_pupil(f, VERA, CLASS, OTHER_CLASS, SET_UP_DAY);
+    sign(f, QUARTER);
+    char *as_signed = strdup(print(PAPER_PAGE, QUARTER));
+    expect_text(as_signed, "\tВне списка\t", true);
+    expect_text(as_signed, "(только Вне списка, выбывший ученик)", true);
+    rename_to(f, BORIS, "Петров", NULL);
+    rename_to(f, VERA, "Петрова", NULL);
+    assert_string_equal(print(PAPER_PAGE, QUARTER), as_signed);
+    free(as_signed);
+}
+
 static void a_pupil_without_a_signed_result_is_not_in_the_register(void **state)
 {
     struct rules_fixture *f = teach(*state);
@@ -452,6 +471,7 @@ int main(void)
         TEST(the_card_of_a_signed_year_is_described_by_its_year),
         TEST(a_void_of_a_name_is_a_new_name),
         TEST(a_name_of_any_signing_stays_on_the_paper),
+        TEST(a_pupil_whom_the_page_does_not_name_gets_no_new_name),
         TEST(a_pupil_without_a_signed_result_is_not_in_the_register),
         TEST(subjects_teachers_and_the_school_keep_their_signed_names),
         TEST(exams_come_into_the_papers_of_a_signed_year),
