@@ -33,9 +33,7 @@ struct signature {
     uint64_t index;     /* Of the last signing; 0: there was none. */
     uint64_t then, now; /* Hashes of what it says. */
     bool was_unlocked;
-    /* GetControl may then count a change that GetPage does not show. A WrittenWorkChecked may state
-     * the day that the page has already. A pupil's own page may get a plan for days after he left.
-     */
+    /* GetControl may then count a change that GetPage does not show: see note_unshown(). */
     bool may_count_more;
     Zhurnal__V1__PeriodDefined period; /* As it was then, like the next one. */
     struct day_span year;
@@ -46,6 +44,7 @@ static struct signed_texts texts;
 static struct signature signatures[PAGES][PERIODS];
 static Zhurnal__V1__PeriodDefined periods[PERIODS];
 static struct day_span school_year;
+static uint64_t owners[PAGES];                       /* 0: it is no pupil's own page. */
 static const struct recorded *changing[2 * ENTRIES]; /* Those that have changed a signed page. */
 static unsigned changing_count;
 static unsigned changes[KINDS_MAX], closed_years;
@@ -182,20 +181,31 @@ static uint64_t hash_lesson(Zhurnal__V1__PageLesson *lesson)
     return mix_message(0, lesson);
 }
 
+static struct day_span days_of(const Zhurnal__V1__PeriodDefined *of, struct day_span year)
+{
+    const bool has_lessons = of->period_kind <= PERIOD(YEAR);
+    const uint32_t list_day = of->last_day < year.to ? of->last_day : year.to;
+    return (struct day_span){has_lessons ? of->first_day : list_day, list_day};
+}
+
+static const Zhurnal__V1__GetPageResponse *read_page(
+    uint64_t id, const Zhurnal__V1__PeriodDefined *of, struct day_span year, uint64_t index)
+{
+    Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
+    request.school = LEDGER_SCHOOL;
+    request.page = id;
+    request.from_day = days_of(of, year).from;
+    request.to_day = of->last_day;
+    request.as_of_index = index;
+    return ask(VIEWS_CALL(get_page, reads_get_page), &request);
+}
+
 static uint64_t hash_page(
     uint64_t id, const Zhurnal__V1__PeriodDefined *of, struct day_span year, uint64_t index)
 {
     const bool has_lessons = of->period_kind <= PERIOD(YEAR);
-    const uint32_t list_day = of->last_day < year.to ? of->last_day : year.to;
-    const struct day_span days =
-        day_span_common(year, (struct day_span){has_lessons ? of->first_day : list_day, list_day});
-    Zhurnal__V1__GetPageRequest request = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
-    request.school = LEDGER_SCHOOL;
-    request.page = id;
-    request.from_day = has_lessons ? of->first_day : list_day;
-    request.to_day = of->last_day;
-    request.as_of_index = index;
-    const Zhurnal__V1__GetPageResponse *page = ask(VIEWS_CALL(get_page, reads_get_page), &request);
+    const struct day_span days = day_span_common(year, days_of(of, year));
+    const Zhurnal__V1__GetPageResponse *page = read_page(id, of, year, index);
     uint64_t hash = 0;
     for (size_t i = 0; page != NULL && i < page->n_pupils; i++) {
         hash += hash_pupil(page, page->pupils[i], of, days);
@@ -239,6 +249,59 @@ static void note_closing(uint64_t index)
     closed_years++;
 }
 
+static bool has_checked_day(
+    const Zhurnal__V1__GetPageResponse *page, const Zhurnal__V1__WrittenWorkChecked *checked)
+{
+    for (size_t i = 0; i < page->n_lessons; i++) {
+        for (size_t k = 0; k < page->lessons[i]->n_works; k++) {
+            const Zhurnal__V1__PageWork *work = page->lessons[i]->works[k];
+            if (work->work == checked->work && work->checked_day == checked->finished_day) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The plan that this one replaces may have had any of the days. */
+static bool plans_day_off_page(
+    const Zhurnal__V1__GetPageResponse *page, const Zhurnal__V1__Event *event, struct day_span days)
+{
+    const Zhurnal__V1__IndividualPlanSet *plan = event->individual_plan_set;
+    if (owners[page->page - PAGE] != plan->pupil || page->subject != plan->subject) {
+        return false;
+    }
+    if (event->replaces == NULL) {
+        days = day_span_common(
+            days, (struct day_span){plan->from_day, plan->to_day != 0 ? plan->to_day : days.to});
+    }
+    for (uint32_t day = days.from; day <= days.to;
+         day = civil_day_of_number(civil_day_number(day) + 1)) {
+        if (page->n_pupils == 0 || !is_there(page->pupils[0], day)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A WrittenWorkChecked may state the day that the signed page has already. A pupil's own page may
+ * get a plan for days on which he is not there. */
+static void note_unshown(const Zhurnal__V1__Event *event)
+{
+    for (unsigned n = 0; n < PAGES * PERIODS; n++) {
+        struct signature *one = &signatures[n / PERIODS][n % PERIODS];
+        const Zhurnal__V1__GetPageResponse *page = one->index != 0
+            ? read_page(PAGE + n / PERIODS, &one->period, one->year, one->index)
+            : NULL;
+        if (page != NULL && event->kind_case == KIND(WRITTEN_WORK_CHECKED)) {
+            one->may_count_more |= has_checked_day(page, event->written_work_checked);
+        } else if (page != NULL) {
+            one->may_count_more |= plans_day_off_page(
+                page, event, day_span_common(one->year, days_of(&one->period, one->year)));
+        }
+    }
+}
+
 static void note_event(const Zhurnal__V1__Event *event, uint64_t index)
 {
     const int kind = (int)event->kind_case;
@@ -247,18 +310,16 @@ static void note_event(const Zhurnal__V1__Event *event, uint64_t index)
     } else if (kind == KIND(SCHOOL_YEAR_OPENED) && event->school_year_opened->year == YEAR) {
         school_year = (struct day_span){
             event->school_year_opened->first_day, event->school_year_opened->last_day};
+    } else if (kind == KIND(PAGE_OPENED) && event->page_opened->page - PAGE < PAGES) {
+        const Zhurnal__V1__PageOpened *opened = event->page_opened;
+        owners[opened->page - PAGE] =
+            opened->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ? opened->pupil : 0;
     } else if (kind == KIND(PAGE_SIGNED_OFF)) {
         note_signing(event->page_signed_off->page, event->page_signed_off->period, index);
     } else if (kind == KIND(YEAR_CLOSED) && event->year_closed->year == YEAR) {
         note_closing(index);
-    } else if (kind == KIND(WRITTEN_WORK_CHECKED)) {
-        for (unsigned i = 0; i < PAGES * PERIODS; i++) {
-            signatures[i / PERIODS][i % PERIODS].may_count_more = true;
-        }
-    } else if (kind == KIND(INDIVIDUAL_PLAN_SET)) {
-        for (unsigned k = 0; k < PERIODS; k++) { /* Only the last page can be a pupil's own. */
-            signatures[PAGES - 1][k].may_count_more = true;
-        }
+    } else if (kind == KIND(WRITTEN_WORK_CHECKED) || kind == KIND(INDIVIDUAL_PLAN_SET)) {
+        note_unshown(event);
     } else if (kind == KIND(UNLOCK_GRANTED) && event->unlock_granted->page - PAGE < PAGES) {
         for (unsigned k = 0; k < PERIODS; k++) {
             signatures[event->unlock_granted->page - PAGE][k].was_unlocked = true;
@@ -572,6 +633,7 @@ static void run_school(uint64_t number)
     set_up(s.f);
     random_school_note_set_up(&s);
     memset(signatures, 0, sizeof signatures);
+    memset(owners, 0, sizeof owners);
     changing_count = 0;
     for (unsigned i = 0; i < s.count; i++) {
         note_event(s.accepted[i].event, s.accepted[i].index);

@@ -160,19 +160,59 @@ static uint64_t hash_short_cells(const char *text)
     return sum;
 }
 
-/* A text that was taken with «ныне» shows two signings, at which a name was not the same. If that
- * name goes back to the first one, the paper gives the second one as its former name. */
+/* Whether the cell says «ныне» with a name that `former` has. */
+static bool is_named_back(const char *cell, const char *former)
+{
+    for (const char *at = strstr(cell, NOW); at != NULL; at = strstr(at, NOW)) {
+        at += strlen(NOW);
+        if (memmem(former, strlen(former), at, strcspn(at, ")")) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A cell that was taken with «ныне» shows two signings, at which a name was not the same. If that
+ * name goes back to the first one, the cell gives the second one as its former name. */
+static bool is_same_cell(struct bytes then, struct bytes now)
+{
+    char *taken = strndup((const char *)then.data, then.size);
+    char *cell = strndup((const char *)now.data, now.size);
+    const bool has_two_signings = strstr(taken, NOW) != NULL;
+    keep_former_names(taken);
+    const bool is_back = has_two_signings && is_named_back(cell, taken);
+    keep_former_names(cell);
+    const bool is_same = is_back || strcmp(taken, cell) == 0;
+    free(taken);
+    free(cell);
+    return is_same;
+}
+
+static bool has_same_cells(const char *then, const char *now)
+{
+    for (;; then++, now++) {
+        const size_t sizes[] = {strcspn(then, "\t\n"), strcspn(now, "\t\n")};
+        const bool is_same = is_same_cell(bytes_of(then, sizes[0]), bytes_of(now, sizes[1]));
+        then += sizes[0];
+        now += sizes[1];
+        if (!is_same || *then != *now || *then == '\0') {
+            return is_same && *then == *now;
+        }
+    }
+}
+
 static void compare(const struct signed_texts *t, const struct signed_text *one, char *now)
 {
     char *then = strdup(one->text);
-    const bool may_name_other_signing = strstr(then, NOW) != NULL && strstr(now, NOW) != NULL;
     signed_texts_compared++;
     signed_texts_renamed += strstr(now, NOW) != NULL;
-    keep_former_names(then);
-    keep_former_names(now);
-    const bool is_same = has_hidden(then) || has_hidden(now) || may_name_other_signing
-        ? hash_short_cells(then) == hash_short_cells(now)
-        : strcmp(then, now) == 0;
+    const bool may_move_rows = has_hidden(then) || has_hidden(now);
+    if (may_move_rows) {
+        keep_former_names(then);
+        keep_former_names(now);
+    }
+    const bool is_same =
+        may_move_rows ? hash_short_cells(then) == hash_short_cells(now) : has_same_cells(then, now);
     if (!is_same) {
         (void)fprintf(stderr, "Signed:\n%s\nNow:\n%s\n", then, now);
         fail_msg("at index %" PRIu64 " the %s of %" PRIu64 " for period %" PRIu64
