@@ -137,9 +137,23 @@ static bool has_page(const Zhurnal__V1__GetClassResponse *class, uint64_t page)
     return false;
 }
 
+static bool has_later_mark(
+    const struct paper *paper, const Zhurnal__V1__GetClassResponse *now, uint64_t subject)
+{
+    for (size_t i = 0; i < now->n_results; i++) {
+        const Zhurnal__V1__SubjectResult *result = now->results[i];
+        if (result->subject == subject && result->final_mark != NULL &&
+            signed_state_is_later(paper, result)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Below level 12 GetClass lists a pupil's own page in every period, so the present decides on
- * those. No page of the present is left out. */
-static void join_pages(const Zhurnal__V1__GetClassResponse *then,
+ * those. A late order can bring a group's page to the class without changing it. Such a page is
+ * shown only if an exam or an overall mark needs its column. */
+static void join_pages(const struct paper *paper, const Zhurnal__V1__GetClassResponse *then,
     const Zhurnal__V1__GetClassResponse *now, Zhurnal__V1__GetClassResponse *both)
 {
     for (size_t i = 0; i < then->n_pages; i++) {
@@ -148,7 +162,9 @@ static void join_pages(const Zhurnal__V1__GetClassResponse *then,
         }
     }
     for (size_t i = 0; i < now->n_pages; i++) {
-        if (!has_page(then, now->pages[i]->page)) {
+        const Zhurnal__V1__PageSummary *page = now->pages[i];
+        if (!has_page(then, page->page) &&
+            (page->pupil != 0 || has_later_mark(paper, now, page->subject))) {
             both->pages[both->n_pages++] = now->pages[i];
         }
     }
@@ -170,7 +186,7 @@ const Zhurnal__V1__GetClassResponse *signed_state_class(struct paper *paper,
         return NULL;
     }
     names_place_hidden(paper, both->pupils, both->n_pupils);
-    join_pages(then, now, both);
+    join_pages(paper, then, now, both);
     for (size_t i = 0; i < then->n_results; i++) {
         if (!signed_state_is_later(paper, then->results[i])) {
             both->results[both->n_results++] = then->results[i];

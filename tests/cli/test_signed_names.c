@@ -35,7 +35,9 @@ static const char *print_for(uint64_t person, struct paper_options options)
     options.school = LEDGER_SCHOOL;
     options.now_ms = maker.f->ledger.clock_ms;
     options.person = maker.person = person;
-    options.id = options.kind == PAPER_PAGE ? PAGE : options.kind == PAPER_CARD ? ANNA : CLASS;
+    if (options.id == 0) {
+        options.id = options.kind == PAPER_PAGE ? PAGE : options.kind == PAPER_CARD ? ANNA : CLASS;
+    }
     paper_free(printed);
     printed = paper_create(&options);
     if (archive_fixture_answer(&maker, paper_calls(printed)) != STATUS_OK) {
@@ -312,6 +314,43 @@ static void exams_come_into_the_papers_of_a_signed_year(void **state)
     assert_false(archive_has(CHANGED));
 }
 
+static void form_group_of(struct rules_fixture *f, int group, int pupil, uint64_t subject)
+{
+    struct school_draft *d = rules_begin(f, DEPUTY, ROLE(DEPUTY), SET_UP_DAY);
+    rules_form_group(d, (uint64_t)group, (uint64_t)group + 1)->subject = subject;
+    assert_int_equal(rules_end(f), 0);
+    STORY(f, DEPUTY, SET_UP_DAY, "{'group_joined': {'group': %d, 'pupil': %d}}", group, pupil);
+}
+
+static void move_with_group(struct rules_fixture *f, int pupil, int group)
+{
+    rules_move_pupil(f, (uint64_t)pupil, CLASS, OTHER_CLASS, MONDAY);
+    STORY(f, DEPUTY, MONDAY, "{'group_joined': {'group': %d, 'pupil': %d}}", group, pupil);
+}
+
+/* Anna changes her class and stays in her group, so the late order changes no signed page. */
+static void a_late_move_adds_no_column_to_a_signed_sheet(void **state)
+{
+    enum { OF_ANNA = 140, OF_BORIS = 150, CHEMISTRY = 160, BIOLOGY = 161 };
+    const struct paper_options sheet = {
+        .kind = PAPER_SHEET, .id = OTHER_CLASS, .period = WHOLE_YEAR};
+    struct rules_fixture *f = teach(*state);
+    STORY(f, DEPUTY, SET_UP_DAY,
+        "{'subject_defined': {'subject': %d, 'name': 'Химия', 'scale': 1, 'marked': true}},"
+        "{'subject_defined': {'subject': %d, 'name': 'Биология', 'scale': 1, 'marked': true}}",
+        CHEMISTRY, BIOLOGY);
+    form_group_of(f, OF_ANNA, ANNA, CHEMISTRY);
+    form_group_of(f, OF_BORIS, BORIS, BIOLOGY);
+    move_with_group(f, BORIS, OF_BORIS);
+    STORY(f, HEAD, JUNE, SIGN, OF_ANNA + 1, WHOLE_YEAR, f->ledger.last);
+    STORY(f, HEAD, JUNE, SIGN, OF_BORIS + 1, WHOLE_YEAR, f->ledger.last);
+    char *as_signed = strdup(print_for(HEAD, sheet));
+    expect_text(as_signed, "Биология", true);
+    move_with_group(f, ANNA, OF_ANNA);
+    assert_string_equal(print_for(HEAD, sheet), as_signed);
+    free(as_signed);
+}
+
 static void the_head_hides_a_former_name(void **state)
 {
     struct rules_fixture *f = close_year(teach(*state));
@@ -475,6 +514,7 @@ int main(void)
         TEST(a_pupil_without_a_signed_result_is_not_in_the_register),
         TEST(subjects_teachers_and_the_school_keep_their_signed_names),
         TEST(exams_come_into_the_papers_of_a_signed_year),
+        TEST(a_late_move_adds_no_column_to_a_signed_sheet),
         TEST(the_head_hides_a_former_name),
         TEST(a_former_name_can_be_erased),
         TEST(the_name_of_a_younger_merged_card_is_a_former_name),
