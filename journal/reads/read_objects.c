@@ -498,8 +498,10 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
         object_list_finish(objects, READ_OBJECT_NONE);
     }
     objects->index = source_index(&source);
+    /* The first object of such an answer is the file itself. */
+    const uint64_t file = add_answer == of_file ? objects->at[0].id : 0;
     for (size_t i = 0; i < objects->count; i++) {
-        objects->at[i].version = version_of(&source, &objects->at[i]);
+        objects->at[i].version = file != 0 ? file : version_of(&source, &objects->at[i]);
     }
     if (reader->caller_roles != 0) {
         add_roles_of_key(reader, request, objects, arena);

@@ -28,7 +28,8 @@ struct read_object {
     uint64_t id;
     uint64_t reader; /* For whom a front end reads, if the request has no actor. */
     uint32_t role;   /* The reader's. */
-    /* Of a page or a class: it changes when a pupil comes, so the next read is recorded again. */
+    /* A read with another version is recorded again within the hour. That of a page or a class
+     * changes when a pupil comes. That of a file's owner is the id of the file. */
     uint64_t version;
 };
 

@@ -69,6 +69,7 @@ static bool is_wanted(const scan_filter *filter, const struct read_line *line)
     return is_of_school && line->time_ms >= filter->from_ms && line->time_ms <= filter->to_ms &&
         (filter->n_readers == 0 || has(filter->readers, filter->n_readers, line->person)) &&
         (filter->certificate[0] == '\0' || strcmp(filter->certificate, name) == 0) &&
+        (filter->call[0] == '\0' || strcmp(filter->call, line->call) == 0) &&
         is_of_object(filter, line);
 }
 

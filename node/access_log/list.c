@@ -351,12 +351,16 @@ static int take_request(const Zhurnal__V1__ListReadsRequest *request,
         return error_set(err, STATUS_INVALID,
             "a certificate is named as `inspector` or `auditor/inspector`, in Latin letters");
     }
+    if (strlen(request->call) >= READ_LINE_WORD_SIZE) {
+        return error_set(err, STATUS_INVALID, "a call is named as in a read, such as `GetFile`");
+    }
     if (request->token[0] != '\0' &&
         (!hex_decode(request->token, token, sizeof token) ||
             get_u64_be(token) > (uint64_t)READ_LINE_TIME_MAX)) {
         return error_set(err, STATUS_INVALID, "the token is not the next_token of an answer");
     }
     filter->certificate = request->certificate;
+    filter->call = request->call;
     filter->from_ms = request->from_ms;
     filter->to_ms = request->to_ms != 0 && request->to_ms < READ_LINE_TIME_MAX ? request->to_ms
                                                                                : READ_LINE_TIME_MAX;

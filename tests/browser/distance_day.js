@@ -138,6 +138,8 @@ async function whoHasRead() {
 	await head.pick('.more-acts summary', 'Ещё');
 	await head.press('Выписка и удаление');
 	await head.sees('.readers tr:has-text("Лапина")', /фото или файл/);
+	await head.press('Показать открытия фото и файлов');
+	await head.sees('.openings tr:has-text("Лапина")', /Мусаев Умар.* сегодня, \d+:\d\d$/);
 	await look(head, '7-readers');
 }
 

@@ -84,6 +84,29 @@ const UMAR = '101',
 			}
 		],
 		[
+			'the head lists the openings of photos and files one by one',
+			async () => {
+				const press = name => head.getByRole('button', {name}).click(),
+					openings = async () => (await head.locator('.openings tbody tr').allInnerTexts()).map(plain);
+				await show(UMAR);
+				await rows();
+				assert.equal(await head.locator('.openings').count(), 0, 'nobody has opened his files');
+				await show(AMINA);
+				await press('Показать открытия фото и файлов');
+				await head.waitForSelector('.openings table');
+				assert.equal((await openings()).length, 100);
+				assert.match((await openings())[1], /^Мусаева Петимат.* родитель \S+ Амина.* 13 ноября, 18:39$/);
+				await head.route(LIST, route => route.fulfill({status: 500, json: {code: 13}}), {times: 1});
+				await press('Показать более ранние');
+				await press('Повторить');
+				await head.waitForSelector('.openings tr:has-text("Лапина")');
+				assert.equal((await openings()).length, 101);
+				assert.equal(await head.locator('.openings button').count(), 0);
+				await look('readers-openings');
+			},
+			true
+		],
+		[
 			'only the head may ask',
 			async () => {
 				for (const p of [deputy, mother]) {

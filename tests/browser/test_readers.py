@@ -19,6 +19,9 @@ def earlier_reads(node):
     reads += [(3, "frontend/portal", teacher, "GetPage", f"page:{SPORT}") for teacher in (SUBSTITUTE, ISAEVA)]
     reads += [(4, "frontend/portal", LAPINA, "GetPage", f"page:{ALGEBRA}")]
     reads += [(400, "auditor/rono", 0, "GetPerson", f"person:{UMAR}")]
+    # One more opening than an answer has. They are minutes apart.
+    reads += [(5 + n / 1440, "frontend/portal", MOTHER, "GetFile", f"person:{AMINA}") for n in range(100)]
+    reads += [(6, "frontend/portal", LAPINA, "GetFile", f"person:{AMINA}")]
     (node.data / "reads").mkdir(exist_ok=True)
     for back, certificate, person, call, about in reads:
         time = EVENING - datetime.timedelta(days=back)

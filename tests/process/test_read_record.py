@@ -152,6 +152,21 @@ def files_of_homework(node):
                  readers(whole(node, reader=SECOND_PUPIL), "GetFile") == {SECOND_PUPIL})
 
 
+def single_openings(nodes):
+    photos = [files.photo(seed, 100) for seed in (1, 2)]
+    files.hand_in(nodes[0], files.want_photos(nodes[0]), *photos)
+    for data in (*photos, photos[0]):
+        files.get(nodes[1], data, DEPUTY)
+    hours = [int(line.time) // HOUR_MS for line in written(nodes[1])
+             if (line.call, line.object) == ("GetFile", f"person:{PUPIL}") and line.person == str(DEPUTY)]
+    count.expect("each photo of a pupil gets its own line, once an hour",
+                 len(hours) == 2 or len(set(hours)) == 2, hours)
+    got = {(each.reader, each.call) for each in whole(nodes[0], pupil=PUPIL, call="GetFile").reads}
+    count.expect("all members search for one call", got == {(PARENT, "GetFile"), (DEPUTY, "GetFile")}, got)
+    count.expect_refused("a call has a short name", INVALID, "GetFile",
+                         refused(lambda: ask(nodes[0], pupil=PUPIL, call="x" * 99)))
+
+
 def notices(node):
     """More parents subscribe than an answer about persons has lines."""
     parents = range(1000, 1070)
@@ -299,6 +314,7 @@ def main():
                 part(nodes[0])
             notices(nodes[0])
             pages(nodes)
+            single_openings(nodes)
             command(nodes)
         finally:
             for node in nodes:

@@ -62,5 +62,9 @@ export function rowsOf(reads) {
 	return [...rows.values()].sort((a, b) => a.rank - b.rank || b.lastMs - a.lastMs);
 }
 
+/** @param {Read} read @returns {Pick<Row, 'who' | 'note'>} */
+export const readerOf = read => rowOf(read, false)[1];
+/** Somebody has got a photo or a file. @param {Read} read */
+export const isOpening = read => read.call === 'GetFile' && read.status === 'OK';
 /** @param {Row} row */
 export const isTeacher = row => row.rank === RANK.teacher;

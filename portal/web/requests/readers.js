@@ -1,9 +1,10 @@
 // «Кто читал»: who has read the data of one person. It is for the head.
 import {send} from '../lib/api.js';
-import {addDays, dayText, moment, today, when} from '../lib/dates.js';
+import {addDays, dayOf, dayText, moment, today, when} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {button, fill, h, heads, many, select, small} from '../lib/ui.js';
-import {isTeacher, rowsOf} from './reader_rows.js';
+import {openings} from './openings.js';
+import {isOpening, isTeacher, rowsOf} from './reader_rows.js';
 
 /** @typedef {import('./reader_rows.js').Row} Row */
 
@@ -24,11 +25,8 @@ function firstDay(period) {
 
 /** @param {number} day */
 const withYear = day => `${dayText(day)} ${Math.floor(day / 10000)}`;
-/** @param {Row} row */
-function lastTime({lastMs, days}) {
-	const day = Math.max(...days);
-	return day < addDays(today(), -300) ? withYear(day) : when(lastMs);
-}
+/** @param {number} ms @param {number} [day] */
+const timeText = (ms, day = dayOf(ms)) => (day < addDays(today(), -300) ? withYear(day) : when(ms));
 
 /** @param {Row} row @param {unknown} note */
 const line = (row, note = h('small', row.note)) =>
@@ -36,7 +34,7 @@ const line = (row, note = h('small', row.note)) =>
 		'tr',
 		h('th', {scope: 'row'}, row.who, ' ', note),
 		h('td.what', row.what.join(', '), row.isRefused && [': ', h('b.warn', 'отказано')]),
-		h('td.last', lastTime(row)),
+		h('td.last', timeText(row.lastMs, Math.max(...row.days))),
 		h('td.days', row.days.size)
 	);
 
@@ -101,17 +99,18 @@ export default function readers(person) {
 	async function load(period) {
 		const turn = ++asked,
 			from = firstDay(period),
-			request = {actor: {role: 'ROLE_HEAD'}, pupil: person, summary: true, fromMs: String(from && moment(from, 0))};
+			request = {actor: {role: 'ROLE_HEAD'}, pupil: person, fromMs: String(from && moment(from, 0))};
 		let kids;
 		fill(body, h('p.dim', 'Спрашиваем серверы…'));
 		try {
-			const {reads = [], members = [], removedMembers = []} = await send('ReadsService/ListReads', request),
+			const {reads = [], members = [], removedMembers = []} = await send('ReadsService/ListReads', {...request, summary: true}),
 				rows = rowsOf(reads);
 			kids = [
 				rows.length > 0 ? table(rows) : h('p', 'За это время чтений не записано.'),
 				beginning(members, from),
 				removed(removedMembers.length),
-				missing(members)
+				missing(members),
+				reads.some(isOpening) && openings(request, timeText, missing)
 			];
 		} catch {
 			kids = h('p.missing', 'Не удалось узнать, кто читал. ', small('Повторить', () => load(period)));
