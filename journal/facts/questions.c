@@ -90,6 +90,14 @@ const struct fact *questions_last_answer(const struct question *q, uint64_t pupi
     return NULL;
 }
 
+bool questions_is_news(const struct question *q, const struct fact *answer)
+{
+    const struct fact *before =
+        questions_last_answer(q, answer->message.of, (size_t)(answer - q->answers.at));
+    return before != NULL ? before->message.choice != answer->message.choice
+                          : messages_is_of_staff(answer->message.author_role);
+}
+
 /* Whether no later answer has replaced or ended it. */
 static bool stands(const struct question *q, size_t i)
 {

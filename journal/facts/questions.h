@@ -46,6 +46,9 @@ bool questions_has_guardian(
 
 /* The newest ChoiceMade for the pupil among the first `count` of them. NULL: there is none. */
 const struct fact *questions_last_answer(const struct question *q, uint64_t pupil, size_t count);
+/* Whether the pupil's other guardians are told of this one of `answers`. A guardian's first answer
+ * is no news: a notification for each answer would double the SMS. */
+bool questions_is_news(const struct question *q, const struct fact *answer);
 /* The choice that holds for the pupil, from 1. 0: none does. */
 uint32_t questions_choice_of(const struct question *q, uint64_t pupil);
 /* Whether the pupil is asked and has no answer, and some choice still has room. */

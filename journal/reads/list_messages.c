@@ -15,7 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { LIMIT_USUAL = 50, LIMIT_MAX = 500, OPEN_QUESTIONS_MAX = 20, TOKEN_SIZE = 32 };
+enum { LIMIT_USUAL = 50, LIMIT_MAX = 500, QUESTIONS_LISTED_MAX = 20, TOKEN_SIZE = 32 };
 
 /* ---- which ---- */
 
@@ -244,29 +244,49 @@ static int by_last_day(const void *left, const void *right)
     return a != b ? (a > b) - (a < b) : by_time(left, right);
 }
 
+struct questions {
+    bool (*is_wanted)(struct reading *reading, const struct fact *fact);
+    int (*order)(const void *left, const void *right);
+    Zhurnal__V1__Message **at;
+    size_t n_at;
+};
+
 /* A message may be in the list several times, once for each child. */
-static bool put_open_questions(struct reading *reading, const struct message_list *list,
-    Zhurnal__V1__ListMessagesResponse *out)
+static bool read_questions(
+    struct reading *reading, const struct message_list *list, struct questions *questions)
 {
-    struct message_list open = {0};
+    struct message_list found = {0};
     bool ok = true;
     for (size_t i = 0; ok && i < list->n_at; i++) {
-        ok = !message_question_is_open(reading, list->at[i]) ||
-            SOURCE_ADD(list->source, &open, at, list->at[i]);
+        ok = !questions->is_wanted(reading, list->at[i]) ||
+            SOURCE_ADD(list->source, &found, at, list->at[i]);
     }
-    if (ok && open.n_at > 1) {
-        qsort(open.at, open.n_at, sizeof *open.at, by_last_day);
+    if (ok && found.n_at > 1) {
+        qsort(found.at, found.n_at, sizeof *found.at, questions->order);
     }
-    for (size_t i = 0; ok && i < open.n_at && out->n_open_questions < OPEN_QUESTIONS_MAX; i++) {
-        if (i > 0 && by_time(&open.at[i - 1], &open.at[i]) == 0) {
+    for (size_t i = 0; ok && i < found.n_at && questions->n_at < QUESTIONS_LISTED_MAX; i++) {
+        if (i > 0 && by_time(&found.at[i - 1], &found.at[i]) == 0) {
             continue;
         }
-        Zhurnal__V1__Message *message = read_message(reading, list, open.at[i], false);
+        Zhurnal__V1__Message *message = read_message(reading, list, found.at[i], false);
         if (message != NULL && !reading_has_room(reading, &message->base)) {
             break;
         }
-        ok = SOURCE_ADD(list->source, out, open_questions, message);
+        ok = SOURCE_ADD(list->source, questions, at, message);
     }
+    return ok;
+}
+
+static bool put_questions(struct reading *reading, const struct message_list *list,
+    Zhurnal__V1__ListMessagesResponse *out)
+{
+    struct questions open = {.is_wanted = message_question_is_open, .order = by_last_day};
+    struct questions changed = {.is_wanted = message_question_is_changed, .order = by_time};
+    const bool ok = read_questions(reading, list, &open) && read_questions(reading, list, &changed);
+    out->open_questions = open.at;
+    out->n_open_questions = open.n_at;
+    out->changed_questions = changed.at;
+    out->n_changed_questions = changed.n_at;
     return ok;
 }
 
@@ -280,8 +300,7 @@ int reads_list_messages(struct reading *reading, const void *request, void *repl
             "messages are listed for one person: name him in actor.person");
     }
     if (!messages_each_row(&list.actor, add_row, &list) ||
-        (asked->unread_only && asked->token[0] == '\0' &&
-            !put_open_questions(reading, &list, out))) {
+        (asked->unread_only && asked->token[0] == '\0' && !put_questions(reading, &list, out))) {
         return reading_no_memory(reading);
     }
     put_in_order(&list, asked->unread_only);

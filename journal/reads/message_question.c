@@ -1,5 +1,7 @@
 #include "journal/reads/message_question.h"
 
+#include "base/time_units.h"
+#include "journal/facts/conversations.h"
 #include "journal/facts/questions.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/recorded.h"
@@ -10,13 +12,15 @@
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
+enum { CHANGE_IS_NEW_DAYS = 14 };
+
 /* The functions that take it return false where there is no memory. */
 struct making {
     struct reading *reading;
     struct source *source;
     struct question question;
     Zhurnal__V1__Question *out;
-    bool is_withdrawn;
+    bool is_withdrawn, is_for_author;
 };
 
 /* The pupil whom the grant gives to the actor in this role, if the actor reads in it. Else 0. */
@@ -46,6 +50,39 @@ bool message_question_is_open(struct reading *reading, const struct fact *fact)
         const uint64_t pupil = pupil_of_grant(access, i, ROLE(GUARDIAN));
         if (is_asked_about(access, &q, pupil) && questions_awaits_answer(&q, pupil) &&
             !questions_has_too_many_answers(&q, access->person, pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* See AskedPupil.changed_at_ms. */
+static int64_t changed_at_ms(const struct question *q, uint64_t guardian, uint64_t pupil)
+{
+    const struct fact *answer = questions_last_answer(q, pupil, q->answers.count);
+    while (answer != NULL && answer->author != guardian) {
+        if (questions_is_news(q, answer)) {
+            const enum link_state then = conversations_link_then(q->facts, answer, guardian, pupil);
+            return guardians_is_closed(then) ? 0 : answer->recorded_at_ms;
+        }
+        answer = questions_last_answer(q, pupil, (size_t)(answer - q->answers.at));
+    }
+    return 0;
+}
+
+bool message_question_is_changed(struct reading *reading, const struct fact *fact)
+{
+    const struct read_rights *access = &reading->access;
+    if (fact->message.choices == 0 || messages_withdrawal(access->facts, fact) != NULL) {
+        return false;
+    }
+    const int64_t since_ms =
+        reading->source.reader->now_ms - (int64_t)CHANGE_IS_NEW_DAYS * MS_IN_DAY;
+    const struct question q = questions_open(access->facts, fact, access->today);
+    for (size_t i = 0; i < access->count; i++) {
+        const uint64_t pupil = pupil_of_grant(access, i, ROLE(GUARDIAN));
+        if (is_asked_about(access, &q, pupil) &&
+            changed_at_ms(&q, access->person, pupil) > since_ms) {
             return true;
         }
     }
@@ -84,6 +121,7 @@ static bool add_answers(struct making *m, Zhurnal__V1__AskedPupil *pupil)
 /* A merge may make one pupil of two whom the message names. */
 static bool add_pupil(struct making *m, uint64_t id, bool may_answer)
 {
+    const struct read_rights *access = &m->reading->access;
     for (size_t i = 0; i < m->out->n_pupils; i++) {
         if (m->out->pupils[i]->pupil == id) {
             m->out->pupils[i]->may_answer |= may_answer;
@@ -98,8 +136,11 @@ static bool add_pupil(struct making *m, uint64_t id, bool may_answer)
     pupil->name = source_person_name(m->source, id);
     pupil->choice = questions_choice_of(&m->question, id);
     pupil->may_answer = may_answer;
+    if (!m->is_for_author && is_asked_about(access, &m->question, id)) {
+        pupil->changed_at_ms = changed_at_ms(&m->question, access->person, id);
+    }
     /* A child is not shown that his parents disagree. */
-    const bool is_self = id == m->reading->access.person && !may_answer;
+    const bool is_self = id == access->person && !may_answer;
     return pupil->name != NULL && (is_self || add_answers(m, pupil));
 }
 
@@ -171,15 +212,16 @@ bool message_question_put(struct reading *reading, const struct fact *fact,
         .source = &reading->source,
         .question = questions_open(access->facts, fact, access->today),
         .out = source_new(&reading->source, &zhurnal__v1__question__descriptor),
-        .is_withdrawn = message->withdrawn_at_ms != 0};
+        .is_withdrawn = message->withdrawn_at_ms != 0,
+        .is_for_author = message->receipts != NULL};
     if (m.out == NULL) {
         return false;
     }
     message->question = m.out;
     m.out->answer_by_day = fact->message.answer_by_day;
     m.out->closed = m.question.is_late || m.is_withdrawn;
-    bool ok = message->receipts != NULL ? recorded_each_of_event(m.source, fact, add_addressees, &m)
-                                        : add_own_pupils(&m, sent->for_pupils);
+    bool ok = m.is_for_author ? recorded_each_of_event(m.source, fact, add_addressees, &m)
+                              : add_own_pupils(&m, sent->for_pupils);
     for (size_t i = 0; ok && i < sent->n_choices; i++) {
         ok = add_choice(&m, sent->choices[i]);
     }

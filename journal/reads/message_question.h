@@ -8,6 +8,8 @@
 /* Whether the actor, as a guardian, can still give an answer that is missing. `fact` is any fact of
  * a MessageSent. */
 bool message_question_is_open(struct reading *reading, const struct fact *fact);
+/* Whether somebody else has lately changed the answer for a child of the actor. */
+bool message_question_is_changed(struct reading *reading, const struct fact *fact);
 
 /* Fills `question`, after `receipts`. Where those are set, the actor reads as the author. False:
  * there is no memory. */

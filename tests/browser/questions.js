@@ -110,7 +110,10 @@ async function answer(p, choice) {
 				await father.getByRole('button', {name: 'Изменить ответ'}).press('Enter');
 				for (const key of ['ArrowDown', 'Tab', 'Enter']) await father.keyboard.press(key);
 				await says(father, '.answered', 'ответ записан Нет');
-				await read(mother, 'Планетарий');
+				await says(mother, '.fresh', 'овый ответ семьи,? «Нет». Планетарий');
+				await look(mother, 'changed');
+				await follow(mother, mother.locator('.fresh a', {hasText: 'ответ семьи'}));
+				await says(mother, '.answered', 'ответ записан Нет');
 				assert.match(await line(mother, '.answered small'), /^Дадаев Р\. О\., сегодня.*Было «да»: Дадаева П\. А\.$/);
 
 				const pupil = await school.visit('pupil', PHONE);

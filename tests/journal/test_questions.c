@@ -230,6 +230,56 @@ static void a_restricted_guardian_neither_answers_nor_is_told(void **state)
     ANSWER(f, FATHER, before, ANNA, 1);
 }
 
+/* Whether the person's first screen is told of a changed answer. */
+static bool sees_change(struct rules_fixture *f, uint64_t person)
+{
+    const Zhurnal__V1__ListMessagesResponse *unread = story_messages(f, person, true);
+    for (size_t i = 0; i < unread->n_changed_questions; i++) {
+        assert_int_not_equal(unread->changed_questions[i]->question->pupils[0]->changed_at_ms, 0);
+    }
+    return unread->n_changed_questions > 0;
+}
+
+static void a_changed_answer_is_news_for_the_other_guardian_alone(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event asked =
+        STORY(f, TEACHER, MONDAY, TO_CLASS("'for_pupils': true, " PLACES));
+    ANSWER(f, GUARDIAN, asked, ANNA, 1);
+    assert_false(sees_change(f, FATHER));
+    ANSWER(f, FATHER, asked, ANNA, 2);
+    ANSWER(f, FATHER, asked, ANNA, 2);
+    assert_true(sees_change(f, GUARDIAN));
+    assert_false(sees_change(f, FATHER) || sees_change(f, ANNA) || sees_change(f, BORIS_MOTHER) ||
+        sees_change(f, TEACHER));
+    assert_int_equal(question_of(f, ANNA)->pupils[0]->changed_at_ms, 0);
+    ANSWER(f, GUARDIAN, asked, ANNA, 0);
+    assert_true(sees_change(f, FATHER) && !sees_change(f, GUARDIAN));
+    ANSWER(f, TEACHER, asked, BORIS, 3);
+    rules_wait_until(f, 20261206, AT(9, 0));
+    assert_true(sees_change(f, BORIS_MOTHER));
+    rules_wait_until(f, 20261208, AT(9, 0));
+    assert_false(sees_change(f, BORIS_MOTHER));
+}
+
+static void a_change_is_no_news_during_a_restriction_or_after_a_withdrawal(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event asked = STORY(f, TEACHER, MONDAY, TO_CLASS(YES_OR_NO));
+    ANSWER(f, FATHER, asked, ANNA, 1);
+    ANSWER(f, GUARDIAN, asked, ANNA, 2);
+    assert_true(sees_change(f, FATHER));
+    STORY(f, HEAD, MONDAY, STORY_LINK, FATHER, ANNA, "true");
+    assert_false(sees_change(f, FATHER));
+    ANSWER(f, GUARDIAN, asked, ANNA, 1);
+    STORY(f, HEAD, MONDAY, STORY_LINK, FATHER, ANNA, "false");
+    assert_false(sees_change(f, FATHER));
+    ANSWER(f, GUARDIAN, asked, ANNA, 2);
+    assert_true(sees_change(f, FATHER));
+    STORY(f, TEACHER, MONDAY, "{'message_withdrawn': {'ref': %s}}", story_ref(asked));
+    assert_false(sees_change(f, FATHER));
+}
+
 static void after_the_last_day_only_the_author_records_answers(void **state)
 {
     struct rules_fixture *f = *state;
@@ -476,6 +526,8 @@ int main(void)
         CASE(either_guardian_answers_for_the_child_and_the_author_sees_both),
         CASE(nobody_else_answers_or_sees_the_answers),
         CASE(a_restricted_guardian_neither_answers_nor_is_told),
+        CASE(a_changed_answer_is_news_for_the_other_guardian_alone),
+        CASE(a_change_is_no_news_during_a_restriction_or_after_a_withdrawal),
         CASE(after_the_last_day_only_the_author_records_answers),
         CASE(a_withdrawn_question_takes_no_answers),
         CASE(the_reminder_goes_to_those_who_have_not_answered),

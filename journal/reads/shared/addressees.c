@@ -121,7 +121,6 @@ static bool try_reminded(void *arg, uint32_t k, const struct fact *fact)
     return ok;
 }
 
-/* A guardian's first answer is no news: a notification for each answer would double the SMS. */
 static bool try_family(struct search *s, const struct fact *sent, const struct fact *answer)
 {
     const struct question q = questions_open(s->reader.facts, sent, s->reader.today);
@@ -129,12 +128,8 @@ static bool try_family(struct search *s, const struct fact *sent, const struct f
     if (own == NULL) {
         return true;
     }
-    const struct fact *before =
-        questions_last_answer(&q, own->message.of, (size_t)(own - q.answers.at));
-    const bool is_news = before != NULL ? before->message.choice != own->message.choice
-                                        : messages_is_of_staff(own->message.author_role);
     s->actor = own->author;
-    return !is_news || try_guardians(s, sent, own->message.of);
+    return !questions_is_news(&q, own) || try_guardians(s, sent, own->message.of);
 }
 
 bool addressees_each(

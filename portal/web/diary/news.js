@@ -62,6 +62,19 @@ export function messageNews(messages) {
 	];
 }
 
+/**
+ * The other parent has changed the answer for this child, or the teacher has recorded one.
+ * @param {string} pupil @param {Api.Message[]} questions @param {IsNews} isNews @returns {Item[]}
+ */
+export const answerNews = (pupil, questions, isNews) =>
+	questions.flatMap(m => {
+		const {changedAtMs, choice = 0} = m.question?.pupils?.find(asked => asked.pupil === pupil) || {};
+		if (!changedAtMs || !isNews(dayOf(+changedAtMs), changedAtMs)) return [];
+		const chosen = m.question.choices?.[choice - 1],
+			title = chosen ? 'Новый ответ семьи' : 'Ответ семьи отменён';
+		return {rank: MESSAGE, day: dayOf(+changedAtMs), href: addressOf(m), sign: envelope, title, text: join([chosen && `«${chosen.text}»`, m.text], '. ')};
+	});
+
 /** The missed lessons of a day are one item. @param {string} pupil @param {Hour[]} hours @param {IsNews} isNews @returns {Item[]} */
 function absences(pupil, hours, isNews) {
 	const told = hours.filter(hour => hour.lesson?.attendance?.length && !hour.subjectKind && isNews(hour.day, hour.absenceAtMs));

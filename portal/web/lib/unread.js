@@ -31,6 +31,8 @@ export const addressOf = ({ref}, verb = 'open') => `#/messages/${verb}/${idOf(re
 export const previewOf = ({text = '', withdrawnAtMs, textWithheld}) => (withdrawnAtMs && !textWithheld ? `Отозвано: ${text}` : text);
 /** The questions that wait for this guardian's answer, the nearest last day first. */
 export const openQuestions = () => (whose === me.person && known.openQuestions) || [];
+/** The questions whose answer for a child of this guardian somebody else has lately changed. */
+export const changedQuestions = () => (whose === me.person && known.changedQuestions) || [];
 
 /**
  * The newest first. One text for several classes counts once.

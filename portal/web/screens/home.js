@@ -5,7 +5,7 @@ import {childIds, children, choose, dot, lastSeen, noteVisit, visitOf} from '../
 import {me} from '../lib/me.js';
 import {having, watch as watchEntries} from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
-import {lookForUnread, openQuestions, unread} from '../lib/unread.js';
+import {changedQuestions, lookForUnread, openQuestions, unread} from '../lib/unread.js';
 import {allDays} from '../diary/all.js';
 import {dayRows} from '../diary/day_rows.js';
 import {dayOfRow, holidayPart, laterPart, nextSchoolDay, ownDays} from '../diary/days.js';
@@ -13,7 +13,7 @@ import {watchSentWorks} from '../diary/handed_in.js';
 import {hoursOn, lastBell} from '../diary/hours.js';
 import {readReports} from '../diary/illness.js';
 import {kids} from '../diary/kids.js';
-import {byImportance, diaryNews, messageNews, newsLine} from '../diary/news.js';
+import {answerNews, byImportance, diaryNews, messageNews, newsLine} from '../diary/news.js';
 import {periodRequest} from '../diary/period.js';
 import {inTurn, orElse} from '../diary/renew.js';
 import {waitsPart} from '../diary/waits.js';
@@ -73,7 +73,9 @@ export async function ahead(read, {days, periodsOf}) {
 /** @param {Shown[]} shown @param {(() => void) | false} unfold shows all items; false if they are shown */
 function newsPart(shown, unfold) {
 	const ofDiaries = shown.flatMap(({child, visit, weeks}) => {
-			const found = diaryNews(child.id, weeks, (day, ms = 0) => (visit.isFirst ? day > addDays(today(), -7) : +ms > visit.since));
+			/** @type {import('../diary/news.js').IsNews} */
+			const isNews = (day, ms = 0) => (visit.isFirst ? day > addDays(today(), -7) : +ms > visit.since),
+				found = [...answerNews(child.id, changedQuestions(), isNews), ...diaryNews(child.id, weeks, isNews)];
 			return found.map(item => ({...item, who: shown.length > 1 ? child.given : ''}));
 		}),
 		others = childIds().filter(id => !shown.some(({child}) => child.id === id)),
@@ -89,7 +91,7 @@ function newsPart(shown, unfold) {
 	);
 }
 
-const stateOfMessages = () => JSON.stringify([unread(), openQuestions()]);
+const stateOfMessages = () => JSON.stringify([unread(), openQuestions(), changedQuestions()]);
 
 /** A diary that does not open has no weeks, so that it does not hide the others. @param {string[]} pupils @returns {Promise<Week[][]>} */
 async function openDiaries(pupils) {

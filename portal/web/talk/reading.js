@@ -51,14 +51,15 @@ export async function readEarlier(read, answer) {
 	return withUnread(joined({...answer, messages: without(messages, olderUnread), steps: steps + 1}, next), olderUnread);
 }
 
-/** The badge counts the unread messages, and «Ждёт вас» leads to the open questions. @param {Read} read @returns {Promise<Api.Message[]>} the newest first */
+/** The badge counts the unread messages, and «Главная» leads to open and changed questions. @param {Read} read @returns {Promise<Api.Message[]>} the newest first */
 async function readWaiting(read) {
-	const {messages, openQuestions = []} = await readToLimit(read, {unreadOnly: true, limit: FEW});
-	return [...messages, ...without(openQuestions, messages)].sort((a, b) => +b.recordedAtMs - +a.recordedAtMs);
+	const {messages, openQuestions = [], changedQuestions = []} = await readToLimit(read, {unreadOnly: true, limit: FEW}),
+		questions = [...openQuestions, ...without(changedQuestions, openQuestions)];
+	return [...messages, ...without(questions, messages)].sort((a, b) => +b.recordedAtMs - +a.recordedAtMs);
 }
 
 /**
- * The newest messages, and the older ones that are unread or wait for an answer.
+ * The newest messages, and the older ones that are unread, wait for an answer, or have a changed one.
  * @param {Read} read
  * @param {number} wantedSteps how many steps to go further back
  * @param {Api.Message[]} shown `olderUnread` of the answer before. It goes back to those that are read or withdrawn by now.
