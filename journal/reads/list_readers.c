@@ -8,22 +8,6 @@
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-/* Whether the actor knows the pupil in a role that writes to families. */
-static bool may_write_about(const struct read_rights *access, uint64_t pupil)
-{
-    static const uint32_t writers[] = {
-        ROLE(HEAD), ROLE(DEPUTY), ROLE(CLASS_TEACHER), ROLE(SUBJECT_TEACHER)};
-    struct read_rights in_role = *access;
-    for (size_t i = 0; i < sizeof writers / sizeof *writers; i++) {
-        in_role.role = writers[i];
-        if ((access->role == 0 || access->role == writers[i]) &&
-            read_rights_to_pupil(&in_role, pupil)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static Zhurnal__V1__Reader *new_reader(struct reading *reading, uint64_t person, uint32_t role)
 {
     Zhurnal__V1__Reader *reader = source_new(&reading->source, &zhurnal__v1__reader__descriptor);
@@ -66,7 +50,7 @@ int reads_list_readers(struct reading *reading, const void *request, void *reply
     if (pupil == 0) {
         return error_set(reading->err, STATUS_INVALID, "name the pupil whom the letter is about");
     }
-    const bool is_staff = may_write_about(access, pupil);
+    const bool is_staff = message_readers_may_write_about(access, pupil);
     if (!is_staff && !(pupil == access->person && read_rights_as_family(access, pupil))) {
         return reading_refuse(reading);
     }

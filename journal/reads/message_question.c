@@ -3,6 +3,7 @@
 #include "base/time_units.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/questions.h"
+#include "journal/reads/message_readers.h"
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/recorded.h"
 #include "proto/words/collate.h"
@@ -91,6 +92,16 @@ bool message_question_is_changed(struct reading *reading, const struct fact *fac
 
 /* ---- one pupil ---- */
 
+/* See MadeChoice.restricted_since_day. */
+static uint32_t restricted_since_day(const struct read_rights *access, const struct fact *answer)
+{
+    const struct guardian_link link =
+        guardians_link(access->facts, answer->author, answer->message.of, access->today);
+    return link.state == LINK_RESTRICTED && message_readers_may_write_about(access, link.pupil)
+        ? link.fact->day
+        : 0;
+}
+
 static bool add_made(struct making *m, const struct fact *answer, Zhurnal__V1__AskedPupil *pupil)
 {
     Zhurnal__V1__MadeChoice *made = source_new(m->source, &zhurnal__v1__made_choice__descriptor);
@@ -102,6 +113,9 @@ static bool add_made(struct making *m, const struct fact *answer, Zhurnal__V1__A
     made->author_name = source_person_name(m->source, answer->author);
     made->by_staff = messages_is_of_staff(answer->message.author_role);
     made->recorded_at_ms = answer->recorded_at_ms;
+    if (m->is_for_author && !made->by_staff) {
+        made->restricted_since_day = restricted_since_day(&m->reading->access, answer);
+    }
     return made->author_name != NULL;
 }
 

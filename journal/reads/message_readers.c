@@ -11,6 +11,21 @@
 
 /* ---- closed links ---- */
 
+bool message_readers_may_write_about(const struct read_rights *access, uint64_t pupil)
+{
+    static const uint32_t writers[] = {
+        ROLE(HEAD), ROLE(DEPUTY), ROLE(CLASS_TEACHER), ROLE(SUBJECT_TEACHER)};
+    struct read_rights in_role = *access;
+    for (size_t i = 0; i < sizeof writers / sizeof *writers; i++) {
+        in_role.role = writers[i];
+        if ((access->role == 0 || access->role == writers[i]) &&
+            read_rights_to_pupil(&in_role, pupil)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 Zhurnal__V1__ClosedLink *message_readers_closed_link(
     struct reading *reading, struct guardian_link link)
 {

@@ -11,6 +11,9 @@
 bool message_readers_put(
     struct reading *reading, const struct fact *fact, Zhurnal__V1__Message *message);
 
+/* Whether the actor knows the pupil in a role that writes to families. Only then may he learn which
+ * guardians of the pupil are restricted. */
+bool message_readers_may_write_about(const struct read_rights *access, uint64_t pupil);
 /* A link that is closed, as far as the actor may know it. */
 Zhurnal__V1__ClosedLink *message_readers_closed_link(
     struct reading *reading, struct guardian_link link);

@@ -268,10 +268,13 @@ async function answer(p, choice) {
 				await read(father, 'Планетарий');
 				const address = father.url().split('#/')[1];
 				await linkGuardian('302', '101', true);
+				const asked = [];
+				teacher.on('request', r => r.url().endsWith('/ListReaders') && asked.push(r));
 				await read(teacher, 'Планетарий');
 				await says(teacher, '.families tr', 'Дадаев Ислам.*Дадаев Р. О.: дневник закрыт с 16 ноября');
 				await look(teacher, 'restricted');
 				assert.equal(plain(await teacher.textContent('.answers-paper')).match(/дневник закрыт/g).length, 1);
+				assert.equal(asked.length, 0, 'no call for each pupil');
 				await go(father, address);
 				assert.match(await line(father, '.talk header'), /Сообщения здесь нет.*вам недоступно/);
 				await linkGuardian('302', '101');

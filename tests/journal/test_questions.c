@@ -230,6 +230,26 @@ static void a_restricted_guardian_neither_answers_nor_is_told(void **state)
     ANSWER(f, FATHER, before, ANNA, 1);
 }
 
+static uint32_t restricted_since(struct rules_fixture *f, uint64_t reader)
+{
+    return question_of(f, reader)->pupils[0]->made[0]->restricted_since_day;
+}
+
+static void only_the_author_learns_that_an_answer_is_of_a_restricted_guardian(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event asked = STORY(f, TEACHER, MONDAY, TO_CLASS(YES_OR_NO));
+    ANSWER(f, FATHER, asked, ANNA, 1);
+    assert_int_equal(restricted_since(f, TEACHER), 0);
+    STORY(f, HEAD, MONDAY, STORY_LINK, FATHER, ANNA, "true");
+    assert_int_equal(restricted_since(f, TEACHER), MONDAY);
+    assert_int_equal(restricted_since(f, GUARDIAN), 0);
+    rules_wait_until(f, TUESDAY, AT(9, 0));
+    STORY(f, SECRETARY, TUESDAY,
+        "{'pupil_moved': {'pupil': 41, 'from_class': 110, 'to_class': 111}}");
+    assert_int_equal(restricted_since(f, TEACHER), 0);
+}
+
 /* Whether the person's first screen is told of a changed answer. */
 static bool sees_change(struct rules_fixture *f, uint64_t person)
 {
@@ -526,6 +546,7 @@ int main(void)
         CASE(either_guardian_answers_for_the_child_and_the_author_sees_both),
         CASE(nobody_else_answers_or_sees_the_answers),
         CASE(a_restricted_guardian_neither_answers_nor_is_told),
+        CASE(only_the_author_learns_that_an_answer_is_of_a_restricted_guardian),
         CASE(a_changed_answer_is_news_for_the_other_guardian_alone),
         CASE(a_change_is_no_news_during_a_restriction_or_after_a_withdrawal),
         CASE(after_the_last_day_only_the_author_records_answers),

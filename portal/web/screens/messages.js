@@ -102,7 +102,7 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		/** @type {HTMLElement} */
 		el = paneOf([title, h('p.dim', line, marks)], body),
 		form = formBelow(el, {answered: isAnswer ? id : '', child}, () => drawAgain()),
-		choosing = {picks: new Map(), restricted: new Map(), redraw: () => drawAgain()},
+		choosing = {picks: new Map(), redraw: () => drawAgain()},
 		// A refused MessageRead must not be sent in a loop.
 		marked = new Set();
 	/** @type {Thread | undefined} */

@@ -2,9 +2,8 @@
 import {dismiss} from '../lib/store.js';
 import {button, choice as choiceField, dialog, field, h, heads, inSentence, join, region} from '../lib/ui.js';
 import {reminder, staffRole} from './acts.js';
-import {answersPaper, countsOf, dateText, pupilName} from './answers_paper.js';
+import {answersPaper, countsOf, dateText, pupilName, restrictedMark} from './answers_paper.js';
 import {hasRoom, originOf, placesText, sendChoice} from './questions.js';
-import {restrictedMark} from './restricted.js';
 import {ofPupils, UNREACHED} from './threads.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */

@@ -5,7 +5,6 @@ import {classOf, school} from '../lib/me.js';
 import {richText} from '../lib/text.js';
 import {h, heads, initials, join} from '../lib/ui.js';
 import {originOf} from './questions.js';
-import {restrictedMark} from './restricted.js';
 import {circleOf, shortName} from './threads.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */
@@ -16,6 +15,9 @@ import {circleOf, shortName} from './threads.js';
 export const dateText = ms => shortDay(dayOf(ms)).replace(/^\S+\s/, '');
 /** @param {Message} m @param {Asked} asked */
 export const pupilName = (m, {name, part}) => join([shortName(name), m.parts.length > 1 && classOf(part.classId).name]);
+/** The answer of a guardian still holds after the school has closed the diary to him. @param {Asked} asked */
+export const restrictedMark = ({holds, made: [last]}) =>
+	holds && last?.restrictedSinceDay && h('div.warn', `${initials(last.authorName || '')}: дневник закрыт с ${dayText(last.restrictedSinceDay)}`);
 
 /** @param {Question} question @returns {{label: string, count: number, isOwed?: boolean}[]} */
 export function countsOf({choices, pupils, date}) {

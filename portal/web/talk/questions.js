@@ -22,7 +22,6 @@ import {byOwnChild, isFamily, isMine} from './threads.js';
  * @property {Choice} [holds] the recorded answer
  * @property {Partial<Api.MadeChoice>[]} made
  * @property {boolean} mayAnswer
- * @property {Api.Reader} [restrictedAuthor] the guardian who gave the answer, if the diary has been closed to him since
  * @property {{entry: import('../lib/store.js').Entry, choice?: Choice}} [unsent] this browser's last answer, if it waits or was refused
  */
 /**

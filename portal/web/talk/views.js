@@ -19,7 +19,6 @@ import {readPeriod, taughtPages} from './circles.js';
 import {excuseOffer} from './excuse.js';
 import {filesOfMessage, waysAfterRefusal} from './files.js';
 import {questionOf, stateOf as questionState} from './questions.js';
-import {withRestricted} from './restricted.js';
 import {byOwnChild, circleOf, CLOSED, forChild, isFamily, isMine, knowsChildren, lastOf, ofPupils, pupilsText, readersOf, shortName, titleOf, UNREACHED, unreadIn} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
@@ -230,7 +229,7 @@ function received(m, choosing) {
 		answerLinks(m, isHeadOrDeputy(m.authorRole) ? 'Написать в школу' : 'Написать учителю')
 	];
 }
-/** @param {Message} m @param {Thread[]} threads @param {import('./answering.js').Choosing & import('./restricted.js').Known} choosing */
+/** @param {Message} m @param {Thread[]} threads @param {import('./answering.js').Choosing} choosing */
 export function announcement(m, threads, choosing) {
 	const question = questionOf(m);
 	if (!(question ? question.isForAuthor : isMine(m))) return received(m, choosing);
@@ -241,7 +240,7 @@ export function announcement(m, threads, choosing) {
 	});
 	return [
 		says(m, '', m.entry && progress(m)),
-		question ? (question.pupils.length ? authorAnswers(m, withRestricted(question, choosing)) : choicesLine(question)) : receipts(m),
+		question ? (question.pupils.length ? authorAnswers(m, question) : choicesLine(question)) : receipts(m),
 		answers.length > 0 && [h('h3', `${question ? 'Написали вам' : 'Ответили'}: ${answers.length}`), table(answers)],
 		!question && h('p.choice.dim', 'Каждый ответ открывается как отдельный разговор.')
 	];
