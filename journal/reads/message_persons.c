@@ -230,6 +230,58 @@ static bool put_about(struct making *m, unsigned ways)
     return ok;
 }
 
+/* ---- the group of an announcement ---- */
+
+/* Whether the page had exactly the message's pupils when it was sent. */
+static bool has_these_pupils(struct making *m, const struct fact *page, struct pupil_ids ever)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < ever.count; i++) {
+        const struct fact *joined =
+            people_on_page(&m->source->facts, page, ever.at[i], m->sent->day);
+        if (has_id(m->message->pupils, m->message->n_pupils, ever.at[i])) {
+            count += joined != NULL;
+        } else if (joined != NULL && joined->index < m->sent->index) {
+            return false;
+        }
+    }
+    return count == m->message->n_pupils;
+}
+
+/* A MessageSent lists the pupils of a group, and does not name the group. */
+static bool put_group_name(struct making *m)
+{
+    const struct day_span day = {m->sent->day, m->sent->day};
+    struct page_list pages = {0};
+    char *found = NULL;
+    if (!m->message->announcement || m->message->class_id != 0 || m->message->n_pupils == 0) {
+        return true;
+    }
+    if (!pages_of_teacher(m->source, m->sent->author, day, &pages)) {
+        return false;
+    }
+    for (size_t i = 0; i < pages.n_at; i++) {
+        const struct fact *page = pages.at[i]->opened;
+        struct pupil_ids ever = {0};
+        if (page->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP) {
+            continue;
+        }
+        char *name = pages_owner_name(m->source, page);
+        if (name == NULL || !pages_pupils_ever(m->source, page, &ever)) {
+            return false;
+        }
+        if (!has_these_pupils(m, page, ever)) {
+            continue;
+        }
+        if (found != NULL && strcmp(found, name) != 0) {
+            return true;
+        }
+        found = name;
+    }
+    m->message->group_name = found != NULL ? found : m->message->group_name;
+    return true;
+}
+
 bool message_persons_put(
     struct reading *reading, const struct fact *fact, unsigned ways, Zhurnal__V1__Message *message)
 {
@@ -240,7 +292,7 @@ bool message_persons_put(
     /* A teacher who reads as a parent gets nothing about the other families. */
     if (fact->author == reading->access.person && (ways & WAY_IN_PERSON) != 0) {
         message->receipts = source_new(m.source, &zhurnal__v1__receipts__descriptor);
-        if (message->receipts == NULL) {
+        if (message->receipts == NULL || !put_group_name(&m)) {
             return false;
         }
     }

@@ -9,8 +9,8 @@
  * own children; of a pupil's letter, its author. */
 bool message_persons_put_pupils(struct reading *reading, const struct fact *fact,
     const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message);
-/* Fills `others`, `about` and `receipts`, after all other fields. The actor reads the message by
- * this fact, and in these ways (facts/messages.h). */
+/* Fills `others`, `about`, `receipts` and `group_name`, after all other fields. The actor reads the
+ * message by this fact, and in these ways (facts/messages.h). */
 bool message_persons_put(
     struct reading *reading, const struct fact *fact, unsigned ways, Zhurnal__V1__Message *message);
 

@@ -298,6 +298,8 @@ async function storeAsRelease(rows) {
 				await write(english, ['Всем', 'Хор (№ 2'], 'Спевка в четверг');
 				assert.equal(await readers('Спевка в среду'), 'teacher english neighbour');
 				assert.equal(await readers('Спевка в четверг'), 'teacher english mother');
+				await read(english, 'Спевка в четверг');
+				assert.equal((await texts(english, '.talk h2'))[0], 'Объявление для группы «Хор»');
 				await read(mother, 'Спевка в четверг');
 				assert.match((await texts(mother, '.talk h2'))[0], /^Объявление для группы \(.+\)$/, 'with its subject');
 			}

@@ -22,6 +22,8 @@ enum { FATHER = 32, BORIS_MOTHER = 33, VERA_MOTHER = 34, IDS = 64, THURSDAY = WE
 #define PLACES \
     "'choices': [{'text_part': 1, 'places': 1}, {'text_part': 1, 'places': 2}, {'text_part': 1}]"
 #define TO_CLASS(choices) ASK("'class_id': 110, " BY_WEDNESDAY ", " choices)
+#define TO_PUPILS(ids)    ASK("'pupils': [" ids "], " BY_WEDNESDAY ", " YES_OR_NO)
+#define JOINS             "{'group_joined': {'group': %d, 'pupil': %d}}"
 #define LEAVES            "{'pupil_left': {'pupil': %d, 'class_id': 110}}"
 #define REMIND            "{'reminder_sent': {'ref': %s}}"
 
@@ -426,6 +428,38 @@ static void open_questions_come_once_and_by_their_last_day(void **state)
     assert_int_equal(unread->open_questions[1]->question->n_pupils, 2);
 }
 
+static void add_group(struct rules_fixture *f, int group, const char *name)
+{
+    STORY(f, DEPUTY, MONDAY,
+        "{'group_formed': {'group': %d, 'year': 100, 'name': '%s'}},"
+        "{'page_opened': {'page': %d, 'group': %d, 'subject': 121, 'year': 100}},"
+        "{'teaching_assigned': {'page': %d, 'teacher': 21, 'from_day': 20261123}}," JOINS "," JOINS,
+        group, name, group + 1, group, group + 1, group, ANNA, group, BORIS);
+}
+
+static const char *group_for(struct rules_fixture *f, uint64_t person)
+{
+    return story_messages(f, person, false)->messages[0]->group_name;
+}
+
+static void the_author_gets_the_name_of_the_group_with_exactly_these_pupils(void **state)
+{
+    struct rules_fixture *f = *state;
+    add_group(f, 200, "Хор");
+    STORY(f, TEACHER, MONDAY, TO_PUPILS("41, 42, 43"));
+    assert_string_equal(group_for(f, TEACHER), "");
+    STORY(f, TEACHER, MONDAY, TO_PUPILS("41, 42"));
+    STORY(f, DEPUTY, MONDAY, JOINS, 200, VERA);
+    assert_string_equal(group_for(f, TEACHER), "Хор");
+    assert_string_equal(group_for(f, GUARDIAN), "");
+    STORY(f, TEACHER, MONDAY, TO_PUPILS("41, 42"));
+    assert_string_equal(group_for(f, TEACHER), "");
+    add_group(f, 210, "Театр");
+    assert_string_equal(group_for(f, TEACHER), "Театр");
+    add_group(f, 220, "Шахматы");
+    assert_string_equal(group_for(f, TEACHER), "");
+}
+
 /* An every_value_cb. */
 static void count_text(
     void *arg, ProtobufCMessage *message, const ProtobufCFieldDescriptor *field, void *place)
@@ -556,6 +590,7 @@ int main(void)
         CASE(two_merged_pupils_have_one_answer_and_one_place),
         CASE(a_pupil_who_comes_back_takes_the_place_of_nobody),
         CASE(a_guardian_can_neither_fill_the_row_of_answers_nor_lock_the_other_out),
+        CASE(the_author_gets_the_name_of_the_group_with_exactly_these_pupils),
         CASE(export_and_erasure_cover_the_choices),
         CASE(open_questions_come_once_and_by_their_last_day),
         CASE(an_answer_is_accepted_exactly_while_its_choice_has_room),

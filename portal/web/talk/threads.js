@@ -181,7 +181,7 @@ export function pupilsText(about) {
 }
 /** The journal counts pupils, and two of them may be of one family. @param {number} count */
 export const ofPupils = count => many(count, 'ученика', 'учеников', 'учеников');
-/** A message does not name its group. A family learns the subject if the author teaches the child only one. @param {Message} m */
+/** Only the author gets the name of the group. A family learns the subject if the author teaches the child only one. @param {Message} m */
 function groupOf({about, authorRole}) {
 	const subjects = [...new Set(about.flatMap(p => p.subjectNames || []))];
 	return authorRole === 'ROLE_SUBJECT_TEACHER' && subjects.length === 1 ? `группы (${inSentence(subjects[0])})` : 'группы';
@@ -190,6 +190,7 @@ function groupOf({about, authorRole}) {
 export function circleOf(m) {
 	const classes = m.parts.map(part => classOf(part.classId).name);
 	if (m.classId) return classes.length > 1 && classes.length === school.classes.length ? 'всех классов' : join(classes) || 'класса';
+	if (m.groupName) return `группы «${m.groupName}»`;
 	if (m.pupils) return isMine(m) ? `группы из ${ofPupils(m.pupils.length)}` : groupOf(m);
 	return (isMine(m) && join(m.others.map(p => initials(p.name || '')))) || 'нескольких человек';
 }
