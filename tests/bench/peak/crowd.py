@@ -91,7 +91,7 @@ class Visit:
 
 
 class Crowd:
-    """Signs everybody in. `newest` is the index of the last entry. With `is_release` the screens are those of 0.3.0."""
+    """Signs everybody in. `newest` is the index of the last entry. With `is_release` the screens are the release's."""
 
     def __init__(self, client, people, newest, is_release=False):
         self.client, self.newest, self.tally = client, newest, Tally()

@@ -16,8 +16,8 @@ If = collections.namedtuple("If", "value plan")
 # the same person opens another screen, and that screen.
 Screen = collections.namedtuple("Screen", "name shown then tab follows", defaults=((), None, None))
 # `watch` names what a tab follows, and `reads` is its request after a change. Unless that is known to be of a lesson,
-# `more_reads` go beside it. `then` follows each successful read.
-Tab = collections.namedtuple("Tab", "watch reads more_reads then", defaults=((), ()))
+# `more_reads` go beside it. `then` follows each successful read. With `repeats`, a failed read is tried again later.
+Tab = collections.namedtuple("Tab", "watch reads more_reads then repeats", defaults=((), (), False))
 
 
 def request(method, path, body="", kind="screen", index=False, status=200):
@@ -44,8 +44,15 @@ def on_own_device(*requests):
 
 
 def by_version(current=(), release=()):
-    """Plays one plan with the portal of this tree, and the other with that of release 0.3.0."""
+    """Plays one plan with the portal of this tree, and the other with that of the release, commit df373487."""
     return If("is_current", current), If("is_release", release)
+
+
+def diary_with_hours(first_day, last_day, **how):
+    """`how` has fields of the Request."""
+    fields = {"pupil": "$pupil", "fromDay": first_day, "toDay": last_day, "withHours": True}
+    return by_version(call("GetDiary", **fields, withHandedIn=True)._replace(**how),
+                      call("GetDiary", **fields)._replace(**how))
 
 
 GUARDIAN, TEACHER, DEPUTY = ({"role": f"ROLE_{role}"} for role in ("GUARDIAN", "SUBJECT_TEACHER", "DEPUTY"))
@@ -59,18 +66,16 @@ NEWS = call("GetAccess", changesAfter="$last_run")
 
 # ---- families ----
 
-WEEKS = call("GetDiary", pupil="$pupil", fromDay=20261214, toDay=20270117, withHours=True)._replace(index=True)
-WEEK = call("GetDiary", pupil="$pupil", fromDay=20261228, toDay=20270103, withHours=True)
-MARKS = call("GetDiary", pupil="$pupil", **PERIOD)
-MARKS_AND_WORKS = call("GetDiary", pupil="$pupil", **PERIOD, withPlannedWorks=True)
+WEEKS, WEEKS_ANEW = (diary_with_hours(20261214, 20270117, index=True, kind=kind) for kind in ("screen", "background"))
+WEEK = diary_with_hours(20261228, 20270103)
+MARKS = call("GetDiary", pupil="$pupil", **PERIOD, withPlannedWorks=True)
 ABSENCES = call("ListAbsences", pupil="$pupil", fromDay=20261201)
 
-FAMILY_TAB = Tab({"actor": GUARDIAN}, *background(WEEKS), background(MESSAGES, ABSENCES))
+FAMILY_TAB = Tab({"actor": GUARDIAN}, WEEKS_ANEW, background(MESSAGES, ABSENCES), repeats=True)
 FAMILY = Screen("A family's first screen", [START, (MESSAGES, call("GetPerson", person="$pupil"), ABSENCES, WEEKS)],
-                then=(PROOF, [on_own_device(NEWS), by_version(on_own_device(MARKS_AND_WORKS), on_own_device(MARKS)),
-                              on_own_device(call("ListMessages", limit=100))]), tab=FAMILY_TAB)
+                then=(PROOF, on_own_device(NEWS, MARKS, call("ListMessages", limit=100))), tab=FAMILY_TAB)
 DIARY = Screen("A diary", (MESSAGES, WEEK), tab=FAMILY_TAB)
-SUBJECTS = Screen("Marks by subject", (MESSAGES, by_version(MARKS_AND_WORKS, MARKS)))
+SUBJECTS = Screen("Marks by subject", (MESSAGES, MARKS))
 
 # ---- teachers ----
 
@@ -83,15 +88,14 @@ AROUND_PAGE = (PAGE, call("GetControl", page="$page"), PLANNED,
 OTHER_WORKS = call("ListOtherWorks", page="$page", fromDay=20270112, toDay=20270326)
 PAGE_CHANGES = call("GetControl", page="$page", withChanges=True)
 # A page that is signed for any period asks after each read whether it differs from what was signed.
-SIGNATURE = by_version(If("is_signed", PAGE_CHANGES))
+SIGNATURE = If("is_signed", PAGE_CHANGES)
 SESSIONS = call("ListSessions")
 BADGES = (MESSAGES, If("own_class", call("ListAbsences", classId="$own_class", fromDay=20261201)))
 
 TEACHER_TAB = Tab({"pages": ["$page"]}, PAGE, then=SIGNATURE)
 TEACHERS_WEEK = Screen("A teacher's week",
                        [START, (BADGES, GAPS, call("ListPages"), call("GetControl", actor=TEACHER), SESSIONS)],
-                       then=(AROUND_PAGE, PROOF, [on_own_device(NEWS, GAPS_AHEAD, PLANNED, PAGE),
-                                                  by_version(on_own_device(OTHER_WORKS))]))
+                       then=(AROUND_PAGE, PROOF, on_own_device(NEWS, GAPS_AHEAD, PLANNED, PAGE, OTHER_WORKS)))
 TEACHERS_PAGE = Screen("A teacher's page", [(BADGES, call("ListPages")), AROUND_PAGE],
                        then=(SIGNATURE, call("ListAbsences", page="$page")), tab=TEACHER_TAB)
 AFTER_SAVE = Screen("The read after a save", PAGE, then=(SIGNATURE, on_own_device(GAPS_AHEAD)))
@@ -109,23 +113,23 @@ PUPILS_RESULTS = report("results_pupils", {"period": "$period"})
 SCHOOL = request("GET", "api/school")
 RESULTS = Screen("«Успеваемость»", [(MESSAGES, SCHOOL, report("results", {"period": "$period"})), PUPILS_RESULTS])
 CONTROL = call("GetControl")
-CHANGED_PAGES = by_version(background(call("GetControl", withChanges=True)))
+CHANGED_PAGES = background(call("GetControl", withChanges=True))
+CONFLICTS = call("GetTimetable", conflicts=True, fromDay=TODAY, toDay=20270112)
+ROOM_FOR_PHOTOS = request("POST", "api/FileService/ListFiles", {"actor": DEPUTY, "skip": 2 ** 32 - 1})
 SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
     MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
     call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000),
-    by_version(call("GetTimetable", wholeSchool=True, fromDay=TODAY, toDay=TODAY),
-               call("ListPersons", staff=True, limit=1000)),
+    call("GetTimetable", wholeSchool=True, fromDay=TODAY, toDay=TODAY), by_version((CONFLICTS, ROOM_FOR_PHOTOS)),
     call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202),
     SESSIONS, CONTROL, SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
     report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
     report("silent_days", {"from": 20261125, "to": YESTERDAY}),
-    by_version(for_both_periods("results_counts"), for_both_periods("results_pupils")))],
+    for_both_periods("results_counts"))],
     then=(CHANGED_PAGES, PROOF), follows=(3, RESULTS))
-# The deputy selects one page in the table. The release has only a list of links here.
+# The deputy selects one page in the table.
 PAGE_PANEL = (PAGE_CHANGES, report("gaps", {"from": "$period_begins", "to": TODAY}),
               call("GetPage", page="$page", fromDay=TODAY, toDay=TODAY))
-JOURNALS = Screen("«Журналы»", (MESSAGES, SCHOOL, by_version(for_both_periods("journals"), CONTROL)),
-                  then=by_version(PAGE_PANEL))
+JOURNALS = Screen("«Журналы»", (MESSAGES, SCHOOL, for_both_periods("journals")), then=PAGE_PANEL)
 PRINT = Screen("A class's journal on paper", request("GET", "paper/journal/$class/0/ROLE_DEPUTY"))
 ARCHIVE = Screen("The year's archive", request("POST", "api/archive", {"year": "$year"}, "file"))
 

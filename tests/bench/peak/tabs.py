@@ -12,8 +12,8 @@ ACCESS = request("POST", "api/JournalService/GetAccess", {"minIndex": "$index"},
 
 
 class Renewal:
-    """One read at a time, as inTurn() of portal/web/diary/renew.js does. One in the background is repeated until it
-    has worked. `shown` has the time and the index of each that has."""
+    """One read at a time, as inTurn() of portal/web/diary/renew.js does. If the tab repeats, a read is repeated until
+    it has worked. `shown` has the time and the index of each that has."""
 
     def __init__(self, tab, plan, then=()):
         self.tab, self.plan, self.then, self.shown = tab, plan, then, []
@@ -35,7 +35,7 @@ class Renewal:
             self.tab.visit.play(self.then, lambda _: None)
         if self.is_stale:
             self.start()
-        elif not is_whole and self.plan.kind == "background":
+        elif not is_whole and self.tab.repeats:
             self.tab.client.at(now() + self.tab.crowd.pauses.uniform(*AGAIN_S), self.repeat, self.starts)
 
     def repeat(self, starts):
@@ -47,7 +47,7 @@ class OpenTab:
     """With `reads` it reads anew after a change. `shown` then has the time and the index of each such read."""
 
     def __init__(self, crowd, visit, tab, reads=True):
-        self.crowd, self.client, self.visit = crowd, crowd.client, visit
+        self.crowd, self.client, self.visit, self.repeats = crowd, crowd.client, visit, tab.repeats
         self.main = Renewal(self, tab.reads, tab.then) if reads else Renewal(self, ())
         self.others = [Renewal(self, each) for each in tab.more_reads if reads]
         asked = tab.watch | {"afterIndex": "$after", "epoch": "$epoch"}
