@@ -41,7 +41,7 @@ class Visit:
     """One person at one screen, or in one tab."""
 
     def __init__(self, crowd, browser, values):
-        self.crowd, self.browser, self.shown_at = crowd, browser, None
+        self.crowd, self.browser, self.shown_at, self.drawn_at = crowd, browser, None, math.inf
         self.values = {"index": 0, "period_begins": QUARTER_BEGINS, **crowd.version, **browser.values, **values}
 
     def text(self, request):
@@ -54,6 +54,9 @@ class Visit:
             self.ask(plan, done, REPEATS)
         elif isinstance(plan, screens.If):
             self.play(plan.plan if self.values.get(plan.value) else (), done)
+        elif plan is screens.DRAWN:
+            self.drawn_at = now()
+            done(True)
         elif not plan:
             done(True)
         elif isinstance(plan, list):
@@ -203,6 +206,8 @@ class Crowd:
 
         def go_on(is_whole):
             self.tally.seconds[screen.name].append(now() - due if is_whole else math.inf)
+            if screen.drawn:
+                self.tally.seconds[screen.drawn].append(visit.drawn_at - due)
             if not is_whole:
                 end(False)
                 return

@@ -4,6 +4,7 @@ import contextlib
 import datetime
 import json
 import os
+import pathlib
 import re
 import shutil
 import subprocess
@@ -40,6 +41,12 @@ class Portal(Node):
             "[proxy]\naddress_header = X-Forwarded-For\n"
             f"[metrics]\nlisten = 127.0.0.1:{self.metrics_port}\n", encoding="utf-8")
         super().start()
+
+    def loop_s(self):
+        """Returns how long the main thread has run, and how long it has waited for a processor."""
+        pid = self.process.pid
+        ran, waited, _ = pathlib.Path(f"/proc/{pid}/task/{pid}/schedstat").read_text(encoding="utf-8").split()
+        return int(ran) / 1e9, int(waited) / 1e9
 
 
 class Site(Zhurnal):

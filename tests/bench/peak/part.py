@@ -14,7 +14,8 @@ DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "1
             "RUNS": "calm saves 1 3 5 tabs september department 10 upgraded cold"}
 NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "upgraded", "cold")
 AT_ONCE_S, SOON_S = 2, 30
-TIMED = (screens.FAMILY, screens.DIARY, screens.SAVE, screens.AFTER_SAVE, screens.SCHOOL_TODAY)
+TIMED = (screens.FAMILY.name, screens.DIARY.name, screens.SAVE.name, screens.AFTER_SAVE.name,
+         screens.SCHOOL_TODAY.drawn, screens.SCHOOL_TODAY.name)
 KINDS = {"background": "reads in the background", "screen": "reads of screens", "sign-in": "sign-ins", "save": "saves"}
 
 
@@ -26,8 +27,8 @@ def milliseconds(seconds):
     return "failed" if seconds == math.inf else f"{seconds * 1000:,.0f}"
 
 
-def times_of(figures, screen):
-    times = figures["screens"].get(screen.name)
+def times_of(figures, name):
+    times = figures["screens"].get(name)
     return f"{milliseconds(times['p50'])} / {milliseconds(times['p99'])}" if times else ""
 
 
@@ -51,23 +52,25 @@ def labelled(name, figures):
 
 
 def row_of_times(label, each):
-    failed, count = (sum(screen[key] for screen in each["screens"].values()) for key in ("failed", "count"))
-    cells = " | ".join(times_of(each, screen) for screen in TIMED)
+    whole = [screen for name, screen in each["screens"].items() if name != screens.SCHOOL_TODAY.drawn]
+    failed, count = (sum(screen[key] for screen in whole) for key in ("failed", "count"))
+    cells = " | ".join(times_of(each, name) for name in TIMED)
     return f"| {label} | {cells} | {failed:,} of {count:,} |"
 
 
 def row_of_costs(label, each):
     cpu = each["cpu"]
     return (f"| {label} | {each['rate']:,.0f} | {each['tabs']:,}; {each['watching']:,} | {cpu['portal']:.0%}; "
-            f"{cpu['nodes']:.0%} | {each['memory']:.0f} MB | {cpu['generator']:.0%}; "
-            f"{milliseconds(each['late'])} ms |")
+            f"{cpu['nodes']:.0%} | {cpu['loop']:.0%}; {cpu['waited']:.0%} | {max(cpu['pool'], 0):.0%} | "
+            f"{each['memory']:.0f} MB | {cpu['generator']:.0%}; {milliseconds(each['late'])} ms |")
 
 
 def tables(mixes):
-    times = [f"| Load | {' | '.join(screen.name for screen in TIMED)} | Screens that failed |",
+    times = [f"| Load | {' | '.join(TIMED)} | Screens that failed |",
              "|---" * (len(TIMED) + 2) + "|"]
-    costs = ["| Load | Answers a second | Open tabs; with a watch | CPU of portal; nodes | Memory of the portal | "
-             "CPU of the generator; p99 of its delay |", "|---" * 6 + "|"]
+    costs = ["| Load | Answers a second | Open tabs; with a watch | CPU of portal; nodes | "
+             "CPU of the portal's loop; its wait for a processor | CPU of hashes and printouts | Memory of the portal | "
+             "CPU of the generator; p99 of its delay |", "|---" * 8 + "|"]
     for label, each in mixes.items():
         times.append(row_of_times(label, each))
         costs.append(row_of_costs(label, each))
@@ -107,12 +110,12 @@ def findings(results):
                p99_against(table["with"], table["without"], screens.DIARY))
     if starts := results.get("upgraded"):
         ours, theirs = (starts[key]["screens"][screens.SCHOOL_TODAY.name]["p50"] for key in ("upgraded", "warm"))
-        yield ("p50 of «Школа сегодня» after an upgrade that keeps the report tables, compared with a restart",
+        yield ("p50 of the complete «Школа сегодня» after an upgrade that keeps the report tables, compared with a restart",
                f"**{ours / theirs:.1f}** ({milliseconds(ours)} ms : {milliseconds(theirs)} ms)")
     for rate, each in results.get("september", {}).items():
         first = each["screens"].get(screens.FIRST_SIGN_IN.name, {"failed": 0, "count": 0})
         yield (f"First sign-ins that failed, at {rate} a second",
-               f"**{first['failed']}** of {first['count']}; {times_of(each, screens.FIRST_SIGN_IN)} ms")
+               f"**{first['failed']}** of {first['count']}; {times_of(each, screens.FIRST_SIGN_IN.name)} ms")
 
 
 def figures_of(results):

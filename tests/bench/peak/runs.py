@@ -42,8 +42,10 @@ class Runs:
         self.site, self.crowd, self.client, self.seconds, self.tabs_max = site, crowd, crowd.client, seconds, tabs_max
 
     def cpu_s(self):
-        return {"portal": self.site.portal.cpu_us() / 1e6, "nodes": self.site.nodes_cpu_us() / 1e6,
-                "generator": time.process_time()}
+        """The pool's time is all that the loop has not used, so it includes threads that have ended."""
+        (loop, waited), portal = self.site.portal.loop_s(), self.site.portal.cpu_us() / 1e6
+        return {"portal": portal, "loop": loop, "waited": waited, "pool": portal - loop,
+                "nodes": self.site.nodes_cpu_us() / 1e6, "generator": time.process_time()}
 
     def measure(self, seconds, *plans):
         """Each plan(seconds) yields arrivals, as draw_arrivals() does. Requests a second and CPU are those of that

@@ -1,7 +1,7 @@
 """What the screens ask for on the evening of 30 December, and how often they are opened at the usual peak.
 
-A plan is a request, a list of plans that go one after another, a tuple of plans that go at the same time, or an If.
-"$name" stands for a value of the person, or of this visit. The browser has stored the portal's own files."""
+A plan is a request, a list of plans that go one after another, a tuple of plans that go at the same time, an If, or
+DRAWN. "$name" stands for a value of the person, or of this visit. The browser has stored the portal's own files."""
 import collections
 import json
 import re
@@ -12,9 +12,11 @@ from peak.machines import TODAY, YESTERDAY
 Request = collections.namedtuple("Request", "method path body kind index status")
 # Only a visit that has this value plays the plan.
 If = collections.namedtuple("If", "value plan")
+# When a plan gets here, the screen is drawn, though parts of it still wait.
+DRAWN = object()
 # `shown` is what the person waits for, and nobody waits for `then`. `tab` stays open. `follows` has the seconds until
-# the same person opens another screen, and that screen.
-Screen = collections.namedtuple("Screen", "name shown then tab follows", defaults=((), None, None))
+# the same person opens another screen, and that screen. `drawn` names the time until DRAWN.
+Screen = collections.namedtuple("Screen", "name shown then tab follows drawn", defaults=((), None, None, None))
 # `watch` names what a tab follows, and `reads` is its request after a change. Unless that is known to be of a lesson,
 # `more_reads` go beside it. `then` follows each successful read. With `repeats`, a failed read is tried again later.
 Tab = collections.namedtuple("Tab", "watch reads more_reads then repeats", defaults=((), (), False))
@@ -116,16 +118,16 @@ CONTROL = call("GetControl")
 CHANGED_PAGES = background(call("GetControl", withChanges=True))
 CONFLICTS = call("GetTimetable", conflicts=True, fromDay=TODAY, toDay=20270112)
 ROOM_FOR_PHOTOS = request("POST", "api/FileService/ListFiles", {"actor": DEPUTY, "skip": 2 ** 32 - 1})
-SCHOOL_TODAY = Screen("«Школа сегодня»", [START, (
-    MESSAGES, call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
-    call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000),
-    call("GetTimetable", wholeSchool=True, fromDay=TODAY, toDay=TODAY), by_version((CONFLICTS, ROOM_FOR_PHOTOS)),
-    call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112), call("ListAbsences", fromDay=20261202),
-    SESSIONS, CONTROL, SCHOOL, report("attendance", {"from": 20261217, "to": TODAY}),
-    report("absent", {"day": TODAY}), report("gaps", {"from": 20261216, "to": YESTERDAY}),
-    report("silent_days", {"from": 20261125, "to": YESTERDAY}),
-    for_both_periods("results_counts"))],
-    then=(CHANGED_PAGES, PROOF), follows=(3, RESULTS))
+# control() of portal/web/screens/control.js draws when it has these. Each other answer fills a section later.
+DESK = (call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112),
+        call("GetTimetable", wholeSchool=True, fromDay=TODAY, toDay=TODAY),
+        call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), CONTROL)
+SECTIONS = (MESSAGES, call("ListAbsences", fromDay=20261202), call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
+            report("attendance", {"from": 20261217, "to": TODAY}), report("absent", {"day": TODAY}),
+            report("gaps", {"from": 20261216, "to": YESTERDAY}), for_both_periods("results_counts"), SCHOOL, SESSIONS,
+            report("silent_days", {"from": 20261125, "to": YESTERDAY}), by_version((CONFLICTS, ROOM_FOR_PHOTOS)))
+SCHOOL_TODAY = Screen("«Школа сегодня», complete", [START, ([DESK, DRAWN], SECTIONS)], then=(CHANGED_PAGES, PROOF),
+                      follows=(3, RESULTS), drawn="«Школа сегодня», drawn")
 # The deputy selects one page in the table.
 PAGE_PANEL = (PAGE_CHANGES, report("gaps", {"from": "$period_begins", "to": TODAY}),
               call("GetPage", page="$page", fromDay=TODAY, toDay=TODAY))
