@@ -18,6 +18,8 @@ from peak.tabs import OpenTab
 REFUSED = 429
 UNANSWERED = (NO_ANSWER, 500, 503, 504)
 REPEATS = 3  # As post() of portal/web/lib/api.js repeats what an overloaded portal has refused.
+SIGN_IN_PATIENCE_S = 120  # Of the sign-in page, and of a person who tries again by hand.
+BY_HAND_S = (5, 15)
 MARKS_OF_LESSON = 4
 PAGES_OF_SIGNING = 100
 RETURNING = 20  # People whose password has the real hash.
@@ -51,7 +53,7 @@ class Visit:
     def play(self, plan, done):
         """done(is_whole) is called when the plan has ended. A list ends at its first failure."""
         if isinstance(plan, screens.Request):
-            self.ask(plan, done, REPEATS)
+            self.ask(plan, done, REPEATS, now())
         elif isinstance(plan, screens.If):
             self.play(plan.plan if self.values.get(plan.value) else (), done)
         elif plan is screens.DRAWN:
@@ -71,7 +73,17 @@ class Visit:
             for each in plan:
                 self.play(each, end)
 
-    def ask(self, request, done, repeats):
+    def pause_after(self, request, refusal, repeats):
+        """Returns the seconds until a refused request is sent again, if ever, and the repeats that are then left."""
+        draw, is_sign_in = self.crowd.pauses.uniform, request.kind == "sign-in"
+        said = refusal.json() if request.kind != "background" and b"json" in refusal.head else {}
+        if said.get("overloaded") and is_sign_in and self.values["is_current"]:
+            return said["retryMs"] / 1000 * draw(1, 2), repeats
+        if said.get("overloaded") and repeats:
+            return said["retryMs"] / 1000 * 2 ** (REPEATS - repeats) * draw(0.5, 1.5), repeats - 1
+        return draw(*BY_HAND_S) if is_sign_in else math.inf, REPEATS
+
+    def ask(self, request, done, repeats, began):
         crowd = self.crowd
 
         def end(exchange):
@@ -83,11 +95,9 @@ class Visit:
                     crowd.newest = max(crowd.newest, index)
                 done(True)
                 return
-            may_repeat = exchange.status == REFUSED and request.kind != "background" and b"json" in exchange.head
-            said = exchange.json() if may_repeat else {}
-            if repeats and said.get("overloaded"):
-                pause_s = said["retryMs"] / 1000 * 2 ** (REPEATS - repeats) * crowd.pauses.uniform(0.5, 1.5)
-                crowd.client.at(now() + pause_s, self.ask, request, done, repeats - 1)
+            pause_s, left = self.pause_after(request, exchange, repeats) if exchange.status == REFUSED else (math.inf, 0)
+            if now() + pause_s < (began + SIGN_IN_PATIENCE_S if request.kind == "sign-in" else math.inf):
+                crowd.client.at(now() + pause_s, self.ask, request, done, left, began)
             else:
                 done(False)
         crowd.client.send(Exchange(self.text(request), end))
