@@ -35,6 +35,7 @@ class Tally:
     def __init__(self):
         self.seconds = collections.defaultdict(list)  # By the screen's name. One that has failed takes for ever.
         self.sent, self.refused, self.unanswered = (collections.Counter() for _ in range(3))  # By kind.
+        self.failed_saves = collections.Counter()  # By the status.
         self.bytes = 0
         self.late = []  # By how many seconds the generator was late with each screen.
 
@@ -73,10 +74,12 @@ class Visit:
             for each in plan:
                 self.play(each, end)
 
-    def pause_after(self, request, refusal, repeats):
-        """Returns the seconds until a refused request is sent again, if ever, and the repeats that are then left."""
+    def pause_after(self, request, exchange, repeats):
+        """Returns the seconds until a failed request is sent again, if ever, and the repeats that are then left."""
+        if exchange.status != REFUSED or request.kind == "background":
+            return math.inf, 0
         draw, is_sign_in = self.crowd.pauses.uniform, request.kind == "sign-in"
-        said = refusal.json() if request.kind != "background" and b"json" in refusal.head else {}
+        said = exchange.json() if b"json" in exchange.head else {}
         if said.get("overloaded") and is_sign_in and self.values["is_current"]:
             return said["retryMs"] / 1000 * draw(1, 2), repeats
         if said.get("overloaded") and repeats:
@@ -95,11 +98,13 @@ class Visit:
                     crowd.newest = max(crowd.newest, index)
                 done(True)
                 return
-            pause_s, left = self.pause_after(request, exchange, repeats) if exchange.status == REFUSED else (math.inf, 0)
+            pause_s, left = self.pause_after(request, exchange, repeats)
             if now() + pause_s < (began + SIGN_IN_PATIENCE_S if request.kind == "sign-in" else math.inf):
                 crowd.client.at(now() + pause_s, self.ask, request, done, left, began)
-            else:
-                done(False)
+                return
+            if request.kind == "save":
+                crowd.tally.failed_saves[exchange.status] += 1
+            done(False)
         crowd.client.send(Exchange(self.text(request), end))
 
 
@@ -121,7 +126,7 @@ class Crowd:
         self.newcomers = self.draws.sample(people["newcomers"], len(people["newcomers"]))
         self.last_run = max(newest - 150 * len(self.heads), 1)  # A school records so many entries in an afternoon.
         self.lessons = collections.Counter()  # By the page.
-        self.tabs, self.open_screens = {}, 0
+        self.tabs, self.open_screens, self.timed_screens = {}, 0, 0
         self.returning = self.give_codes(min(RETURNING, 3 * len(self.heads)))
         for values in self.returning:
             self.open(now(), screens.FIRST_SIGN_IN, self.new_browser(values))
@@ -208,16 +213,18 @@ class Crowd:
             yield due, screen, visit
             due += self.draws.expovariate(rate)
 
-    def open(self, due, screen, visit):
-        """The screen's time counts from `due`, however late it begins."""
+    def open(self, due, screen, visit, is_timed=True):
+        """The screen's time counts from `due`, however late it begins. One that is not timed is only load."""
         def begin():
             self.tally.late.append(now() - due)
             visit.play(screen.shown, go_on)
 
         def go_on(is_whole):
-            self.tally.seconds[screen.name].append(now() - due if is_whole else math.inf)
-            if screen.drawn:
-                self.tally.seconds[screen.drawn].append(visit.drawn_at - due)
+            if is_timed:
+                self.timed_screens -= 1
+                self.tally.seconds[screen.name].append(now() - due if is_whole else math.inf)
+                if screen.drawn:
+                    self.tally.seconds[screen.drawn].append(visit.drawn_at - due)
             if not is_whole:
                 end(False)
                 return
@@ -225,12 +232,13 @@ class Crowd:
             if screen.tab:
                 self.replace_tab(screen.tab, visit)
             if screen.follows:
-                self.open(now() + screen.follows[0], screen.follows[1], visit)
+                self.open(now() + screen.follows[0], screen.follows[1], visit, is_timed)
             visit.play(screen.then, end)
 
         def end(_):
             self.open_screens -= 1
         self.open_screens += 1
+        self.timed_screens += is_timed
         self.client.at(due, begin)
 
     def await_screens(self):

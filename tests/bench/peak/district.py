@@ -39,6 +39,7 @@ def make_district(home, count, first_day):
                 for kind, some in people.survey_school(site, client, school, head, families).items():
                     everybody[kind] += some
         site.await_all()
+        site.fill_tables(everybody["heads"])  # So no copy has to fill them.
     (home / "people.json").write_text(json.dumps(everybody), encoding="utf-8")
 
 

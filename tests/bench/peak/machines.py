@@ -1,5 +1,6 @@
 """Three nodes with a district's history, and one portal of all its schools, on the evening of TODAY."""
 import base64
+import concurrent.futures
 import contextlib
 import datetime
 import json
@@ -11,7 +12,8 @@ import subprocess
 import time
 import unittest.mock
 
-from clusters import IDS, WAIT_S, Certificates, Failure, Node, Schools, Zhurnal, await_alike, free_port, run, wait_for
+from clusters import (ANSWER_S, IDS, WAIT_S, Certificates, Failure, Node, Schools, Zhurnal, await_alike, free_port, run,
+                      wait_for)
 import clocks  # clusters has put tests/lib on the path.
 
 YEAR_BEGINS, QUARTER_BEGINS, YESTERDAY, TODAY = 20260901, 20261105, 20261229, 20261230
@@ -98,6 +100,17 @@ class Site(Zhurnal):
     def await_all(self):
         for node in self.nodes:
             await_alike(self, node)
+
+    def fill_tables(self, heads):
+        """Every node fills its tables of reports for the schools of these people."""
+        def fill(node):
+            for head in heads:
+                asked = {"school": head["school"], "name": "results",
+                         "arguments": [{"name": "period", "value": head["period"]}]}
+                run("zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "--tls", self.tls, "--as", "auditor",
+                    "--timeout", ANSWER_S, "call", "ReportService/RunReport", json.dumps(asked))
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(fill, self.nodes))
 
     def nodes_cpu_us(self):
         return sum(node.cpu_us() for node in self.nodes)

@@ -10,12 +10,16 @@ from peak import runs, screens
 from peak.crowd import Crowd
 from peak.district import running_district
 
-DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000", "WATCHES": "", "LOADS": "5",
+DEFAULTS = {"SCHOOLS": "40", "FIRST_DAY": "20260901", "SECONDS": "0", "TABS": "10000", "WATCHES": "",
             "RUNS": "calm saves 1 3 5 tabs september department 10 upgraded cold"}
 NAMED_RUNS = ("calm", "saves", "tabs", "september", "department", "upgraded", "cold")
 AT_ONCE_S, SOON_S = 2, 30
 TIMED = (screens.FAMILY.name, screens.DIARY.name, screens.SAVE.name, screens.AFTER_SAVE.name,
          screens.SCHOOL_TODAY.drawn, screens.SCHOOL_TODAY.name)
+HEADINGS = (f"| Load | {' | '.join(TIMED)} | Screens that failed | Saves that failed |",
+            "| Load | Answers a second | Open tabs; with a watch | CPU of portal; nodes | "
+            "CPU of the portal's loop; its wait for a processor | CPU of hashes and printouts | Memory of the portal | "
+            "CPU of the generator; p99 of its delay |")
 KINDS = {"background": "reads in the background", "screen": "reads of screens", "sign-in": "sign-ins", "save": "saves"}
 
 
@@ -55,7 +59,8 @@ def row_of_times(label, each):
     whole = [screen for name, screen in each["screens"].items() if name != screens.SCHOOL_TODAY.drawn]
     failed, count = (sum(screen[key] for screen in whole) for key in ("failed", "count"))
     cells = " | ".join(times_of(each, name) for name in TIMED)
-    return f"| {label} | {cells} | {failed:,} of {count:,} |"
+    saves = "; ".join(f"{number:,} with {status or 'no answer'}" for status, number in each["failed_saves"].items())
+    return f"| {label} | {cells} | {failed:,} of {count:,} | {saves or 0} |"
 
 
 def row_of_costs(label, each):
@@ -66,11 +71,7 @@ def row_of_costs(label, each):
 
 
 def tables(mixes):
-    times = [f"| Load | {' | '.join(TIMED)} | Screens that failed |",
-             "|---" * (len(TIMED) + 2) + "|"]
-    costs = ["| Load | Answers a second | Open tabs; with a watch | CPU of portal; nodes | "
-             "CPU of the portal's loop; its wait for a processor | CPU of hashes and printouts | Memory of the portal | "
-             "CPU of the generator; p99 of its delay |", "|---" * 8 + "|"]
+    times, costs = ([heading, "|---" * (heading.count("|") - 1) + "|"] for heading in HEADINGS)
     for label, each in mixes.items():
         times.append(row_of_times(label, each))
         costs.append(row_of_costs(label, each))
@@ -110,7 +111,8 @@ def findings(results):
                p99_against(table["with"], table["without"], screens.DIARY))
     if starts := results.get("upgraded"):
         ours, theirs = (starts[key]["screens"][screens.SCHOOL_TODAY.name]["p50"] for key in ("upgraded", "warm"))
-        yield ("p50 of the complete «Школа сегодня» after an upgrade that keeps the report tables, compared with a restart",
+        yield ("p50 of the complete «Школа сегодня» after an upgrade that keeps the report tables, compared with a "
+               "restart",
                f"**{ours / theirs:.1f}** ({milliseconds(ours)} ms : {milliseconds(theirs)} ms)")
     for rate, each in results.get("september", {}).items():
         first = each["screens"].get(screens.FIRST_SIGN_IN.name, {"failed": 0, "count": 0})

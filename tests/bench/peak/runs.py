@@ -2,18 +2,20 @@
 import collections
 import concurrent.futures
 import gc
-import json
 import math
+import os
 import pathlib
 import re
+import statistics
 import time
 
-from clusters import ANSWER_S, Failure, run
+from clusters import Failure
 from peak import screens
 from peak.client import now
 from peak.crowd import Tally
 from peak.department import Table, found_department
 from peak.machines import FILL_S
+from peak.tabs import FIRST_POLL_S
 from other_build import use_other_build  # clusters has put tests/lib on the path.
 
 CALM = 0.4  # Times the usual peak, without open tabs and without the office.
@@ -21,13 +23,22 @@ CALM_S = 120  # With fewer screens, one slow flush would be their p99.
 SAVES_A_SECOND, TABS_OF_SAVES = 25, 1200
 LEARN_S = 45  # A tab that takes longer counts as one that never learns.
 FIRST_SIGN_INS = (5, 20)  # A second.
+BURST_S = 10
 MISTYPED = 0.15
 SCHOOL_ADDRESS = "192.0.2.1"
+DEPUTIES_S = 60  # After a start, each school's deputy comes once in this time.
+DIARIES_A_SECOND, READERS, SLICE_S = 100, 50, 2
 BUSY = 0.25  # Of a core: the nodes are still at work, as when they check their views after the start.
 
 
 def percentile(values, part):
     return sorted(values)[math.ceil(part * len(values)) - 1] if values else math.nan
+
+
+def idle_s():
+    """Of all processors together, with their waits for the disk."""
+    ticks = pathlib.Path("/proc/stat").read_text(encoding="utf-8").split()[4:6]
+    return sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")
 
 
 def resident_mb(process):
@@ -45,11 +56,12 @@ class Runs:
         """The pool's time is all that the loop has not used, so it includes threads that have ended."""
         (loop, waited), portal = self.site.portal.loop_s(), self.site.portal.cpu_us() / 1e6
         return {"portal": portal, "loop": loop, "waited": waited, "pool": portal - loop,
-                "nodes": self.site.nodes_cpu_us() / 1e6, "generator": time.process_time()}
+                "nodes": self.site.nodes_cpu_us() / 1e6, "generator": time.process_time(), "idle": idle_s()}
 
-    def measure(self, seconds, *plans):
+    def measure(self, seconds, *plans, going_on=()):
         """Each plan(seconds) yields arrivals, as draw_arrivals() does. Requests a second and CPU are those of that
-        time, and the rest is counted until all screens have ended."""
+        time, and the rest is counted until all screens have ended. The plans `going_on` keep up the load
+        while one of those screens still waits. Their screens are not timed."""
         crowd, seconds = self.crowd, self.seconds or seconds
         arrivals = [arrival for plan in plans for arrival in plan(seconds)]
         gc.collect()
@@ -63,18 +75,23 @@ class Runs:
         self.client.run(lambda: now() >= begin + seconds)
         took, tabs = now() - began, crowd.all_tabs()
         figures = {"cpu": {name: (spent - before[name]) / took for name, spent in self.cpu_s().items()},
-                   "rate": tally.sent.total() / took, "seconds": took,
+                   "rate": tally.sent.total() / took, "seconds": took, "began": begin,
                    "tabs": len(tabs), "watching": sum(tab.is_watching() for tab in tabs),
                    "memory": resident_mb(self.site.portal.process)}
+        while going_on and crowd.timed_screens:
+            for due, screen, visit in (arrival for plan in going_on for arrival in plan(1)):
+                crowd.open(now() + due, screen, visit, is_timed=False)
+            self.client.run_for(1)
         crowd.await_screens()
         gc.enable()
         crowd.tally = Tally()
         return figures | {
             "mbit": (tally.bytes + self.client.streamed - streamed) * 8e-6 / took,
             "late": percentile(tally.late, 0.99), "sent": tally.sent, "refused": tally.refused,
-            "unanswered": tally.unanswered,
+            "unanswered": tally.unanswered, "failed_saves": tally.failed_saves,
             "screens": {name: {"count": len(times), "failed": times.count(math.inf), "p50": percentile(times, 0.5),
-                               "p99": percentile(times, 0.99)} for name, times in tally.seconds.items()}}
+                               "p99": percentile(times, 0.99), "times": times}
+                        for name, times in tally.seconds.items()}}
 
     def arrivals(self, rows, times=1):
         def plan(seconds):
@@ -95,14 +112,10 @@ class Runs:
 
     def warm_up(self):
         """Every node fills its tables of reports now. Otherwise it would do so by itself, during some run."""
-        def fill(node):
-            for head in self.crowd.browsers["heads"]:
-                asked = {"school": head.values["school"], "name": "results",
-                         "arguments": [{"name": "period", "value": head.values["period"]}]}
-                run("zhurnalctl", "--endpoint", f"127.0.0.1:{node.port}", "--tls", self.site.tls, "--as", "auditor",
-                    "--timeout", ANSWER_S, "call", "ReportService/RunReport", json.dumps(asked))
-        with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(fill, self.site.nodes))
+        self.site.fill_tables([head.values for head in self.crowd.browsers["heads"]])
+        self.await_idle()
+
+    def await_idle(self):
         end = now() + FILL_S
         while now() < end:
             before = self.site.nodes_cpu_us()
@@ -167,17 +180,44 @@ class Runs:
         return {"waits": sorted(map(wait_of, tabs)), "sent": figures["sent"] + crowd.tally.sent,
                 "refused": figures["refused"] + crowd.tally.refused}
 
+    def cost_of_diary(self, tabs):
+        """Returns the portal's CPU seconds for a diary among so many idle tabs, and its share of a core without any.
+        Tabs without a watch poll at an uneven rate, so short times with and without diaries alternate."""
+        crowd, diary = self.crowd, screens.DIARY._replace(tab=None)
+        crowd.open_tabs([(screens.FAMILY_TAB, "families", tabs)])
+        # A session is checked once a minute. With few readers that hardly counts, whether or not they have a tab.
+        readers = crowd.draws.sample(crowd.browsers["families"], READERS)
+        for reader in readers:
+            crowd.open(now(), diary, crowd.visit_of(reader))
+        self.client.run_for(FIRST_POLL_S if tabs else 0)
+        crowd.await_screens()
+
+        def plan(seconds):
+            count = round(DIARIES_A_SECOND * seconds)
+            return self.each_once((diary, crowd.visit_of(crowd.draws.choice(readers))) for _ in range(count))(seconds)
+        quiet, busy = [], []
+        for _ in range(2 if tabs else 1):
+            quiet.append(self.measure(SLICE_S))
+            busy += (self.measure(SLICE_S, plan) for _ in range(2))
+            quiet.append(self.measure(SLICE_S))
+        rest = statistics.mean(each["cpu"]["portal"] for each in quiet)
+        spent = sum((each["cpu"]["portal"] - rest) * each["seconds"] for each in busy)
+        times = [seconds for each in busy for seconds in each["screens"][diary.name]["times"]]
+        return math.inf if math.inf in times else spent / len(times), rest
+
+    def newcomers(self, rate):
+        """Returns the screen and the visit of each first sign-in of a burst. Half of them come from one address."""
+        crowd = self.crowd
+        return [(screens.MISTYPED if crowd.draws.random() < MISTYPED else screens.FIRST_SIGN_IN,
+                 crowd.new_browser(values, SCHOOL_ADDRESS if number % 2 else None))
+                for number, values in enumerate(crowd.give_codes(round(rate * (self.seconds or BURST_S))))]
+
+    def burst(self, visits):
+        return self.measure(BURST_S, *self.whole_mix(), self.each_once(visits), going_on=self.whole_mix())
+
     def september(self):
-        """Half of the first sign-ins come from one address."""
-        crowd, figures = self.crowd, {}
         self.open_tabs(1)
-        for rate in FIRST_SIGN_INS:
-            newcomers = crowd.give_codes(round(rate * (self.seconds or 10)))
-            visits = [(screens.MISTYPED if crowd.draws.random() < MISTYPED else screens.FIRST_SIGN_IN,
-                       crowd.new_browser(values, SCHOOL_ADDRESS if number % 2 else None))
-                      for number, values in enumerate(newcomers)]
-            figures[rate] = self.measure(10, *self.whole_mix(), self.each_once(visits))
-        return figures
+        return {rate: self.burst(self.newcomers(rate)) for rate in FIRST_SIGN_INS}
 
     def department(self):
         browser = found_department(self.site, self.client)
@@ -192,14 +232,14 @@ class Runs:
         return {"warm": self.after_start(lambda: None),
                 "upgraded": self.after_start(lambda: use_other_build(self.site.home))}
 
-    def cold(self):
+    def cold(self, seconds=DEPUTIES_S):
         def delete_tables():
             for path in [path for node in self.site.nodes for path in node.data.rglob("reports-*")]:
                 path.unlink()
-        return self.after_start(delete_tables)
+        return self.after_start(delete_tables, seconds)
 
-    def after_start(self, change):
-        """All nodes start after this change, and each school's deputy comes once."""
+    def after_start(self, change, seconds=DEPUTIES_S):
+        """All nodes start after this change, and the deputies come. A shorter run has fewer of them."""
         crowd, site = self.crowd, self.site
         self.open_tabs(0)
         site.stop_nodes()
@@ -207,5 +247,7 @@ class Runs:
         site.start_nodes()
         self.client.ask_all(head.call("GetAccess") for head in crowd.browsers["heads"])
         self.open_tabs(1)
-        visits = [(screens.SCHOOL_TODAY, crowd.visit_of(deputy)) for deputy in crowd.browsers["deputies"]]
-        return self.measure(60, self.arrivals(screens.GROWING), self.each_once(visits))
+        deputies, usual = crowd.browsers["deputies"], self.arrivals(screens.GROWING)
+        visits = [(screens.SCHOOL_TODAY, crowd.visit_of(deputy))
+                  for deputy in crowd.draws.sample(deputies, math.ceil(len(deputies) * seconds / DEPUTIES_S))]
+        return self.measure(seconds, usual, self.each_once(visits), going_on=[usual])

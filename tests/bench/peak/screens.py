@@ -122,7 +122,8 @@ ROOM_FOR_PHOTOS = request("POST", "api/FileService/ListFiles", {"actor": DEPUTY,
 DESK = (call("GetTimetable", away=True, fromDay=TODAY, toDay=20270112),
         call("GetTimetable", wholeSchool=True, fromDay=TODAY, toDay=TODAY),
         call("ListPersons", role="ROLE_SUBJECT_TEACHER", limit=1000), CONTROL)
-SECTIONS = (MESSAGES, call("ListAbsences", fromDay=20261202), call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
+SECTIONS = (MESSAGES, call("ListAbsences", fromDay=20261202),
+            call("ListPersons", role="ROLE_CLASS_TEACHER", limit=1000),
             report("attendance", {"from": 20261217, "to": TODAY}), report("absent", {"day": TODAY}),
             report("gaps", {"from": 20261216, "to": YESTERDAY}), for_both_periods("results_counts"), SCHOOL, SESSIONS,
             report("silent_days", {"from": 20261125, "to": YESTERDAY}), by_version((CONFLICTS, ROOM_FOR_PHOTOS)))

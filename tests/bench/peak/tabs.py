@@ -4,7 +4,7 @@ import json
 from peak.client import Exchange, now
 from peak.screens import request
 
-POLL_S = 25
+FIRST_POLL_S, POLL_S = 5, 25
 PAUSE_MAX_S = 30
 AGAIN_S = (10, 30)
 OF_LESSON = {123, 126, 129, 130, 131, 132, 229}  # ONLY_IN_DIARY of portal/web/screens/home.js
@@ -82,7 +82,7 @@ class OpenTab:
         self.crowd.count(self.watch, exchange)
         draw = self.crowd.pauses.uniform
         if exchange.status == 429:
-            self.client.at(now() + draw(5, POLL_S), self.ask)
+            self.client.at(now() + draw(FIRST_POLL_S, POLL_S), self.ask)
             return
         if exchange.status == 200:
             self.visit.play(ACCESS, lambda _: None)
