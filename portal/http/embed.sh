@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # embed.sh OUTPUT DIRECTORY...: writes an assembler file that holds all files of the directories, each also packed by
 # gzip, as the table of portal/http/files.h. The packed files are beside the output. In index.html and sw.js, @/ becomes
-# @VERSION/. sw.js also gets the names of the files that the app needs without a network.
+# @VERSION/. sw.js also gets the names of the files that the app needs without a network. index.html gets those
+# of the frame's modules, and app.js those of each first screen's.
 set -euo pipefail
 output=$1 packed=$1.packed directory=$1.packed/all
 rm -rf "$packed"
@@ -14,6 +15,35 @@ find "$directory" -name '*.js' -exec sed -Ei 's,^\s*(//.*|/\*\*([^*]|\*[^/])*\*/
 # No script has a text of several lines, so indents mean nothing.
 find "$directory" -name '*.js' -exec sed -Ei 's,^\t+,,' {} +
 find "$directory" -name '*.css' -exec sed -Ei 's,\s*/\*([^*]|\*[^/])*\*/$,,' {} +
+
+# imports MODULE: prints the modules that it imports, directly or through others. It does not follow import().
+imports() {
+    local -A seen=(["$1"]=1)
+    local queue=("$1") i name path
+    for ((i = 0; i < ${#queue[@]}; i++)); do
+        while read -r name; do
+            path=$(realpath -ms --relative-to=/ "/${queue[i]}/../$name")
+            [ -z "${seen[$path]:-}" ] || continue
+            seen[$path]=1
+            queue+=("$path")
+            echo "$path"
+        done < <(sed -nE "s/^(import|(import|export|\}) (.* )?from) '(\.[^']*)';.*/\4/p" "$directory/${queue[i]}")
+    done
+}
+# A browser learns of a module's imports only when it has the module, so each level of imports would cost a round trip.
+frame=$(imports app.js)
+links=$(for name in $frame; do printf '<link rel="modulepreload" href="@/%s">\\n' "$name"; done)
+sed -i "s|^<!-- FRAME.*|${links%\\n}|" "$directory/index.html"
+# A role's first screen is the first of its places in ROLES.
+mapfile -t places < <(sed -nE "s/.*\bplaces: \['(\w+)'.*/\1/p" "$directory/app.js")
+table=
+for place in "${places[@]}"; do
+    screen=screens/$place.js
+    [ -f "$directory/$screen" ] || screen=department/$place.js
+    table+="$place: '$(imports "$screen" | grep -vxF "$frame" | paste -sd ' ')', "
+done
+sed -i "s|^const IMPORTS = {};|const IMPORTS = {$table};|" "$directory/app.js"
+
 version=$(find "$directory" -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
 version=${version:0:16}
 {

@@ -210,7 +210,11 @@ const sheet = name =>
 		};
 		document.head.append(h('link', {rel: 'stylesheet', href: new URL(`styles/${name}.css`, import.meta.url), onload, onerror}));
 	}));
+// portal/http/embed.sh fills in all modules that each first screen imports, so that they take one round trip.
+const IMPORTS = {};
 function fetchScreen(place) {
+	for (const name of IMPORTS[place]?.split(' ') || []) document.head.append(h('link', {rel: 'modulepreload', href: new URL(name, import.meta.url)}));
+	delete IMPORTS[place];
 	const [, ...styles] = SCREENS[place];
 	return Promise.all([ROLES.department.places.includes(place) ? import(`./department/${place}.js`) : import(`./screens/${place}.js`), ...styles.map(sheet)]);
 }

@@ -1,4 +1,5 @@
-// node round_trips.js OUTPUT: with the files stored, a first screen needs two round trips. The school is in test_evening.py.
+// node round_trips.js OUTPUT: with the files stored, a first screen needs two round trips, and without them four. The school is
+// in test_evening.py.
 //
 // No clock counts here. All answers are held back, and given in waves. A request that waits for an answer of its own wave never
 // comes, and a screen that needs a further wave is never drawn.
@@ -13,6 +14,7 @@ const START = ['session?start'];
 const FOUR_WEEKS = 'GetDiary 1102–1129';
 const ofEachChild = (...reads) => [...reads, ...reads, ...reads];
 const familyWave = diary => [...ofEachChild(diary, 'GetPerson', 'ListAbsences'), 'ListMessages'];
+const OF_LESSON = ['GetControl', 'GetPage', 'GetTimetable', 'GetTimetable'];
 const TEACHER_WAVE = ['GetControl', 'GetTimetable', 'ListAbsences', 'ListMessages', 'ListPages', 'ListSessions'];
 
 function nameOf(request) {
@@ -63,6 +65,42 @@ function nameOf(request) {
 		network.instead = null;
 		assert.deepEqual(asked.sort(), [...waves, ...later].flat().sort());
 	}
+	/**
+	 * A browser with a session and no files draws the screen after the page, the frame, the screen's files, and these waves of
+	 * reads. What else it asks for is never answered.
+	 */
+	async function opensCold(who, hash, screen, waves) {
+		const signedIn = await school.visit(who),
+			p = await school.windows.open({storageState: {cookies: await signedIn.context().cookies(), origins: []}}),
+			held = await hold(p, /./),
+			waiting = [],
+			loaded = [];
+		async function arrival(name) {
+			const isIt = route => nameOf(route.request()) === name;
+			while (!waiting.some(isIt)) waiting.push(await held.next().catch(() => assert.fail(`${name} was not asked for in its wave`)));
+			return waiting.findIndex(isIt);
+		}
+		async function answer(wave) {
+			const routes = [];
+			for (const name of wave) routes.push(...waiting.splice(await arrival(name), 1));
+			loaded.push(...wave);
+			await Promise.all(routes.map(route => route.continue()));
+		}
+		async function newFiles() {
+			const named = await p.$$eval('script, link[rel=modulepreload], link[rel=stylesheet]', all => all.map(el => el.src || el.href));
+			return named.filter(url => !loaded.includes(url));
+		}
+		await Promise.all([p.goto(school.address + hash, {waitUntil: 'commit'}), answer([school.address])]);
+		await p.waitForSelector('body script', {state: 'attached'});
+		const frame = await newFiles(),
+			module = new URL(`screens/${screen}.js`, frame.find(url => url.endsWith('/app.js'))).href;
+		await answer([...frame, ...START]);
+		await arrival(module);
+		await answer([module, ...(await newFiles())]);
+		for (const wave of waves) await answer(wave);
+		await ready(p);
+		assert.deepEqual(loaded.filter(url => /\/(talk\/|checking\/|task\.|files\.js|file_picker\.js)/.test(url)), []);
+	}
 	const restart = p => async () => {
 		await p.evaluate(() => history.replaceState(null, '', '#/'));
 		await p.reload();
@@ -88,6 +126,19 @@ function nameOf(request) {
 	}
 
 	const tests = [
+		['without its files a family needs four round trips', () => opensCold('mother', '', 'home', [ofEachChild(FOUR_WEEKS, 'GetPerson')])],
+		[
+			'without her files a teacher needs five, with the lesson beside her week',
+			() => opensCold('lapina', '', 'today', [['GetControl', 'GetTimetable', 'ListPages'], OF_LESSON])
+		],
+		[
+			'without their files a class teacher, a deputy and a secretary need four',
+			async () => {
+				await opensCold('lapina', '#/class', 'class', [['GetClass']]);
+				await opensCold('deputy', '', 'control', [['GetControl', 'GetTimetable', 'GetTimetable', 'GetTimetable', 'ListPersons', 'ListPersons']]);
+				await opensCold('secretary', '', 'people', [['ListPersons']]);
+			}
+		],
 		[
 			'all children of a family, on its own device and on a shared computer',
 			async () => {
@@ -132,9 +183,8 @@ function nameOf(request) {
 			'a teacher’s week; only the lesson beside it follows, and her page reads nothing of the start',
 			async () => {
 				await atSharedComputer('lapina');
-				const ofPage = ['GetControl', 'GetPage', 'GetTimetable', 'GetTimetable'];
-				await inWaves(shared, restart(shared), [START, TEACHER_WAVE], {isDrawn: () => shared.waitForSelector('.plan'), later: [ofPage]});
-				await inWaves(shared, turnTo(shared, 'page'), [['ListAbsences', 'ListMessages', 'ListPages'], ofPage], {later: [['ListAbsences']]});
+				await inWaves(shared, restart(shared), [START, TEACHER_WAVE], {isDrawn: () => shared.waitForSelector('.plan'), later: [OF_LESSON]});
+				await inWaves(shared, turnTo(shared, 'page'), [['ListAbsences', 'ListMessages', 'ListPages'], OF_LESSON], {later: [['ListAbsences']]});
 			}
 		],
 		[
