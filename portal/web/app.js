@@ -305,7 +305,7 @@ async function show() {
 	}
 	const root = main,
 		wait = h('output.loading', 'Открывается…'),
-		soon = setTimeout(() => root.append(wait), 500);
+		soon = setTimeout(() => api.link.asOf || root.append(wait), 500);
 	[document.title] = SCREENS[place];
 	try {
 		const [screen] = await fetchScreen(place);
@@ -328,6 +328,7 @@ async function show() {
 	// Nobody is typing yet, and what waits may be near its limit.
 	if (isEntering && store.foreign().length) store.rest.load().then(list => list.explain(show), () => {});
 	isEntering = false;
+	me.mayShowCopies = false;
 	release.startWorker();
 	fetchAhead();
 	// The browser's own check of the journal is no part of a first page.

@@ -41,7 +41,8 @@ function enter(said) {
 
 // ---- the link to the school ----
 // state: '' or a cause. asOf: the time of the oldest stored copy on the screen, or 0. isRefused: the session has ended.
-export const link = {state: '', asOf: 0, isRefused: false};
+// copiesGiven: how many reads have got a copy in place of an answer.
+export const link = {state: '', asOf: 0, isRefused: false, copiesGiven: 0};
 const linkWatchers = new Set();
 export const onLink = f => linkWatchers.add(f);
 let probing = 0;
@@ -306,7 +307,14 @@ export const call = (method, request = {}, role = undefined, more = {}) =>
 	freshOrStored(method, () => fresh(method, request, role, undefined, more), () => device.findAnswer(method, withRole(request, role)), more);
 // What askSchool() gives. On an own device stored() answers if the network fails or hangs: a copy with its time as storedAtMs.
 // In the background nobody waits, and the screen shows something better than a copy.
+// With more.copyTimes the school is not asked: it gives a copy and adds its time to that list, or fails.
 export async function freshOrStored(method, askSchool, stored, more = {}) {
+	if (more.copyTimes) {
+		const copy = await stored();
+		if (!copy) throw unreached();
+		more.copyTimes.push(copy.storedAtMs);
+		return copy;
+	}
 	if (more === BACKGROUND || !device.stores(method)) return askSchool();
 	let copy = link.state && (await stored());
 	if (!copy || !link.state) {
@@ -320,6 +328,7 @@ export async function freshOrStored(method, askSchool, stored, more = {}) {
 		if (late) return late;
 		if (!copy) throw unreached();
 	}
+	link.copiesGiven++;
 	// Roles and names are read once, so their age says nothing of the screen.
 	if (!/Access|School|Person/.test(method)) setLink({asOf: Math.min(link.asOf || Infinity, copy.storedAtMs)});
 	return copy;

@@ -26,7 +26,8 @@ export async function children(read = call) {
 			teacher: facts.map(f => f.event.classTeacherAssigned?.teacher).find(Boolean),
 			brought: facts.map(f => f.event.marksBrought).filter(Boolean)
 		}));
-		whose = wanted;
+		// Copies serve only until the school answers.
+		whose = persons.some(answer => answer.storedAtMs) ? '' : wanted;
 	}
 	return list;
 }

@@ -11,6 +11,7 @@ export const me: {
 	roles: string[];
 	role: string;
 	lacksRoles: boolean;
+	mayShowCopies: boolean;
 	notes?: Api.AccessNote[];
 };
 
@@ -43,9 +44,10 @@ export const school: School;
 export function readYear(year: string): Promise<School>;
 export function presentYear(years?: Year[]): Year;
 
+export function copyFirst<T>(root: HTMLElement, read: (more?: object) => Promise<T>, draw: (answers: T) => void): Promise<void>;
 export function teachers(): Promise<[id: string, name: string][]>;
 export function grantsOf(...roles: string[]): Api.Grant[];
-export function ownPages(): Promise<Api.PageSummary[]>;
+export function ownPages(more?: object): Promise<Api.PageSummary[]>;
 // For an unknown id these two give an object without the event's fields.
 export function subjectOf(id: string | undefined): Subject;
 export function classOf(id: string | undefined): Class;

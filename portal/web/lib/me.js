@@ -8,8 +8,8 @@ import {noteSchool} from './place.js';
 import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
-const NOBODY = {person: '', session: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false, notes: undefined};
-// role: the one that the present screen acts in.
+const NOBODY = {person: '', session: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false, mayShowCopies: false, notes: undefined};
+// role: the one that the present screen acts in. mayShowCopies: the first screen need not wait for its answers.
 export const me = {...NOBODY, role: ''};
 /**
  * The school in one year. years: all, the oldest first. of(kind): its events of a kind, each with its day and ref.
@@ -61,6 +61,9 @@ export async function begin(session) {
 	await vault.unlock(person, key);
 	if (isResumed) device.resume(session);
 	else await device.begin(session);
+	// With other rights than before, a copy may show what the school would now refuse.
+	const before = !isResumed && (await device.findAnswer('GetAccess', {}));
+	me.mayShowCopies = !!before && JSON.stringify(before.grants) === JSON.stringify(session.start?.GetAccess?.grants);
 	await Promise.all([takeStart(session).then(known => refresh(person, known)), store.signedIn(person), !isResumed && api.session.last(session.id, device.isOwn() || device.waitsForStore())]);
 	me.person = person;
 	noteSchool(school.name);
@@ -81,8 +84,8 @@ export async function markDevice(isOwn) {
 	await begin(session);
 }
 // Whoever has no role yet may read neither the school nor a person.
-const mayRead = (method, request) =>
-	api.call(method, request).catch(error => {
+const mayRead = (method, request, more) =>
+	api.call(method, request, undefined, more).catch(error => {
 		if (error.code === 5 || error.code === 7) return {};
 		throw error;
 	});
@@ -138,6 +141,12 @@ export function sessionNotice(load) {
 	return box;
 }
 
+// Reads and draws a first screen. Only a device that may show its copies before loads the code for that.
+export async function copyFirst(root, read, draw) {
+	const own = me.mayShowCopies && (await import('./copy_first.js').catch(() => {}));
+	return own ? own.default(root, read, draw) : draw(await read());
+}
+
 // A paper of this person's role, in a window of its own. when: a period, or a day of the week.
 export const paper = (kind, id, when, text = 'Печать', role = me.role) =>
 	h('a.quiet', {href: `paper/${kind}/${id}/${when}/${role}`, target: '_blank'}, text);
@@ -146,9 +155,9 @@ export const schoolDays = monday => Array.from({length: school.year?.weekDays ||
 
 export const teachers = async () => (await api.persons({role: 'ROLE_SUBJECT_TEACHER', ...ofDay()})).map(p => [p.person, fullName(p)]);
 // Those that this person teaches. Of another year: those that she may read today, also if she has one only for a retake.
-export async function ownPages() {
-	if (!isOtherYear()) return (await api.call('ListPages')).pages || [];
-	const {pages = []} = await mayRead('GetControl', {...ofYear(), actor: {role: 'ROLE_SUBJECT_TEACHER'}});
+export async function ownPages(more) {
+	if (!isOtherYear()) return (await api.call('ListPages', {}, undefined, more)).pages || [];
+	const {pages = []} = await mayRead('GetControl', {...ofYear(), actor: {role: 'ROLE_SUBJECT_TEACHER'}}, more);
 	return pages.map(p => p.page).sort(byText(p => `${p.className} ${p.subjectName}`));
 }
 export const subjectOf = id => school.subjects.find(s => s.subject === id) || {};

@@ -2,7 +2,7 @@
 import {BACKGROUND, watch, whole} from '../lib/api.js';
 import {addDays, moment, monday, now, today, when} from '../lib/dates.js';
 import {childIds, children, choose, dot, lastSeen, noteVisit, visitOf} from '../lib/family.js';
-import {me} from '../lib/me.js';
+import {copyFirst, me} from '../lib/me.js';
 import {having, watch as watchEntries} from '../lib/store.js';
 import {button, fill, h} from '../lib/ui.js';
 import {changedQuestions, lookForUnread, openQuestions, unread} from '../lib/unread.js';
@@ -93,11 +93,15 @@ function newsPart(shown, unfold) {
 
 const stateOfMessages = () => JSON.stringify([unread(), openQuestions(), changedQuestions()]);
 
-/** A diary that does not open has no weeks, so that it does not hide the others. @param {string[]} pupils @returns {Promise<Week[][]>} */
-async function openDiaries(pupils) {
-	const reads = pupils.map(pupil => weeksAround(pupil)),
+/**
+ * A diary that does not open has no weeks, so that it does not hide the others. A missing copy is no such failure.
+ * @param {string[]} pupils @param {object} [copies] as copyFirst() gives it
+ * @returns {Promise<Week[][]>}
+ */
+async function openDiaries(pupils, copies) {
+	const reads = pupils.map(pupil => weeksAround(pupil, {more: copies})),
 		opened = await Promise.all(reads.map(read => read.catch(() => [])));
-	return opened.some(weeks => weeks.length) ? opened : Promise.all(reads);
+	return !copies && opened.some(weeks => weeks.length) ? opened : Promise.all(reads);
 }
 
 /** @param {HTMLElement} root @param {string} [id] @param {string} [part] @param {string} [which] a report or a day */
@@ -124,22 +128,12 @@ export default async function home(root, id, part, which) {
 			if (box.isConnected) drawReports();
 		})
 	);
-	const opening = Promise.all([children(), openDiaries(pupils)]);
+	const opening = copyFirst(root, more => Promise.all([children(readerWith(more)), openDiaries(pupils, more)]), drawOpened);
 	for (const loadReports of reportLoaders) loadReports();
-	/** @type {[Child[], Week[][]]} */
-	const [all, opened] = await opening;
-	/** @type {Shown[]} */
-	const shown = pupils.map((pupil, i) => ({
-			child: all.find(c => c.id === pupil) || all[0],
-			visit: visits[i],
-			weeks: opened[i],
-			readMs: now(),
-			day: 0,
-			reports: [],
-			loadReports: reportLoaders[i]
-		})),
-		debts = shown.map(({child, weeks}) => weeks.some(week => week.wasConditional) && retakesOf('forFamily', undefined, child.id));
-	let isUnfolded = false,
+	let /** @type {Child[]} */ all = [],
+		/** @type {Shown[]} */ shown = [],
+		/** @type {unknown[]} */ debts = [],
+		isUnfolded = false,
 		timer = 0;
 	/** @type {string[]} */
 	const withNews = [];
@@ -184,6 +178,26 @@ export default async function home(root, id, part, which) {
 		clearTimeout(timer);
 		if (!isLeft) timer = window.setTimeout(draw, Math.min(...bells) - now() + 1000);
 	}
+	/** @param {[Child[], Week[][]]} answers */
+	function drawOpened([own, opened]) {
+		all = own;
+		shown = pupils.map((pupil, i) => ({
+			child: all.find(c => c.id === pupil) || all[0],
+			visit: visits[i],
+			weeks: opened[i],
+			readMs: now(),
+			day: 0,
+			reports: [],
+			loadReports: reportLoaders[i]
+		}));
+		debts = shown.map(({child, weeks}, i) => debts[i] || (weeks.some(week => week.wasConditional) && retakesOf('forFamily', undefined, child.id)));
+		draw();
+		if (!root.contains(box)) root.append(box);
+	}
+	await opening.catch(error => {
+		clearTimeout(timer);
+		throw error;
+	});
 	const lookAtOthers = inTurn(async more => {
 		for (const {id: other} of all.filter(c => !pupils.includes(c.id) && !withNews.includes(c.id))) {
 			const theirs = isLeft ? [] : await weeksAround(other, {more}).catch(orElse([], more)),
@@ -218,15 +232,13 @@ export default async function home(root, id, part, which) {
 	const onReturn = () =>
 		document.hidden || (pupils.every((pupil, i) => visitOf(pupil).began === visits[i].began) ? load() : dispatchEvent(new HashChangeEvent('hashchange')));
 
-	draw();
-	root.append(box);
 	const unwatchers = [watchEntries(drawReports), watchSentWorks(draw)];
 	for (const {child, weeks} of shown) if (weeks.length && !weeks.some(week => week.storedAtMs)) noteVisit(child.id, askedMs);
 	const told = stateOfMessages();
 	messages.then(() => stateOfMessages() === told || draw());
 	lookAtOthers();
 	document.addEventListener('visibilitychange', onReturn);
-	const afterIndex = Math.min(...opened.flat().map(week => +week.index)),
+	const afterIndex = Math.min(...shown.flatMap(one => one.weeks).map(week => +week.index)),
 		stop = watch({actor: {role: me.role}, afterIndex}, (_, changes) => load(changes));
 	return () => {
 		isLeft = true;

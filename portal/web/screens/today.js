@@ -4,7 +4,7 @@ import {addDays, clock, dayText, monday, shortDay, spanText, today, weekday, WEE
 import {call} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import * as store from '../lib/store.js';
-import {inYear, isOtherYear, me, ofYear, ownPages, school, sessionNotice, shownDay} from '../lib/me.js';
+import {copyFirst, inYear, isOtherYear, me, ofYear, ownPages, school, sessionNotice, shownDay} from '../lib/me.js';
 import {shortForm} from '../lib/form.js';
 import {dueText, dutiesOf, isMine, isOver, startText, withEntries} from '../lib/gaps.js';
 import {SHIFT_NAMES} from '../lib/bells.js';
@@ -21,7 +21,7 @@ const SHOWN = 5;
 // The name «ГПД» needs no word beside it.
 const SUBJECT_KINDS = {SUBJECT_KIND_EXTRACURRICULAR: 'внеурочное', SUBJECT_KIND_CLUB: 'кружок'};
 const keyOf = l => `${l.page.page}/${l.day}/${l.slot}`;
-const read = (fromDay, toDay) => call('GetTimetable', {fromDay, toDay, withGaps: true});
+const read = (fromDay, toDay, more) => call('GetTimetable', {fromDay, toDay, withGaps: true}, undefined, more);
 
 const isFarAhead = () => school.year?.firstDay > addDays(today(), 14);
 function noPages() {
@@ -40,20 +40,18 @@ export default async function teacher(root, asked) {
 		last = addDays(first, 6),
 		[from, to] = [-21, 13].map(n => addDays(monday(today()), n));
 	const toCheck = h('div');
-	let lessons, index;
-	async function load() {
-		const answers = await Promise.all([read(from, to), (first < from || last > to) && read(first, last)]);
+	let lessons, index, pages;
+	const readLessons = more => Promise.all([read(from, to, more), (first < from || last > to) && read(first, last, more)]);
+	function takeLessons(answers) {
 		lessons = answers.flatMap(answer => answer.lessons || []);
 		index = +answers[0].index;
 		const works = answers[0].worksToCheck;
-		if (works) import('../today/to_check.js').then(list => list.default(toCheck, works, lessons)).catch(() => {});
+		if (works) import('../today/to_check.js').then(list => index === +answers[0].index && list.default(toCheck, works, lessons)).catch(() => {});
 		else fill(toCheck);
 	}
-	const opening = Promise.all([load(), ownPages(), call('GetControl', ofYear(), me.role)]),
+	const opening = copyFirst(root, more => Promise.all([readLessons(more), ownPages(more), call('GetControl', ofYear(), me.role, more)]), drawOpened),
 		notice = sessionNotice(() => import('../sessions/notice.js')),
-		retakes = retakesOf('forTeacher'),
-		[, pages, control] = await opening;
-	if (!root.isConnected) return undefined;
+		retakes = retakesOf('forTeacher');
 
 	// The aside takes an entry out of the store when its page shows it. The week needs it until its own answer does.
 	const recorded = new Set();
@@ -67,23 +65,32 @@ export default async function teacher(root, asked) {
 		coming = h('div.coming'),
 		cellOf = key => plan.querySelector(`[data-key="${key}"]`),
 		aside = makeAside(() => cellOf(chosen)?.focus()),
-		remarks = (control.pages || []).flatMap(p => (p.remarks || []).map(r => ({...r, page: p.page})));
-	const week = h(
-		'section.myweek',
-		title,
-		notice,
-		todo,
-		toCheck,
-		retakes,
-		remarks.length > 0 && h('section.due', h('h2', 'Замечания завуча'), h('ul', remarks.map(remark))),
-		plan,
-		coming,
-		h('h2', 'Все мои журналы'),
-		pages.length ? h('p.all', pages, p => link(p)) : h('p', noPages()),
-		nextYearLink(),
-		h('p.dim.foot', school.name)
-	);
-	root.append(h('div.split', week, aside.el));
+		week = h('section.myweek');
+	aside.el.hidden = true;
+	function drawOpened([answers, own, control]) {
+		if (!root.isConnected) return;
+		takeLessons(answers);
+		pages = own;
+		const remarks = (control.pages || []).flatMap(p => (p.remarks || []).map(r => ({...r, page: p.page})));
+		fill(
+			week,
+			title,
+			notice,
+			todo,
+			toCheck,
+			retakes,
+			remarks.length > 0 && h('section.due', h('h2', 'Замечания завуча'), h('ul', remarks.map(remark))),
+			plan,
+			coming,
+			h('h2', 'Все мои журналы'),
+			pages.length ? h('p.all', pages, p => link(p)) : h('p', noPages()),
+			nextYearLink(),
+			h('p.dim.foot', school.name)
+		);
+		if (!week.parentNode) root.append(h('div.split', week, aside.el));
+		drawn = '';
+		draw();
+	}
 
 	function choose(l) {
 		cellOf(chosen)?.removeAttribute('aria-current');
@@ -271,12 +278,17 @@ export default async function teacher(root, asked) {
 		);
 	}
 
+	await opening.catch(error => {
+		aside.stop();
+		throw error;
+	});
+	if (!root.isConnected) return aside.stop;
 	const stop = new AbortController(),
 		{signal} = stop;
 	let reading = Promise.resolve();
 	// If the reading fails, the week stays drawn from the entries.
 	const again = () => {
-		reading = reading.then(() => signal.aborted || load().then(draw)).catch(() => {});
+		reading = reading.then(() => signal.aborted || readLessons().then(takeLessons).then(draw)).catch(() => {});
 	};
 	const unwatch = store.watch(() => {
 		const news = store.having('recorded').filter(e => e.page && +e.index > index && !recorded.has(e));
@@ -297,9 +309,9 @@ export default async function teacher(root, asked) {
 			ofToday.at(-1) ||
 			mine.find(l => l.day > today()) ||
 			mine.at(-1);
-	aside.el.hidden = true;
-	((start && cellOf(keyOf(start))) || root.querySelector('a'))?.focus({preventScroll: true});
-	if (start && WIDE.matches && !isFarAhead()) await choose(start);
+	// She may have begun to work in the stored copy.
+	if (!root.matches(':focus-within')) ((start && cellOf(keyOf(start))) || root.querySelector('a'))?.focus({preventScroll: true});
+	if (start && !chosen && WIDE.matches && !isFarAhead()) await choose(start);
 	return () => {
 		stop.abort();
 		clearInterval(timer);

@@ -1,0 +1,149 @@
+// node copy_first.js OUTPUT: an own device shows its stored first screen while the reads are held. The school is in test_evening.py.
+const assert = require('node:assert/strict');
+const {hold, open, run, settled, PHONE} = require('./lib.js');
+const {installHelpers, says, until} = require('./network.js');
+
+const [LAPINA, ALGEBRA, SPORT] = ['201', '514', '511'];
+const TODAY = 20261118;
+const READS = /\/api\/\w+Service\/(?!WatchChanges)/;
+const AGE = /Данные на \d+:\d\d/;
+
+(async () => {
+	const school = await open(process.argv[2]),
+		{ready} = school;
+	let deputy, phone, laptop;
+	async function signedIn(who, isOwn, options) {
+		const p = await school.windows.open(options);
+		await p.addInitScript(installHelpers);
+		// After 2.5 seconds a device would take the network for lost, and show its copies for that reason.
+		await p.addInitScript(() => {
+			const later = setTimeout;
+			window.setTimeout = (act, ms, ...values) => (ms === 2500 ? 0 : later(act, ms, ...values));
+		});
+		await p.goto(school.address);
+		await p.setChecked('.own input', isOwn);
+		await school.signIn(p, who);
+		if (isOwn) await until(p, async () => (await window.lib('ahead')).fetched.person !== '');
+		return p;
+	}
+	/** Leaves the first screen, so that it hears of no change. */
+	async function leave(p) {
+		await school.go(p, 'account');
+		await settled(p);
+	}
+	/** Starts the app at its first screen. Gives the held reads. */
+	async function restart(p) {
+		await school.catchUp(p);
+		await p.evaluate(() => history.replaceState(null, '', '#/'));
+		const reads = await hold(p, READS);
+		await p.reload();
+		return reads;
+	}
+	async function record(p, role, event) {
+		const {status, body} = await school.record(p, role, {day: TODAY, ...event});
+		assert.equal(status, 200, body.message);
+	}
+	/** A screen asks the school only after it has drawn its copy. So by then an empty screen has none. */
+	async function waitsEmpty(p, reads, method) {
+		let route;
+		while (!(route = await reads.next()).request().url().endsWith(method)) await route.continue();
+		assert.equal(await p.locator('.diary, .myweek').count(), 0);
+		await Promise.all([route.continue(), reads.end()]);
+		await ready(p);
+	}
+	const stateOf = async p => (await p.textContent('.state')).replace(/\s/g, ' ');
+	async function setUp() {
+		[deputy, phone, laptop] = [await school.visit('deputy'), await signedIn('mother', true, PHONE), await signedIn('lapina', true)];
+	}
+
+	const tests = [
+		[
+			'a family sees nothing before the session is confirmed, then the copy with its age, and then the answer',
+			async () => {
+				await leave(phone);
+				await record(laptop, 'ROLE_SUBJECT_TEACHER', {homeworkSet: {lesson: `${ALGEBRA}18`, text: 'Ещё задача', dueDay: 20261119}});
+				const session = await hold(phone, /session\?start$/),
+					reads = await restart(phone);
+				// By then the screen's code and the device's copies have been read.
+				await until(phone, async () => (await window.lib('../screens/home')) && (await window.rows('pages')).length > 1);
+				assert.equal(await phone.innerText('main'), '');
+				await session.end();
+				await phone.waitForSelector('main:has-text("498, 505")');
+				await says(phone, AGE);
+				assert.doesNotMatch(await phone.innerText('main'), /Ещё\sзадача/);
+				await reads.end();
+				await ready(phone);
+				assert.match(await phone.innerText('main'), /Ещё\sзадача/);
+				assert.doesNotMatch(await stateOf(phone), AGE);
+			}
+		],
+		[
+			'a teacher sees her stored week, and the answer leaves her at the lesson that she has chosen',
+			async () => {
+				await leave(laptop);
+				await record(deputy, 'ROLE_DEPUTY', {day: 20261119, lessonCancelled: {page: ALGEBRA, slot: 3}});
+				const reads = await restart(laptop),
+					first = laptop.locator('.lessons a[data-key]').first();
+				await says(laptop, AGE);
+				assert.doesNotMatch(await laptop.innerText('.lessons'), /отменён/);
+				await first.click();
+				await reads.end();
+				await ready(laptop);
+				assert.match(await laptop.innerText('.lessons'), /отменён/);
+				assert.doesNotMatch(await stateOf(laptop), AGE);
+				assert.deepEqual(await first.evaluate(a => [a.getAttribute('aria-current'), a === document.activeElement]), ['true', true]);
+			}
+		],
+		[
+			'a refusal takes the place of the copy; a busy portal and a lost network leave it, with its age',
+			async () => {
+				const refusal = (status, code) => route => route.fulfill({status, json: {code, ru: 'Отказ'}});
+				for (const [fail, stays] of [[refusal(403, 7), false], [refusal(429, 8), true], [route => route.abort(), true]]) {
+					await leave(phone);
+					const diaries = await hold(phone, /GetDiary$/);
+					await phone.evaluate(() => history.replaceState(null, '', '#/'));
+					await phone.reload();
+					await phone.waitForSelector('.diary');
+					const routes = [await diaries.next(), await diaries.next(), await diaries.next()];
+					await phone.route(/\/api\//, fail);
+					await Promise.all(routes.map(fail));
+					await (stays ? ready(phone) : phone.waitForSelector('text=Страница не открылась'));
+					assert.equal(await phone.locator('.diary').count(), +stays);
+					if (stays) assert.match(await stateOf(phone), /анные на \d/);
+					await phone.unrouteAll();
+					await phone.reload();
+					await ready(phone);
+				}
+			},
+			'requests fail'
+		],
+		[
+			'no copy comes first on a shared computer, on a later screen, with other rights, or after the session has run out',
+			async () => {
+				const shared = await signedIn('mother', false);
+				await leave(shared);
+				await waitsEmpty(shared, await restart(shared), 'GetDiary');
+
+				await leave(phone);
+				const later = await hold(phone, READS);
+				await phone.evaluate(() => location.assign('#/home'));
+				await waitsEmpty(phone, later, 'GetDiary');
+
+				await leave(laptop);
+				await record(deputy, 'ROLE_DEPUTY', {teachingAssigned: {teacher: LAPINA, page: SPORT, fromDay: TODAY}});
+				await waitsEmpty(laptop, await restart(laptop), 'GetTimetable');
+
+				await leave(phone);
+				await phone.context().clearCookies();
+				await phone.evaluate(() => history.replaceState(null, '', '#/'));
+				const unconfirmed = await hold(phone, /GetDiary$/);
+				await phone.reload();
+				await waitsEmpty(phone, unconfirmed, 'GetDiary');
+			},
+			'requests fail'
+		]
+	];
+	const isGood = await run(tests, school.windows, setUp);
+	await school.close();
+	process.exit(isGood ? 0 : 1);
+})();
