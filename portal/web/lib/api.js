@@ -5,10 +5,11 @@ import {storeName} from './place.js';
 import * as proxy from './proxy.js';
 
 // offline: nobody knows whether it was recorded. Everything else is an answer of the school.
+// retryMs: only an overloaded portal gives it. It has done nothing, and may be asked again after this time.
 export class Failure extends Error {
-	constructor({code = 0, message = '', ru = '', ruBare = '', rule, verdict = {about: ''}}, offline) {
+	constructor({code = 0, message = '', ru = '', ruBare = '', rule, verdict = {about: ''}, overloaded = false, retryMs = 0}, offline) {
 		super(ru || message);
-		Object.assign(this, {code, offline, ru, ruBare, rule, about: verdict.about});
+		Object.assign(this, {code, offline, ru, ruBare, rule, about: verdict.about, retryMs: overloaded ? retryMs : 0});
 	}
 }
 // Why nothing was answered: 'offline' without a network, 'silent' if the portal is reached and the journal is not.
@@ -105,7 +106,9 @@ export async function reach(path, options) {
 const MINUTE = 60000;
 const hasType = (answer, type) => answer.headers.get('Content-Type')?.includes(type);
 // An overloaded portal has done nothing, and says when to ask again. Each pause is twice as long, since refusals take its time too.
+// The forms that send a password repeat by themselves, because they wait longer and say so.
 async function reachPatiently(path, options) {
+	if (options.method === 'POST' && /^api\/session(\/password|\?|$)/.test(path)) return reach(path, options);
 	for (let factor = 1; ; factor *= 2) {
 		const answer = await reach(path, options),
 			mayRepeat = factor <= 4 && !options.headers.Background,

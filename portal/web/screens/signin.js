@@ -10,6 +10,14 @@ import {others} from '../lib/vault.js';
 
 const ENDED = 'Вход закрылся: был перерыв, сменился пароль или директор включил защиту входа.';
 
+// Without the module the refusal itself says what to do.
+const whileBusy = (form, send) =>
+	send().catch(async error => {
+		const busy = error.retryMs && (await import('../lib/busy.js').catch(() => {}));
+		if (!busy) throw error;
+		return busy.default(form, send, error.retryMs);
+	});
+
 // A link to the manual. It opens in a tab of its own, so that no draft is lost.
 export const help = (page = '') => h('a', {href: `help/${page}`, target: '_blank'}, 'Помощь');
 
@@ -123,7 +131,7 @@ export default async function signin(root, done, viaProxy) {
 		else code = codeField(cardBox, card);
 		if (hasFamily) cardBox.append(button('Открыть только дневник, без кода', toDiary, 'button.quiet.mail'));
 	}
-	async function enter() {
+	async function enter(form) {
 		const login = name.value.trim();
 		if (!code && !about.byProxy && (!login || !secret.value)) {
 			(login ? secret : name).focus();
@@ -131,9 +139,13 @@ export default async function signin(root, done, viaProxy) {
 		}
 		fill(go, 'Проверяем…');
 		try {
-			const session = await (code ? api.session.answerCard({code: code.value, own: own.checked}) : api.session.begin(login, secret.value, own.checked));
+			const typed = secret.value,
+				begin = () => api.session.begin(login, typed, own.checked),
+				session = await (code ? api.session.answerCard({code: code.value, own: own.checked}) : whileBusy(form, begin));
 			await (session.needsCode ? askForCard(session) : letIn(session));
-		} catch ({offline, ru, code: status, isOfProxy}) {
+		} catch (error) {
+			const {offline, ru, code: status, isOfProxy, isGivenUp} = error;
+			if (isGivenUp) throw error;
 			if (isOfProxy) {
 				viaProxy.toProxy();
 				return;
@@ -176,7 +188,8 @@ export function ownPassword(done, old, login) {
 	const save = async () => {
 		if (secret.value !== again.value) throw Error('Пароли не совпали.');
 		const chosen = secret.value,
-			changed = await api.session.setPassword({password: chosen, old: saved ?? old?.value}).catch(error => {
+			change = {password: chosen, old: saved ?? old?.value},
+			changed = await whileBusy(form, () => api.session.setPassword(change)).catch(error => {
 				throw error.offline && !error.ru ? Error('Нет связи. Пароль мог смениться: запомните и прежний, и новый.') : error;
 			});
 		if (!changed.isWeak) return finish(changed);
@@ -199,7 +212,8 @@ export function ownPassword(done, old, login) {
 		field('Новый пароль, не меньше 10 знаков', secret),
 		field('Ещё раз', again),
 		alert(),
-		h('button.go', old ? 'Изменить пароль' : 'Сохранить и войти')
+		h('button.go', old ? 'Изменить пароль' : 'Сохранить и войти'),
+		h('output.sent')
 	);
 	return form;
 }
