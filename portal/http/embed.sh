@@ -12,9 +12,11 @@ for part in "${@:2}"; do cp -R "$part/." "$directory"; done
 find "$directory" -name '*.d.ts' -delete
 # Comments are a fifth of what a first page would load. Their lines stay, empty, so that an error names the source's line.
 find "$directory" -name '*.js' -exec sed -Ei 's,^\s*(//.*|/\*\*([^*]|\*[^/])*\*/)$,,; \,^\s*/\*\*$,,\,\*/$,s,.*,,' {} +
+# This removes the types inside a line, and the comments after a statement. One with a quote might be part of a text.
+find "$directory" -name '*.js' -exec sed -Ei 's,/\*\* @([^*]|\*[^/])*\*/ ?,,g; s#([;,]) // [^\x27"\x60]*$#\1#' {} +
 # No script has a text of several lines, so indents mean nothing.
 find "$directory" -name '*.js' -exec sed -Ei 's,^\t+,,' {} +
-find "$directory" -name '*.css' -exec sed -Ei 's,\s*/\*([^*]|\*[^/])*\*/$,,' {} +
+find "$directory" -name '*.css' -exec sed -Ei 's,\s*/\*([^*]|\*[^/])*\*/$,,; \,^/\*,,\,\*/$,d; s, ?([{;}]) ,\1,g; s, \}$,},' {} +
 
 # imports MODULE: prints the modules that it imports, directly or through others. It does not follow import().
 imports() {
