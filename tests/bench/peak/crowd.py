@@ -81,7 +81,7 @@ class Visit:
         draw, is_sign_in = self.crowd.pauses.uniform, request.kind == "sign-in"
         said = exchange.json() if b"json" in exchange.head else {}
         if said.get("overloaded") and is_sign_in and self.values["is_current"]:
-            return said["retryMs"] / 1000 * draw(1, 2), repeats
+            return said["retryMs"] / 1000 * (1 if repeats == REPEATS else 2) * draw(1, 2), 0
         if said.get("overloaded") and repeats:
             return said["retryMs"] / 1000 * 2 ** (REPEATS - repeats) * draw(0.5, 1.5), repeats - 1
         return draw(*BY_HAND_S) if is_sign_in else math.inf, REPEATS
