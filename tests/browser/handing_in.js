@@ -60,6 +60,18 @@ async function look(p, name) {
 			personal = text ? [{subject: UMAR, basis: 'BASIS_LAW', text}] : [];
 		await recordAsTeacher(school, teacher, {commentAdded: {pupil: UMAR, lesson: work.lesson, answers: ref, again, textPart: personal.length}}, personal);
 	}
+	const back = p => reconnect(p, /Жд[ёу]т|Записывается/);
+	/** The school gets the next entry, but its answer is lost, and so is the network. */
+	async function handInUnheard(p, heading) {
+		await addPage(p, heading);
+		const appends = await hold(p, '**/Append');
+		await press(p, 'Сдать работу');
+		const route = await appends.next();
+		await cutOff(p);
+		assert.ok((await route.fetch()).ok());
+		await route.abort();
+		await says(p, '.task', 'Возможно, работа уже дошла');
+	}
 	/** Lets the first upload seem to succeed, as if the school had deleted the file since. */
 	const loseUpload = p => p.route(UPLOAD, route => route.fulfill({json: {}}), {times: 1});
 
@@ -279,6 +291,44 @@ async function look(p, name) {
 				await hasPictures(mother, '.task', 1);
 				await says(mother, '.task', 'больше не просит');
 				assert.deepEqual(await texts(mother, '.task .act-of button'), []);
+			},
+			true
+		],
+		[
+			'a work or a taking back that has waited replaces no newer photos unasked',
+			async () => {
+				const work = await wantPhotos(school, teacher, {page: HISTORY, slot: 9, text: 'Даты'}),
+					isOfMother = async () => !!(await handedIn(school, teacher, work)).byGuardian;
+				async function overtake(heading) {
+					await addPage(mother, heading);
+					await sends(mother, () => press(mother, 'Сдать работу'));
+					await back(pupil);
+				}
+				for (const p of [pupil, mother]) await openTask(p, work);
+				await cutOff(pupil);
+				await addPage(pupil, 'Черновик');
+				await press(pupil, 'Сдать работу');
+				await overtake('Начисто');
+				await says(pupil, '.refusal', 'Эти фото не сданы: пока эти фото ждали отправки, родитель сдал другие фото.');
+				await says(pupil, '.task h2', 'отправлено родителем');
+				assert.ok(await isOfMother());
+				await look(pupil, 'overtaken');
+				await sends(pupil, () => press(pupil, 'Всё равно сдать'));
+				assert.ok(!(await isOfMother()));
+
+				await cutOff(pupil);
+				await press(pupil, 'Забрать работу');
+				await press(pupil, 'Да, забрать');
+				await overtake('Ещё раз');
+				await says(pupil, '.refusal', 'Забрать работу не удалось: пока отзыв ждал отправки, родитель сдал');
+				await press(pupil, 'Оставить как есть');
+				await says(pupil, '.task h2', 'отправлено родителем');
+
+				// This one was recorded before the mother's, so there is nothing to decide.
+				await handInUnheard(pupil, 'Дошло');
+				await overtake('Последнее');
+				await school.state(pupil, 'Всё записано');
+				assert.ok(await isOfMother());
 			},
 			true
 		]

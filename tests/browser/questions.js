@@ -247,6 +247,28 @@ async function answer(p, choice) {
 			}
 		],
 		[
+			'an answer that has waited yields to what the teacher has recorded meanwhile',
+			async () => {
+				needs('the teacher asks');
+				await read(mother, 'украшаем');
+				await cutOff(mother);
+				await answer(mother, 'Украсить класс');
+				await says(mother, '.answered', 'ждёт отправки');
+				await read(teacher, 'украшаем');
+				await recordWords(/слов: Дадаев Ислам/, 'Не сможем');
+				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.сети/);
+				await says(mother, '.refusal', 'со слов семьи записали другой.*в силе: не сможем');
+
+				await press(mother, 'Изменить ответ');
+				await cutOff(mother);
+				await answer(mother, 'Украсить класс');
+				await reconnect(mother);
+				await says(mother, '.answered', 'ответ записан Украсить класс');
+				await sends(mother, () => press(mother, 'Отказаться'));
+			},
+			'requests fail on purpose'
+		],
+		[
 			'the author learns whose bookings end before she withdraws the question',
 			async () => {
 				needs('an answer waits');
@@ -289,7 +311,7 @@ async function answer(p, choice) {
 					await alter(p, 'ListMessages', all => ({...all, messages: all.messages?.map(m => ({...m, question: closed(m)}))}));
 					await read(p, 'украшаем');
 				}
-				assert.match(await line(father, '.talk'), /ответа нет Срок ответа закончился/);
+				assert.match(await line(father, '.talk'), /ответа нет .*Срок ответа закончился/);
 				assert.doesNotMatch(await line(teacher, '.tally'), /Напомнить/);
 				assert.match(await line(teacher, '.families'), /Записать со слов/);
 

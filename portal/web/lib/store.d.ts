@@ -16,6 +16,7 @@ export interface Entry {
 	slot?: number;
 	works?: string[];
 	seen?: import('../queue/overtaken.js').Seen;
+	replaced?: import('../queue/last_holds.js').Replaced;
 	role: string;
 	at: number;
 	href: string;
@@ -24,6 +25,9 @@ export interface Entry {
 	due: number;
 	files: import('./files.js').Prepared[];
 	isUploaded?: boolean;
+	isOvertaken?: boolean;
+	isSecondTry?: boolean;
+	hasWaited?: boolean;
 	done?: Promise<Entry>;
 	[field: string]: any;
 }

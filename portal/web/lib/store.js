@@ -283,9 +283,11 @@ async function deliver(entry) {
 		page = entry.state === 'waiting' && (entry.seen || entry.events.some(needsLook)) && (await readDay(entry)),
 		joining = () => rest.load().catch(unreached);
 	if (!list.includes(entry)) return undefined;
-	return (page ? (await joining()).sendUnlessDouble(entry, page) : api.send('JournalService/Append', entry.text)).catch(async error => {
+	const compared = (page || (entry.replaced && (entry.state === 'waiting' || entry.hasWaited))) && (await joining()),
+		sent = page ? compared.sendUnlessDouble(entry, page) : compared ? compared.sendUnlessOvertaken(entry) : api.send('JournalService/Append', entry.text);
+	return sent.catch(async error => {
 		if (error.rule) await (await rest.load().catch(() => null))?.explainRefusal(entry, error);
-		if (error.rule && (entry.page || entry.isAgain || entry.isUploaded)) await (await joining()).rejoin(entry, error);
+		if (error.rule && (entry.page || entry.isAgain || entry.isUploaded || entry.replaced)) await (await joining()).rejoin(entry, error);
 		throw error;
 	});
 }

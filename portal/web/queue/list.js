@@ -13,6 +13,7 @@ import {isMark, sections} from './refused.js';
 
 export {summary} from './refused.js';
 export {explainRefusal} from './explain.js';
+export {sendUnlessOvertaken} from './last_holds.js';
 export {rejoin, sendUnlessDouble} from './resend.js';
 
 /** @typedef {import('../lib/status.js').Entry} Entry */

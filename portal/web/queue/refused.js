@@ -41,6 +41,7 @@ function refusedText(lessons, others) {
 	if (areAll(entry => entry.events[0].messageSent))
 		return `${agreeing(n, 'Не отправлено', 'Не отправлены', 'Не отправлено')} ${many(n, 'письмо', 'письма', 'писем')}`;
 	if (areAll(entry => entry.rule === 'RULE_WORK_CHECKED' && entry.files.length)) return 'Новые фото не сданы';
+	if (areAll(entry => entry.isOvertaken && entry.files.length)) return 'Выберите, какие фото сдать';
 	if (areAll(entry => entry.events[0].homeworkHandedIn?.attachments))
 		return `${agreeing(n, 'Не сдана', 'Не сданы', 'Не сдано')} ${many(n, 'работа', 'работы', 'работ')}`;
 	return `Не записано: ${n}`;

@@ -43,12 +43,12 @@ export function nextId(id, part = 0) {
  * @returns {Entry}
  */
 function successor(old, events, part = 0) {
-	const {role, pupil, page, works, plans, shown, due, href, at, n} = old,
+	const {role, pupil, page, works, plans, shown, replaced, due, href, at, n} = old,
 		what = events.every(e => e.lessonHeld) ? old.what.replace(/: .*/, ': урок и его тема') : old.what,
 		named = events.flatMap(e => filesOf(e.homeworkSet || e.homeworkHandedIn || e.messageSent || {})).map(file => file.sha256),
 		files = (old.files || []).filter((/** @type {Json} */ file) => named.includes(file.sha256)),
 		slot = slotOf(old, store.entries()),
-		same = {role, pupil, page, slot, works, plans, shown, what, due, href, at, n: n + part / 1000, hasWaited: old.hasWaited || old.state === 'waiting'};
+		same = {role, pupil, page, slot, works, plans, shown, replaced, what, due, href, at, n: n + part / 1000, hasWaited: old.hasWaited || old.state === 'waiting'};
 	return store.makeEntry({...same, id: nextId(old.id, part), events, files, state: 'saving', joins: (old.joins || 0) + 1, conflict: null});
 }
 
@@ -164,7 +164,9 @@ export async function rejoin(entry, refusal) {
 		isAway = rule === 'RULE_PUPIL_NOT_ON_PAGE',
 		// A pupil who has left meanwhile must not cost the others the lesson that begins with his mark.
 		isToSplit = isAway && entry.events.some(namesPupils) && !entry.events.every(namesPupils);
-	if (rule === 'RULE_FILE_NOT_UPLOADED' && !entry.isSecondTry) {
+	// sendUnlessOvertaken() has used the id up, but its answer was lost, and now nothing is in the entry's way.
+	const isUsedUp = entry.replaced && rule === 'RULE_ENTRY_ID_TAKEN';
+	if ((rule === 'RULE_FILE_NOT_UPLOADED' || isUsedUp) && !entry.isSecondTry) {
 		if (store.entries().includes(entry)) await sendAnew(entry, {isSecondTry: true});
 		return;
 	}

@@ -46,11 +46,16 @@ function dueText({dueAtMs}) {
 	return join([`Сдать ${BY_DAY[weekday(day)]}`, dayText(day), time !== '24:00' && `до ${time}`]);
 }
 
+/** What the screen shows as handed in. @param {Task} task */
+const shownWork = ({work: {handedIn}}) => ({ref: handedIn?.[0].ref, state: handedIn?.[0].state});
+
 /** Without photos it takes the work back. @param {Task} task @param {Prepared[]} photos */
-function handIn({pupil, role, work: {work, day, subjectName}}, photos) {
-	const files = photos.map((photo, i) => ({...photo, name: `Фото ${i + 1}.jpg`})),
+function handIn(task, photos) {
+	const {pupil, role} = task,
+		{work, day, subjectName} = task.work,
+		files = photos.map((photo, i) => ({...photo, name: `Фото ${i + 1}.jpg`})),
 		what = `${subjectName}: ${files.length ? 'работа' : 'отзыв работы'}`;
-	store.append({role, what, files, events: [{day, homeworkHandedIn: {pupil, work, attachments: attachmentsOf(files, pupil)}}]});
+	store.append({role, what, files, replaced: shownWork(task), events: [{day, homeworkHandedIn: {pupil, work, attachments: attachmentsOf(files, pupil)}}]});
 }
 
 // ---- photos that are not sent ----
@@ -100,15 +105,16 @@ function choosingPart(task) {
 // ---- an entry on its way ----
 
 /** @param {Task} task @param {Entry} entry */
-function refusal({work}, {why, rule, files}) {
+function refusal({work}, {why, rule, files, isOvertaken}) {
 	if (rule === 'RULE_WORK_CHECKED' && files.length && work.handedIn?.some(isReturned) && !work.closed)
 		return h('p.act-of', 'Эти фото не сданы. Работу вернули, поэтому теперь можно сдать их или убрать и снять новые.');
 	const advice = [
 		!rule && work.filesFull && 'Учитель видит, что места нет.',
+		isOvertaken && work.handedIn && 'Ниже показано, что сейчас у учителя.',
 		rule !== 'RULE_WORK_CHECKED' && 'Фото остались на этом устройстве.',
 		!rule && 'Отправьте их позже или покажите тетрадь на уроке.'
 	];
-	const failure = !files.length ? 'Забрать работу не удалось' : work.handedIn ? 'Новые фото не сданы' : 'Не сдано',
+	const failure = !files.length ? 'Забрать работу не удалось' : isOvertaken ? 'Эти фото не сданы' : work.handedIn ? 'Новые фото не сданы' : 'Не сдано',
 		title = `${failure}: ${inSentence(why).replace(/\.?$/, '.')}`;
 	return h('p.refusal', {role: 'alert'}, h('b', title), files.length > 0 && ` ${join(advice, ' ')}`);
 }
@@ -136,11 +142,13 @@ function sendingPart(task, entry) {
 			drop();
 		},
 		mayRepeat = isOpen(task.work) && entry.rule !== 'RULE_HANDED_IN_TOO_OFTEN',
-		acts = isRefused
-			? [mayRepeat && button('Попробовать ещё раз', () => sendAnew(entry), 'button.go'), button('Убрать', drop)]
-			: entry.state === 'waiting' && button('Не отправлять', takeOut);
+		repeat = () => sendAnew(Object.assign(entry, {replaced: shownWork(task)})),
+		ways = entry.isOvertaken
+			? [button('Оставить как есть', drop, 'button.go'), mayRepeat && button(files.length ? 'Всё равно сдать' : 'Всё равно забрать', repeat)]
+			: [mayRepeat && button('Попробовать ещё раз', repeat, 'button.go'), button('Убрать', drop)],
+		acts = isRefused ? ways : entry.state === 'waiting' && button('Не отправлять', takeOut);
 	return [
-		files.length > 0 && overLine(`${task.work.handedIn ? 'Новая' : 'Ваша'} работа: ${files.length} фото`),
+		files.length > 0 && overLine(`${task.work.handedIn && !entry.isOvertaken ? 'Новая' : 'Ваша'} работа: ${files.length} фото`),
 		isRefused && refusal(task, entry),
 		files.length > 0
 			? h('div.sheet', h('ul.files.leaves-of-work.not-sent', leaves), !isRefused && waitingNote(entry))

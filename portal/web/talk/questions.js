@@ -74,9 +74,12 @@ export function questionEvent(to, text, {answerByDay, choices}) {
 }
 
 /** It takes the place of the answers that were refused. @param {string} role @param {Asked} asked @param {number} choice 0 takes the answer back */
-export function sendChoice(role, {part, pupil}, choice) {
-	const refused = sentFor(part, pupil).filter(entry => entry.state === 'refused');
-	append({role, what: 'Ответ на вопрос', events: [{choiceMade: {ref: part.ref, pupil, choice}}]});
+export function sendChoice(role, {part, pupil, holds}, choice) {
+	const sent = sentFor(part, pupil),
+		refused = sent.filter(entry => entry.state === 'refused'),
+		waiting = sent.filter(entry => entry.state === 'saving' || entry.state === 'waiting'),
+		replaced = {choices: [holds?.number || 0, ...waiting.map(numberIn)]};
+	append({role, what: 'Ответ на вопрос', replaced, events: [{choiceMade: {ref: part.ref, pupil, choice}}]});
 	refused.forEach(dismiss);
 }
 
