@@ -331,6 +331,20 @@ async function look(p, name) {
 				assert.ok(await isOfMother());
 			},
 			true
+		],
+		[
+			'«Не отправлять» leaves no draft of a work that has reached the school',
+			async () => {
+				const work = await wantPhotos(school, teacher, {page: HISTORY, slot: 10, text: 'Схема'});
+				await openTask(pupil, work);
+				await handInUnheard(pupil, 'Схема');
+				await press(pupil, 'Не отправлять');
+				await back(pupil);
+				await says(pupil, '.verdict', 'Сдано, ждёт проверки');
+				await school.state(pupil, 'Всё записано');
+				assert.deepEqual(await texts(pupil, '.task .act-of button'), ['Заменить фото', 'Забрать работу']);
+			},
+			true
 		]
 	];
 

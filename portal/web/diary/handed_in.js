@@ -1,4 +1,5 @@
 // Homework that is handed in as photos, as «Главная» and «Дневник» show it. ../screens/task.js sends it.
+import * as drafts from '../lib/drafts.js';
 import {markWord} from '../lib/marks.js';
 import {entries, watch} from '../lib/store.js';
 import {h} from '../lib/ui.js';
@@ -13,6 +14,15 @@ export const WAITING = 'HANDED_IN_STATE_WAITING',
 
 /** @param {string} pupil @param {Api.WorkToHandIn} work @param {number} day of a week whose diary has the work */
 export const addressOfWork = (pupil, {work, day: given}, day = given) => `#/task/${pupil}/${work}/${day}`;
+
+/** @param {string} pupil @param {string} work */
+export const draftKey = (pupil, work) => `task/${pupil}/${work}`;
+
+/** «Не отправлять» makes a draft of an entry that may have reached the school. @param {string} pupil @param {Api.WorkToHandIn[]} works */
+export function dropArrivedDrafts(pupil, works = []) {
+	for (const {work, handedIn} of works)
+		if (handedIn && drafts.get(draftKey(pupil, work))?.value.entryId === handedIn[0].ref.entryId) drafts.remove(draftKey(pupil, work));
+}
 
 /** This browser's last entry for the work, unless the week shows it already. @param {string} pupil @param {string} work @param {Week} week */
 export function sentWork(pupil, work, week) {

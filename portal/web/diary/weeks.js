@@ -5,6 +5,7 @@ import {addDays} from '../lib/dates.js';
 import * as device from '../lib/device.js';
 import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {me, school} from '../lib/me.js';
+import {dropArrivedDrafts} from './handed_in.js';
 import {isTask} from './hours.js';
 import {orElse} from './renew.js';
 
@@ -72,6 +73,7 @@ function weekOf(pupil, monday, diary) {
 		};
 	});
 	if (!diary.storedAtMs) recent.set(recentKey(pupil, monday), {index: diary.index, readAt: Date.now(), ms: newestMs(hours)});
+	dropArrivedDrafts(pupil, diary.worksToHandIn);
 	return {...diary, monday, hours};
 }
 

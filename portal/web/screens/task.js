@@ -1,5 +1,5 @@
 // A homework that is handed in as photos: the task, the choice of photos, their way to the school, and the teacher's answer.
-import {MARKED, RETURNED, WAITING, sentWork, stateText, watchSentWorks} from '../diary/handed_in.js';
+import {MARKED, RETURNED, WAITING, draftKey, dropArrivedDrafts, sentWork, stateText, watchSentWorks} from '../diary/handed_in.js';
 import {inTurn} from '../diary/renew.js';
 import {readerWith, readWeek} from '../diary/weeks.js';
 import {BACKGROUND, link, watch} from '../lib/api.js';
@@ -23,6 +23,7 @@ import {sendAnew} from '../queue/resend.js';
  * @property {Api.WorkToHandIn} work
  * @property {ReturnType<filePicker>} picker has the photos that are chosen and not sent
  * @property {HTMLElement} error
+ * @property {(entry: Entry) => void} takeOut makes a draft of a waiting entry
  */
 
 const BY_DAY = ['к воскресенью', 'к понедельнику', 'ко вторнику', 'к среде', 'к четвергу', 'к пятнице', 'к субботе'];
@@ -137,16 +138,12 @@ function sendingPart(task, entry) {
 		isRefused = entry.state === 'refused',
 		leaves = files.map(file => once(['sending', file.sha256, file.name], () => showFile(file))),
 		drop = () => store.dismiss(entry),
-		takeOut = () => {
-			task.picker.set(files);
-			drop();
-		},
 		mayRepeat = isOpen(task.work) && entry.rule !== 'RULE_HANDED_IN_TOO_OFTEN',
 		repeat = () => sendAnew(Object.assign(entry, {replaced: shownWork(task)})),
 		ways = entry.isOvertaken
 			? [button('Оставить как есть', drop, 'button.go'), mayRepeat && button(files.length ? 'Всё равно сдать' : 'Всё равно забрать', repeat)]
 			: [mayRepeat && button('Попробовать ещё раз', repeat, 'button.go'), button('Убрать', drop)],
-		acts = isRefused ? ways : entry.state === 'waiting' && button('Не отправлять', takeOut);
+		acts = isRefused ? ways : entry.state === 'waiting' && button('Не отправлять', () => task.takeOut(entry));
 	return [
 		files.length > 0 && overLine(`${task.work.handedIn && !entry.isOvertaken ? 'Новая' : 'Ваша'} работа: ${files.length} фото`),
 		isRefused && refusal(task, entry),
@@ -235,7 +232,7 @@ export default async function taskScreen(root, id, workId, day) {
 	const pupil = choose(id),
 		role = isParentOf(pupil) ? 'ROLE_GUARDIAN' : 'ROLE_PUPIL',
 		first = monday(+day || today()),
-		key = `task/${pupil}/${workId}`,
+		key = draftKey(pupil, workId),
 		href = location.hash,
 		[all, opened] = await Promise.all([children(), readWeek(pupil, first)]),
 		name = all.length > 1 && h('span.aside', all.find(child => child.id === pupil)?.given),
@@ -247,21 +244,31 @@ export default async function taskScreen(root, id, workId, day) {
 	let week = opened,
 		isLeft = false;
 	const workOf = () => week.worksToHandIn?.find(one => one.work === workId);
-	function keep() {
+	/** @param {string} [entryId] of the entry that had just these photos */
+	function keep(entryId) {
 		const {files} = picker;
-		if (files.length) drafts.set(key, {value: {}, what: 'работа', href, text: `${workOf()?.subjectName}: ${files.length} фото`, files});
+		if (files.length) drafts.set(key, {value: {entryId}, what: 'работа', href, text: `${workOf()?.subjectName}: ${files.length} фото`, files});
 		else drafts.remove(key);
 		draw();
 	}
+	/** @param {Entry} entry */
+	function takeOut(entry) {
+		picker.set(entry.files);
+		keep(entry.id);
+		store.dismiss(entry);
+		dropArrivedDrafts(pupil, week.worksToHandIn);
+		drawWithDraft();
+	}
+	const drawWithDraft = () => (picker.files.length && !drafts.get(key) ? picker.set([]) : draw());
 	function draw() {
 		const work = workOf(),
 			gone = [h('h1', 'Задания здесь нет'), h('p.act-of', 'Возможно, учитель больше не просит фото, адрес устарел или этот дневник вам закрыт.')];
-		fill(box, header, work ? parts({pupil, role, work, picker, error}, week) : gone);
+		fill(box, header, work ? parts({pupil, role, work, picker, error, takeOut}, week) : gone);
 	}
 	const load = inTurn(async more => {
 		if (isLeft) return;
 		week = await readWeek(pupil, first, readerWith(more));
-		draw();
+		drawWithDraft();
 	});
 	function followQueue() {
 		draw();
