@@ -345,6 +345,28 @@ async function look(p, name) {
 				assert.deepEqual(await texts(pupil, '.task .act-of button'), ['Заменить фото', 'Забрать работу']);
 			},
 			true
+		],
+		[
+			'the family is warned before it makes a work late',
+			async () => {
+				const work = await wantPhotos(school, teacher, {page: HISTORY, slot: 11, text: 'План'});
+				await openTask(mother, work);
+				await handIn(mother, 'План');
+				for (const isOver of [false, true]) {
+					const warnings = async where => (await texts(mother, `${where} .warn`)).filter(text => /позже срока/.test(text)).length;
+					if (isOver) await alter(mother, 'GetDiary', diary => ({...diary, worksToHandIn: diary.worksToHandIn?.map(one => ({...one, dueAtMs: one.handedIn?.[0].recordedAtMs}))}));
+					await school.reload(mother);
+					await press(mother, 'Забрать работу');
+					assert.equal(await warnings('dialog'), +isOver);
+					await press(mother, 'Оставить');
+					await addPage(mother, 'План, начисто');
+					assert.equal(await warnings('.task'), +isOver);
+					await press(mother, 'Убрать фото 1');
+					await stored(mother);
+				}
+				await mother.unrouteAll();
+			},
+			true
 		]
 	];
 

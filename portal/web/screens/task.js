@@ -32,6 +32,9 @@ const BY_DAY = ['к воскресенью', 'к понедельнику', 'к�
 const isReturned = ({state}) => state === RETURNED;
 /** @param {Api.WorkToHandIn} work */
 const isOpen = ({closed, handedIn = []}) => !closed && handedIn.every(one => isReturned(one) || one.state === WAITING);
+/** Only the last handing in counts. One that follows a return has no time limit. @param {Api.WorkToHandIn} work */
+const wouldTurnLate = ({dueAtMs, handedIn = []}) => now() > +dueAtMs && handedIn.some(one => one.state === WAITING && !one.late && !one.again);
+const TURNS_LATE = 'Работа сдана вовремя, но срок уже прошёл. Новые фото получат пометку «позже срока».';
 // A pressed button is mostly gone with its step. Its `data-row` then gives the focus to the beginning of the next step.
 const STEP = {'data-row': 'step'};
 /** @param {string} title */
@@ -87,6 +90,7 @@ function choosingPart(task) {
 	}
 	const notes = [
 		work.handedIn && 'Новые фото заменят все прежние.',
+		wouldTurnLate(work) && h('b.warn', TURNS_LATE),
 		!work.handedIn && now() > +work.dueAtMs && 'Срок прошёл, но сдать ещё можно.',
 		work.filesFull && 'Сейчас у школы нет места для фото, и работа может не отправиться.'
 	];
@@ -150,7 +154,7 @@ function sendingPart(task, entry) {
 		files.length > 0
 			? h('div.sheet', h('ul.files.leaves-of-work.not-sent', leaves), !isRefused && waitingNote(entry))
 			: !isRefused && h('p.act-of', h('b.unsent', 'Работа ещё у учителя: отзыв ждёт отправки')),
-		acts && h('div.act-of', h('p.line', acts))
+		acts && h('div.act-of', files.length > 0 && wouldTurnLate(task.work) && h('p', h('b.warn', TURNS_LATE)), h('p.line', acts))
 	];
 }
 
@@ -196,7 +200,8 @@ function handedInPart({role}, {files = [], state, recordedAtMs, late, byGuardian
 function actsPart(task, handedIn) {
 	const pick = () => task.picker.input.click(),
 		/** @type {any[]} */ answers = [['Оставить'], ['Да, забрать', () => handIn(task, [])]],
-		takeBack = () => dialog('Забрать работу?', h('p', 'Учитель больше не увидит эти фото. Работа снова будет не сдана.'), answers);
+		warning = () => wouldTurnLate(task.work) && h('p', h('b.warn', TURNS_LATE)),
+		takeBack = () => dialog('Забрать работу?', [h('p', 'Учитель больше не увидит эти фото. Работа снова будет не сдана.'), warning()], answers);
 	return h(
 		'div.act-of',
 		task.error,
