@@ -163,6 +163,12 @@ async function look(p, name) {
 				await says(pupil, '.verdict', 'отметка 5');
 				await says(pupil, '.verdict', 'Написано до отметки: Теперь верно');
 				await look(pupil, 'marked');
+				await go(pupil, `week/${UMAR}/${TODAY}`);
+				await says(pupil, '.told', '^Замечание к прежней работе: В № 415');
+				await says(pupil, '.told', '^Написано до отметки: Теперь верно');
+				await go(pupil, 'home');
+				await follow(pupil, pupil.locator('.fresh a[href^="#/subject/"]', {hasText: 'Физика'}));
+				await says(pupil, 'main small', 'Написано до отметки: В № 415');
 			}
 		],
 		[

@@ -49,6 +49,25 @@ export function stateText({state, mark}) {
 	return mark && mark.markKind !== 'MARK_KIND_DEBT' ? `Работа принята, отметка ${markWord(mark)}` : 'Работа принята';
 }
 
+/**
+ * A teacher's words about handed-in photos stand beside the mark, and must not be taken for its comment.
+ * @param {{recordedAtMs: string}} answer
+ * @param {Api.PageMark[]} marks of its lesson
+ * @param {Api.HandedInWork[]} works of its lesson, if they were read
+ */
+export function titleOfAnswer({recordedAtMs: ms}, marks = [], works = []) {
+	if (works.length && works.every(work => +ms < +work.recordedAtMs)) return 'Замечание к прежней работе: ';
+	if (works.some(({state, answer}) => state === RETURNED && answer.recordedAtMs === ms)) return 'Что исправить: ';
+	// They may be those of a return, which the journal does not tell from others.
+	const isBefore = marks.some(mark => mark.work && +ms < +mark.recordedAtMs) && !marks.some(mark => mark.recordedAtMs === ms);
+	return isBefore ? 'Написано до отметки: ' : '';
+}
+/** @param {Api.PageComment} comment @param {Partial<Api.PageLesson>} lesson @param {Api.WorkToHandIn[]} works */
+export function commentText(comment, {lesson, marks}, works = []) {
+	const handed = works.flatMap(work => (work.lesson === lesson && work.handedIn) || []);
+	return comment.text && `${comment.isAnswer ? titleOfAnswer(comment, marks, handed) : ''}${comment.text}`;
+}
+
 /** Each answer has all returned works, so only the newest one is asked. @param {string} pupil @param {Week[]} weeks */
 export function returnedWorks(pupil, weeks) {
 	const [week] = [...weeks].sort((a, b) => +b.index - +a.index),

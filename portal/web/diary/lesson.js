@@ -11,7 +11,7 @@ import {richText} from '../lib/text.js';
 import {h, initials, join} from '../lib/ui.js';
 import {SUBJECT_KIND} from '../lib/words.js';
 import {isMissed, lateText, missedPart} from './absence.js';
-import {handInLine} from './handed_in.js';
+import {commentText, handInLine} from './handed_in.js';
 import {isLost, isTask, subjectById, tasksOf} from './hours.js';
 import {isDone, setDone} from './ticks.js';
 
@@ -187,7 +187,8 @@ function tick(hour, {child, onTick}) {
 
 /** @param {Hour} hour @param {View} view */
 function line(hour, view) {
-	const comments = (hour.lesson?.comments || []).filter(comment => comment.text);
+	const {lesson = {}} = hour,
+		comments = (hour.lesson?.comments || []).filter(comment => comment.text);
 	return h(
 		isLost(hour) ? 'li.hour.off' : 'li.hour',
 		h(
@@ -201,7 +202,7 @@ function line(hour, view) {
 			changes(hour),
 			content(hour, view),
 			formerWorks(hour, view),
-			comments.map(comment => h('p.told', richText(comment.text), isNew(comment, view.since) && [' ', dot('новое')])),
+			comments.map(comment => h('p.told', richText(commentText(comment, lesson, view.week?.worksToHandIn)), isNew(comment, view.since) && [' ', dot('новое')])),
 			lateText(hour) && h('p.dim', lateText(hour))
 		),
 		h('div.edge', got(hour, view.since), hasTick(hour) && tick(hour, view))

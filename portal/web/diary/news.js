@@ -9,6 +9,7 @@ import {addressOf, previewOf} from '../lib/unread.js';
 import {svg} from '../lib/svg.js';
 import {isMissed, isUnexplained, lateText, reasonText} from './absence.js';
 import {changeWords, stillNews} from './changes.js';
+import {commentText} from './handed_in.js';
 import {hoursOn, subjectById} from './hours.js';
 
 /**
@@ -120,7 +121,7 @@ function marks(pupil, {day, subject, subjectName: title, lesson}, isNews) {
 		});
 	return [
 		...given,
-		...comments.map(({text = ''}) => ({rank: MARK, day, href: inDiary, sign: () => h('i.aside', 'отзыв'), title, text}))
+		...comments.map(comment => ({rank: MARK, day, href: inDiary, sign: () => h('i.aside', 'отзыв'), title, text: commentText(comment, {marks: lesson?.marks})}))
 	];
 }
 

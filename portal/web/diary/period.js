@@ -6,6 +6,7 @@ import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {endsOf, isEnd, me, periodFor, school} from '../lib/me.js';
 import {earlierQuarter, halfYearSubjects} from '../lib/mean.js';
 import {byText} from '../lib/ui.js';
+import {commentText} from './handed_in.js';
 import {subjectById} from './hours.js';
 
 /**
@@ -36,7 +37,7 @@ export function periodRequest(child, day) {
 
 /** @param {import('./hours.js').Lesson} lesson @returns {Given[]} */
 function marksAt({day, marks = [], works = [], comments = []}) {
-	const comment = comments.map(c => c.text).join('\n');
+	const comment = comments.map(c => commentText(c, {marks})).join('\n');
 	return marks.map((mark, i) => {
 		const work = works.find(w => w.work === mark.work);
 		return {...mark, day, what: work ? nameOf(work) : 'Ответ на уроке', comment: i === marks.length - 1 ? comment : ''};

@@ -1,5 +1,5 @@
 // A homework that is handed in as photos: the task, the choice of photos, their way to the school, and the teacher's answer.
-import {MARKED, RETURNED, WAITING, draftKey, dropArrivedDrafts, sentWork, stateText, watchSentWorks} from '../diary/handed_in.js';
+import {RETURNED, WAITING, draftKey, dropArrivedDrafts, sentWork, stateText, titleOfAnswer, watchSentWorks} from '../diary/handed_in.js';
 import {inTurn} from '../diary/renew.js';
 import {readerWith, readWeek} from '../diary/weeks.js';
 import {BACKGROUND, link, watch} from '../lib/api.js';
@@ -160,18 +160,10 @@ function sendingPart(task, entry) {
 
 // ---- what the journal has ----
 
-/** What the teacher's words are, unless they came with the last answer. @param {Api.HandedInWork} handedIn @param {Api.PageMark[]} marks */
-function titleOfWords({answer, again, state, recordedAtMs}, marks) {
-	// Until the teacher answers again, the journal gives the words with which an earlier work was returned.
-	if (again && +answer.recordedAtMs < +recordedAtMs) return 'Замечание к прежней работе: ';
-	// They may be those of a return, which the journal does not tell from others.
-	return state === MARKED && !marks.some(mark => mark.recordedAtMs === answer.recordedAtMs) && 'Написано до отметки: ';
-}
-
-/** @param {Api.HandedInWork} handedIn @param {Api.PageMark[]} marks of the week */
+/** @param {Api.HandedInWork} handedIn @param {Api.PageMark[]} marks for this work */
 function answerPart(handedIn, marks) {
 	const {answer} = handedIn,
-		title = answer && titleOfWords(handedIn, marks);
+		title = answer && titleOfAnswer(answer, marks, [handedIn]);
 	return h(
 		isReturned(handedIn) ? 'div.due' : 'div.verdict',
 		h('p', h(isReturned(handedIn) ? 'b.warn' : 'b', stateText(handedIn))),
@@ -221,7 +213,7 @@ function parts(task, week) {
 	return [
 		h('h1', work.subjectName),
 		h('p.lead', dueText(work)),
-		handedIn && answerPart(handedIn, week.hours.flatMap(hour => hour.lesson?.marks || [])),
+		handedIn && answerPart(handedIn, week.hours.flatMap(hour => hour.lesson?.marks || []).filter(mark => mark.work === work.work)),
 		work.closed && h('p.act-of', `Сдать фото уже нельзя: ${homework ? 'журнал за этот период закрыт' : 'учитель их больше не просит'}.`),
 		handedIn && isOpen(work) && !entry && !isChoosing && actsPart(task, handedIn),
 		work.text && h('div.sheet', h('p', richText(work.text)), homework?.attachments && once(['task', homework.ref.entryId], () => h('div', showFiles(homework.attachments)))),
