@@ -373,6 +373,22 @@ async function look(p, name) {
 				await mother.unrouteAll();
 			},
 			true
+		],
+		[
+			'a pupil who has left the class before the work was due finds it at the lesson that gave it',
+			async () => {
+				const work = await wantPhotos(school, teacher, {page: HISTORY, slot: 12, text: 'Доклад'}),
+					links = mother.locator(`.hand-in a[href*="${work.work}"]`);
+				await openTask(mother, work);
+				await handIn(mother, 'Доклад');
+				// His diary has no later lesson of that page.
+				await alter(mother, 'GetDiary', diary => ({...diary, hours: diary.hours?.filter(hour => hour.page !== HISTORY || hour.day <= TODAY)}));
+				await go(mother, `week/${UMAR}/${TODAY}`);
+				await links.waitFor();
+				assert.deepEqual(await texts(mother, `#d${TODAY} .hand-in a[href*="${work.work}"]`), ['Сдано, ждёт проверки']);
+				await mother.unrouteAll();
+			},
+			true
 		]
 	];
 

@@ -126,11 +126,16 @@ const setTasks = (hour, {child, week}) =>
 		return [h('p', pupils && personal(), richText(text), due && [' ', h('span.aside', `к ${due}`)]), showFiles(attachments), handInLine(task, child.id, week)];
 	});
 
-/** A work that was handed in before the teacher took back her wish for photos. No homework names it. @param {Hour} hour @param {View} view */
-const formerWorks = ({lesson}, {child, week}) =>
-	(week?.worksToHandIn || [])
-		.filter(work => work.lesson === lesson?.lesson && !lesson.homework?.some(task => task.work === work.work))
-		.map(work => handInLine(work, child.id, week));
+/**
+ * A handed-in work stands at the lesson that gave it, if no homework of the week leads to it. The teacher may have taken back her
+ * wish for photos, or the pupil may have left the class before the work was due.
+ * @param {Hour} hour @param {View} view
+ */
+function formerWorks(hour, {child, week}) {
+	const works = (week?.worksToHandIn || []).filter(work => work.handedIn && work.lesson === hour.lesson?.lesson),
+		shown = [...(week?.hours.flatMap(tasksOf) || []), ...((isMissed(hour) && hour.lesson?.homework) || [])];
+	return works.filter(({work}) => !shown.some(task => task.work === work)).map(work => handInLine(work, child.id, week));
+}
 
 /** A missed lesson has two kinds of homework, so each gets a name. @param {Hour} hour @param {View} view */
 function content(hour, view) {
