@@ -250,6 +250,12 @@ async function answers() {
 	for (const pupil of [AGEEV, BLINOV, VALIEV, GROMOV]) await handIn(pupil, history);
 	await openWorks(p, history);
 	assert.deepEqual(await texts(p, '.checking .task'), ['§ 12, <b>вопросы</b>']);
+	for (const [rest, sentence] of [[['/', '4'], 'одну отметку.*Агеев Иван: 5'], [['-'], 'с плюсом или минусом.*Агеев Иван: 5'], [['-', '-'], 'минусом.*Ставят 2']]) {
+		await keys('5', ...rest);
+		await sees(p, '.pop', sentence);
+		assert.deepEqual([await chosen(p), await signOf(p, 'Блинов')], ['Блинов Иван', 'ждёт'], 'the next work is not answered unseen');
+		await keys('Escape');
+	}
 	await keys('2');
 	await school.state(p, 'Черновик');
 	await keys('Escape');

@@ -22,12 +22,15 @@ import {NO_RETURN, askToReturn, makeViewer} from './viewer.js';
 const replacedText = row => `работу ${row.handed ? 'заменили' : 'забрали'}, пока вы её смотрели`;
 /** The same physical keys work in both layouts. @type {Record<string, string>} */
 const SIGNS = {п: ACCEPT, g: ACCEPT, '.': DEBT, ю: DEBT, '/': DEBT, '+': PASSED, '=': PASSED, '-': FAILED};
+const NO_HALVES = 'Отметок с плюсом или минусом в журнале нет.';
 
 class Checking {
 	/** The chosen pupil, and the one who was answered last. */
 	chosen = '';
 	last = {id: '', text: ''};
 	warning = '';
+	/** The digit that has answered the last work, and then the slash, until anything else is done. */
+	typed = '';
 
 	/** @param {import('../page/model.js').Page} page @param {Sheet} sheet @param {string} back the address of the journal */
 	constructor(page, sheet, back) {
@@ -78,6 +81,7 @@ class Checking {
 		if (NARROW.matches && row && history.state !== 'work') history.pushState('work', '');
 		if (!row && history.state === 'work') history.back();
 		this.chosen = row?.id || '';
+		this.typed = '';
 		this.beside.hide();
 		this.draw();
 		this.list.reveal();
@@ -116,6 +120,7 @@ class Checking {
 		if (sign === RETURN && this.sheet.whyClosed) return NO_RETURN;
 		if (sign === ACCEPT || sign === RETURN) return !this.row?.handed && 'Эта работа не сдана.';
 		if (!this.page.isMarked) return `${NO_MARKS} Работу можно принять или вернуть.`;
+		if ([PASSED, FAILED].includes(sign) && !marks.includes(sign)) return `${NO_HALVES} Ставят ${join(marks)}.`;
 		return sign !== DEBT && !marks.includes(sign) && `Отметки «${sign}» здесь нет. Ставят ${join(marks)}.`;
 	}
 	/** @param {string} sign @param {Row} [row] as the teacher has seen it */
@@ -130,6 +135,16 @@ class Checking {
 			this.choose(this.next || this.row);
 		};
 		return row.mark && ![row.mark.text, ACCEPT, RETURN].includes(sign) ? this.withReason(row, sign, put) : put();
+	}
+	/** Who is used to the journal types «5/4» or «4-». The rest of it must not answer the next work. @param {string} key @param {string} sign */
+	type(key, sign) {
+		const {typed, last} = this,
+			isSlash = typed.length === 1 && key === '/';
+		this.typed = isSlash ? `${typed}/` : '';
+		if (isSlash || typed.endsWith('/')) this.beside.tell(`За д/з ставят одну отметку, вторая не записывается. ${last.text}`);
+		else if (typed && [PASSED, FAILED].includes(sign)) this.beside.tell(`${NO_HALVES} ${last.text}`);
+		else this.answer(sign);
+		if (this.last !== last && /^\d$/.test(key)) this.typed = key;
 	}
 	sendBack() {
 		const {row} = this,
@@ -168,6 +183,7 @@ class Checking {
 	}
 	/** Who is used to the journal presses Enter after a mark. That must not skip a work. */
 	enter() {
+		this.typed = '';
 		if (this.answers.flush()) return;
 		if (this.row && !this.sheet.whyShut && this.answers.draftOf(this.row).sign) this.answers.write(this.row);
 		else this.onward();
@@ -184,7 +200,7 @@ class Checking {
 		if (by) return () => this.go(rows[rows.findIndex(row => row.id === this.chosen) + by]);
 		// A key that is held down must not answer the works behind this one.
 		if (e.repeat || ((key === 'enter' || key === ' ') && target.closest('a, button'))) return false;
-		if (sign) return () => this.answer(sign);
+		if (sign) return () => this.type(key, sign);
 		if (key === 'в' || key === 'd') return () => this.sendBack();
 		if (key === 'к' || key === 'r') return this.viewer.toComment;
 		if (key === 'delete' || key === 'backspace') return () => this.erase();
