@@ -477,6 +477,13 @@ async function others() {
 	await answered(p, () => p.click('dialog .go'));
 	await handIn(AGEEV, algebra);
 	await sees(p, '.handed tr', 'заново');
+	await press(p, 'Отменить');
+	await sees(p, '.pop', 'Отменить нельзя: работа уже сдана заново');
+	const reader = await school.visit('deputy', LAPTOP);
+	await openWorks(reader, algebra);
+	await sees(reader, '.checking nav', 'Ждут проверки 1.*Проверяет Лапина');
+	assert.doesNotMatch(await p.innerText('.checking nav'), /Проверяет/);
+	await reader.context().close();
 	await sees(p, '.answer-bar button', 'Принять с отметкой 2');
 	await answered(p, () => press(p, '2'));
 	assert.equal((await read(algebra)).of(AGEEV).state, 'HANDED_IN_STATE_ACCEPTED', 'the mark that stands already checks the new photos');
@@ -488,6 +495,17 @@ async function others() {
 	await teacher.keyboard.press('ArrowDown');
 	const [{correctionReason}] = await answered(teacher, () => teacher.keyboard.press('Enter'));
 	assert.equal(correctionReason, 'CORRECTION_REASON_REASSESSED', "a colleague's mark is changed with a reason");
+
+	const later = {lesson: '3', work: '4'};
+	for (const event of [
+		{lessonHeld: {lesson: later.lesson, page: ALGEBRA, slot: 7, topic: 'Тема'}},
+		{workSet: {...later, workKind: 'WORK_KIND_HOMEWORK', weight: 1, marks: 1}},
+		{homeworkSet: {...later, text: '№ 420', dueDay: TOMORROW}}
+	])
+		await record(teacher, TEACHER, {day: TODAY, ...event});
+	await openWorks(teacher, {...algebra, work: later.work});
+	await rowOf(teacher, 'Агеев').click();
+	await sees(teacher, '.viewer header', 'Другие отметки: 2. Средняя 2,00');
 
 	const reading = await wantPhotos(p, READING, TODAY, 1);
 	await handIn(AMINA, reading, ['mother', 'ROLE_GUARDIAN']);

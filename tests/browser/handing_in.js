@@ -203,7 +203,14 @@ async function look(p, name) {
 				await says(pupil, '[role=alert]', '«работа.pdf» – не фото.*«IMG_1.HEIC».*Сохраните его как JPEG');
 				const five = await Promise.all([1, 2, 3, 4, 5].map(async n => [`${n}.jpg`, await pagePhoto(pupil, `Страница ${n}`)]));
 				await choose(pupil, Object.fromEntries(five));
-				await says(pupil, '[role=alert]', '«5.jpg» не добавлен');
+				await says(pupil, '[role=alert]', '«5.jpg» не добавлен: можно не больше 4 фото');
+				await pupil.locator('input[type=file]').evaluate(input => {
+					const chosen = new DataTransfer();
+					chosen.items.add(new File([Uint8Array.of(255, 216, 255), new Uint8Array(70 << 20)], 'большое.jpg'));
+					input.files = chosen.files;
+					input.dispatchEvent(new Event('change'));
+				});
+				await says(pupil, '[role=alert]', 'занимает 70 МБ.*Снимите страницу ещё раз');
 				await says(pupil, '.task h2', '4 фото, больше добавить нельзя');
 				for (const n of [4, 3]) await press(pupil, `Убрать фото ${n}`);
 
@@ -389,6 +396,21 @@ async function look(p, name) {
 				await mother.unrouteAll();
 			},
 			true
+		],
+		[
+			'a waiting work says that the session has ended',
+			async () => {
+				needs('a pupil who has left');
+				await openTask(pupil, {work: `${HISTORY}8012`});
+				await cutOff(pupil);
+				await addPage(pupil, 'Доклад, начисто');
+				await press(pupil, 'Сдать работу');
+				await says(pupil, '.unsent', 'ждёт сети');
+				await pupil.context().clearCookies();
+				await reconnect(pupil, /Нет.сети/);
+				await says(pupil, '.unsent', 'Ещё не сдано: войдите снова, и работа отправится');
+			},
+			true
 		]
 	];
 
@@ -417,6 +439,8 @@ async function look(p, name) {
 				await says(mother, '[role=alert]', 'не фото и не PDF.*занимает 3 МБ, а можно не больше 2 МБ');
 				await choose(mother, {'Поликлиника 3.jpg': await pagePhoto(mother, 'Справка')});
 				await hasPictures(mother, '.attached', 1);
+				await choose(mother, {'Оборот.jpg': await pagePhoto(mother, 'Оборот')});
+				await press(mother, 'Убрать: Фото 2.jpg');
 				await look(mother, 'file-phone');
 				await mother.route(UPLOAD, route => route.fulfill(TOO_MANY), {times: 1});
 				await press(mother, 'Отправить');

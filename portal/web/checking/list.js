@@ -30,7 +30,7 @@ export function makeList(answers, choose) {
 		table = h('table.handed'),
 		/** @type {HTMLElement} */ el = h('nav', {'aria-label': 'Ученики'}, header, table);
 	/** @type {(sheet: Sheet, chosen?: Row) => void} */
-	function draw({work, rows, whyClosed}, chosen) {
+	function draw({work, rows, whyClosed, checker}, chosen) {
 		const waiting = rows.filter(answers.waits).length,
 			handed = rows.filter(row => row.handed).length;
 		/** @param {Row} row */
@@ -45,6 +45,7 @@ export function makeList(answers, choose) {
 		fill(
 			header,
 			h('p', h('b', `Сдали ${handed} из ${rows.length}.`), waiting ? ` Ждут проверки ${waiting}` : handed > 0 && ' Всё проверено'),
+			waiting > 0 && checker && h('p', `Вы можете только смотреть. Проверяет ${checker}`),
 			rows.filter(answers.hasLooseText).map(row => h('p.loose', 'Черновик комментария: ', small(row.name, () => choose(row)))),
 			h('small.task', work.text),
 			work.dueAtMs && h('small', `Срок: ${until(+work.dueAtMs)}`),

@@ -3,8 +3,10 @@ import {ACCEPTED, MARKED, RETURNED, WAITING} from '../diary/handed_in.js';
 import {called, cellText, isHomework, onPage, rollAt, shut} from '../lib/book.js';
 import {mean} from '../lib/book_means.js';
 import {ABSENT, ATT, DEBT} from '../lib/marks.js';
+import {holds} from '../lib/me.js';
 import {isSame} from '../lib/overlay.js';
 import * as store from '../lib/store.js';
+import {initials, join} from '../lib/ui.js';
 
 /** @import {Book, Lesson} from '../lib/book.js' */
 /** @import {Entry} from '../lib/store.js' */
@@ -27,7 +29,8 @@ import * as store from '../lib/store.js';
  */
 /**
  * whyShut: why the reader cannot answer. whyClosed: why nothing can be handed in any more.
- * @typedef {{work: Api.WorkToHandIn, lesson: Lesson, rows: Row[], whyShut: string | null, whyClosed: string}} Sheet
+ * checker: who answers instead of the reader, if anybody can.
+ * @typedef {{work: Api.WorkToHandIn, lesson: Lesson, rows: Row[], whyShut: string | null, whyClosed: string, checker: string}} Sheet
  */
 
 const MARKS_SHOWN = 3;
@@ -89,6 +92,9 @@ export function readSheet(page) {
 		return row;
 	});
 	const isWanted = lesson.homework?.some(x => x.work === work.work),
-		cause = isWanted ? 'Страница подписана: сдать работу уже нельзя.' : 'Задание больше не просит фото: новых работ не будет.';
-	return {work, lesson, rows, whyShut: shut(book, page.may, j), whyClosed: work.closed ? cause : ''};
+		cause = isWanted ? 'Страница подписана: сдать работу уже нельзя.' : 'Задание больше не просит фото: новых работ не будет.',
+		whyShut = shut(book, page.may, j),
+		owners = (page.answer().teachers || []).filter(({posts}) => posts?.some(post => holds(post))),
+		checker = whyShut && !book.locked(book.cols[j].period || book.period) ? join(owners.map(({name}) => initials(name)), ' или ') : '';
+	return {work, lesson, rows, whyShut, whyClosed: work.closed ? cause : '', checker};
 }

@@ -25,8 +25,8 @@ const SIGNS = {п: ACCEPT, g: ACCEPT, '.': DEBT, ю: DEBT, '/': DEBT, '+': PASSE
 const NO_HALVES = 'Отметок с плюсом или минусом в журнале нет.';
 
 class Checking {
-	/** The chosen pupil, and the one who was answered last. */
 	chosen = '';
+	/** The pupil who was answered last, and his work at that time. @type {{id: string, text: string, seen?: Api.EventRef}} */
 	last = {id: '', text: ''};
 	warning = '';
 	/** The digit that has answered the last work, and then the slash, until anything else is done. */
@@ -131,7 +131,7 @@ class Checking {
 		const put = why => {
 			this.warning = '';
 			this.answers.put(row, sign, why);
-			this.last = {id: row.id, text: `${row.name}: ${spelled(sign)}`};
+			this.last = {id: row.id, text: `${row.name}: ${spelled(sign)}`, seen: row.handed?.ref};
 			this.choose(this.next || this.row);
 		};
 		return row.mark && ![row.mark.text, ACCEPT, RETURN].includes(sign) ? this.withReason(row, sign, put) : put();
@@ -175,11 +175,12 @@ class Checking {
 	/** Goes back to the last answer. Nothing that is recorded is unsaid behind the teacher's back. */
 	undo() {
 		const row = this.sheet.rows.find(r => r.id === this.last.id),
-			isPencil = row && this.answers.draftOf(row).sign;
+			isPencil = row && this.answers.draftOf(row).sign,
+			isAnew = row?.handed?.again && !isSame(row.handed.ref, this.last.seen);
 		if (isPencil) this.answers.rubOut(row);
 		this.last = {id: '', text: ''};
 		this.go(row, 'Отменять нечего.');
-		if (row && !isPencil) this.beside.tell('Это уже записано. Дайте верный ответ или уберите прежний.');
+		if (row && !isPencil) this.beside.tell(isAnew ? 'Отменить нельзя: работа уже сдана заново.' : 'Это уже записано. Дайте верный ответ или уберите прежний.');
 	}
 	/** Who is used to the journal presses Enter after a mark. That must not skip a work. */
 	enter() {

@@ -132,7 +132,7 @@ export function makeViewer(page, answers, photos, acts) {
 	function draw({whyShut, whyClosed}, row, {last, warning}) {
 		shown = row;
 		const text = (row && answers.draftOf(row).text) || '',
-			marksBefore = row && row.before.length > 0 && join([`Было: ${row.before.join(' ')}`, row.mean > 0 && `средняя ${hundredths(row.mean)}`]),
+			marksBefore = row && row.before.length > 0 && join([`Другие отметки: ${row.before.join(' ')}`, row.mean > 0 && `Средняя ${hundredths(row.mean)}`], '. '),
 			mayErase = !whyShut && row && (row.mark || (row.answer && row.state !== WAITING));
 		if (input.value !== text) input.value = text;
 		fill(

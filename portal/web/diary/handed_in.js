@@ -1,7 +1,7 @@
 // Homework that is handed in as photos, as «Главная» and «Дневник» show it. ../screens/task.js sends it.
 import * as drafts from '../lib/drafts.js';
 import {markWord} from '../lib/marks.js';
-import {entries, watch} from '../lib/store.js';
+import {entries, status, watch} from '../lib/store.js';
 import {h} from '../lib/ui.js';
 
 /** @import {Homework, Week} from './hours.js' */
@@ -30,9 +30,9 @@ export function sentWork(pupil, work, week) {
 	return entry && !(+entry.index <= +week.index) ? entry : undefined;
 }
 
-/** Calls f when such an entry has changed its state. @param {() => unknown} f @returns {() => unknown} stops that */
+/** Calls f when such an entry has changed its state, or its session has ended. @param {() => unknown} f @returns {() => unknown} stops that */
 export function watchSentWorks(f) {
-	const states = () => String(entries().flatMap(e => (e.events[0].homeworkHandedIn ? [e.id, e.state] : [])));
+	const states = () => String(entries().flatMap(e => (e.events[0].homeworkHandedIn ? [e.id, e.state, status.signedOut] : [])));
 	let before = states();
 	return watch(() => {
 		if (before === states()) return;

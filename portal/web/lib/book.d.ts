@@ -42,6 +42,8 @@ export interface Book {
 	isMarked: boolean;
 	isSkipped?: boolean;
 	earlierPeriod?: Period;
+	// Why nothing can be written in this period any more.
+	locked(period: Period | null): string | false | undefined;
 }
 export function isOnPage(answer: Api.GetPageResponse, pupil: string, day: number): boolean;
 export function workOf(kind: string | undefined): any[];

@@ -62,7 +62,9 @@ export function filePicker(files, error, changed) {
 	async function addOne(chosen) {
 		const file = await prepare(chosen, allowed);
 		if (picker.files.some(other => other.sha256 === file.sha256)) return;
-		if (picker.files.length >= FILES_MAX) throw Error(`«${chosen.name}» не добавлен: можно не больше ${FILES_MAX} файлов.`);
+		if (picker.files.length >= FILES_MAX) throw Error(`«${chosen.name}» не добавлен: можно не больше ${FILES_MAX} ${allowed === 'photo' ? 'фото' : 'файлов'}.`);
+		// All photos of a camera get one name.
+		for (let n = 2, {name} = file; picker.files.some(other => other.name === file.name); n++) file.name = name.replace(/(\.\w+)?$/, ` ${n}$1`);
 		remember(file);
 		picker.set([...picker.files, file]);
 	}

@@ -74,11 +74,10 @@ function shortened(name) {
 	return signs.length > NAME_MAX ? `${signs.slice(0, NAME_MAX - 11).join('')}…${signs.slice(-10).join('')}` : name;
 }
 
-/** @param {string} name @param {number} bytes @param {number} most @param {Allowed} allowed */
-function checkSize(name, bytes, most, allowed) {
+/** @param {string} name @param {number} bytes @param {number} most @param {string} advice */
+function checkSize(name, bytes, most, advice) {
 	const [size, limit] = [bytes, most].map(sizeText),
-		excess = size === limit ? `чуть больше разрешённых ${limit}` : `занимает ${size}, а можно не больше ${limit}`,
-		advice = allowed === 'any' ? 'Уменьшите файл или дайте в тексте ссылку на него.' : 'Сфотографируйте нужные страницы по одной.';
+		excess = size === limit ? `чуть больше разрешённых ${limit}` : `занимает ${size}, а можно не больше ${limit}`;
 	if (bytes > most) throw Error(`«${name}» ${excess}. ${advice}`);
 }
 
@@ -99,20 +98,22 @@ export async function prepare(file, allowed = 'any') {
 			throw Error(`«${name}» не читается. Выберите файл, а не папку.`);
 		});
 	if (!file.size) throw Error(`Файл «${name}» пустой.`);
+	const forFamily = isPhoto(start) ? 'Снимите страницу ещё раз или сделайте снимок экрана.' : 'Сфотографируйте нужные страницы по одной.',
+		advice = allowed === 'any' ? 'Уменьшите файл или дайте в тексте ссылку на него.' : forFamily;
 	if (isPhoto(start)) {
-		checkSize(name, file.size, PHOTO_MAX, allowed);
+		checkSize(name, file.size, PHOTO_MAX, advice);
 		blob = await shrink(file, allowed === 'any' ? QUALITY : FAMILY_QUALITY);
 		if (!blob)
 			throw Error(
 				`Браузер не может открыть фото «${name}», чтобы убрать из него место и время съёмки. Сохраните его как JPEG или ` +
 					'сделайте снимок экрана.'
 			);
-		checkSize(name, blob.size, most, allowed);
+		checkSize(name, blob.size, most, advice);
 		name = nameOfPhoto(name, allowed);
 	} else {
 		if (allowed === 'photo') throw Error(`«${name}» – не фото. Сфотографируйте работу или сделайте снимок экрана.`);
 		if (allowed !== 'any' && !start.startsWith('%PDF-')) throw Error(`«${name}» – не фото и не PDF. Сфотографируйте документ или сохраните его как PDF.`);
-		checkSize(name, file.size, most, allowed);
+		checkSize(name, file.size, most, advice);
 		// A copy: the file on the disk may change while its entry waits. Of the types only that of a GIF is believed.
 		blob = new Blob([await file.arrayBuffer()], {type: file.type === 'image/gif' ? file.type : BINARY});
 	}

@@ -127,11 +127,13 @@ function refusal({work}, {why, rule, files, isOvertaken}) {
 /** @param {Entry} entry */
 function waitingNote({state, isAtRisk, isUploaded}) {
 	if (state !== 'waiting') return h('p', h('b.unsent', 'Отправляется…'));
+	const {signedOut} = store.status,
+		cause = signedOut ? 'войдите снова, и работа отправится' : link.state === 'offline' ? 'ждёт сети' : 'ждёт отправки';
 	return [
-		h('p', h('b.unsent', link.state === 'offline' ? 'Ещё не сдано: ждёт сети' : 'Ещё не сдано: ждёт отправки')),
+		h('p', h('b.unsent', `Ещё не сдано: ${cause}`)),
 		isAtRisk === 'failed'
 			? h('p.bad', 'Этот браузер не сохранил фото. Не закрывайте страницу, пока работа не отправится.')
-			: h('p', 'Фото сохранены на этом устройстве. Когда появится связь, откройте дневник, и работа отправится сама.'),
+			: h('p', 'Фото сохранены на этом устройстве.', !signedOut && ' Когда появится связь, откройте дневник, и работа отправится сама.'),
 		isUploaded && h('p.fine', 'Возможно, работа уже дошла до школы. Это станет видно, когда появится связь.')
 	];
 }
