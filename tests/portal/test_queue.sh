@@ -6,5 +6,5 @@ if ! command -v node >/dev/null; then
     echo "Node.js is missing. Install it with: deploy/deps node"
     exit 1
 fi
-cp -r "$here/../../portal/web/"{lib,queue,sw.js} "$ZHURNAL_BUILD/../gen/web/lib" "$TMPDIR"
+cp -r "$here/../../portal/web/"{diary,lib,queue,sw.js} "$ZHURNAL_BUILD/../gen/web/lib" "$TMPDIR"
 node --experimental-vm-modules --no-warnings "$here/queue.js" "$TMPDIR" "$@"
