@@ -64,11 +64,15 @@ async function answer(p, choice) {
 				await say(teacher, TRIP);
 
 				await ask(teacher, '5А', 'Свои варианты', '23.11');
+				await teacher.getByLabel('Вариант 1', {exact: true}).fill('Тёплый суп');
+				await teacher.getByLabel('Вариант 2', {exact: true}).fill('теплый  суп ');
+				await teacher.fill('textarea', HELP);
+				await press(teacher, 'Отправить');
+				await says(teacher, '[role=alert]', 'Два варианта одинаковы');
 				for (const [i, [text, places]] of [['Украсить класс', '2'], ['Привезти <b>ёлку</b>', '1'], ['Не сможем', '']].entries()) {
 					await teacher.getByLabel(`Вариант ${i + 1}`, {exact: true}).fill(text);
 					await teacher.getByLabel(`Мест в варианте ${i + 1}`).fill(places);
 				}
-				await teacher.fill('textarea', HELP);
 				await stored(teacher);
 				await school.reload(teacher);
 				await look(teacher, 'write-own');

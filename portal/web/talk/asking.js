@@ -57,7 +57,8 @@ function ownChoices({own}, hasPlaces) {
 		.filter(({text}) => text.trim())
 		.map(({text, places}) => ({text: text.trim(), places: hasPlaces && places.trim() ? placesIn(places) : 0}));
 	if (!choices.length) throw Error('Напишите варианты ответа.');
-	if (new Set(choices.map(({text}) => text)).size < choices.length) throw Error('Два варианта одинаковы. Измените или сотрите один.');
+	const spellings = new Set(choices.map(({text}) => text.toLowerCase().replaceAll('ё', 'е').replace(/\s+/g, ' ')));
+	if (spellings.size < choices.length) throw Error('Два варианта одинаковы. Измените или сотрите один.');
 	return choices;
 }
 
