@@ -94,6 +94,38 @@ async function answer(p, choice) {
 			}
 		],
 		[
+			'a time that has passed is neither sent nor offered',
+			async () => {
+				needs('the teacher asks');
+				// The school's clock shows 16 November, soon after 13:00.
+				await ask(head, '5А', 'Запись на время');
+				await head.getByRole('textbox', {name: /^День/}).fill('16.11');
+				await head.getByLabel('с', {exact: true}).fill('12:30');
+				await head.getByLabel('до', {exact: true}).fill('15');
+				await head.fill('textarea', 'Приём директора');
+				await press(head, 'Отправить');
+				await says(head, '[role=alert]', 'Время 12:30 сегодня уже прошло');
+				await tick(head, 'Без вопроса');
+				await say(head, 'Приём директора');
+
+				let hours = {16: 11, 17: 12, 18: 18};
+				const toToday = json => json.replace(/20 ноября, (\d+)/g, (_, hour) => `16 ноября, ${hours[hour]}`),
+					stop = await alter(neighbour, 'ListMessages', all => JSON.parse(toToday(JSON.stringify(all))));
+				await read(neighbour, 'Поговорим');
+				assert.equal(await line(neighbour, '.times label'), '18:00 | 18:15 | 18:30 | 18:45');
+				await go(neighbour, 'home');
+				await says(neighbour, '.awaits', 'встреча 16 ноября');
+				hours = {16: 10, 17: 11, 18: 12};
+				await read(neighbour, 'Поговорим');
+				await says(neighbour, '.answered', 'свободных мест нет');
+				await go(neighbour, 'home');
+				await says(neighbour, '.awaits', 'Планетарий');
+				await neighbour.locator('.awaits li', {hasText: 'Поговорим'}).waitFor({state: 'detached'});
+				await settled(neighbour);
+				await stop();
+			}
+		],
+		[
 			'the questions wait by their last days, the mother answers, and the father changes it',
 			async () => {
 				needs('the teacher asks');

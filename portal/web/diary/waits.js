@@ -1,5 +1,5 @@
 // «Ждёт вас» on the family's «Главная». Each line stays until it is dealt with.
-import {sharedDate} from '../lib/booking.js';
+import {hasPassed, sharedDate} from '../lib/booking.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {isParentOf} from '../lib/family.js';
 import {schoolDays} from '../lib/me.js';
@@ -31,7 +31,7 @@ function questionLine(m, shown) {
 		who = join(owing.map(({child}) => child.given)),
 		due = answerByDay === today() ? 'сегодня' : `до ${dayText(answerByDay)}`,
 		title = m.text.length > TITLE_LETTERS ? `${m.text.slice(0, TITLE_LETTERS).replace(/[\s,.:;]+\S*$/, '')}…` : m.text;
-	if (!owing.length || answerByDay < today()) return [];
+	if (!owing.length || answerByDay < today() || (date && choices.every(choice => !choice.placesLeft || hasPassed(choice)))) return [];
 	return line(title, `${who}: ${date && `встреча ${date}, `}ответить ${due}`, h('a.press', {href: addressOf(m), 'aria-label': `Ответить: ${title}`}, 'Ответить'));
 }
 

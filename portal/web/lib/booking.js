@@ -1,4 +1,5 @@
 // The contract has no kinds of questions. One is a booking if its choices are times of one day, each with places.
+import {dayText, moment, now, today} from './dates.js';
 
 /** «22 декабря, 17:45» */
 export const TIME = /^(\d{1,2}\s\p{L}+), (\d{1,2}:\d\d)$/u;
@@ -7,4 +8,11 @@ export const TIME = /^(\d{1,2}\s\p{L}+), (\d{1,2}:\d\d)$/u;
 export function sharedDate(choices) {
 	const dates = new Set(choices.map(({text, places}) => (places && TIME.exec(text)?.[1]) || ''));
 	return dates.size === 1 ? [...dates][0] : '';
+}
+
+/** Whether this is a time of today that has come. Answers close before a later day, and the journal does not read the text. @param {{text?: string}} choice */
+export function hasPassed({text = ''}) {
+	const [, date = '', time = ''] = TIME.exec(text) || [],
+		[hours, minutes] = time.split(':').map(Number);
+	return date.replace(/\s/, '\u00a0') === dayText(today()) && moment(today(), hours * 60 + minutes) <= now();
 }

@@ -3,7 +3,7 @@ import {dayText, today} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import {dismiss} from '../lib/store.js';
 import {button, fill, h, initials, inSentence, join} from '../lib/ui.js';
-import {hasRoom, originOf, placesText, sendChoice} from './questions.js';
+import {hasRoom, offeredIn, originOf, placesText, sendChoice} from './questions.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */
 /** @typedef {import('./questions.js').Choice} Choice */
@@ -40,10 +40,10 @@ function sendText({date}, choice) {
 }
 /** @param {Question} question @param {Asked} asked @param {Choosing} choosing */
 function choiceForm(question, asked, {picks, redraw}) {
-	const {choices, date, lastDay} = question,
+	const {date, lastDay} = question,
 		{pupil, holds} = asked,
 		isFree = (/** @type {Choice} */ choice) => !choice.isFull || choice === holds,
-		picked = () => choices.find(choice => choice.number === picks.get(pupil) && isFree(choice)),
+		picked = () => offeredIn(question).find(choice => choice.number === picks.get(pupil) && isFree(choice)),
 		/** @type {HTMLButtonElement} */
 		go = h('button.go');
 	function showPick() {
@@ -66,15 +66,16 @@ function choiceForm(question, asked, {picks, redraw}) {
 	function onsubmit(event) {
 		event.preventDefault();
 		const choice = picked();
-		if (!choice) return;
 		picks.delete(pupil);
-		sendChoice(ROLE, asked, choice.number);
+		// The ticked time may have passed while the screen was open.
+		if (choice) sendChoice(ROLE, asked, choice.number);
+		else redraw();
 	}
 	showPick();
 	const due = lastDay === today() ? 'ответить нужно сегодня' : `ответить до ${dayText(lastDay)}`,
 		legend = h('legend', h('b', givenName(asked)), ' ', h('span.dim', date || due)),
 		back = holds && act(asked, 'Оставить как есть', () => picks.delete(pupil) && redraw());
-	return h('form.answering', {onsubmit}, h('fieldset', legend, h(date ? 'div.picks.times' : 'div.options', choices.map(option))), go, back);
+	return h('form.answering', {onsubmit}, h('fieldset', legend, h(date ? 'div.picks.times' : 'div.options', offeredIn(question).map(option))), go, back);
 }
 
 /** An earlier attempt may have been recorded, so it does not say which answer holds. @param {Asked} asked @param {NonNullable<Asked['unsent']>} unsent */
@@ -90,7 +91,7 @@ function waitingAnswer(asked, {entry, choice}) {
 /** @param {Question} question @param {Asked} asked @param {Choice} holds @param {Choosing} choosing */
 function recordedAnswer(question, asked, holds, {picks, redraw}) {
 	const {date} = question,
-		change = act(asked, date ? 'Другое время' : 'Изменить ответ', () => picks.set(asked.pupil, 0) && redraw()),
+		change = offeredIn(question).length > 0 && act(asked, date ? 'Другое время' : 'Изменить ответ', () => picks.set(asked.pupil, 0) && redraw()),
 		giveUp = holds.places > 0 && act(asked, 'Отказаться', () => sendChoice(ROLE, asked, 0));
 	return h(
 		'div.answered',

@@ -1,4 +1,5 @@
 // «Спросить» in the form of an announcement: the kind of the question, its choices and its last day.
+import {hasPassed} from '../lib/booking.js';
 import {addDays, clock, dayText, today} from '../lib/dates.js';
 import {dayField, fill, h, join} from '../lib/ui.js';
 import {knowsChildren} from './threads.js';
@@ -48,8 +49,11 @@ function startsOf({from, to, minutes}) {
 function timeChoices({day, lastDay, times}) {
 	if (day < today()) throw Error('Напишите день встречи: сегодня или позже.');
 	if (lastDay > day) throw Error('Срок ответа не может быть позже дня встречи.');
-	const date = dayText(day).replace(/\s/, ' ');
-	return startsOf(times).map(start => ({text: `${date}, ${start}`, places: placesIn(times.places)}));
+	const date = dayText(day).replace(/\s/, ' '),
+		starts = startsOf(times),
+		choices = starts.map(start => ({text: `${date}, ${start}`, places: placesIn(times.places)}));
+	if (day === today() && hasPassed(choices[0])) throw Error(`Время ${starts[0]} сегодня уже прошло. Напишите более позднее начало или другой день.`);
+	return choices;
 }
 /** @param {Typed} typed @param {boolean} hasPlaces @returns {Offered[]} */
 function ownChoices({own}, hasPlaces) {

@@ -1,5 +1,5 @@
 // A question as the screens show it: its parts joined, and with the answers that are still in this browser's queue.
-import {sharedDate, TIME} from '../lib/booking.js';
+import {hasPassed, sharedDate, TIME} from '../lib/booking.js';
 import {when} from '../lib/dates.js';
 import {childIds} from '../lib/family.js';
 import {messageEvent} from '../lib/letter.js';
@@ -83,8 +83,10 @@ export function sendChoice(role, {part, pupil, holds}, choice) {
 	refused.forEach(dismiss);
 }
 
+/** A family is offered no time that has passed. The author may still record who has come. @param {Question} question */
+export const offeredIn = ({choices, date}) => choices.filter(choice => !(date && hasPassed(choice)));
 /** Whether one more family can answer. @param {Question} question */
-export const hasRoom = ({choices}) => choices.some(choice => !choice.isFull);
+export const hasRoom = question => offeredIn(question).some(choice => !choice.isFull);
 /** @param {Choice} choice */
 export const placesText = ({places, left}) => places > 0 && (left ? `ещё ${many(left, 'место', 'места', 'мест')}` : 'мест нет');
 
