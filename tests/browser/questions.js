@@ -172,6 +172,9 @@ async function answer(p, choice) {
 				await says(neighbour, '.answered', 'вы записаны 20 ноября, 17:30');
 				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.сети/);
 				await says(mother, '.refusal', 'Время 17:30 уже заняли. Вы пока не записаны');
+				await mother.locator('.state', {hasText: /Не.записано/}).click();
+				await says(mother, 'dialog .refused', '«Поговорим об итогах четверти.*», Ислам: 20 ноября, 17:30 Это место уже заняла другая семья');
+				await press(mother, 'Закрыть');
 				await mother.getByRole('radio', {name: '17:30 занято', disabled: true}).waitFor();
 				await tick(mother, '17:45');
 				await look(mother, 'book');

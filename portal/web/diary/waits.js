@@ -1,5 +1,5 @@
 // «Ждёт вас» on the family's «Главная». Each line stays until it is dealt with.
-import {hasPassed, sharedDate} from '../lib/booking.js';
+import {hasPassed, questionTitle, sharedDate} from '../lib/booking.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {isParentOf} from '../lib/family.js';
 import {schoolDays} from '../lib/me.js';
@@ -9,8 +9,6 @@ import {addressOf, openQuestions} from '../lib/unread.js';
 import {addressOfWork, returnedWorks} from './handed_in.js';
 
 /** @typedef {import('./days.js').Shown} Shown */
-
-const TITLE_LETTERS = 48;
 
 /** @param {string} title @param {string} text @param {HTMLElement} act */
 const line = (title, text, act) => h('li', h('div', h('b', title), h('small', text)), act);
@@ -30,7 +28,7 @@ function questionLine(m, shown) {
 		owing = shown.filter(({child}) => pupils.some(asked => asked.pupil === child.id && asked.mayAnswer && !asked.choice)),
 		who = join(owing.map(({child}) => child.given)),
 		due = answerByDay === today() ? 'сегодня' : `до ${dayText(answerByDay)}`,
-		title = m.text.length > TITLE_LETTERS ? `${m.text.slice(0, TITLE_LETTERS).replace(/[\s,.:;]+\S*$/, '')}…` : m.text;
+		title = questionTitle(m);
 	if (!owing.length || answerByDay < today() || (date && choices.every(choice => !choice.placesLeft || hasPassed(choice)))) return [];
 	return line(title, `${who}: ${date && `встреча ${date}, `}ответить ${due}`, h('a.press', {href: addressOf(m), 'aria-label': `Ответить: ${title}`}, 'Ответить'));
 }

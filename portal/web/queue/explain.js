@@ -39,6 +39,9 @@ export async function explainRefusal(entry, refusal) {
 	} else if (events[0]?.homeworkHandedIn) {
 		// Each screen says what has failed before this sentence.
 		refusal.message = refusal.ruBare || refusal.message;
+	} else if (rule === 'RULE_CHOICE_FULL') {
+		// The journal advises another choice, but the question may have closed by the time she reads this.
+		refusal.message = 'Это место уже заняла другая семья.';
 	} else if (rule === 'RULE_SUBJECT_HAS_RESULTS' && subjectOf(about).name) {
 		refusal.message += ` (${subjectOf(about).name})`;
 	} else if (rule === 'RULE_STANDS_ALREADY' && events.every(e => e.pupilEnrolled || e.pupilMoved || e.pupilLeft)) {

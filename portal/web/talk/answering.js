@@ -3,7 +3,7 @@ import {dayText, today} from '../lib/dates.js';
 import {me} from '../lib/me.js';
 import {dismiss} from '../lib/store.js';
 import {button, fill, h, initials, inSentence, join} from '../lib/ui.js';
-import {hasRoom, offeredIn, originOf, placesText, sendChoice} from './questions.js';
+import {givenName, hasRoom, offeredIn, originOf, placesText, sendChoice} from './questions.js';
 
 /** @typedef {import('./questions.js').Asked} Asked */
 /** @typedef {import('./questions.js').Choice} Choice */
@@ -14,8 +14,6 @@ import {hasRoom, offeredIn, originOf, placesText, sendChoice} from './questions.
  */
 
 const ROLE = 'ROLE_GUARDIAN';
-/** @param {Asked} asked */
-const givenName = ({name}) => name.split(' ')[1] || name;
 /** The focus goes from a button that is gone to the next control of the same child. @param {Asked} asked @param {string} text @param {() => unknown} onclick */
 const act = (asked, text, onclick) => h('button', {onclick, 'data-row': asked.pupil}, text);
 

@@ -1,5 +1,5 @@
 // A question as the screens show it: its parts joined, and with the answers that are still in this browser's queue.
-import {hasPassed, sharedDate, TIME} from '../lib/booking.js';
+import {hasPassed, questionTitle, sharedDate, TIME} from '../lib/booking.js';
 import {when} from '../lib/dates.js';
 import {childIds} from '../lib/family.js';
 import {messageEvent} from '../lib/letter.js';
@@ -7,7 +7,7 @@ import {me} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
 import {about, append, dismiss, entries} from '../lib/store.js';
 import {initials, inSentence, join, many} from '../lib/ui.js';
-import {byOwnChild, isFamily, isMine} from './threads.js';
+import {byOwnChild, isFamily, isMine, shortName} from './threads.js';
 
 /** @typedef {import('./threads.js').Message} Message */
 /**
@@ -73,13 +73,18 @@ export function questionEvent(to, text, {answerByDay, choices}) {
 	return {messageSent: {...messageEvent(to, text).messageSent, choices: parts, answerByDay}};
 }
 
+/** @param {{name: string}} asked */
+export const givenName = ({name}) => name.split(' ')[1] || name;
+
 /** It takes the place of the answers that were refused. @param {string} role @param {Asked} asked @param {number} choice 0 takes the answer back */
-export function sendChoice(role, {part, pupil, holds}, choice) {
+export function sendChoice(role, {part, pupil, name, holds}, choice) {
 	const sent = sentFor(part, pupil),
 		refused = sent.filter(entry => entry.state === 'refused'),
 		waiting = sent.filter(entry => entry.state === 'saving' || entry.state === 'waiting'),
-		replaced = {choices: [holds?.number || 0, ...waiting.map(numberIn)]};
-	append({role, what: 'Ответ на вопрос', replaced, events: [{choiceMade: {ref: part.ref, pupil, choice}}]});
+		replaced = {choices: [holds?.number || 0, ...waiting.map(numberIn)]},
+		child = isFamily(role) ? givenName({name}) : shortName(name),
+		what = `«${questionTitle(part)}», ${child}: ${part.question.choices?.[choice - 1]?.text || 'отмена ответа'}`;
+	append({role, what, replaced, events: [{choiceMade: {ref: part.ref, pupil, choice}}]});
 	refused.forEach(dismiss);
 }
 
