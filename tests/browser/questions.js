@@ -259,6 +259,9 @@ async function answer(p, choice) {
 				await read(head, 'ярмарку');
 				assert.equal(await head.locator('.families table').count(), 1);
 				assert.match(await line(head, '.families tr'), /Ислам, 5А Да.*Раяна, 5Б Нет/);
+				const printed = await head.locator('.answers-paper td:nth-child(2)').allTextContents(),
+					classes = printed.map(name => name.split(', ')[1]);
+				assert.deepEqual(classes.filter((name, i) => name !== classes[i - 1]).sort(), [...new Set(classes)].sort(), 'no class is split');
 
 				// «Главная» has the children in the order of these grants.
 				await father.evaluate(installHelpers);

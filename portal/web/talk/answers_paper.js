@@ -34,20 +34,22 @@ export function countsOf({choices, pupils, date}) {
 	];
 }
 
-/** A booking also has its free times, for those who come without one. @param {Message} m @param {Question} question */
+/** Each class stands together. A booking also has its free times, for those who come without one. @param {Message} m @param {Question} question */
 function paperRows(m, question) {
 	const {choices, pupils, date} = question,
 		origin = (/** @type {Asked} */ asked) => [originOf(question, asked, dateText) || 'нет ответа', restrictedMark(asked)],
 		row = (/** @type {unknown[]} */ ...cells) => h('tr', cells.map(cell => h('td', cell)));
 	let number = 0;
-	return [...choices, undefined].map(choice => {
-		const having = pupils.filter(asked => asked.holds === choice),
+	/** @param {Api.Message} part @param {import('./questions.js').Choice} [choice] */
+	function rows(part, choice) {
+		const having = pupils.filter(asked => asked.part === part && asked.holds === choice),
 			left = date && choice ? choice.places - having.length : 0;
 		return [
 			having.map(asked => row(++number, pupilName(m, asked), choice?.label || '–', origin(asked), '')),
 			left > 0 && row('', choice?.places === 1 ? 'свободно' : `свободно: ${left}`, choice?.label, '', '')
 		];
-	});
+	}
+	return m.parts.flatMap(part => [...choices, undefined].map(choice => rows(part, choice)));
 }
 
 /** @param {Message} m @param {Question} question */
