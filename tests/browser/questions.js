@@ -271,6 +271,29 @@ async function answer(p, choice) {
 			}
 		],
 		[
+			'the author is told of a pupil who has moved to another class, also on paper',
+			async () => {
+				needs('a question to all classes');
+				needs('the teacher asks');
+				// A move on the day of the question would take him out of it, and this school has only that day.
+				const toSister = (p, {persons}) => ({...p, grants: persons.find(one => one.givenName === 'Раяна').grants}),
+					moved = all => ({...all, persons: all.persons.map(p => (p.person === '101' ? toSister(p, all) : p))}),
+					unseen = all => ({...all, persons: all.persons.filter(p => p.person !== '101')});
+				for (const [p, change, text, name] of [
+					[head, moved, 'ярмарку', 'Дадаев Ислам, 5А \\(теперь в 5Б\\)'],
+					[teacher, unseen, 'Планетарий', 'Дадаев Ислам \\(теперь не в 5А\\)']
+				]) {
+					const stop = await alter(p, 'ListPersons', change);
+					await read(p, text);
+					await says(p, '.families tr', name);
+					const paper = plain(await p.textContent('.answers-paper'));
+					assert.match(paper, new RegExp(name));
+					assert.equal(paper.match(/теперь/g).length, 1);
+					await stop();
+				}
+			}
+		],
+		[
 			'a teacher who is a mother in the class answers her own question as a parent',
 			async () => {
 				needs('the teacher asks');

@@ -18,6 +18,8 @@ import {audienceOf, familyOf, toPerson, writingRoles} from '../talk/audience.js'
 import {begunAt, begunFor, begunIn} from '../talk/begun.js';
 import {circles} from '../talk/circles.js';
 import {closedDraft, closedNotice} from '../talk/closed.js';
+import {readMoves} from '../talk/moved.js';
+import {questionOf} from '../talk/questions.js';
 import {readEarlier, readList} from '../talk/reading.js';
 import {CLOSED, findMessage, forChild, isFamily, knowsTalks, lastOf, messagesOf, talkWithAuthor, threadsOf, unreadIn} from '../talk/threads.js';
 import {announcement, conversation, draftKey, heading, inbox, marksOf} from '../talk/views.js';
@@ -32,7 +34,7 @@ import {messageForm, newMessage} from '../talk/writing.js';
  * @typedef {object} Pane
  * @property {HTMLElement} el
  * @property {(all: Message[], threads: Thread[]) => string} draw gives the key of its draft
- * @property {() => unknown} [renewReaders] is called when a guardian's link may have changed
+ * @property {() => unknown} [renewReaders] is called when a guardian's link or a pupil's class may have changed
  */
 
 const REST_MS = 2000;
@@ -108,6 +110,21 @@ function threadPane(id, {isAnswer, child}, key = '') {
 	/** @type {Thread | undefined} */
 	let thread;
 	let drawAgain = () => '';
+	/** @type {Map<string, string>} */
+	let moves = new Map();
+	let areMovesAsked = false;
+	/** @param {Message} m */
+	async function askForMoves(m) {
+		const question = questionOf(m);
+		if (areMovesAsked || !question?.isForAuthor || !question.pupils.length) return;
+		areMovesAsked = true;
+		moves = await readMoves(question).catch(() => moves);
+		drawAgain();
+	}
+	function renewReaders() {
+		areMovesAsked = false;
+		form.forgetReaders();
+	}
 	/** @type {Pane['draw']} */
 	function draw(all, threads) {
 		const m = findMessage(all, id),
@@ -122,9 +139,10 @@ function threadPane(id, {isAnswer, child}, key = '') {
 			isTalk = el.classList.toggle('flow', thread?.kind !== 'announcement');
 		fill(title, name);
 		fill(line, more);
-		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads, choosing)), unsent);
+		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads, choosing, moves)), unsent);
 		el.classList.toggle('printable', !!body.querySelector('.answers-paper'));
 		if (!thread) return key;
+		askForMoves(thread.said[0]);
 		// The files in the form take room from the conversation, which is then no longer at its end.
 		const hasSent = before && thread.said.length > before.said.length && lastOf(thread).entry;
 		if (isTalk && (wasAtEnd || hasSent)) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
@@ -136,7 +154,7 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		if (unread.length) markRead(unread);
 		return key;
 	}
-	return {el, draw, renewReaders: form.forgetReaders};
+	return {el, draw, renewReaders};
 }
 
 /** @param {string} key of its draft */

@@ -14,7 +14,7 @@ import {circleOf, shortName} from './threads.js';
 /** «16 дек» @param {number} ms */
 export const dateText = ms => shortDay(dayOf(ms)).replace(/^\S+\s/, '');
 /** @param {Message} m @param {Asked} asked */
-export const pupilName = (m, {name, part}) => join([shortName(name), m.parts.length > 1 && classOf(part.classId).name]);
+export const pupilName = (m, {name, part, moved}) => join([shortName(name), m.parts.length > 1 && classOf(part.classId).name]) + (moved ? ` (${moved})` : '');
 /** The answer of a guardian still holds after the school has closed the diary to him. @param {Asked} asked */
 export const restrictedMark = ({holds, made: [last]}) =>
 	holds && last?.restrictedSinceDay && h('div.warn', `${initials(last.authorName || '')}: дневник закрыт с ${dayText(last.restrictedSinceDay)}`);

@@ -19,6 +19,7 @@ import {byOwnChild, isFamily, isMine, shortName} from './threads.js';
  * @property {string} pupil
  * @property {string} name
  * @property {Api.Message} part the message that asks this pupil's family
+ * @property {string} [moved] for the author: says that the pupil is no longer in that class
  * @property {Choice} [holds] the recorded answer
  * @property {Partial<Api.MadeChoice>[]} made
  * @property {boolean} mayAnswer
@@ -47,8 +48,8 @@ function withQueue({pupil, name = '', choice, made = [], mayAnswer = false}, par
 	return {...known, holds: choices[own.choice - 1], made: [own]};
 }
 
-/** @param {Message} m @returns {Question | undefined} */
-export function questionOf(m) {
+/** @param {Message} m @param {Map<string, string>} [moves] of readMoves() @returns {Question | undefined} */
+export function questionOf(m, moves) {
 	if (!m.question || m.withdrawnAtMs) return undefined;
 	const {choices: given = [], answerByDay: lastDay, closed = false} = m.question,
 		date = sharedDate(given),
@@ -56,7 +57,7 @@ export function questionOf(m) {
 			const label = TIME.exec(date && text)?.[2] || text;
 			return {number: i + 1, text, label, places, left, isFull: places > 0 && !left};
 		}),
-		pupils = m.parts.flatMap(part => (part.question?.pupils || []).map(asked => withQueue(asked, part, choices, m.listedAt))),
+		pupils = m.parts.flatMap(part => (part.question?.pupils || []).map(asked => ({...withQueue(asked, part, choices, m.listedAt), moved: moves?.get(asked.pupil)}))),
 		own = pupils.filter(asked => childIds().includes(asked.pupil)),
 		// A teacher may ask the class of her own child. The journal then gives her all pupils, and lets her record after the last day.
 		isForAuthor = isMine(m) && !(isFamily(me.role) && own.length),

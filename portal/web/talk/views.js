@@ -229,9 +229,9 @@ function received(m, choosing) {
 		answerLinks(m, isHeadOrDeputy(m.authorRole) ? 'Написать в школу' : 'Написать учителю')
 	];
 }
-/** @param {Message} m @param {Thread[]} threads @param {import('./answering.js').Choosing} choosing */
-export function announcement(m, threads, choosing) {
-	const question = questionOf(m);
+/** @param {Message} m @param {Thread[]} threads @param {import('./answering.js').Choosing} choosing @param {Map<string, string>} moves */
+export function announcement(m, threads, choosing, moves) {
+	const question = questionOf(m, moves);
 	if (!(question ? question.isForAuthor : isMine(m))) return received(m, choosing);
 	const answers = threads.flatMap(thread => {
 		const answer = thread.said.find(x => x.above === m),
