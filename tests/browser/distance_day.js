@@ -1,5 +1,5 @@
 // node distance_day.js OUTPUT: a distance day of a teacher, a pupil and his mother, in the school of test_distance_day.py.
-// They press only what their help names, and nobody reloads a screen. PICTURES=DIR saves the screens.
+// They press only what their help names, and nobody reloads a screen, except to see a block. PICTURES=DIR saves the screens.
 const assert = require('node:assert/strict');
 const {byHelp} = require('./by_help.js');
 const {pagePhoto} = require('./camera.js');
@@ -15,7 +15,7 @@ let school, head, teacher, pupil, mother;
 async function setUp() {
 	if (head) return; // After a failure no later step runs.
 	const {own} = stepsIn(school);
-	head = byHelp(await school.visit('head', LAPTOP), 'head', 'school', 'readers');
+	head = byHelp(await school.visit('head', LAPTOP), 'head', 'school', 'readers', 'privacy');
 	teacher = byHelp(await own('teacher', LAPTOP), 'teacher', 'class-teacher');
 	pupil = byHelp(await own('pupil', PHONE), 'family');
 	mother = byHelp(await own('mother', PHONE), 'family');
@@ -143,6 +143,25 @@ async function whoHasRead() {
 	await look(head, '7-readers');
 }
 
+async function hidingPhoto() {
+	await head.press('Выбрать, что скрыть');
+	await head.sees('.tick', /3 фото работ/);
+	await head.pick('summary', 'Список текстов');
+	await head.sees('blockquote:has-text("фото работы")', /^фото работы, Мусаева[^|]*Алгебра, задано 18 ноября Фото 1\.jpg[^|]*\| фото работы, Мусаев Умар[^|]*в работе нет[^|]*$/);
+	assert.equal(await head.p.locator('blockquote img').count(), 0, 'no photo opens unasked');
+	await head.pick('blockquote button', 'Фото 1');
+	await seesPhotos(head, 'blockquote', 1);
+	await look(head, '7-photos');
+	await head.press('Скрыть только это', 'blockquote:has(img)');
+	await head.sees('.inset', /Алгебра, задано 18 ноября.*1 фото работы/);
+	await seesPhotos(head, '.inset', 1);
+	await head.p.getByLabel('Основание').selectOption('ERASURE_REASON_WITHDRAWN');
+	await head.press('Скрыть от всех');
+	await head.p.locator('.order').first().waitFor();
+	await school.reload(pupil.p);
+	await pupil.sees('.task', /Файл скрыт школой/);
+}
+
 async function note() {
 	await teacher.press('Сообщения', '.bar');
 	await mother.press('Сообщения', '.bar');
@@ -195,6 +214,7 @@ const STEPS = [
 	['the mother finds it in «Ждёт вас», and hands it in again', handingInAgain],
 	['the teacher gives a mark, and the family sees it', marking],
 	["the head finds the teacher's openings in «Кто читал»", whoHasRead],
+	['the head recognizes a photo among the texts, and hides it', hidingPhoto],
 	["the mother sends a doctor's note, and the class teacher records the reason", note],
 	['the class teacher asks, and the mother answers', asking]
 ];

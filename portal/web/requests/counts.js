@@ -31,6 +31,7 @@ const OF_LESSON = ['запись об уроке', 'записи об урока
 const NOUNS = {
 	CommentAdded: ['комментарий', 'комментария', 'комментариев'],
 	MessageSent: ['сообщение', 'сообщения', 'сообщений'],
+	HomeworkHandedIn: ['фото работы', 'фото работ', 'фото работ'],
 	HomeworkSet: ['задание или имя файла', 'задания или имени файла', 'заданий или имён файлов'],
 	...Object.fromEntries(['LessonHeld', 'WorkSet', 'WorkPlanned', 'NoteAdded', 'PlanSet'].map(kind => [kind, OF_LESSON])),
 	SubscriptionSet: ['адрес для уведомлений', 'адреса для уведомлений', 'адресов для уведомлений'],

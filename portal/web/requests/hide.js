@@ -1,6 +1,7 @@
 // The head blocks texts. He sees first what they are, and he can show them again until he erases them.
 import {call} from '../lib/api.js';
-import {when} from '../lib/dates.js';
+import {addDays, dayOf, dayText, when} from '../lib/dates.js';
+import {sentFile} from '../lib/file_picker.js';
 import {form} from '../lib/form.js';
 import {hideLink} from '../lib/hide_link.js';
 import {richText} from '../lib/text.js';
@@ -9,8 +10,11 @@ import {CATEGORY, CONTACT, NAME, NOTE, NOT_REACHED, REASON, count, countsText, k
 import {readWaiting} from './lists.js';
 import {card, facts, later} from './parts.js';
 
+/** @typedef {import('./counts.js').Text} Text */
 /** @typedef {{person: string, name: string, chosen?: string[]}} Subject chosen: the categories that are ticked at first */
 
+// A work may be handed in long after it was given.
+const DIARY_DAYS = 365;
 /** @type {Record<string, string>} */
 const CAUTION = {
 	[CONTACT]: 'После этого человек не сможет войти в журнал и не получит уведомлений.',
@@ -21,12 +25,41 @@ export const UNANSWERED =
 export const WHAT_FOLLOWS =
 	'Тексты сразу пропадут у всех. Их можно вернуть, пока вы их не уничтожите, а уничтожить – через трое суток.';
 
-/** The head may not read every text that he may block. @param {import('./counts.js').Text} one @param {unknown} [link] */
-const quote = (one, link) =>
-	h('blockquote', h('small', join([nounOf(one)[0], one.authorName, when(+one.recordedAtMs)]), link), richText(one.text || ''));
+/** @param {Text} one */
+const isPhoto = one => one.kind === 'HomeworkHandedIn';
+
+/** The text of a photo is only its name, so the diary must tell whose work it is. @param {string} pupil @param {Text[]} texts the newest first */
+async function worksOf(pupil, texts) {
+	const newest = texts.find(isPhoto);
+	if (!newest || !pupil) return undefined;
+	const toDay = dayOf(+newest.recordedAtMs),
+		diary = await call('GetDiary', {pupil, fromDay: addDays(toDay, -DIARY_DAYS), toDay, withHandedIn: true}).catch(() => undefined);
+	return diary && (diary.worksToHandIn || []);
+}
+/** @param {Text} one @param {Api.WorkToHandIn[]} works @param {boolean} isQuiet */
+function photosOf({entryId}, works, isQuiet) {
+	const work = works.find(({handedIn}) => handedIn?.[0].ref.entryId === entryId);
+	if (!work) return h('p.dim', 'Сейчас этих фото в работе нет, и они не открываются.');
+	const files = work.handedIn?.[0].files || [];
+	return [h('p', `${work.subjectName}, задано ${dayText(work.day)}`), h('ul.files', files.map(file => sentFile(file, {isQuiet})))];
+}
+/**
+ * The head may not read every text that he may block. The photos of a work are one entry, and are hidden together.
+ * @param {string} person @param {Text[]} texts
+ * @param {boolean} isList Each has a link, and a photo waits for a press, because «Кто читал» shows each opening.
+ */
+async function quotes(person, texts, isList) {
+	const works = await worksOf(person, texts),
+		shown = texts.filter((one, i) => !isPhoto(one) || one.entryId !== texts[i - 1]?.entryId);
+	return shown.map(one => {
+		const link = isList && hideLink({ref: one, pupil: person}, 'Скрыть только это'),
+			caption = h('small', join([nounOf(one)[0], one.authorName, when(+one.recordedAtMs)]), link);
+		return h('blockquote', caption, isPhoto(one) && works ? photosOf(one, works, isList) : richText(one.text || ''));
+	});
+}
 
 /** @param {string} person @param {import('./counts.js').Counted} counted */
-function noteList(person, {counts, newest}) {
+async function noteList(person, {counts, newest}) {
 	const notes = newest.filter(one => one.category === NOTE),
 		isCut = notes.length < total(counts.filter(c => c.category === NOTE));
 	return (
@@ -34,7 +67,7 @@ function noteList(person, {counts, newest}) {
 		h(
 			'details',
 			h('summary', 'Список текстов'),
-			notes.map(one => quote(one, hideLink({ref: one, pupil: person}, 'Скрыть только это'))),
+			await quotes(person, notes, true),
 			isCut && h('p.dim', 'Здесь только последние. Остальные есть в выписке.')
 		)
 	);
@@ -67,7 +100,7 @@ async function ticksOf({person, name, chosen = []}, waiting) {
 				)
 			);
 		}),
-		el = h('fieldset', h('legend', name), boxes, kept && h('small', kept), noteList(person, counted));
+		el = h('fieldset', h('legend', name), boxes, kept && h('small', kept), await noteList(person, counted));
 	return {el, block: () => ({person, categories: [...el.querySelectorAll(':checked')].map(input => input.value)})};
 }
 
@@ -98,7 +131,7 @@ export const hideForm = (subjects, {request, then, back}) =>
 	});
 
 /**
- * The screen for one comment or message.
+ * The screen for one comment, message or handed-in work.
  * @param {string} id of its entry, as it stands in the address
  * @param {string} person whom it is about: one entry may have comments for a whole class. Empty: anybody.
  */
@@ -112,7 +145,7 @@ export async function oneText(id, person) {
 		false,
 		h(
 			'div.inset',
-			newest.map(one => quote(one)),
+			await quotes(person, newest, false),
 			facts({Скрываем: [`${countsText(counts)}.`, keptText(counted)], 'Не затронет': NOT_REACHED}),
 			form({
 				fields: {Основание: choice(Object.entries(REASON))},
