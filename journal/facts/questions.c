@@ -51,11 +51,6 @@ struct question questions_open(struct facts *facts, const struct fact *sent, uin
 
 /* ---- who is asked ---- */
 
-static bool is_in_school(const struct question *q, uint64_t pupil)
-{
-    return people_enrolment(q->facts, pupil, q->day) != NULL;
-}
-
 static bool went_to_families_of(const struct question *q, uint64_t of)
 {
     const struct fact *fact =
@@ -66,7 +61,7 @@ static bool went_to_families_of(const struct question *q, uint64_t of)
 
 bool questions_asks(const struct question *q, uint64_t pupil)
 {
-    return q->sent->message.choices > 0 && is_in_school(q, pupil) &&
+    return q->sent->message.choices > 0 && people_enrolment(q->facts, pupil, q->day) != NULL &&
         (went_to_families_of(q, pupil) ||
             went_to_families_of(q, messages_class_of(q->facts, q->sent, pupil)));
 }
@@ -113,7 +108,7 @@ static bool stands(const struct question *q, size_t i)
 uint32_t questions_choice_of(const struct question *q, uint64_t pupil)
 {
     const struct fact *last = questions_last_answer(q, pupil, q->answers.count);
-    return last != NULL && stands(q, (size_t)(last - q->answers.at)) && is_in_school(q, pupil)
+    return last != NULL && stands(q, (size_t)(last - q->answers.at)) && questions_asks(q, pupil)
         ? last->message.choice
         : 0;
 }
@@ -123,8 +118,8 @@ uint32_t questions_places_left(const struct question *q, uint32_t choice)
     uint32_t left = q->places[choice - 1];
     for (size_t i = 0; i < q->answers.count && left > 0; i++) {
         const struct fact *answer = &q->answers.at[i];
-        left -=
-            answer->message.choice == choice && stands(q, i) && is_in_school(q, answer->message.of);
+        left -= answer->message.choice == choice && stands(q, i) &&
+            questions_asks(q, answer->message.of);
     }
     return left;
 }
@@ -152,7 +147,7 @@ uint16_t questions_answer_to_end(const struct question *q, uint64_t pupil, uint3
         const struct fact *answer = &q->answers.at[i];
         if (answer->message.choice == choice && answer->message.of != pupil && stands(q, i)) {
             others++;
-            gone = is_in_school(q, answer->message.of) ? gone : i + 1;
+            gone = questions_asks(q, answer->message.of) ? gone : i + 1;
         }
     }
     return others >= places ? (uint16_t)gone : 0;

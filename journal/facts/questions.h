@@ -1,7 +1,7 @@
 /* A question is a MessageSent with choices. This file says who is asked, which answer holds, and
  * how many places are left. The rules, ListMessages and the reminders all ask here.
  *
- * The last ChoiceMade for a pupil holds, while the pupil is in the school. One who comes back does
+ * The last ChoiceMade for a pupil holds, while the pupil is asked. One who comes back does
  * not get a place that another family has taken meanwhile.
  *
  * Table `facts`, key: school u64 ‖ ROW_PLACES u8 ‖ index u64 ‖ event u64, of the MessageSent;

@@ -25,6 +25,7 @@ enum { FATHER = 32, BORIS_MOTHER = 33, VERA_MOTHER = 34, IDS = 64, THURSDAY = WE
 #define TO_PUPILS(ids)    ASK("'pupils': [" ids "], " BY_WEDNESDAY ", " YES_OR_NO)
 #define JOINS             "{'group_joined': {'group': %d, 'pupil': %d}}"
 #define LEAVES            "{'pupil_left': {'pupil': %d, 'class_id': 110}}"
+#define MOVES             "{'pupil_moved': {'pupil': %d, 'from_class': 110, 'to_class': 111}}"
 #define REMIND            "{'reminder_sent': {'ref': %s}}"
 
 static void add_guardian(struct rules_fixture *f, int guardian, int pupil)
@@ -247,8 +248,7 @@ static void only_the_author_learns_that_an_answer_is_of_a_restricted_guardian(vo
     assert_int_equal(restricted_since(f, TEACHER), MONDAY);
     assert_int_equal(restricted_since(f, GUARDIAN), 0);
     rules_wait_until(f, TUESDAY, AT(9, 0));
-    STORY(f, SECRETARY, TUESDAY,
-        "{'pupil_moved': {'pupil': 41, 'from_class': 110, 'to_class': 111}}");
+    STORY(f, SECRETARY, TUESDAY, MOVES, ANNA);
     assert_int_equal(restricted_since(f, TEACHER), 0);
 }
 
@@ -364,6 +364,25 @@ static void a_pupil_who_leaves_frees_his_place_and_does_not_take_it_back(void **
     assert_string_equal(answers_for(f, TEACHER), "41:1 42:0 43:0 | 0 2 0");
     assert_int_equal(answer(f, BORIS_MOTHER, asked, BORIS, 1), RULE_CHOICE_FULL);
     assert_int_equal(open_for(f, BORIS_MOTHER), 1);
+}
+
+static void a_pupil_who_changes_class_has_his_place_only_while_he_is_asked(void **state)
+{
+    struct rules_fixture *f = *state;
+    const struct rules_event asked = STORY(f, TEACHER, MONDAY, TO_CLASS(PLACES));
+    ANSWER(f, BORIS_MOTHER, asked, BORIS, 1);
+    rules_wait_until(f, TUESDAY, AT(9, 0));
+    const struct rules_event later = STORY(f, SECRETARY, TUESDAY, MOVES, BORIS);
+    assert_string_equal(answers_for(f, TEACHER), "41:0 42:1 43:0 | 0 2 0");
+    assert_int_equal(answer(f, GUARDIAN, asked, ANNA, 1), RULE_CHOICE_FULL);
+    assert_int_equal(story_void(f, SECRETARY, TUESDAY, later), 0);
+
+    /* By this order he was in the other class when the question was sent. */
+    const struct rules_event earlier = STORY(f, SECRETARY, MONDAY, MOVES, BORIS);
+    assert_string_equal(answers_for(f, TEACHER), "41:0 43:0 | 1 2 0");
+    ANSWER(f, GUARDIAN, asked, ANNA, 1);
+    assert_int_equal(story_void(f, SECRETARY, MONDAY, earlier), 0);
+    assert_string_equal(answers_for(f, TEACHER), "41:1 42:0 43:0 | 0 2 0");
 }
 
 static void two_merged_pupils_have_one_answer_and_one_place(void **state)
@@ -587,6 +606,7 @@ int main(void)
         CASE(a_withdrawn_question_takes_no_answers),
         CASE(the_reminder_goes_to_those_who_have_not_answered),
         CASE(a_pupil_who_leaves_frees_his_place_and_does_not_take_it_back),
+        CASE(a_pupil_who_changes_class_has_his_place_only_while_he_is_asked),
         CASE(two_merged_pupils_have_one_answer_and_one_place),
         CASE(a_pupil_who_comes_back_takes_the_place_of_nobody),
         CASE(a_guardian_can_neither_fill_the_row_of_answers_nor_lock_the_other_out),
