@@ -142,7 +142,7 @@ function threadPane(id, {isAnswer, child}, key = '') {
 		fill(body, thread && (isTalk ? conversation(thread, answered) : announcement(thread.said[0], threads, choosing, moves)), unsent);
 		el.classList.toggle('printable', !!body.querySelector('.answers-paper'));
 		if (!thread) return key;
-		askForMoves(thread.said[0]);
+		if (!isTalk) askForMoves(thread.said[0]);
 		// The files in the form take room from the conversation, which is then no longer at its end.
 		const hasSent = before && thread.said.length > before.said.length && lastOf(thread).entry;
 		if (isTalk && (wasAtEnd || hasSent)) body.scrollTop = /** @type {HTMLElement} */ (body.querySelector('.new'))?.offsetTop ?? body.scrollHeight;
