@@ -92,7 +92,7 @@ async function returning() {
 	await look(teacher, '4-returning');
 	await teacher.type('Enter');
 	await elapse(teacher.p, PENCIL_MS);
-	await pupil.sees('.task .due', /^Работу вернули на доработку В № 415 потерян минус\. Лапина/);
+	await pupil.sees('.task .due', /^Работу вернули на доработку Что исправить: В № 415 потерян минус\. Лапина/);
 	await look(teacher, '4-returned');
 }
 
