@@ -17,7 +17,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from all_methods import ask, methods  # noqa: E402
 from alone import DEPUTY, HEAD, PUPIL, ROOT, SECOND_PUPIL, WAIT_S, Count, append_surely, day_in, refused  # noqa: E402
 from alone import journal_pb2, lesson_pb2, school_pb2  # noqa: E402
-from cluster import SCHOOL, agree, await_leader, found, wait_for  # noqa: E402
+from cluster import SCHOOL, agree, await_leader, found, kill_all, wait_for  # noqa: E402
 from orders import operate, run  # noqa: E402
 from portals import GUARDIAN, Browser, District, Site, link_parent, openssl, signed_again  # noqa: E402
 from reading import lines  # noqa: E402
@@ -268,6 +268,7 @@ def main():
         a_name_keeps_its_limits(nodes, here)
         no_portal_trusts_it(district, here)
         it_can_be_revoked(nodes, here / "vendor")
+        kill_all(nodes)
     return count.end()
 
 
