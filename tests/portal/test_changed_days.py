@@ -62,6 +62,12 @@ class School:
         self.provider.requests.clear()
         return told
 
+    def await_mails(self, number):
+        """Waits until the portal has noted them as sent. A jump of the clock would end a transfer that is under way."""
+        wait_for(lambda: len(self.mail.messages) == number and
+                 sum(path.read_text(encoding="utf-8").count("\n") for path in spooled(self.here)) >= number,
+                 ignoring=FileNotFoundError)
+
     def give_mark(self, days):
         _, index = mark(self.node, days, PUPIL, 4)
         wait_for(lambda: is_taken_over(self.node, index), ignoring=grpc.RpcError)
@@ -127,10 +133,10 @@ def a_later_day_in_the_quiet_hours(school):
     school.at(3, 22)
     closed = school.close(6)
     school.at(3, 22, 11)
-    wait_for(lambda: school.mail.messages)
+    school.await_mails(1)
     school.undo(closed)
     school.at(3, 22, 22)
-    wait_for(lambda: len(school.mail.messages) == 2)
+    school.await_mails(2)
     count.expect("a later day keeps the quiet hours", not school.provider.requests, school.provider.requests)
     school.at(4, 8)
     subjects, texts = school.await_told(5)
