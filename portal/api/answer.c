@@ -270,7 +270,11 @@ json_t *answer_describe(const struct nodes_answer *refusal)
 
 void answer_refusal(struct http_request *request, const struct nodes_answer *refusal)
 {
-    send_object(request, answer_status(refusal->code), answer_describe(refusal), no_header);
+    if (refusal->is_overload) {
+        answer_overload(request, ANSWER_OVERLOAD_S);
+    } else {
+        send_object(request, answer_status(refusal->code), answer_describe(refusal), no_header);
+    }
 }
 
 void answer_sentence(struct http_request *request, const struct nodes_answer *refusal)

@@ -361,8 +361,6 @@ void accounts_check(struct portal *portal, const struct accounts_attempt *attemp
 
 /* ---- a new password or code ---- */
 
-static const char BUSY[] = "too many passwords are being set: try again";
-
 struct change {
     struct heavy_job job;
     struct origin origin;
@@ -459,13 +457,11 @@ static void on_access(void *arg, const struct nodes_answer *answer)
     if (change->credential.role == 0) {
         fail_change(change, GRPC_PERMISSION_DENIED, ACCOUNTS_NO_ROLE);
     } else if (!queue_hash(change->portal, &change->job, &change->origin, HASHES_MAX)) {
-        fail_change(change, GRPC_RESOURCE_EXHAUSTED, BUSY);
+        end_change(change,
+            &(struct nodes_answer){.code = GRPC_RESOURCE_EXHAUSTED,
+                .sentence = "too many passwords are being set: try again",
+                .is_overload = true});
     }
-}
-
-bool accounts_is_busy(const struct nodes_answer *answer)
-{
-    return answer->sentence == BUSY;
 }
 
 void accounts_set(

@@ -80,10 +80,8 @@ struct accounts_change {
     /* Optional: gets what accounts_found.credential will be. Must live until done is called. */
     uint8_t *credential;
 };
-/* answer: that of the call that failed, or of Append. */
+/* answer: that of the call that failed, or of Append, or an overload if too many hashes wait. */
 void accounts_set(
     struct portal *portal, const struct accounts_change *change, nodes_cb done, void *arg);
-/* Whether accounts_set() has done nothing, because too many hashes wait. */
-bool accounts_is_busy(const struct nodes_answer *answer);
 
 #endif

@@ -106,8 +106,6 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
         answer_json(request, json_object());
     } else if (answer->is_unknown) {
         answer_code(request, answer->code, "Неизвестно, записано ли это. Повторите ещё раз.");
-    } else if (accounts_is_busy(answer)) {
-        answer_overload(request, ANSWER_OVERLOAD_S);
     } else {
         answer_refusal(request, answer);
     }

@@ -52,8 +52,6 @@ static void on_renewed(void *arg, const struct nodes_answer *answer)
     } else if (answer->code == GRPC_PERMISSION_DENIED) {
         answer_code(renewal->request, answer->code,
             "В школе у вас пока нет роли. Придумайте пароль в первый день учёбы или работы.");
-    } else if (accounts_is_busy(answer)) {
-        answer_overload(renewal->request, ANSWER_OVERLOAD_S);
     } else if (answer->code != GRPC_OK) {
         answer_refusal(renewal->request, answer);
     } else if (session == NULL || session->card.proof != renewal->of.card.proof) {
@@ -265,8 +263,6 @@ static void on_issued(void *arg, const struct nodes_answer *answer)
     } else if (answer->is_unknown) {
         answer_code(issue->request, answer->code,
             "Неизвестно, действует ли ещё прежний пароль или код. Выдайте код ещё раз.");
-    } else if (accounts_is_busy(answer)) {
-        answer_overload(issue->request, ANSWER_OVERLOAD_S);
     } else {
         answer_refusal(issue->request, answer);
     }

@@ -43,8 +43,9 @@ struct nodes_answer {
     /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
      * outcome_note() in rpc/outcome.h. */
     bool is_unknown;
-    bool has_age;    /* False: the node is of an older version, and may lag without saying so. */
-    uint64_t age_ms; /* As the node has said. UINT64_MAX: it does not know. */
+    bool is_overload; /* The portal has asked no node, because it has too much to do. */
+    bool has_age;     /* False: the node is of an older version, and may lag without saying so. */
+    uint64_t age_ms;  /* As the node has said. UINT64_MAX: it does not know. */
     /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
     int64_t as_of_ms;
 };
