@@ -110,7 +110,7 @@ static const struct route {
     {"/paper/", .take = print_take, .type = "", .users = FOR_FAMILIES_TOO},
     {"/api/changes", "POST", .take = question_take, .users = FOR_FAMILIES_TOO, .work = ADMIT_READ},
     /* A save never waits. A watch stays open, and reports take turns at the node. */
-    {"/api/JournalService/Append", "POST", .take = calls_take_save, .users = FOR_FAMILIES_TOO,
+    {"/api/JournalService/Append", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,
         .is_always_finished = true, .is_timed = true},
     {"/api/" WATCH_CALL, "POST", .take = watch_take, .users = FOR_FAMILIES_TOO},
     {"/api/ReportService/RunReport", "POST", .take = calls_take, .users = FOR_FAMILIES_TOO,

@@ -182,16 +182,21 @@ static void call(struct portal *portal, struct http_request *request,
     nodes_call(portal->cluster, message, on_answer, request);
 }
 
+static bool is_save(const ProtobufCMessage *message)
+{
+    return message->descriptor == &zhurnal__v1__append_request__descriptor;
+}
+
 static bool records_as_staff(const ProtobufCMessage *message)
 {
-    return message->descriptor == &zhurnal__v1__append_request__descriptor &&
+    return is_save(message) &&
         !family_has_role((int)((const Zhurnal__V1__AppendRequest *)message)->draft->actor->role);
 }
 
 void calls_take_with(struct portal *portal, struct http_request *request, const char *name,
     unsigned places, calls_taker take)
 {
-    const struct portal_session *session = signin_session(portal, request);
+    struct portal_session *session = signin_session(portal, request);
     struct api_method method;
     struct arena arena;
     ProtobufCMessage *message;
@@ -231,6 +236,9 @@ void calls_take_with(struct portal *portal, struct http_request *request, const 
     } else if (session->only_reads && records_as_staff(message)) {
         signin_refuse_sending(portal, request);
     } else {
+        if (is_save(message)) {
+            read_priority_note_save(&session->priority, uv_now(portal->loop));
+        }
         take(portal, request, session, message);
     }
     arena_reset(&arena);
@@ -239,13 +247,4 @@ void calls_take_with(struct portal *portal, struct http_request *request, const 
 void calls_take(struct portal *portal, struct http_request *request)
 {
     calls_take_with(portal, request, request->path + strlen("/api/"), 1, call);
-}
-
-void calls_take_save(struct portal *portal, struct http_request *request)
-{
-    struct portal_session *session = signin_session(portal, request);
-    if (session != NULL) {
-        read_priority_note_save(&session->priority, uv_now(portal->loop));
-    }
-    calls_take(portal, request);
 }

@@ -25,9 +25,8 @@ int calls_translate(const struct api_method *method, struct bytes json,
 bool calls_admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, unsigned count);
 
+/* After an Append the session's next reads go first (read_priority.h). */
 void calls_take(struct portal *portal, struct http_request *request);
-/* The same for Append. The session's next reads then go first (read_priority.h). */
-void calls_take_save(struct portal *portal, struct http_request *request);
 
 /* For routes that take the request of a call, and answer it in their own way. `take` gets it as
  * calls_translate() has made it, unless it is refused. It is valid until `take` returns. */
