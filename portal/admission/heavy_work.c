@@ -66,11 +66,10 @@ static void on_job_done(uv_work_t *work, int status)
 static void begin_next(struct heavy_share *share)
 {
     struct heavy_job *job = TAILQ_FIRST(&share->jobs);
-    while (job != NULL && job->has_begun) {
+    for (unsigned i = 0; i < share->running; i++) {
         job = TAILQ_NEXT(job, link);
     }
     if (job != NULL && share->running < share->threads) {
-        job->has_begun = true;
         share->running++;
         /* It fails only without a function to run. */
         (void)uv_queue_work(share->loop, &job->work, run_on_pool, on_job_done);
@@ -80,7 +79,6 @@ static void begin_next(struct heavy_share *share)
 void heavy_work_add(struct heavy_work *heavy, enum heavy_kind kind, struct heavy_job *job)
 {
     job->share = &heavy->shares[kind];
-    job->has_begun = false;
     job->work.data = job;
     TAILQ_INSERT_TAIL(&job->share->jobs, job, link);
     begin_next(job->share);

@@ -31,7 +31,6 @@ struct heavy_job {
     struct bytes origin; /* Where the request comes from, for heavy_work_has_room(). Borrowed. */
     /* Private. */
     struct heavy_share *share;
-    bool has_begun;
     uv_work_t work;
     TAILQ_ENTRY(heavy_job) link;
 };
