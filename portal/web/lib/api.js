@@ -106,9 +106,7 @@ export async function reach(path, options) {
 const MINUTE = 60000;
 const hasType = (answer, type) => answer.headers.get('Content-Type')?.includes(type);
 // An overloaded portal has done nothing, and says when to ask again. Each pause is twice as long, since refusals take its time too.
-// The forms that send a password repeat by themselves, because they wait longer and say so.
 async function reachPatiently(path, options) {
-	if (options.method === 'POST' && /^api\/session(\/password|\?|$)/.test(path)) return reach(path, options);
 	for (let factor = 1; ; factor *= 2) {
 		const answer = await reach(path, options),
 			mayRepeat = factor <= 4 && !options.headers.Background,
@@ -117,13 +115,13 @@ async function reachPatiently(path, options) {
 		await after(said.retryMs * factor * (0.5 + Math.random()));
 	}
 }
-export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE), more = {}) {
+export async function post(path, text, method, signal = AbortSignal.timeout(MINUTE), {callerRepeats, ...more} = {}) {
 	const ours = NEEDS_NO_SESSION.test(path) ? null : requests.signal;
 	let answer;
 	try {
 		if (ours?.aborted) throw ours.reason;
 		const headers = {Person: person, Epoch: epoch, 'Content-Type': text?.type || 'application/json', ...more};
-		answer = await reachPatiently(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
+		answer = await (callerRepeats ? reach : reachPatiently)(path, {method, body: text, signal: ours ? either(ours, signal) : signal, headers});
 		// A filter's page is no answer.
 		if (answer.status < 500 && hasType(answer, 'html') && !answer.headers.has('Content-Disposition')) throw unreached();
 	} catch (error) {
@@ -166,7 +164,7 @@ export async function read(answer) {
 	throw new Failure({...said, code: answer.status === 401 ? 16 : said.code}, !body || UNKNOWN.has(said.code));
 }
 
-// body: an object, or the text of one, which is sent as it stands. more: headers.
+// body: an object, or the text of one, which is sent as it stands. more: headers, and `callerRepeats` after an overload.
 const ask = async (method, path, body, signal, more) =>
 	read(await post(`api/${path}`, typeof body === 'object' ? JSON.stringify(body) : body, method, signal, more));
 export const send = (path, body, more = {}) => ask('POST', path, body, undefined, more);
@@ -178,9 +176,11 @@ export async function file(path, body, signal) {
 		throw unreached();
 	});
 }
+// The forms that send a password repeat by themselves, because they wait longer and say so.
+const sendPassword = (path, body) => turn('POST', path, body, undefined, {callerRepeats: true});
 // With `?start` a session brings the answers of refresh() in me.js, unless the portal is older.
-const turn = async (method, path, body, signal) => {
-	const now = await ask(method, path, body, signal).catch(error => {
+const turn = async (method, path, body, signal, more) => {
+	const now = await ask(method, path, body, signal, more).catch(error => {
 		// The proxy answers in the portal's place that nobody is signed in.
 		if (error.isOfProxy && method === 'GET') return {};
 		throw error;
@@ -255,7 +255,7 @@ export const session = {
 		// Otherwise the proxy would sign in the person who has left.
 		if (localStorage[LEAVING] && proxy.settings().signOut) await session.end();
 		requests.abort();
-		const now = await turn('POST', 'session?start', {login, password, own}).catch(error => {
+		const now = await sendPassword('session?start', {login, password, own}).catch(error => {
 			// After a wrong password the session before goes on.
 			if (!localStorage[LEAVING]) requests = new AbortController();
 			throw error;
@@ -266,7 +266,7 @@ export const session = {
 	// {code, own} from the card, or {family: true} for the diary alone.
 	answerCard: answer => turn('POST', 'session/card?start', answer),
 	// {password} after a one-time code, else with {old}.
-	setPassword: change => turn('POST', 'session/password', change),
+	setPassword: change => sendPassword('session/password', change),
 	askForCode: login => ask('POST', 'session/code', {login}),
 	list: () => ask('GET', 'sessions'),
 	close: id => ask('DELETE', `sessions/${id}`),
