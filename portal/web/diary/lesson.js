@@ -132,8 +132,9 @@ const setTasks = (hour, {child, week}) =>
  * @param {Hour} hour @param {View} view
  */
 function formerWorks(hour, {child, week}) {
-	const works = (week?.worksToHandIn || []).filter(work => work.handedIn && work.lesson === hour.lesson?.lesson),
-		shown = [...(week?.hours.flatMap(tasksOf) || []), ...((isMissed(hour) && hour.lesson?.homework) || [])];
+	const works = (week?.worksToHandIn || []).filter(work => work.handedIn && work.lesson === hour.lesson?.lesson);
+	if (!works.length) return [];
+	const shown = [...(week?.hours.flatMap(tasksOf) || []), ...((isMissed(hour) && hour.lesson?.homework) || [])];
 	return works.filter(({work}) => !shown.some(task => task.work === work)).map(work => handInLine(work, child.id, week));
 }
 

@@ -35,8 +35,8 @@ export const tell = () => watchers.forEach(f => f());
 drafts.watch(tell);
 export const entries = () => list;
 export const having = state => list.filter(e => e.state === state);
-const find = id => list.find(e => e.id === id),
-	isUnsent = e => e.state === 'saving' || e.state === 'waiting';
+export const isUnsent = e => e?.state === 'saving' || e?.state === 'waiting';
+const find = id => list.find(e => e.id === id);
 
 // At a shared computer, what another session has left in a role of the staff goes only after she has seen it.
 const isForeign = e => !device.isOwn() && e.session !== me.session && !/GUARDIAN|PUPIL/.test(JSON.parse(e.text).draft.actor.role);

@@ -14,9 +14,6 @@ const ROLE = 'ROLE_CLASS_TEACHER',
 	// A file may be about the absences of so many days before it.
 	DAYS_BACK = 28;
 
-/** @param {Entry} [entry] */
-const isOnItsWay = entry => entry?.state === 'saving' || entry?.state === 'waiting';
-
 /** @param {Api.MessagePupil} child @param {{fromDay: number, toDay: number}} absence @param {number} day of the message */
 function offer({pupil, name}, {fromDay, toDay}, day) {
 	const el = h('p.choice'),
@@ -35,8 +32,8 @@ function offer({pupil, name}, {fromDay, toDay}, day) {
 	const refusal = entry => entry?.state === 'refused' && h('span.bad', {role: 'alert'}, entry.why);
 	/** @param {Entry} [reason] @param {Entry} [undoing] */
 	function content(reason, undoing) {
-		if (isOnItsWay(undoing)) return h('output.dim', `${days}: отмена ждёт отправки.`);
-		if (isOnItsWay(reason)) return h('output.dim', `${days}: причина ждёт отправки.`);
+		if (store.isUnsent(undoing)) return h('output.dim', `${days}: отмена ждёт отправки.`);
+		if (store.isUnsent(reason)) return h('output.dim', `${days}: причина ждёт отправки.`);
 		if (reason?.state !== 'recorded' || undoing?.state === 'recorded') {
 			const excuse = () => record(reasons(), excuseEvent({pupil, fromDay, toDay, absenceReason: ILLNESS, document}));
 			return [h('span.dim', `${days}: причина не указана.`), button('Отметить: болезнь', excuse), refusal(reason)];

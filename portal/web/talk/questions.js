@@ -5,7 +5,7 @@ import {childIds} from '../lib/family.js';
 import {messageEvent} from '../lib/letter.js';
 import {me} from '../lib/me.js';
 import {refKey} from '../lib/spans.js';
-import {about, append, dismiss, entries} from '../lib/store.js';
+import {about, append, dismiss, entries, isUnsent} from '../lib/store.js';
 import {initials, inSentence, join, many} from '../lib/ui.js';
 import {byOwnChild, isFamily, isMine, shortName} from './threads.js';
 
@@ -81,7 +81,7 @@ export const givenName = ({name}) => name.split(' ')[1] || name;
 export function sendChoice(role, {part, pupil, name, holds}, choice) {
 	const sent = sentFor(part, pupil),
 		refused = sent.filter(entry => entry.state === 'refused'),
-		waiting = sent.filter(entry => entry.state === 'saving' || entry.state === 'waiting'),
+		waiting = sent.filter(isUnsent),
 		replaced = {choices: [holds?.number || 0, ...waiting.map(numberIn)]},
 		child = isFamily(role) ? givenName({name}) : shortName(name),
 		what = `«${questionTitle(part)}», ${child}: ${part.question.choices?.[choice - 1]?.text || 'отмена ответа'}`;
