@@ -59,18 +59,14 @@ async function quotes(person, texts, isList) {
 }
 
 /** @param {string} person @param {import('./counts.js').Counted} counted */
-async function noteList(person, {counts, newest}) {
+function noteList(person, {counts, newest}) {
 	const notes = newest.filter(one => one.category === NOTE),
-		isCut = notes.length < total(counts.filter(c => c.category === NOTE));
-	return (
-		notes.length > 0 &&
-		h(
-			'details',
-			h('summary', 'Список текстов'),
-			await quotes(person, notes, true),
-			isCut && h('p.dim', 'Здесь только последние. Остальные есть в выписке.')
-		)
-	);
+		isCut = notes.length < total(counts.filter(c => c.category === NOTE)),
+		el = h('details', h('summary', 'Список текстов')),
+		draw = async () => [await quotes(person, notes, true), isCut && h('p.dim', 'Здесь только последние. Остальные есть в выписке.')];
+	// Photos need a read of the pupil's diary, which the access log records.
+	el.addEventListener('toggle', () => el.append(later('Читаем тексты…', draw)), {once: true});
+	return notes.length > 0 && el;
 }
 
 /** A tick for each category. @param {Subject} subject @param {Set<string>} waiting */
@@ -100,7 +96,7 @@ async function ticksOf({person, name, chosen = []}, waiting) {
 				)
 			);
 		}),
-		el = h('fieldset', h('legend', name), boxes, kept && h('small', kept), await noteList(person, counted));
+		el = h('fieldset', h('legend', name), boxes, kept && h('small', kept), noteList(person, counted));
 	return {el, block: () => ({person, categories: [...el.querySelectorAll(':checked')].map(input => input.value)})};
 }
 
