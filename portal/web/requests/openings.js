@@ -31,6 +31,7 @@ export function openings(asked, timeText, missing) {
 					all = [...shown, ...reads.filter(isOpening)];
 				fill(
 					box,
+					h('h3', 'Открытия фото и файлов'),
 					h('table', heads('Кто открыл', 'Чьё фото или файл', h('th.last', 'Когда')), h('tbody', all.map(line))),
 					missing(members),
 					nextToken && more(all, 'Показать более ранние', nextToken)
