@@ -5,10 +5,8 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
 #include "journal/reads/shared/contacts.h"
-#include "journal/reads/shared/recording.h"
-#include "journal/rules/deadlines.h"
 
-enum { SAMPLES = 8, LONG_AGO_MS = 1 };
+enum { SAMPLES = 8 };
 
 /* A day more than the longest life of a portal's cookie. */
 static const int64_t ENDED_FOR_MS = INT64_C(181) * 24 * 3600 * 1000;
@@ -19,23 +17,6 @@ static char *secret_of(struct reading *reading, const struct fact *credential)
     bool is_there = event->kind_case == ZHURNAL__V1__EVENT__KIND_CREDENTIAL_SET;
     return source_open_part(
         &reading->source, credential, is_there ? event->credential_set->secret_part : 0);
-}
-
-/* A code has expired if its holder has got a role for which the giver may give none. So front ends
- * of every release refuse it. The administrator's codes are recorded in the holder's own name. */
-static int64_t expiry_of(struct reading *reading, const struct fact *credential)
-{
-    struct facts *facts = &reading->source.facts;
-    const uint64_t holder = credential->credential.person;
-    if (credential->author == holder) {
-        return credential->credential.expires_ms;
-    }
-    const struct accounts_giver giver = {.person = credential->author,
-        .role = (uint32_t)recording_role(&reading->source, credential->index),
-        .day = deadlines_day_at(facts, credential->recorded_at_ms)};
-    return accounts_may_give_code(facts, &giver, holder, reading->access.today)
-        ? credential->credential.expires_ms
-        : LONG_AGO_MS;
 }
 
 static bool add_ended(struct source *source, struct fact_list list, uint64_t since_index,
@@ -87,7 +68,7 @@ static bool describe(struct reading *reading, const struct fact *fact, uint64_t 
     credential->person = fact->credential.person;
     credential->secret = secret_of(reading, fact);
     credential->one_time = fact->credential.one_time;
-    credential->expires_ms = expiry_of(reading, fact);
+    credential->expires_ms = contacts_expiry(&reading->source, fact, reading->access.today);
     credential->epoch = progress.epoch;
     credential->level = progress.level;
     return list_ended(&reading->source, fact, credential) &&

@@ -98,12 +98,28 @@ static bool read_employment(struct source *source, Zhurnal__V1__Person *person)
     return dismissal == NULL || person->dismissal != NULL;
 }
 
+static void read_account(struct reading *reading, Zhurnal__V1__Person *person)
+{
+    struct source *source = &reading->source;
+    const struct fact *set = accounts_of_person(&source->facts, person->person);
+    if (set == NULL || contacts_is_hidden(source, set)) {
+        return;
+    }
+    if (!set->credential.one_time) {
+        person->has_password = true;
+        return;
+    }
+    const int64_t expires_ms = contacts_expiry(source, set, reading->access.today);
+    if (expires_ms == 0 || expires_ms > source->reader->now_ms) {
+        person->has_code = true;
+        person->code_expires_ms = expires_ms;
+    }
+}
+
 static bool read_contacts(struct reading *reading, Zhurnal__V1__Person *person)
 {
     if (read_rights_to_all(&reading->access, READ_RIGHTS_ROSTER)) {
-        const struct fact *set = accounts_of_person(&reading->source.facts, person->person);
-        person->has_password =
-            set != NULL && !set->credential.one_time && !contacts_is_hidden(&reading->source, set);
+        read_account(reading, person);
     }
     return !reading_may_read_phone(reading, person->person) ||
         contacts_read_phone(&reading->source, person);

@@ -1,6 +1,11 @@
 #include "journal/reads/shared/contacts.h"
 
 #include "journal/entry/kind.h"
+#include "journal/facts/accounts.h"
+#include "journal/reads/shared/recording.h"
+#include "journal/rules/deadlines.h"
+
+enum { LONG_AGO_MS = 1 };
 
 static bool has_hidden_part(struct source *source, const struct fact *fact)
 {
@@ -27,6 +32,22 @@ bool contacts_is_hidden(struct source *source, const struct fact *fact)
         }
     }
     return false;
+}
+
+/* A code has expired if its holder has got a role for which the giver may give none. So front ends
+ * of every release refuse it. The administrator's codes are recorded in the holder's own name. */
+int64_t contacts_expiry(struct source *source, const struct fact *credential, uint32_t today)
+{
+    const uint64_t holder = credential->credential.person;
+    if (credential->author == holder) {
+        return credential->credential.expires_ms;
+    }
+    const struct accounts_giver giver = {.person = credential->author,
+        .role = (uint32_t)recording_role(source, credential->index),
+        .day = deadlines_day_at(&source->facts, credential->recorded_at_ms)};
+    return accounts_may_give_code(&source->facts, &giver, holder, today)
+        ? credential->credential.expires_ms
+        : LONG_AGO_MS;
 }
 
 /* A program that knows no telephones corrects a card without one, and must not lose it by that. */

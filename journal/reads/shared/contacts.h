@@ -11,6 +11,9 @@
 /* The fact is of a CredentialSet, a SubscriptionSet or a CalendarAddressSet. */
 bool contacts_is_hidden(struct source *source, const struct fact *fact);
 
+/* When the password or code of this CredentialSet expires, or has expired. 0: never. */
+int64_t contacts_expiry(struct source *source, const struct fact *credential, uint32_t today);
+
 /* Sets `phone` and `phone_state`. The caller checks the right to them. False: no memory. */
 bool contacts_read_phone(struct source *source, Zhurnal__V1__Person *person);
 
