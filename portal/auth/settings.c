@@ -16,6 +16,7 @@
 
 #include <jansson.h>
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -258,8 +259,10 @@ static void on_issued(void *arg, const struct nodes_answer *answer)
 {
     struct issue *issue = arg;
     if (answer->code == GRPC_OK) {
-        answer_json(
-            issue->request, json_pack("{s:s, s:s}", "login", issue->login, "code", issue->code));
+        const Zhurnal__V1__AppendResponse *recorded = answer->message;
+        answer_json(issue->request,
+            json_pack("{s:s, s:s, s:o}", "login", issue->login, "code", issue->code, "index",
+                json_sprintf("%" PRIu64, recorded->index)));
     } else if (answer->is_unknown) {
         answer_code(issue->request, answer->code,
             "Неизвестно, действует ли ещё прежний пароль или код. Выдайте код ещё раз.");
