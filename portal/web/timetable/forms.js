@@ -8,7 +8,7 @@ import {byText, choice, dayField, field, h, join, pageName, select} from '../lib
 import {lessonsAtOnce, substituteField, warnOnce} from '../staff/substitute.js';
 import {areTogether, clashes, hasOwnTimes, lessonAt, wouldJoin} from './clashes.js';
 import {calendarDay, intoYear, weekdayOfLessons} from './days.js';
-import {changeHour} from './hours.js';
+import {changeHour, giveHour, lastRoom} from './hours.js';
 import {
 	haveSamePupils,
 	holdersOf,
@@ -26,10 +26,12 @@ import {popupForm} from './popup.js';
 import {ROOM_LETTERS_MAX} from './room.js';
 import {move, substitution, together} from './ways.js';
 
+/** @typedef {import('./hours.js').Hour} Hour */
 /** @typedef {import('./lessons.js').Lesson} Lesson */
 /** @typedef {import('./lessons.js').Page} Page */
 /** @typedef {import('./lessons.js').Timetable} Timetable */
 /** @typedef {import('./popup.js').Popup} Popup */
+/** @typedef {(text: string, about?: string) => void} Warn of warnOnce() */
 /** @typedef {(said?: unknown[] | string) => unknown} Done draws the screen anew, and says what the table may not show */
 
 const SLOTS_MAX = 16;
@@ -167,22 +169,35 @@ function ordinaryDay(from, number) {
 	return intoYear(first);
 }
 
+/** @param {Page} page @param {number} day @returns {import('./hours.js').Where} */
+const whereOf = (page, day) => ({classId: page.classIds?.[0] || '', page: page.page, day});
+
 /**
- * The entry for a change of every week. The first press only warns of a clash.
- * @param {{page: Page, day: number, removed?: import('./hours.js').Hour, added?: import('./hours.js').Hour}} change
- * @param {ReturnType<typeof warnOnce>} warn
+ * The first press only warns of what a new hour of every week would clash with.
+ * @param {{page: Page, day: number, added: Hour, replaced?: Lesson}} change
+ * @param {Warn} warn
+ */
+async function warnOfClashes({page, day, added, replaced}, warn) {
+	const usual = ordinaryDay(day, added.weekday),
+		timetable = await readTimetable(usual, usual),
+		ownPage = timetable.pages.find(p => p.page === page.page) || page,
+		stays = (/** @type {Lesson} */ x) => !replaced || keyOf(x) !== keyOf({...replaced, day: usual}),
+		others = timetable.lessons
+			.filter(x => !x.movedFromSlot && x.page.page !== page.page && stays(x))
+			.map(x => ({...x, room: usualRoomOf(x)})),
+		draft = /** @type {Lesson} */ ({...lessonAt(ownPage, usual, added.slot), ...added}),
+		found = warningsFor(timetable, draft, others, x => teachersOf(x.page));
+	if (found.length) warn(warningText(found), page.page);
+}
+
+/**
+ * The entry for a change of every week.
+ * @param {{page: Page, day: number, removed?: Hour, added?: Hour}} change
+ * @param {Warn} warn
  */
 async function weeklyEntry({page, day, removed, added}, warn) {
-	const events = await changeHour({classId: page.classIds?.[0] || '', page: page.page, day}, {removed, added});
-	if (added) {
-		const usual = ordinaryDay(day, added.weekday),
-			timetable = await readTimetable(usual, usual),
-			ownPage = timetable.pages.find(p => p.page === page.page) || page,
-			others = timetable.lessons.filter(x => !x.movedFromSlot && x.page.page !== page.page).map(x => ({...x, room: usualRoomOf(x)})),
-			draft = /** @type {Lesson} */ ({...lessonAt(ownPage, usual, added.slot), ...added}),
-			found = warningsFor(timetable, draft, others, x => teachersOf(x.page));
-		if (found.length) warn(warningText(found), page.page);
-	}
+	const events = await changeHour(whereOf(page, day), {removed, added});
+	if (added) await warnOfClashes({page, day, added}, warn);
 	return ['Расписание', ...events];
 }
 
@@ -195,6 +210,9 @@ const changedFrom = day => `Расписание изменено с ${dayText(d
 const pastNote = day =>
 	day < today() &&
 	h('p.warn', `Изменятся и прошедшие дни, с ${dayText(day)}: незаписанные уроки и часы для оплаты. Чтобы их не трогать, откройте следующую неделю.`);
+
+/** @param {number} day from which a lesson changes */
+const weeksNote = day => pastNote(day) || h('p.dim', 'Изменится эта неделя и все следующие. Прошедшие уроки останутся.');
 
 /** @param {Lesson} [l] whose own times it shows @returns {HTMLInputElement} */
 const timesField = l =>
@@ -216,27 +234,60 @@ function ownTimes(text, slot = 0) {
 	return {slot: slot || lastBell + 1, fromMinute, toMinute};
 }
 
+/**
+ * The fields of a subject and of its room. The choice of a subject fills in the last room of its page, unless a room was typed.
+ * @param {Page[]} pages
+ * @param {number} day
+ * @param {{fixed?: string, usual?: string}} rooms one that no subject changes, or else the one for a page that has none
+ */
+function subjectFields(pages, day, {fixed, usual = ''}) {
+	const offered = [...pages].sort(byText((/** @type {Page} */ page) => lessonName({page}))),
+		/** @type {HTMLSelectElement} */
+		subject = choice(offered.map(page => [page.page, lessonName({page})])),
+		/** @type {HTMLInputElement} */
+		room = roomField(fixed || usual),
+		chosen = () => /** @type {Page} */ (offered.find(p => p.page === subject.value));
+	let isTyped = !!fixed,
+		offering = Promise.resolve();
+	async function offerRoom() {
+		const page = chosen(),
+			// What cannot be read now is reported when the form is sent.
+			last = page && (await lastRoom(whereOf(page, day)).catch(() => ''));
+		if (isTyped || page !== chosen()) return;
+		room.value = last || usual;
+		// She may be in the field already, and what she types must replace the offer.
+		room.setSelectionRange(0, room.value.length);
+	}
+	room.addEventListener('input', () => {
+		isTyped = true;
+	});
+	subject.addEventListener('change', () => {
+		offering = offerRoom();
+	});
+	// She may press the button before the room has come.
+	const readRoom = () => offering.then(() => room.value.trim());
+	return {fields: {Предмет: subject, Кабинет: room}, chosen, readRoom};
+}
+
 /** @param {Popup} box @param {{day: number, slot: number, pages: Page[], room?: string}} cell @param {Done} then */
 export function addForm(box, {day, slot, pages, room}, then) {
-	const offered = pages.filter(page => page.classIds?.length).sort(byText((/** @type {Page} */ page) => lessonName({page}))),
+	const offered = pages.filter(page => page.classIds?.length),
 		warn = warnOnce();
 	if (!offered.length) return h('p', 'Сначала запишите предметы и учителей: ', h('a', {href: '#/teaching'}, 'Нагрузка'), '.');
-	const /** @type {HTMLSelectElement} */ subject = choice(offered.map(page => [page.page, lessonName({page})])),
-		chosen = () => /** @type {Page} */ (offered.find(p => p.page === subject.value)),
+	const {fields, chosen, readRoom} = subjectFields(offered, day, {fixed: room}),
 		times = timesField(),
 		/** @type {HTMLElement} */
 		timesLine = field('Своё время', times);
 	timesLine.hidden = true;
-	subject.addEventListener('change', () => {
+	fields.Предмет.addEventListener('change', () => {
 		timesLine.hidden = !mayHaveOwnTimes(chosen());
 	});
-	const build = (/** @type {string} */ id, /** @type {string} */ where) => {
+	const build = async () => {
 			const page = chosen(),
-				added = {...hourOf({page, day, slot}), room: where, ...ownTimes(timesLine.hidden ? '' : times.value.trim())};
+				added = {...hourOf({page, day, slot}), room: await readRoom(), ...ownTimes(timesLine.hidden ? '' : times.value.trim())};
 			return weeklyEntry({page, day, added}, warn);
 		},
-		kids = [timesLine, h('p.dim', `Урок встанет в расписание на каждую неделю с ${dayText(day)}.`), pastNote(day)],
-		fields = {Предмет: subject, Кабинет: roomField(room)};
+		kids = [timesLine, h('p.dim', `Урок встанет в расписание на каждую неделю с ${dayText(day)}.`), pastNote(day)];
 	return popupForm(box, {fields, kids, go: 'Добавить', build, then: () => then(changedFrom(day))});
 }
 
@@ -255,7 +306,7 @@ export function hourForm(box, l, then) {
 			...((isOwn || mayHaveOwnTimes(l.page)) && {'Своё время': times})
 		},
 		warn = warnOnce(),
-		kids = pastNote(l.day) || h('p.dim', 'Изменится эта неделя и все следующие. Прошедшие уроки останутся.');
+		kids = weeksNote(l.day);
 	bell.disabled = isOwn;
 	times.addEventListener('input', () => {
 		bell.disabled = !!times.value.trim();
@@ -271,6 +322,26 @@ export function hourForm(box, l, then) {
 		return weeklyEntry({page: l.page, day, removed, added}, warn);
 	}
 	return popupForm(box, {fields, kids, go: 'Записать', build, then: () => then(changedFrom(day))});
+}
+
+/** Another page of the same class takes the lesson's place. @param {Popup} box @param {Lesson} l @param {Page[]} pages @param {Done} then */
+export function subjectForm(box, l, pages, then) {
+	const {day} = l,
+		times = hasOwnTimes(l) && {fromMinute: l.fromMinute, toMinute: l.toMinute},
+		offered = pages.filter(
+			page => page.page !== l.page.page && l.page.classIds?.some(id => isOfClass(page, id)) && (!times || mayHaveOwnTimes(page))
+		),
+		warn = warnOnce();
+	if (!offered.length) return h('p', 'Другого предмета для этого урока нет. Предметы записывают в разделе ', h('a', {href: '#/teaching'}, 'Нагрузка'), '.');
+	const {fields, chosen, readRoom} = subjectFields(offered, day, {usual: usualRoomOf(l)});
+	async function build() {
+		const page = chosen(),
+			hour = {...hourOf(l), room: await readRoom()},
+			events = await giveHour(whereOf(l.page, day), whereOf(page, day), hour);
+		await warnOfClashes({page, day, added: {...hour, ...times}, replaced: l}, warn);
+		return ['Расписание', ...events];
+	}
+	return popupForm(box, {fields, kids: weeksNote(day), go: 'Записать', build, then: () => then(changedFrom(day))});
 }
 
 /** @param {Popup} box @param {Lesson} l @param {Done} then */

@@ -4,7 +4,7 @@ import {button, h, heads, join} from '../lib/ui.js';
 import {warnOnce} from '../staff/substitute.js';
 import {isOffBells, shiftOfPage} from './clashes.js';
 import {fullDay} from './days.js';
-import {addForm, hourForm, moveForm, removalForm, substituteForm} from './forms.js';
+import {addForm, hourForm, moveForm, removalForm, subjectForm, substituteForm} from './forms.js';
 import {combinedOf, hasOtherRoom, isChanged, keyOf, needsTeacher, ownTeacherOf, readTimetable} from './lessons.js';
 import {holderNames, lessonName, outcomeOf, roomText, timesText} from './names.js';
 import {popup, popupForm, showLater} from './popup.js';
@@ -111,6 +111,7 @@ async function lessonMenu(box, shown, isOffered, acts) {
 		!l.cancelled && mayChangeRoom(l) && roomItems(box, timetable, l, acts),
 		h('h3', `Каждую неделю с ${dayText(l.day)}`),
 		isWeekly && [
+			item('Другой предмет…', undefined, () => box.show(subjectForm(box, l, timetable.pages, acts.done))),
 			item('Другое время или кабинет…', undefined, () => box.show(hourForm(box, l, acts.done))),
 			item('Убрать из расписания…', undefined, () => box.show(removalForm(box, l, acts.done)))
 		],
