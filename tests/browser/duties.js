@@ -361,10 +361,6 @@ const {assign, cell, press} = require('./teaching_lib.js');
 				() => type('Дадаев').then(() => secretary.waitForSelector('.search a'))
 			);
 		},
-		'the people who get codes': async () => {
-			await go(secretary, 'codes');
-			await overtaken(secretary, 'ListPersons', '.many', ...choices(secretary.locator('[aria-label="Кому"]')));
-		},
 		'the pupils who may get a diary on paper': async () => {
 			await go(secretary, 'printouts');
 			await secretary.click('text=Записать просьбу');

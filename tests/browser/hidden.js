@@ -171,7 +171,7 @@ const stored = p =>
 				for (const box of await secretary.locator('main input[type=checkbox]').all()) await box.check();
 				await secretary.click('text=Показать на экране');
 				assert.match(await secretary.textContent('output .bad'), /Закриев.*выдаёт\sдиректор/);
-				assert.match(await secretary.textContent('.slips'), /^Магомадова/, 'a teacher whose name is hidden gets none');
+				assert.match((await secretary.locator('.outside b').allTextContents()).join(), /^Магомадова[^,]*$/, 'a teacher whose name is hidden gets none');
 			},
 			'requests fail'
 		]

@@ -119,9 +119,8 @@ async function yearEnd(school) {
 async function secretary(school) {
 	const p = await school.visit('secretary', wide(1180, 600));
 	await school.go(p, 'codes');
-	for (const n of [0, 1, 2]) await p.check(`.many input >> nth=${n}`);
 	await p.mouse.move(0, 0);
-	await save(p, 'codes', await downTo(p, '.many label >> nth=5'));
+	await save(p, 'codes', await downTo(p, '.recipients li >> nth=4'));
 }
 
 // The list is that of a class. It lacks the last pupil, has another date of birth for the second, and adds a newcomer.

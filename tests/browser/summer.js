@@ -162,11 +162,12 @@ const august = ({visit, record, sends, chooseYear, windows}) => ({
 		for (const name of ['1А', '1Б']) {
 			if (!(await chosen(head, 'Кому')).startsWith(name)) await choose(head, 'Кому', `${name}, ученики и родители`);
 			await settled(head);
-			await press(head, 'Отметить всех без пароля');
 			await press(head, 'Напечатать коды');
 			// Each code is hashed like a password, so only the limit of the whole step holds here.
 			await head.getByRole('button', {name: 'Напечатать ещё раз'}).waitFor({timeout: 0});
 			await sees(head, /Листки есть/);
+			await press(head, 'Всё напечаталось');
+			await head.getByLabel('Кому').waitFor();
 		}
 		// A namesake's first login is taken, and the screen tries the next.
 		windows.errors.push(...windows.errors.splice(0).filter(text => !/status of 409.*\/codes$/.test(text)));

@@ -39,7 +39,7 @@ const {choosePage, setDays, takeDaysBack} = require('./office_lib.js');
 		},
 		async 'codes are for the new first graders'() {
 			await go(head, `codes?year=${year}`);
-			assert.deepEqual((await head.locator('.many li').allTextContents()).map(name => name.trim()), ['Умаров']);
+			assert.deepEqual((await head.locator('.recipients label').allTextContents()).map(name => name.trim()), ['Умаров']);
 		},
 		async 'a new teacher reaches the plan of her page'() {
 			const teacher = await visit('new-teacher');
