@@ -78,10 +78,10 @@ static json_t *describe_cell(
     }
     const uint32_t down = cell->within / MARKUP_WITHIN_MAX;
     const uint32_t across = cell->within % MARKUP_WITHIN_MAX;
-    return json_pack("{s:I, s:s, s:s, s:s, s:I, s:I, s:s*}", "column", (json_int_t)column + 1,
+    return json_pack("{s:I, s:s, s:s, s:s, s:I, s:I, s:s*, s:[]}", "column", (json_int_t)column + 1,
         "text", notes_excerpt(notes, text), "role", markup_role_key(cell->role), "state",
         states[cell->state], "rows", (json_int_t)rows, "columns", (json_int_t)columns, "within",
-        down > 0 ? notes_reference(notes, down, across) : NULL);
+        down > 0 ? notes_reference(notes, down, across) : NULL, "results");
 }
 
 /* A working programme has hundreds of paragraphs above its plan. */

@@ -1,5 +1,6 @@
 #include "documents/import/model/shown.h"
 
+#include "documents/import/model/cell_results.h"
 #include "documents/import/model/holdings.h"
 #include "documents/import/model/splits.h"
 
@@ -283,6 +284,11 @@ static json_t *append(struct lists *l, json_t *array, json_t *value)
     return value;
 }
 
+json_t *shown_append(struct lists *l, json_t *array, json_t *value)
+{
+    return append(l, array, value);
+}
+
 /* The name of a file need not be UTF-8. */
 static const char *clean(struct lists *l, const char *text)
 {
@@ -441,6 +447,7 @@ void shown_describe(struct lists *l)
     l->json = json_pack("{s:[], s:[], s:o}", "tables", "choices", "markup",
         markups_describe(&l->markups, &l->book, &l->notes));
     json_t *view = json_object_get(json_object_get(l->json, "markup"), "view");
+    cell_results_describe(l, view);
     for (struct shown_table *table = l->tables; table != NULL; table = table->next) {
         const struct found_table *found = table->found;
         const struct place place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);

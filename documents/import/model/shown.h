@@ -14,6 +14,7 @@ enum {
     SHOWN_CHOICES,
     SHOWN_CLASSES,
     SHOWN_SIGNS,
+    SHOWN_RESULT,
     SHOWN_SPLIT,
     SHOWN_PEERS,
     SHOWN_REMARK,
@@ -120,5 +121,7 @@ struct shown_cell *shown_put(
 
 /* Sets l->json to the members "tables", "choices" and "markup" of the preview. */
 void shown_describe(struct lists *l);
+/* Appends to an array below l->json, and returns the value. Without memory it jumps back. */
+json_t *shown_append(struct lists *l, json_t *array, json_t *value);
 
 #endif

@@ -16,7 +16,8 @@ import {me} from '../lib/me.js';
  * @typedef {{key: string, kind: string, sheet: number, where: string, first_row: number, last_row: number, heading: string,
  *   left_out: boolean, summary: string, counts: Record<string, number>, settings: Setting[], questions: string[],
  *   head: string[], rows: string[][], row_count: number}} Shown
- * @typedef {{column: number, text: string, role: string, state: string, rows: number, columns: number, within?: string}} Cell
+ * @typedef {{column: number, text: string, role: string, state: string, rows: number, columns: number, within?: string,
+ *   results: string[]}} Cell
  * @typedef {{row: number, column: number, table: string, where: string, text: string, left_out: boolean}} Recorded
  * @typedef {{sheet: number, width: number, like_sheets: number, rows_above: number, next_row: number, rows: {number: number, cells: Cell[]}[],
  *   records: Recorded[], splits: {row: number, column: number, key: string, text: string, parts: string}[]}} SheetView

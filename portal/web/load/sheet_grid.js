@@ -87,7 +87,8 @@ function tableOf(view, nameOf, asked) {
 			return h(
 				`td.${look}`,
 				{'data-column': column, colspan: cell.columns, rowspan: cell.rows, title: text.length > 20 && text},
-				text
+				cell.results.length ? h('div', text) : text,
+				cell.results.map(result => h('small.becomes', `→\u00a0${result}`))
 			);
 		});
 		return h(
