@@ -5,7 +5,7 @@
 #include "documents/import/columns.h"
 #include "documents/import/decisions.h"
 #include "documents/import/marks/marks.h"
-#include "documents/import/model/shown.h"
+#include "documents/import/model/splits.h"
 #include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
 #include "documents/import/undo.h"
@@ -299,6 +299,8 @@ static void finish(struct lists *l)
     check_gestures(l);
     name_withheld(l);
     shown_describe(l);
+    splits_describe(l);
+    timetable_describe_weeks(l);
     if (l->options.person == 0 && !l->options.founds) {
         name_idle_answers(l);
         l->plan->head = l->plan->head != 0 ? l->plan->head : holdings_holder(l, ROLE_OF(HEAD), 0);

@@ -52,7 +52,6 @@ struct text_question {
     const char *text;
     bool is_optional; /* The reader goes on without an answer. */
     enum question_topic topic;
-    uint8_t within;       /* As in a markup_cell. */
     bool may_be_left_out; /* The proposed answer leaves the heading's values out. */
 };
 #define ANSWER_AS_WRITTEN "as-written"

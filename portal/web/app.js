@@ -55,7 +55,7 @@ const SCREENS = {
 	people: ['Люди', 'office', 'desk', 'people'],
 	person: ['Карточка', 'office', 'desk', 'people'],
 	staff: ['Сотрудники', 'office'],
-	load: ['Загрузить список', 'load'],
+	load: ['Загрузить список', 'load', 'timetable'],
 	codes: ['Коды входа', 'office'],
 	plan: ['Расписание', 'office', 'desk', 'popup', 'timetable'],
 	teaching: ['Нагрузка', 'desk', 'load', 'teaching'],

@@ -733,7 +733,7 @@ const PASTED = {
 				}
 				assert.match(await text(deputy, '.changes'), /другие клетки.*C3/);
 				await deputy.click('.as-is [data-row="2"] [data-column="5"]');
-				assert.match(await text(deputy, '.pointing'), /Запишем: пн, 1, 7А: Хор, группа 2, каб. 306/);
+				assert.match(await text(deputy, '.pointing'), /: пн, 1, 7А: Хор, группа 2, каб. 306/);
 				assert.match(await text(deputy, '.confirm'), /уроков 6/);
 
 				await deputy.click('.as-is [data-row="2"] [data-column="4"]');
@@ -743,29 +743,54 @@ const PASTED = {
 					await idle(deputy);
 				}
 				assert.equal(await deputy.innerHTML('.as-is'), before);
-				assert.match(await text(deputy, '.pointing'), /В этом уроке запишем: пн, 1, 7А: Труд, группа 1/);
+				assert.match(await text(deputy, '.pointing'), /: пн, 1, 7А: Труд, группа 1/);
 				await look(deputy, 'sheet-lessons');
 			}
 		],
 		[
-			'an odd text of a lesson is shown, and a person splits it for all its cells',
+			'each cell of a timetable shows what it becomes, its texts are corrected in their list, and each class has its week',
 			async () => {
-				const pick = (row, column) => deputy.click(`.as-is [data-row="${row}"] [data-column="${column}"]`);
-				await paste(deputy, 'load/timetable', ['День|№|7А|7Б', 'Пн|1|Труд|ОГЭ 2026', '|2|Хор|Труд', '|3|ОГЭ 2026|Хор', '|4|Хор|Труд']);
+				const cell = (row, column) => `.as-is [data-row="${row}"] [data-column="${column}"]`,
+					all = async selector => (await deputy.locator(selector).allTextContents()).map(plain),
+					results = (row, column) => all(`${cell(row, column)} .becomes`),
+					listed = '.texts tr:has(th:has-text("ОГЭ"))';
+				await paste(deputy, 'load/timetable', [
+					'День|№|8А|8Б',
+					'Пн|1|Математика|ОГЭ 2026',
+					'|2|Информатика 1/Англ. яз. 2|Матем. Магомадова Л. А. 14',
+					'Вт|1|ОГЭ 2026|нет урока'
+				]);
 				await step(deputy, 'Лист');
-				assert.match(await text(deputy, '.proposed'), /Что в «ОГЭ 2026».*Предмет «ОГЭ», кабинет «2026»/);
-				await deputy.click('text=Всё это – предмет');
-				await idle(deputy);
-				await pick(4, 3);
-				assert.match(await text(deputy, '.pointing'), /пн, 3, 7А: ОГЭ 2026/);
-				await pick(2, 3);
-				await deputy.click('[aria-live] .split summary');
-				await deputy.fill('[aria-live] [aria-label=Кабинет]', 'мастерская 2');
-				await look(deputy, 'sheet-split');
+				assert.deepEqual(await results(2, 4), ['→ ОГЭ, каб. 2026 (пока не запишем)']);
+				assert.match((await results(3, 4))[0], /^→ Математика, Магомадова Л\S+ А\S+, каб. 14$/);
+				assert.equal(await text(deputy, '.as-is .off'), 'нет урока');
+				assert.deepEqual(await all(`${listed} > *`), ['ОГЭ 2026', '2', 'ОГЭ', '', '2026', '', 'Поправить']);
+				assert.deepEqual(await all('.texts details tbody th'), ['Математика']);
+
+				await deputy.click(`${listed} button`);
+				await deputy.fill('.texts [aria-label=Предмет]', 'Математика');
+				await deputy.fill('.texts [aria-label=Кабинет]', '');
+				await look(deputy, 'sheet-texts');
 				await deputy.keyboard.press('Enter');
 				await idle(deputy);
-				await pick(5, 4);
-				assert.match(await text(deputy, '.pointing'), /пн, 4, 7Б: Труд, каб. мастерская 2/);
+				assert.deepEqual([await results(2, 4), await results(4, 3)], [['→ Математика'], ['→ Математика']]);
+				assert.equal(await text(deputy, `${listed} :focus`), 'Поправить');
+
+				await deputy.click(cell(2, 3));
+				await deputy.click('[aria-live] .split summary');
+				await deputy.fill('[aria-live] [aria-label=Кабинет]', 'мастерская 2');
+				await deputy.keyboard.press('Enter');
+				await idle(deputy);
+				assert.deepEqual(await results(2, 3), ['→ Математика, каб. мастерская 2']);
+
+				await compare(deputy);
+				await deputy.click('.weeks .tabs >> text=8Б');
+				await deputy.locator('.asks', {hasText: /^Информатика/}).locator('select').selectOption('new');
+				await idle(deputy);
+				assert.deepEqual(await all('.weeks td'), ['МатематикаМагомадова Л. А.', '', '', '', '', 'МатематикаМагомадова Л. А., каб. 14', '', '', '', '']);
+				await deputy.click('.weeks .tabs >> text=8А');
+				assert.deepEqual(await all('.weeks tbody tr:nth-child(2) .subject'), ['Английский язык, группа 2', 'Информатика, группа 1']);
+				await look(deputy, 'weeks');
 			}
 		],
 		[

@@ -1,10 +1,8 @@
 #!/usr/bin/env python3
-"""Each lesson of a timetable, and each post of a teaching load, is recorded once and as the file has it, or is named.
-Random files are loaded one after the other, so that the later ones meet the groups and teachers of the earlier ones."""
+"""The lessons of a timetable, and the posts of a teaching load, find their groups and teachers. What is guessed is
+drawn. test_import_drawn.py has random files."""
 import collections
-import os
 import pathlib
-import random
 import shlex
 import sys
 import tempfile
@@ -19,7 +17,6 @@ TEACHERS = ["Климов", "Нечаева", "Цой"]
 TABLES = changed(NEXT, users="+t3,teacher,Цой,Ирина,Львовна,,", bells=None)
 SUBJECTS = ["Химия", "Физика", "Биология", "История", "Музыка"]
 DAYS = ["Пн", "Вт", "Ср", "Чт", "Пт"]
-FIRST_SEED = int(os.environ.get("ZHURNAL_SEED", 1))
 Lesson = collections.namedtuple("Lesson", "of_class subject group slot teacher room")
 
 
@@ -82,23 +79,12 @@ def differing(school, lessons, has_hours):
 
 
 def named(result):
-    """A warning about two teachers of one page excuses no lost lesson."""
     posts = [note for note in result.json["questions"] if note["key"].startswith("post-")]
-    return {note["name"] for note in result.json["warnings"] + posts
-            if "name" in note and "same journal page" not in note["text"]}
+    return {note["name"] for note in result.json["warnings"] + posts if "name" in note}
 
 
-def random_files(count, node, seed):
-    chance = random.Random(seed)
-    school = School(node, TABLES)
-    for write in chance.sample([as_timetable, as_timetable, as_teaching_load], 3):
-        lessons = [Lesson(of_class, subject, chance.choice(["", "1", "2"]), chance.randint(1, 2),
-                          chance.choice(["", *TEACHERS]), chance.choice(["11", "12"]))
-                   for of_class in ("6А", "6Б") for subject in SUBJECTS for _ in range(chance.randint(1, 4))]
-        result = load(school, write(lessons))
-        silent = differing(school, lessons, write is as_timetable) - named(result)
-        count.expect(f"seed {seed}: all that differs from the file is named", result.code == 0 and not silent,
-                     [at for at in lessons if f"{at.of_class}, {at.subject}" in silent], result)
+def drawn(result):
+    return [text for table in result.json["tables"] for row in table["rows"] for text in row[1:] if text]
 
 
 def groups_that_teachers_share(count, node):
@@ -128,8 +114,9 @@ def groups_behind_slashes(count, node):
     school, table, _ = week("Химия Ким А. А. / Пак Б. Б. 11/12", "Химия Пак Б. Б. / Ким А. А. 12/11")
     count.expect("  also in a second load, if the journal lacks the teachers", load(school, table).recorded == 0)
     result = week(first, "Химия 11")[2]
-    count.expect("a lesson that all groups get is named, and is no clash of rooms",
-                 result.has("warnings", "each group gets") and not result.has("warnings", "at once"), result)
+    count.expect("a lesson that all groups get is drawn for each, and is no clash of rooms",
+                 drawn(result)[1] == "Химия, group 1, room 11 / Химия, group 2, room 11" and
+                 not result.has("warnings", "at once"), result)
 
     school = School(node, TABLES)
     rows = ("1", 1, "", "11"), ("2", 1, "", "12"), ("", 1, "Цой", "12"), ("", 1, "Климов", "11")
@@ -141,7 +128,7 @@ def groups_behind_slashes(count, node):
     rows = (1, "Цой", "11"), (1, "Климов", "12"), (2, "Климов", "12"), (2, "Цой", "11")
     table = as_timetable(Lesson("6А", "Химия", "", *row) for row in rows)
     result = load(school, table)
-    count.expect("teachers of one lesson in two rooms have groups", named(result) and recorded(school)[0]["6А, Химия"]
+    count.expect("teachers of one lesson in two rooms have groups", recorded(school)[0]["6А, Химия"]
                  == {("1", 1, "11"), ("1", 2, "11"), ("2", 1, "12"), ("2", 2, "12")}, result)
     count.expect("  which a second load finds", load(school, table).recorded == 0)
 
@@ -163,12 +150,9 @@ def groups_by_position(count, node):
 
     hours, result = week("Химия;Физика;303, 103", "Физика;Химия;103 303", "Музыка;Музыка;7")
     count.expect("each group gets its room of a list", hours["6А, Химия"] == {("1", 1, "303"), ("2", 2, "303")}, hours)
-    count.expect("a subject that changes its place in the cells is named",
-                 named(result) == {"6А, Химия", "6А, Физика"}, result)
-    count.expect("two equal cells with one room are named", result.has("warnings", "Музыка / Музыка"), result)
-    count.expect("  but a few groups are usual", not result.has("warnings", "most lessons"), result)
     result = week("Химия;;Немецкий язык, сборная группа")[1]
-    count.expect("a subject among the rooms is named", result.has("warnings", "Немецкий", "as a room"), result)
+    count.expect("a subject among the rooms is drawn as a room",
+                 drawn(result) == ["Химия, room Немецкий язык сборная группа"], drawn(result))
 
     school = School(node, TABLES)
     page = school.here / "merged.html"
@@ -183,7 +167,6 @@ def groups_by_position(count, node):
     hours, result = week("------/Химия", "Физика / -")
     count.expect("a dash beside a slash is a group without a lesson",
                  (hours["6А, Химия"], hours["6А, Физика"]) == ({("2", 1, "")}, {("1", 2, "")}), hours, result)
-    count.expect("  which is reported", result.has("warnings", "a dash"), result)
 
     school = School(node, TABLES)
     page.write_text("<table><tr><td>День<td>Урок<td>6А (с-э)<td>6А (мед)<td>6А (инж)<td>6Б"
@@ -206,13 +189,10 @@ def groups_by_position(count, node):
 
     school = School(node, TABLES)
     text, key = "День;Урок;6А\nПн;1;-/Химия\n", "split-%2D%2FХимия"
-    questions = school.load(text, "--dry-run", **{key: "Химия"}).json["questions"]
-    shown = next(note["choices"][0]["value"] for note in questions if note["key"] == key)
+    shown = school.load(text, "--dry-run").json["texts"][0]["parts"]
     result = load(school, text, **{key: shown})
     count.expect("a split that is accepted as shown keeps the group beside a dash",
                  recorded(school)[0]["6А, Химия"] == {("2", 1, "")}, shown, recorded(school)[0], result)
-    result = week(*["Ким/ Химия"] * 20)[1]
-    count.expect("groups in most lessons are named", result.has("warnings", "most lessons"), result)
 
 
 def names_of_subjects(count, node):
@@ -220,7 +200,6 @@ def names_of_subjects(count, node):
     cells = "Химия - Физика", "Химия / Физика", "Иностранный язык (финский)", "Let's talk"
     result = school.load("День;Урок;6А\n" + "".join(f"Пн;{slot};{cell}\n" for slot, cell in enumerate(cells, 1)))
     asked = {note.get("about") or note["name"]: note for note in result.json["questions"]}
-    count.expect("groups without a slash are asked about", cells[0] in asked and cells[1] not in asked, result)
     count.expect("a subject with brackets is found", asked["Иностранный язык финский"]["answer"] == cells[2], result)
     other = school.load("День;Урок;6А\nПн;1;Химия-практика\nПн;2;Химия\nПн;3;Русский язык\nПн;4;рус.\n", subjects="new")
     count.expect("a new subject takes in no other that only begins its name",
@@ -231,7 +210,7 @@ def names_of_subjects(count, node):
                  [offered.get_token() for _ in range(3)][2] == f"{asked[cells[3]]['key']}=Let's talk $HOME", result)
 
 
-def guesses_are_reported(count, node):
+def guesses(count, node):
     school = School(node, TABLES)
 
     def preview(*cells, caption="", **answers):
@@ -241,14 +220,6 @@ def guesses_are_reported(count, node):
     def asked(result):
         return {note.get("about") or note.get("name"): note for note in result.json["questions"]}
 
-    result = preview("Химия-(гум)", "Физика ( гум)", "Лепка (Ким Анна)", "Труд (технология)",
-                     "Химия (Цой И. Л.) (каб. 7)")
-    count.expect("each text in brackets that stays in a subject is reported once",
-                 [note["text"].split("'")[1] for note in result.json["warnings"] if "brackets" in note["text"]] ==
-                 ["гум", "Ким Анна"], result)
-    result = preview("Химия (гум)", **{"split-Химия_%28гум%29": "Химия|||гум"})
-    count.expect("  but not after a correction", result.code == 0 and not result.has("warnings", "brackets"), result)
-    count.expect("a slash in brackets is asked about", "Химия (гум/ест)" in asked(preview("Химия (гум/ест)")))
     result = preview("Россия - мои горизонты", "3D моделирование")
     count.expect("a dash or 3D may be part of a name",
                  set(asked(result)) == {"Россия - мои горизонты", "3D моделирование"}
@@ -257,12 +228,12 @@ def guesses_are_reported(count, node):
     count.expect("punctuation makes no second subject", asked(result)["кит-яз"]["answer"] == "Кит.яз", result)
     result = preview("Хор*еография для всех", "Хоровод")
     count.expect("an asterisk in a name is no wildcard", asked(result)["Хоровод"]["answer"] == "new", result)
-    result = preview("Химия Цой И. Л. / Физика Цой И. Л.", "Химия Ким А. А. / Музыка Цой И. Л.")
-    count.expect("two teachers whose groups have no names may not share a page unnoticed",
-                 result.has("warnings", "Цой", "Ким", "same journal page"), result)
+    result = preview("Химия Цой И. Л. / Физика Цой И. Л.", "Химия Климов Ю. П. / Музыка Цой И. Л.")
+    count.expect("the week shows two teachers who share a page",
+                 [len(at["teachers"]) for at in result.json["weeks"][0]["lessons"] if at["subject"] == "Химия"] ==
+                 [2, 2], result.json["weeks"])
     result = preview("Химия", caption="Музыка только в нечётную неделю\n")
-    count.expect("a week that is taken from a sentence is reported",
-                 result.has("warnings", "only in odd weeks"), result)
+    count.expect("a week that is taken from a sentence is drawn", drawn(result) == ["Химия, odd weeks"], result)
 
     path = school.write("Урок;6А\n1;Химия\n2;Физика\n\nУрок;6Б\n1;Музыка\n2;История\n")
     first = school.load(path, "--dry-run", kind="timetable", subjects="new").open[0]["key"]
@@ -289,10 +260,8 @@ def main():
         groups_behind_slashes(count, node)
         groups_by_position(count, node)
         names_of_subjects(count, node)
-        guesses_are_reported(count, node)
+        guesses(count, node)
         misspelt_teacher(count, node)
-        for seed in range(FIRST_SEED, FIRST_SEED + 8):
-            random_files(count, node, seed)
     return count.end()
 
 

@@ -98,7 +98,9 @@ def proposed(result):
 
 
 def cells(result):
-    return {(row[0], name): text for table in result.json["tables"] for row in table["rows"]
+    """These schools lack most teachers of the files."""
+    return {(row[0], name): text.replace(" (not assigned)", "")
+            for table in result.json["tables"] for row in table["rows"]
             for name, text in zip(table["head"][1:], row[1:]) if text}
 
 
@@ -157,9 +159,10 @@ def texts_of_lessons(count, node):
             ";;Кимова,Цоева;Ким А. А.", ";3;ОГЭ 2026;История", ";;Ким А. А.;Цой И. Л.", ";4;История;Математика",
             ";;Цой И. Л.;Ким А. А."]
     result = load(rows, view="1")
-    count.expect("a text that is split unlike its peers is asked about once, and stops nothing", result.code == 0 and
-                 proposed(result) == {"split-ОГЭ_2026": "ОГЭ||2026|", "split-Кимова%2CЦоева": "Кимова Цоева|||"} and
-                 "--answer 'split-Кимова%2CЦоева=|Кимова / Цоева||'" in result.said, result, proposed(result))
+    parts = {text["key"]: text["parts"] for text in result.json["texts"]}
+    count.expect("an odd text is listed with its parts, and is no question", result.code == 0 and not proposed(result)
+                 and (parts["split-ОГЭ_2026"], parts["split-Кимова%2CЦоева"]) == ("ОГЭ||2026|", "Кимова Цоева|||"),
+                 result, parts)
     count.expect("  the sheet has the key of each text",
                  {"row": 3, "column": 3, "key": "split-Цой_И._Л.", "text": "Цой И. Л.", "parts": "|Цой И. Л.||"}
                  in result.json["markup"]["view"]["splits"], result.json["markup"])
@@ -184,10 +187,10 @@ def texts_of_lessons(count, node):
 
     rows = ["День;Урок;5А", "Пн;1;Физика, Химия Ким А. А., Цой И. Л.", ";;История Ким А. А."]
     result = load(rows)
-    count.expect("teachers who are not recorded are a warning", result.has("warnings", "Ким А. А. / Цой И. Л."), result)
+    count.expect("teachers who are not recorded are not drawn", "Цой" not in cells(result)["пн, 1", "5А"], result)
     key = "split-Физика%2C_Химия_Ким_А._А.%2C_Цой_И._Л."
     result = load(rows, **{key: "Физика / Химия|Цой И. Л. / Ким А. А.||фм1 / хб 2"})
-    count.expect("  which a split ends", not result.has("warnings", "check the groups"), result)
+    count.expect("  until a split pairs them", "Физика, group фм1, Цой" in cells(result)["пн, 1", "5А"], result)
     count.expect("  and its groups keep their names", {note.get("name") for note in result.json["new"]} >=
                  {"5А группа фм1, Физика", "5А группа хб 2, Химия"}, result)
 

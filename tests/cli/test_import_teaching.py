@@ -43,8 +43,8 @@ def new_groups(count, school):
 
 def groups_that_differ(count, school):
     result = school.load(HEADER + "6А;Пн;1;История;;1\n6А;Пн;1;История;;2\n", "--dry-run")
-    count.expect("groups that land on the page of the whole class are named, once",
-                 sum("whole class" in note["text"] for note in result.json["warnings"]) == 1, result)
+    count.expect("groups that land on the page of the whole class are drawn so",
+                 result.json["tables"][0]["rows"] == [["пн, 1", "История, whole class / История, whole class"]], result)
     table = HEADER + "6А;Чт;1;Химия;;1\n6А;Чт;2;Химия;;\n6А;Чт;3;Химия;;2\n6А;Чт;4;Труд;;1\n6А;Чт;5;Труд;;\n"
     result = school.load(table, "--dry-run", subjects="new")
     count.expect("a lesson of the whole class reaches a group that the file names later",

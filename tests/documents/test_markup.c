@@ -272,13 +272,6 @@ static void a_time_is_no_room(void **state)
         "5А 1.1 Хор Ли А.А...|101\n5А 2.1 ИЗО|7\n");
 }
 
-static void a_row_without_a_number_is_named(void **state)
-{
-    (void)state;
-    (void)lessons("Урок;Пн;Вт\n1;Хор;ИЗО\n2;ИЗО;Хор\n;Труд\n3;Хор;ИЗО\n", "");
-    assert_said(NOTE_WARNING, "Труд is read as a group of lesson 2");
-}
-
 static void a_class_may_have_numbers_of_its_own(void **state)
 {
     static const char head[] =
@@ -773,7 +766,6 @@ int main(void)
         TEST_WITH_FIXTURE(a_range_to_the_last_class_reaches_it_on_each_page),
         TEST_WITH_FIXTURE(a_heading_may_be_marked_before_or_after_the_values_beside_it),
         TEST_WITH_FIXTURE(a_time_is_no_room),
-        TEST_WITH_FIXTURE(a_row_without_a_number_is_named),
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),
         TEST_WITH_FIXTURE(a_split_is_read_as_it_is_written),
         TEST_WITH_FIXTURE(one_band_stands_for_all),

@@ -1,5 +1,5 @@
 /* A timetable gives the same lessons as a list, as a grid of any shape, and from aSc Timetables. */
-#include "documents/tables/lessons/timetable_list.h"
+#include "documents/tables/lessons/timetable_cell.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>
@@ -156,7 +156,6 @@ static void test_a_lone_teacher_continues_only_the_lesson_right_above(void **sta
     assert_string_equal(
         read_file("День;Урок;5А;5Б\nПн;1;Химия 14;Труд\n;2;Цой И. Л.;\n;3;Ким А. А.;Ким А. А.\n"),
         "5А 1.1.0|Химия|Цой И. Л.|14|\n5А 1.2.0|Химия|Цой И. Л.|14|\n5Б 1.1.0|Труд|||\n");
-    assert_noted(NOTE_WARNING, 3, "сдвоенный урок");
     assert_noted(NOTE_NOT_READ, 4, "непонятно");
 }
 
@@ -181,52 +180,21 @@ static void assert_told(const char *told, const char *text, const char *word, un
     }
 }
 
-static void test_each_word_of_a_lesson_is_recorded_or_named(void **state)
+/* The preview lists these parts, so that a person sees also those that no lesson gets. */
+static void test_each_word_of_a_lesson_is_in_one_of_its_parts(void **state)
 {
     static const char *const words[] = {"Химия", "Физика", "Цой И. Л.", "Ким А. А.", "Юн Б. Б.",
         "214", "305", "гр.7", "гр.8", "девочки", "проект"};
-    size_t clean = 0;
     (void)state;
     for (unsigned seed = 1; seed <= 10 * SEEDS; seed++) {
-        arena_reset(&arena);
         const char *text = random_text(words, sizeof words / sizeof *words, seed);
-        const char *told = read_file(notes_format(&notes, "День\tУрок\t5А\nПн\t1\t%s\n", text));
-        clean += notes.count == 0;
-        for (size_t i = 0; i < notes.count; i++) {
-            ADD(told, "%s", notes.at[i].kind == NOTE_WARNING ? notes.at[i].text : "");
-        }
-        for (size_t i = 0; i < sizeof words / sizeof *words && !list.has_unclear; i++) {
+        struct timetable_cell cell = {0};
+        timetable_cell_read(&cell, text, &notes);
+        const char *told = timetable_cell_split(&cell, &notes);
+        for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
             assert_told(told, text, words[i], seed);
         }
     }
-    assert_true(clean > SEEDS);
-}
-
-static void test_a_doubtful_split_is_named_once(void **state)
-{
-    static const char *const cases[][2] = {
-        /* Both lists may be in the order of the alphabet, so the order pairs nothing. */
-        {"Физика, Химия Ким А. А., Цой И. Л.", "Учителей «Ким А. А. / Цой И. Л.» не запишем"},
-        {"Алгебра гр.1 210, гр.2 310, гр.3 209 Химия 307",
-            "Группы «1 / 2 / 3» не запишем. Кабинетов"},
-        {"Физика / Химия гр.1", "Группы «1» не запишем"},
-        {"Алгебра 210, 310", "несколько кабинетов, а групп нет"},
-        {"Труд / Химия / Физика 210 310", "Кабинетов не столько"},
-        {"Труд / Химия 210/310", NULL},
-        {"Труд / Химия 210", NULL},
-        {"Труд Ким А. А., Цой И. Л. 210, 310", NULL},
-    };
-    (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        (void)read_file(
-            notes_format(&notes, "День\tУрок\t5А\nПн\t1\t%s\n\t2\t%s\n", cases[i][0], cases[i][0]));
-        assert_int_equal(notes.count, cases[i][1] != NULL);
-        if (cases[i][1] != NULL) {
-            assert_noted(NOTE_WARNING, 2, cases[i][1]);
-        }
-    }
-    (void)read_file("День;Урок;5А;Каб.\nПн;1;Труд 210;14\n;;Химия;7\n");
-    assert_noted(NOTE_WARNING, 2, "Кабинетов не столько");
 }
 
 /* ---- one timetable in many shapes ---- */
@@ -761,7 +729,6 @@ static void test_bells_and_what_is_doubtful(void **state)
     assert_int_equal(notes_status(&notes), STATUS_OK);
     assert_int_equal(list.zero_place.row, 2);
     assert_noted(NOTE_WARNING, 3, "превратил в даты");
-    assert_noted(NOTE_WARNING, 5, "как группа 2-го урока");
     assert_noted(NOTE_WARNING, 7, "нет урока");
 
     (void)read_file("1;8:30-9:10\nДень;Урок;5А\nПн;1;Химия\n");
@@ -870,8 +837,7 @@ int main(void)
         TEST_WITH_FIXTURE(test_what_a_cell_says),
         TEST_WITH_FIXTURE(test_what_a_cell_of_a_teacher_says),
         TEST_WITH_FIXTURE(test_a_lone_teacher_continues_only_the_lesson_right_above),
-        TEST_WITH_FIXTURE(test_each_word_of_a_lesson_is_recorded_or_named),
-        TEST_WITH_FIXTURE(test_a_doubtful_split_is_named_once),
+        TEST_WITH_FIXTURE(test_each_word_of_a_lesson_is_in_one_of_its_parts),
         TEST_WITH_FIXTURE(test_every_letter_may_be_an_initial),
         TEST_WITH_FIXTURE(test_all_shapes_give_the_same_lessons),
         TEST_WITH_FIXTURE(test_a_merged_cell_counts_once_for_each_class_and_lesson),

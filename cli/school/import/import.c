@@ -11,6 +11,7 @@
 #include "cli/common/command.h"
 #include "cli/common/json_out.h"
 #include "cli/school/import/show.h"
+#include "cli/school/import/texts.h"
 #include "documents/import/lists.h"
 #include "documents/tables/workbook.h"
 #include "journal/entry/entry.h"
@@ -461,6 +462,9 @@ static void show_tables(const struct import *import, const json_t *preview)
     if (import->request.dry_run && !import->request.quiet && !import->context.json) {
         import_show_tables(preview);
     }
+    if (!import->request.quiet && !import->context.json) {
+        import_show_texts(preview);
+    }
 }
 
 static int refuse(const struct import *import, const json_t *preview)
@@ -778,7 +782,8 @@ const struct command import_command = {
             "  --answer 'split-TEXT=SUBJECT|TEACHER|ROOM|GROUP'\n"
             "                  Splits each timetable cell that reads TEXT into the given\n"
             "                  subject, teacher, room and group. In TEXT, write a space as _,\n"
-            "                  and percent-encode other signs: / is %2F.\n"
+            "                  and percent-encode other signs: / is %2F. The preview lists\n"
+            "                  each TEXT with its key and its parts.\n"
             "  --markups FILE  Offers the markups (which cells contain pupils, days, marks\n"
             "                  and so on) that were saved in FILE for a spreadsheet with a\n"
             "                  similar layout.\n"

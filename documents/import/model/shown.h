@@ -16,8 +16,7 @@ enum {
     SHOWN_SIGNS,
     SHOWN_RESULT,
     SHOWN_SPLIT,
-    SHOWN_PEERS,
-    SHOWN_REMARK,
+    SHOWN_PARTS,
     SHOWN_TIME
 };
 
@@ -60,7 +59,6 @@ struct shown_lines {
 /* A text of a lesson in one cell: see splits.h. */
 struct shown_text {
     struct place place;
-    uint8_t within;
     struct split *split;
     struct shown_text *next;
 };

@@ -277,6 +277,7 @@ static void plan_hours(struct timetable_load *load, struct timetable_page *page)
     const char *text = change_text(l, gone, hours_text(l, page->listed, page->held));
     const char *skip = job_key(l, "skip", NOWHERE, page->name);
     const bool is_skipped = job_answer_is(l, skip, "yes");
+    page->is_skipped = is_skipped;
     const bool has_other_hours = text[0] != '\0' || (page->listed != NULL && page->held == NULL);
     plan_join(l, true);
     if (page->is_new && !is_skipped) {
@@ -470,12 +471,9 @@ void timetable_check_hour(
     }
 }
 
-void timetable_plan(struct lists *l)
+static void plan_lessons(struct timetable_load *load)
 {
-    struct timetable_load *load = job_array(l, 1, sizeof *load);
-    load->l = l;
-    l->timetable = load;
-    timetable_read_files(load);
+    struct lists *l = load->l;
     if (l->options.founds) {
         return; /* The journal is not read, so only the file can be checked. */
     }
@@ -516,4 +514,14 @@ void timetable_plan(struct lists *l)
         timetable_check_hour(load, hour, load->year->week_days, last == 0 || hour->slot <= last);
     }
     timetable_plan_pages(load);
+}
+
+void timetable_plan(struct lists *l)
+{
+    struct timetable_load *load = job_array(l, 1, sizeof *load);
+    load->l = l;
+    l->timetable = load;
+    timetable_read_files(load);
+    plan_lessons(load);
+    timetable_show_lessons(load);
 }

@@ -15,6 +15,8 @@ bool timetable_fits(struct lists *l);
 void timetable_warn_of_load(struct lists *l, const struct sheet *sheet);
 /* Reads the lessons, compares them with the journal, and plans the events. */
 void timetable_plan(struct lists *l);
+/* Adds the member "weeks" to l->json, also if the files are no timetable. */
+void timetable_describe_weeks(struct lists *l);
 
 /* A lesson that takes a teacher, a room or a class. */
 struct timetable_booking {
@@ -73,6 +75,7 @@ struct timetable_page {
     uint32_t day;                       /* From which its hours hold. 0: that of the load. */
     uint32_t edition; /* A roster may have several timetables. They do not clash with each other. */
     bool is_new, is_in_load;
+    bool is_skipped;    /* An answer leaves it as it is. */
     bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
     struct place place; /* Of its first lesson in the file. */
     const Zhurnal__V1__TimetableSet *held; /* On the first day; may be NULL. */
@@ -85,6 +88,12 @@ struct timetable_page {
     struct timetable_page *next;
 };
 
+/* A page that has got a lesson. */
+struct timetable_placed {
+    const struct timetable_page *page;
+    const Zhurnal__V1__TimetableHour *hour; /* Among its listed ones. NULL for a post. */
+};
+
 /* A lesson of the file, or a post of a teaching load, and where it has gone. */
 struct timetable_lesson {
     const struct listed_hour *hour;
@@ -95,9 +104,15 @@ struct timetable_lesson {
     const struct timetable_page *page;       /* The last one that has got it. */
     size_t page_count;                       /* 0 only if a question is about it. */
     bool is_parallel; /* It has its label because another teacher has the class at the same time. */
-    bool is_in_other_group; /* Another page has its label. */
     /* An earlier lesson of its page and time, with which it has become one. May be NULL. */
     const struct timetable_lesson *joined;
+};
+
+/* The hours of timetable_load.list that one table has given. */
+struct timetable_part {
+    struct shown_table *table;
+    size_t first, end;
+    bool is_of_teachers;
 };
 
 /* The kinds of keys in timetable_load.lookup. */
@@ -114,17 +129,21 @@ enum {
     TIMETABLE_PAGE_BY_LABEL,   /* (class, subject and group) */
     TIMETABLE_CLASSES_OF_GROUP,
     TIMETABLE_GUARDIAN,
-    TIMETABLE_LESSONS_OF_CLASS, /* (class, time) */
-    TIMETABLE_LESSONS_OF_PAGE,  /* (page, time) */
-    TIMETABLE_FIRST_COUNTED,    /* (class, subject) or (0, page): a lesson whose group is counted */
+    TIMETABLE_LESSONS_OF_CLASS,  /* (class, time) */
+    TIMETABLE_LESSONS_OF_PAGE,   /* (page, time) */
     TIMETABLE_PARALLEL_TEACHERS, /* (class, subject): timetable_teachers */
     TIMETABLE_POST_ANSWER,       /* (key of the question) */
     TIMETABLE_WARNED,            /* (name, text) */
+    TIMETABLE_PLACED,            /* (lesson): timetable_placed */
+    TIMETABLE_PARTS,             /* All under one key. */
+    TIMETABLE_PLACES_OF_CELL,    /* (part, cell): its first hour, and those of other places */
+    TIMETABLE_WEEK,              /* (class) */
 };
 
 struct timetable_load {
     struct lists *l;
     struct timetable_list list;
+    struct timetable_lesson *lessons; /* One for each of its hours. NULL until they are placed. */
     const Zhurnal__V1__SchoolYearOpened *year;
     uint32_t day; /* From which it holds. */
     bool had_classes, had_subjects, has_second_shift;
@@ -138,8 +157,10 @@ struct timetable_load {
     struct lookup lookup;
 };
 
-/* Reads load->list, and shows its tables in the preview. */
+/* Reads load->list, and adds its tables to the preview. */
 void timetable_read_files(struct timetable_load *load);
+/* Fills those tables, and the results of their cells. Call it when all is planned. */
+void timetable_show_lessons(struct timetable_load *load);
 
 /* Lists the classes, subjects and people of the journal. */
 void timetable_learn_names(struct timetable_load *load);
@@ -159,10 +180,12 @@ void timetable_learn_pages(struct timetable_load *load);
 void timetable_place_lessons(struct timetable_load *load);
 /* The key of the lessons that a class or a page has on this weekday and in this slot. */
 struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct listed_hour *hour);
+/* The lesson of the files that the page has at the time of this hour, or NULL. */
+const struct timetable_lesson *timetable_lesson_on(const struct timetable_load *load,
+    const struct timetable_page *page, const struct listed_hour *hour);
 /* Both are as in TimetableHour. */
 bool timetable_share_week(unsigned a, unsigned b);
-/* Warns of each that is not recorded once, and as the file has it. There is one for each hour of
- * load->list. */
+/* Warns of those that become one, or clash. There is one for each hour of load->list. */
 void timetable_check_lessons(struct timetable_load *load, const struct timetable_lesson *lessons);
 
 struct timetable_page *timetable_add_page(struct timetable_load *load, struct timetable_page model);

@@ -131,8 +131,7 @@ static struct timetable_page *ask_group(
     return page;
 }
 
-/* The lesson that the page has at the time of this hour, or NULL. */
-static const struct timetable_lesson *lesson_on(const struct timetable_load *load,
+const struct timetable_lesson *timetable_lesson_on(const struct timetable_load *load,
     const struct timetable_page *page, const struct listed_hour *hour)
 {
     LOOKUP_EACH (at,
@@ -149,7 +148,7 @@ static const struct timetable_lesson *lesson_on(const struct timetable_load *loa
 static const struct timetable_lesson *other_group_on(const struct timetable_load *load,
     const struct timetable_page *page, const struct timetable_lesson *lesson)
 {
-    const struct timetable_lesson *other = lesson_on(load, page, lesson->hour);
+    const struct timetable_lesson *other = timetable_lesson_on(load, page, lesson->hour);
     return other != NULL && other->teacher != lesson->teacher &&
             strcmp(other->label, lesson->label) != 0
         ? other
@@ -219,7 +218,9 @@ static void add_lesson(
     struct timetable_load *load, struct timetable_page *page, struct timetable_lesson *lesson)
 {
     const struct listed_hour *hour = lesson->hour;
-    lesson->page = page;
+    struct timetable_placed *placed = job_array(load->l, 1, sizeof *placed);
+    lookup_add(load->l, &load->lookup, LOOKUP_KEY(TIMETABLE_PLACED, (uintptr_t)lesson, 0), placed);
+    placed->page = lesson->page = page;
     lesson->page_count++;
     if (hour->is_of_load) {
         page->place = page->is_in_load || page->listed != NULL ? page->place : hour->place;
@@ -231,13 +232,15 @@ static void add_lesson(
         if (other->weekday == hour->weekday && other->slot == hour->slot &&
             timetable_share_week(other->week, hour->week)) {
             other->week = other->week == hour->week ? other->week : 0;
-            lesson->joined = lesson_on(load, page, hour);
+            placed->hour = other;
+            lesson->joined = timetable_lesson_on(load, page, hour);
             return;
         }
     }
     lookup_add(load->l, &load->lookup,
         timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour), lesson);
     timetable_list_hour(load->l, page, hour->place, hour);
+    placed->hour = page->listed->hours[page->listed->n_hours - 1];
 }
 
 /* A teaching load often names the teachers of a divided class without their groups. Returns the
@@ -290,7 +293,7 @@ static struct timetable_page *page_of_original(
     struct timetable_page *page = NULL;
     size_t count = 0;
     LOOKUP_EACH (at, pages_for(load, lesson)) {
-        const struct timetable_lesson *other = lesson_on(load, at->thing, lesson->hour);
+        const struct timetable_lesson *other = timetable_lesson_on(load, at->thing, lesson->hour);
         if (other != NULL && other->hour->room[0] != '\0' &&
             strcmp(other->hour->room, lesson->hour->room) == 0 && lesson->teacher != NULL &&
             (other->teacher == NULL || other->teacher == lesson->teacher)) {
@@ -327,7 +330,6 @@ static bool place_lesson(
         add_to_groups(load, lesson, &found);
     }
     if (page != NULL) {
-        lesson->is_in_other_group = found.by_label != NULL && page != found.by_label;
         add_lesson(load, page, lesson);
         timetable_add_teacher(load->l, &page->named, lesson->teacher);
     }
@@ -413,5 +415,6 @@ void timetable_place_lessons(struct timetable_load *load)
             (void)place_lesson(load, &lessons[i], false);
         }
     }
+    load->lessons = lessons;
     timetable_check_lessons(load, lessons);
 }

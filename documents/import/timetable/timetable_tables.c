@@ -1,18 +1,19 @@
-/* Reads the files of a timetable or a teaching load. The preview shows each table with its lessons,
+/* Reads the files of a timetable or a teaching load. The preview shows each table,
  * and asks for the class or the weekday that nothing tells. */
 #include "base/time_units.h"
-#include "documents/import/model/splits.h"
+#include "documents/import/model/shown.h"
 #include "documents/import/timetable/timetable.h"
 #include "documents/tables/lessons/timetable_cell.h"
 #include "proto/words/words.h"
 
 #include <string.h>
 
-enum { SLOT_BITS = 8, HOUR = 60 };
+enum { HOUR = 60 };
 
 struct lesson_tables {
     struct lists *l;
     struct timetable_list *list;
+    struct lookup *lookup; /* That of the load. */
     struct job_choice *weekdays;
     struct shown_table *last;
     bool is_of_teachers; /* Its lessons are theirs, so several may be of one class and time. */
@@ -22,34 +23,6 @@ struct lesson_tables {
     bool is_weekday_asked; /* The file does not tell the weekday of that table. */
     bool has_odd_sheet; /* Without one, «чет» in a sheet's name is a Thursday or a quarter. */
 };
-
-static void show_hour(struct lists *l, struct shown_table *shown, const struct listed_hour *hour)
-{
-    const char *class = job_format(l, "%u%s", hour->class_title.grade, hour->class_title.letter);
-    const uint64_t time = hour->weekday << SLOT_BITS | hour->slot;
-    const char *const weeks[] = {"", SAY(l, "odd weeks", "нечёт."), SAY(l, "even weeks", "чёт.")};
-    const char *const parts[] = {
-        hour->group[0] != '\0' ? job_format(l, SAY(l, "group %s", "группа %s"), hour->group) : "",
-        hour->teacher,
-        hour->room[0] != '\0' ? job_format(l, SAY(l, "room %s", "каб. %s"), hour->room) : "",
-        weeks[hour->week], hour->shift == 2 ? SAY(l, "shift 2", "2-я смена") : ""};
-    const char *text = hour->is_of_load ? "" : notes_excerpt(&l->notes, hour->subject);
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
-        text = parts[i][0] == '\0' ? text
-                                   : job_format(l, "%s%s%s", text, text[0] != '\0' ? ", " : "",
-                                         notes_excerpt(&l->notes, parts[i]));
-    }
-    struct shown_line *column = shown_column(l, shown, lookup_text(class));
-    struct shown_line *row =
-        shown_row(l, shown, hour->is_of_load ? lookup_text(hour->subject) : time);
-    column->order = column->label != NULL ? column->order : shown->columns.count;
-    column->label = class;
-    row->order = hour->is_of_load ? row->order : time;
-    row->label = hour->is_of_load
-        ? notes_excerpt(&l->notes, hour->subject)
-        : job_format(l, "%s, %u", words_of(WORDS_WEEKDAY, hour->weekday)->screen_short, hour->slot);
-    shown_put(l, row, column, text)->place = hour->place;
-}
 
 /* Of a class at one time, and of its lesson in this subject. */
 static struct lookup_key key_of(
@@ -110,9 +83,11 @@ static void finish_table(void *arg)
         memcpy(t->l->notes.counts, t->before.counts, sizeof t->before.counts);
     }
     const size_t count = t->list->count - t->first;
+    struct timetable_part *part = job_array(t->l, 1, sizeof *part);
+    *part = (struct timetable_part){t->last, t->first, t->list->count, t->is_of_teachers};
+    lookup_add(t->l, t->lookup, LOOKUP_KEY(TIMETABLE_PARTS, 0, 0), part);
     for (size_t i = t->first; i < t->list->count; i++) {
         const struct listed_hour *hour = &t->list->at[i];
-        show_hour(t->l, t->last, hour);
         (void)lookup_claim(t->l, &t->l->shown, key_of(t->l, hour, ""), t);
         (void)lookup_claim(t->l, &t->l->shown, key_of(t->l, hour, hour->subject), t);
     }
@@ -197,18 +172,6 @@ static void mark_as_week(const struct sheet *sheet, size_t row, struct notes *no
     }
 }
 
-/* The words that name a week may be a remark about one lesson. */
-static void warn_of_week(struct lists *l, const struct found_table *found, unsigned week)
-{
-    job_warn(l, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
-        SAY(l,
-            "all lessons of this table are recorded only in %s weeks, because of its caption or "
-            "the name of its sheet",
-            "Судя по заголовку или названию листа, все уроки этой таблицы идут только по %s "
-            "неделям. Если это не так, поправьте поле «Неделя» под листом"),
-        week == ODD_WEEK ? SAY(l, "odd", "нечётным") : SAY(l, "even", "чётным"));
-}
-
 /* The nearest row above the lessons tells the week, or else the sheet's name. Most schools have no
  * such weeks, and see no setting. */
 static unsigned settle_week(struct lesson_tables *t, const struct found_table *found)
@@ -240,11 +203,7 @@ static unsigned settle_week(struct lesson_tables *t, const struct found_table *f
     const char *value = shown_settle(l, t->last,
         (struct shown_setting){
             "week", SAY(l, "week", "Неделя"), keys[weeks], is_own, .choices = choices});
-    const unsigned week = value != NULL ? timetable_weeks_in(value, false) : 0;
-    if (week == weeks) {
-        warn_of_week(l, found, week);
-    }
-    return week;
+    return value != NULL ? timetable_weeks_in(value, false) : 0;
 }
 
 static bool settle_table(void *arg, struct timetable_table *table)
@@ -290,7 +249,7 @@ static void ask_about_zero(struct lists *l, struct place place)
 void timetable_read_files(struct timetable_load *load)
 {
     struct lists *l = load->l;
-    struct lesson_tables t = {.l = l, .list = &load->list};
+    struct lesson_tables t = {.l = l, .list = &load->list, .lookup = &load->lookup};
     struct timetable_options options = {shown_finder_options(l), settle_table, finish_table, &t};
     const char *class = job_answer(l, "class");
     options.finder.skips_file_name =
@@ -310,7 +269,6 @@ void timetable_read_files(struct timetable_load *load)
         timetable_list_read(&load->list, &l->book.sheets[i], &options, &l->notes);
     }
     job_check_memory(l);
-    splits_ask_about_odd(l);
     if (load->list.zero_place.row != 0) {
         ask_about_zero(l, load->list.zero_place);
     } else if (load->list.counts_from_zero && !t.is_waiting) {

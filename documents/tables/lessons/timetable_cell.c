@@ -417,15 +417,13 @@ const char *timetable_cell_split(const struct timetable_cell *cell, struct notes
         parts_text(&cell->teachers, notes), parts_text(&cell->rooms, notes), groups);
 }
 
-/* The rooms from this one on become one: «12/14». Returns whether there were several. */
-static bool join_rooms(struct cell_parts *rooms, size_t from, struct notes *notes)
+/* The rooms from this one on become one: «12/14». */
+static void join_rooms(struct cell_parts *rooms, size_t from, struct notes *notes)
 {
-    const bool has_several = rooms->count > from + 1;
     for (; rooms->count > from + 1; rooms->count--) {
         const char **last = &rooms->at[rooms->count - 2];
         *last = notes_format(notes, "%s/%s", last[0], last[1]);
     }
-    return has_several;
 }
 
 void timetable_cell_read_next(
@@ -447,7 +445,7 @@ void timetable_cell_read_next(
     }
     if (alone.subjects.count > 0) {
         cell->piece_begins = before;
-        cell->has_odd_rooms |= join_rooms(&cell->rooms, before - 1, notes);
+        join_rooms(&cell->rooms, before - 1, notes);
     }
     timetable_cell_read_as(cell, text, split, notes);
     cell->pieces++;
@@ -565,83 +563,6 @@ static bool is_together(const struct timetable_cell *cell)
     return is_same;
 }
 
-/* The parts that are not among the recorded ones. Two groups "1" are told apart by their address.
- */
-static const char *lost_parts(
-    const struct cell_parts *parts, const struct cell_parts *recorded, struct notes *notes)
-{
-    struct cell_parts lost = {0};
-    for (size_t i = 0; i < parts->count; i++) {
-        size_t at = 0;
-        while (at < recorded->count && recorded->at[at] != parts->at[i]) {
-            at++;
-        }
-        if (at == recorded->count) {
-            lost.at[lost.count++] = parts->at[i];
-        }
-    }
-    return parts_text(&lost, notes);
-}
-
-/* Each word of a lesson is in one of its parts, and each part is recorded or named here. */
-static void check_parts(const struct timetable_cell *cell, const struct timetable_cell *recorded,
-    struct place place, struct notes *notes)
-{
-    const char *teachers = lost_parts(&cell->teachers, &recorded->teachers, notes);
-    const char *groups = lost_parts(&cell->groups, &recorded->groups, notes);
-    const char *doubts = "";
-    if (teachers[0] != '\0') {
-        doubts = notes_format(notes,
-            NOTES_IN(notes,
-                " The teachers %s are not recorded, so a lesson may go to another teacher's group.",
-                " Учителей «%s» не запишем, и урок может попасть в группу другого учителя."),
-            notes_excerpt(notes, teachers));
-    }
-    if (groups[0] != '\0') {
-        doubts = notes_format(notes,
-            NOTES_IN(notes, "%s The groups %s are not recorded.", "%s Группы «%s» не запишем."),
-            doubts, notes_excerpt(notes, groups));
-    }
-    /* The dash may as well stand for a teacher, or for every second week. */
-    if (cell->has_empty_group) {
-        timetable_warn_once(place,
-            NOTES_IN(notes,
-                "a dash beside a slash is read as a group without a lesson, so only the other "
-                "group gets each such lesson",
-                "Прочерк рядом с косой чертой прочитан как группа без урока: каждый такой урок "
-                "получит только другая группа"),
-            notes);
-    }
-    /* This is usual and loses nothing, so one warning stands for all such lessons. */
-    if (recorded->has_odd_rooms && recorded->groups.count == 1 && doubts[0] == '\0') {
-        timetable_warn_once(place,
-            NOTES_IN(notes,
-                "this lesson has several rooms and no groups. Each such lesson is recorded as one, "
-                "with all its rooms",
-                "У этого урока несколько кабинетов, а групп нет. Каждый такой урок запишем как "
-                "один, со всеми его кабинетами"),
-            notes);
-        return;
-    }
-    if (recorded->has_odd_rooms) {
-        doubts = notes_format(notes,
-            NOTES_IN(notes, "%s The numbers of rooms and groups differ.",
-                "%s Кабинетов не столько, сколько групп."),
-            doubts);
-    }
-    if (doubts[0] != '\0') {
-        timetable_warn_once(place,
-            notes_format(notes,
-                NOTES_IN(notes,
-                    "check the groups of the lesson '%s'.%s The answer split-TEXT names the "
-                    "subject, teacher and room of each group",
-                    "Проверьте группы урока «%s».%s На шаге «Лист» выберите клетку, нажмите "
-                    "«Поправить предмет, учителя или кабинет» и впишите их для каждой группы"),
-                notes_excerpt(notes, parts_text(&cell->subjects, notes)), doubts),
-            notes);
-    }
-}
-
 /* «303, 103» is one text in a column of rooms. It gives a room to each of as many groups. */
 static void divide_rooms(struct cell_parts *rooms, size_t groups, struct notes *notes)
 {
@@ -684,19 +605,12 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         return count == 0 && !has_too_many && cell->rooms.count == 0;
     }
     struct cell_parts rooms = cell->rooms;
-    struct timetable_cell recorded = {.has_odd_rooms = cell->has_odd_rooms};
     divide_rooms(&rooms, count, notes);
-    /* Groups in one room that nothing but their cells tells apart may be the whole class. */
-    recorded.has_odd_rooms |= cell->piece_begins > 0 && rooms.count == 1 && count > 1 &&
-        teachers + cell->groups.count + cell->weeks[0] == 0;
     if (subjects < cell->subjects.count) {
         rooms.count = 1;
     } else if (rooms.count > count) {
         /* Nothing tells which room is whose, unless the last group has its own cell. */
-        recorded.has_odd_rooms |=
-            join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
-    } else if (rooms.count > 1 && rooms.count < count && cell->piece_begins < rooms.count) {
-        recorded.has_odd_rooms = true;
+        join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
     }
     for (size_t i = 0; i < count; i++) {
         struct listed_hour hour = *at;
@@ -717,9 +631,6 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
         }
         hour.has_own_group = cell->has_own_groups && !value_has(hour.group, GROUPS);
         timetable_list_add(list, &hour, notes);
-        push(&recorded, &recorded.teachers, hour.teacher);
-        push(&recorded, &recorded.groups, hour.group);
     }
-    check_parts(cell, &recorded, at->place, notes);
     return true;
 }

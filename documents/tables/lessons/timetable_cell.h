@@ -23,10 +23,8 @@ struct timetable_cell {
     size_t piece_begins;                    /* The first subject of the last cell that had one. */
     size_t room_columns;   /* From how many columns its rooms come. A group has only one. */
     bool has_guessed_room; /* No heading or person has said that such a column holds rooms. */
-    bool has_odd_rooms;  /* They are more or fewer than its groups, so nothing tells whose they are.
-                          */
-    bool has_own_groups; /* A person has named some. */
-    bool has_empty_group; /* A dash stands in place of its lesson. */
+    bool has_own_groups;   /* A person has named some. */
+    bool has_empty_group;  /* A dash stands in place of its lesson. */
     bool is_side_by_side;
     bool is_unpaired; /* Nothing tells which teacher has which subject. */
     bool has_too_many;
@@ -70,8 +68,7 @@ const char *timetable_cell_class(const char *text, struct class_title *title);
 const char *timetable_cell_lesson(const char **lines, struct notes *notes);
 
 /* Adds an hour for each group of the cell. `at` has the place, the class and the time, and the
- * teacher, room and group for a cell that names none. Warns of the parts that no hour has as they
- * are. Returns false if the cell does not parse. */
+ * teacher, room and group for a cell that names none. Returns false if the cell does not parse. */
 bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_hour *at,
     struct timetable_list *list, struct notes *notes);
 

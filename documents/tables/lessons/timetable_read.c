@@ -8,22 +8,23 @@
 
 enum { TALL_SHARE = 8, WIDE_SHARE = 4, LESSON_CELLS_MAX = 4 * CELL_PARTS_MAX };
 
-/* A lesson may take several rows, so it is added when the next one begins. */
-struct open_lesson {
-    struct timetable_cell cell;
-    struct listed_hour at;               /* Its place has no row while none is open. */
-    size_t row, column;                  /* Of its first cell with a text. */
-    size_t room_column;                  /* The last one that has given it a room. */
-    const char *taken[LESSON_CELLS_MAX]; /* The texts of its last cells, by their address. */
-    size_t taken_count;
-    struct cell_classes classes; /* Only in a grid of teachers. The first is that of `at`. */
-    size_t above, above_count;   /* The hours of the list that the lesson above it has made. */
-};
-
 /* A cell of the sheet. A merged one begins in an earlier row or column. */
 struct whole_cell {
     const char *text;
     size_t row, column;
+};
+
+/* A lesson may take several rows, so it is added when the next one begins. */
+struct open_lesson {
+    struct timetable_cell cell;
+    struct listed_hour at;    /* Its place has no row while none is open. */
+    size_t row, column;       /* Of its first cell with a text. */
+    struct whole_cell filled; /* Its first cell that is no dash, also a teacher or a room. */
+    size_t room_column;       /* The last one that has given it a room. */
+    const char *taken[LESSON_CELLS_MAX]; /* The texts of its last cells, by their address. */
+    size_t taken_count;
+    struct cell_classes classes; /* Only in a grid of teachers. The first is that of `at`. */
+    size_t above, above_count;   /* The hours of the list that the lesson above it has made. */
 };
 
 struct lesson_column {
@@ -333,8 +334,8 @@ static const char *split_of(
     const struct lesson_reading *r, size_t column, markup_role role, const char *text)
 {
     const struct walk *walk = &r->walk;
-    const struct text_question question = {sheet_place(walk->sheet, walk->row, column), role, text,
-        true, ASK_LESSON, .within = markup_cell(walk->sheet, walk->row, column)->within};
+    const struct text_question question = {
+        sheet_place(walk->sheet, walk->row, column), role, text, true, .topic = ASK_LESSON};
     return text[0] != '\0' ? walk_answer(walk, &question) : NULL;
 }
 
@@ -368,19 +369,27 @@ static void add_second_half(struct lesson_reading *r, const struct open_lesson *
         hour.room = room;
         timetable_list_add(r->list, &hour, r->notes);
     }
-    timetable_warn_once(lesson->at.place,
-        NOTES_IN(r->notes,
-            "this lesson has only a teacher, and the one above it has none. Each such pair is read "
-            "as a double lesson",
-            "У этого урока указан только учитель, а у урока над ним учителя нет. Каждую такую пару "
-            "запишем как сдвоенный урок"),
-        r->notes);
+}
+
+/* Whether a text has given no hour since `first`, though its table is in order: it names no
+ * subject, or it is a lesson 0. The sheet must not show it as read. */
+static bool gives_nothing(const struct lesson_reading *r, const char *text, size_t first)
+{
+    return r->list->count == first && !r->list->has_said_lack && !value_is_none(text);
 }
 
 static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
 {
+    const struct sheet *sheet = r->walk.sheet;
     const size_t first = r->list->count;
     bool is_read = true;
+    /* The screen shows what has become of a lesson at this cell, so it must say something. */
+    if (lesson->filled.text != NULL &&
+        value_is_none(sheet_spread(sheet, lesson->row, lesson->column))) {
+        lesson->row = lesson->filled.row;
+        lesson->column = lesson->filled.column;
+        lesson->at.place = sheet_place(sheet, lesson->row, lesson->column);
+    }
     if (is_second_half(r, lesson)) {
         add_second_half(r, lesson);
     } else if (lesson->at.place.row != 0) {
@@ -391,7 +400,14 @@ static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
         is_read = timetable_cell_add(&lesson->cell, &lesson->at, r->list, r->notes);
     }
     if (!is_read) {
-        markup_cell(r->walk.sheet, lesson->row, lesson->column)->state = VALUE_WRONG;
+        markup_cell(sheet, lesson->row, lesson->column)->state = VALUE_WRONG;
+        if (lesson->filled.text != NULL) { /* Of a merged cell only the first one is shown. */
+            markup_cell(sheet, lesson->filled.row, lesson->filled.column)->state = VALUE_WRONG;
+        }
+    } else if (lesson->at.place.row != 0 &&
+        gives_nothing(r, sheet_spread(sheet, lesson->row, lesson->column), first)) {
+        struct markup_cell *cell = markup_cell(sheet, lesson->row, lesson->column);
+        cell->state = cell->state == VALUE_WRONG ? VALUE_WRONG : VALUE_LEFT_OUT;
     }
     *lesson = (struct open_lesson){.above = first, .above_count = r->list->count - first};
 }
@@ -417,6 +433,9 @@ static bool take_cell(const struct lesson_reading *r, size_t column, struct open
     }
     if (text[0] != '\0') {
         lesson->taken[lesson->taken_count++ % LESSON_CELLS_MAX] = text;
+    }
+    if (lesson->filled.text == NULL && !value_is_none(text)) {
+        lesson->filled = r->columns[column].cell;
     }
     return true;
 }
@@ -454,47 +473,6 @@ static void read_lesson_of_teacher(
     begin_lesson(r, lesson, at, column);
     lesson->classes = classes;
     teacher_cell_read(cell, rest, split_of(r, column, AS_VALUE, rest), subject, r->notes);
-    if (cell->rooms.count > 0 && at.room[0] != '\0' && strcmp(cell->rooms.at[0], at.room) != 0) {
-        timetable_warn_once(at.place,
-            notes_format(r->notes,
-                NOTES_IN(r->notes,
-                    "'%s' is read as the room of this lesson, instead of the teacher's room",
-                    "«%s» прочитано как кабинет этого урока, вместо кабинета учителя"),
-                notes_excerpt(r->notes, cell->rooms.at[0])),
-            r->notes);
-    }
-}
-
-/* A row without a number is seldom a second group below the last lesson of a day, or where the
- * lessons above and below have one row each. */
-static void warn_of_bare_row(struct lesson_reading *r, size_t column)
-{
-    const struct sheet *sheet = r->walk.sheet;
-    const struct walk_heading *slot = heading_of(r, AS_SLOT, column);
-    unsigned next = 0;
-    if (r->times.count > 0 && !lesson_times_slot(&r->times, &r->walk, column, &next)) {
-        timetable_warn_once(sheet_place(sheet, r->walk.row, column),
-            notes_format(r->notes,
-                NOTES_IN(r->notes, "%s has no time, and is read as a group of the lesson above it",
-                    "У «%s» нет времени, это прочитано как группа урока выше"),
-                notes_excerpt(r->notes, sheet_spread(sheet, r->walk.row, column))),
-            r->notes);
-    }
-    if (slot == NULL || slot->is_above || slot->last_row == r->walk.row || r->slot <= 1) {
-        return;
-    }
-    (void)timetable_slot(sheet_text(sheet, r->walk.row + 1, slot->column), &next);
-    if (next % TIMETABLE_SLOT_ZERO <= 1 ||
-        timetable_slot(sheet_text(sheet, slot->row - 1, slot->column), &next)) {
-        notes_add(r->notes, NOTE_WARNING, sheet_place(sheet, r->walk.row, column),
-            NOTES_IN(r->notes,
-                "%s is read as a group of lesson %u. If it is a lesson of its own, give it a "
-                "number",
-                "«%s» прочитано как группа %u-го урока. Если это отдельный урок, впишите его "
-                "номер"),
-            notes_excerpt(r->notes, sheet_text(sheet, r->walk.row, column)),
-            r->slot % TIMETABLE_SLOT_ZERO);
-    }
 }
 
 /* Where each group has its own heading, «10В (мед)» and «10В (инж)», a cell that is merged below
@@ -554,9 +532,6 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
         for (size_t i = subjects; i < lesson->cell.subjects.count; i++) {
             lesson->cell.places[i] = at.place;
         }
-        if (lesson->cell.subjects.count > subjects && lesson->row != row) {
-            warn_of_bare_row(r, column);
-        }
         if (text[0] != '\0' && sheet_spread(sheet, lesson->row, lesson->column)[0] == '\0') {
             lesson->row = row;
             lesson->column = column;
@@ -573,15 +548,6 @@ static void read_room(
         value_date(text, &(struct value_dates){0}, &(uint32_t){0}) != VALUE_DATE_OK) {
         const size_t before = cell->rooms.count;
         timetable_cell_take(cell, &cell->rooms, text, r->notes);
-        if (strlen(text) > strlen("ИЗО") && title_has_usual_subject(text) &&
-            !value_has(text, "каб*|зал")) {
-            timetable_warn_once(sheet_place(r->walk.sheet, r->walk.row, column),
-                notes_format(r->notes,
-                    NOTES_IN(r->notes, "'%s' looks like a subject, but is read as a room",
-                        "«%s» похоже на предмет, но прочитано как кабинет"),
-                    notes_excerpt(r->notes, text)),
-                r->notes);
-        }
         if (cell->rooms.count > before && (before == 0 || lesson->room_column != column)) {
             cell->has_guessed_room |=
                 markup_role_at(r->walk.sheet, r->walk.row, column) == AS_DETAILS;
@@ -706,8 +672,12 @@ static void read_listed_lesson(struct lesson_reading *r, size_t column)
     if (!value_is(group, "весь класс|все|entire class")) {
         timetable_cell_take(&cell, &cell.groups, group, r->notes);
     }
-    walk_settle(
-        walk, column, timetable_cell_add(&cell, &at, r->list, r->notes) ? VALUE_USED : VALUE_WRONG);
+    const size_t first = r->list->count;
+    if (timetable_cell_add(&cell, &at, r->list, r->notes)) {
+        walk_settle(walk, column, gives_nothing(r, subject, first) ? VALUE_LEFT_OUT : VALUE_USED);
+    } else {
+        walk_settle(walk, column, VALUE_WRONG);
+    }
 }
 
 /* ---- a table ---- */

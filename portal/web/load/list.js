@@ -8,6 +8,8 @@ import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW, S
 import {columnsStep} from './columns.js';
 import {sheetAnswers} from './markups.js';
 import {isOfSheet, sheetChooser, sheetStep} from './sheet.js';
+import {textsOf} from './split.js';
+import {weeksOf} from './weeks.js';
 import {settingText, tablesStep, waitingTables} from './tables.js';
 import {group, openQuestions, withoutRepeats} from './preview.js';
 
@@ -177,7 +179,7 @@ function walk(root, kind, from, given, division, opened) {
 	let preview;
 	/** @type {import('./send.js').Sheet[]} */
 	let sheets = [];
-	/** @type {import('./columns.js').View & import('./sheet.js').View} */
+	/** @type {import('./columns.js').View & import('./sheet.js').View & {weekOf?: string}} */
 	let view = {};
 	let draw = drawFile,
 		pasted = '',
@@ -384,6 +386,7 @@ function walk(root, kind, from, given, division, opened) {
 				sheetStep(read, view, talk()),
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'разметкой или в файле'}),
 				tablesStep(preview, sheets, talk()),
+				textsOf(preview.texts, choose),
 				confirmBar([h('b', NOTHING_YET), ' ', found, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
 			],
 			[() => turn(drawFile)]
@@ -496,6 +499,7 @@ function walk(root, kind, from, given, division, opened) {
 					hint: 'этого мы не запишем; попросите загрузить тот же файл'
 				}),
 				group('Обратите внимание', p.warnings, talk(), {look: '.waiting'}),
+				weeksOf(p.weeks, view),
 				group(kind === KINDS.marks ? 'Новые отметки' : 'Новые', p.new, talk()),
 				group('Изменились', changed, talk(), {hint: isTimetable && 'семьи увидят в дневнике'}),
 				group('В другом классе', p.moved, talk(), {hint: 'отметки сохранятся'}),

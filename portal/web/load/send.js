@@ -23,10 +23,13 @@ import {me} from '../lib/me.js';
  *   records: Recorded[], splits: {row: number, column: number, key: string, text: string, parts: string}[]}} SheetView
  * @typedef {{sheets: {number: number, ranges: string[][]}[], offers: {key: string, name: string}[], view?: SheetView,
  *   to_save?: {answers: Answers}}} Markup
+ * @typedef {{key: string, text: string, count: number, parts: string, plain: boolean, answered: boolean}} LessonText
+ * @typedef {{class: string, lessons: {weekday: number, slot: number, week: number, subject: string, group: string, room: string,
+ *   teachers: string[]}[]}} Week
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
  *   'warnings' | 'unread' | 'unchanged'} Section
  * @typedef {Record<Section, Note[]> & {ready: boolean, digest: string, load: string, events: number, sheets?: Sheet[],
- *   markup: Markup, tables: Shown[], choices: {value: string, text: string}[][],
+ *   markup: Markup, tables: Shown[], texts: LessonText[], weeks: Week[], choices: {value: string, text: string}[][],
  *   counts: {what: string, file: number, journal: number, record: number}[]}} Preview
  * @typedef {{recorded: number, entries: number, index: string, load: string, error?: {ru: string}}} Progress
  */

@@ -1,0 +1,10 @@
+/* Prints the member "texts" of the preview of documents/import/README.md for a terminal. */
+#ifndef CLI_SCHOOL_IMPORT_TEXTS_H
+#define CLI_SCHOOL_IMPORT_TEXTS_H
+
+#include <jansson.h>
+
+/* On standard output: each text of a timetable with its parts. Other imports have none. */
+void import_show_texts(const json_t *preview);
+
+#endif
