@@ -83,6 +83,25 @@ static bool is_together(const struct timetable_booking *a, const struct timetabl
         strcmp(a->hour->room, b->hour->room) == 0;
 }
 
+/* The cell of a sheet that has given this lesson. Without one, its column is 0. */
+static struct place cell_of(const struct timetable_load *load, const struct timetable_booking *at)
+{
+    const struct timetable_lesson *lesson = timetable_lesson_on(load, at->page,
+        &(struct listed_hour){
+            .weekday = at->hour->weekday, .slot = at->hour->slot, .week = at->hour->week});
+    return lesson != NULL ? lesson->hour->place : NOWHERE;
+}
+
+/* A cell that is merged across classes is one joint lesson, with one teacher in one room. */
+static bool is_of_one_cell(const struct timetable_load *load, const struct timetable_booking *a,
+    const struct timetable_booking *b)
+{
+    const struct place one = cell_of(load, a);
+    const struct place other = cell_of(load, b);
+    return one.column != 0 && one.column == other.column && one.row == other.row &&
+        one.sheet == other.sheet && one.file == other.file;
+}
+
 static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const char *who,
     struct timetable_booking wanted)
 {
@@ -94,7 +113,8 @@ static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const ch
         LOOKUP_KEY(kind, id, ((shift << WEEKDAY_BITS | hour->weekday) << SLOT_BITS) | hour->slot);
     const struct timetable_booking *other =
         timetable_find_clash(lookup_all(&bookings->lookup, key), &wanted);
-    if (other != NULL && !is_together(other, &wanted)) {
+    if (other != NULL && !is_together(other, &wanted) &&
+        (kind == OF_CLASS || !is_of_one_cell(bookings->load, other, &wanted))) {
         warn(bookings->l, kind, who, other, &wanted);
         return;
     }
