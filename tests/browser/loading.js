@@ -794,6 +794,35 @@ const PASTED = {
 			}
 		],
 		[
+			'the captions of the columns are those of the printed page in view',
+			async () => {
+				const page = head => [`День|Урок|${head}`, ...Array.from({length: 25}, (x, i) => `Пн|${i + 1}|Хор|${head.endsWith('.') ? 7 : 'Хор'}`)],
+					caption = '.as-is thead .role[data-column="4"]';
+				await paste(deputy, 'load/timetable', [...page('8А|Каб.'), ...page('8Б|8В'), ...page('8Г|8Д')]);
+				await step(deputy, 'Лист');
+				assert.equal(await text(deputy, caption), 'кабинеты');
+				await deputy.locator('.as-is [data-row="50"]').scrollIntoViewIfNeeded();
+				await deputy.waitForSelector(`${caption} >> text=уроки`);
+			}
+		],
+		[
+			'if many tables ask one question, the first offer is to mark the sheet anew',
+			async () => {
+				const grids = count => [...'АБВГ'].slice(0, count).flatMap(letter => [`Урок|8${letter}|9${letter}`, '1|Хор|Хор', '2|Хор|Хор']);
+				await paste(deputy, 'load/timetable', grids(3));
+				await step(deputy, 'Лист');
+				assert.equal(await deputy.locator('.anew').count(), 0);
+				await go(deputy, 'load/pupils');
+				await paste(deputy, 'load/timetable', grids(4));
+				await step(deputy, 'Лист');
+				assert.match(await text(deputy, '.pointing'), /Один и тот же вопрос у 4 таблиц.*Разметить заново.*В какой день недели/);
+				await look(deputy, 'sheet-anew');
+				await deputy.click('.anew button');
+				await idle(deputy);
+				assert.equal(await deputy.locator('.as-is .value').count(), 0);
+			}
+		],
+		[
 			'the template of each kind is read without a question about its layout',
 			async () => {
 				const {page} = (await ask(teacher, 'ListPages', {})).body.pages.find(p => p.classId === idOf('5А'));

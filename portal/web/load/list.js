@@ -99,6 +99,16 @@ function fact(title, notes) {
 	return names.length > 0 && [h('dt', title), h('dd', join(rest ? names.slice(0, 10) : names, '; '), rest)];
 }
 
+/**
+ * How many of the tables ask the same thing, each with a question of its own.
+ * @param {import('./send.js').Shown[]} tables
+ */
+function mostAlike(tables) {
+	const open = tables.flatMap(table => table.settings.filter(s => s.state === 'unknown')),
+		kinds = [...new Set(open.map(s => s.what))];
+	return Math.max(0, ...kinds.map(what => new Set(open.filter(s => s.what === what).map(s => s.key)).size));
+}
+
 /** About a guardian whom the file lacks. @param {Note} note */
 const isOfAccess = note => !!note.key?.startsWith('access-');
 /** For fact(), where a name alone would mislead. @param {Note} note */
@@ -372,6 +382,7 @@ function walk(root, kind, from, given, division, opened) {
 			sheets: sheets.filter(({number}) => markup.sheets.some(marked => marked.number === number)),
 			questions,
 			waiting: new Set(tables.filter(t => !t.left_out && t.settings.some(s => s.state === 'unknown')).map(t => t.sheet)),
+			repeated: mostAlike(tables.filter(t => !t.left_out && t.sheet === markup.view?.sheet)),
 			// The place of a lesson names its class already.
 			about: key => join(tables.find(t => t.key === key && t.kind === 'marks')?.settings.filter(s => /class|subject/.test(s.what)).map(s => settingText(s, preview)) || []),
 			turn: number => choose('view', `${number}`)

@@ -18,8 +18,9 @@ import {splitForm} from './split.js';
  * @typedef {[string, string][]} Step The answers that made the markup before a gesture, in their order.
  * @typedef {{key: string, role: string, box?: Box, markup: Markup}} Before The last gesture, and the markup before it.
  * @typedef {{kind: keyof ROLES, name: string, markup: Markup, sheets: Sheet[], questions: Note[], waiting?: Set<number>,
- *   about?: (table: string) => string, turn: (sheet: number) => void}} Read
- *   `waiting` has the sheets with a question. about() names what holds for all values of a table. turn() shows another sheet.
+ *   repeated?: number, about?: (table: string) => string, turn: (sheet: number) => void}} Read
+ *   `waiting` has the sheets with a question, and `repeated` counts the tables of this sheet that ask the same one.
+ *   about() names what holds for all values of a table. turn() shows another sheet.
  */
 
 const REST = {caption: 'Заголовок таблицы', none: 'Не читать'};
@@ -90,6 +91,9 @@ function makeGesture(gesture, view, {answers, choose}) {
 	if (!gesture.box) delete answers.markup;
 	choose(gesture.key, gesture.role);
 }
+
+/** The earlier gestures stay, because they still hold for other sheets. @param {Read} read @param {View} view @param {Talk} talk */
+const startAnew = ({markup}, view, talk) => makeGesture({key: `mark-${markup.view?.sheet}-all`, role: 'none', markup}, view, talk);
 
 /** @param {View} view @param {Talk} talk */
 function undoGesture(view, {answers, reread}) {
@@ -232,15 +236,31 @@ function questionsOf(questions, talk) {
 }
 
 /**
- * @param {SheetView} sheet
+ * One question from many tables mostly means that a heading was missed. Pointing at it is quicker than all the answers.
  * @param {Read} read
  * @param {View} view
  * @param {Talk} talk
  */
-function actionsOf(sheet, read, view, talk) {
-	const {answers, choose, redraw} = talk,
-		// The earlier gestures stay, because they still hold for other sheets.
-		startAnew = () => makeGesture({key: `mark-${sheet.sheet}-all`, role: 'none', markup: read.markup}, view, talk);
+function anewOf(read, view, talk) {
+	const {repeated = 0} = read;
+	return (
+		repeated > QUESTIONS_AT_ONCE &&
+		h(
+			'div.anew',
+			h('h2', `Один и тот же вопрос у ${many(repeated, 'таблицы', 'таблиц', 'таблиц')}`),
+			h('p', 'Похоже, мы неверно поняли лист. Быстрее разметить его заново, чем отвечать о каждой.'),
+			h('p', button('Разметить заново', () => startAnew(read, view, talk), 'button.small'))
+		)
+	);
+}
+
+/**
+ * @param {Read} read
+ * @param {View} view
+ * @param {Talk} talk
+ */
+function actionsOf(read, view, talk) {
+	const {answers, choose, redraw} = talk;
 	const save = () =>
 		saveMarkup(read.markup, view.saved || read.name, name => {
 			view.saved = name;
@@ -259,7 +279,7 @@ function actionsOf(sheet, read, view, talk) {
 		h(
 			'p.acts',
 			!!view.steps?.length && button('Отменить последнее', () => undoGesture(view, talk), 'button.link'),
-			button('Разметить заново', startAnew, 'button.link'),
+			button('Разметить заново', () => startAnew(read, view, talk), 'button.link'),
 			Object.keys(read.markup.to_save?.answers || {}).some(key => key !== 'kind') &&
 				button('Сохранить разметку', save, 'button.link')
 		),
@@ -401,8 +421,9 @@ export function sheetStep(read, view, talk) {
 				'section.pointing',
 				{'aria-label': 'Разметка', onkeydown: (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && box.focus()},
 				selected,
+				anewOf(read, view, talk),
 				questionsOf(read.questions, talk),
-				actionsOf(sheet, read, view, talk)
+				actionsOf(read, view, talk)
 			)
 		)
 	];

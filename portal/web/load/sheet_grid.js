@@ -1,5 +1,5 @@
 // A sheet as it is in the file, with the roles at its edges. The person selects cells by mouse or keyboard.
-import {h} from '../lib/ui.js';
+import {fill, h} from '../lib/ui.js';
 import {letterOf} from './columns.js';
 
 /**
@@ -45,10 +45,11 @@ export const cellsIn = (view, {top, left, bottom, right}) =>
 			cells.filter(c => !left || (c.column >= left && c.column <= right)).map(cell => ({...cell, row: number}))
 		);
 
-/** @param {Cell} cell */
+/** @param {Cell} cell @returns {string} */
 export function lookOf({role, state}) {
 	if (state === 'left-out' || role === 'none' || (role === 'value' && !state)) return 'off';
-	if (role === 'value') return {waiting: 'wait', wrong: 'wrong'}[state] || 'value';
+	if (state === 'wrong') return 'wrong';
+	if (role === 'value') return state === 'waiting' ? 'wait' : 'value';
 	return role === 'label' ? 'label' : 'axis';
 }
 
@@ -60,20 +61,47 @@ function usualRole(cells) {
 	return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
 }
 
+/** @param {{cells: Cell[]}} row */
+const hasValues = row => row.cells.some(c => c.role === 'value' || c.within);
+
+/** @param {Cell[]} cells @param {(role: string) => string} nameOf */
+const roleText = (cells, nameOf) =>
+	cells.some(c => c.state === 'waiting') ? '?' : nameOf(usualRole(cells) || 'none').toLowerCase().replace('заголовок таблицы', 'заголовок') || '–';
+
+/**
+ * The printed pages of a sheet may have other things in one column, so each page has its own captions.
+ * @param {SheetView} view
+ * @param {(role: string) => string} nameOf
+ * @returns {{last: number, captions: string[]}[]} `last` is the index of the page's last row with values.
+ */
+function pagesOf(view, nameOf) {
+	/** @type {{last: number, byColumn: Cell[][]}[]} */
+	const pages = [],
+		ofValues = new Set(view.rows.flatMap(row => row.cells.filter(c => c.role === 'value').map(c => c.column)));
+	let isBelowHeader = true;
+	for (const [i, row] of view.rows.entries()) {
+		if (!hasValues(row)) {
+			isBelowHeader ||= row.cells.filter(c => c.role !== 'none' && ofValues.has(c.column)).length > 1;
+			continue;
+		}
+		if (isBelowHeader) pages.push({last: i, byColumn: Array.from({length: view.width}, () => [])});
+		isBelowHeader = false;
+		const page = pages[pages.length - 1];
+		page.last = i;
+		for (const cell of row.cells) page.byColumn[cell.column - 1].push(cell);
+	}
+	return pages.map(({last, byColumn}) => ({last, captions: byColumn.map(cells => roleText(cells, nameOf))}));
+}
+
 /**
  * @param {SheetView} view
  * @param {(role: string) => string} nameOf
  * @param {Set<string>} asked The texts about which a question has no answer yet.
+ * @param {string[]} [captions] Of the columns.
  */
-function tableOf(view, nameOf, asked) {
+function tableOf(view, nameOf, asked, captions = []) {
 	const columns = Array.from({length: view.width}, (x, i) => i + 1),
-		hasValues = (/** @type {{cells: Cell[]}} */ row) => row.cells.some(c => c.role === 'value' || c.within),
-		/** @type {Cell[][]} */ byColumn = columns.map(() => []),
 		/** How many more rows a merged cell covers in each column. */ covered = columns.map(() => 0);
-	for (const cell of view.rows.filter(hasValues).flatMap(row => row.cells)) byColumn[cell.column - 1].push(cell);
-	/** @param {Cell[]} cells */
-	const roleText = cells =>
-		cells.some(c => c.state === 'waiting') ? '?' : nameOf(usualRole(cells) || 'none').toLowerCase().replace('заголовок таблицы', 'заголовок') || '–';
 	/** @param {SheetView['rows'][number]} row */
 	function line(row) {
 		const cells = new Map(row.cells.map(cell => [cell.column, cell]));
@@ -94,7 +122,7 @@ function tableOf(view, nameOf, asked) {
 		return h(
 			'tr',
 			{'data-row': row.number},
-			h('td.role', {'data-column': 0}, !hasValues(row) && roleText(row.cells)),
+			h('td.role', {'data-column': 0}, !hasValues(row) && roleText(row.cells, nameOf)),
 			h('th.edge', {scope: 'row', 'data-column': 0}, row.number),
 			boxes
 		);
@@ -105,7 +133,7 @@ function tableOf(view, nameOf, asked) {
 		'table.as-is',
 		h(
 			'thead',
-			edge(column => h('td.role', {'data-column': column}, roleText(byColumn[column - 1]))),
+			edge(column => h('td.role', {'data-column': column}, captions[column - 1] || '–')),
 			edge(column => h('th.edge', {scope: 'col', 'data-column': column}, letterOf(column - 1)))
 		),
 		h('tbody', view.rows, line)
@@ -118,11 +146,13 @@ function tableOf(view, nameOf, asked) {
  * @param {{nameOf: (role: string) => string, asked: Set<string>, onselect: () => void, onenter: () => void}} how
  */
 export function sheetGrid(view, place, {nameOf, asked, onselect, onenter}) {
-	const table = tableOf(view, nameOf, asked),
+	const pages = pagesOf(view, nameOf),
+		table = tableOf(view, nameOf, asked, pages[0]?.captions),
 		frame = h('div.selected'),
 		numbers = view.rows.map(row => row.number),
 		letters = table.tHead.rows[1].cells;
-	let isDragging = false;
+	let isDragging = false,
+		[captioned] = pages;
 
 	// One frame lies over the cells: a sheet has too many to change each of them.
 	function draw() {
@@ -191,6 +221,15 @@ export function sheetGrid(view, place, {nameOf, asked, onselect, onenter}) {
 		e.preventDefault();
 		if (ARROWS[e.key]) reveal(next);
 	}
+	// The captions stay in view, so they follow the page that is right below them.
+	function onscroll() {
+		place.scroll = [box.scrollLeft, box.scrollTop];
+		const edge = table.tHead.getBoundingClientRect().bottom,
+			page = pages.find(({last}) => table.tBodies[0].rows[last].getBoundingClientRect().bottom > edge);
+		if (!page || page === captioned) return;
+		captioned = page;
+		for (const [i, text] of page.captions.entries()) fill(table.tHead.rows[0].cells[i + 1], text);
+	}
 	/** @param {Point} point */
 	function reveal({row, column}) {
 		table.querySelector(`[data-row="${row}"] [data-column="${column}"]`)?.scrollIntoView({block: 'nearest', inline: 'nearest'});
@@ -207,7 +246,7 @@ export function sheetGrid(view, place, {nameOf, asked, onselect, onenter}) {
 			onmousedown,
 			onmouseover,
 			onkeydown,
-			onscroll: () => (place.scroll = [box.scrollLeft, box.scrollTop])
+			onscroll
 		},
 		table,
 		frame
