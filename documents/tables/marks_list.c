@@ -6,6 +6,7 @@
 #include <string.h>
 
 enum { DAYS_MAX = 31, MONTHS = 12 };
+static const char DIGITS[] = "0123456789";
 
 struct marks_reading {
     struct marks_table *table;
@@ -411,11 +412,11 @@ static void refuse_cell(struct marks_reading *r, const char *text, struct place 
                   r->notes, "it is not a valid mark here", "такой отметки здесь быть не может"));
 }
 
-/* "4.00" beside "3.61" is a mean too. */
 static bool has_decimals(const char *text)
 {
-    return text[0] != '\0' && (text[1] == '.' || text[1] == ',') && text[2] != '\0' &&
-        text[2 + strspn(text + 2, "0123456789")] == '\0' && strchr("0123456789", text[0]) != NULL;
+    const char *point = text + strspn(text, DIGITS);
+    return point > text && (*point == '.' || *point == ',') && point[1] != '\0' &&
+        point[1 + strspn(point + 1, DIGITS)] == '\0';
 }
 
 /* Returns false if its month is not known yet, or has no such day. */
@@ -468,10 +469,17 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
     const struct place place = sheet_place(r->walk->sheet, r->walk->row, column);
     struct marks_about about = about_column(r, column);
     struct cell_marks marks;
+    unsigned number;
     if (is_of_other_year(r, about.year, place)) {
         return VALUE_LEFT_OUT;
     }
     if (about.is_faulty || !settle_time(r, column, &about)) {
+        return VALUE_UNTAKEN;
+    }
+    /* "4.00" beside "3.61" is a mean too. */
+    if ((r->has_means && has_decimals(text)) || (value_number(text, &number) && number == 0)) {
+        struct odd_number *odd = &r->table->odd[column];
+        *odd = odd->text != NULL ? *odd : (struct odd_number){place, text};
         return VALUE_UNTAKEN;
     }
     const char *explained =
@@ -479,7 +487,7 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
     if (explained == NULL || explained[0] == '\0') {
         return explained == NULL ? VALUE_UNTAKEN : VALUE_USED;
     }
-    if (!marks_cell_read(explained, &marks) || (r->has_means && has_decimals(text)) ||
+    if (!marks_cell_read(explained, &marks) ||
         (about.day == 0 && (marks.count > 1 || marks.at[0].kind == 0))) {
         refuse_cell(r, text, place);
         return VALUE_WRONG;
@@ -558,7 +566,7 @@ static void look_at_cells(struct marks_reading *r)
             if (role == AS_DAY || role == AS_BORN) {
                 value_dates_learn(role == AS_DAY ? &r->dates : &r->births, text);
             }
-            const size_t digits = role == AS_VALUE ? strspn(text, "0123456789") : 0;
+            const size_t digits = role == AS_VALUE ? strspn(text, DIGITS) : 0;
             r->digits += digits == 1;
             r->numbers += digits > 1;
             r->has_means |=
@@ -576,8 +584,9 @@ void marks_table_read(struct marks_table *table, struct notes *notes)
         .months = give_months(table), .is_list = table->has_days_in_rows,
         .has_months = walk_has_role(walk, AS_MONTH)};
     const bool has_pupils = walk_has_role(walk, AS_PUPIL);
+    table->odd = arena_alloc(notes->arena, (walk->sheet->width + 1) * sizeof *table->odd);
     look_at_cells(&r);
-    while (walk_next(walk)) {
+    while (table->odd != NULL && walk_next(walk)) {
         for (size_t column = walk->first_value; column < walk->sheet->width; column++) {
             const struct marked_pupil *pupil =
                 walk_has_value(walk, column) ? read_pupil(&r, column) : NULL;

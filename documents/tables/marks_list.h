@@ -34,6 +34,12 @@ struct listed_mark {
     Zhurnal__V1__AbsenceReason reason; /* Of «Б», «УП» and «НП». */
 };
 
+/* A number that is no mark. `text` is NULL if there is none. */
+struct odd_number {
+    struct place place;
+    const char *text;
+};
+
 struct marks_table {
     const struct found_table *found;
     struct walk *walk;
@@ -49,6 +55,9 @@ struct marks_table {
     bool has_days, has_days_in_rows, has_subjects_in_rows;
     struct listed_mark *at;
     size_t count, room;
+    /* For each column, a 0 or a decimal such as "4,33". Their cells stay untaken, without a note.
+     */
+    struct odd_number *odd;
 };
 
 /* Whether the sheet looks like a table of marks, and not like a list of people. It adds no note. */

@@ -628,15 +628,29 @@ const PASTED = {
 				await secretary.click('text=Прежние загрузки');
 				assert.match(await text(secretary, '.notes'), /1 отметка\..*Расписание\./);
 
-				await paste(secretary, 'load/marks', ['Математика, 5А класс', 'ФИО|07.09|09.09', 'Дадаев Ислам|7|н']);
-				await compare(secretary);
-				assert.match(await text(secretary, '.lede'), /Не всё из файла попадёт/);
-
 				await paste(secretary, 'load/marks', ['Математика', 'ФИО|07.09|09.09', 'Дадаев Ислам|5|н']);
 				await secretary.selectOption('.pointing .asks select', {label: '5А'});
 				await idle(secretary);
 				await secretary.click('.as-is [data-row="3"] [data-column="2"]');
 				assert.match(await text(secretary, '.pointing'), /: 5А, Математика, Дадаев Ислам/);
+			}
+		],
+		[
+			'columns with numbers of another scale wait for one answer',
+			async () => {
+				needs('old marks are loaded');
+				const rows = ['Математика, 5А класс', 'ФИО|09.09|14.09|15.09', 'Дадаев Ислам|н|8|4,33', 'Ёлкина Майя||5|4'];
+				await paste(secretary, 'load/marks', rows);
+				await step(secretary, 'Лист');
+				assert.equal(await secretary.locator('.pointing .asks.open').count(), 1);
+				assert.match(await text(secretary, '.pointing .asks'), /Отметки «8» по этому предмету не бывает/);
+				assert.equal(await secretary.locator('.as-is td.wait').count(), 4);
+				assert.ok(await secretary.isDisabled('.confirm .go'));
+				await look(secretary, 'numbers');
+				await secretary.click('.pointing .asks [value=omit]');
+				await idle(secretary);
+				await compare(secretary);
+				assert.match(await text(secretary), /Не всё из файла попадёт.*не бывают отметками: C, D/);
 			}
 		],
 		[

@@ -39,7 +39,7 @@ def random_table(count, node, seed):
     path = write_xlsx(school.here / "Журнал.xlsx", {"6А История": rows})
     written = sum(len(text.split()) for row in rows if row != header for text in row[1:])
     for load in ("first", "second"):
-        result = school.load(path, view="1", **KEPT)
+        result = school.load(path, view="1", numbers="marks", **KEPT)
         records = result.json["markup"]["view"]["records"]
         promised = collections.Counter(
             (at["where"].split()[0], days[at["column"] - 2], at["text"].lower().replace("б", "н"))

@@ -152,7 +152,7 @@ def left_out(count, node):
             ],
         },
     )
-    result = school.load(path)
+    result = school.load(path, numbers="marks")
     count.expect(
         "what the journal would refuse is left out",
         marks(school) == ["Громов 20250902 4", "Громов 20250903 5", "Громов final 5"],
@@ -168,6 +168,36 @@ def left_out(count, node):
         "has no page of Немецкий язык",
     ):
         count.expect(f"  and named: {reason}", result.has("kept", reason), result.json.get("kept"))
+
+
+def other_numbers(count, node):
+    school = School(node, BASE)
+    points = school.write("6А, История\nФИО;02.09;09.09;16.09;23.09;1 четверть\nГромов Ф.;8;5/4;5;0;3,67\n"
+                          "Ёжикова З.;5;3;10;2;4\nСоколов М.;н;;4;;5\n")
+    result = school.load(points, **FROM_DECEMBER)
+    plain = ["Громов 20250909 4", "Громов 20250909 5", "Ёжикова 20250909 3"]
+    count.expect("a number outside the scale, or a decimal, holds back its column, and the others are recorded",
+                 result.code == 0 and marks(school) == sorted(plain), result, marks(school))
+    count.expect("  the command names the columns, and the answer that takes them",
+                 "B, D, E, F. --answer numbers=marks" in result.said, result)
+    count.expect("  in one question", [note["key"] for note in result.json["questions"]] == ["numbers", "kept-from"],
+                 result)
+    result = school.load(points, numbers="marks")
+    rest = ["Громов 20250916 5", "Ёжикова 20250902 5", "Ёжикова 20250923 2", "Ёжикова final 4",
+            "Соколов 20250902 absent", "Соколов 20250916 4", "Соколов final 5"]
+    count.expect("that answer takes their other values", marks(school) == sorted(plain + rest), result, marks(school))
+    count.expect("  and each such number is named",
+                 all(result.has("kept", f"{number} is not a mark") for number in (8, 10))
+                 and all(result.has("unread", f"'{number}'") for number in ("0", "3,67")), result)
+    count.expect("an answer that is no choice stops the import", school.load(points, numbers="yes").code == 1)
+
+    means = school.write("6А, История\nФИО;30.09;01.10\nГромов Ф.;4,33;5\n")
+    key = school.load("6А, История\nФИО;01.09;02.09;03.09;04.09;05.09\nГромов Ф." + ";Повторение" * 5,
+                      kind="marks").open[0]["key"]
+    result = school.load(means, **{key: "skip"})
+    count.expect("the answer of 0.4.0 still leaves out a table with means", result.recorded == 0, result)
+    result = school.load(means, **{key: "omit"})
+    count.expect("  or imports the rest", "Громов 20251001 5" in marks(school) and not result.json["warnings"], result)
 
 
 def questions(count, node):
@@ -253,7 +283,7 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (a_table, lost_rows, taken_back, left_out, questions, oneroster, many):
+        for check in (a_table, lost_rows, taken_back, left_out, other_numbers, questions, oneroster, many):
             check(count, node)
     return count.end()
 

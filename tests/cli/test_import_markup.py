@@ -66,10 +66,11 @@ def files_of_marks(count, node):
 
     school = school_of(node)
     result = school.load(GRIDS / "means.xlsx", **KEPT)
-    count.expect("a table of means is misunderstood", keys(result) == ["tables-cells"] and
-                 result.has("questions", "6 of its 6"), result)
-    result = school.load(GRIDS / "means.xlsx", **KEPT, **{result.open[0]["key"]: "omit"})
-    count.expect("  and even its whole numbers are no final marks", not marks(school), result)
+    count.expect("a table of means says once that these are means",
+                 result.code == 0 and result.said.count("seems to be a mean") == 1 and not result.json["warnings"]
+                 and not result.has("unread", "3.61") and result.has("kept", "B, C"), result)
+    result = school.load(GRIDS / "means.xlsx", **KEPT, numbers="marks")
+    count.expect("  and even its whole numbers are no final marks", result.code == 0 and not marks(school), result)
 
     result = school.load(GRIDS / "journal.xlsx", **KEPT)
     count.expect("a journal of МЭШ is offered its markup, and what is not read is named",
@@ -143,7 +144,7 @@ def signs(count, node):
                  result.code == 0 and result.has("unread", "О 4/3"), result)
     count.expect("  an answer that is no choice is asked again",
                  keys(load(texts, **{**answers, "sign-О": "7"})) == ["sign-О"])
-    for texts in (["3.61"] * 5, ["Повторение"] * 5, list("агджиклмп")):
+    for texts in (["Повторение"] * 5, list("агджиклмп")):
         count.expect(f"«{texts[0]}» and its like are a misunderstood table",
                      keys(load(texts)) == ["tables-cells"], load(texts))
 

@@ -106,7 +106,7 @@ def plain_tables(count, node):
         count.expect(name, new == {("Громов", *mark) for mark in expected}, result, new)
     school.load("6А, Математика\nФИО;02.09 (вес 2)\nГромов Фёдор;5\n")
     count.expect("a mended file corrects a weight", ("Громов", "Математика", 20250902, 5, 2) in marks(school))
-    result = school.load("6А, История\nФИО;22.09;23.09;02.02\nВес;1,5\nГромов Фёдор;7 5;б;б\n")
+    result = school.load("6А, История\nФИО;22.09;23.09;02.02\nВес;1,5\nГромов Фёдор;7 5;б;б\n", numbers="marks")
     [table] = result.json["tables"]
     count.expect("a table shows what the journal will refuse", table["summary"].endswith("left out 2")
                  and table["rows"][0][1:] == ["7 (left out) / 5", "Б", "Б (left out)"], table)

@@ -139,7 +139,20 @@ static void what_is_not_said_is_not_guessed(void **state)
         "Ким 0 Труд 20261005 5\nКим 0 Труд 20261006 5\n");
     assert_said(NOTE_FAULT, "the date 02/10 may be");
     assert_said(NOTE_WARNING, "Excel has made a date of two marks");
-    assert_said(NOTE_WARNING, "'4,5' is not read");
+}
+
+static void a_number_that_no_scale_has_is_kept_for_its_column(void **state)
+{
+    static const char *const odd[] = {"", "4,33", "10,5", "0", "4.00", ""};
+    (void)state;
+    assert_string_equal(marks("5А Труд.csv",
+                            "ФИО;01.09;02.09;03.09;04.09;05.09\nКим Ян;4,33;10,5;0;4.00;5/4\n"
+                            "Ли Ада;3,5\n"),
+        "Ким 5А Труд 20260905 5\nКим 5А Труд 20260905 4\n");
+    for (size_t i = 0; i < sizeof odd / sizeof *odd; i++) {
+        assert_string_equal(table.odd[i].text != NULL ? table.odd[i].text : "", odd[i]);
+    }
+    assert_int_equal(notes.counts[NOTE_WARNING], 0);
 }
 
 static void a_month_begins_where_the_days_fall(void **state)
@@ -359,6 +372,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_row_for_each_mark),
         TEST_WITH_FIXTURE(columns_in_any_order),
         TEST_WITH_FIXTURE(what_is_not_said_is_not_guessed),
+        TEST_WITH_FIXTURE(a_number_that_no_scale_has_is_kept_for_its_column),
         TEST_WITH_FIXTURE(a_month_begins_where_the_days_fall),
         TEST_WITH_FIXTURE(weights_reports_and_tables_side_by_side),
         TEST_WITH_FIXTURE(names_without_marks_may_stand_before_a_table),

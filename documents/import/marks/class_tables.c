@@ -102,6 +102,12 @@ const struct class_answer *class_tables_subject(
     return answer;
 }
 
+uint64_t class_tables_subject_of(struct tables *t, const struct listed_mark *mark)
+{
+    return mark->subject != NULL ? class_tables_subject(t, mark->subject, mark->place)->id
+                                 : t->table_subject;
+}
+
 /* ---- classes and pupils ---- */
 
 uint64_t class_tables_class_id(const struct tables *t, struct class_title title)
@@ -442,19 +448,18 @@ static void collect_table(struct tables *t)
 {
     size_t counts[OLD_NEWS] = {0};
     find_split_day(t);
+    table_numbers_check(t);
     for (size_t i = 0; i < t->table.count; i++) {
         struct listed_mark *mark = &t->table.at[i];
         if (i == 0 || mark->pupil != t->row) {
             find_row(t, mark->pupil);
         }
-        const uint64_t subject = mark->subject != NULL
-            ? class_tables_subject(t, mark->subject, mark->place)->id
-            : t->table_subject;
+        const uint64_t subject = class_tables_subject_of(t, mark);
         mark->period = mark->day != 0 || value_has_period(mark->period) ? mark->period : t->period;
         counts[mark->day == 0 ? NEW_FINAL : mark->attendance != 0 ? NEW_ABSENCE : NEW_MARK]++;
         t->cell = table_cells_show(t, mark, subject);
         t->cell->is_left_out = !t->is_waiting; /* Until record.c takes it. */
-        if (!t->is_waiting && t->pupil != 0 && subject != 0) {
+        if (!t->is_waiting && t->pupil != 0 && subject != 0 && !table_numbers_hold_back(t, mark)) {
             collect_mark(t, mark, subject);
         }
     }

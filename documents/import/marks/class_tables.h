@@ -28,6 +28,7 @@ struct tables {
     const Zhurnal__V1__SchoolYearOpened *usual_year;
     struct job_choice *years, *subjects, *months;
     const Zhurnal__V1__ClassFormed *last_class; /* Of the last table that had one, or NULL. */
+    struct job_note *numbers;                   /* The question of table_numbers.c, or NULL. */
     /* Of the table that is being read. What its rows tell themselves may be zero. */
     struct shown_table *shown;
     struct marks_table table;
@@ -49,6 +50,8 @@ struct tables {
 
 const struct class_answer *class_tables_subject(
     struct tables *t, const char *name, struct place place);
+/* That of the mark, or else of its table. It may be 0. */
+uint64_t class_tables_subject_of(struct tables *t, const struct listed_mark *mark);
 /* `about` tells apart the tables of one sheet that name no class. The class `proposed` holds until
  * the question is answered, and may be 0. */
 const struct class_answer *class_tables_class(struct tables *t, struct class_title title,
@@ -65,6 +68,12 @@ uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row);
 
 /* Reads a table, and settles what holds for all of it. Returns false if it is left out. */
 bool table_facts_read(struct tables *t, const struct found_table *found);
+
+/* ---- table_numbers.c ---- */
+
+/* Afterwards t->table.odd has the columns that are held back. */
+void table_numbers_check(struct tables *t);
+bool table_numbers_hold_back(const struct tables *t, const struct listed_mark *mark);
 
 /* ---- table_cells.c ---- */
 

@@ -381,6 +381,10 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
             settle_kind(t, is_explained);
         }
     }
+    for (size_t column = 0; column < found->sheet->width; column++) {
+        /* Release 0.4.0 asked about a table of means as about unclear cells. */
+        t->shown->is_left_out |= t->table.odd[column].text != NULL && shown_skips_unclear(l, found);
+    }
     t->is_waiting = shown_finish(l, t->shown, false);
     for (size_t i = 0; i < notes.count && !t->shown->is_left_out; i++) {
         notes_add(&l->notes, notes.at[i].kind, notes.at[i].place, "%s", notes.at[i].text);

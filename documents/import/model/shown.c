@@ -179,6 +179,12 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
     return is_waiting;
 }
 
+bool shown_skips_unclear(struct lists *l, const struct found_table *found)
+{
+    const char *sheet = job_format(l, "%zu", sheet_number(l, found) - 1);
+    return job_answer_is(l, job_key(l, "tables-cells", NOWHERE, sheet), "skip");
+}
+
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question)
 {
     const char *unknown = table->found->unknown;

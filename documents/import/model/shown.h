@@ -105,6 +105,8 @@ bool shown_settle_class(
 /* Call it when the table has been read. It asks what to do if too many of its values do not parse,
  * or if `has_unclear`, and settles the markup. Returns whether the table waits for an answer. */
 bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear);
+/* Whether the answer to that question leaves out the tables of this sheet that have it. */
+bool shown_skips_unclear(struct lists *l, const struct found_table *found);
 /* Names the heading that is not understood, if there is one, before the question. */
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question);
 /* Adds to a sorted list of choices, unless it has the value. */

@@ -1,0 +1,103 @@
+/* A 5 beside an 8 or a 4,33 is probably no mark either. So one such number holds back its whole
+ * column, until the person has said what these columns hold. */
+#include "documents/import/marks/class_tables.h"
+#include "proto/words/scales.h"
+
+#include <string.h>
+
+static struct odd_number *odd_beside(const struct tables *t, const struct listed_mark *mark)
+{
+    return &t->table.odd[mark->place.column - 1 - t->table.found->sheet->first_column];
+}
+
+bool table_numbers_hold_back(const struct tables *t, const struct listed_mark *mark)
+{
+    return odd_beside(t, mark)->text != NULL;
+}
+
+static void compare_with_scale(struct tables *t, const struct listed_mark *mark)
+{
+    struct lists *l = t->l;
+    const Zhurnal__V1__SubjectDefined *subject =
+        holdings_subject(l, class_tables_subject_of(t, mark));
+    const struct scale *scale =
+        subject != NULL ? scales_find((uint32_t)subject->scale, l->holdings->level) : NULL;
+    if (scale != NULL && !scales_has_number(scale, mark->number)) {
+        *odd_beside(t, mark) = (struct odd_number){mark->place, job_format(l, "%u", mark->number)};
+    }
+}
+
+/* A script has always gone on past such numbers, so only the portal waits for the answer. */
+static struct job_note *ask(struct lists *l, const struct odd_number *odd)
+{
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, odd->place,
+        strpbrk(odd->text, ".,") != NULL
+            ? SAY(l, "'%s' seems to be a mean. What do the columns with such numbers hold?",
+                  "Похоже, «%s» – это средний балл. Что в столбцах с такими числами?")
+            : SAY(l,
+                  "'%s' is not on the subject's scale. What do the columns with such numbers hold?",
+                  "Отметки «%s» по этому предмету не бывает. Что в столбцах с такими числами?"),
+        notes_excerpt(&l->notes, odd->text));
+    job_choice(l, note, "omit",
+        SAY(l, "means, or points of another scale: leave these columns out",
+            "Средние или баллы другой шкалы: не загружать эти столбцы"));
+    job_choice(l, note, "marks",
+        SAY(l, "marks: take these columns, without such numbers",
+            "Отметки: загрузить эти столбцы без таких чисел"));
+    (void)job_ask(l, note, "numbers", l->options.person == 0 ? "omit" : NULL);
+    return note;
+}
+
+/* One note names the column, so its untaken cells need none. */
+static void settle_column(const struct found_table *found, size_t column, bool is_waiting)
+{
+    for (size_t row = found->begin; row < found->end; row++) {
+        struct markup_cell *cell = markup_cell(found->sheet, row, column);
+        if (cell->role == AS_VALUE && (is_waiting || cell->state == VALUE_UNTAKEN)) {
+            cell->state = is_waiting ? VALUE_WAITING : VALUE_LEFT_OUT;
+        }
+    }
+}
+
+void table_numbers_check(struct tables *t)
+{
+    struct lists *l = t->l;
+    const struct found_table *found = t->table.found;
+    const bool is_taken = job_answer_is(l, "numbers", "marks");
+    const char *columns = "";
+    for (size_t i = 0; i < t->table.count; i++) {
+        const struct listed_mark *at = &t->table.at[i];
+        if (at->kind == MARK_KIND_OF(NUMBER) && !table_numbers_hold_back(t, at)) {
+            compare_with_scale(t, at);
+        }
+    }
+    for (size_t column = 0; column < found->sheet->width; column++) {
+        struct odd_number *odd = &t->table.odd[column];
+        if (odd->text == NULL) {
+            continue;
+        }
+        t->numbers = t->numbers != NULL ? t->numbers : ask(l, odd);
+        columns =
+            job_format(l, "%s, %s", columns, notes_reference(&l->notes, 0, odd->place.column));
+        if (is_taken) {
+            odd->text = NULL;
+        } else {
+            settle_column(found, column, t->numbers->is_open);
+        }
+    }
+    if (columns[0] == '\0') {
+        return;
+    }
+    (void)shown_settle(l, t->shown,
+        (struct shown_setting){"numbers",
+            SAY(l, "columns with other numbers", "Столбцы с другими числами"), .otherwise = "omit",
+            .note = t->numbers});
+    if (!is_taken) {
+        (void)job_note(l, SECTION_KEPT, sheet_place(found->sheet, found->begin, SHEET_WHOLE),
+            SAY(l,
+                "left out: the columns with numbers that are no marks: %s. --answer numbers=marks "
+                "takes their other values",
+                "Не запишем столбцы с числами, которые не бывают отметками: %s"),
+            columns + strlen(", "));
+    }
+}
