@@ -100,6 +100,28 @@ def lost_rows(count, node):
         count.expect(f"  and a third, with {name}, records nothing", result.recorded == 0 and not result.open, result)
 
 
+def double_lessons(count, node):
+    table = "6А, История\nФИО;02.09;02.09;09.09;09.09\nГромов Ф.;н;{};5;4\nЁжикова З.;;н;оп;{}\nСоколов М.;3;н;;б\n"
+    school = School(node, BASE)
+    result = school.load(table.format("н", "н"), **FROM_DECEMBER)
+    whole = marks(school)
+    count.expect("both absences of a double lesson are recorded", not result.json["kept"] and
+                 whole.count("Громов 20250902 absent") == whole.count("Ёжикова 20250909 absent") == 2, result, whole)
+
+    # Release 0.4.0 recorded all marks of a day, and each pupil's first absence, at the day's first lesson.
+    school = School(node, BASE)
+    school.load(table.format("", ""), **FROM_DECEMBER)
+    slots = [told.fact.event.lesson_held.slot for told in old_facts(school) if told.fact.event.HasField("lesson_held")]
+    count.expect("without them a day has one lesson, as with 0.4.0", slots == [1, 1], slots)
+    result = school.load(table.format("н", "н"))
+    count.expect("  and the whole file then adds only them: two lessons with their roll calls",
+                 result.recorded == 4 and not result.json["changed"] and marks(school) == whole, result, marks(school))
+    count.expect("  once", school.load(table.format("н", "н")).recorded == 0)
+    result = school.load("6А, История\nФИО;Дата;Оценка\n" + "Громов Ф.;16.09;н\n" * 300)
+    count.expect("more absences than a day has lessons are named",
+                 marks(school).count("Громов 20250916 absent") == 20 and result.has("kept", "second absence"), result)
+
+
 def taken_back(count, node):
     school = School(node, BASE)
     school.load(HISTORY, **FROM_DECEMBER)
@@ -283,7 +305,8 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (a_table, lost_rows, taken_back, left_out, other_numbers, questions, oneroster, many):
+        for check in (a_table, lost_rows, double_lessons, taken_back, left_out, other_numbers, questions, oneroster,
+                      many):
             check(count, node)
     return count.end()
 

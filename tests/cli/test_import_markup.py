@@ -125,9 +125,9 @@ def signs(count, node):
     count.expect("  «·» is proposed to stand between marks", proposed(result) == {"sign-·": "nothing"} and
                  row(result) == row(load(["5 2", "2 Н"])), result)
     result = load(["Н5", "4Н", "НН", "5б"])
-    count.expect("  «Н» is proposed to be an absence, and a second one is named",
+    count.expect("  «Н» is proposed to be an absence",
                  proposed(result) == {"sign-Н": "н", "sign-НН": "apart", "sign-б": "none"} and
-                 row(result) == row(load(["Н 5", "4 Н", "Н Н", ""])) and result.has("kept", "D2", "second"), result)
+                 row(result) == row(load(["Н 5", "4 Н", "Н Н", ""])) and result.has("new", "absences 4"), result)
     count.expect("  many double dots are no owed marks without an answer", keys(load(["••"] * 5)) == ["sign-•"])
     texts = ["О", "О 4", "2!3", "!", "••", "•", "33", "О 4/3", "отл."]
     result = load(texts)

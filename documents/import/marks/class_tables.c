@@ -350,8 +350,8 @@ static void find_split_day(struct tables *t)
     t->days = days;
 }
 
-/* Counts the pupil's marks at this lesson, from 0: "5/4" has two. Where a table or a pupil's row
- * comes a second time, its marks are the same ones again. */
+/* Counts the pupil's marks, or his absences, on the day of this lesson, from 0: "5/4" has two.
+ * Where a table or a pupil's row comes a second time, its values are the same ones again. */
 static unsigned position_of(
     struct tables *t, const struct listed_mark *mark, struct old_lesson *lesson)
 {
@@ -360,7 +360,8 @@ static unsigned position_of(
         const struct marked_pupil *row;
         unsigned count;
     };
-    const struct lookup_key key = LOOKUP_KEY(OLD_COUNTED, (uintptr_t)lesson, t->pupil);
+    const struct lookup_key key =
+        LOOKUP_KEY(mark->attendance != 0 ? OLD_MISSED : OLD_COUNTED, (uintptr_t)lesson, t->pupil);
     struct counted *counted = lookup_first(&t->m->lookup, key);
     if (counted == NULL) {
         counted = job_array(t->l, 1, sizeof *counted);
@@ -395,11 +396,17 @@ static struct old_work *work_of(
     return work;
 }
 
-/* A table does not say at which lesson of the day a mark was given, so all are of the first. */
+/* A table does not number the lessons of a day. So all marks are of the first, and a pupil's second
+ * absence is of the second. Earlier releases recorded the first absence at the first lesson, in
+ * whichever column it stood: going by the column would record it again. */
 static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
 {
     struct old_lesson *lesson = old_lesson_at(t->m, mark->place, page, mark->day, 1);
     const bool is_absence = mark->kind == MARK_KIND_OF(UNSPECIFIED);
+    const unsigned slot = is_absence ? position_of(t, mark, lesson) + 1 : 1;
+    if (slot > 1 && slot <= MODEL_SLOT_MAX) {
+        lesson = old_lesson_at(t->m, mark->place, page, mark->day, slot);
+    }
     (void)old_add_item(t->m, lesson,
         (struct old_item){.kind = is_absence ? OLD_ABSENCE : OLD_MARK,
             .place = mark->place,

@@ -82,6 +82,7 @@ enum {
     OLD_LEFT_OUT,   /* (sentence): how much was left out for that reason */
     OLD_SEEN,       /* (what a mark is for, pupil): the place of that mark in the file */
     OLD_COUNTED,    /* (old_lesson, pupil): how many marks the tables have given */
+    OLD_MISSED,     /* (old_lesson, pupil): the same for the absences of its day */
     OLD_LINE_ITEM,  /* (sourcedId) */
     OLD_BROUGHT,    /* (line item, pupil): old_final */
     OLD_NAME,       /* (class, pupil or 0): the Person of a pupil */

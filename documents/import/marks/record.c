@@ -360,11 +360,8 @@ static void take_absence(struct old_marks *m, const struct old_item *old,
     show_outcome(old->shown, has_place);
     if (!has_place) {
         old_leave_out(m, old->place, "%s",
-            SAY(m->l,
-                "a second absence or lateness at one lesson. A table gives a subject one lesson a "
-                "day",
-                "второй пропуск или опоздание на одном уроке. Из таблицы переносится один урок "
-                "предмета в день"));
+            SAY(m->l, "a second absence or lateness at one lesson",
+                "второй пропуск или опоздание на одном уроке"));
     }
 }
 
