@@ -240,6 +240,10 @@ def questions(count, node):
     count.expect(
         "  whose answers hold", marks(school) == ["Громов final 5", "Соколов final 3"], f"{result} {marks(school)}"
     )
+    for name, proposed in ("Соколов Матвей 12.10.2025", str(school.person("Соколов"))), ("Громов Ф. 12.10.2025", None):
+        result = school.load(f"6А, История\nФИО;02.09\n{name};5\n", "--dry-run")
+        count.expect(f"a name before a date proposes the pupil, if it fits only one: {name}",
+                     [note.get("answer") for note in result.json["questions"]] == [proposed], result)
     result = school.load("6А, 1 четверть\nФИО;История;История\nЁжикова Зоя;5;4\n")
     count.expect("two final marks for the same are a fault", result.has("faults", "another mark for the same"), result)
 

@@ -211,6 +211,17 @@ size_t class_tables_fitting(
     return count;
 }
 
+/* Other journals write the day of leaving behind a name. Returns whom the rest fits, or 0. */
+static uint64_t pupil_before_date(struct tables *t, const char *name)
+{
+    struct marked_pupil row = {0};
+    uint64_t found = 0;
+    (void)person_name_split(
+        &t->l->arena, job_format(t->l, "%.*s", (int)strcspn(name, "0123456789"), name), &row.name);
+    const bool has_date = strpbrk(name, "0123456789") != NULL;
+    return has_date && class_tables_fitting(t, t->class->class_id, &row, &found) == 1 ? found : 0;
+}
+
 /* The class stands in for the date of birth: a name counts if it fits exactly one of its pupils. */
 uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
 {
@@ -253,7 +264,7 @@ uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
         }
     }
     answer->note = note;
-    ask(l, answer, "marks-of", name, 0);
+    ask(l, answer, "marks-of", name, pupil_before_date(t, name));
     return answer->id;
 }
 
