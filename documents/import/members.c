@@ -495,6 +495,8 @@ void members_plan_alone(struct lists *l)
             listed->groups != NULL || !has_groups ? find_enrolled(l, listed) : NULL;
         if (pupil != NULL) {
             plan_member(&pupil->member, has_groups ? listed->groups : &bare);
+        } else {
+            people_tables_leave_out(l, listed);
         }
     }
 }

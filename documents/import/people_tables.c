@@ -33,6 +33,7 @@ static void show_people(struct people_tables *t)
         struct shown_line *row = shown_row(l, t->last, i);
         row->label = person_name_text(&l->notes, &person->name);
         show_cell(t, row, 0, SAY(l, "class", "Класс"), class_text(l, person->class_title));
+        lookup_add(l, &l->shown, LOOKUP_KEY(SHOWN_PERSON, i, 0), row->cells);
         if (person->born != 0) {
             show_cell(t, row, 1, SAY(l, "born", "Дата рождения"), job_day(l, person->born));
         }
@@ -60,6 +61,13 @@ static bool settle_table(void *arg, const struct found_table *found, struct clas
         (void)shown_settle_class(t->l, t->last, title, true);
     }
     return !t->last->is_left_out;
+}
+
+void people_tables_leave_out(struct lists *l, const struct listed_person *person)
+{
+    struct shown_cell *cell =
+        lookup_first(&l->shown, LOOKUP_KEY(SHOWN_PERSON, person - l->people.at, 0));
+    cell->is_left_out = true;
 }
 
 void people_tables_read(struct lists *l)

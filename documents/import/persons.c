@@ -329,6 +329,9 @@ void persons_sum_up(struct lists *l)
         find_missing(l, l->holdings->persons[i]->person, newest_year);
     }
     for (const struct list_person *p = l->school->persons; p != NULL; p = p->next) {
+        if (p->is_skipped && p->listed != NULL) {
+            people_tables_leave_out(l, p->listed);
+        }
         if (p->child == NULL && p->held != NULL && !p->is_touched && persons_counts(p)) {
             people_note(l, SECTION_UNCHANGED, p, "%s", "")->skip = NULL;
         } else if (p->is_skipped && job_answer_is(l, p->skip, "yes")) {

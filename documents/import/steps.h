@@ -103,6 +103,8 @@ uint32_t people_first_day(const struct list_enrolment *enrolment);
 
 /* Reads the sheets that are no marks into l->people, by l->people_options. */
 void people_tables_read(struct lists *l);
+/* Shows that nothing is recorded of this one of l->people. */
+void people_tables_leave_out(struct lists *l, const struct listed_person *person);
 
 /* ---- match.c ---- */
 

@@ -212,6 +212,26 @@ def people(count, node):
     count.expect("a group is shown", table["rows"] == [["Рогов Лев", "6Б", "2"]], table)
 
 
+def counts(count, node):
+    school = school_of(node)
+
+    def of(source, **answers):
+        return [[table["counts"][what] for what in ("file", "recorded", "left_out")]
+                for table in school.load(source, "--dry-run", **KEPT, **answers).json["tables"]]
+
+    path = school.write("6А, История\nФИО;02.09;03.09;04.09;02.02\nГромов Ф.;5/4;4,33;Повторение;5\nСоколов М.;н;4;-\n")
+    count.expect("a table of marks counts what is recorded, held back, not read and refused", of(path) == [[7, 3, 4]],
+                 of(path))
+    count.expect("  also if it is left out", of(path, tables="skip") == [[6, 0, 6]], of(path, tables="skip"))
+    said = school.run(path, "--dry-run", "--answer", "kept-from=01.02.2026").stdout
+    count.expect("  and as text", "in the file 7, recorded 3, left out 4" in said, said)
+    path = school.write("ФИО;Класс;Дата рождения\nРогов Лев Ильич;6Б;01.02.2014\nПанина Зоя Львовна;6А;02.03.2014\n")
+    skip = school.load(path, "--dry-run").json["new"][0]["skip"]
+    count.expect("a list counts its people", [of(path), of(path, **{skip: "yes"})] == [[[2, 2, 0]], [[2, 1, 1]]])
+    groups = of("ФИО;Класс;Группа по немецкому\nГромов Фёдор;6А;1\nРогов Лев;6А;1\n", kind="groups")
+    count.expect("  also a list of groups", groups == [[2, 1, 1]], groups)
+
+
 def timetables(count, node):
     """In next year, because a timetable changes no day that is past."""
     year = datetime.date.today().year + 1
@@ -255,6 +275,8 @@ def timetables(count, node):
     count.expect("a teaching load assigns teachers, and changes nothing else", result.recorded == 1
                  and school.lines("teaching_assigned", "Нечаева", "6Б/Математика") and hours() == before, result)
     count.expect("  once", school.load(load).recorded == 0)
+    count.expect("  and counts them", result.json["tables"][0]["counts"].items() >=
+                 {"file": 1, "recorded": 1, "left_out": 0}.items(), result.json["tables"])
     result = school.load("ФИО;Предмет;Класс;Часов\nКлимов Ю. П.;Немецкий язык;6Б (2 гр.), 6А;3\n", "--dry-run")
     count.expect("  a group may stand behind its class", result.has("new", "6Б", "группа 2")
                  and not result.has("new", "6А", "группа"), result, result.json["new"])
@@ -324,6 +346,9 @@ def many_at_once(count, node):
     count.expect("all unknown classes and subjects are new, but a short name keeps its subject", result.code == 0
                  and {e.name for e in school.events("subject_defined")} >= {"Хор"}
                  and school.lines("timetable_set", "7А/Математика"), result)
+    tallies = [table["counts"] for table in result.json["tables"] if table["kind"] == "bells"]
+    count.expect("all bells are counted as recorded", tallies and all(
+        each["bells"] == each["file"] == each["recorded"] for each in tallies), tallies)
     bells = {(e.shift, tuple(e.weekdays), e.bells[0].from_minute) for e in school.events("bell_schedule_set")}
     count.expect("a sheet of bells gives those of shifts and weekdays",
                  bells == {(0, (1,), 510), (0, (2, 3, 4, 5), 480), (2, (1, 2, 3, 4, 5), 840)}, bells)
@@ -461,7 +486,7 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, timetables, later_shift,
+        for check in (plain_tables, last_year, doubtful_tables, unknown_pupil, people, counts, timetables, later_shift,
                       many_at_once, one_answer_for_many, pupils_across, any_layout):
             check(count, node)
     return count.end()

@@ -357,19 +357,39 @@ static size_t describe_cells(
     return rows * (width + 1);
 }
 
-static const char *summary_of(struct lists *l, const struct shown_table *table)
+/* Each cell is one value, but a list of people has one in each row. */
+static void describe_counts(struct lists *l, json_t *object, const struct shown_table *table)
 {
-    size_t count = 0;
+    json_t *counts = json_object_get(object, "counts");
+    struct markup_count marked = {0};
+    size_t read = 0;
+    size_t left_out = 0;
     for (size_t i = 0; i < table->rows.count; i++) {
         for (const struct shown_cell *at = table->rows.at[i]->cells; at != NULL; at = at->next) {
-            count += at->is_left_out;
+            read++;
+            left_out += at->is_left_out;
         }
     }
-    return count == 0 ? clean(l, table->summary)
-                      : notes_format(&l->notes,
-                            SAY(l, "%s; of them left out %zu",
-                                "%s. Из них не запишем %zu: причины названы на шаге «Проверка»"),
-                            table->summary, count);
+    read = strcmp(table->kind, "people") == 0 ? table->rows.count : read;
+    if (table->found->sheet->rows->markup != NULL) {
+        (void)markup_is_misunderstood(table->found, &marked);
+    }
+    const size_t recorded = table->is_left_out ? 0 : read - left_out;
+    const size_t all = read + marked.unread;
+    (void)json_object_update_new(counts,
+        json_pack("{s:I, s:I, s:I}", "file", (json_int_t)all, "recorded", (json_int_t)recorded,
+            "left_out", (json_int_t)(all - recorded)));
+    for (size_t i = 0; i < SHOWN_COUNTS_MAX && table->counts[i].what != NULL; i++) {
+        (void)json_object_set_new(
+            counts, table->counts[i].what, json_integer((json_int_t)table->counts[i].count));
+    }
+    (void)json_object_set_new(object, "summary",
+        json_string(left_out == 0
+                ? clean(l, table->summary)
+                : notes_format(&l->notes,
+                      SAY(l, "%s; of them left out %zu",
+                          "%s. Из них не запишем %zu: причины названы на шаге «Проверка»"),
+                      table->summary, left_out)));
 }
 
 /* A workbook may have hundreds of tables, so each list of choices is written once. */
@@ -459,18 +479,13 @@ void shown_describe(struct lists *l)
         const struct place place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);
         const char *where = notes_place(&l->notes, (struct place){place.file, place.sheet, 0, 0});
         json_t *object = append(l, json_object_get(l->json, "tables"),
-            json_pack(
-                "{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:s, s:{}, s:[], s:[], s:[], s:[], s:I}",
+            json_pack("{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:{}, s:[], s:[], s:[], s:[], s:I}",
                 "key", table->key, "kind", table->kind, "sheet", (json_int_t)sheet_number(l, found),
                 "where", clean(l, where), "first_row", (json_int_t)place.row, "last_row",
                 (json_int_t)found->sheet->rows[found->end - 1].number, "heading", found->heading,
-                "left_out", table->is_left_out, "summary", summary_of(l, table), "counts",
-                "settings", "questions", "head", "rows", "row_count",
-                (json_int_t)table->rows.count));
-        for (size_t i = 0; i < SHOWN_COUNTS_MAX && table->counts[i].what != NULL; i++) {
-            (void)json_object_set_new(json_object_get(object, "counts"), table->counts[i].what,
-                json_integer((json_int_t)table->counts[i].count));
-        }
+                "left_out", table->is_left_out, "counts", "settings", "questions", "head", "rows",
+                "row_count", (json_int_t)table->rows.count));
+        describe_counts(l, object, table);
         for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
             describe_setting(l, json_object_get(object, "settings"), at);
         }

@@ -134,8 +134,11 @@ bool markup_is_misunderstood(const struct found_table *table, struct markup_coun
     for (size_t row = table->begin; row < table->end; row++) {
         for (size_t column = 0; column < sheet->rows[row].count; column++) {
             /* The empty cell of a lesson is wrong if that lesson has only a room. */
-            const bool is_wrong = markup_cell(sheet, row, column)->state == VALUE_WRONG;
+            const uint8_t state = markup_cell(sheet, row, column)->state;
+            const bool is_wrong = state == VALUE_WRONG;
             count->values += is_wrong || is_value(sheet, row, column);
+            count->unread += is_value(sheet, row, column) && state != VALUE_USED &&
+                state != VALUE_WAITING && !value_is_none(sheet_text(sheet, row, column));
             if (is_wrong && count->wrong++ == 0) {
                 count->first_wrong = sheet_place(sheet, row, column);
             }

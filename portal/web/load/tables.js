@@ -21,6 +21,12 @@ export const settingText = ({choices, value}, preview) => preview.choices[choice
 /** @param {Shown} table */
 const isWaiting = table => !table.left_out && table.settings.some(s => s.state === 'unknown');
 
+/** While a table waits for an answer, nobody knows what will be recorded. @param {Shown} table */
+function tallyOf(table) {
+	const {file, recorded, left_out: leftOut} = table.counts;
+	return file > 0 && !isWaiting(table) && `В файле ${file}, запишем ${recorded}, не запишем ${leftOut}`;
+}
+
 /**
  * @param {Setting} setting
  * @param {Preview} preview
@@ -77,8 +83,10 @@ function othersOf({key, sheet, first_row: row}, {tables}, talk) {
  * @param {Talk} talk
  * @param {unknown} [more] What else the last line offers.
  */
-function cellsOf({key, kind, head, rows, row_count: count, summary}, number, talk, more) {
-	if (kind !== 'people' && kind !== 'bells') return h('p.offers', h('span', summary, '.'), more);
+function cellsOf(table, number, talk, more) {
+	const {key, kind, head, rows, row_count: count} = table,
+		sum = h('span', join([tallyOf(table), table.summary], '. '), '.');
+	if (kind !== 'people' && kind !== 'bells') return h('p.offers', sum, more);
 	const shown = talk.unfolded.has(key) ? rows : rows.slice(0, ROWS_AT_FIRST);
 	const unfold = () => {
 		talk.unfolded.add(key);
@@ -90,7 +98,7 @@ function cellsOf({key, kind, head, rows, row_count: count, summary}, number, tal
 	const heads = h('tr', head, (/** @type {string} */ text) => h('th', {scope: 'col'}, text));
 	return [
 		rows.length > 0 && region(`Таблица ${number}`, h('table', h('thead', heads), h('tbody', shown, line))),
-		h('p.offers', h('span', summary, '.'), shown.length < count && button(`Все строки: ${count}`, unfold, 'button.link'), more)
+		h('p.offers', sum, shown.length < count && button(`Все строки: ${count}`, unfold, 'button.link'), more)
 	];
 }
 
@@ -117,7 +125,7 @@ function pieceOf(table, number, preview, talk) {
 		h(
 			'span.dim',
 			isFolded && !isOut
-				? join([...settings.map(s => settingText(s, preview)), table.summary])
+				? join([join(settings.map(s => settingText(s, preview))), tallyOf(table), table.summary], '. ')
 				: join([KINDS[table.kind], heading && `В файле: «${heading}»`], '. ')
 		),
 		isFolded && !isOut && h('button.link', {onclick: unfold, 'data-key': `${key}-open`}, 'Показать'),
