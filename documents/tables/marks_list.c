@@ -485,7 +485,7 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
     const char *explained =
         marks_cell_explain(r->walk, column, about.day != 0 && r->digits > r->numbers);
     if (explained == NULL || explained[0] == '\0') {
-        return explained == NULL ? VALUE_UNTAKEN : VALUE_USED;
+        return explained == NULL ? VALUE_UNTAKEN : VALUE_LEFT_OUT;
     }
     if (!marks_cell_read(explained, &marks) ||
         (about.day == 0 && (marks.count > 1 || marks.at[0].kind == 0))) {
@@ -501,6 +501,7 @@ static uint8_t read_value(struct marks_reading *r, size_t column, const struct m
     for (size_t i = 0; i < marks.count; i++) {
         struct listed_mark *mark = &marks.at[i];
         mark->place = place;
+        mark->text = text;
         mark->pupil = pupil;
         mark->subject = about.subject;
         mark->day = about.day;
@@ -594,7 +595,7 @@ void marks_table_read(struct marks_table *table, struct notes *notes)
                 continue;
             }
             const bool is_empty = marks_cell_is_empty(sheet_text(walk->sheet, walk->row, column));
-            walk_settle(walk, column, is_empty ? VALUE_USED : read_value(&r, column, pupil));
+            walk_settle(walk, column, is_empty ? VALUE_LEFT_OUT : read_value(&r, column, pupil));
         }
     }
 }

@@ -21,6 +21,7 @@ struct marked_pupil {
 
 struct listed_mark {
     struct place place;
+    const char *text;                 /* Of its whole cell. */
     const struct marked_pupil *pupil; /* NULL: the pupil of the table. */
     const char *subject;              /* As the file writes it. NULL: the subject of the table. */
     uint32_t day;                     /* 0 for a final mark. */

@@ -649,6 +649,8 @@ const PASTED = {
 				await look(secretary, 'numbers');
 				await secretary.click('.pointing .asks [value=omit]');
 				await idle(secretary);
+				assert.match(await text(secretary, '.as-is [data-row="4"]'), /5\s*→\sне\sзапишем\s*4\s*→\sне\sзапишем/);
+				await look(secretary, 'numbers-left-out');
 				assert.match(await text(secretary, '.piece'), /В файле 5, запишем 1, не запишем 4/);
 				await compare(secretary);
 				assert.match(await text(secretary), /Не всё из файла попадёт.*не бывают отметками: C, D/);

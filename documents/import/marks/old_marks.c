@@ -221,6 +221,7 @@ void marks_plan(struct lists *l)
     if ((m.lessons != NULL || m.finals != NULL || m.excuses != NULL) && first_day_plan(&m)) {
         record_old_marks(&m);
     }
+    table_cells_draw(&m);
     count_left_out(&m);
     name_news(&m);
     l->holdings = before;

@@ -90,6 +90,7 @@ enum {
     OLD_ANSWERED,   /* (text of a question): class_answer */
     OLD_CHOICES,    /* (year, kind of event): the first job_choice */
     OLD_NEW,        /* (pupil, page): what is new for the preview; (0): all of these */
+    OLD_SHOWN,      /* (0): the values of the tables, for table_cells_draw() */
     OLD_VOIDED,     /* (held_fact): the plan takes it back */
     /* The rest are the journal's facts, also those that are gone. */
     HELD_AT_SLOT,   /* (page, day and slot): LessonHeld */
@@ -164,6 +165,8 @@ bool results_claims(const struct lists *l, const struct sheet *sheet);
 void results_collect(struct old_marks *m);
 bool class_tables_claim(struct lists *l, const struct sheet *sheet);
 void class_tables_collect(struct old_marks *m);
+/* Says below the cells of the sheet what they become, after record_old_marks() has decided it. */
+void table_cells_draw(struct old_marks *m);
 /* first_day.c. Sets m->kept_from. Returns false if no old mark can be recorded. */
 bool first_day_plan(struct old_marks *m);
 void record_old_marks(struct old_marks *m);

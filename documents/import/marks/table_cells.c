@@ -1,9 +1,17 @@
 /* A table of marks in the preview: the journal's pupils in rows, and days or periods in columns. */
 #include "base/civil_day.h"
 #include "documents/import/marks/class_tables.h"
+#include "documents/import/model/cell_results.h"
+#include "proto/words/fold.h"
 #include "proto/words/words.h"
 
 #include <string.h>
+
+struct shown_mark {
+    const struct shown_table *table;
+    const struct listed_mark *mark;
+    const struct shown_cell *cell;
+};
 
 static const char *mark_text(struct lists *l, const struct listed_mark *mark)
 {
@@ -16,6 +24,11 @@ static const char *mark_text(struct lists *l, const struct listed_mark *mark)
                                 : job_format(l, "%s", words_mark(&value, text));
 }
 
+static const char *weight_text(struct lists *l, const struct listed_mark *mark)
+{
+    return mark->weight > 1 ? job_format(l, SAY(l, ", weight %u", ", вес %u"), mark->weight) : "";
+}
+
 /* «чт 30.09.2027, вес 2», «I четверть» */
 static const char *time_text(struct lists *l, const struct listed_mark *mark)
 {
@@ -23,8 +36,7 @@ static const char *time_text(struct lists *l, const struct listed_mark *mark)
     if (mark->day != 0) {
         return job_format(l, "%s %s%s",
             words_of(WORDS_WEEKDAY, civil_day_weekday(mark->day))->screen_short,
-            job_day(l, mark->day),
-            mark->weight > 1 ? job_format(l, SAY(l, ", weight %u", ", вес %u"), mark->weight) : "");
+            job_day(l, mark->day), weight_text(l, mark));
     }
     if (mark->period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_UNSPECIFIED) {
         return mark->period.number != 0
@@ -86,5 +98,32 @@ struct shown_cell *table_cells_show(
     }
     struct shown_cell *cell = shown_put(l, row, column, mark_text(l, mark));
     cell->place = mark->place;
+    if (job_answer(l, "view") != NULL) {
+        struct shown_mark *shown = job_array(l, 1, sizeof *shown);
+        *shown = (struct shown_mark){t->shown, mark, cell};
+        lookup_add(l, &t->m->lookup, LOOKUP_KEY(OLD_SHOWN, 0, 0), shown);
+    }
     return cell;
+}
+
+/* A value that is recorded as it is written needs no line. */
+void table_cells_draw(struct old_marks *m)
+{
+    struct lists *l = m->l;
+    char written[FOLD_SIZE];
+    char read[FOLD_SIZE];
+    LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(OLD_SHOWN, 0, 0))) {
+        const struct shown_mark *shown = at->thing;
+        const struct listed_mark *mark = shown->mark;
+        const char *text = shown->cell->text;
+        const bool differs = strcmp(fold_name(mark->text, written), fold_name(text, read)) != 0;
+        if (shown->cell->is_left_out) {
+            text = differs ? job_format(l, SAY(l, "%s (left out)", "%s (не запишем)"), text)
+                           : SAY(l, "left out", "не запишем");
+            cell_results_add(l, shown->table, mark->place, text);
+        } else if (differs) {
+            cell_results_add(l, shown->table, mark->place,
+                job_format(l, "%s%s", text, mark->attendance == 0 ? weight_text(l, mark) : ""));
+        }
+    }
 }
