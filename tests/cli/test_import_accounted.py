@@ -100,7 +100,8 @@ def random_table(count, node, seed):
     for _ in range(2):
         for note in school.load(path, "--dry-run", **answers).json["questions"]:
             if note["open"] or (note["key"].startswith("sign-") and chance.random() < 0.5):
-                answers[note["key"]] = chance.choice([at["value"] for at in note["choices"] if at["value"] != "skip"])
+                true = [at for at in note["choices"] if at["text"] in ("6А", "История")]
+                answers[note["key"]] = chance.choice(true or note["choices"])["value"]
     for load in ("first", "second"):
         result = school.load(path, **answers)
         journal, what = held(school), (rows, answers, result)
@@ -123,6 +124,9 @@ def details(count, node):
     result = school.load("Класс: 6А\nУченик: Громов Фёдор\nПредмет;02.09;03.09;03.09\nИстория;б;н;б\nМатематика;нп\n",
                          **KEPT)
     count.expect("a second reason for one day is named", result.has("kept", ":5, column B", "another reason"), result)
+    result = school.load("6А, История\nФИО;05.09\nСоколов М.;н\nСоколов М.;б\n")
+    count.expect("an absence that is left out gives its day no reason",
+                 not any(event.absence_excused.from_day == 20250905 for event in old_events(school)[1]), result)
     count.expect("a second absence gives the day its reason",
                  any(event.absence_excused.from_day == 20250903 for event in old_events(school)[1]), result)
     path = write_xlsx(school.here / "Веса.xlsx", {

@@ -342,6 +342,7 @@ static void take_reason(struct old_marks *m, const struct old_item *old, uint32_
         old_add_excuse(
             m, (struct old_excuse){old->place, old->pupil, day, day, .reason = old->reason});
     } else if (first->reason != old->reason) {
+        old->shown->text = words_of(WORDS_ATTENDANCE_CODE, old->code)->screen_short;
         old_leave_out(m, old->place, "%s",
             SAY(m->l,
                 "the reason of this absence, because the file has another reason for that day",
@@ -349,7 +350,7 @@ static void take_reason(struct old_marks *m, const struct old_item *old, uint32_
     }
 }
 
-static void take_absence(struct old_marks *m, const struct old_item *old,
+static void take_absence(struct old_marks *m, const struct old_item *old, uint32_t day,
     Zhurnal__V1__AttendanceTaken *taken, size_t *room)
 {
     Zhurnal__V1__AttendanceException *exception = JOB_MESSAGE(m->l, attendance_exception);
@@ -362,6 +363,8 @@ static void take_absence(struct old_marks *m, const struct old_item *old,
         old_leave_out(m, old->place, "%s",
             SAY(m->l, "a second absence or lateness at one lesson",
                 "второй пропуск или опоздание на одном уроке"));
+    } else if (old->reason != ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_UNSPECIFIED) {
+        take_reason(m, old, day);
     }
 }
 
@@ -408,10 +411,7 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
         cell.place = old->place;
         cell.pupil = old->pupil;
         if (old->kind == OLD_ABSENCE && is_on_page(m, &cell)) {
-            take_absence(m, old, taken, &room);
-            if (old->reason != ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_UNSPECIFIED) {
-                take_reason(m, old, lesson->day);
-            }
+            take_absence(m, old, lesson->day, taken, &room);
         }
     }
     if (taken->n_exceptions == 0 && !lesson->has_roll_call) {
