@@ -288,6 +288,11 @@ def cells_beside_a_dash(count, node):
     count.expect("what has become of a lesson is shown at a cell that says something",
                  states == {(3, 3): "left-out", (6, 4): "wrong"} and list(results(result)) == [(5, 3)],
                  states, results(result))
+    result = school.load("День;Урок;6А\nПн;0;История\n;1;История\n;2;Хор\n;3;-\n", "--dry-run", subjects="skip",
+                         **{"lesson-0": "skip"})
+    counts = result.json["tables"][0]["counts"]
+    count.expect("a table counts its lessons in the file, recorded and left out",
+                 [counts.get(what) for what in ("file", "recorded", "left_out")] == [3, 1, 2], counts)
 
 
 def main():
