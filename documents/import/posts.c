@@ -65,8 +65,9 @@ static void note(
         : post->kind == EVENT_KIND(TEACHING_ASSIGNED)
         ? SAY(l, "teaches", "Ведёт")
         : SAY(l, "class teacher of", "Классный руководитель");
-    (void)people_note_at(
-        l, section, post->e->place, post->e->person, "%s %s%s", what, post->e->where->name, text);
+    people_note_at(
+        l, section, post->e->place, post->e->person, "%s %s%s", what, post->e->where->name, text)
+        ->pattern = text;
 }
 
 /* Whoever leaves the school leaves all groups. */

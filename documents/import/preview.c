@@ -85,8 +85,18 @@ static bool put_question(json_t *object, const struct job_note *note)
     return ok;
 }
 
-static bool add_note(json_t *array, const struct job_note *note)
+/* The other sections name what will be recorded, and whom it concerns, line by line. */
+static const bool has_kinds[SECTION_COUNT] = {[SECTION_FAULTS] = true,
+    [SECTION_QUESTIONS] = true,
+    [SECTION_KEPT] = true,
+    [SECTION_WARNINGS] = true,
+    [SECTION_UNREAD] = true};
+
+static bool add_note(json_t *array, unsigned section, const struct job_note *note)
 {
+    /* A column of parents that is not read must not hide behind one of numbers. */
+    const bool is_of_column = note->place.row == 0 && note->place.column != 0;
+    const char *pattern = !has_kinds[section] ? "" : is_of_column ? note->text : note->pattern;
     char born[NUMBER_SIZE];
     json_t *object = json_object();
     (void)snprintf(born, sizeof born, "%02" PRIu32 ".%02" PRIu32 ".%04" PRIu32, note->born % MONTH,
@@ -97,6 +107,7 @@ static bool add_note(json_t *array, const struct job_note *note)
         (note->born == 0 || put_text(object, "born", born)) &&
         put_number(object, "person", note->person) && put_text(object, "skip", note->skip) &&
         put_text(object, "answer", note->answer) &&
+        (pattern[0] == '\0' || put_number(object, "kind", lookup_text(pattern))) &&
         (note->key == NULL || put_question(object, note));
 }
 
@@ -130,7 +141,7 @@ json_t *lists_preview(const struct lists *l)
         ok = json_object_set_new(preview, section_names[section], notes) == 0;
         for (const struct job_note *note = l->sections[section].first; ok && note != NULL;
              note = note->next) {
-            ok = add_note(notes, note);
+            ok = add_note(notes, section, note);
         }
     }
     if (!ok) {

@@ -694,6 +694,7 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
         return;
     }
     struct job_note *note = job_note(l, section, NOWHERE, "%s", text);
+    note->pattern = why != NULL ? why : note->pattern;
     if (person != 0) {
         note->person = person;
         note->name = holdings_person_name(l, person);

@@ -27,18 +27,36 @@ static void drop_broken_characters(char *text)
     *to = '\0';
 }
 
-__attribute__((format(printf, 2, 0))) static const char *format_list(
-    struct notes *notes, const char *format, va_list arguments)
+char *notes_format_list(struct notes *notes, const char *format, va_list arguments)
 {
     va_list again;
     va_copy(again, arguments);
     int size = vsnprintf(NULL, 0, format, again);
     va_end(again);
     char *text = size < 0 ? NULL : arena_alloc(notes->arena, (size_t)size + 1);
+    if (text != NULL) {
+        (void)vsnprintf(text, (size_t)size + 1, format, arguments);
+        notes->recent[notes->formatted++ % NOTES_RECENT] = (struct formatted_text){text, format};
+    }
+    return text;
+}
+
+const char *notes_pattern(const struct notes *notes, const char *format, const char *text)
+{
+    for (size_t i = 0; i < NOTES_RECENT && strcmp(format, "%s") == 0; i++) {
+        const struct formatted_text *at = &notes->recent[i];
+        format = at->text != NULL && strcmp(at->text, text) == 0 ? at->format : format;
+    }
+    return strcmp(format, "%s") == 0 ? text : format;
+}
+
+__attribute__((format(printf, 2, 0))) static const char *format_list(
+    struct notes *notes, const char *format, va_list arguments)
+{
+    char *text = notes_format_list(notes, format, arguments);
     if (text == NULL) {
         return "";
     }
-    (void)vsnprintf(text, (size_t)size + 1, format, arguments);
     drop_broken_characters(text);
     return text;
 }
@@ -63,7 +81,8 @@ void notes_add(
         va_list arguments;
         va_start(arguments, format);
         notes->at = at;
-        at[notes->count++] = (struct note){kind, place, format_list(notes, format, arguments)};
+        const char *text = format_list(notes, format, arguments);
+        at[notes->count++] = (struct note){kind, place, text, notes_pattern(notes, format, text)};
         va_end(arguments);
     }
 }

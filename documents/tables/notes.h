@@ -35,10 +35,11 @@ enum note_language { NOTES_ENGLISH, NOTES_RUSSIAN };
 struct note {
     enum note_kind kind;
     struct place place;
-    const char *text; /* Without the place, and without a full stop. */
+    const char *text;    /* Without the place, and without a full stop. */
+    const char *pattern; /* See notes_pattern(). */
 };
 
-enum { NOTES_KEPT_MAX = 1000 /* Of each kind. More are only counted. */ };
+enum { NOTES_KEPT_MAX = 1000 /* Of each kind. More are only counted. */, NOTES_RECENT = 8 };
 
 struct notes {
     struct arena *arena;
@@ -46,6 +47,10 @@ struct notes {
     struct note *at;
     size_t count, room;
     size_t counts[NOTE_KINDS]; /* Also those that were not kept. */
+    struct formatted_text {
+        const char *text, *format;
+    } recent[NOTES_RECENT]; /* The last ones, for notes_pattern(). */
+    size_t formatted;
 };
 
 #define NOTES_IN(notes, english, russian) \
@@ -58,6 +63,13 @@ void notes_add(struct notes *notes, enum note_kind kind, struct place place, con
 
 /* STATUS_OK, STATUS_INVALID if there is a fault, or the status of the arena if that is used up. */
 int notes_status(const struct notes *notes);
+
+/* Formats a text in the arena, as it is. Returns NULL if the arena is used up. */
+char *notes_format_list(struct notes *notes, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
+/* What this note shares with all that say the same about other things: its format. "%s" only passes
+ * a text on, so then it is the format from which that text was just made, or else the text. */
+const char *notes_pattern(const struct notes *notes, const char *format, const char *text);
 
 /* The next four return "" if the arena is used up. */
 

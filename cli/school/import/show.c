@@ -13,6 +13,8 @@
 #include <time.h>
 
 enum { FAULTS_SAID = 20, LINE_SIZE = 8192, COLUMNS_AT_ONCE = 8, PEOPLE_SAID = 8 };
+/* A section with so few notes is said in full. */
+enum { NOTES_FEW = 5, NUMBER_SIZE = 20 };
 
 static const char *text_of(const json_t *object, const char *key)
 {
@@ -41,18 +43,24 @@ static const char *line_of(const json_t *note, char line[LINE_SIZE])
 
 /* ---- standard error ---- */
 
-static void say_note(const json_t *note, const char *kind)
+/* `count` has this note, and the others of its kind for which it stands. */
+static void say_note(const json_t *note, const char *kind, long long count)
 {
     char line[LINE_SIZE];
+    char more[sizeof " (and  more like this: -o json lists them)" + NUMBER_SIZE] = "";
     const char *where = text_of(note, "where");
-    say("%s%s%s%s", where, where[0] != '\0' ? ": " : "", kind, line_of(note, line));
+    if (count > 1) {
+        (void)snprintf(
+            more, sizeof more, " (and %lld more like this: -o json lists them)", count - 1);
+    }
+    say("%s%s%s%s%s", where, where[0] != '\0' ? ": " : "", kind, line_of(note, line), more);
 }
 
 static void say_section(const json_t *preview, const char *section, const char *kind, size_t most)
 {
     const json_t *notes = json_object_get(preview, section);
     for (size_t i = 0; i < json_array_size(notes) && i < most; i++) {
-        say_note(json_array_get(notes, i), kind);
+        say_note(json_array_get(notes, i), kind, 1);
     }
 }
 
@@ -87,12 +95,13 @@ static const char *shell_word(const char *key, const char *value, char line[LINE
     return line;
 }
 
-static void say_with_choices(const json_t *note, const char *kind)
+static void say_with_choices(const json_t *note, const char *kind, long long count)
 {
     const json_t *choices = json_object_get(note, "choices");
     const char *key = text_of(note, "key");
     const char *answer = text_of(note, "answer");
-    say_note(note, key[0] != '\0' && answer[0] == '\0' ? "not recorded yet, question: " : kind);
+    say_note(
+        note, key[0] != '\0' && answer[0] == '\0' ? "not recorded yet, question: " : kind, count);
     const bool is_lesson = strcmp(text_of(note, "input"), "lesson") == 0;
     size_t hidden = 0;
     for (size_t i = 0; i < json_array_size(choices); i++) {
@@ -129,16 +138,42 @@ static void say_with_choices(const json_t *note, const char *kind)
     }
 }
 
-static void say_choices_of(const json_t *preview, const char *section, const char *kind)
+/* A saved markup answers many questions about texts, and these are no doubts. */
+static bool is_said(const json_t *note)
+{
+    return text_of(note, "about")[0] == '\0' || !json_is_true(json_object_get(note, "answered"));
+}
+
+/* NULL for a note that keeps its own line: an open question, or one about the meaning of a text. */
+static const char *kind_to_fold(const json_t *notes, const json_t *note)
+{
+    const bool is_own = json_array_size(notes) <= NOTES_FEW ||
+        json_is_true(json_object_get(note, "open")) || text_of(note, "about")[0] != '\0';
+    return is_own ? NULL : json_string_value(json_object_get(note, "kind"));
+}
+
+/* The first note of each kind stands for the others. Without memory, all are said. */
+static void say_kinds(const json_t *preview, const char *section, const char *prefix)
 {
     const json_t *notes = json_object_get(preview, section);
+    json_t *counts = json_object();
     for (size_t i = 0; i < json_array_size(notes); i++) {
         const json_t *note = json_array_get(notes, i);
-        /* A saved markup answers many questions about texts, and these are no doubts. */
-        if (text_of(note, "about")[0] == '\0' || !json_is_true(json_object_get(note, "answered"))) {
-            say_with_choices(note, kind);
+        const char *kind = kind_to_fold(notes, note);
+        if (kind != NULL) {
+            (void)json_object_set_new(counts, kind, json_integer(number_of(counts, kind) + 1));
         }
     }
+    for (size_t i = 0; i < json_array_size(notes); i++) {
+        const json_t *note = json_array_get(notes, i);
+        json_t *left = json_object_get(counts, kind_to_fold(notes, note));
+        const long long count = left != NULL ? json_integer_value(left) : 1;
+        if (count > 0 && is_said(note)) {
+            say_with_choices(note, prefix, count);
+            (void)json_integer_set(left, 0);
+        }
+    }
+    json_decref(counts);
 }
 
 static void say_offers(const json_t *preview)
@@ -154,19 +189,19 @@ static void say_offers(const json_t *preview)
 
 void import_show_doubts(const json_t *preview, bool takes_back)
 {
-    say_section(preview, "unread", "", SIZE_MAX);
+    say_kinds(preview, "unread", "");
     say_offers(preview);
     if (number_of(preview, "fault_count") > 0) {
         say_section(preview, "faults", "", FAULTS_SAID);
         say_section(preview, "questions", "doubtful: ", FAULTS_SAID);
         return;
     }
-    say_section(preview, "warnings", "warning: ", SIZE_MAX);
-    say_choices_of(preview, "kept", takes_back ? "not undone: " : "not changed: ");
+    say_kinds(preview, "warnings", "warning: ");
+    say_kinds(preview, "kept", takes_back ? "not undone: " : "not changed: ");
     say_section(preview, "deputy", "not recorded: ", SIZE_MAX);
     say_section(preview, "missing", "missing: ", SIZE_MAX);
-    say_choices_of(preview, "families", "one family: ");
-    say_choices_of(preview, "questions", "doubtful: ");
+    say_kinds(preview, "families", "one family: ");
+    say_kinds(preview, "questions", "doubtful: ");
 }
 
 void import_show_refusal(const json_t *preview, const char *path)

@@ -136,6 +136,7 @@ void old_leave_out(struct old_marks *m, struct place place, const char *format, 
         *known = (struct left_out){.last = place, .others = ""};
         known->note = job_note(
             m->l, SECTION_KEPT, place, SAY(m->l, "left out: %s", "Не запишем: %s"), reason);
+        known->note->pattern = format;
         lookup_add(m->l, &m->lookup, key, known);
         lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0), known);
     }

@@ -1,7 +1,6 @@
 #include "documents/import/model/job.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 
 enum { FAULTS_KEPT_MAX = 1000, YEAR = 10000, MONTH = 100, KEY_BITS = 40 };
 
@@ -39,21 +38,6 @@ void *job_message(struct lists *l, const ProtobufCMessageDescriptor *type)
     return message;
 }
 
-/* Returns NULL without memory, so that the caller can end its arguments before it jumps. */
-__attribute__((format(printf, 2, 0))) static char *format_list(
-    struct lists *l, const char *format, va_list arguments)
-{
-    va_list again;
-    va_copy(again, arguments);
-    int size = vsnprintf(NULL, 0, format, again);
-    va_end(again);
-    char *text = size >= 0 ? arena_alloc(&l->arena, (size_t)size + 1) : NULL;
-    if (text != NULL) {
-        (void)vsnprintf(text, (size_t)size + 1, format, arguments);
-    }
-    return text;
-}
-
 void *job_copy(struct lists *l, const ProtobufCMessage *message)
 {
     const size_t size = protobuf_c_message_get_packed_size(message);
@@ -67,7 +51,7 @@ char *job_format(struct lists *l, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    char *text = format_list(l, format, arguments);
+    char *text = notes_format_list(&l->notes, format, arguments);
     va_end(arguments);
     return or_escape(l, text);
 }
@@ -80,12 +64,13 @@ const char *job_day(struct lists *l, uint32_t day)
 
 /* ---- notes ---- */
 
-static struct job_note *add_note(
-    struct lists *l, enum job_section section, struct place place, const char *text)
+static struct job_note *add_note(struct lists *l, enum job_section section, struct place place,
+    const char *text, const char *pattern)
 {
     struct job_notes *notes = &l->sections[section];
     struct job_note *note = job_array(l, 1, sizeof *note);
     note->text = text;
+    note->pattern = pattern;
     note->place = place;
     if (section != SECTION_FAULTS || notes->count < FAULTS_KEPT_MAX) {
         *(notes->last != NULL ? &notes->last->next : &notes->first) = note;
@@ -100,9 +85,9 @@ struct job_note *job_note(
 {
     va_list arguments;
     va_start(arguments, format);
-    char *text = format_list(l, format, arguments);
+    char *text = notes_format_list(&l->notes, format, arguments);
     va_end(arguments);
-    return add_note(l, section, place, or_escape(l, text));
+    return add_note(l, section, place, text, notes_pattern(&l->notes, format, or_escape(l, text)));
 }
 
 void job_take_notes(struct lists *l)
@@ -113,7 +98,7 @@ void job_take_notes(struct lists *l)
     job_check_memory(l);
     for (size_t i = 0; i < l->notes.count; i++) {
         const struct note *note = &l->notes.at[i];
-        (void)add_note(l, sections[note->kind], note->place, note->text);
+        (void)add_note(l, sections[note->kind], note->place, note->text, note->pattern);
         l->notes.counts[note->kind]--;
     }
     for (unsigned kind = 0; kind < NOTE_KINDS; kind++) {

@@ -40,6 +40,7 @@ struct job_choice {
 /* The members are those of README.md. All but `text` may be zero. */
 struct job_note {
     const char *text;
+    const char *pattern; /* Notes with the same one are of one `kind`: see notes_pattern(). */
     struct place place;
     const char *where; /* The place as text. job_digest() sets it. */
     const char *name, *class_name, *skip;

@@ -71,6 +71,7 @@ static void warn(struct lists *l, uint32_t kind, const char *who,
     struct job_note *note =
         job_note(l, SECTION_WARNINGS, *place, SAY(l, "%s, %s: %s and %s", "%s, %s: %s и %s"), what,
             timetable_time_text(l, second->hour), first->page->name, second->page->name);
+    note->pattern = what;
     note->place.row = note->place.column = 0; /* They are those of the page's first lesson. */
     note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
 }
