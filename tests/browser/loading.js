@@ -489,6 +489,41 @@ const PASTED = {
 			}
 		],
 		[
+			'1,000 lessons show a line for each kind of note, which unfolds',
+			async () => {
+				const lines = deputy.locator('.notes > li:visible'),
+					open = deputy.locator('.asks.open'),
+					rooms = lines.filter({hasText: /кабинете два урока/}),
+					toggle = rooms.locator('[aria-expanded]');
+				await go(deputy, 'load/timetable');
+				await deputy.setInputFiles('[type=file]', `${dirname(process.argv[2])}/Расписание.csv`);
+				await compare(deputy);
+				assert.ok((await lines.count()) <= 15, await text(deputy));
+				await look(deputy, 'kinds');
+
+				// Each kind of question shows its next open one, and keeps those that she has answered.
+				const subjects = deputy.locator('.asks', {hasText: /Какой это предмет/}),
+					unanswered = async () => +/без ответа: (\d+)/.exec(plain(await subjects.first().textContent()))[1],
+					before = await unanswered();
+				assert.equal(await subjects.count(), 1);
+				await deputy.click('.confirm .link');
+				assert.equal(await open.locator(':focus').count(), 1);
+				await subjects.locator('select').selectOption({label: 'Новый предмет'});
+				await idle(deputy);
+				assert.deepEqual([await subjects.count(), await subjects.and(open).count(), await unanswered()], [2, 1, before - 1]);
+				await deputy.check('[data-key=subjects]');
+				await idle(deputy);
+
+				assert.ok((await lines.count()) <= 15, await text(deputy));
+				const all = +/\d+/.exec(await toggle.textContent());
+				assert.deepEqual([await rooms.count(), all > 100], [1, true]);
+				await toggle.click();
+				assert.equal(await rooms.count(), all);
+				await deputy.keyboard.press('Enter');
+				assert.equal(await rooms.count(), 1);
+			}
+		],
+		[
 			'a lesson that is added on the screen warns of its teacher and its room',
 			async () => {
 				await go(deputy, `plan/${idOf('5Б')}/20261116`);

@@ -2,6 +2,7 @@
 """«Загрузить список» in a little school: pupils with parents, the staff, old marks, the timetable, a plan of topics."""
 import datetime
 import json
+import pathlib
 import sys
 import tempfile
 import zipfile
@@ -9,6 +10,7 @@ import zipfile
 from little_school import AUTUMN, SKIPPED, bring_in, facts, has_browser, office, run, set_clock
 from alone import Node
 from test_import import EXAMPLE
+from test_import_notes import crowded_timetable
 from test_loads import many_pupils
 from test_portal import Portal
 
@@ -70,6 +72,7 @@ def main():
         bring_in(node, directory, tables)
         write_school_list(f"{directory}/Списки.xlsx")
         write_journal(f"{directory}/Журнал.xlsx")
+        pathlib.Path(directory, "Расписание.csv").write_text(crowded_timetable(CLASSES), encoding="utf-8")
         teacher = facts(node, "teachingAssigned")[0]["teacher"]
         with Portal(node, directory) as portal:
             return run("loading.js", directory, portal, teacher=teacher, **office(node, "deputy", "secretary"))

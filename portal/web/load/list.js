@@ -11,7 +11,7 @@ import {isOfSheet, sheetChooser, sheetStep} from './sheet.js';
 import {textsOf} from './split.js';
 import {weeksOf} from './weeks.js';
 import {settingText, tablesStep, waitingTables} from './tables.js';
-import {group, openQuestions, withoutRepeats} from './preview.js';
+import {group, openQuestions} from './preview.js';
 
 /**
  * @typedef {import('./send.js').Answers} Answers
@@ -432,7 +432,7 @@ function walk(root, kind, from, given, division, opened) {
 						)
 					),
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не загружать эти строки'}),
-				!byColumns.length && group('Не прочитано', withoutRepeats(preview.unread), talk(), {isFolded: true}),
+				!byColumns.length && group('Не прочитано', preview.unread, talk(), {isFolded: true}),
 				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
 			],
 			[() => turn(drawFile)]
@@ -484,7 +484,9 @@ function walk(root, kind, from, given, division, opened) {
 			all = [...p.questions, ...p.moved, ...p.missing, ...p.access, ...p.changed, ...p.new],
 			open = openQuestions(all),
 			waiting = p.deputy.map(note => ({...note, skip: undefined})),
-			isSame = p.ready && !p.events;
+			isSame = p.ready && !p.events,
+			// The hundreds of pages of a timetable would bury its notes.
+			isFolded = kind === KINDS.timetable && p.new.length + changed.length > 5;
 		const lede = p.faults.length
 			? `В таком виде список записать нельзя. ${hasMarkup ? 'Поправьте разметку на шаге «Лист» или исправьте файл.' : 'Исправьте файл и выберите его снова.'}`
 			: isSame
@@ -511,13 +513,13 @@ function walk(root, kind, from, given, division, opened) {
 				}),
 				group('Обратите внимание', p.warnings, talk(), {look: '.waiting'}),
 				weeksOf(p.weeks, view),
-				group(kind === KINDS.marks ? 'Новые отметки' : 'Новые', p.new, talk()),
-				group('Изменились', changed, talk(), {hint: isTimetable && 'семьи увидят в дневнике'}),
+				group(kind === KINDS.marks ? 'Новые отметки' : 'Новые', p.new, talk(), {isFolded}),
+				group('Изменились', changed, talk(), {isFolded, hint: isTimetable && 'семьи увидят в дневнике'}),
 				group('В другом классе', p.moved, talk(), {hint: 'отметки сохранятся'}),
 				group('Получат доступ к дневнику', p.access, talk()),
 				group('Нет в файле', p.missing, talk(), {hint: 'сами никого не отчисляем'}),
 				group('Останется как в журнале', kept, talk()),
-				group('Не прочитано', withoutRepeats(p.unread), talk(), {isFolded: hasMarkup || sheets.some(s => s.table)}),
+				group('Не прочитано', p.unread, talk(), {isFolded: hasMarkup || sheets.some(s => s.table)}),
 				group('Без изменений', p.unchanged, talk(), {isFolded: true, hint: isTimetable && 'прошедшие дни загрузка не трогает'}),
 				isSame
 					? confirmBar('Записывать нечего.', leave, '', false, 'Закрыть')

@@ -7,10 +7,11 @@ import {splitForm} from './split.js';
  * @typedef {import('./send.js').Note} Note
  * @typedef {import('./columns.js').Choose} Choose
  * @typedef {{answers: Answers, choose: Choose, unfolded: Set<string>, redraw: () => void, reread: () => void, file?: string}} Talk
- *   `unfolded` has the titles of the groups that are shown whole. `file` is the name of the only file.
+ *   `unfolded` has the titles of the groups, and the kinds of notes, that are shown whole. `file` is the name of the only file.
  */
 
 const NOTES_AT_FIRST = 20,
+	NOTES_FEW = 5,
 	RADIOS_MAX = 4;
 
 /** @param {string} [text] */
@@ -72,10 +73,11 @@ function tickOf({skip = '', name}, {answers, choose}) {
 /**
  * @param {Note} note
  * @param {Talk} talk
+ * @param {unknown} [more] It stands behind the text.
  */
-function lineOf(note, talk) {
+function lineOf(note, talk, more) {
 	const where = withoutFile(talk, note.where),
-		text = h('p', sentence(withoutFile(talk, note.text)));
+		text = h('p', sentence(withoutFile(talk, note.text)), more);
 	if (note.key) {
 		const name = h('p', h('b', note.name), h('small', join([note.class, note.born, where])));
 		return h(note.open ? 'li.asks.open' : 'li.asks', name, text, answerOf(note, talk));
@@ -98,7 +100,46 @@ export const asksOf = (questions, keys, talk) =>
 	);
 
 /**
- * A section of the preview. An empty one is left out. Every open question is shown, however many there are.
+ * The notes of each kind, in the order of their first ones.
+ * @param {Note[]} notes
+ */
+function byKind(notes) {
+	/** @type {Map<string | Note, Note[]>} */
+	const kinds = new Map();
+	for (const note of notes) {
+		const key = (notes.length > NOTES_FEW && note.kind) || note;
+		if (!kinds.get(key)?.push(note)) kinds.set(key, [note]);
+	}
+	return [...kinds.values()];
+}
+
+/**
+ * One note stands for all of its kind, until they are unfolded. That is the next open question, if there is one.
+ * What the person has answered stays, so that she can change it.
+ * @param {string} title Of the section.
+ * @param {Note[]} notes
+ * @param {Talk} talk
+ */
+function linesOfKind(title, notes, talk) {
+	if (notes.length === 1) return lineOf(notes[0], talk);
+	const key = `${title} ${notes[0].kind}`,
+		isWhole = talk.unfolded.has(key),
+		open = notes.filter(note => note.open),
+		few = notes.filter(note => note === open[0] || talk.answers[note.key || ''] || talk.answers[note.skip || '']),
+		shown = isWhole ? notes : few.length ? few : [notes[0]];
+	const onclick = () => {
+		// A folded section is drawn anew too, and must not close.
+		talk.unfolded.add(title);
+		if (!talk.unfolded.delete(key)) talk.unfolded.add(key);
+		talk.redraw();
+	};
+	const count = join([`Всего таких: ${notes.length}`, open.length > 0 && `без ответа: ${open.length}`]),
+		toggle = h('button.link', {onclick, 'aria-expanded': `${isWhole}`, 'data-key': key}, count);
+	return shown.map((note, i) => lineOf(note, talk, i === 0 && [' ', toggle]));
+}
+
+/**
+ * A section of the preview. An empty one is left out. Every kind with an open question is shown, however many there are.
  * @param {string} title
  * @param {Note[]} notes
  * @param {Talk} talk
@@ -107,38 +148,22 @@ export const asksOf = (questions, keys, talk) =>
 export function group(title, notes, talk, {hint, look = '', isFolded = false, count = notes.length} = {}) {
 	if (!notes.length) return false;
 	const isWhole = talk.unfolded.has(title),
-		shown = notes.filter((note, i) => isWhole || i < NOTES_AT_FIRST || note.open);
+		kinds = byKind(notes),
+		shown = kinds.filter((alike, i) => isWhole || i < NOTES_AT_FIRST || alike.some(note => note.open)),
+		rest = notes.length - shown.flat().length;
 	const unfold = () => {
 		talk.unfolded.add(title);
 		talk.redraw();
 	};
 	const list = h(
 		`ul.notes${look}`,
-		shown.map(note => lineOf(note, talk)),
-		shown.length < notes.length &&
-			h('li.whole', h('p', button(`Показать ещё ${notes.length - shown.length}`, unfold, 'button.link')))
+		shown.map(alike => linesOfKind(title, alike, talk)),
+		rest > 0 && h('li.whole', h('p', button(`Показать ещё ${rest}`, unfold, 'button.link')))
 	);
 	const heading = count ? `${title}: ${count}` : title;
 	return isFolded
-		? h('details.group', {open: isWhole || notes.some(note => talk.answers[note.key || ''])}, h('summary', h('b', heading), ' ', h('span.dim', hint)), list)
+		? h('details.group', {open: isWhole || notes.some(note => talk.answers[note.key || ''] || talk.answers[note.skip || ''])}, h('summary', h('b', heading), ' ', h('span.dim', hint)), list)
 		: h('section.group', h('div.cap', h('h2', heading), h('span.dim', hint)), list);
-}
-
-/**
- * Names a column once, however many sheets have it. Otherwise a row that was not read would hide among the columns.
- * @param {Note[]} notes
- * @returns {Note[]}
- */
-export function withoutRepeats(notes) {
-	/** @type {Map<string | Note, Note[]>} */
-	const alike = new Map();
-	for (const note of notes) {
-		const key = /столбец [A-Z]+$/.test(note.where || '') || /и.клетки.ниже$/.test(note.text) ? note.text : note;
-		if (!alike.get(key)?.push(note)) alike.set(key, [note]);
-	}
-	return [...alike.values()].map(([first, ...rest]) =>
-		rest.length ? {...first, where: `${first.where} и ещё ${rest.length}`} : first
-	);
 }
 
 /**

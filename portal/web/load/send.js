@@ -7,7 +7,7 @@ import {me} from '../lib/me.js';
  * @typedef {Record<string, string>} Answers
  * @typedef {{text: string, where?: string, name?: string, class?: string, born?: string, person?: string, skip?: string,
  *   key?: string, open?: boolean, answer?: string, answered?: boolean, about?: string, input?: string,
- *   choices?: {value: string, text: string}[]}} Note
+ *   kind?: string, choices?: {value: string, text: string}[]}} Note
  * @typedef {{number: number, kind: string, cells: string[], read: string[]}} Row
  * @typedef {{fields: string[][], columns: string[], rows: Row[], dataRows: number}} Table
  * @typedef {{number: number, title?: string, hidden: boolean, table?: Table}} Sheet
