@@ -251,8 +251,8 @@ static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
                 : plan_says_same(l, a, b));
 }
 
-/* For a fact that was recorded anew in this way, the first one; otherwise the fact itself. So it
- * keeps its load, and its place among the pupil's facts. */
+/* For a fact that was recorded anew in this way, or a page that has got its former hours back, the
+ * first one; otherwise the fact itself. So it keeps its load, and its place among the facts. */
 static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact)
 {
     const held_fact *origin = fact;
@@ -260,11 +260,9 @@ static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact
         return fact;
     }
     const struct lookup_key key = holdings_key(l, held_event(fact));
-    for (const struct lookup_item *at = holdings_all(l, key.kind, key.a, key.b);
-         (key.kind == kinds[0] || key.kind == kinds[1] ||
-             key.kind == EVENT_KIND(TEACHING_ASSIGNED)) &&
-         at != NULL;
-         at = at->next) {
+    const bool is_restored = key.kind == kinds[0] || key.kind == kinds[1] ||
+        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(PAGE_OPENED);
+    LOOKUP_EACH (at, is_restored ? holdings_all(l, key.kind, key.a, key.b) : NULL) {
         const held_fact *other = at->thing;
         if (voided_by(other) != 0 && held_is_after(fact, other) &&
             !load_id_read(other->fact->ref).takes_back &&
@@ -510,15 +508,25 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
                                     : NULL;
 }
 
-/* The final marks of the page's own load are taken back before the page. */
-static const char *why_page_stays(struct lists *l, const struct undo *u, const held_fact *opened)
+/* A page that stays keeps what the load that opened it has given it. The final marks of that load
+ * are taken back before the page. */
+static const char *why_page_stays(
+    struct lists *l, const struct undo *u, uint64_t page, uint64_t load)
 {
-    const uint64_t page = held_event(opened)->page_opened->page;
+    uint64_t opened_by = 0; /* Its hours may have been corrected since. */
+    HOLDINGS_EACH (at, l, PAGE_OPENED, page, 0) {
+        const held_fact *fact = at->thing;
+        opened_by =
+            held_event(fact)->replaces == NULL ? load_id_read(fact->fact->ref).load : opened_by;
+    }
+    if (opened_by != load) {
+        return NULL;
+    }
     if (holdings_is_taught(l, page)) {
         return SAY(l, "lessons were held", "уже есть уроки");
     }
     LOOKUP_EACH (at, lookup_all(&u->needs, LOOKUP_KEY(EVENT_KIND(FINAL_MARK_SET), page, 0))) {
-        if (load_of(l, at->thing) != load_of(l, opened)) {
+        if (load_of(l, at->thing) != load) {
             return SAY(l, "there are final marks", "уже есть итоговые отметки");
         }
     }
@@ -560,7 +568,7 @@ static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *
 /* Returns NULL if the journal lets the fact be taken back, and nothing later depends on it. */
 static const char *why_it_stays(struct lists *l, const struct undo *u, const held_fact *fact)
 {
-    const Zhurnal__V1__Event *e = held_event(fact);
+    const Zhurnal__V1__Event *e = held_event(undo_voids_origin(l, fact));
     const struct lookup_key key = holdings_key(l, e);
     const bool is_stay =
         key.kind == EVENT_KIND(PUPIL_ENROLLED) || key.kind == EVENT_KIND(GROUP_JOINED);
@@ -595,10 +603,9 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
     }
     const bool is_of_page = key.kind == EVENT_KIND(PAGE_OPENED) ||
         key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(TIMETABLE_SET);
-    const held_fact *page = is_of_page ? holdings_find(l, EVENT_KIND(PAGE_OPENED), key.a, 0) : NULL;
-    if (page != NULL && load_of(l, page) == load_of(l, fact) &&
-        why_page_stays(l, u, page) != NULL) {
-        return why_page_stays(l, u, page);
+    const char *why = is_of_page ? why_page_stays(l, u, key.a, load_of(l, fact)) : NULL;
+    if (why != NULL) {
+        return why;
     }
     return is_built_on(l, u, fact) ||
             has_later(l, u, lookup_all(&u->needs, LOOKUP_KEY(e->kind_case, key.a, 0)), fact) ||
@@ -663,7 +670,10 @@ static const char *describe(struct lists *l, const Zhurnal__V1__Event *e, uint64
     case EVENT_KIND(GROUP_FORMED):
         return job_format(l, SAY(l, "the group %s", "группа «%s»"), e->group_formed->name);
     case EVENT_KIND(PAGE_OPENED):
-        return job_format(l, SAY(l, "the page %s", "страница «%s»"), holdings_page_name(l, key.a));
+        return job_format(l,
+            e->replaces != NULL ? SAY(l, "the number of hours of %s", "число часов «%s»")
+                                : SAY(l, "the page %s", "страница «%s»"),
+            holdings_page_name(l, key.a));
     case EVENT_KIND(TIMETABLE_SET):
         return job_format(
             l, SAY(l, "the timetable of %s", "расписание «%s»"), holdings_page_name(l, key.a));
@@ -686,7 +696,7 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
     const char *why)
 {
     uint64_t person = 0;
-    const char *what = describe(l, held_event(fact), &person);
+    const char *what = describe(l, held_event(undo_voids_origin(l, fact)), &person);
     const char *text = why != NULL
         ? job_format(l, SAY(l, "%s stays: %s", "Останется: %s — %s"), what, why)
         : job_format(l, SAY(l, "%s is undone", "Отменяется: %s"), what);
@@ -706,7 +716,7 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
 
 static struct planned *opposite_of(struct lists *l, const struct undo *u, const held_fact *fact)
 {
-    const Zhurnal__V1__Event *e = held_event(fact);
+    const Zhurnal__V1__Event *e = held_event(undo_voids_origin(l, fact));
     const held_fact *former =
         e->replaces != NULL ? lookup_first(&u->replaced, holdings_key_of_ref(e->replaces)) : NULL;
     struct planned *item;
@@ -820,10 +830,10 @@ static void take_back_all(struct lists *l, struct undo *u, uint64_t load)
     }
 }
 
-static int newest_first(const void *left, const void *right)
+static int newest_first(const void *left, const void *right, void *l)
 {
-    const held_fact *a = *(const held_fact *const *)left;
-    const held_fact *b = *(const held_fact *const *)right;
+    const held_fact *a = undo_voids_origin(l, *(const held_fact *const *)left);
+    const held_fact *b = undo_voids_origin(l, *(const held_fact *const *)right);
     return (int)held_is_after(b, a) - (int)held_is_after(a, b);
 }
 
@@ -854,7 +864,7 @@ void undo_plan(struct lists *l, uint64_t load)
                 "Такой загрузки в журнале нет, или она уже отменена"));
         return;
     }
-    qsort(u.facts, u.count, sizeof *u.facts, newest_first);
+    qsort_r(u.facts, u.count, sizeof *u.facts, newest_first, l);
     marks_take_back(l, u.facts, u.count);
     take_back_all(l, &u, load);
 }

@@ -272,7 +272,7 @@ def timetables(count, node):
     before = hours()
     load = "Тарификация\nФИО;Предмет;Класс;Часов\nНечаева Лидия Ивановна;Математика;6Б;5\n"
     result = school.load(load)
-    count.expect("a teaching load assigns teachers, and changes nothing else", result.recorded == 1
+    count.expect("a teaching load assigns teachers, and changes no timetable", result.recorded == 2
                  and school.lines("teaching_assigned", "Нечаева", "6Б/Математика") and hours() == before, result)
     count.expect("  once", school.load(load).recorded == 0)
     count.expect("  and counts them", result.json["tables"][0]["counts"].items() >=

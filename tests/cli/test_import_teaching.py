@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""A timetable that is loaded after the teaching load replaces teachers, and forms groups that can be told apart."""
+"""A timetable that is loaded after the teaching load replaces teachers, and forms groups that can be told apart. The
+hours of a teaching load are recorded."""
 import datetime
 import pathlib
 import sys
@@ -75,6 +76,77 @@ def groups_of_the_portal(count, school):
                  slots == {11: [1], 12: [2], 13: [8]}, slots, result)
 
 
+LOAD = "Учитель;Предмет;Класс;Часов\n"
+
+
+def hours_of(school):
+    """Of the pages that have any, in two weeks: {"6А/История": 4}."""
+    pages = [line.split(" ", 2)[2].rsplit(" ", 1) for line in school.lines("page_opened")]
+    return {page[0].split(" ")[0]: int(page[-1]) for page in pages if page[-1].isdigit()}
+
+
+def hours_of_a_load(count, node):
+    merged = ("<html><table><tr><td>Учитель<td>Предмет<td>Класс<td>Часов<tr><td>Климов<td>История<td>6А<td rowspan=2>3"
+              "<tr><td>Климов<td>Химия<td>6Б</table></html>")
+    for name, table, wanted, unread in (
+            ("beside a class", LOAD + "Климов;История;6А;2\nКлимов;Химия;6Б;1,5 ч\n", (4, 3), None),
+            ("behind each class", LOAD + "Климов;История;6А-0,5;3\nКлимов;Химия;6Б-2.5, 6А;\n", (1, 5), None),
+            ("below the classes", "Учитель;Предмет;6А;6Б;Всего часов\nКлимов;История;3;;4\n;Химия;;1;\n", (6, 2), None),
+            ("for several classes", LOAD + "Климов;История;6А, 6Б;4\nКлимов;Химия;6Б;1\n", (0, 2), "several classes"),
+            ("merged over rows", {"load.xls": merged}, (0, 0), "several classes or rows"),
+            ("that no week has", LOAD + "Климов;История;6А;1,3\nКлимов;Химия;6Б;68\n", (0, 0), "one week")):
+        school = School(node, NEXT)
+        result = school.load(table, subjects="new")
+        found = hours_of(school)
+        count.expect(f"hours {name}", result.code == 0 and found == {
+            page: hours for page, hours in zip(("6А/История", "6Б/Химия"), wanted) if hours}, found, result)
+        drawn = str(result.json["tables"][0]["rows"])
+        count.expect("  are drawn, or named as not read", drawn.count("h a week") == len(found)
+                     and all(f"{hours / 2:g} h a week" in drawn for hours in found.values())
+                     and (result.has("unread", unread) if unread else not result.has("unread", "hours")), drawn, result)
+    result = school.load(LOAD + "Климов;История;6А;2\nКлимов;История;6А;1\n")
+    count.expect("different hours of one page are named", result.has("warnings", "different hours", "2 h"), result)
+
+
+def hours_that_were_dropped(count, node):
+    """Release 0.4.0 recorded of this table what it records without the hours."""
+    school = School(node, NEXT)
+    empty, table = school.holds(), LOAD + "Нечаева;Химия;6А;{}\nНечаева;Химия;6Б;{}\n"
+    school.load(table.format("", ""), subjects="new")
+    without = school.holds()
+    result = school.load(table.format(2, 1))
+    count.expect("a second import adds only the hours", result.recorded == 2 and result.has("new", "6А", "2 h a week")
+                 and hours_of(school) == {"6А/Химия": 4, "6Б/Химия": 2}
+                 and len(school.holds()) == len(without), result)
+    with_hours = school.holds()
+    count.expect("  once", school.load(table.format(2, 1)).recorded == 0)
+    result = school.load(table.format(3, 1))
+    count.expect("  a corrected file corrects them", result.recorded == 1 and hours_of(school)["6А/Химия"] == 6, result)
+    for name, before in ("the correction", with_hours), ("the hours", without), ("the first import", empty):
+        result = school.undo()
+        count.expect(f"  undo takes back {name}", result.code == 0 and school.holds() == before
+                     and not result.json["kept"], result, set(school.holds()) ^ set(before))
+
+    school.as_head({"day": YEAR * 10000 + 901, "page_opened": {
+        "page": 77, "class_id": school.events("class_formed")[0].class_id, "two_week_hours": 6,
+        "subject": next(s.subject for s in school.events("subject_defined") if "Нем" in s.name),
+        "year": school.events("school_year_opened")[0].year}})
+    name = "6" + school.events("class_formed")[0].letter
+    result = school.load(LOAD + f"Климов;Немецкий язык;{name};1\n")
+    count.expect("hours that a person has entered stay", result.has("kept", "1 h", "3 h")
+                 and next(p.two_week_hours for p in school.events("page_opened") if p.page == 77) == 6, result)
+
+
+def unknown_headings(count, node):
+    school, table = School(node, NEXT), "Кто;Что;Где;Сколько\nКлимов Юрий Петрович;История;6А;2\n"
+    result = school.load(table, kind="teaching")
+    count.expect("a teaching load is never read as people", result.code == 1 and not result.json["new"]
+                 and result.has("faults", "mark the cells"), result)
+    roles = {f"mark-1-{cell}2": role for cell, role in zip("ABCD", ("teacher", "subject", "class", "value"))}
+    result = school.load(table, kind="teaching", **roles)
+    count.expect("  and is read when its cells are marked", hours_of(school) == {"6А/История": 4}, result)
+
+
 def main():
     count = Count()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
@@ -84,6 +156,9 @@ def main():
         new_groups(count, school)
         groups_that_differ(count, school)
         groups_of_the_portal(count, school)
+        hours_of_a_load(count, node)
+        hours_that_were_dropped(count, node)
+        unknown_headings(count, node)
     return count.end()
 
 

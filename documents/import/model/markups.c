@@ -191,6 +191,9 @@ bool markups_take(
     json_t *ready = json_loads(may_be_grid && book->count > 0 ? markups_ready : "[]", 0, NULL);
     const char *saved = text_of(answers, "markups");
     m->answers = own != NULL ? json_copy(own) : json_object();
+    /* A teaching load is read as a timetable, and its cells tell which of the two it is. */
+    const bool has_kind = strcmp(kind, "teaching") != 0 ||
+        json_object_set_new(m->answers, "kind", json_string("timetable")) == 0;
     m->saved = json_loads(saved[0] != '\0' ? saved : "[]", 0, NULL);
     if (!json_is_array(m->saved) || json_array_size(m->saved) > SAVED_MAX) {
         notes_add(notes, NOTE_FAULT, (struct place){0},
@@ -201,7 +204,7 @@ bool markups_take(
         m->saved = json_array();
     }
     m->own_count = json_array_size(m->saved);
-    const bool is_whole = m->answers != NULL && json_array_extend(m->saved, ready) == 0;
+    const bool is_whole = m->answers != NULL && has_kind && json_array_extend(m->saved, ready) == 0;
     json_decref(ready);
     if (is_whole && book->count > 0 && text_of(answers, "markup")[0] != '\0') {
         take_chosen(m, book, notes);

@@ -155,6 +155,7 @@ bool plan_open_page(struct lists *l, const struct new_page *page)
     opened->page = page->id;
     opened->subject = page->subject;
     opened->year = page->year;
+    opened->two_week_hours = page->two_week_hours;
     opened->owner_case = page->group != 0 ? ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
                                           : ZHURNAL__V1__PAGE_OPENED__OWNER_CLASS_ID;
     opened->class_id = page->group != 0 ? page->group : page->class_id; /* A union. */

@@ -103,6 +103,7 @@ struct new_page {
     uint64_t id, year, subject, class_id;
     uint64_t group, division; /* Both may be 0. */
     const char *group_name, *division_name;
+    uint32_t two_week_hours;
 };
 /* Returns false if the person may not record it. */
 bool plan_open_page(struct lists *l, const struct new_page *page);

@@ -103,7 +103,8 @@ static void plan_page(struct timetable_load *load, const struct timetable_page *
     struct lists *l = load->l;
     (void)plan_open_page(l,
         &(struct new_page){page->place, page->id, load->year->year, page->subject, page->class->id,
-            page->group, page->division, page->group_name, page->division_name});
+            page->group, page->division, page->group_name, page->division_name,
+            page->two_week_hours});
     load->new_groups += page->group != 0;
 }
 
@@ -243,7 +244,7 @@ static const char *change_text(struct lists *l, const char *gone, const char *co
                           : job_format(l, "%s → %s", gone, come);
 }
 
-/* A teaching load changes no hours. */
+/* A teaching load changes no timetable. */
 static bool gets_hours(const struct timetable_page *page)
 {
     return page->listed != NULL ||
@@ -292,7 +293,9 @@ static void plan_hours(struct timetable_load *load, struct timetable_page *page)
         text = plan_add(l, item) ? text : "";
     }
     const char *teachers = is_skipped ? "" : plan_teachers(load, page);
+    const char *hours = is_skipped ? "" : timetable_plan_load_hours(l, page);
     plan_join(l, false);
+    text = hours[0] != '\0' ? joined(l, text, hours) : text;
     if (teachers[0] != '\0') {
         text = job_format(l, SAY(l, "%s%steacher: %s", "%s%sУчитель: %s"), text,
             text[0] != '\0' ? ". " : "", teachers);

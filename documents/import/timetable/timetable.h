@@ -75,7 +75,8 @@ struct timetable_page {
     uint32_t day;                       /* From which its hours hold. 0: that of the load. */
     uint32_t edition; /* A roster may have several timetables. They do not clash with each other. */
     bool is_new, is_in_load;
-    bool is_skipped;    /* An answer leaves it as it is. */
+    bool is_skipped;         /* An answer leaves it as it is. */
+    unsigned two_week_hours; /* By a teaching load; may be 0. */
     bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
     struct place place; /* Of its first lesson in the file. */
     const Zhurnal__V1__TimetableSet *held; /* On the first day; may be NULL. */
@@ -192,6 +193,11 @@ struct timetable_page *timetable_add_page(struct timetable_load *load, struct ti
 /* Lists the page among those of the class in its subject. */
 void timetable_give_page(
     struct timetable_load *load, struct timetable_page *page, const struct timetable_class *class);
+/* Gives the page the hours that this post of a teaching load has. */
+void timetable_take_load_hours(
+    struct lists *l, struct timetable_page *page, const struct listed_hour *post);
+/* Corrects them in a page of the journal. Returns what the preview says of new hours, or "". */
+const char *timetable_plan_load_hours(struct lists *l, const struct timetable_page *page);
 /* The first thing in load->lookup with the key (kind, a, 0), or NULL. */
 void *timetable_find(const struct timetable_load *load, uint32_t kind, uint64_t a);
 /* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */

@@ -1,5 +1,7 @@
 /* Lists the pages of the journal for a timetable, each with its classes, hours and teachers. */
+#include "documents/import/model/load_id.h"
 #include "documents/import/timetable/timetable.h"
+#include "proto/feature_levels.h"
 
 #include <string.h>
 
@@ -158,4 +160,51 @@ void timetable_learn_pages(struct timetable_load *load)
                 timetable_find(load, TIMETABLE_TEACHER_BY_ID, holdings_kept_id(l, post.b)));
         }
     }
+}
+
+/* ---- the hours of a teaching load ---- */
+
+void timetable_take_load_hours(
+    struct lists *l, struct timetable_page *page, const struct listed_hour *post)
+{
+    if (post->two_week_hours == 0 || post->two_week_hours == page->two_week_hours) {
+        return;
+    }
+    if (page->two_week_hours != 0) {
+        job_note(l, SECTION_WARNINGS, post->place,
+            SAY(l, "the file gives this page different hours. The first are taken: %s",
+                "В файле у этой страницы разные часы. Возьмём первые: %s"),
+            teaching_load_hours_text(page->two_week_hours, &l->notes))
+            ->name = page->name;
+    } else if (plan_can_keep(l, LEVEL_OF_SECOND_YEAR, post->place,
+                   SAY(l, "the number of hours", "Число часов"))) {
+        page->two_week_hours = post->two_week_hours;
+    }
+}
+
+const char *timetable_plan_load_hours(struct lists *l, const struct timetable_page *page)
+{
+    const held_fact *held = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0);
+    const unsigned old = held != NULL ? held_event(held)->page_opened->two_week_hours : 0;
+    if (page->two_week_hours == 0 || page->two_week_hours == old) {
+        return "";
+    }
+    const char *is = teaching_load_hours_text(page->two_week_hours, &l->notes);
+    const char *was = teaching_load_hours_text(old, &l->notes);
+    if (old != 0 && load_id_read(held->fact->ref).load == 0) {
+        job_note(l, SECTION_KEPT, page->place,
+            SAY(l, "the file has %s, but %s were entered in the journal",
+                "В файле %s, но в журнале уже вписано %s. Часы можно изменить в «Нагрузке»"),
+            is, was)
+            ->name = page->name;
+        return "";
+    }
+    if (held != NULL) {
+        struct planned *item = PLAN_MAKE(l, PAGES, page->place, 0, PAGE_OPENED);
+        *item->event->page_opened = *held_event(held)->page_opened;
+        item->event->page_opened->two_week_hours = page->two_week_hours;
+        plan_replace(item, held);
+        (void)plan_add(l, item);
+    }
+    return old != 0 ? job_format(l, "%s → %s", was, is) : is;
 }

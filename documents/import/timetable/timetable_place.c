@@ -225,6 +225,7 @@ static void add_lesson(
     if (hour->is_of_load) {
         page->place = page->is_in_load || page->listed != NULL ? page->place : hour->place;
         page->is_in_load = true;
+        timetable_take_load_hours(load->l, page, hour);
         return;
     }
     for (size_t i = 0; page->listed != NULL && i < page->listed->n_hours; i++) {

@@ -26,6 +26,7 @@ static const char *hour_text(struct lists *l, const struct listed_hour *hour, co
     const char *const weeks[] = {"", SAY(l, "odd weeks", "нечёт."), SAY(l, "even weeks", "чёт.")};
     const char *const parts[] = {hour->is_of_load ? "" : hour->subject, group, hour->teacher,
         hour->room[0] != '\0' ? job_format(l, SAY(l, "room %s", "каб. %s"), hour->room) : "",
+        hour->two_week_hours != 0 ? teaching_load_hours_text(hour->two_week_hours, &l->notes) : "",
         weeks[hour->week], hour->shift == 2 ? SAY(l, "shift 2", "2-я смена") : ""};
     const char *text = "";
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {

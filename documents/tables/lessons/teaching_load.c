@@ -2,9 +2,10 @@
  * one cell, or over the columns that have its hours. */
 #include "documents/tables/lessons/timetable_list.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-enum { SAMPLE_ROWS = 60 };
+enum { SAMPLE_ROWS = 60, WEEK_HOURS_MAX = 60 };
 enum { TEACHER, SUBJECT, CLASS, GROUP, HOURS, TIME, FIELDS };
 
 static const struct table_field fields[FIELDS] = {
@@ -60,9 +61,38 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes)
     return is_named && table_column(&table, CLASS) != SHEET_WHOLE;
 }
 
-/* Reads «6А», «6А (1 гр.)» or «6а(1)-0,5», with its hours at the end, and moves *at behind it. */
+const char *teaching_load_hours_text(unsigned two_week_hours, struct notes *notes)
+{
+    return notes_format(notes, NOTES_IN(notes, "%u%s h a week", "%u%s ч в неделю"),
+        two_week_hours / 2, two_week_hours % 2 == 0 ? "" : NOTES_IN(notes, ".5", ",5"));
+}
+
+/* Adds the post with its hours in a week: "2", «1,5 ч», or none. */
+static void add_post(
+    struct timetable_list *list, struct listed_hour hour, const char *hours, struct notes *notes)
+{
+    const int comma = (int)strcspn(hours, ",");
+    const char *number = hours[comma] == ','
+        ? notes_format(notes, "%.*s.%s", comma, hours, hours + comma + 1)
+        : hours;
+    char *unit;
+    const double twice = 2 * strtod(number, &unit);
+    if (twice >= 1 && twice <= 2 * WEEK_HOURS_MAX && !(twice > (unsigned)twice) &&
+        (*unit == '\0' || value_is(unit, "ч|час*"))) {
+        hour.two_week_hours = (unsigned)twice;
+    } else if (!value_is_none(hours)) {
+        notes_add(notes, NOTE_NOT_READ, hour.place,
+            NOTES_IN(notes, "the hours '%s' are not read: write those of one week, as 2 or 0.5",
+                "Часы «%s» не прочитаны: впишите часы одной недели, например 2 или 0,5"),
+            notes_excerpt(notes, hours));
+    }
+    timetable_list_add(list, &hour, notes);
+}
+
+/* Reads «6А», «6А (1 гр.)» or «6а(1)-0,5», and moves *at behind it. Hours at its end replace
+ * *hours. */
 static bool read_class(
-    struct timetable_list *list, const char **at, struct listed_hour hour, struct notes *notes)
+    const char **at, struct listed_hour *hour, const char **hours, struct notes *notes)
 {
     const char *text = *at;
     size_t size = strcspn(text, ",;");
@@ -71,27 +101,65 @@ static bool read_class(
     if (dash != NULL && dash > name + strspn(name, "0123456789 ") &&
         dash[strspn(dash, "-0123456789. ")] == '\0') {
         const char *rest = strncmp(text + size, ",5", 2) == 0 ? text + size + 2 : "А";
-        size += strchr(",;0123456789", rest[strspn(rest, " ")]) != NULL ? 2 : 0;
+        const bool has_half = strchr(",;0123456789", rest[strspn(rest, " ")]) != NULL;
+        size += has_half ? 2 : 0;
+        *hours = notes_format(notes, "%s%s", dash + 1, has_half ? ",5" : "");
         name = notes_format(notes, "%.*s", (int)(dash - name), name);
     }
     const char *remark = name + strcspn(name, "(");
     const char *number = strpbrk(remark, "123456789");
     if (number != NULL &&
         (value_has(remark, "гр|группа|подгруппа") || strcmp(number + 1, ")") == 0)) {
-        hour.group = notes_format(notes, "%c", *number);
+        hour->group = notes_format(notes, "%c", *number);
         name = notes_format(notes, "%.*s", (int)(remark - name), name);
     }
     *at = text + size + strspn(text + size, ",; ");
-    if (value_class_cell(name, &hour.class_title) &&
-        strlen(hour.class_title.letter) <= strlen("ИТ")) {
-        timetable_list_add(list, &hour, notes);
+    if (value_class_cell(name, &hour->class_title) &&
+        strlen(hour->class_title.letter) <= strlen("ИТ")) {
         return true;
     }
-    notes_add(notes, NOTE_WARNING, hour.place,
+    notes_add(notes, NOTE_WARNING, hour->place,
         NOTES_IN(notes, "'%s' is not read: write classes as 5А, 5Б",
             "«%s» не прочитано: запишите классы так: 5А, 5Б"),
         notes_excerpt(notes, name));
     return false;
+}
+
+static bool is_of_rows(const struct walk *walk, const struct walk_heading *hours)
+{
+    return hours != NULL &&
+        (hours->row != walk->row ||
+            (sheet_text(walk->sheet, walk->row + 1, hours->column)[0] == '\0' &&
+                sheet_spread(walk->sheet, walk->row + 1, hours->column) == hours->text));
+}
+
+/* Hours that stand for several classes or rows may be those of each, or their sum. */
+static bool read_classes(struct timetable_list *list, const char *at, struct listed_hour all,
+    const char *common, bool is_merged, struct notes *notes)
+{
+    const bool is_shared = is_merged || strpbrk(at, ",;") != NULL;
+    bool is_read = true;
+    bool lacks_hours = false;
+    while (!value_is_none(at)) {
+        struct listed_hour hour = all;
+        const char *hours = is_shared ? "" : common;
+        if (read_class(&at, &hour, &hours, notes)) {
+            add_post(list, hour, hours, notes);
+            lacks_hours |= hours[0] == '\0';
+        } else {
+            is_read = false;
+        }
+    }
+    if (lacks_hours && !value_is_none(common)) {
+        notes_add(notes, NOTE_NOT_READ, all.place,
+            NOTES_IN(notes,
+                "the hours '%s' stand for several classes or rows, and are not read: write them as "
+                "5А-2, 5Б-2",
+                "Часы «%s» стоят у нескольких классов или строк и не прочитаны: запишите их так: "
+                "5А-2, 5Б-2"),
+            notes_excerpt(notes, common));
+    }
+    return is_read;
 }
 
 /* A value has the hours of the class that holds for it. Without such a class it names classes. */
@@ -117,17 +185,18 @@ void teaching_load_read_row(
                     "вакансия: учителя на эти страницы не назначаем"));
             hour.teacher = "";
         }
-        bool is_read = true;
         const char *at = class[0] == '\0' ? text : strpbrk(text, "123456789") != NULL ? class : "";
         if (at == class && walk_heading(walk, AS_CLASS, column)->is_above &&
             value_class_cell(class, &hour.class_title)) {
-            timetable_list_add(list, &hour, notes); /* Over a column, «8А-1» has no hours. */
+            add_post(list, hour, text, notes); /* Over a column, «8А-1» has no hours. */
             at = "";
         }
-        while (!value_is_none(at)) {
-            is_read &= read_class(list, &at, hour, notes);
-        }
-        walk_settle(walk, column, is_read ? VALUE_USED : VALUE_WRONG);
+        const struct walk_heading *total =
+            class[0] == '\0' ? walk_heading(walk, AS_HOURS, column) : NULL;
+        const char *hours = total != NULL ? total->text : class[0] != '\0' ? text : "";
+        walk_settle(walk, column,
+            read_classes(list, at, hour, hours, is_of_rows(walk, total), notes) ? VALUE_USED
+                                                                                : VALUE_WRONG);
     }
 }
 

@@ -26,7 +26,8 @@ struct listed_hour {
     unsigned week;    /* As in TimetableHour. */
     unsigned shift;   /* 0 if neither a heading nor the time of the lesson tells it. */
     unsigned from_minute, to_minute; /* As in TimetableHour. Only a roster has them. */
-    bool is_of_load; /* It only says who teaches, and has neither weekday nor slot. */
+    bool is_of_load;         /* It only says who teaches, and has neither weekday nor slot. */
+    unsigned two_week_hours; /* Of a teaching load, as in PageOpened. */
     /* As the file writes them. All but the subject may be "". */
     const char *subject, *teacher, *room;
     const char *group;     /* "1", "2", «мальчики»; "" for the whole class. */
@@ -63,6 +64,8 @@ bool timetable_list_fits(const struct sheet *sheet, struct notes *notes);
 
 /* Whether it looks like a teaching load: teachers with their subjects, classes and hours. */
 bool teaching_load_fits(const struct sheet *sheet, struct notes *notes);
+/* «1,5 ч в неделю» */
+const char *teaching_load_hours_text(unsigned two_week_hours, struct notes *notes);
 
 /* A table that is about to be read. */
 struct timetable_table {
