@@ -4,6 +4,7 @@
 #include "documents/import/model/holdings.h"
 #include "documents/import/model/load_id.h"
 #include "documents/import/model/plan.h"
+#include "proto/codec/values.h"
 #include "proto/words/promotion.h"
 
 #include <inttypes.h>
@@ -383,99 +384,51 @@ struct undo {
     bool has_decisions;
 };
 
-static void need(struct lists *l, struct undo *u, const held_fact *fact, uint32_t kind, uint64_t id)
-{
-    if (kind != 0) {
-        lookup_add(l, &u->needs, LOOKUP_KEY(kind, id, 0), fact);
-    }
-}
-
-#define KIND(name) EVENT_KIND(name)
-/* By the kind under which a fact is listed: where the preview counts it, and the kinds of the facts
- * that it needs for the two ids of its key. 0: it needs none. */
-static const struct listed_kind {
+/* An event needs the things that its fields name. tests/cli/test_import_undo.c compares this with
+ * the journal's rules. */
+static const struct {
+    const char *field;
     uint32_t kind;
-    enum plan_thing thing;
-    uint32_t needs_a, needs_b;
-} listed_kinds[] = {
-    {KIND(PERSON_REGISTERED), THING_PERSONS, KIND(PERSON_REGISTERED), 0},
-    {KIND(ROLE_GRANTED), THING_ROLES, KIND(PERSON_REGISTERED), 0},
-    {KIND(PUPIL_ENROLLED), THING_PUPILS, KIND(PERSON_REGISTERED), 0},
-    {KIND(GUARDIAN_LINKED), THING_PUPILS, KIND(PERSON_REGISTERED), KIND(PERSON_REGISTERED)},
-    {KIND(YEAR_DECIDED), THING_DECISIONS, KIND(PUPIL_ENROLLED), 0},
-    {KIND(HALF_YEAR_MARKS_SET), THING_YEAR, KIND(SCHOOL_YEAR_OPENED), 0},
-    {KIND(SUBJECT_DEFINED), THING_SUBJECTS, 0, 0},
-    {KIND(CLASS_FORMED), THING_CLASSES, 0, 0},
-    {KIND(CLASS_SHIFT_SET), THING_CLASSES, KIND(CLASS_FORMED), 0},
-    {KIND(CLASS_CLOSED), THING_YEAR, KIND(CLASS_FORMED), 0},
-    {KIND(CLASS_TEACHER_ASSIGNED), THING_CLASSES, KIND(CLASS_FORMED), KIND(PERSON_REGISTERED)},
-    {KIND(GROUP_FORMED), THING_GROUPS, 0, 0},
-    {KIND(GROUP_JOINED), THING_GROUPS, KIND(PUPIL_ENROLLED), KIND(GROUP_FORMED)},
-    {KIND(INDIVIDUAL_PLAN_SET), THING_GROUPS, KIND(PUPIL_ENROLLED), 0},
-    {KIND(PAGE_OPENED), THING_PAGES, 0, 0},
-    {KIND(TEACHING_ASSIGNED), THING_PAGES, KIND(PAGE_OPENED), KIND(PERSON_REGISTERED)},
-    {KIND(TIMETABLE_SET), THING_TIMETABLE, KIND(PAGE_OPENED), 0},
+} needed[] = {
+    {"year", EVENT_KIND(SCHOOL_YEAR_OPENED)},
+    {"subject", EVENT_KIND(SUBJECT_DEFINED)},
+    {"subjects", EVENT_KIND(SUBJECT_DEFINED)},
+    {"class_id", EVENT_KIND(CLASS_FORMED)},
+    {"to_class", EVENT_KIND(CLASS_FORMED)},
+    {"group", EVENT_KIND(GROUP_FORMED)},
+    {"page", EVENT_KIND(PAGE_OPENED)},
+    {"pages", EVENT_KIND(PAGE_OPENED)},
+    {"person", EVENT_KIND(PERSON_REGISTERED)},
+    {"dropped", EVENT_KIND(PERSON_REGISTERED)},
+    {"teacher", EVENT_KIND(PERSON_REGISTERED)},
+    {"guardian", EVENT_KIND(PERSON_REGISTERED)},
+    {"pupil", EVENT_KIND(PERSON_REGISTERED)},
+    {"pupil", EVENT_KIND(PUPIL_ENROLLED)},
 };
-#undef KIND
-
-static struct listed_kind listed_kind(uint32_t kind)
-{
-    for (size_t i = 0; i < sizeof listed_kinds / sizeof *listed_kinds; i++) {
-        if (listed_kinds[i].kind == kind) {
-            return listed_kinds[i];
-        }
-    }
-    return (struct listed_kind){.kind = kind, .thing = THING_YEAR};
-}
-
-#define NEED(kind, id) need(l, u, fact, EVENT_KIND(kind), id)
 
 static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
-    const struct lookup_key key = holdings_key(l, e);
-    need(l, u, fact, listed_kind(key.kind).needs_a, key.a);
-    need(l, u, fact, listed_kind(key.kind).needs_b, key.b);
-    switch (key.kind) { /* These need something that is not in their keys. */
-    case EVENT_KIND(PERSONS_MERGED):
-        NEED(PERSON_REGISTERED, e->persons_merged->person);
-        NEED(PERSON_REGISTERED, e->persons_merged->dropped);
-        break;
-    case EVENT_KIND(PUPIL_ENROLLED):
-        NEED(CLASS_FORMED, holdings_class_in(e));
-        break;
-    case EVENT_KIND(PERIOD_DEFINED):
-        NEED(SCHOOL_YEAR_OPENED, e->period_defined->year);
-        break;
-    case EVENT_KIND(HALF_YEAR_MARKS_SET):
-        for (size_t i = 0; i < e->half_year_marks_set->n_subjects; i++) {
-            NEED(SUBJECT_DEFINED, e->half_year_marks_set->subjects[i]);
+    const ProtobufCMessage *said = &e->mark_set->base; /* Whatever kind it is: a union. */
+    if (e->kind_case == EVENT_KIND(FINAL_MARK_SET)) {  /* For why_page_stays(). */
+        lookup_add(l, &u->needs, LOOKUP_KEY(e->kind_case, e->final_mark_set->page, 0), fact);
+    }
+    if (said == NULL || marks_has_kind(e)) {
+        return;
+    }
+    /* A child has a guardian also without being in a class. */
+    const bool is_link = holdings_key(l, e).kind == EVENT_KIND(GUARDIAN_LINKED);
+    for (size_t i = 0; i < sizeof needed / sizeof *needed; i++) {
+        const bool is_stay = needed[i].kind == EVENT_KIND(PUPIL_ENROLLED);
+        const ProtobufCFieldDescriptor *field =
+            protobuf_c_message_descriptor_get_field_by_name(said->descriptor, needed[i].field);
+        const struct values ids =
+            field != NULL && !(is_stay && is_link) ? values_of(said, field) : (struct values){0};
+        for (size_t k = 0; k < ids.count; k++) {
+            const uint64_t id = values_number(ids, k);
+            lookup_add(l, &u->needs,
+                LOOKUP_KEY(needed[i].kind, is_stay ? holdings_kept_id(l, id) : id, 0), fact);
         }
-        break;
-    case EVENT_KIND(CLASS_FORMED):
-        NEED(SCHOOL_YEAR_OPENED, e->class_formed->year);
-        break;
-    case EVENT_KIND(GROUP_FORMED):
-        NEED(SCHOOL_YEAR_OPENED, e->group_formed->year);
-        break;
-    case EVENT_KIND(PAGE_OPENED):
-        NEED(SCHOOL_YEAR_OPENED, e->page_opened->year);
-        NEED(SUBJECT_DEFINED, e->page_opened->subject);
-        NEED(CLASS_FORMED, e->page_opened->class_id); /* Owners of all kinds share their ids. */
-        NEED(GROUP_FORMED, e->page_opened->group);
-        NEED(PUPIL_ENROLLED, e->page_opened->pupil);
-        break;
-    case EVENT_KIND(PAGE_SIGNED_OFF):
-        NEED(PAGE_OPENED, e->page_signed_off->page);
-        break;
-    case EVENT_KIND(PLAN_SET):
-        NEED(PAGE_OPENED, e->plan_set->page);
-        break;
-    case EVENT_KIND(FINAL_MARK_SET):
-        NEED(FINAL_MARK_SET, e->final_mark_set->page); /* For why_page_stays(). */
-        break;
-    default:
-        break;
     }
 }
 
@@ -503,8 +456,8 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
               "у человека была должность")
         : holdings_last_record(l, id) != 0
         ? SAY(l, "there are marks or absences", "уже есть отметки или пропуски")
-        : holdings_has_acted(l, id) ? SAY(l, "the person has a password or has used the journal",
-                                          "человек уже пользуется журналом")
+        : holdings_has_acted(l, id) ? SAY(l, "the person has a password or other records",
+                                          "у человека уже есть пароль или другие записи")
                                     : NULL;
 }
 
@@ -714,6 +667,29 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
 
 /* ---- events ---- */
 
+/* Where the preview counts a fact that is listed under this kind. */
+static enum plan_thing thing_of(uint32_t kind)
+{
+    static const uint32_t listed[THING_COUNT][3] = {
+        [THING_PERSONS] = {EVENT_KIND(PERSON_REGISTERED)},
+        [THING_ROLES] = {EVENT_KIND(ROLE_GRANTED)},
+        [THING_PUPILS] = {EVENT_KIND(PUPIL_ENROLLED), EVENT_KIND(GUARDIAN_LINKED)},
+        [THING_DECISIONS] = {EVENT_KIND(YEAR_DECIDED)},
+        [THING_SUBJECTS] = {EVENT_KIND(SUBJECT_DEFINED)},
+        [THING_CLASSES] = {EVENT_KIND(CLASS_FORMED), EVENT_KIND(CLASS_SHIFT_SET),
+            EVENT_KIND(CLASS_TEACHER_ASSIGNED)},
+        [THING_GROUPS] = {EVENT_KIND(GROUP_FORMED), EVENT_KIND(GROUP_JOINED),
+            EVENT_KIND(INDIVIDUAL_PLAN_SET)},
+        [THING_PAGES] = {EVENT_KIND(PAGE_OPENED), EVENT_KIND(TEACHING_ASSIGNED)},
+        [THING_TIMETABLE] = {EVENT_KIND(TIMETABLE_SET)}};
+    for (unsigned thing = 0; thing < THING_COUNT; thing++) {
+        if (listed[thing][0] == kind || listed[thing][1] == kind || listed[thing][2] == kind) {
+            return (enum plan_thing)thing;
+        }
+    }
+    return THING_YEAR;
+}
+
 static struct planned *opposite_of(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(undo_voids_origin(l, fact));
@@ -724,7 +700,7 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
         item = PLAN_MAKE(l, PERSONS, NOWHERE, l->today, PERSON_REMOVED);
         item->event->person_removed->person = e->person_registered->person;
     } else {
-        item = plan_opposite(l, listed_kind(holdings_key(l, e).kind).thing, fact, former);
+        item = plan_opposite(l, thing_of(holdings_key(l, e).kind), fact, former);
     }
     item->rank = holdings_is_left_to_head(l, e) ? RANK_HEAD_HERSELF
         : u->has_decisions                      ? RANK_DEPUTY

@@ -61,7 +61,7 @@ struct roster_answer {
     struct source *source;
     Zhurnal__V1__GetRosterResponse *out;
     size_t size; /* Encoded, so far. */
-    bool with_old_marks;
+    bool with_old_marks, with_references;
     uint32_t kept_from;
     uint64_t only_year;
     struct fact_list of_year; /* Its classes, groups and pages. */
@@ -117,16 +117,31 @@ static bool year_has_fact(
 
 /* ---- facts ---- */
 
+static bool part_lists(const struct part *part, uint16_t kind)
+{
+    bool is_listed = false;
+    for (size_t i = 0; i < KINDS_MAX; i++) {
+        is_listed = is_listed || part->kinds[i] == kind;
+    }
+    return is_listed;
+}
+
+static bool any_part_lists(uint16_t kind)
+{
+    bool is_listed = false;
+    for (size_t i = 0; i < COUNT(parts); i++) {
+        is_listed = is_listed || part_lists(&parts[i], kind);
+    }
+    return is_listed;
+}
+
 static bool is_wanted(
     const struct roster_answer *a, const struct part *part, uint64_t id, const struct fact *fact)
 {
     if (a->only_year != 0 && !year_has_fact(a, part->row, fact)) {
         return false;
     }
-    bool is_listed = false;
-    for (size_t i = 0; i < KINDS_MAX; i++) {
-        is_listed = is_listed || part->kinds[i] == fact->kind;
-    }
+    const bool is_listed = part_lists(part, fact->kind);
     if (fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED)) {
         return is_listed && fact->guardian.pupil == id;
     }
@@ -253,12 +268,52 @@ static bool add_id(struct source *source, uint64_t **ids, size_t *count, uint64_
     return *ids != NULL;
 }
 
+/* A page or class cannot be voided while a fact refers to it, and the roster lists only some of
+ * those. So the undo of an import is told one of the others. */
+static bool add_reference(
+    struct roster_answer *a, const struct fact_row *row, struct fact_list list)
+{
+    const struct fact *opened = facts_newest_in(&a->source->facts, list, KIND(PAGE_OPENED));
+    const bool is_kept_by_plan = opened != NULL &&
+        (a->out->level < LEVEL_OF_SECOND_YEAR ||
+            opened->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL);
+    FOR_EACH_FACT_IN (fact, &a->source->facts, list, ANY_KIND) {
+        if (!any_part_lists(fact->kind) && fact->kind != KIND(WORK_SET) &&
+            (fact->kind != KIND(PLAN_SET) || is_kept_by_plan)) {
+            return roster_marks_add_reference(a->reading, row, fact, a->out, &a->size);
+        }
+    }
+    return true;
+}
+
+/* The same for the days of a page without lessons, of which one may be cancelled or moved. */
+static bool add_reference_of_days(struct roster_answer *a, uint64_t page)
+{
+    const struct fact *found = NULL;
+    struct days days;
+    struct fact_list list;
+    uint32_t day;
+    days_open(&days, &a->source->facts, page, 0, UINT32_MAX);
+    while (found == NULL && days_next(&days, &day, &list)) {
+        FOR_EACH_FACT_IN (fact, &a->source->facts, list, ANY_KIND) {
+            found = days_is_result(fact) ? found : fact;
+        }
+    }
+    const struct fact_row row = {.kind = ROW_PAGE, .a = page};
+    const bool ok =
+        found == NULL || roster_marks_add_reference(a->reading, &row, found, a->out, &a->size);
+    days_close(&days);
+    return ok;
+}
+
 static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
 {
     struct day_span days;
     days_of_year(&a->source->facts, opened->page.year, &days.from, &days.to);
-    return !pages_has_lesson(a->source, opened, days) ||
-        add_id(a->source, &a->out->taught_pages, &a->out->n_taught_pages, opened->page.page);
+    if (pages_has_lesson(a->source, opened, days)) {
+        return add_id(a->source, &a->out->taught_pages, &a->out->n_taught_pages, opened->page.page);
+    }
+    return !a->with_references || add_reference_of_days(a, opened->page.page);
 }
 
 /* The roster also has what is in force no more, with `gone_by`. */
@@ -278,6 +333,9 @@ static bool add_row(
     if (ok && part->row == ROW_PERSON && a->only_year == 0 &&
         facts_newest_in(&a->source->facts, list, KIND(PERSON_REGISTERED)) != NULL) {
         return add_person(a, id);
+    }
+    if (ok && a->with_references && (part->row == ROW_PAGE || part->row == ROW_CLASS)) {
+        ok = add_reference(a, &(struct fact_row){.kind = part->row, .a = id}, list);
     }
     const struct fact *opened =
         part->row == ROW_PAGE ? facts_newest_in(&a->source->facts, list, KIND(PAGE_OPENED)) : NULL;
@@ -388,6 +446,19 @@ static void note_records(struct roster_answer *a, enum fact_row_kind kind)
     facts_walk_close(&walk);
 }
 
+/* Such as a substitution. The client knows the other posts, and may void them. */
+static bool has_unlisted_post(struct facts *facts, struct fact_list person)
+{
+    FOR_EACH_FACT_WITH_HISTORY (fact, person) {
+        const enum event_tie tie = event_table_tie(fact);
+        if ((tie == PERSONS_ROLE || (tie == PERSONS_POST && facts_in_force(facts, fact))) &&
+            !any_part_lists(fact->kind)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool add_records(struct roster_answer *a)
 {
     struct facts_walk walk;
@@ -401,11 +472,13 @@ static bool add_records(struct roster_answer *a)
         ok = SOURCE_ADD(a->source, a->out, records, records);
         if (ok) {
             records->person = row.a;
-            records->has_acted = records_keep_person(&a->source->facts, row.a);
+            records->has_acted = records_keep_person(&a->source->facts, row.a) ||
+                has_unlisted_post(&a->source->facts, list);
         }
     }
     facts_walk_close(&walk);
     if (ok && a->out->n_records > 0) {
+        note_records(a, ROW_PAGE);
         note_records(a, ROW_LESSON);
         note_records(a, ROW_FINALS);
         note_records(a, ROW_MESSAGES);
@@ -476,6 +549,8 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
     a.out->known_level = JOURNAL_LEVEL_MAX;
     a.out->today = reading->access.today;
     a.with_old_marks = asked->with_old_marks;
+    a.with_references =
+        asked->with_records && read_rights_to_all(&reading->access, READ_RIGHTS_PAGE);
     a.only_year = asked->only_year;
     if (a.only_year != 0) {
         a.of_year = facts_with_history(&a.source->facts, ROW_NAMED_BY, a.only_year, 0);

@@ -4,6 +4,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/restate.h"
 #include "journal/rules/imports.h"
+#include "proto/codec/values.h"
 
 /* These facts are many small messages, and a client decodes at most GUARD_MESSAGES_MAX in one
  * answer. So their bytes count several times. */
@@ -212,4 +213,24 @@ bool roster_marks_add(struct reading *reading, uint32_t kept_from, const struct 
     }
     *size += t.size;
     return ok;
+}
+
+bool roster_marks_add_reference(struct reading *reading, const struct fact_row *row,
+    const struct fact *fact, Zhurnal__V1__GetRosterResponse *out, size_t *size)
+{
+    struct telling t = {.reading = reading, .source = &reading->source, .out = out};
+    if (!tell(&t, fact, fact + 1)) {
+        return false;
+    }
+    Zhurnal__V1__Event *e = out->facts[out->n_facts - 1]->fact->event;
+    uint64_t *id = values_place(&e->mark_set->base, row->kind == ROW_CLASS ? "class_id" : "page");
+    if (fact->kind == KIND(INSPECTION_RECORDED)) {
+        id = e->inspection_recorded->pages = arena_alloc(t.source->arena, sizeof *id);
+        e->inspection_recorded->n_pages = id != NULL;
+    }
+    if (id != NULL) {
+        *id = row->a;
+    }
+    *size += t.size;
+    return t.source->arena->status == STATUS_OK;
 }
