@@ -18,11 +18,13 @@ enum {
 struct listeners {
     struct nodes *cluster;
     uint64_t school;
-    TAILQ_HEAD(, listener) all;
-    struct nodes_watch *watch; /* NULL: there is none. */
-    bool is_live;              /* It has sent its first message. */
-    bool is_dropped;           /* It is cancelled, because nobody listened. */
+    TAILQ_HEAD(listener_list, listener) all; /* Those that are not admitted yet are the last. */
+    struct nodes_watch *watch;               /* NULL: there is none. */
+    bool is_live;                            /* It has sent its first message. */
+    bool is_dropped;                         /* It is cancelled, because nobody listened. */
     bool is_closed;
+    bool may_be_due; /* False: no listener is due, so a newcomer causes no walk over the idle ones.
+                      */
     uint64_t newest, epoch; /* Of the school's newest entry. */
     unsigned failures, catch_ups;
     uint64_t watched_ms, failed_ms, turned_ms, old_until_ms; /* By uv_now(). */
@@ -204,6 +206,7 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
         }
     }
     school->catch_ups -= asking->is_catch_up;
+    school->may_be_due = true;
     if (has_more) {
         plan_turn(school);
     }
@@ -287,20 +290,29 @@ static struct listener *find_due(const struct listeners *school)
     return listener;
 }
 
+static struct listener *find_first_newcomer(struct listeners *school)
+{
+    struct listener *first = NULL;
+    for (struct listener *each = TAILQ_LAST(&school->all, listener_list);
+         each != NULL && !each->is_admitted; each = TAILQ_PREV(each, listener_list, link)) {
+        first = each;
+    }
+    return first;
+}
+
 /* Most have just read their screen, so they have missed nothing and need no call. */
 static void admit_newcomers(struct listeners *school)
 {
     struct listener *next;
-    for (struct listener *each = TAILQ_FIRST(&school->all); each != NULL; each = next) {
+    for (struct listener *each = find_first_newcomer(school); each != NULL; each = next) {
         next = TAILQ_NEXT(each, link);
-        if (each->is_admitted) {
-            continue;
-        }
         each->is_admitted = true;
         if (each->wish.epoch != 0 && each->wish.epoch != school->epoch) {
             end_listener(each, LISTENER_UNFIT);
         } else {
-            set_position(each, each->after != 0 && each->after >= school->newest);
+            const bool is_caught_up = each->after != 0 && each->after >= school->newest;
+            school->may_be_due |= !is_caught_up;
+            set_position(each, is_caught_up);
         }
     }
 }
@@ -318,7 +330,7 @@ static void on_newest(void *arg, const ProtobufCMessage *message)
     }
     /* Another node may be behind the last one. */
     school->newest = news->index > school->newest ? news->index : school->newest;
-    school->is_live = true;
+    school->is_live = school->may_be_due = true;
     plan_turn(school);
 }
 
@@ -370,9 +382,10 @@ static void on_turn(uv_timer_t *timer)
     } else if (school->is_live && !school->is_dropped) {
         school->turned_ms = now_ms(school);
         admit_newcomers(school);
-        for (struct listener *first; (first = find_due(school)) != NULL;) {
+        for (struct listener *first; school->may_be_due && (first = find_due(school)) != NULL;) {
             ask_for(school, first);
         }
+        school->may_be_due = false;
     }
 }
 
