@@ -8,7 +8,7 @@ import {letterOf} from './columns.js';
  * @typedef {{row: number, column: number}} Point A row's number and a column, from 1. 0 is the edge: all rows, or all columns.
  * @typedef {{from: Point, to: Point}} Selection
  * @typedef {{top: number, left: number, bottom: number, right: number}} Box `top` is 0 for whole columns, and `left` for whole rows.
- * @typedef {{selection?: Selection, scroll?: number[]}} Place What outlives a new answer.
+ * @typedef {{selection?: Selection, scroll?: [number, number]}} Place What outlives a new answer.
  */
 
 /** @type {Record<string, number[]>} */
@@ -147,7 +147,9 @@ function tableOf(view, nameOf, asked, captions = []) {
  */
 export function sheetGrid(view, place, {nameOf, asked, onselect, onenter}) {
 	const pages = pagesOf(view, nameOf),
+		/** @type {HTMLTableElement & {tHead: HTMLTableSectionElement}} */
 		table = tableOf(view, nameOf, asked, pages[0]?.captions),
+		/** @type {HTMLElement} */
 		frame = h('div.selected'),
 		numbers = view.rows.map(row => row.number),
 		letters = table.tHead.rows[1].cells;
@@ -235,6 +237,7 @@ export function sheetGrid(view, place, {nameOf, asked, onselect, onenter}) {
 		table.querySelector(`[data-row="${row}"] [data-column="${column}"]`)?.scrollIntoView({block: 'nearest', inline: 'nearest'});
 	}
 
+	/** @type {HTMLElement} */
 	const box = h(
 		'div.scroll.sheet-box',
 		{
