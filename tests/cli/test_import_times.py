@@ -35,6 +35,10 @@ def times(count, load):
         result = load(grid, {f"mark-1-{cells}": role for cells, role in roles.items()})
         count.expect(what, lessons(result) == ["Mon lesson 1", "Mon lesson 2"] and
                      result.has("warnings", "order of their times"), result)
+    result = load("День;Урок;Время;5А;5Б\nПн;1;8.00-8.40;Химия\n;2;8.50 - 9.30;Физика\n", {})
+    count.expect("the preview says which bells a column of times gives",
+                 [note["text"].split(": ")[1] for note in result.json["new"] if note["name"] == "bells"] ==
+                 ["1) 8:00–8:40, 2) 8:50–9:30"], result)
     for double, single in (("1 - 2 урок", "3"), ("Урок 1 и 2", "Урок № 3"), ("1-2 (8.00 - 9.30)", "3."),
                            ("1 и 2 уроки 8:00-9:30", "3 урок 4 этаж 9:40-10:20"), ("1-2", "3 (9) 15:00-15:40"),
                            ("1 и 2 ур., с 8:00 до 9:30", "(3)"), ("1 урок / 2 урок", "3.0"),

@@ -439,14 +439,12 @@ static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
             const Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
             const unsigned slot = set->bells[set->n_bells - 1]->slot;
             last = slot > last ? slot : last;
+            job_note(l, SECTION_NEW, NOWHERE, "%s", timetable_bells_text(l, set))->name = shift == 1
+                ? SAY(l, "bells", "Звонки")
+                : SAY(l, "bells of the second shift", "Звонки второй смены");
         }
     }
-    if (has_bells && is_read) {
-        job_note(l, SECTION_NEW, NOWHERE, "%s",
-            SAY(l, "as the file has them", "Время уроков – как в файле"))
-            ->name = shift == 1 ? SAY(l, "bells", "Звонки")
-                                : SAY(l, "bells of the second shift", "Звонки второй смены");
-    } else if (has_bells) {
+    if (has_bells && !is_read) {
         (void)job_note(l, SECTION_UNREAD, NOWHERE, "%s",
             last > 0 ? SAY(l, "the times of the lessons: the journal has its bells",
                            "Время уроков: звонки в журнале уже заданы")

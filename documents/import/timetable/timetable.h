@@ -162,6 +162,10 @@ struct timetable_load {
 void timetable_read_files(struct timetable_load *load);
 /* Fills those tables, and the results of their cells. Call it when all is planned. */
 void timetable_show_lessons(struct timetable_load *load);
+/* «8:00–8:40», of minutes of the day. */
+const char *timetable_bell_text(struct lists *l, unsigned from, unsigned to);
+/* «пн вт: 1) 8:00–8:40, 2) 8:50–9:30» */
+const char *timetable_bells_text(struct lists *l, const Zhurnal__V1__BellScheduleSet *set);
 
 /* Lists the classes, subjects and people of the journal. */
 void timetable_learn_names(struct timetable_load *load);

@@ -1,5 +1,6 @@
 /* Shows the lessons as the journal will have them: below their cells, in their tables, and as the
  * week of each class. So it runs when all is matched and planned. */
+#include "base/time_units.h"
 #include "documents/import/model/cell_results.h"
 #include "documents/import/timetable/timetable.h"
 #include "proto/words/words.h"
@@ -62,6 +63,29 @@ static const char *text_on_page(
     const bool has_lost_group = page->group == 0 && lesson->label[0] != '\0';
     return hour_text(
         l, &hour, has_lost_group ? SAY(l, "whole class", "весь класс") : group_text(l, page));
+}
+
+/* ---- bells ---- */
+
+const char *timetable_bell_text(struct lists *l, unsigned from, unsigned to)
+{
+    return job_format(l, "%u:%02u–%u:%02u", from / MINUTES_IN_HOUR, from % MINUTES_IN_HOUR,
+        to / MINUTES_IN_HOUR, to % MINUTES_IN_HOUR);
+}
+
+const char *timetable_bells_text(struct lists *l, const Zhurnal__V1__BellScheduleSet *set)
+{
+    const char *text = "";
+    for (size_t i = 0; i < set->n_weekdays; i++) {
+        text = job_format(l, "%s%s%s", text, i > 0 ? " " : "",
+            words_of(WORDS_WEEKDAY, set->weekdays[i])->screen_short);
+    }
+    for (size_t i = 0; i < set->n_bells; i++) {
+        const Zhurnal__V1__Bell *bell = set->bells[i];
+        text = job_format(l, "%s%s %u) %s", text, i > 0 ? "," : ":", bell->slot,
+            timetable_bell_text(l, bell->from_minute, bell->to_minute));
+    }
+    return text;
 }
 
 /* ---- the tables and their cells ---- */

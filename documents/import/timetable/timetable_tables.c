@@ -8,8 +8,6 @@
 
 #include <string.h>
 
-enum { HOUR = 60 };
-
 struct lesson_tables {
     struct lists *l;
     struct timetable_list *list;
@@ -114,9 +112,7 @@ static void show_bells(
         if (bell.to_minute != 0) {
             struct shown_line *row = shown_row(l, shown, slot);
             row->label = job_format(l, "%u", slot);
-            shown_put(l, row, column,
-                job_format(l, "%u:%02u–%u:%02u", bell.from_minute / HOUR, bell.from_minute % HOUR,
-                    bell.to_minute / HOUR, bell.to_minute % HOUR));
+            shown_put(l, row, column, timetable_bell_text(l, bell.from_minute, bell.to_minute));
         }
     }
     shown->counts[0] = (struct shown_count){"bells", shown->rows.count};
