@@ -180,6 +180,9 @@ def texts_of_lessons(count, node):
                      found["пн, 1", "5Б"] == found["пн, 3", "5А"] == "ОГЭ 2026, Ким А. А." and
                      found["пн, 2", "5А"] == "Физкультура, group 1, Кимова / Физкультура, group 2, Цоева" and
                      found["пн, 3", "5Б"] == "История, Цой И. Л., room 7", result, found)
+    found = cells(load(rows[:2], **{"split-ОГЭ_2026": "Физика||310 / 313|фм1 / фм2"}))
+    count.expect("  one subject holds for each group of an answer",
+                 found["пн, 1", "5Б"] == "Физика, group фм1, room 310 / Физика, group фм2, room 313", found)
     count.expect("  an answer with too many parts is asked again",
                  keys(load(rows, **{"split-История": "а|б|в|г|д"})) == ["split-История"])
     count.expect("  a mistyped key is named", load(rows, **{"split-ОГЭ": "ОГЭ"}).has("warnings", "no question has"))

@@ -371,6 +371,7 @@ void timetable_cell_read_as(
     }
     const size_t subjects = cell->subjects.count;
     const size_t groups = cell->groups.count;
+    const size_t teachers = cell->teachers.count;
     for (size_t i = subjects; i < CELL_PARTS_MAX; i++) {
         cell->weeks[i] = guess.weeks[i - subjects];
     }
@@ -389,6 +390,12 @@ void timetable_cell_read_as(
         }
         field += is_last;
         split = next;
+    }
+    /* «Физика||310 / 313|1 / 2»: no teachers tell that these are two lessons. */
+    const bool is_shared = cell->subjects.count == subjects + 1 && cell->teachers.count == teachers;
+    for (size_t i = 1; is_shared && i < cell->groups.count - groups; i++) {
+        push(cell, &cell->subjects, cell->subjects.at[subjects]);
+        cell->weeks[cell->subjects.count - 1] = cell->weeks[subjects];
     }
     cell->has_own_groups |= cell->groups.count > groups;
     /* The names hold also if another cell of the lesson names no group. */
