@@ -244,6 +244,10 @@ def questions(count, node):
         result = school.load(f"6А, История\nФИО;02.09\n{name};5\n", "--dry-run")
         count.expect(f"a name before a date proposes the pupil, if it fits only one: {name}",
                      [note.get("answer") for note in result.json["questions"]] == [proposed], result)
+    result = school.load("6А, История\nФИО;Октябрь;\n;2;5 к/р\nЁжикова Зоя;5;4\n", "--dry-run", **{
+        "mark-1-C3": "day", "mark-1-C4": "value", "heading-5_к%2Fр": "06.10.2025"})
+    count.expect("a heading that is marked as a day takes a date as its answer",
+                 not result.open and "06.10.2025" in str(result.json["tables"][0]["head"]), result)
     result = school.load("6А, 1 четверть\nФИО;История;История\nЁжикова Зоя;5;4\n")
     count.expect("two final marks for the same are a fault", result.has("faults", "another mark for the same"), result)
 

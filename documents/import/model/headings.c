@@ -256,8 +256,13 @@ static const char *ask(void *arg, const struct text_question *question)
     const bool is_wanted = is_needed
         ? l->open_count < QUESTIONS_MAX
         : is_doubt && l->sections[SECTION_QUESTIONS].count < PROPOSED_MAX;
-    if (note == NULL && (is_wanted || job_answer(l, key) != NULL)) {
-        note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
+    /* The layout detection may have asked first, before a correction gave the heading its role. */
+    const bool lacks_input = note != NULL && is_needed && !note->is_answered &&
+        note->input == NULL && (question->role == AS_DAY || question->role == AS_CLASS);
+    if (lacks_input || (note == NULL && (is_wanted || job_answer(l, key) != NULL))) {
+        note = note != NULL ? note : job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
+        l->open_count -= note->is_open;
+        note->choices = NULL;
         note->about = text;
         (void)job_ask(l, note, key, word_question(l, note, question));
         if (question->role == AS_CLASS && note->is_answered) {
