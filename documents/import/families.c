@@ -175,17 +175,21 @@ static bool is_open(const struct parent *parent)
     return parent->row != NULL && !parent->row->is_matched;
 }
 
-/* Who has lost the diary of one child gains that of another only by an answer. */
-static bool is_barred(const struct lists *l, const struct family *family, const struct parent *p)
+static bool has_lost_diary(const struct lists *l, uint64_t pupil, uint64_t guardian)
 {
-    const struct lookup_item *at = family->row != NULL && family->row->held != NULL
-        ? holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), family->row->id, identity_of(p))
-        : NULL;
+    const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil, guardian);
     const bool was_linked = at != NULL;
     while (at != NULL && guardians_reader_by(l, at->thing) == 0) {
         at = at->next;
     }
     return was_linked && at == NULL;
+}
+
+/* Who has lost the diary of one child gains that of another only by an answer. */
+static bool is_barred(const struct lists *l, const struct family *family, const struct parent *p)
+{
+    return family->row != NULL && family->row->held != NULL &&
+        has_lost_diary(l, family->row->id, identity_of(p));
 }
 
 static bool share_phone(const struct lists *l, const struct family *a, const struct family *b)
@@ -377,6 +381,27 @@ static const char *same_value(struct lists *l, size_t number)
     return number == 0 ? "same" : job_format(l, "same-%zu", number + 1);
 }
 
+/* As a new person, a restricted parent would get a diary, and a code that a child carries home.
+ * So the question names the restriction, and is never folded into others. */
+static bool warn_of_lost_diary(
+    struct lists *l, struct job_note *note, const struct candidates *held)
+{
+    for (size_t i = 0; i < held->count; i++) {
+        LOOKUP_EACH (link, holdings_links_of(l, held->at[i]->id)) {
+            const uint64_t pupil = holdings_key(l, held_event(link->thing)).a;
+            if (has_lost_diary(l, pupil, held->at[i]->id)) {
+                note->pattern = "";
+                note->text = job_format(l,
+                    SAY(l, "%s The person in the journal has lost the diary of %s",
+                        "%s Внимание: человеку из журнала закрыт дневник ученика %s"),
+                    note->text, holdings_person_name(l, pupil));
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* The parent is new, unless an answer says that she is a namesake of the journal or the file. */
 static void offer_namesakes(
     struct lists *l, const struct family *family, struct list_person *parent)
@@ -421,8 +446,10 @@ static void offer_namesakes(
     }
     note->text = job_format(l, SAY(l, "%s; %s%s", "%s. %s%s"),
         kin_text(l, family, &parent->likeness), said, note->text);
-    const char *answer = match_ask(
-        l, note, parent, &held, likely != NULL && match_joins_namesakes(l) ? likely : "new");
+    const char *otherwise = likely != NULL && match_joins_namesakes(l) ? likely : "new";
+    /* Scripts have always gone on without this answer, so only the portal waits for it. */
+    const bool must_answer = warn_of_lost_diary(l, note, &held) && l->options.person != 0;
+    const char *answer = match_ask(l, note, parent, &held, must_answer ? NULL : otherwise);
     for (size_t i = 0; i < count; i++) {
         if (strcmp(answer, same_value(l, i)) == 0) {
             parent->same_as = rows[i];

@@ -232,6 +232,10 @@ def restrictions(count, node):
             result = school.load(files)
             count.expect(f"a guardian stays {what}: {how}", school.holds() == held and result.code == code and
                          result.has("questions" if code else "kept", "Анна"), result)
+        sister = "ФИО;Класс;Мать\nГромова Вера Ильинична;6А;Громова Анна Сергеевна\n"
+        result = school.load(sister, "--dry-run")
+        count.expect("  and the question about her and a new child says so",
+                     result.has("questions", "Громова Анна", "has lost the diary of Громов Фёдор"), result)
         result = school.undo()
         count.expect("  also if the load is taken back", school.lines("guardian_", "20251001"), result)
 

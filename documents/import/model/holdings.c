@@ -383,10 +383,15 @@ bool holdings_has_acted(const struct lists *l, uint64_t person)
     return records != NULL && records->has_acted;
 }
 
+const struct lookup_item *holdings_links_of(const struct lists *l, uint64_t guardian)
+{
+    return lookup_all(&l->holdings->lookup, LOOKUP_KEY(CHILDREN, guardian, 0));
+}
+
 uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
 {
-    const held_fact *link = lookup_first(&l->holdings->lookup, LOOKUP_KEY(CHILDREN, guardian, 0));
-    return link != NULL ? holdings_key(l, held_event(link)).a : 0;
+    const struct lookup_item *link = holdings_links_of(l, guardian);
+    return link != NULL ? holdings_key(l, held_event(link->thing)).a : 0;
 }
 
 /* The post is only planned, so the node has no span for it. */

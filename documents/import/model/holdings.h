@@ -118,6 +118,8 @@ uint64_t holdings_last_record(const struct lists *l, uint64_t person);
 
 /* Whether the person has a password or has written something. Known like the former. */
 bool holdings_has_acted(const struct lists *l, uint64_t person);
+/* The facts of each GuardianLinked that the person has or had. */
+const struct lookup_item *holdings_links_of(const struct lists *l, uint64_t guardian);
 /* One of the pupils to whom the person is or was linked, or 0. */
 uint64_t holdings_child_of(const struct lists *l, uint64_t guardian);
 /* Whether the last entry of this load was recorded, even if it was taken back since. */
