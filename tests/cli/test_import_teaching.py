@@ -59,6 +59,15 @@ def groups_that_differ(count, school):
                  result.has("warnings", "at once", "Химия", "Труд"), result)
 
 
+def a_later_timetable(count, node):
+    school, later = School(node, NEXT), f"15.10.{YEAR}"
+    school.load(HEADER + "6А;Пн;1;История;;\n", day=later)
+    result = school.load(HEADER + "6А;Вт;1;История;;\n", "--dry-run")
+    count.expect("a week says that a later timetable of the journal ends its lesson",
+                 [lesson.get("replaced_on") for lesson in result.json["weeks"][0]["lessons"]] == [later]
+                 and result.has("kept", later, "first day"), result)
+
+
 def groups_of_the_portal(count, school):
     """They have no pupils yet, and their names have other digits too."""
     year, day = school.events("school_year_opened")[0].year, YEAR * 10000 + 901
@@ -156,6 +165,7 @@ def main():
         new_groups(count, school)
         groups_that_differ(count, school)
         groups_of_the_portal(count, school)
+        a_later_timetable(count, node)
         hours_of_a_load(count, node)
         hours_that_were_dropped(count, node)
         unknown_headings(count, node)

@@ -309,8 +309,11 @@ static void plan_hours(struct timetable_load *load, struct timetable_page *page)
     }
     if (page->later_day != 0 && gets_hours(page)) {
         job_note(l, SECTION_KEPT, page->place,
-            SAY(l, "from %s on the journal has another timetable, which is kept",
-                "С %s в журнале другое расписание, оно останется"),
+            SAY(l,
+                "from %s on the journal has another timetable, which is kept. To replace it too, "
+                "import the file again with that first day",
+                "С %s в журнале другое расписание, оно останется. Чтобы заменить и его, загрузите "
+                "файл ещё раз с этого дня"),
             job_day(l, page->later_day))
             ->name = page->name;
     }
@@ -327,7 +330,8 @@ void timetable_plan_pages(struct timetable_load *load)
     if (load->new_groups > 0) {
         job_warn(load->l, NOWHERE,
             SAY(load->l, "new groups, which have no pupils yet: %zu",
-                "Новых групп: %zu. Отметьте их учеников: «Расписание», «Учебные группы»"),
+                "Новых групп: %zu. Отметьте их учеников: «Расписание», «Учебные группы». До этого "
+                "их уроков не будет в расписании класса"),
             load->new_groups);
     }
     timetable_warn_of_clashes(load);

@@ -134,7 +134,8 @@ static void learn_page(struct timetable_load *load, const Zhurnal__V1__PageOpene
     IN_FORCE_EACH (at, l, TIMETABLE_SET, page->id, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
         if (event->day > load->day) {
-            page->later_day = event->day;
+            const bool is_first = page->later_day == 0 || event->day < page->later_day;
+            page->later_day = is_first ? event->day : page->later_day;
         } else if (event->day >= held_day) {
             held_day = event->day;
             page->held = page->result = event->timetable_set;

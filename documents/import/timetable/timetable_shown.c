@@ -210,12 +210,14 @@ static void describe_page(struct lists *l, json_t *lessons, const struct timetab
     const struct timetable_subject *subject)
 {
     const char *group = group_text(l, page);
+    const char *replaced_on = page->later_day != 0 ? job_day(l, page->later_day) : NULL;
     for (size_t i = 0; page->result != NULL && i < page->result->n_hours; i++) {
         const Zhurnal__V1__TimetableHour *hour = page->result->hours[i];
         const json_t *lesson = shown_append(l, lessons,
-            json_pack("{s:I, s:I, s:I, s:s, s:s, s:s, s:[]}", "weekday", (json_int_t)hour->weekday,
-                "slot", (json_int_t)hour->slot, "week", (json_int_t)hour->week, "subject",
-                subject->name, "group", group, "room", hour->room, "teachers"));
+            json_pack("{s:I, s:I, s:I, s:s, s:s, s:s, s:s*, s:[]}", "weekday",
+                (json_int_t)hour->weekday, "slot", (json_int_t)hour->slot, "week",
+                (json_int_t)hour->week, "subject", subject->name, "group", group, "room",
+                hour->room, "replaced_on", replaced_on, "teachers"));
         for (size_t k = 0; k < page->teachers.count; k++) {
             if (page->teachers.at[k]->id != 0) {
                 (void)shown_append(l, json_object_get(lesson, "teachers"),

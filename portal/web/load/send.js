@@ -25,7 +25,7 @@ import {me} from '../lib/me.js';
  *   to_save?: {answers: Answers}}} Markup
  * @typedef {{key: string, text: string, count: number, parts: string, plain: boolean, answered: boolean}} LessonText
  * @typedef {{class: string, lessons: {weekday: number, slot: number, week: number, subject: string, group: string, room: string,
- *   teachers: string[]}[]}} Week
+ *   teachers: string[], replaced_on?: string}[]}} Week
  * @typedef {'faults' | 'questions' | 'families' | 'new' | 'changed' | 'moved' | 'missing' | 'access' | 'kept' | 'deputy' |
  *   'warnings' | 'unread' | 'unchanged'} Section
  * @typedef {Record<Section, Note[]> & {ready: boolean, digest: string, load: string, events: number, sheets?: Sheet[],

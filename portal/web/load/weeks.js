@@ -11,11 +11,12 @@ const WEEKS = ['', 'нечётная неделя', 'чётная неделя']
 const upTo = numbers => Array.from({length: Math.max(...numbers)}, (x, i) => i + 1);
 
 /** @param {Week['lessons'][number]} lesson */
-const itemOf = ({subject, group, teachers, room, week}) =>
+const itemOf = ({subject, group, teachers, room, week, replaced_on: replacedOn}) =>
 	h(
 		'div.item',
 		h('span.subject', join([subject, group])),
-		h('span.where', join([...teachers.map(initials), room && `каб. ${room}`, WEEKS[week]]))
+		h('span.where', join([...teachers.map(initials), room && `каб. ${room}`, WEEKS[week]])),
+		replacedOn && h('small.warn', `только до ${replacedOn}`)
 	);
 
 /** It looks like the week of «Расписание», which cannot draw pages and classes that are not recorded yet. @param {Week} week */
