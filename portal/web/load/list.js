@@ -446,7 +446,7 @@ function walk(root, kind, from, given, division, opened) {
 		/** @type {(title: string, notes: Note[]) => unknown} */
 		const count = (title, notes) => notes.some(isTaken) && `${title}: ${notes.filter(isTaken).length}.`,
 			people = kind === KINDS.pupils && newcomers(preview.new.filter(isTaken)),
-			added = people ? `Новые: ${people}.` : count(kind === KINDS.timetable ? 'Новых строк в списке ниже' : 'Новых', preview.new),
+			added = people ? `Новые: ${people}.` : count(kind === KINDS.timetable ? 'Новых строк' : 'Новых', preview.new),
 			named = [added, count('Изменений', preview.changed), count('Переводов', preview.moved)];
 		const marked = new Set(kind === KINDS.marks ? preview.new.flatMap(note => note.name || []) : []).size;
 		if (marked) return join([`Отметки и пропуски ${many(marked, 'ученика', 'учеников', 'учеников')}.`, ...named.slice(1)], ' ');

@@ -114,7 +114,7 @@ function byKind(notes) {
 }
 
 /**
- * One note stands for all of its kind, until they are unfolded. That is the next open question, if there is one.
+ * One note stands for all of its kind, until they are unfolded. That is the next open question, or else the next without her answer.
  * What the person has answered stays, so that she can change it.
  * @param {string} title Of the section.
  * @param {Note[]} notes
@@ -125,7 +125,8 @@ function linesOfKind(title, notes, talk) {
 	const key = `${title} ${notes[0].kind}`,
 		isWhole = talk.unfolded.has(key),
 		open = notes.filter(note => note.open),
-		few = notes.filter(note => note === open[0] || talk.answers[note.key || ''] || talk.answers[note.skip || '']),
+		next = open[0] || notes.find(note => note.key && !talk.answers[note.key]),
+		few = notes.filter(note => note === next || talk.answers[note.key || ''] || talk.answers[note.skip || '']),
 		shown = isWhole ? notes : few.length ? few : [notes[0]];
 	const onclick = () => {
 		// A folded section is drawn anew too, and must not close.
