@@ -9,6 +9,8 @@ import * as proxy from '../lib/proxy.js';
 import {others} from '../lib/vault.js';
 
 const ENDED = 'Вход закрылся: был перерыв, сменился пароль или директор включил защиту входа.';
+const MAY_HAVE_CHANGED = 'Нет связи. Пароль мог смениться: запомните и прежний, и новый.',
+	MAY_BE_SAVED = 'Нет связи. Пароль мог сохраниться. Обновите страницу и войдите с ним, а если он не подойдёт – с кодом.';
 
 // Without the module the refusal itself says what to do.
 const whileBusy = (form, send) =>
@@ -175,7 +177,7 @@ export function ownPassword(done, old, login) {
 	const secret = password('s', true),
 		again = password('a', true),
 		warning = h('div', {role: 'status'}),
-		asked = old ? field('Прежний пароль', old) : h('p', 'Код с листка или из письма больше не нужен. Ваше имя для входа: ', h('b.login', login));
+		asked = old ? field('Прежний пароль', old) : h('p', 'После этого код с листка или из письма будет не нужен. Ваше имя для входа: ', h('b.login', login));
 	// A weak password is saved too. It is the old one for the next attempt.
 	let saved;
 	const finish = async changed => {
@@ -190,7 +192,7 @@ export function ownPassword(done, old, login) {
 		const chosen = secret.value,
 			change = {password: chosen, old: saved ?? old?.value},
 			changed = await whileBusy(form, () => api.session.setPassword(change)).catch(error => {
-				throw error.offline && !error.ru ? Error('Нет связи. Пароль мог смениться: запомните и прежний, и новый.') : error;
+				throw error.offline && !error.ru ? Error(old ? MAY_HAVE_CHANGED : MAY_BE_SAVED) : error;
 			});
 		if (!changed.isWeak) return finish(changed);
 		saved = chosen;
