@@ -87,8 +87,9 @@ static void write_requests(FILE *out, const struct request_sums *total)
     (void)fprintf(out, "zhurnal_portal_request_failures_total %" PRIu64 "\n", total->failed);
 }
 
-static void write_overload(FILE *out, const struct read_queue *queue)
+static void write_overload(FILE *out, const struct site *site)
 {
+    const struct read_queue *queue = &site->admission.queue;
     begin(out, "reads_waiting", "gauge", "Reads that wait for their turn.");
     (void)fprintf(out, "zhurnal_portal_reads_waiting %u\n", queue->all.waiting);
     begin(
@@ -97,6 +98,10 @@ static void write_overload(FILE *out, const struct read_queue *queue)
         "zhurnal_portal_overload_refusals_total{kind=\"screen\"} %" PRIu64 "\n"
         "zhurnal_portal_overload_refusals_total{kind=\"background\"} %" PRIu64 "\n",
         queue->screen_refusals, queue->background_refusals);
+    begin(out, "hash_refusals_total", "counter",
+        "Refusals because too many passwords waited for their hash.");
+    (void)fprintf(
+        out, "zhurnal_portal_hash_refusals_total %" PRIu64 "\n", site->shared.hash_refusals);
 }
 
 /* The process's time would include heavy work, which has threads of its own. */
@@ -172,7 +177,7 @@ static void take_metrics(const struct site *site, struct http_request *request)
     if (out != NULL) {
         write_portal(out, site);
         write_requests(out, &site->request_times.total);
-        write_overload(out, &site->admission.queue);
+        write_overload(out, site);
         write_loop_cpu(out);
         write_schools(out, site);
         write_notices(out, site);

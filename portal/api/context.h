@@ -31,6 +31,7 @@ struct portal_shared {
     unsigned watches, asking_pages; /* Open pages that have a watch, and that ask. */
     /* There is one pool, so these limits hold for all schools together. */
     struct heavy_work heavy;
+    uint64_t hash_refusals;
     unsigned sendings;            /* Codes that are on their way to an address. */
     unsigned looks;               /* Schools that are being checked (genuine.h). */
     struct archiving *archiving;  /* The archive that is being made. NULL: none is. */

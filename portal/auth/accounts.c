@@ -36,6 +36,7 @@ static bool queue_hash(
 {
     job->origin = bytes_of(origin->bytes, origin->size);
     if (!heavy_work_has_room(&portal->shared->heavy, HEAVY_HASH, job->origin, most)) {
+        portal->shared->hash_refusals++;
         return false;
     }
     heavy_work_add(&portal->shared->heavy, HEAVY_HASH, job);

@@ -114,7 +114,7 @@ def is_refused_as_busy(connection):
     return answer.status != 200
 
 
-def first_of_september(node, portal):
+def first_of_september(node, portal, metrics_port):
     pupils = range(1000, 1000 + 3 * PLACES_OF_ADDRESS)
     at_home = pupils[::4]
     enrolled = node.persons(pupils)
@@ -127,26 +127,31 @@ def first_of_september(node, portal):
                  for pupil in pupils}
     count.expect("a school's address leaves turns to families at home",
                  not any(is_refused_as_busy(asked.pop(pupil)) for pupil in at_home))
+    refusals = 0
     for _ in range(3):
         refused = [pupil for pupil, connection in asked.items() if is_refused_as_busy(connection)]
+        refusals += len(refused)
         asked = {pupil: begin_sign_in(portal, "127.0.0.2", pupil, codes[pupil]) for pupil in refused}
     count.expect("the whole school gets in when it asks again", not asked, list(asked))
+    count.expect("the portal counts the refusals",
+                 0 < refusals == metrics_of(metrics_port)["zhurnal_portal_hash_refusals_total"], refusals)
 
 
 def main():
     metrics_port = free_port()
+    metrics = f"[metrics]\nlisten = 127.0.0.1:{metrics_port}\n"
     with tempfile.TemporaryDirectory() as directory:
         still = pathlib.Path(directory, "still")
         os.environ.update(LD_PRELOAD=preload("still_clock.so"), STILL_CLOCK=str(still),
                           ASAN_OPTIONS="verify_asan_link_order=0")
         with Node(f"{directory}/data") as node:
-            with Portal(node, directory, f"[metrics]\nlisten = 127.0.0.1:{metrics_port}\n") as portal:
+            with Portal(node, directory, metrics) as portal:
                 callers_who_leave(node, portal, order_of_reads(node, portal, metrics_port, still))
                 count.expect("the portal exports the CPU time of its loop",
                              metrics_of(metrics_port)["zhurnal_portal_loop_cpu_seconds_total"] > 0)
             use_real_password_cost()
-            with Portal(node, directory) as portal:
-                first_of_september(node, portal)
+            with Portal(node, directory, metrics) as portal:
+                first_of_september(node, portal, metrics_port)
     return count.end()
 
 
