@@ -371,7 +371,6 @@ void timetable_cell_read_as(
     }
     const size_t subjects = cell->subjects.count;
     const size_t groups = cell->groups.count;
-    const size_t teachers = cell->teachers.count;
     for (size_t i = subjects; i < CELL_PARTS_MAX; i++) {
         cell->weeks[i] = guess.weeks[i - subjects];
     }
@@ -390,12 +389,6 @@ void timetable_cell_read_as(
         }
         field += is_last;
         split = next;
-    }
-    /* «Физика||310 / 313|1 / 2»: no teachers tell that these are two lessons. */
-    const bool is_shared = cell->subjects.count == subjects + 1 && cell->teachers.count == teachers;
-    for (size_t i = 1; is_shared && i < cell->groups.count - groups; i++) {
-        push(cell, &cell->subjects, cell->subjects.at[subjects]);
-        cell->weeks[cell->subjects.count - 1] = cell->weeks[subjects];
     }
     cell->has_own_groups |= cell->groups.count > groups;
     /* The names hold also if another cell of the lesson names no group. */
@@ -590,7 +583,10 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
 {
     const size_t subjects = is_together(cell) ? 1 : cell->subjects.count;
     const size_t teachers = cell->is_unpaired ? 0 : cell->teachers.count;
-    const size_t count = subjects > teachers ? subjects : teachers;
+    /* «Физика||310 / 313|1 / 2»: only the groups of the answer tell that these are two lessons. */
+    const bool is_by_groups = cell->has_own_groups && cell->subjects.count == 1 && teachers == 0;
+    const size_t named = subjects > teachers ? subjects : teachers;
+    const size_t count = is_by_groups ? cell->groups.count : named;
     const bool has_too_many = cell->has_too_many ||
         (subjects > 0 && cell->has_guessed_room && cell->room_columns > count &&
             cell->room_columns > cell->subjects.count);
