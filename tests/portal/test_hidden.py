@@ -189,7 +189,8 @@ def expect_hidden(node, head, here, name, text):
     for what, source in (("the export", here / "export.zip"), ("the old list", tables())):
         code, said, errors = importer.run(source, "--dry-run")
         to_record = re.findall(r"(?m)^(?:persons|pupils in classes|pages and their).* (\d+)$", said)
-        is_good = code == 0 and to_record == ["0"] * 3 and errors.count("the head has blocked or erased") == 4
+        folded = re.findall(r"(?m)the head has blocked or erased.*?(?:\(and (\d+) more like this.*)?$", errors)
+        is_good = code == 0 and to_record == ["0"] * 3 and sum(1 + int(more or 0) for more in folded) == 4
         count.expect(f"{what} brings nobody back", is_good, *([] if is_good else [said, errors]))
 
 
