@@ -252,26 +252,37 @@ static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
                 : plan_says_same(l, a, b));
 }
 
+/* The fact that an undo has recorded anew as this one, or NULL. Several loads may have said the
+ * same, so it is the one that the undone load had voided. An undo of release 0.4.0 does not name
+ * that load, and then it is the newest. */
+static const held_fact *restored_as(struct lists *l, const held_fact *fact)
+{
+    const uint16_t undone = load_id_read(fact->fact->ref).input;
+    const struct lookup_key key = holdings_key(l, held_event(fact));
+    const bool is_restored = key.kind == kinds[0] || key.kind == kinds[1] ||
+        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(PAGE_OPENED);
+    const held_fact *named = NULL;
+    const held_fact *newest = NULL;
+    LOOKUP_EACH (at, is_restored ? holdings_all(l, key.kind, key.a, key.b) : NULL) {
+        const held_fact *other = at->thing;
+        if (voided_by(other) != 0 && held_is_after(fact, other) &&
+            is_same(l, held_event(other), held_event(fact))) {
+            named = (uint16_t)voided_by(other) == undone ? other : named;
+            newest = other;
+        }
+    }
+    return named != NULL ? named : newest;
+}
+
 /* For a fact that was recorded anew in this way, or a page that has got its former hours back, the
  * first one; otherwise the fact itself. So it keeps its load, and its place among the facts. */
 static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact)
 {
     const held_fact *origin = fact;
-    if (!load_id_read(fact->fact->ref).takes_back) {
-        return fact;
+    while (origin != NULL && load_id_read(origin->fact->ref).takes_back) {
+        origin = restored_as(l, origin);
     }
-    const struct lookup_key key = holdings_key(l, held_event(fact));
-    const bool is_restored = key.kind == kinds[0] || key.kind == kinds[1] ||
-        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(PAGE_OPENED);
-    LOOKUP_EACH (at, is_restored ? holdings_all(l, key.kind, key.a, key.b) : NULL) {
-        const held_fact *other = at->thing;
-        if (voided_by(other) != 0 && held_is_after(fact, other) &&
-            !load_id_read(other->fact->ref).takes_back &&
-            is_same(l, held_event(other), held_event(fact))) {
-            origin = other;
-        }
-    }
-    return origin;
+    return origin != NULL ? origin : fact;
 }
 
 /* ---- loads ---- */
@@ -818,6 +829,7 @@ void undo_plan(struct lists *l, uint64_t load)
     const struct loads loads = find_loads(l);
     struct undo u = {0};
     load = load == 0 && loads.count > 0 ? loads.at[0]->id.load : load;
+    l->input_mark = (uint16_t)load; /* For restored_as(). */
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
         const held_fact *fact = l->holdings->facts[i];
         if (held_is_in_force(fact)) {

@@ -146,6 +146,18 @@ def hours_that_were_dropped(count, node):
                  and next(p.two_week_hours for p in school.events("page_opened") if p.page == 77) == 6, result)
 
 
+def hours_that_return(count, node):
+    """Two of the imports say the same, so the restored hours could belong to either."""
+    school, states = School(node, NEXT), []
+    for hours in 2, 3, 2, 5, 2, 3:
+        states.append(school.holds())
+        school.load(LOAD + f"Нечаева;Химия;6А;{hours}\n", subjects="new")
+    for number, before in reversed(list(enumerate(states, 1))):
+        result = school.undo()
+        count.expect(f"undo takes back import {number} of those that repeat their hours",
+                     result.code == 0 and school.holds() == before and not result.json["kept"], result)
+
+
 def unknown_headings(count, node):
     school, table = School(node, NEXT), "Кто;Что;Где;Сколько\nКлимов Юрий Петрович;История;6А;2\n"
     result = school.load(table, kind="teaching")
@@ -168,6 +180,7 @@ def main():
         a_later_timetable(count, node)
         hours_of_a_load(count, node)
         hours_that_were_dropped(count, node)
+        hours_that_return(count, node)
         unknown_headings(count, node)
     return count.end()
 

@@ -11,7 +11,7 @@
 
 struct load_id {
     uint64_t load;   /* Milliseconds since 1970. 0: the entry is of no load. */
-    uint16_t input;  /* A few bits of the hash of the files. */
+    uint16_t input;  /* A few bits of the hash of the files, or of the load that is taken back. */
     uint32_t number; /* Tells the entries of a load apart. Only 24 bits count. */
     bool is_last;
     bool takes_back; /* The entry takes another load back. */
