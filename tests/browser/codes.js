@@ -7,6 +7,7 @@ const {sheetsOf} = require('./timetable_lib.js');
 const TODAY = 20261116,
 	SLIPS_ON_SHEET = 10,
 	MARGIN_PX = 38,
+	DAY_MS = 86400000,
 	[MOTHER, IN_PERSON] = ['Яшина Анна Петровна', 'Лично в руки'],
 	// A namesake's first login is taken, and the screen tries the next.
 	NAMESAKE = /status of 409.*\/codes$/;
@@ -97,6 +98,11 @@ const TODAY = 20261116,
 					})
 				);
 				assert.deepEqual([wording[4], wording[6], wording[7]], [wording[0], wording[8], wording[8]]);
+				// A slip says how long the portal accepts its code.
+				const {body} = await school.ask(secretary, 'ListPersons', {limit: 1000}),
+					expiresMs = body.persons.find(p => +p.codeExpiresMs).codeExpiresMs,
+					days = Math.floor((expiresMs - Date.parse('2026-11-16')) / DAY_MS);
+				assert.match(plain(wording[0]), RegExp(`на ${days} дней`));
 				assert.doesNotMatch(await secretary.textContent('.slips section'), /Кольцов Олег|Кольцова|Лично/);
 
 				await secretary.emulateMedia({media: 'print'});
