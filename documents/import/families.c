@@ -448,8 +448,8 @@ static void offer_namesakes(
         kin_text(l, family, &parent->likeness), said, note->text);
     const char *otherwise = likely != NULL && match_joins_namesakes(l) ? likely : "new";
     /* Scripts have always gone on without this answer, so only the portal waits for it. */
-    const bool must_answer = warn_of_lost_diary(l, note, &held) && l->options.person != 0;
-    const char *answer = match_ask(l, note, parent, &held, must_answer ? NULL : otherwise);
+    note->waits_in_portal = warn_of_lost_diary(l, note, &held);
+    const char *answer = match_ask(l, note, parent, &held, otherwise);
     for (size_t i = 0; i < count; i++) {
         if (strcmp(answer, same_value(l, i)) == 0) {
             parent->same_as = rows[i];

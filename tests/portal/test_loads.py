@@ -11,7 +11,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import CLASS, HEAD, PUPIL, SECRETARY, TEACHER, WAIT_S, Count, Node, entry_pb2, school_pb2  # noqa: E402
-from alone import append_surely, call, journal_pb2  # noqa: E402
+from alone import append_surely, call, day_in, journal_pb2  # noqa: E402
 from relay import Relay  # noqa: E402
 from test_portal import Portal  # noqa: E402
 from waits import wait_for  # noqa: E402
@@ -121,6 +121,26 @@ def changed_meanwhile(count, node, portal, secretary, class_name):
     count.expect("if the journal has changed, the preview returns", said["events"] == 0 and node.last_index() == before)
 
 
+def restricted_namesake(count, node, secretary, class_name):
+    """As a new person, he would get the diary of his second child."""
+    [row] = many_pupils([class_name], 1, 6000)
+    record_list(secretary, as_text([row]))
+    known = preview(secretary, as_text([row]))["unchanged"][0]["person"]
+    sister = as_text([[class_name, "Юдина Ада Ильинична", "01.03.2015", "", row[4]]])
+    asked = preview(secretary, sister)
+    count.expect("a namesake of a parent does not hold up the portal", asked["ready"], asked["questions"])
+    father = secretary.call("JournalService/ListPersons", surname=row[4].split()[0])[1]["persons"]
+    request = node.request(SECRETARY, school_pb2.ROLE_SECRETARY)
+    request.draft.events.add(day=day_in(0), guardian_linked={
+        "guardian": next(int(each["person"]) for each in father if each["givenName"] == "Илья"), "pupil": int(known),
+        "guardian_kind": 1, "restricted": True})
+    append_surely(node.channel("frontend"), request)
+    asked = preview(secretary, sister)
+    [question] = asked["questions"]
+    count.expect("that of a restricted parent does", not asked["ready"] and question["open"], question)
+    count.expect("  until it is answered", preview(secretary, sister, answers={question["key"]: "new"})["ready"])
+
+
 def interrupted(count, node, directory, class_name):
     """The portal is killed when it has recorded two entries, and has told the browser of the first."""
     pupils = 1500
@@ -215,6 +235,7 @@ def main():
             who_may(count, portal, secretary, class_name)
             refusals(count, secretary)
             changed_meanwhile(count, node, portal, secretary, class_name)
+            restricted_namesake(count, node, secretary, class_name)
             overtaken(count, node, directory, secretary, class_name)
         interrupted(count, node, directory, class_name)
         overtaken_while_reading(count, node, directory, class_name)

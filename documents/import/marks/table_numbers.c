@@ -44,7 +44,8 @@ static struct job_note *ask(struct lists *l, const struct odd_number *odd)
     job_choice(l, note, "marks",
         SAY(l, "marks: take these columns, without such numbers",
             "Отметки: загрузить эти столбцы без таких чисел"));
-    (void)job_ask(l, note, "numbers", l->options.person == 0 ? "omit" : NULL);
+    note->waits_in_portal = true;
+    (void)job_ask(l, note, "numbers", "omit");
     return note;
 }
 

@@ -165,6 +165,7 @@ const char *job_ask(struct lists *l, struct job_note *note, const char *key, con
         fits = fits || strcmp(at->value, answer) == 0;
     }
     note->key = key;
+    otherwise = note->waits_in_portal && l->options.person != 0 ? NULL : otherwise;
     /* An answer that fits no choice is a slip, which the default must not hide. */
     note->answer = fits ? answer : answer == NULL ? otherwise : NULL;
     note->is_open = note->answer == NULL;

@@ -49,6 +49,7 @@ struct job_note {
     const char *key, *answer, *input, *about;
     struct job_choice *choices;
     bool is_open, is_answered;
+    bool waits_in_portal; /* For job_ask(): only the command line goes on without an answer. */
     struct job_note *next;
 };
 
