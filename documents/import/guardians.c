@@ -119,6 +119,50 @@ static bool is_cleared(struct lists *l, const struct list_link *link)
     return true;
 }
 
+/* Each such question has a text of its own to be read, so none is folded into others. */
+static bool lets_read(struct lists *l, struct job_note *note, const struct list_link *link,
+    const char *what, const char *otherwise)
+{
+    const char *about =
+        job_format(l, "%s|%s|%s", link->guardian->text, link->pupil->text, link->remark);
+    note->pattern = "";
+    job_choice(l, note, "no", SAY(l, "give no access", "Не открывать"));
+    job_choice(l, note, "yes", SAY(l, "give access to the diary", "Открыть дневник"));
+    return strcmp(job_ask(l, note, job_key(l, what, link->place, about), otherwise), "yes") == 0;
+}
+
+bool guardians_ask_barred(struct lists *l, struct list_link *link)
+{
+    struct job_note *note = note_on(l, SECTION_QUESTIONS, link,
+        SAY(l,
+            "the row of %s has the remark '%s'. It may be about any parent, so none is read "
+            "without an answer. May this one read the diary?",
+            "Ребёнок — %s. В строке есть пометка «%s». Мы не знаем, о ком она, и без ответа не "
+            "запишем никого из родителей. Открыть дневник этому родителю?"),
+        link->pupil->text, link->remark);
+    const bool is_read = lets_read(l, note, link, "rights", "no");
+    link->remark = NULL;
+    return is_read;
+}
+
+/* «Отцу сведения не давать». Scripts have always gone on past such a text, so only the portal
+ * waits. */
+static bool passes_remark(struct lists *l, const struct list_link *link)
+{
+    if (link->remark == NULL) {
+        return true;
+    }
+    struct job_note *note = note_on(l, SECTION_QUESTIONS, link,
+        SAY(l,
+            "the row of %s also says '%s', which is not understood. May this parent read the "
+            "diary?",
+            "Ребёнок — %s. В строке ещё написано: «%s». Таких пометок журнал не понимает. "
+            "Открыть дневник этому родителю?"),
+        link->pupil->text, link->remark);
+    note->waits_in_portal = !job_answer_is(l, "remarks", "read");
+    return lets_read(l, note, link, "remark", "yes");
+}
+
 /* In August a parent gets the code before the year begins. */
 static uint32_t first_day(const struct lists *l)
 {
@@ -215,7 +259,7 @@ void guardians_plan(struct lists *l, struct list_person *pupil)
             holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, guardian->id) != NULL) {
             persons_register(l, guardian);
             compare_link(l, link);
-        } else if (link->is_restricted || is_cleared(l, link)) {
+        } else if (link->is_restricted || (is_cleared(l, link) && passes_remark(l, link))) {
             persons_register(l, guardian);
             add_link(l, link, first_day(l),
                 guardian == pupil      ? GUARDIAN(SELF)

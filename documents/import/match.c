@@ -467,7 +467,7 @@ static bool changes_nothing(struct lists *l, const struct list_person *person, u
     bool is_same = is_in_class(l, person, id);
     for (const struct list_person *parent = person->next; parent != NULL && parent->child == person;
          parent = parent->next) {
-        is_same = is_same && families_gains_nothing(l, parent, id);
+        is_same = is_same && (parent->is_skipped || families_gains_nothing(l, parent, id));
     }
     return is_same;
 }

@@ -237,6 +237,7 @@ void people_sort(struct lists *l)
         if (other != NULL) {
             other->is_restricted = other->is_restricted || link->is_restricted;
             other->is_trustee = other->is_trustee || link->is_trustee;
+            other->remark = other->remark != NULL ? other->remark : link->remark;
         } else {
             MODEL_ADD(l, MODEL_LINKS, (uintptr_t)link->pupil, 0, link);
         }

@@ -304,8 +304,10 @@ static void add_listed(struct lists *l, const struct listed_person *listed)
         parent->child = person;
         parent->doubt = listed->parents[i].doubt;
         parent->phone = listed->parents[i].phone;
-        parent->is_skipped = parent->is_skipped || person->is_skipped;
-        (void)people_link(l, parent->place, parent, person);
+        struct list_link *link = people_link(l, parent->place, parent, person);
+        link->remark = listed->remark;
+        parent->is_skipped = parent->is_skipped || person->is_skipped ||
+            (listed->parents[i].is_barred && !guardians_ask_barred(l, link));
     }
 }
 

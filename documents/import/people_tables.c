@@ -38,8 +38,11 @@ static void show_people(struct people_tables *t)
             show_cell(t, row, 1, SAY(l, "born", "Дата рождения"), job_day(l, person->born));
         }
         for (size_t k = 0; k < person->parent_count; k++) {
+            const char *name = person_name_text(&l->notes, &person->parents[k].name);
             show_cell(t, row, 2, SAY(l, "parents", "Родители"),
-                person_name_text(&l->notes, &person->parents[k].name));
+                person->parents[k].is_barred
+                    ? job_format(l, SAY(l, "%s (only by an answer)", "%s (спросим на шаге «Проверка»)"), name)
+                    : name);
         }
         for (const struct listed_group *at = person->groups; at != NULL; at = at->next) {
             show_cell(t, row, 3 + at->place.column, at->heading, at->text);

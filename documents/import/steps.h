@@ -130,6 +130,8 @@ uint32_t stays_usual_day(const struct lists *l, const struct list_year *year, bo
 
 /* ---- guardians.c ---- */
 
+/* Asks about a parent in a row whose remark bars one. Returns whether this one is read. */
+bool guardians_ask_barred(struct lists *l, struct list_link *link);
 /* Plans the links of one pupil. */
 void guardians_plan(struct lists *l, struct list_person *pupil);
 /* The guardian to whom this fact, which is listed under GuardianLinked, opens the diary, or 0. */

@@ -18,6 +18,7 @@ struct listed_parent {
     struct person_name name;
     const char *doubt; /* The text of the file, if it does not look like a name. Otherwise NULL. */
     const char *phone; /* «+7 900 123-45-67», or NULL. */
+    bool is_barred;    /* The row says that a parent has lost the rights, and this may be he. */
 };
 
 /* For value_has(): the words of a heading that say no more than "group". */
@@ -42,6 +43,9 @@ struct listed_person {
     struct class_title class_title;
     struct listed_parent parents[LISTED_PARENTS_MAX];
     size_t parent_count;
+    /* The texts of the pupil's rows that are not read, and may say who must not read the diary.
+     * NULL if there are none. */
+    const char *remark;
     uint64_t phones[LISTED_PHONES_MAX]; /* Of the family, without the country. The rest are 0. */
     struct listed_group *groups;
     size_t earlier; /* Private: 1 + the index of the last person before with the same hash. */

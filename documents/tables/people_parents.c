@@ -37,6 +37,7 @@ static void add_parent(
         struct listed_parent *known = &person->parents[i];
         if (people_is_same_name(&known->name, &parent.name)) {
             known->phone = known->phone != NULL ? known->phone : parent.phone;
+            known->is_barred = known->is_barred && parent.is_barred;
             return;
         }
     }
@@ -49,12 +50,24 @@ static void add_parent(
     }
 }
 
+static void add_remark(struct people_reading *r, struct listed_person *person, const char *text)
+{
+    if (person->remark == NULL) {
+        person->remark = notes_format(r->notes, "%.2000s", text);
+    } else if (strstr(person->remark, text) == NULL) {
+        person->remark = notes_format(r->notes, "%.2000s; %.2000s", person->remark, text);
+    }
+}
+
 void people_take_over(
     struct people_reading *r, struct listed_person *known, const struct listed_person *again)
 {
     struct listed_group **end = &known->groups;
     for (size_t i = 0; i < again->parent_count; i++) {
         add_parent(r, known, again->parents[i]);
+    }
+    if (again->remark != NULL) {
+        add_remark(r, known, again->remark);
     }
     for (size_t i = 0; i < LISTED_PHONES_MAX && again->phones[i] != 0; i++) {
         people_add_phone(known, again->phones[i]);
@@ -156,6 +169,7 @@ static void take_parent(struct people_reading *r, struct listed_person *person,
         add_parent(r, person, parent);
     } else {
         r->has_unread_parent = true;
+        add_remark(r, person, text);
         notes_add(r->notes, NOTE_WARNING, parent.place,
             NOTES_IN(r->notes,
                 "'%s' is not read as a parent: it is not the surname and given name of one person",
@@ -187,12 +201,11 @@ static size_t size_of_three_words(const char *text)
 }
 
 /* A cell may name both parents: with a comma or a line break, with «и», or one after the other. */
-static void read_parent_cell(
-    struct people_reading *r, size_t row, size_t column, struct listed_person *person)
+static void read_parent_cell(struct people_reading *r, size_t row, size_t column,
+    struct listed_person *person, struct listed_parent parent)
 {
     char piece[PIECE_SIZE];
     char buffer[PIECE_SIZE];
-    struct listed_parent parent = {.place = sheet_place(r->sheet, row, column)};
     const char *whole = sheet_spread(r->sheet, row, column);
     size_t words = person_name_words(whole);
     bool is_one = words > 0 && words <= 3;
@@ -232,37 +245,78 @@ static const char *parent_part(
     return "";
 }
 
+static bool bars_parent(const char *text)
+{
+    return value_has(text, "прав|правах|родительских|родительские|род|рп") &&
+        value_has(text, "лишён*|ограничен*");
+}
+
+/* No rule can know what a text means, so any words count that are not read. Only columns whose
+ * headings promise something else are passed over: they would bury the few true remarks. */
+static bool is_remark(const struct people_reading *r, size_t column, const char *text)
+{
+    char words[PIECE_SIZE];
+    const char *heading = r->table->headings[column];
+    switch (r->table->fields[column]) {
+    case TABLE_NOT_READ:
+        return strlen(only_name(text, words)) > strlen("ж") &&
+            (value_has(heading, "прим*|коммент*") ||
+                !value_has(heading,
+                    "пол|адрес|жительства|проживания|рождения|гражданство|национальность|работы"));
+    case PEOPLE_PHONE: /* One word tells whose number it is, or of what kind. */
+        return strchr(only_name(text, words), ' ') != NULL;
+    default:
+        return column == r->name_column && strchr(text, '(') != NULL;
+    }
+}
+
+/* Returns whether one of the remarks bars a parent. It may be about any of them. */
+static bool read_remarks(struct people_reading *r, size_t row, struct listed_person *person)
+{
+    bool bars_any = false;
+    for (size_t column = 0; column < r->sheet->rows[row].count; column++) {
+        const int field = r->table->fields[column];
+        const char *text = sheet_spread(r->sheet, row, column);
+        const bool bars = (field == TABLE_NOT_READ || field == PEOPLE_PHONE) && bars_parent(text);
+        if (bars || is_remark(r, column, text)) {
+            add_remark(r, person, text);
+        }
+        bars_any |= bars;
+    }
+    return bars_any;
+}
+
 void people_read_parents(struct people_reading *r, size_t row, struct listed_person *person)
 {
     bool has_parents = table_column(r->table, PEOPLE_PARENT) != SHEET_WHOLE ||
         table_column(r->table, PEOPLE_PARENT_SURNAME) != SHEET_WHOLE;
     r->list->has_parents |= has_parents;
     r->has_unread_parent = false;
-    /* A remark in a column of its own may be about either parent. */
-    for (size_t column = 0; has_parents && column < r->sheet->rows[row].count; column++) {
-        const int field = r->table->fields[column];
-        if ((field == TABLE_NOT_READ || field == PEOPLE_PHONE) &&
-            people_bars_parent(r, row, column)) {
-            return;
-        }
-    }
+    const bool is_barred = has_parents && read_remarks(r, row, person);
     for (size_t column = 0; column < r->sheet->width; column++) {
         int field = r->table->fields[column];
         const char *text = sheet_spread(r->sheet, row, column);
         if ((field != PEOPLE_PARENT && field != PEOPLE_PARENT_SURNAME) || value_is_none(text)) {
             continue;
         }
-        if (people_bars_parent(r, row, column)) {
+        struct listed_parent parent = {
+            .place = sheet_place(r->sheet, row, column), .is_barred = is_barred};
+        if (bars_parent(text)) {
             r->has_unread_parent = true;
-            continue;
-        }
-        struct listed_parent parent = {.place = sheet_place(r->sheet, row, column)};
-        if (person->roles != ROLE_BIT(PUPIL)) {
+            add_remark(r, person, text);
+            notes_add(r->notes, NOTE_WARNING, parent.place,
+                NOTES_IN(r->notes,
+                    "no parent is read from the cell '%s', because of its remark. Leave in it only "
+                    "the names of those who may read the diary",
+                    "Из клетки «%s» не прочитан ни один родитель: в ней пометка о правах. Оставьте "
+                    "в ней только имена тех, кому можно читать дневник"),
+                notes_excerpt(r->notes, text));
+        } else if (person->roles != ROLE_BIT(PUPIL)) {
             notes_add(r->notes, NOTE_NOT_READ, parent.place, "%s",
                 NOTES_IN(r->notes, "the parent is not read: this is not a pupil",
                     "Родитель не прочитан: это не ученик"));
         } else if (field == PEOPLE_PARENT) {
-            read_parent_cell(r, row, column, person);
+            read_parent_cell(r, row, column, person, parent);
         } else {
             const char *given = parent_part(r, row, column, PEOPLE_PARENT_GIVEN);
             enum person_name_result result = person_name_join(r->notes->arena, text, given,

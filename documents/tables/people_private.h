@@ -146,7 +146,5 @@ const char *people_cut_line(
 bool people_names_group(const char *text);
 /* Whether the text has words that no name has. */
 bool people_is_sentence(const char *text);
-/* Whether the cell says that somebody has lost the rights of a parent. Then it adds a note. */
-bool people_bars_parent(struct people_reading *r, size_t row, size_t column);
 
 #endif

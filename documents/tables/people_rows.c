@@ -1,7 +1,7 @@
 /* What the rows of a list of people are: captions, remarks, or people with their roles.
  *
- * A list also names people who are no pupils of today, and parents who may not read a diary. Only
- * a heading or a remark tells so. Such a row or parent is left out, with a note. */
+ * A list also names people who are no pupils of today. Only a heading or a remark tells so. Such a
+ * row is left out, with a note. */
 #include "documents/tables/people_private.h"
 
 #include <ctype.h>
@@ -163,25 +163,6 @@ static bool has_left(struct people_reading *r, size_t row)
         }
     }
     return false;
-}
-
-bool people_bars_parent(struct people_reading *r, size_t row, size_t column)
-{
-    const char *text = sheet_spread(r->sheet, row, column);
-    bool is_barred = value_has(text, "прав|правах|родительских|родительские|род|рп") &&
-        value_has(text, "лишён*|ограничен*");
-    if (is_barred) {
-        notes_add(r->notes, NOTE_WARNING, sheet_place(r->sheet, row, column),
-            NOTES_IN(r->notes,
-                "no parent is read because of the remark '%s', but it ends no access. Name only "
-                "those who may read the "
-                "diary",
-                "Родитель не прочитан из-за пометки «%s», но прежний доступ она не закрывает. "
-                "Оставьте только тех, кому можно читать "
-                "дневник"),
-            notes_excerpt(r->notes, text));
-    }
-    return is_barred;
 }
 
 /* ---- the kinds of rows ---- */

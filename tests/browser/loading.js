@@ -336,6 +336,26 @@ const PASTED = {
 			}
 		],
 		[
+			'no parent gets a diary before the remark in the row is read',
+			async () => {
+				await paste(secretary, `load/pupils/${idOf('5А')}`, [
+					'ФИО|Дата рождения|Мать|Отец|Примечание',
+					'Юдин Лев Ильич|05.02.2015|Юдина Ия Львовна|Юдин Илья Петрович|отцу сведения не давать',
+					'Яшина Ада Олеговна|06.02.2015|Яшина Зоя Ильинична||многодетная семья'
+				]);
+				await compare(secretary);
+				assert.match(await section(secretary, 'Нужно решить'), /Юдин Илья Петрович.*отцу сведения не давать/);
+				await answer(secretary, 'Юдин Илья Петрович', 'Не открывать');
+				assert.ok(await secretary.isDisabled('.confirm .go'));
+				await look(secretary, 'remarks');
+				await secretary.check('[data-key=remarks]');
+				await idle(secretary);
+				const readers = await section(secretary, 'Получат доступ к дневнику');
+				assert.match(readers, /дневнику: 2.*Юдина Ия.*Яшина Зоя/);
+				assert.ok(await secretary.isEnabled('.confirm .go'));
+			}
+		],
+		[
 			'if somebody records the same pupil meanwhile, the preview returns',
 			async () => {
 				for (const p of [secretary, deputy]) {

@@ -177,6 +177,41 @@ def struck_off(count, node):
                  school.lines("guardian_unlinked"))
 
 
+def remarks(count, node):
+    school, remark = School(node, BASE), "отцу сведения не давать"
+    head, pupil = "ФИО;Класс;Мать;Отец;Телефон;Адрес;Примечание\n", "Рогов Лев Ильич;6Б;"
+    mother, father = "Рогова Яна Львовна", "Рогов Илья Петрович"
+    for where, rows in (("its own column", f"{pupil}{mother};{father};;;{remark}"),
+                        ("the column of telephones", f"{pupil}{mother};{father};23456 {remark};;"),
+                        ("the mother's cell", f"{pupil}{mother}, {remark};{father};;;"),
+                        ("the pupil's cell", f"Рогов Лев Ильич ({remark});6Б;{mother};{father};;;"),
+                        ("the row above him", f"{pupil}{mother};;;;{remark}\n;;;{father};;;")):
+        result = school.load(head + rows, "--dry-run")
+        count.expect(f"a remark in {where} is shown beside the father, and a script goes on", result.code == 0 and
+                     result.has("questions", father, "сведения не давать") and father in result.names("access"), result)
+    result = school.load(f"{head}{pupil}{mother};{father};23456 (дом.);ул. Мира, дом 5;-", "--dry-run")
+    count.expect("an address and a telephone are no remarks", not result.json["questions"], result)
+    names = ["Ким", "Пак", "Цой", "Хан", "Юн", "Ли"]
+    result = school.load(head + "".join(f"{name} Ян;6Б;{name} Ада;;;;{remark}\n" for name in names), "--dry-run")
+    count.expect("the command names each such parent",
+                 all(f"{name} Ада (6Б): the row" in result.said for name in names), result)
+    rows = f"{head}{pupil}{mother};{father};;;{remark}"
+    result = school.load(rows, **{school.load(rows, "--dry-run").key(father): "no"})
+    count.expect("an answer keeps him out, and the mother in", not school.lines("Илья") and
+                 school.lines("guardian_linked", "Рогова Яна"), result)
+    count.expect("  who is not asked about again", school.load(rows, "--dry-run").names("questions") == [father])
+
+    rows = f"{head}Панин Ян Олегович;6Б;Панина Зоя Львовна;Панин Олег Ильич;;;отец лишён родительских прав"
+    result = school.load(rows)
+    count.expect("a parent has lost the rights: both are named, and neither is recorded", result.recorded == 2 and
+                 result.names("questions") == ["Панин Олег Ильич", "Панина Зоя Львовна"] and
+                 not result.has("warnings", "access"), result)
+    count.expect("  whatever is said of all remarks", school.load(rows, remarks="read").recorded == 0)
+    result = school.load(rows, **{result.key("Зоя"): "yes"})
+    count.expect("  an answer lets the mother in", result.names("access") == ["Панина Зоя Львовна"] and
+                 school.lines("guardian_linked", "Панина Зоя") and not school.lines("Панин Олег"), result)
+
+
 def parents(count, node):
     school = School(node, BASE)
     rows = HEADER + "Громова Вера Ильинична;09.09.2014;6Б;Громова Анна Сергеевна\n"
@@ -342,7 +377,7 @@ def main():
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for check in (ids, twice, birth_dates, class_list, near, without_dates, another_list, parents, restrictions,
                       hidden_and_barred, merged, taken_back, interrupted, struck_out, struck_off, no_names,
-                      order_of_names, final_mark_keeps_its_page):
+                      order_of_names, final_mark_keeps_its_page, remarks):
             check(count, node)
     return count.end()
 

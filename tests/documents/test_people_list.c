@@ -32,7 +32,8 @@ static const char *people(void)
         for (size_t k = 0; k < p->parent_count; k++) {
             all = p->parents[k].doubt != NULL
                 ? TEXT("%s <%s?>", all, p->parents[k].doubt)
-                : TEXT("%s <%s>", all, person_name_text(&notes, &p->parents[k].name));
+                : TEXT("%s <%s%s>", all, person_name_text(&notes, &p->parents[k].name),
+                      p->parents[k].is_barred ? "!" : "");
         }
         all = TEXT("%s\n", all);
     }
@@ -194,7 +195,7 @@ static void only_a_parent_gains_a_diary(void **state)
         {"ФИО;Мать;Отец\nКим Ян;Ким Ада;Ким Лев Ильич, лишён род. прав\n", "Ким|Ян| <Ким Ада>\n"},
         {"ФИО;Отец;Примечание\nКим Ян;Ким Лев;отец ограничен в правах\nЛи Ада;Ли Ян;ограничен "
          "слух\n",
-            "Ким|Ян|\nЛи|Ада| <Ли Ян>\n"},
+            "Ким|Ян| <Ким Лев!>\nЛи|Ада| <Ли Ян>\n"},
         {"ФИО;Д.р.;Мать;Д.р.;Отец;Д.р.\nКим Ян;1.2.15;Ким Ада;1.1.85;Ким Лев;2.2.84\n",
             "Ким|Ян| 20150201 <Ким Ада> <Ким Лев>\n"},
         {"Горский Ян;Горская Ада\nЛи Ада;Цой Инна\n",
@@ -208,7 +209,7 @@ static void only_a_parent_gains_a_diary(void **state)
     }
     assert_said(NOTE_NOT_READ, "It has 'Сомова Ада' in row 1");
     assert_people("ФИО;Мать;Отец\nКим Ян;Почта России;лишён прав\n", "Ким|Ян| <Почта России?>\n");
-    assert_said(NOTE_WARNING, "column C: no parent is read because of the remark");
+    assert_said(NOTE_WARNING, "column C: no parent is read from the cell");
 }
 
 static void a_text_without_a_sign_of_a_name_is_doubtful(void **state)

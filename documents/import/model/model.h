@@ -80,6 +80,7 @@ struct list_link {
     struct place place;
     struct list_person *guardian, *pupil;
     bool is_restricted, is_trustee;
+    const char *remark; /* As in struct listed_person, unless it has been asked about. */
 };
 
 /* The kinds of keys in list_school.lookup. */

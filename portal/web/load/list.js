@@ -470,6 +470,7 @@ function walk(root, kind, from, given, division, opened) {
 			isTimetable && offer('classes', /^class-/, 'new', 'все незнакомые классы – новые'),
 			isTimetable && offer('subjects', /^subject-/, 'new', 'все незнакомые предметы – новые'),
 			offer('staff', /^teacher-/, 'none', 'незнакомых учителей не записывать'),
+			offer('remarks', /^remark-/, 'read', 'пометки прочитаны, остальным открыть'),
 			offer('moves', /^move/, 'yes', 'перевести всех, как в файле'),
 			offer('teachers', /^teaches/, 'file', 'учителей – всем как в файле')
 		];
