@@ -295,12 +295,31 @@ def cells_beside_a_dash(count, node):
                  [counts.get(what) for what in ("file", "recorded", "left_out")] == [3, 1, 2], counts)
 
 
+def shifts_above_classes(count, node):
+    lessons = "Пн;1;История;История\n"
+    for where, table, proposed in (("beside its name", "День;Урок;6А;6Б (2 смена)\n", "11"),
+                                   ("beside the first", ";;1 смена;2 смена\nДень;Урок;6А;6Б\n", "11"),
+                                   ("alone in its row", ";;;2 смена\nДень;Урок;6А;6Б\n", "22")):
+        school = School(node, TABLES)
+        result = school.load(table + lessons, "--dry-run")
+        asked = {note["key"]: note["answer"] for note in result.json["questions"] if "смена" in note["text"]}
+        count.expect(f"a shift above a class, {where}: the shift of each class is shown, and a script goes on",
+                     result.code == 0 and asked == dict(zip(("shift-6А", "shift-6Б"), proposed)), asked, result)
+        result = school.load(table + lessons, view="1", **{"shift-6А": "1", "shift-6Б": "2"})
+        shifts = {formed.letter: max(formed.shift, 1) for formed in school.events("class_formed")}
+        count.expect("  answers correct it, and the cells show that", shifts == {"А": 1, "Б": 2} and
+                     list(results(result).values()) == [["История"], ["История, shift 2"]], shifts, results(result))
+    count.expect("a file without a shift asks about none",
+                 not school.load("День;Урок;6А;6Б\n" + lessons, "--dry-run").json["questions"])
+
+
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as directory, Node(f"{directory}/data", empty=True) as node:
         texts_and_their_results(count, node)
         joint_lessons(count, node)
         cells_beside_a_dash(count, node)
+        shifts_above_classes(count, node)
         for seed in range(FIRST_SEED, LAST_SEED + 1):
             random_files(count, node, seed)
     return count.end()

@@ -354,15 +354,40 @@ static void plan_shift_change(const struct timetable_load *load, struct timetabl
     }
 }
 
+/* A heading gives its shift to a whole table, or to nobody, although it may stand above one class.
+ * So the result is shown for each class, and can be corrected. */
+static unsigned ask_shift(
+    const struct timetable_load *load, struct timetable_class *class, unsigned proposed)
+{
+    struct lists *l = load->l;
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, load->shift_place,
+        SAY(l, "the file says '%s', which may not be read for the right classes. In which shift is this class?",
+            "В файле написано «%s», но мы могли не понять, о каких это классах. В какой смене этот класс?"),
+        notes_excerpt(&l->notes, load->shift_text));
+    note->name = class->name;
+    job_choice(l, note, "1", SAY(l, "the first shift", "В первой"));
+    job_choice(l, note, "2", SAY(l, "the second shift", "Во второй"));
+    if (proposed > TIMETABLE_SHIFTS) {
+        job_choice(l, note, "3", SAY(l, "the third shift", "В третьей"));
+    }
+    const char *answer =
+        job_ask(l, note, job_format(l, "shift-%s", class->name), job_format(l, "%u", proposed));
+    class->chosen_shift = note->is_answered ? (unsigned)(answer[0] - '0') : 0;
+    return note->is_answered ? class->chosen_shift : proposed;
+}
+
 /* A class that has lessons in both shifts stays in its own. */
 static void plan_shift(
     const struct timetable_load *load, struct timetable_class *class, struct place place)
 {
     struct lists *l = load->l;
-    const unsigned shift = class->listed_shifts == 1U << 2 ? 2 : class->listed_shifts == 1U << 1;
+    const unsigned listed = class->listed_shifts == 1U << 2 ? 2 : class->listed_shifts == 1U << 1;
+    unsigned shift = listed != 0 && load->has_second_shift ? listed : class->shift;
     const held_fact *held = holdings_find(l, EVENT_KIND(CLASS_FORMED), class->id, 0);
-    class->listed_shifts = 0;
-    if (shift == 0 || shift == class->shift || class->formed == NULL) {
+    if (load->shift_text != NULL && class->has_hours) {
+        shift = ask_shift(load, class, shift);
+    }
+    if (shift == class->shift) {
         return;
     }
     if (held == NULL) {
@@ -385,6 +410,22 @@ static void plan_shift(
                 class->shift))) {
         class->shift = shift;
     }
+}
+
+static void plan_shifts(struct timetable_load *load)
+{
+    bool has_chosen_second = false;
+    for (size_t i = 0; i < load->list.count; i++) {
+        struct listed_hour *hour = &load->list.at[i];
+        struct timetable_class *class = timetable_class_of(load, hour);
+        if (!class->is_shift_planned && class->formed != NULL) {
+            class->is_shift_planned = true;
+            plan_shift(load, class, hour->place);
+        }
+        hour->shift = class->chosen_shift != 0 ? class->chosen_shift : hour->shift;
+        has_chosen_second |= class->chosen_shift == 2;
+    }
+    load->has_second_shift |= has_chosen_second;
 }
 
 static const struct listed_bell *bells_on(
@@ -503,8 +544,8 @@ static void plan_lessons(struct timetable_load *load)
         class->listed_shifts |= 1U << hour->shift & ~1U;
         load->has_second_shift |= hour->shift == 2 && l->holdings->level >= LEVEL_OF_PROMISES;
     }
-    for (size_t i = 0; i < load->list.count && load->has_second_shift; i++) {
-        plan_shift(load, timetable_class_of(load, &load->list.at[i]), load->list.at[i].place);
+    if (l->holdings->level >= LEVEL_OF_PROMISES) {
+        plan_shifts(load);
     }
     timetable_learn_pages(load);
     timetable_place_lessons(load);

@@ -43,6 +43,8 @@ struct timetable_class {
     bool is_in_file;
     bool has_hours;                   /* Otherwise only a teaching load names it. */
     unsigned listed_shifts;           /* A bit for each shift in which the file has its lessons. */
+    unsigned chosen_shift;            /* By an answer; may be 0. */
+    bool is_shift_planned;
     Zhurnal__V1__ClassFormed *formed; /* Held or planned. NULL if its lessons are left out. */
 };
 
@@ -148,6 +150,8 @@ struct timetable_load {
     const Zhurnal__V1__SchoolYearOpened *year;
     uint32_t day; /* From which it holds. */
     bool had_classes, had_subjects, has_second_shift;
+    const char *shift_text; /* The first cell among the lessons that speaks of a shift, or NULL. */
+    struct place shift_place;
     /* NULL, or finds the time of a lesson where classes may have bells of their own. */
     const Zhurnal__V1__Bell *(*bell_of)(
         const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);

@@ -11,7 +11,7 @@
 struct lesson_tables {
     struct lists *l;
     struct timetable_list *list;
-    struct lookup *lookup; /* That of the load. */
+    struct timetable_load *load;
     struct job_choice *weekdays;
     struct shown_table *last;
     bool is_of_teachers; /* Its lessons are theirs, so several may be of one class and time. */
@@ -83,7 +83,7 @@ static void finish_table(void *arg)
     const size_t count = t->list->count - t->first;
     struct timetable_part *part = job_array(t->l, 1, sizeof *part);
     *part = (struct timetable_part){t->last, t->first, t->list->count, t->is_of_teachers};
-    lookup_add(t->l, t->lookup, LOOKUP_KEY(TIMETABLE_PARTS, 0, 0), part);
+    lookup_add(t->l, &t->load->lookup, LOOKUP_KEY(TIMETABLE_PARTS, 0, 0), part);
     for (size_t i = t->first; i < t->list->count; i++) {
         const struct listed_hour *hour = &t->list->at[i];
         (void)lookup_claim(t->l, &t->l->shown, key_of(t->l, hour, ""), t);
@@ -202,6 +202,18 @@ static unsigned settle_week(struct lesson_tables *t, const struct found_table *f
     return value != NULL ? timetable_weeks_in(value, false) : 0;
 }
 
+static void find_shift_text(struct timetable_load *load, const struct sheet *sheet)
+{
+    for (size_t row = 0; row < sheet->row_count; row++) {
+        for (size_t at = 0; at < sheet->rows[row].count && load->shift_text == NULL; at++) {
+            if (value_has(sheet_text(sheet, row, at), "смена|смены")) {
+                load->shift_text = sheet_text(sheet, row, at);
+                load->shift_place = sheet_place(sheet, row, at);
+            }
+        }
+    }
+}
+
 static bool settle_table(void *arg, struct timetable_table *table)
 {
     struct lesson_tables *t = arg;
@@ -226,6 +238,9 @@ static bool settle_table(void *arg, struct timetable_table *table)
     }
     if (!table->is_load && table->bells == NULL && !t->last->is_left_out) {
         table->week = settle_week(t, table->found);
+        if (table->found->is_first) {
+            find_shift_text(t->load, table->found->sheet);
+        }
     }
     return is_settled;
 }
@@ -245,7 +260,7 @@ static void ask_about_zero(struct lists *l, struct place place)
 void timetable_read_files(struct timetable_load *load)
 {
     struct lists *l = load->l;
-    struct lesson_tables t = {.l = l, .list = &load->list, .lookup = &load->lookup};
+    struct lesson_tables t = {.l = l, .list = &load->list, .load = load};
     struct timetable_options options = {shown_finder_options(l), settle_table, finish_table, &t};
     const char *class = job_answer(l, "class");
     options.finder.skips_file_name =
