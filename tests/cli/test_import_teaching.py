@@ -59,6 +59,16 @@ def groups_that_differ(count, school):
                  result.has("warnings", "at once", "Химия", "Труд"), result)
 
 
+def a_divided_class_in_one_room(count, node):
+    """The journal shows this as a conflict, unless one teacher has both groups."""
+    for second, is_conflict in ("Нечаева Л. И.", True), ("Климов Ю. П.", False):
+        table = (f"{HEADER[:-1]};Кабинет\n6А;Пн;2;Химия;Климов Ю. П.;1;11\n6А;Пн;3;Химия;{second};2;12\n"
+                 "6А;Вт;2;Химия;;;11\n")
+        result = School(node, NEXT).load(table, "--dry-run", subjects="new")
+        count.expect(f"a lesson of both groups is named as a conflict: {is_conflict}", result.code == 0 and
+                     result.has("warnings", "room 11", "without a common teacher", "Tue") == is_conflict, result)
+
+
 def a_later_timetable(count, node):
     school, later = School(node, NEXT), f"15.10.{YEAR}"
     school.load(HEADER + "6А;Пн;1;История;;\n", day=later)
@@ -177,6 +187,7 @@ def main():
         new_groups(count, school)
         groups_that_differ(count, school)
         groups_of_the_portal(count, school)
+        a_divided_class_in_one_room(count, node)
         a_later_timetable(count, node)
         hours_of_a_load(count, node)
         hours_that_were_dropped(count, node)

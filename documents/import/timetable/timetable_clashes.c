@@ -60,11 +60,34 @@ const struct timetable_booking *timetable_find_clash(
     return NULL;
 }
 
+/* A lesson of a divided class is recorded for each group, so the two share its time and room. */
+static bool are_sisters(const struct timetable_booking *a, const struct timetable_booking *b)
+{
+    return a->page->of_roster == NULL && a->page->group != 0 && b->page->group != 0 &&
+        a->page->class == b->page->class && a->page->subject == b->page->subject &&
+        strcmp(a->hour->room, b->hour->room) == 0;
+}
+
+/* The journal takes two lessons in one room as one only if they have a teacher in common. */
+static bool share_teacher(const struct timetable_page *a, const struct timetable_page *b)
+{
+    bool share = false;
+    for (size_t i = 0; i < a->teachers.count; i++) {
+        share |= timetable_has_teacher(&b->teachers, a->teachers.at[i]);
+    }
+    return share;
+}
+
 static void warn(struct lists *l, uint32_t kind, const char *who,
     const struct timetable_booking *first, const struct timetable_booking *second)
 {
     const char *what = kind == OF_TEACHER
         ? SAY(l, "the teacher is in two places at once", "Учитель в двух местах сразу")
+        : are_sisters(first, second)
+        ? SAY(l,
+              "two groups without a common teacher share the room, so the journal will show a "
+              "conflict",
+              "У двух групп один кабинет, но нет общего учителя, и журнал покажет накладку")
         : kind == OF_ROOM ? SAY(l, "the room has two lessons at once", "В кабинете два урока сразу")
                           : SAY(l, "the class has two lessons at once", "У класса два урока сразу");
     const struct place *place = second->place != NULL ? second->place : first->place;
@@ -74,14 +97,6 @@ static void warn(struct lists *l, uint32_t kind, const char *who,
     note->pattern = what;
     note->place.row = note->place.column = 0; /* They are those of the page's first lesson. */
     note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
-}
-
-/* Two groups of a class may have their lesson together, with one teacher in one room. */
-static bool is_together(const struct timetable_booking *a, const struct timetable_booking *b)
-{
-    return a->page->of_roster == NULL && a->page->group != 0 && b->page->group != 0 &&
-        a->page->class == b->page->class && a->page->subject == b->page->subject &&
-        strcmp(a->hour->room, b->hour->room) == 0;
 }
 
 /* The cell of a sheet that has given this lesson. Without one, its column is 0. */
@@ -103,6 +118,13 @@ static bool is_of_one_cell(const struct timetable_load *load, const struct timet
         one.sheet == other.sheet && one.file == other.file;
 }
 
+static bool is_one_lesson(const struct timetable_load *load, uint32_t kind,
+    const struct timetable_booking *a, const struct timetable_booking *b)
+{
+    return are_sisters(a, b) ? share_teacher(a->page, b->page)
+                             : kind != OF_CLASS && is_of_one_cell(load, a, b);
+}
+
 static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const char *who,
     struct timetable_booking wanted)
 {
@@ -114,8 +136,7 @@ static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const ch
         LOOKUP_KEY(kind, id, ((shift << WEEKDAY_BITS | hour->weekday) << SLOT_BITS) | hour->slot);
     const struct timetable_booking *other =
         timetable_find_clash(lookup_all(&bookings->lookup, key), &wanted);
-    if (other != NULL && !is_together(other, &wanted) &&
-        (kind == OF_CLASS || !is_of_one_cell(bookings->load, other, &wanted))) {
+    if (other != NULL && !is_one_lesson(bookings->load, kind, other, &wanted)) {
         warn(bookings->l, kind, who, other, &wanted);
         return;
     }
