@@ -68,6 +68,16 @@ const TODAY = 20261116,
 	}
 	const tests = [
 		[
+			'a lesson that was copied from the former journal lacks no topic',
+			async () => {
+				await go(teacher, `page/${page}/${OLD_DAY}`);
+				// Her window was opened before the first day was recorded.
+				await school.reload(teacher);
+				assert.match(await plain(teacher, 'main'), /9 ноября.*Записать урок/);
+				assert.doesNotMatch(await plain(teacher, 'main'), /Тема не записана|Срок прошёл/);
+			}
+		],
+		[
 			'the secretary clears a patronymic, and corrects a date of birth',
 			async () => {
 				await go(secretary, `person/${CHILD}`);

@@ -5,7 +5,7 @@ import {dayText, today, until} from '../lib/dates.js';
 import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {isPast, lessonLimit} from '../lib/limits.js';
 import {ABSENT, ATT, LATE} from '../lib/marks.js';
-import {me} from '../lib/me.js';
+import {me, school} from '../lib/me.js';
 import * as store from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {button, fill, h, join, newLines, small} from '../lib/ui.js';
@@ -141,7 +141,8 @@ export function makeLessonBox(page, lessons, host) {
 	function lateness(l) {
 		const lack = !l.isHeld ? 'Урок не записан.' : !l.topic ? 'Тема не записана.' : !l.attendanceTaken && 'Переклички не было.',
 			limit = lessonLimit(l.day);
-		return l.day < today() && join([lack, isPast(limit) ? 'Срок прошёл.' : `Срок – ${until(limit)}.`], ' ');
+		// The teacher owes nothing for the days of the former journal.
+		return l.day < today() && l.day >= school.keptFrom && join([lack, isPast(limit) ? 'Срок прошёл.' : `Срок – ${until(limit)}.`], ' ');
 	}
 	/** Homework for some pupils. @param {Lesson} l @param {boolean} may */
 	function drawSome(l, may) {
