@@ -12,9 +12,10 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Node  # noqa: E402
-from lists import School  # noqa: E402
+from lists import School, changed  # noqa: E402
 from test_import_lessons import TABLES  # noqa: E402
 from test_import_tables import QuietCount  # noqa: E402
+from test_import_teaching import LOAD  # noqa: E402
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("SEEDS", "1-8").split("-"))
 CLASSES = ["6А", "6Б", "7В"]  # The journal lacks the last one.
@@ -187,7 +188,7 @@ def in_cells(result, cells):
 
 
 def tells(promise, lesson):
-    teachers = "|".join([r".* \(not assigned\)", *map(re.escape, lesson.teachers)])
+    teachers = "|".join([r".* \((not assigned|needs an answer)\)", *map(re.escape, lesson.teachers)])
     pattern = (re.escape(lesson.subject) + (re.escape(f", {lesson.group}") if lesson.group else "(, whole class)?") +
                f"(, ({teachers}))?" + (re.escape(f", room {lesson.room}") if lesson.room else "") +
                ["", ", odd weeks", ", even weeks"][lesson.week])
@@ -295,6 +296,18 @@ def cells_beside_a_dash(count, node):
                  [counts.get(what) for what in ("file", "recorded", "left_out")] == [3, 1, 2], counts)
 
 
+def teachers_who_wait(count, node):
+    school = School(node, changed(TABLES, users="+t4,teacher,Цой,Игорь,Львович,,"))
+    school.load("День;Урок;6Б\nПн;1;Химия 1/Химия 2\n", subjects="new")
+    for what, table, answer in (("the page has another", "День;Урок;6А\nПн;1;История Нечаева Л. И.\n", "journal"),
+                                ("two have the name", "День;Урок;6А\nПн;1;Химия Цой И. Л.\n", "none"),
+                                ("the class is divided", f"{LOAD}Климов;Химия;6Б;2\n", "none")):
+        asked = school.load(table, "--dry-run", view="1")
+        result = school.load(table, "--dry-run", view="1", **{asked.json["questions"][0]["key"]: answer})
+        count.expect(f"a teacher is refused only after the answer: {what}", "(needs an answer)" in str(results(asked))
+                     and "(not assigned)" in str(results(result)), results(asked), results(result))
+
+
 def shifts_above_classes(count, node):
     lessons = "Пн;1;История;История\n"
     for where, table, proposed in (("beside its name", "День;Урок;6А;6Б (2 смена)\n", "11"),
@@ -319,6 +332,7 @@ def main():
         texts_and_their_results(count, node)
         joint_lessons(count, node)
         cells_beside_a_dash(count, node)
+        teachers_who_wait(count, node)
         shifts_above_classes(count, node)
         for seed in range(FIRST_SEED, LAST_SEED + 1):
             random_files(count, node, seed)

@@ -8,7 +8,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
 from alone import Node  # noqa: E402
-from lists import School  # noqa: E402
+from lists import BASE, School  # noqa: E402
 from test_import_tables import QuietCount  # noqa: E402
 from test_import_teaching import NEXT  # noqa: E402
 
@@ -57,6 +57,12 @@ def main():
         few = school.load("Класс;День;Урок;Предмет\n" + "".join(
             f"6{letter};{day};1;История\n" for letter in "АБ" for day in ("Пн", "Вт", "Ср")), "--dry-run")
         count.expect("a few warnings are all said", few.said.count("the teacher is in two") == 3, few)
+
+        school = School(node, BASE)
+        school.as_head({"day": 20251201, "journal_started": {}})
+        result = school.load("История, 6А\nФИО;08.09.2025;15.09.2025\nГромов Фёдор;5;4,33\n", "--dry-run", kind="marks")
+        count.expect("what is left out is not called unchanged",
+                     "left out: " in result.said and "not changed: left out" not in result.said, result)
     return count.end()
 
 

@@ -49,11 +49,13 @@ static void say_note(const json_t *note, const char *kind, long long count)
     char line[LINE_SIZE];
     char more[sizeof " (and  more like this: -o json lists them)" + NUMBER_SIZE] = "";
     const char *where = text_of(note, "where");
+    /* Such a note says itself what becomes of its values. */
+    kind = strncmp(line_of(note, line), "left out:", strlen("left out:")) == 0 ? "" : kind;
     if (count > 1) {
         (void)snprintf(
             more, sizeof more, " (and %lld more like this: -o json lists them)", count - 1);
     }
-    say("%s%s%s%s%s", where, where[0] != '\0' ? ": " : "", kind, line_of(note, line), more);
+    say("%s%s%s%s%s", where, where[0] != '\0' ? ": " : "", kind, line, more);
 }
 
 static void say_section(const json_t *preview, const char *section, const char *kind, size_t most)

@@ -215,6 +215,7 @@ static const char *plan_teachers(const struct timetable_load *load, struct timet
     }
     if (page->teachers.count > 0) {
         const char *answer = differs ? ask_about_teachers(load, page) : "";
+        page->is_asked = differs && answer[0] == '\0';
         if (strcmp(answer, "file") == 0) {
             end_posts(load, page);
         } else if (strcmp(answer, "both") != 0) {
@@ -361,8 +362,11 @@ static unsigned ask_shift(
 {
     struct lists *l = load->l;
     struct job_note *note = job_note(l, SECTION_QUESTIONS, load->shift_place,
-        SAY(l, "the file says '%s', which may not be read for the right classes. In which shift is this class?",
-            "В файле написано «%s», но мы могли не понять, о каких это классах. В какой смене этот класс?"),
+        SAY(l,
+            "the file says '%s', which may not be read for the right classes. In which shift is "
+            "this class?",
+            "В файле написано «%s», но мы могли не понять, о каких это классах. В какой смене этот "
+            "класс?"),
         notes_excerpt(&l->notes, load->shift_text));
     note->name = class->name;
     job_choice(l, note, "1", SAY(l, "the first shift", "В первой"));

@@ -59,6 +59,7 @@ struct timetable_teacher {
     uint64_t id; /* 0: the journal does not have this teacher. */
     const char *name;
     bool is_staff; /* Otherwise the journal knows this person only as a guardian. */
+    bool is_asked; /* The question who this is has no answer yet. */
 };
 
 struct timetable_teachers {
@@ -78,6 +79,7 @@ struct timetable_page {
     uint32_t edition; /* A roster may have several timetables. They do not clash with each other. */
     bool is_new, is_in_load;
     bool is_skipped;         /* An answer leaves it as it is. */
+    bool is_asked;           /* The question who teaches it has no answer yet. */
     unsigned two_week_hours; /* By a teaching load; may be 0. */
     bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
     struct place place; /* Of its first lesson in the file. */
@@ -107,6 +109,7 @@ struct timetable_lesson {
     const struct timetable_page *page;       /* The last one that has got it. */
     size_t page_count;                       /* 0 only if a question is about it. */
     bool is_parallel; /* It has its label because another teacher has the class at the same time. */
+    bool is_asked;    /* The question about its teacher's group has no answer yet. */
     /* An earlier lesson of its page and time, with which it has become one. May be NULL. */
     const struct timetable_lesson *joined;
 };
@@ -135,7 +138,7 @@ enum {
     TIMETABLE_LESSONS_OF_CLASS,  /* (class, time) */
     TIMETABLE_LESSONS_OF_PAGE,   /* (page, time) */
     TIMETABLE_PARALLEL_TEACHERS, /* (class, subject): timetable_teachers */
-    TIMETABLE_POST_ANSWER,       /* (key of the question) */
+    TIMETABLE_POST_ANSWER,       /* (key of the question): its note */
     TIMETABLE_WARNED,            /* (name, text) */
     TIMETABLE_PLACED,            /* (lesson): timetable_placed */
     TIMETABLE_PARTS,             /* All under one key. */

@@ -411,6 +411,7 @@ static const struct timetable_teacher *ask_teacher(struct lists *l, const struct
     }
     struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
     teacher->name = doubt->text;
+    teacher->is_asked = !note->is_answered && doubt->count > 0 && strcmp(answer, "new") != 0;
     teacher->id = strcmp(answer, "new") == 0 ? register_teacher(l, doubt->place, &doubt->name) : 0;
     return teacher;
 }

@@ -244,19 +244,20 @@ static void add_lesson(
     placed->hour = page->listed->hours[page->listed->n_hours - 1];
 }
 
-/* A teaching load often names the teachers of a divided class without their groups. Returns the
- * name of a group, "all" or "none". */
-static const char *ask_post(struct timetable_load *load, const struct timetable_lesson *lesson)
+/* A teaching load often names the teachers of a divided class without their groups. The answer is
+ * the name of a group, "all" or "none". */
+static const struct job_note *ask_post(
+    struct timetable_load *load, const struct timetable_lesson *lesson)
 {
     struct lists *l = load->l;
     const char *name = job_format(l, "%s, %s", lesson->class->name, lesson->subject->name);
     const char *key =
         job_key(l, "post", NOWHERE, job_format(l, "%s|%s", name, lesson->teacher->name));
-    const char *answer = timetable_find(load, TIMETABLE_POST_ANSWER, lookup_text(key));
-    if (answer != NULL) {
-        return answer;
+    struct job_note *note = timetable_find(load, TIMETABLE_POST_ANSWER, lookup_text(key));
+    if (note != NULL) {
+        return note;
     }
-    struct job_note *note = job_note(l, SECTION_QUESTIONS, lesson->hour->place,
+    note = job_note(l, SECTION_QUESTIONS, lesson->hour->place,
         SAY(l, "which group does %s teach?", "Какую группу ведёт %s?"), lesson->teacher->name);
     note->name = name;
     LOOKUP_EACH (at, pages_for(load, lesson)) {
@@ -265,9 +266,9 @@ static const char *ask_post(struct timetable_load *load, const struct timetable_
     }
     job_choice(l, note, "all", SAY(l, "all groups", "Все группы"));
     job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
-    answer = job_ask(l, note, key, "none");
-    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_POST_ANSWER, lookup_text(key), 0), answer);
-    return answer;
+    (void)job_ask(l, note, key, "none");
+    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_POST_ANSWER, lookup_text(key), 0), note);
+    return note;
 }
 
 /* The file does not divide the class, but the journal does. */
@@ -276,7 +277,9 @@ static void add_to_groups(
 {
     const bool is_asked = lesson->hour->is_of_load && lesson->teacher != NULL &&
         lesson->teacher->id != 0 && found->taught == 0;
-    const char *answer = is_asked ? ask_post(load, lesson) : "none";
+    const struct job_note *note = is_asked ? ask_post(load, lesson) : NULL;
+    const char *answer = note != NULL && !note->is_open ? note->answer : "none";
+    lesson->is_asked = note != NULL && !note->is_answered;
     LOOKUP_EACH (at, pages_for(load, lesson)) {
         struct timetable_page *page = at->thing;
         add_lesson(load, page, lesson);

@@ -54,7 +54,10 @@ static const char *text_on_page(
     hour.teacher = teacher != NULL ? teacher->name : hour.teacher;
     if (hour.teacher[0] != '\0' &&
         (teacher == NULL || teacher->id == 0 || !timetable_has_teacher(&page->teachers, teacher))) {
-        hour.teacher = job_format(l, SAY(l, "%s (not assigned)", "%s (не назначим)"), hour.teacher);
+        const bool is_asked =
+            lesson->is_asked || page->is_asked || (teacher != NULL && teacher->is_asked);
+        hour.teacher = job_format(l, "%s (%s)", hour.teacher,
+            is_asked ? SAY(l, "needs an answer", "нужен ответ") : SAY(l, "not assigned", "не назначим"));
     }
     if (placed->hour != NULL) {
         hour.room = placed->hour->room;
