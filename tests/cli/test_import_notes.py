@@ -58,6 +58,13 @@ def main():
             f"6{letter};{day};1;История\n" for letter in "АБ" for day in ("Пн", "Вт", "Ср")), "--dry-run")
         count.expect("a few warnings are all said", few.said.count("the teacher is in two") == 3, few)
 
+        names = [f"{surname} Ян" for surname in ("Ким", "Пак", "Цой", "Хан", "Юн", "Ли")]
+        table = "ФИО;Класс;Примечание\nРогов Лев;6А;\n" + "".join(f"{name};6А;выбыл\n" for name in names)
+        folded, whole = (school.load(table, "--dry-run", *options) for options in ([], ["--all-notes"]))
+        count.expect("a folded line says how to see each person who is left out",
+                     "5 more like this: --all-notes" in folded.said and
+                     all(f"{name} is left out" in whole.said for name in names), folded, whole)
+
         school = School(node, BASE)
         school.as_head({"day": 20251201, "journal_started": {}})
         result = school.load("История, 6А\nФИО;08.09.2025;15.09.2025\nГромов Фёдор;5;4,33\n", "--dry-run", kind="marks")

@@ -492,7 +492,7 @@ static int check(struct import *import)
     }
     json_t *preview = lists_preview(import->lists);
     show_tables(import, preview);
-    import_show_doubts(preview, false);
+    import_show_doubts(preview, false, !import->request.all_notes);
     code = refuse(import, preview);
     json_decref(preview);
     return code;
@@ -581,7 +581,7 @@ static int show_and_record(struct import *import, json_t *preview)
     int code = request->quiet || import->context.json || has_faults
         ? EXIT_OK
         : import_show_plan(preview, request->undo);
-    import_show_doubts(preview, request->undo);
+    import_show_doubts(preview, request->undo, !request->all_notes);
     if (code == EXIT_OK && request->save_markup != NULL && !has_faults) {
         code = save_markup(import, preview);
     }
@@ -727,6 +727,7 @@ static int run(const struct context *context, int argc, char **argv)
 static const struct option_row options[] = {
     {"found", .flag = &given.found},
     {"dry-run", .flag = &given.dry_run},
+    {"all-notes", .flag = &given.all_notes},
     {"school", .number = &given.school, .low = 1},
     {"answer", .take = take_answer},
     {"markups", .text = &given.markups},
@@ -741,7 +742,7 @@ const struct command import_command = {
     .name = "import",
     .summary = "imports a school, or one of its lists, from files",
     .help = "zhurnalctl import FILE | DIRECTORY [--found] [--dry-run] [--school ID]\n"
-            "                  [--answer KEY=VALUE]... [--large]\n"
+            "                  [--answer KEY=VALUE]... [--large] [--all-notes]\n"
             "                  [--markups FILE [--save-markup NAME]]\n"
             "    Imports a list of people, a timetable or tables of marks (xlsx, xls, CSV),\n"
             "    or a whole school. A whole school is one JSON file, or a directory or zip\n"
@@ -764,6 +765,8 @@ const struct command import_command = {
             "  --dry-run       Records nothing. Shows how each spreadsheet cell is\n"
             "                  interpreted, and each table as it would be recorded, with the\n"
             "                  choices that you can change.\n"
+            "  --all-notes     Prints each note, such as each person who is left out.\n"
+            "                  Without it, one line stands for many notes of one kind.\n"
             "  --school ID     The school's number (default: the sourcedId in orgs.csv).\n"
             "  --answer KEY=VALUE\n"
             "                  Answers a question of the import's preview, such as moves=yes.\n"

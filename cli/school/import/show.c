@@ -47,13 +47,13 @@ static const char *line_of(const json_t *note, char line[LINE_SIZE])
 static void say_note(const json_t *note, const char *kind, long long count)
 {
     char line[LINE_SIZE];
-    char more[sizeof " (and  more like this: -o json lists them)" + NUMBER_SIZE] = "";
+    char more[sizeof " (and  more like this: --all-notes lists them)" + NUMBER_SIZE] = "";
     const char *where = text_of(note, "where");
     /* Such a note says itself what becomes of its values. */
     kind = strncmp(line_of(note, line), "left out:", strlen("left out:")) == 0 ? "" : kind;
     if (count > 1) {
         (void)snprintf(
-            more, sizeof more, " (and %lld more like this: -o json lists them)", count - 1);
+            more, sizeof more, " (and %lld more like this: --all-notes lists them)", count - 1);
     }
     say("%s%s%s%s%s", where, where[0] != '\0' ? ": " : "", kind, line, more);
 }
@@ -155,14 +155,14 @@ static const char *kind_to_fold(const json_t *notes, const json_t *note)
 }
 
 /* The first note of each kind stands for the others. Without memory, all are said. */
-static void say_kinds(const json_t *preview, const char *section, const char *prefix)
+static void say_kinds(const json_t *preview, const char *section, const char *prefix, bool folds)
 {
     const json_t *notes = json_object_get(preview, section);
     json_t *counts = json_object();
     for (size_t i = 0; i < json_array_size(notes); i++) {
         const json_t *note = json_array_get(notes, i);
         const char *kind = kind_to_fold(notes, note);
-        if (kind != NULL) {
+        if (kind != NULL && folds) {
             (void)json_object_set_new(counts, kind, json_integer(number_of(counts, kind) + 1));
         }
     }
@@ -189,21 +189,21 @@ static void say_offers(const json_t *preview)
     }
 }
 
-void import_show_doubts(const json_t *preview, bool takes_back)
+void import_show_doubts(const json_t *preview, bool takes_back, bool folds)
 {
-    say_kinds(preview, "unread", "");
+    say_kinds(preview, "unread", "", folds);
     say_offers(preview);
     if (number_of(preview, "fault_count") > 0) {
         say_section(preview, "faults", "", FAULTS_SAID);
         say_section(preview, "questions", "doubtful: ", FAULTS_SAID);
         return;
     }
-    say_kinds(preview, "warnings", "warning: ");
-    say_kinds(preview, "kept", takes_back ? "not undone: " : "not changed: ");
+    say_kinds(preview, "warnings", "warning: ", folds);
+    say_kinds(preview, "kept", takes_back ? "not undone: " : "not changed: ", folds);
     say_section(preview, "deputy", "not recorded: ", SIZE_MAX);
     say_section(preview, "missing", "missing: ", SIZE_MAX);
-    say_kinds(preview, "families", "one family: ");
-    say_kinds(preview, "questions", "doubtful: ");
+    say_kinds(preview, "families", "one family: ", folds);
+    say_kinds(preview, "questions", "doubtful: ", folds);
 }
 
 void import_show_refusal(const json_t *preview, const char *path)
