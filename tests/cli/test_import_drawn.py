@@ -1,6 +1,7 @@
-"""Nothing of a timetable is recorded that the preview has not drawn, and each filled cell is drawn or shown as not
-read. The files are random, with odd texts and merged cells, and so are the answers. Several files go into one school,
-so that the later ones meet the groups and teachers of the earlier ones. SEEDS=FROM-TO runs other seeds."""
+"""Nothing of a timetable or a teaching load is recorded that the preview has not drawn, and each filled cell is drawn
+or shown as not read. The files are random, with odd texts and merged cells, and so are the answers. Several files go
+into one school, so that the later ones meet the groups and teachers of the earlier ones. SEEDS=FROM-TO runs other
+seeds."""
 import collections
 import html
 import os
@@ -230,6 +231,78 @@ def random_files(count, node, seed):
         count.expect(f"  seed {seed}: each filled cell is drawn, or shown as not read", not silent, silent)
 
 
+# ---- teaching loads ----
+
+HOURS = ["1", "2", "2", "3", "0,5", "1.5", "2 ч", "1,3", "68", "по плану"]
+LOAD_SUBJECTS = ["История", "Химия", "Физика", "Ист.", "Технология (модуль 3)"]
+
+
+def posts_in_rows(chance):
+    def one_class():
+        return chance.choice(CLASSES) + chance.choice(["", "", "", " (1 гр.)", "(2)"]) + chance.choice(["", "", "-2"])
+
+    def classes():
+        return ", ".join(one_class() for _ in range(chance.choice([1, 1, 2]))) if chance.random() < .9 else "все"
+
+    return [["Учитель", "Предмет", "Класс", "Часов"], *(
+        [chance.choice([*TEACHERS, "", "вакансия"]), chance.choice(LOAD_SUBJECTS), classes(),
+         chance.choice([*HOURS, ""])] for _ in range(12))]
+
+
+def posts_below_classes(chance):
+    return [["Учитель", "Предмет", *CLASSES], *(
+        [chance.choice([*TEACHERS, ""]), chance.choice(LOAD_SUBJECTS),
+         *(chance.choice([chance.choice(HOURS), "", "-"]) for _ in CLASSES)] for _ in range(8))]
+
+
+def recorded_load(school):
+    """A set of (class, subject, group, what the page has): a teacher, its hours, or "" for the page itself."""
+    persons, _ = school.roster()
+    classes = {formed.class_id: f"{formed.grade}{formed.letter}" for formed in school.events("class_formed")}
+    owners = {number: (name, "") for number, name in classes.items()}
+    owners |= {group.group: (classes[group.class_ids[0]], f"group {group.name[-1]}")
+               for group in school.events("group_formed") if group.class_ids}
+    subjects = {defined.subject: defined.name for defined in school.events("subject_defined")}
+    pages, facts = {}, set()
+    for page in school.events("page_opened"):
+        of_class, group = owners.get(page.class_id or page.group, ("", ""))
+        pages[page.page] = of_class, subjects[page.subject], group
+        facts |= {(*pages[page.page], what)
+                  for what in ("", page.two_week_hours and f"{page.two_week_hours / 2:g} h a week" or "")}
+    for post in school.events("teaching_assigned"):
+        person = persons[post.teacher]
+        facts.add((*pages[post.page], f"{person.surname} {person.given_name} {person.patronymic}"))
+    return facts
+
+
+def drawn_load(result):
+    """The same, of the results below the cells."""
+    facts = set()
+    for line in (line for lines in results(result).values() for line in lines if not line.endswith("(left out)")):
+        subject, of_class, group, rest = re.fullmatch(r"(.*), (\d\w): (?:(group \d)|whole class)?(.*)", line).groups("")
+        facts |= {(of_class, subject, group, what) for what in ["", *rest.split(", ")]
+                  if not what.endswith(("(not assigned)", "(needs an answer)"))}
+    return facts
+
+
+def random_loads(count, node, seed):
+    chance, school = random.Random(seed), School(node, TABLES)
+    facts = recorded_load(school)
+    for make in chance.choices([posts_in_rows, posts_below_classes], k=2):
+        path, rows = school.here / f"{make.__name__}.html", make(chance)
+        cells = write(path, [[Cell(text) for text in row] for row in rows])
+        result, _ = load(school, path, chance)
+        count.expect(f"seed {seed}, {make.__name__}: it is recorded", result.code == 0, result, result.json["faults"])
+        before, facts, drawn = facts, recorded_load(school), drawn_load(result)
+        count.expect(f"  seed {seed}: the journal has each result of a cell", drawn and drawn <= facts, drawn - facts)
+        count.expect(f"  seed {seed}: and nothing else is new", facts - before <= drawn, facts - before - drawn)
+        shown = shown_cells(result)
+        silent = [(at, cell) for at, cell in shown.items()
+                  if at[0] > 1 and cell["role"] == "value" and cells[at].text != "-" and not cell["results"] and
+                  cell["state"] == "used" and not result.has("unread", f":{at[0]}, ")]
+        count.expect(f"  seed {seed}: each filled cell is drawn, or shown as not read", not silent, silent)
+
+
 # ---- examples ----
 
 def results(result):
@@ -336,6 +409,7 @@ def main():
         shifts_above_classes(count, node)
         for seed in range(FIRST_SEED, LAST_SEED + 1):
             random_files(count, node, seed)
+            random_loads(count, node, seed)
     return count.end()
 
 
