@@ -282,17 +282,12 @@ struct shown_cell *shown_put(
 
 /* ---- JSON ---- Each value hangs below l->json before anything can jump back. */
 
-static json_t *append(struct lists *l, json_t *array, json_t *value)
+json_t *shown_append(struct lists *l, json_t *array, json_t *value)
 {
     if (json_array_append_new(array, value) != 0) {
         longjmp(l->escape, 1);
     }
     return value;
-}
-
-json_t *shown_append(struct lists *l, json_t *array, json_t *value)
-{
-    return append(l, array, value);
 }
 
 /* The name of a file need not be UTF-8. */
@@ -330,9 +325,9 @@ static void describe_row(struct lists *l, json_t *cells, const struct shown_line
             *text = *text == NULL ? own : notes_format(&l->notes, "%s / %.300s", own, *text);
         }
     }
-    (void)append(l, cells, json_string(row->label));
+    (void)shown_append(l, cells, json_string(row->label));
     for (size_t i = 0; i < width; i++) {
-        (void)append(l, cells, json_string(texts[i] != NULL ? texts[i] : ""));
+        (void)shown_append(l, cells, json_string(texts[i] != NULL ? texts[i] : ""));
     }
 }
 
@@ -346,13 +341,13 @@ static size_t describe_cells(
     sort_lines(&table->columns);
     sort_lines(&table->rows);
     rows = rows < table->rows.count ? rows : table->rows.count;
-    (void)append(l, head, json_string(table->corner));
+    (void)shown_append(l, head, json_string(table->corner));
     for (size_t i = 0; i < width; i++) {
-        (void)append(l, head, json_string(table->columns.at[i]->label));
+        (void)shown_append(l, head, json_string(table->columns.at[i]->label));
     }
     for (size_t i = 0; i < rows; i++) {
-        describe_row(
-            l, append(l, json_object_get(object, "rows"), json_array()), table->rows.at[i], width);
+        describe_row(l, shown_append(l, json_object_get(object, "rows"), json_array()),
+            table->rows.at[i], width);
     }
     return rows * (width + 1);
 }
@@ -402,9 +397,10 @@ static json_int_t describe_choices(struct lists *l, const struct job_choice *cho
         number = job_array(l, 1, sizeof *number);
         *number = json_array_size(lists);
         lookup_add(l, &l->shown, key, number);
-        json_t *list = append(l, lists, json_array());
+        json_t *list = shown_append(l, lists, json_array());
         for (const struct job_choice *at = choices; at != NULL; at = at->next) {
-            (void)append(l, list, json_pack("{s:s, s:s}", "value", at->value, "text", at->text));
+            (void)shown_append(
+                l, list, json_pack("{s:s, s:s}", "value", at->value, "text", at->text));
         }
     }
     return (json_int_t)*number;
@@ -415,7 +411,7 @@ static void describe_setting(struct lists *l, json_t *settings, const struct sho
     const struct job_note *note = setting->note;
     const json_int_t choices = describe_choices(l, note != NULL ? note->choices : setting->choices);
     const char *state = setting->value == NULL ? "unknown" : setting->is_own ? "known" : "guessed";
-    (void)append(l, settings,
+    (void)shown_append(l, settings,
         json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s*, s:s*, s:I}", "what", setting->what, "label",
             setting->label, "key", setting->key, "state", state, "value", setting->value,
             "question", note != NULL ? note->text : NULL, "input", setting->input, "choices",
@@ -432,7 +428,7 @@ static void describe_questions(struct lists *l, json_t *keys, const struct found
         if (at.file == first.file && at.sheet == first.sheet && at.row >= first.row &&
             at.row <= found->sheet->rows[found->end - 1].number && note->key != NULL &&
             strncmp(note->key, "marks-of-", strlen("marks-of-")) == 0) {
-            (void)append(l, keys, json_string(note->key));
+            (void)shown_append(l, keys, json_string(note->key));
         }
     }
 }
@@ -445,7 +441,7 @@ static void describe_records(struct lists *l, json_t *view, const struct shown_t
     const json_int_t end = json_integer_value(json_object_get(view, "next_row"));
     for (const struct shown_text *at = table->texts; at != NULL; at = at->next) {
         if (at->place.row >= first && (end == 0 || at->place.row < end)) {
-            (void)append(l, json_object_get(view, "splits"),
+            (void)shown_append(l, json_object_get(view, "splits"),
                 json_pack("{s:I, s:I, s:s, s:s, s:s}", "row", (json_int_t)at->place.row, "column",
                     (json_int_t)at->place.column, "key", at->split->key, "text", at->split->text,
                     "parts", at->split->parts));
@@ -454,7 +450,7 @@ static void describe_records(struct lists *l, json_t *view, const struct shown_t
     for (size_t i = 0; i < table->rows.count; i++) {
         for (const struct shown_cell *at = table->rows.at[i]->cells; at != NULL; at = at->next) {
             if (at->place.row >= first && (end == 0 || at->place.row < end)) {
-                (void)append(l, json_object_get(view, "records"),
+                (void)shown_append(l, json_object_get(view, "records"),
                     json_pack("{s:I, s:I, s:s, s:s, s:s, s:b}", "row", (json_int_t)at->place.row,
                         "column", (json_int_t)at->place.column, "table", table->key, "where",
                         notes_format(
@@ -478,7 +474,7 @@ void shown_describe(struct lists *l)
         const struct found_table *found = table->found;
         const struct place place = sheet_place(found->sheet, found->begin, SHEET_WHOLE);
         const char *where = notes_place(&l->notes, (struct place){place.file, place.sheet, 0, 0});
-        json_t *object = append(l, json_object_get(l->json, "tables"),
+        json_t *object = shown_append(l, json_object_get(l->json, "tables"),
             json_pack("{s:s, s:s, s:I, s:s, s:I, s:I, s:s, s:b, s:{}, s:[], s:[], s:[], s:[], s:I}",
                 "key", table->key, "kind", table->kind, "sheet", (json_int_t)sheet_number(l, found),
                 "where", clean(l, where), "first_row", (json_int_t)place.row, "last_row",
