@@ -6,6 +6,8 @@
 #include "documents/import/timetable/timetable.h"
 #include "documents/tables/marks_list.h"
 
+#include <assert.h>
+
 struct people_tables {
     struct lists *l;
     struct shown_table *last;
@@ -41,7 +43,8 @@ static void show_people(struct people_tables *t)
             const char *name = person_name_text(&l->notes, &person->parents[k].name);
             show_cell(t, row, 2, SAY(l, "parents", "Родители"),
                 person->parents[k].is_barred
-                    ? job_format(l, SAY(l, "%s (only by an answer)", "%s (спросим на шаге «Проверка»)"), name)
+                    ? job_format(l,
+                          SAY(l, "%s (only by an answer)", "%s (спросим на шаге «Проверка»)"), name)
                     : name);
         }
         for (const struct listed_group *at = person->groups; at != NULL; at = at->next) {
@@ -70,6 +73,7 @@ void people_tables_leave_out(struct lists *l, const struct listed_person *person
 {
     struct shown_cell *cell =
         lookup_first(&l->shown, LOOKUP_KEY(SHOWN_PERSON, person - l->people.at, 0));
+    assert(cell != NULL); /* show_people() draws the class of each one. */
     cell->is_left_out = true;
 }
 

@@ -1,8 +1,8 @@
 #include "documents/import/model/cell_results.h"
 
-static struct lookup_key key_of(const struct sheet *sheet, uint64_t row, uint64_t column)
+struct lookup_key cell_results_key(uint32_t kind, const void *owner, uint64_t row, uint64_t column)
 {
-    return LOOKUP_KEY(SHOWN_RESULT, (uintptr_t)sheet, row * (WORKBOOK_COLUMNS_MAX + 1) + column);
+    return LOOKUP_KEY(kind, (uintptr_t)owner, row * (WORKBOOK_COLUMNS_MAX + 1) + column);
 }
 
 static uint64_t number_of(const json_t *object, const char *key)
@@ -13,8 +13,9 @@ static uint64_t number_of(const json_t *object, const char *key)
 void cell_results_add(
     struct lists *l, const struct shown_table *table, struct place place, const char *text)
 {
-    lookup_add(
-        l, &l->shown, key_of(sheet_whole(table->found->sheet), place.row, place.column), text);
+    lookup_add(l, &l->shown,
+        cell_results_key(SHOWN_RESULT, sheet_whole(table->found->sheet), place.row, place.column),
+        text);
 }
 
 void cell_results_describe(struct lists *l, json_t *view)
@@ -26,8 +27,8 @@ void cell_results_describe(struct lists *l, json_t *view)
         const json_t *cells = json_object_get(row, "cells");
         for (size_t k = 0; k < json_array_size(cells); k++) {
             const json_t *cell = json_array_get(cells, k);
-            const struct lookup_key key =
-                key_of(sheet, number_of(row, "number"), number_of(cell, "column"));
+            const struct lookup_key key = cell_results_key(
+                SHOWN_RESULT, sheet, number_of(row, "number"), number_of(cell, "column"));
             LOOKUP_EACH (at, lookup_all(&l->shown, key)) {
                 (void)shown_append(l, json_object_get(cell, "results"), json_string(at->thing));
             }

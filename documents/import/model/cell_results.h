@@ -5,6 +5,9 @@
 
 #include "documents/import/model/shown.h"
 
+/* The key of one cell of `owner`, which is a sheet or a part of one. */
+struct lookup_key cell_results_key(uint32_t kind, const void *owner, uint64_t row, uint64_t column);
+
 /* Adds a line to the cell of this table's sheet, in the language of the preview. The place of a
  * merged cell is that of its first cell. The text must live as long as the load. */
 void cell_results_add(

@@ -172,8 +172,7 @@ static void show_lesson(
 
 static struct lookup_key cell_key(const struct timetable_part *part, const struct listed_hour *hour)
 {
-    return LOOKUP_KEY(TIMETABLE_PLACES_OF_CELL, (uintptr_t)part,
-        (uint64_t)hour->place.row * (WORKBOOK_COLUMNS_MAX + 1) + hour->place.column);
+    return cell_results_key(TIMETABLE_PLACES_OF_CELL, part, hour->place.row, hour->place.column);
 }
 
 static bool has_same_place(const struct listed_hour *a, const struct listed_hour *b)
