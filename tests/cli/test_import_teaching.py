@@ -153,6 +153,7 @@ def hours_that_were_dropped(count, node):
     name = "6" + school.events("class_formed")[0].letter
     result = school.load(LOAD + f"Климов;Немецкий язык;{name};1\n")
     count.expect("hours that a person has entered stay", result.has("kept", "1 h", "3 h")
+                 and "3 h a week" in str(result.json["tables"][0]["rows"])
                  and next(p.two_week_hours for p in school.events("page_opened") if p.page == 77) == 6, result)
 
 

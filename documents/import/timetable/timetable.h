@@ -41,9 +41,9 @@ struct timetable_class {
     const char *name;
     unsigned grade, shift;
     bool is_in_file;
-    bool has_hours;                   /* Otherwise only a teaching load names it. */
-    unsigned listed_shifts;           /* A bit for each shift in which the file has its lessons. */
-    unsigned chosen_shift;            /* By an answer; may be 0. */
+    bool has_hours;         /* Otherwise only a teaching load names it. */
+    unsigned listed_shifts; /* A bit for each shift in which the file has its lessons. */
+    unsigned chosen_shift;  /* By an answer; may be 0. */
     bool is_shift_planned;
     Zhurnal__V1__ClassFormed *formed; /* Held or planned. NULL if its lessons are left out. */
 };
@@ -208,7 +208,7 @@ void timetable_give_page(
 void timetable_take_load_hours(
     struct lists *l, struct timetable_page *page, const struct listed_hour *post);
 /* Corrects them in a page of the journal. Returns what the preview says of new hours, or "". */
-const char *timetable_plan_load_hours(struct lists *l, const struct timetable_page *page);
+const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page);
 /* The first thing in load->lookup with the key (kind, a, 0), or NULL. */
 void *timetable_find(const struct timetable_load *load, uint32_t kind, uint64_t a);
 /* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */

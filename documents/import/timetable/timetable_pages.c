@@ -183,7 +183,7 @@ void timetable_take_load_hours(
     }
 }
 
-const char *timetable_plan_load_hours(struct lists *l, const struct timetable_page *page)
+const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page)
 {
     const held_fact *held = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0);
     const unsigned old = held != NULL ? held_event(held)->page_opened->two_week_hours : 0;
@@ -198,6 +198,7 @@ const char *timetable_plan_load_hours(struct lists *l, const struct timetable_pa
                 "В файле %s, но в журнале уже вписано %s. Часы можно изменить в «Нагрузке»"),
             is, was)
             ->name = page->name;
+        page->two_week_hours = old;
         return "";
     }
     if (held != NULL) {

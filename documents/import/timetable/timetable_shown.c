@@ -57,8 +57,11 @@ static const char *text_on_page(
         const bool is_asked =
             lesson->is_asked || page->is_asked || (teacher != NULL && teacher->is_asked);
         hour.teacher = job_format(l, "%s (%s)", hour.teacher,
-            is_asked ? SAY(l, "needs an answer", "нужен ответ") : SAY(l, "not assigned", "не назначим"));
+            is_asked ? SAY(l, "needs an answer", "нужен ответ")
+                     : SAY(l, "not assigned", "не назначим"));
     }
+    /* The page may keep the hours of an earlier row, or those that a person has entered. */
+    hour.two_week_hours = hour.two_week_hours != 0 ? page->two_week_hours : 0;
     if (placed->hour != NULL) {
         hour.room = placed->hour->room;
         hour.week = placed->hour->week;
