@@ -299,7 +299,7 @@ def random_loads(count, node, seed):
         shown = shown_cells(result)
         silent = [(at, cell) for at, cell in shown.items()
                   if at[0] > 1 and cell["role"] == "value" and cells[at].text != "-" and not cell["results"] and
-                  cell["state"] == "used" and not result.has("unread", f":{at[0]}, ")]
+                  cell["state"] == "used"]
         count.expect(f"  seed {seed}: each filled cell is drawn, or shown as not read", not silent, silent)
 
 

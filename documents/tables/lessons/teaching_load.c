@@ -185,6 +185,9 @@ void teaching_load_read_row(
                     "вакансия: учителя на эти страницы не назначаем"));
             hour.teacher = "";
         }
+        if (class[0] != '\0' && strpbrk(text, "0123456789") == NULL) {
+            continue; /* «По плану» gives no post, so it is named as not read. */
+        }
         const char *at = class[0] == '\0' ? text : strpbrk(text, "123456789") != NULL ? class : "";
         if (at == class && walk_heading(walk, AS_CLASS, column)->is_above &&
             value_class_cell(class, &hour.class_title)) {
