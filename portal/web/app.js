@@ -8,7 +8,7 @@ import * as proxy from './lib/proxy.js';
 import * as release from './lib/release.js';
 import * as store from './lib/store.js';
 import {details, makeStatus, unsent} from './lib/status.js';
-import {ROLE, begin, end, isOtherYear, me, refresh, school} from './lib/me.js';
+import {ROLE, begin, end, endInThisWindow, hasLeft, isOtherYear, me, refresh, school} from './lib/me.js';
 import {ALL_SCHOOLS, otherSchools, schoolInPath, storeName} from './lib/place.js';
 import {isTurning, openYear, yearChooser, yearLine, yearLinks} from './lib/years.js';
 import signin, {help, ownPassword} from './screens/signin.js';
@@ -219,19 +219,23 @@ function fetchScreen(place) {
 	return Promise.all([ROLES.department.places.includes(place) ? import(`./department/${place}.js`) : import(`./screens/${place}.js`), ...styles.map(sheet)]);
 }
 
-async function show() {
-	for (const [old, now] of MOVED) if (old.test(location.hash)) history.replaceState(null, '', location.hash.replace(old, now));
-	const mine = ++turn,
-		[, asked = '', ...rest] = location.hash.split('?')[0].split('/');
+// Gives the number of the turn that begins.
+function closeScreen() {
 	document.querySelector('dialog')?.close();
 	if (leave) leave();
 	leave = null;
+	api.setLink({asOf: 0});
+	return ++turn;
+}
+async function show() {
+	for (const [old, now] of MOVED) if (old.test(location.hash)) history.replaceState(null, '', location.hash.replace(old, now));
+	const mine = closeScreen(),
+		[, asked = '', ...rest] = location.hash.split('?')[0].split('/');
 	// Between two screens nobody is typing, so this is where a new release takes over.
 	if (release.isOld() && !api.link.state && mayClose()) {
 		location.reload();
 		return;
 	}
-	api.setLink({asOf: 0});
 	if (!me.person && asked !== 'signin') {
 		// Most often it is the screen of the last time: it comes while the school answers.
 		const guess = asked || localStorage[HOME];
@@ -390,6 +394,16 @@ function broken(error) {
 }
 
 addEventListener('hashchange', show);
+// A tab follows a sign-out in another one, without the network. One that the browser had frozen looks when it is shown again.
+for (const kind of ['storage', 'visibilitychange'])
+	addEventListener(kind, () => {
+		if (!hasLeft()) return;
+		api.session.drop();
+		// The screen makes an entry of a mark in pencil, and needs its author's key for that.
+		closeScreen();
+		signIn();
+		endInThisWindow();
+	});
 // A menu closes with the next click, wherever it is, and with Escape.
 for (const kind of ['click', 'keydown'])
 	addEventListener(kind, e => {

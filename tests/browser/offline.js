@@ -476,10 +476,9 @@ function reply(answer, status, body) {
 				await signIn('teacher');
 				await go('account');
 				await settled(p);
-				const other = await p.context().newPage();
-				await other.goto(`${network.address}#/signin`);
-				await school.signIn(other, 'class-teacher');
-				await other.close();
+				// The window has not heard of that sign-in yet.
+				const other = await school.visit('class-teacher');
+				await p.context().addCookies(await other.context().cookies());
 				await p.click('.own input');
 				await p.waitForSelector('.own + [role=alert]:not(:empty)');
 				const code = await p.evaluate(async () => (await window.lib('api')).fresh('GetAccess').catch(error => error.code));

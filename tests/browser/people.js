@@ -70,6 +70,13 @@ async function readsHelp(p, heading) {
 		await settled(teacher);
 	}
 
+	/** The browser gets the deputy's session, and its open tab has not heard of that yet. */
+	async function takeDeputysSession(p) {
+		const other = await visit('deputy');
+		await p.context().addCookies(await other.context().cookies());
+		await other.context().close();
+	}
+
 	const tests = [
 		[
 			'a one-time code opens the choice of a password, and then the day',
@@ -412,9 +419,7 @@ async function readsHelp(p, heading) {
 			'after a sign-in in another tab nothing is written in that name',
 			async () => {
 				await withMark('4');
-				const other = await school.page(teacher.context());
-				await other.goto(`${school.address}#/signin`);
-				await school.signIn(other, 'deputy');
+				await takeDeputysSession(teacher);
 				await cell(teacher).click();
 				await teacher.keyboard.press('3');
 				await teacher.keyboard.press('Enter');
@@ -424,7 +429,6 @@ async function readsHelp(p, heading) {
 				await state(teacher, 'Всё записано');
 				await go(teacher, `page/${pageId}`);
 				await shows(teacher, '3');
-				await other.close();
 			},
 			'requests fail'
 		],
@@ -438,9 +442,7 @@ async function readsHelp(p, heading) {
 				});
 				await reload(p);
 				await go(p, `page/${pageId}`);
-				const other = await school.page(p.context());
-				await other.goto(`${school.address}#/signin`);
-				await school.signIn(other, 'deputy');
+				await takeDeputysSession(p);
 				await cell(p).click();
 				await p.keyboard.press('2');
 				await p.keyboard.press('Enter');

@@ -270,6 +270,11 @@ export const session = {
 	askForCode: login => ask('POST', 'session/code', {login}),
 	list: () => ask('GET', 'sessions'),
 	close: id => ask('DELETE', `sessions/${id}`),
+	// Another tab has ended it. This window sends nothing more until it has a session again.
+	drop() {
+		requests.abort();
+		person = '';
+	},
 	// Without a network it stays open at the school. Then it ends before anybody can use it here.
 	// forgetting: what must be done before the page is left for the proxy's sign-out.
 	async end(forgetting = undefined) {

@@ -67,10 +67,14 @@ function clear(keepsKey = true) {
 const owned = new Set();
 /** @param {() => void} f is called when a session begins on an own device */
 export const onOwn = f => owned.add(f);
-/** Deletes the key and all stored pages. Drafts and waiting entries are in other tables. */
-export async function forget() {
+/** This window no longer uses the stored pages. They may be those of the next person by now. */
+export function letGo() {
 	owner = null;
 	isWaiting = false;
+}
+/** Deletes the key and all stored pages. Drafts and waiting entries are in other tables. */
+export async function forget() {
+	letGo();
 	await vault.inTurn(() => clear(false));
 }
 /** @param {string} person @param {object} change */

@@ -4,7 +4,7 @@ import * as device from './device.js';
 import * as store from './store.js';
 import * as vault from './vault.js';
 import {addDays, dayText, setZones, today} from './dates.js';
-import {noteSchool} from './place.js';
+import {noteSchool, storeName} from './place.js';
 import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
@@ -51,6 +51,10 @@ async function takeStart({person, start = {}}) {
 	}
 	return taken;
 }
+// Who is signed in in this browser. All its tabs have one session.
+const SIGNED_IN = storeName('signed-in');
+// Whether another tab has signed this person out, or somebody else in.
+export const hasLeft = () => me.person !== '' && me.person !== localStorage[SIGNED_IN];
 export async function begin(session) {
 	const {person, key, stays, isResumed} = session;
 	isLong = stays;
@@ -65,7 +69,7 @@ export async function begin(session) {
 	const before = !isResumed && (await device.findAnswer('GetAccess', {}));
 	me.mayShowCopies = !!before && JSON.stringify(before.grants) === JSON.stringify(session.start?.GetAccess?.grants);
 	await Promise.all([takeStart(session).then(known => refresh(person, known)), store.signedIn(person), !isResumed && api.session.last(session.id, device.isOwn() || device.waitsForStore())]);
-	me.person = person;
+	me.person = localStorage[SIGNED_IN] = person;
 	noteSchool(school.name);
 }
 // Another tab may have signed out while the store was silent, so the school is asked first.
@@ -127,11 +131,16 @@ export async function refresh(person = me.person, known = {}) {
 		roles = [...new Set(grants.filter(g => days.some(day => holds(g, day))).map(g => g.role))];
 	Object.assign(me, {level: access.level, name, short: initials(name), grants, roles, lacksRoles: !(access.grants || []).every(isGiven), notes: self.accessNotes});
 }
-export function end() {
+export function endInThisWindow() {
 	Object.assign(me, NOBODY);
+	device.letGo();
+	return store.signedOut();
+}
+export function end() {
+	localStorage.removeItem(SIGNED_IN);
 	noteSchool('');
 	device.unmark();
-	return Promise.all([device.forget(), store.signedOut()]);
+	return Promise.all([device.forget(), endInThisWindow()]);
 }
 
 // The place on a first screen for what others have done in this person's name. Its module is no part of a first page.
