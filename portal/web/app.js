@@ -414,4 +414,6 @@ for (const kind of ['click', 'keydown'])
 addEventListener('beforeunload', e => {
 	if (!mayClose()) e.preventDefault();
 });
+// The form's address stays for a moment after a sign-in, so only the portal can say whether the form is needed.
+if (location.hash === '#/signin') history.replaceState(null, '', '#/');
 show();

@@ -1,6 +1,6 @@
 // node tabs.js OUTPUT: the tabs of one browser follow its session. The school is in test_evening.py.
 const assert = require('node:assert/strict');
-const {open, run, settled} = require('./lib.js');
+const {hold, open, run, settled, PASSWORD} = require('./lib.js');
 const {count, installHelpers, says, until} = require('./network.js');
 
 const LESSON = 'page/514/20261118/2';
@@ -68,6 +68,24 @@ const NAMES = /Мусаев|Соколов/;
 				await second.click('dialog .foreign > button');
 				await says(second, /^Всё записано$/);
 				await school.cell(second, 'Мусаев Умар').locator('text=4').waitFor();
+			},
+			'requests fail'
+		],
+		[
+			'a reload at the form asks for no password that the portal has just accepted',
+			async () => {
+				const p = await school.visit('lapina');
+				await signOut(p);
+				await p.reload();
+				await p.fill('#n', 'lapina');
+				await p.fill('#s', PASSWORD);
+				const signingIn = await hold(p, /session\?start$/);
+				await p.click('button[type=submit]');
+				// The browser gets the cookie, and the page no answer.
+				await (await signingIn.next()).fetch();
+				await signingIn.end();
+				await p.reload();
+				await p.waitForSelector('.myweek');
 			},
 			'requests fail'
 		]
