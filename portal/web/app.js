@@ -112,6 +112,7 @@ let leave = null,
 	turn = 0,
 	checking = 0,
 	isEntering = false,
+	opening = null,
 	main = newMain();
 
 const bar = h('header.bar', {hidden: true}),
@@ -314,7 +315,8 @@ async function show() {
 	try {
 		const [screen] = await fetchScreen(place);
 		if (mine !== turn) return;
-		const left = await screen.default(root, ...rest);
+		opening = screen.default(root, ...rest);
+		const left = await opening;
 		if (mine !== turn) {
 			if (left) left();
 			return;
@@ -342,18 +344,19 @@ device.onOwn(() => me.person && fetchAhead());
 function fetchAhead() {
 	if (device.isOwn()) import('./lib/ahead.js').then(ahead => ahead.default(name => import(`./screens/${name}.js`))).catch(() => {});
 }
-// When the school answers again, a screen that shows a stored copy reads anew, unless somebody is typing. A link that is
-// only slow comes back with each answer, so a screen does this only a few times. Then the status line offers it.
+// When the school answers again, a screen that shows a stored copy reads anew. One that cannot do so in place is opened again,
+// unless somebody is typing. A link may come and go, so a screen does this only a few times. Then the status line offers it.
 let renewals = 0;
 addEventListener('hashchange', () => (renewals = 0));
 const isTyping = () =>
 	document.querySelector('dialog, main :is(textarea, input, select):focus') ||
 	[...main.querySelectorAll('input:not([type])')].some(field => field.value);
-api.onLink(isBack => {
-	if (!isBack || !api.link.asOf || api.link.isRefused || renewals++ >= 5) return;
+api.onLink(async isBack => {
+	if (!isBack) return;
+	await Promise.allSettled([opening]);
+	if (api.link.state || !api.link.asOf || api.link.isRefused || renewals++ >= 5) return;
 	refresh().catch(() => {});
-	if (api.readAnew()) api.setLink({asOf: 0});
-	else if (!isTyping()) show();
+	if (!api.readAnew() && !isTyping()) show();
 });
 async function enter(session) {
 	await begin(session);

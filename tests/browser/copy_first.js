@@ -1,11 +1,13 @@
 // node copy_first.js OUTPUT: an own device shows its stored first screen while the reads are held. The school is in test_evening.py.
 const assert = require('node:assert/strict');
-const {hold, open, run, settled, PHONE} = require('./lib.js');
+const {elapse, hold, open, run, settled, PHONE} = require('./lib.js');
 const {installHelpers, says, until} = require('./network.js');
 
 const [LAPINA, ALGEBRA, SPORT] = ['201', '514', '511'];
 const TODAY = 20261118;
 const READS = /\/api\/\w+Service\/(?!WatchChanges)/;
+const SESSION = /session\?start$/;
+const PATIENCE_MS = 2500;
 const AGE = /Данные на \d+:\d\d/;
 
 (async () => {
@@ -15,11 +17,16 @@ const AGE = /Данные на \d+:\d\d/;
 	async function signedIn(who, isOwn, options) {
 		const p = await school.windows.open(options);
 		await p.addInitScript(installHelpers);
-		// After 2.5 seconds a device would take the network for lost, and show its copies for that reason.
-		await p.addInitScript(() => {
+		// When its patience ends, a device takes the network for lost, and shows its copies. Here that waits for elapse().
+		await p.addInitScript(patienceMs => {
 			const later = setTimeout;
-			window.setTimeout = (act, ms, ...values) => (ms === 2500 ? 0 : later(act, ms, ...values));
-		});
+			window.setTimeout = (run, ms, ...values) => {
+				if (ms !== patienceMs && ms !== 3 * patienceMs) return later(run, ms, ...values);
+				const id = later(() => {});
+				window.probe.timers.set(id, {ms, run});
+				return id;
+			};
+		}, PATIENCE_MS);
 		await p.goto(school.address);
 		await p.setChecked('.own input', isOwn);
 		await school.signIn(p, who);
@@ -38,6 +45,11 @@ const AGE = /Данные на \d+:\d\d/;
 		const reads = await hold(p, READS);
 		await p.reload();
 		return reads;
+	}
+	/** The requests that are held now take longer than a device waits at first. */
+	async function losePatience(p) {
+		await p.waitForFunction(ms => [...window.probe.timers.values()].some(timer => timer.ms === ms), PATIENCE_MS);
+		await elapse(p, PATIENCE_MS);
 	}
 	async function record(p, role, event) {
 		const {status, body} = await school.record(p, role, {day: TODAY, ...event});
@@ -62,7 +74,7 @@ const AGE = /Данные на \d+:\d\d/;
 			async () => {
 				await leave(phone);
 				await record(laptop, 'ROLE_SUBJECT_TEACHER', {homeworkSet: {lesson: `${ALGEBRA}18`, text: 'Ещё задача', dueDay: 20261119}});
-				const session = await hold(phone, /session\?start$/),
+				const session = await hold(phone, SESSION),
 					reads = await restart(phone);
 				// By then the screen's code and the device's copies have been read.
 				await until(phone, async () => (await window.lib('../screens/home')) && (await window.rows('pages')).length > 1);
@@ -93,6 +105,54 @@ const AGE = /Данные на \d+:\d\d/;
 				assert.doesNotMatch(await stateOf(laptop), AGE);
 				assert.deepEqual(await first.evaluate(a => [a.getAttribute('aria-current'), a === document.activeElement]), ['true', true]);
 			}
+		],
+		[
+			'on a slow link the stored week stays on the screen, and is read anew once',
+			async () => {
+				await leave(laptop);
+				await record(deputy, 'ROLE_DEPUTY', {day: 20261120, lessonCancelled: {page: ALGEBRA, slot: 1}});
+				const session = await hold(laptop, SESSION),
+					reads = await restart(laptop),
+					friday = laptop.locator(`[data-key="${ALGEBRA}/20261120/1"]`),
+					copiesGiven = () => laptop.evaluate(async () => (await window.lib('api')).link.copiesGiven);
+				await losePatience(laptop);
+				await ready(laptop);
+				assert.doesNotMatch(await friday.innerText(), /отменён/);
+				const [week, before] = [await laptop.$('.myweek'), await copiesGiven()];
+				await Promise.all([laptop.waitForRequest(/GetTimetable$/), laptop.waitForRequest(/GetPage$/), session.end()]);
+				await elapse(laptop, PATIENCE_MS);
+				assert.match(await stateOf(laptop), AGE);
+				await reads.end();
+				await says(laptop, /^Всё записано$/);
+				assert.match(await friday.innerText(), /отменён/);
+				assert.deepEqual([await week.evaluate(el => el.isConnected), await copiesGiven()], [true, before]);
+			}
+		],
+		[
+			'the age stays until the last child’s copy is replaced, and after a read that has failed',
+			async () => {
+				for (const fails of [true, false]) {
+					await leave(phone);
+					await phone.evaluate(() => history.replaceState(null, '', '#/'));
+					const diaries = await hold(phone, /GetDiary$/),
+						ofAll = async () => [await diaries.next(), await diaries.next(), await diaries.next()];
+					await phone.reload();
+					const late = await ofAll();
+					await losePatience(phone);
+					await ready(phone);
+					await Promise.all(late.map(route => route.continue()));
+					const [last, ...others] = await ofAll();
+					await Promise.all([...others.map(route => route.continue()), diaries.end()]);
+					await phone.waitForFunction(() => window.probe.unanswered === 1);
+					assert.match(await stateOf(phone), AGE);
+					await (fails ? last.fulfill({status: 403, json: {code: 7}}) : last.continue());
+					await settled(phone);
+					if (fails) assert.match(await stateOf(phone), AGE);
+					else await says(phone, /^Всё записано$/);
+					await phone.unrouteAll();
+				}
+			},
+			'requests fail'
 		],
 		[
 			'a refusal takes the place of the copy; a busy portal and a lost network leave it, with its age',

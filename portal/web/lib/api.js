@@ -196,6 +196,9 @@ const turn = async (method, path, body, signal, more) => {
 };
 // How long somebody waits for the network before she gets the stored copy.
 const PATIENCE_MS = 2500;
+// A link that has once been too slow for the open screen gets more time. Otherwise it would count as lost with each read.
+let patienceMs = PATIENCE_MS;
+addEventListener('hashchange', () => (patienceMs = PATIENCE_MS));
 const after = ms =>
 	new Promise(done => {
 		setTimeout(done, ms);
@@ -206,7 +209,10 @@ async function inTime(asking, ms = PATIENCE_MS) {
 		if (!error.offline || error.code === 16) throw error;
 		setLink({state: causeOf(error)});
 	});
-	if (!answer && !link.state) setLink({state: 'offline'});
+	if (!answer && !link.state) {
+		patienceMs = 3 * PATIENCE_MS;
+		setLink({state: 'offline'});
+	}
 	return answer;
 }
 const LEAVING = storeName('leaving');
@@ -316,7 +322,15 @@ export const call = (method, request = {}, role = undefined, more = {}) =>
 // What askSchool() gives. On an own device stored() answers if the network fails or hangs: a copy with its time as storedAtMs.
 // In the background nobody waits, and the screen shows something better than a copy.
 // With more.copyTimes the school is not asked: it gives a copy and adds its time to that list, or fails.
-export async function freshOrStored(method, askSchool, stored, more = {}) {
+export function freshOrStored(method, askSchool, stored, more = {}) {
+	const reading = askOrFind(method, askSchool, stored, more),
+		ended = reading.catch(() => failedReads++).then(() => openReads.delete(ended));
+	openReads.add(ended);
+	return reading;
+}
+const openReads = new Set();
+let failedReads = 0;
+async function askOrFind(method, askSchool, stored, more) {
 	if (more.copyTimes) {
 		const copy = await stored();
 		if (!copy) throw unreached();
@@ -327,7 +341,7 @@ export async function freshOrStored(method, askSchool, stored, more = {}) {
 	let copy = link.state && (await stored());
 	if (!copy || !link.state) {
 		const asking = askSchool(),
-			answer = await Promise.race([asking, after(PATIENCE_MS)]).catch(() => {});
+			answer = await Promise.race([asking, after(patienceMs)]).catch(() => {});
 		if (answer) return answer;
 		copy = await stored();
 		// Without a copy a slow answer is better than none, unless the link is known to be lost.
@@ -369,10 +383,25 @@ export async function whole(method, request, portion = call) {
 }
 
 const screens = new Set();
-// Lets a screen that watches the journal read anew. False: the open screen does not watch.
+// Calls f(0) when the open screen should read anew, and draw the answers in place. Returns how to stop.
+export function onReadAnew(f) {
+	screens.add(f);
+	return () => screens.delete(f);
+}
+// The age of a copy is shown until the school itself has answered all reads, also those that follow from the first ones.
+async function dropAgeAfterReads() {
+	const misses = () => link.copiesGiven + failedReads,
+		before = misses();
+	do await Promise.all(openReads).then(() => after(0));
+	while (openReads.size);
+	if (misses() === before) setLink({asOf: 0});
+}
+// Lets the open screen read anew. False: it cannot do that in place.
 export function readAnew() {
+	if (!screens.size) return false;
 	screens.forEach(f => f(0));
-	return screens.size > 0;
+	dropAgeAfterReads();
+	return true;
 }
 const ASK_MS = 25000,
 	RETURN_MS = 4000;

@@ -1,4 +1,5 @@
 // The lesson that is chosen in the teacher's week, with the same form as on its page.
+import {onReadAnew} from '../lib/api.js';
 import {SHIFT_NAMES} from '../lib/bells.js';
 import {shut} from '../lib/book.js';
 import {clock, dayText, weekday, WEEKDAY} from '../lib/dates.js';
@@ -41,7 +42,9 @@ export function makeAside(leave) {
 		fill(el, head(), h('p.dim', planned.cancelled ? 'Урок отменён.' : 'Открывается…'));
 		if (planned.cancelled) return;
 		const page = await openPage(here, day).catch(error => {
-			if (mine === turn) fill(el, head(), h('p.dim', error.offline ? 'Нет связи со школой.' : error.message));
+			if (mine !== turn) return;
+			fill(el, head(), h('p.dim', error.offline ? 'Нет связи со школой.' : error.message));
+			unfollow = onReadAnew(() => show(planned));
 		});
 		if (!page || mine !== turn) return;
 		page.add(day, slot);

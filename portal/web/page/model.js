@@ -1,6 +1,6 @@
 // One page of the journal without its screen: the school's answer, the lessons that are planned, and the entries on their way.
 // The journal page and the teacher's week both work with it.
-import {call, timetable, watch, whole} from '../lib/api.js';
+import {call, onReadAnew, timetable, watch, whole} from '../lib/api.js';
 import {isOnPage, makeBook} from '../lib/book.js';
 import {addDays, today, when} from '../lib/dates.js';
 import * as drafts from '../lib/drafts.js';
@@ -198,11 +198,11 @@ export async function openPage(here, day, handedInWork) {
 				newest = index && Math.max(newest, index); // After a restore the old indexes may never come.
 				if (!index || index > +answer.index) again();
 			},
-			unlisten = hearsOthers && watch({pages: [id], afterIndex: answer.index}, hear);
+			unlisten = hearsOthers ? watch({pages: [id], afterIndex: answer.index}, hear) : onReadAnew(hear);
 		return () => {
 			isStopped = true;
 			unwatch();
-			if (unlisten) unlisten();
+			unlisten();
 		};
 	}
 

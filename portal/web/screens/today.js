@@ -1,7 +1,7 @@
 // The teacher's week: what is still to record, the lessons, and beside them the one that is chosen. A phone begins with today.
 import {button, fill, go, h, join, many, words} from '../lib/ui.js';
 import {addDays, clock, dayText, monday, shortDay, spanText, today, weekday, WEEKDAY} from '../lib/dates.js';
-import {call} from '../lib/api.js';
+import {call, onReadAnew} from '../lib/api.js';
 import * as drafts from '../lib/drafts.js';
 import * as store from '../lib/store.js';
 import {copyFirst, inYear, isOtherYear, me, ofYear, ownPages, school, sessionNotice, shownDay} from '../lib/me.js';
@@ -49,9 +49,11 @@ export default async function teacher(root, asked) {
 		if (works) import('../today/to_check.js').then(list => index === +answers[0].index && list.default(toCheck, works, lessons)).catch(() => {});
 		else fill(toCheck);
 	}
-	const opening = copyFirst(root, more => Promise.all([readLessons(more), ownPages(more), call('GetControl', ofYear(), me.role, more)]), drawOpened),
-		notice = sessionNotice(() => import('../sessions/notice.js')),
-		retakes = retakesOf('forTeacher');
+	const readAll = more => Promise.all([readLessons(more), ownPages(more), call('GetControl', ofYear(), me.role, more)]),
+		// These read by themselves, and stay empty without a network.
+		makeNotes = () => [sessionNotice(() => import('../sessions/notice.js')), retakesOf('forTeacher')],
+		opening = copyFirst(root, readAll, drawOpened);
+	let [notice, retakes] = makeNotes();
 
 	// The aside takes an entry out of the store when its page shows it. The week needs it until its own answer does.
 	const recorded = new Set();
@@ -290,6 +292,10 @@ export default async function teacher(root, asked) {
 	const again = () => {
 		reading = reading.then(() => signal.aborted || readLessons().then(takeLessons).then(draw)).catch(() => {});
 	};
+	const stopRenewing = onReadAnew(() => {
+		[notice, retakes] = makeNotes();
+		reading = reading.then(() => readAll()).then(drawOpened).catch(() => {});
+	});
 	const unwatch = store.watch(() => {
 		const news = store.having('recorded').filter(e => e.page && +e.index > index && !recorded.has(e));
 		news.forEach(e => recorded.add(e));
@@ -316,6 +322,7 @@ export default async function teacher(root, asked) {
 		stop.abort();
 		clearInterval(timer);
 		unwatch();
+		stopRenewing();
 		aside.stop();
 	};
 }
