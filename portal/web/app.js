@@ -107,6 +107,7 @@ const signIn = () => {
 	location.hash = '#/signin';
 };
 const newMain = () => h('main', {id: 'main', tabindex: -1});
+const loading = () => h('output.loading', 'Открывается…');
 let leave = null,
 	role = '',
 	turn = 0,
@@ -228,6 +229,19 @@ function closeScreen() {
 	api.setLink({asOf: 0});
 	return ++turn;
 }
+// The device has shown its copy without waiting for the portal, which now says that there is no session.
+async function withdrawCopy(decided) {
+	if (location.hash === '#/signin') return;
+	const mine = closeScreen();
+	main.replaceWith((main = newMain()));
+	main.append(loading());
+	await decided;
+	if (mine !== turn) return;
+	if (device.isOwn()) show();
+	else signIn();
+}
+// A copy that the school has had erased does not stay on the screen.
+device.onEmpty(() => me.person && api.link.isRefused && api.link.asOf && signIn());
 async function show() {
 	for (const [old, now] of MOVED) if (old.test(location.hash)) history.replaceState(null, '', location.hash.replace(old, now));
 	const mine = closeScreen(),
@@ -242,7 +256,7 @@ async function show() {
 		const guess = asked || localStorage[HOME];
 		if (SCREENS[guess]) fetchScreen(guess).catch(() => {});
 		try {
-			const session = await api.session.get();
+			const session = await api.session.get(withdrawCopy);
 			if (session.person && session.needsPassword) {
 				document.body.className = 'at-signin';
 				fill(main, ownPassword(enter, null, session.login));
@@ -309,7 +323,7 @@ async function show() {
 		return;
 	}
 	const root = main,
-		wait = h('output.loading', 'Открывается…'),
+		wait = loading(),
 		soon = setTimeout(() => api.link.asOf || root.append(wait), 500);
 	[document.title] = SCREENS[place];
 	try {

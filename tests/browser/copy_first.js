@@ -1,7 +1,7 @@
 // node copy_first.js OUTPUT: an own device shows its stored first screen while the reads are held. The school is in test_evening.py.
 const assert = require('node:assert/strict');
 const {elapse, hold, open, run, settled, PHONE} = require('./lib.js');
-const {installHelpers, says, until} = require('./network.js');
+const {count, installHelpers, says, until} = require('./network.js');
 
 const [LAPINA, ALGEBRA, SPORT] = ['201', '514', '511'];
 const TODAY = 20261118;
@@ -50,6 +50,31 @@ const AGE = /Данные на \d+:\d\d/;
 	async function losePatience(p) {
 		await p.waitForFunction(ms => [...window.probe.timers.values()].some(timer => timer.ms === ms), PATIENCE_MS);
 		await elapse(p, PATIENCE_MS);
+	}
+	/** Another own phone of the mother. Her first one closes its session. */
+	async function closedPhone() {
+		const p = await signedIn('mother', true, PHONE),
+			{id} = await (await p.request.get(`${school.address}api/session`)).json();
+		await leave(p);
+		assert.ok((await phone.request.delete(`${school.address}api/sessions/${id}`)).ok());
+		return p;
+	}
+	/** The phone shows its copy, and must take it away at the late answer "no session". Gives all other requests, held. */
+	async function hearsLate(p) {
+		const others = await hold(p, /\/api\//),
+			session = await hold(p, SESSION);
+		await p.evaluate(() => history.replaceState(null, '', '#/'));
+		await p.reload();
+		await losePatience(p);
+		await ready(p);
+		assert.equal(await p.locator('.diary').count(), 1);
+		await session.end();
+		await p.waitForSelector('.diary', {state: 'detached'});
+		return others;
+	}
+	async function isErased(p) {
+		await p.waitForSelector('#n');
+		await until(p, async () => !(await window.rows('pages')).length);
 	}
 	async function record(p, role, event) {
 		const {status, body} = await school.record(p, role, {day: TODAY, ...event});
@@ -174,6 +199,56 @@ const AGE = /Данные на \d+:\d\d/;
 					await phone.reload();
 					await ready(phone);
 				}
+			},
+			'requests fail'
+		],
+		[
+			'a late answer that the session was closed takes the diary away at once, and it is erased',
+			async () => {
+				const p = await closedPhone();
+				await (await hearsLate(p)).end();
+				await isErased(p);
+			},
+			'requests fail'
+		],
+		[
+			'a page that is closed right after that answer does not open without a network',
+			async () => {
+				const p = await closedPhone();
+				await hearsLate(p);
+				await p.route(/\/api\//, route => route.abort());
+				await p.reload();
+				await p.waitForSelector('h1 >> text=Нужна сеть');
+				await p.unrouteAll();
+				await p.reload();
+				await isErased(p);
+			},
+			'requests fail'
+		],
+		[
+			'a diary that was opened without a network leaves the screen when it is erased',
+			async () => {
+				const p = await closedPhone();
+				await p.route(/\/api\//, route => route.abort());
+				await p.evaluate(() => history.replaceState(null, '', '#/'));
+				await p.reload();
+				await p.waitForSelector('.diary');
+				await p.unrouteAll();
+				await p.evaluate(() => dispatchEvent(new Event('online')));
+				await isErased(p);
+			},
+			'requests fail'
+		],
+		[
+			'if the session has only run out, the diary comes back after the late answer',
+			async () => {
+				const p = await signedIn('mother', true, PHONE);
+				await leave(p);
+				await p.context().clearCookies();
+				await (await hearsLate(p)).end();
+				await p.waitForSelector('.diary');
+				await says(p, /^Войдите снова/);
+				assert.ok((await count(p, 'pages')) > 1);
 			},
 			'requests fail'
 		],

@@ -310,8 +310,6 @@ function reply(answer, status, body) {
 				const {id} = await (await p.request.get(`${network.address}api/session`)).json(),
 					second = await markOffline(9);
 				assert.ok((await witness.request.delete(`${school.address}api/sessions/${id}`)).ok());
-				await reopen();
-				await ready(p);
 				network.turn('up');
 				await until(p, async () => !(await window.rows('pages')).length);
 				await p.waitForSelector('.old >> text=страницы стёрты');

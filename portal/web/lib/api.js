@@ -86,8 +86,12 @@ let deciding;
 const askIfPagesStay = () =>
 	(deciding ||= device
 		.askIfPagesStay(question => send('session/pages', question))
-		.catch(() => {})
-		.then(() => (deciding = null)));
+		.catch(error => error)
+		.then(failure => {
+			// A journal that is silent has not said no. But a request that is lost may have had that answer.
+			if (!failure?.isUnreached) device.doubt(false);
+			deciding = null;
+		}));
 function refused() {
 	setLink({isRefused: true});
 	return askIfPagesStay();
@@ -217,25 +221,31 @@ async function inTime(asking, ms = PATIENCE_MS) {
 }
 const LEAVING = storeName('leaving');
 export const session = {
-	async get() {
+	// onEnded(decided) is called if a session that was resumed has turned out to be over. The promise resolves when the stored
+	// pages are erased, or may stay.
+	async get(onEnded) {
 		if (localStorage[LEAVING]) await session.end();
 		const asking = turn('GET', 'session?start'),
 			checked = asking.then(async now => {
-				if (!now.person) await askIfPagesStay();
+				if (now.person) return now;
+				device.doubt(true);
+				await askIfPagesStay();
 				return now;
 			});
 		checked.catch(() => {});
-		const now = await ((await device.lastSession()) ? inTime(checked) : checked),
-			last = !now?.person && (await device.lastSession());
+		const now = await ((await device.lastSession()) ? inTime(asking) : asking);
+		if (now) await checked;
+		const last = !now?.person && (await device.lastSession());
 		if (!last) return checked;
 		// An own device goes on with the session of the last time, until the school says otherwise.
 		({person, epoch} = last);
+		if (requests.signal.aborted) requests = new AbortController();
 		const ours = requests.signal;
 		if (!now)
 			asking.then(late => {
 				if (late.person === last.person || ours.aborted) return;
 				person = last.person;
-				refused();
+				onEnded(refused());
 			});
 		return {...last, isResumed: true};
 	},

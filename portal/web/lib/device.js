@@ -15,6 +15,8 @@ export const ownLogin = () => localStorage[LOGINS[0]] || localStorage[LOGINS[1]]
 const OWNER = '!owner';
 // A deletion that the store has not confirmed: 'copies', or 'all' with the key. It outlives the window.
 const TO_DELETE = storeName('to-delete');
+// It outlives the window too, which may be closed before the school has answered.
+const IN_DOUBT = storeName('in-doubt');
 
 /** @typedef {{id?: string, person: string, stays: boolean, epoch: string, token?: string, blockedIndex?: number, login?: string, isKnownDevice?: boolean}} Session */
 /** The session whose pages are stored. @type {?Session} */
@@ -111,6 +113,7 @@ export async function begin({id, person, stays, epoch, token, login, isKnownDevi
 		isUnknown = row === null && vault.isSilent();
 	const holds = row && isKept && row.person === person && row.epoch === epoch && isFresh(row, now());
 	if (isUnknown ? !isKept : row && !holds) await forget();
+	doubt(false);
 	isWaiting = isKept && isUnknown;
 	owner = isKept && !isUnknown ? {person, stays, epoch, blockedIndex: holds ? row.blockedIndex : 0} : null;
 	if (!owner) return;
@@ -129,10 +132,18 @@ export async function restored(epoch) {
 	await clear();
 	await amend(person, {epoch, blockedIndex: 0});
 }
+/**
+ * From the answer "no session" until the school has been asked whether the pages may stay, none of them opens.
+ * @param {boolean} isInDoubt
+ */
+export function doubt(isInDoubt) {
+	if (isInDoubt) localStorage[IN_DOUBT] = 'yes';
+	else localStorage.removeItem(IN_DOUBT);
+}
 /** The session of the last time, unless its pages are locked. */
 export async function lastSession() {
 	const row = await ownerRow();
-	return row && skewOf(row) !== undefined && isMarked(row) ? row : undefined;
+	return row && !localStorage[IN_DOUBT] && skewOf(row) !== undefined && isMarked(row) ? row : undefined;
 }
 /** @param {Session & Contact} session of lastSession() */
 export function resume(session) {
