@@ -1,5 +1,6 @@
 // node busy_signin.js OUTPUT: the sign-in page repeats what a busy portal refuses. The school is in test_evening.py.
 const assert = require('node:assert/strict');
+const {readFileSync} = require('node:fs');
 const {checkScreen, hold, open, run, PASSWORD} = require('./lib.js');
 
 const [SIGN_IN, SET_PASSWORD] = [/api\/session\?start$/, /api\/session\/password$/];
@@ -79,6 +80,32 @@ async function endPause(p) {
 				assert.deepEqual([await p.inputValue('#n'), await p.inputValue('#s'), await p.textContent('.sent')], ['mother', PASSWORD, '']);
 				await p.unrouteAll();
 				await school.signIn(p, 'mother');
+			},
+			'requests fail'
+		],
+		[
+			'a restart of the portal does not end the wait, but a new password is not sent twice',
+			async () => {
+				const p = await signInPage(),
+					[signingIn, saving] = [await hold(p, SIGN_IN), await hold(p, SET_PASSWORD)],
+					answer = async (step, how) => how(await step.next());
+				await p.fill('#n', 'pupil');
+				await p.fill('#s', /^ {2}pupil +(\S+)/m.exec(readFileSync(process.argv[2], 'utf8'))[1]);
+				await p.click('button[type=submit]');
+				await answer(signingIn, route => route.fulfill(BUSY));
+				for (const fail of [route => route.abort(), route => route.fulfill({status: 502, body: ''})]) {
+					assert.ok(await endPause(p));
+					await answer(signingIn, fail);
+					await p.waitForSelector('.sent:has-text("Нет связи со школой"), [role=alert]:not(:empty)');
+				}
+				await signingIn.end();
+				assert.ok(await endPause(p));
+				for (const field of ['#a', '#s']) await p.fill(field, PASSWORD);
+				await p.click('button[type=submit]');
+				await answer(saving, route => route.fulfill(BUSY));
+				await endPause(p);
+				await answer(saving, route => route.abort());
+				assert.match(await alertOf(p), /Пароль мог сохраниться/);
 			},
 			'requests fail'
 		],

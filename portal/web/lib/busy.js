@@ -2,7 +2,10 @@
 import {fill} from './ui.js';
 
 const BUSY_WAIT_MS = 120000;
+// A proxy wants its own sign-in.
+const NO_SESSION = 16;
 const WAITING = 'Сейчас входит много людей. Подождите: страница сама повторит попытку.',
+	UNREACHED = 'Нет связи со школой. Подождите: страница сама повторит попытку.',
 	STILL_BUSY = 'Журнал всё ещё занят. Попробуйте ещё раз через несколько минут: пароль или код не пропадёт.',
 	EDITED = 'Ожидание прервано. Когда всё введёте, нажмите кнопку ещё раз.';
 
@@ -10,19 +13,22 @@ const WAITING = 'Сейчас входит много людей. Подожди
 const givenUp = text => Object.assign(Error(text), {isGivenUp: true});
 
 /**
- * Repeats send() while the portal is too busy to check a password. Such a refusal counts as no attempt; no other is repeated.
+ * Repeats send() while the portal is too busy to check a password. Such a refusal counts as no attempt. No other refusal is repeated.
  * @template T
  * @param {HTMLFormElement} form Its `.sent` says that it waits. Typing in it ends the wait, because send() has the old text.
  * @param {() => Promise<T>} send
  * @param {number} retryMs of the first refusal
+ * @param {boolean} mayArriveTwice Then it is also repeated if nothing is answered, as while the portal restarts.
  * @returns {Promise<T>}
  */
-export default async function repeat(form, send, retryMs) {
+export default async function repeat(form, send, retryMs, mayArriveTwice) {
 	const note = form.querySelector('.sent'),
 		edited = new Promise(done => {
 			form.addEventListener('input', () => done(true), {once: true});
 		});
 	fill(note, WAITING);
+	/** @type {unknown} */
+	let unanswered;
 	try {
 		for (let waitedMs = 0; waitedMs < BUSY_WAIT_MS;) {
 			// Those who were refused together must not come back together.
@@ -35,10 +41,13 @@ export default async function repeat(form, send, retryMs) {
 			try {
 				return await send();
 			} catch (error) {
-				if (!(/** @type {{retryMs?: number}} */ (error).retryMs)) throw error;
+				const said = /** @type {{retryMs?: number, offline?: boolean, code?: number}} */ (error);
+				unanswered = mayArriveTwice && said.offline && said.code !== NO_SESSION && error;
+				if (!said.retryMs && !unanswered) throw error;
+				fill(note, unanswered ? UNREACHED : WAITING);
 			}
 		}
-		throw givenUp(STILL_BUSY);
+		throw unanswered || givenUp(STILL_BUSY);
 	} finally {
 		fill(note);
 	}

@@ -13,11 +13,11 @@ const MAY_HAVE_CHANGED = 'Нет связи. Пароль мог сменить�
 	MAY_BE_SAVED = 'Нет связи. Пароль мог сохраниться. Обновите страницу и войдите с ним, а если он не подойдёт – с кодом.';
 
 // Without the module the refusal itself says what to do.
-const whileBusy = (form, send) =>
+const whileBusy = (form, send, mayArriveTwice = false) =>
 	send().catch(async error => {
 		const busy = error.retryMs && (await import('../lib/busy.js').catch(() => {}));
 		if (!busy) throw error;
-		return busy.default(form, send, error.retryMs);
+		return busy.default(form, send, error.retryMs, mayArriveTwice);
 	});
 
 // A link to the manual. It opens in a tab of its own, so that no draft is lost.
@@ -143,7 +143,7 @@ export default async function signin(root, done, viaProxy) {
 		try {
 			const typed = secret.value,
 				begin = () => api.session.begin(login, typed, own.checked),
-				session = await (code ? api.session.answerCard({code: code.value, own: own.checked}) : whileBusy(form, begin));
+				session = await (code ? api.session.answerCard({code: code.value, own: own.checked}) : whileBusy(form, begin, true));
 			await (session.needsCode ? askForCard(session) : letIn(session));
 		} catch (error) {
 			const {offline, ru, code: status, isOfProxy, isGivenUp} = error;
