@@ -118,7 +118,7 @@ const mark = number => ({markKind: 'MARK_KIND_NUMBER', number});
 				await teacher.click('text=Исправить тему или задание');
 				await teacher.fill('.hw', '§ 16');
 				await press('Control+Enter', 'y');
-				await state(teacher, 'Нет сети');
+				await state(teacher, 'Нет связи со школой');
 				await instead(first.ref, {homeworkSet: {lesson, text: '§ 17', dueDay: first.dueDay}});
 				await instead(attendanceRef, {attendanceTaken: {lesson, exceptions}});
 				await teacher.unroute('**/api/**');

@@ -8,7 +8,7 @@ const TODAY = 20261116,
 	WIDE = {width: 1366, height: 768},
 	BOTH = [PHONE.viewport, WIDE],
 	// A refused letter stays in the status line.
-	UNFINISHED = /Жд[ёу]т|Записывается|Нет.сети/,
+	UNFINISHED = /Жд[ёу]т|Записывается|Нет.связи/,
 	[SON, DAUGHTER, FATHER, GRANDMOTHER] = ['101', '102', '302', '303'],
 	[HIS_NAME, HER_NAME] = ['Дадаев Руслан Олегович', 'Дадаева Петимат Алиевна'];
 

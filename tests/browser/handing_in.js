@@ -407,7 +407,7 @@ async function look(p, name) {
 				await press(pupil, 'Сдать работу');
 				await says(pupil, '.unsent', 'ждёт сети');
 				await pupil.context().clearCookies();
-				await reconnect(pupil, /Нет.сети/);
+				await reconnect(pupil, /Нет.связи/);
 				await says(pupil, '.unsent', 'Ещё не сдано: войдите снова, и работа отправится');
 			},
 			true

@@ -161,7 +161,7 @@ function reply(answer, status, body) {
 				network.turn('cut');
 				await reopen();
 				await ready(p);
-				await says(p, /^Нет сети, данные на \d+:\d\d\. Всё записано$/);
+				await says(p, /^Нет связи со школой, данные на \d+:\d\d\. Всё записано$/);
 				for (const [i, lesson] of lessons.entries()) {
 					await go(at(lesson));
 					await begin(lesson.slot);
@@ -172,7 +172,7 @@ function reply(answer, status, body) {
 						await p.setInputFiles('input[type=file] >> nth=0', {name: 'доска.png', mimeType: 'image/png', buffer: picture});
 						await until(p, async () => (await window.lib('drafts')).all().some(draft => draft.files?.length));
 					}
-					await says(p, new RegExp(`^Нет сети\\. Ждут ${3 * i + 2} запис\\S+\\. Черновик: ${lesson.page.className}$`));
+					await says(p, new RegExp(`^Нет связи со школой\\. Ждут ${3 * i + 2} запис\\S+\\. Черновик: ${lesson.page.className}$`));
 					await stored(p);
 					await reopen(at(lesson));
 					await ready(p);
@@ -185,7 +185,7 @@ function reply(answer, status, body) {
 						await p.click('dialog >> text="Закрыть"');
 					}
 					await p.click('text=Записать урок');
-					await says(p, new RegExp(`^Нет сети\\. Ждут ${3 * i + 3} запис\\S+$`));
+					await says(p, new RegExp(`^Нет связи со школой\\. Ждут ${3 * i + 3} запис\\S+$`));
 					await stored(p);
 				}
 				await reopen();
@@ -235,7 +235,7 @@ function reply(answer, status, body) {
 				// A request that hangs fails after a minute. Here it never does, so the page must not wait for that.
 				await reopen('', {isPatient: true});
 				await p.waitForSelector('main[data-ready]');
-				await says(p, /^Нет сети/);
+				await says(p, /^Нет связи со школой/);
 				network.turn('cut');
 				await reopen('today', {daysLater: 6.9});
 				await ready(p);
@@ -403,7 +403,7 @@ function reply(answer, status, body) {
 					};
 					await reopen(at(lessons[2]));
 					await ready(p);
-					await says(p, /^Нет сети/);
+					await says(p, /^Нет связи со школой/);
 					await p.waitForSelector('.old >> text=отвечает другая страница');
 					assert.equal(await p.evaluate(async () => (await window.lib('dates')).today()), TODAY);
 				}
@@ -569,7 +569,7 @@ function reply(answer, status, body) {
 				await stored(p);
 				await reopen('week', PHONE);
 				await ready(p);
-				await says(p, /^Нет сети, данные на \d+:\d\d\. Ждёт 1 запись$/);
+				await says(p, /^Нет связи со школой, данные на \d+:\d\d\. Ждёт 1 запись$/);
 				assert.deepEqual(await p.locator('main .subj').allTextContents(), diary);
 				await look(p, 'offline-family');
 				const [band, tab] = await Promise.all([p.locator('.state').boundingBox(), p.locator('.bar nav a').last().boundingBox()]);
@@ -613,7 +613,7 @@ function reply(answer, status, body) {
 				network.turn('cut');
 				await reopen();
 				await ready(p);
-				await says(p, /^Нет сети\. Ждут 2 записи\. Черновик/);
+				await says(p, /^Нет связи со школой\. Ждут 2 записи\. Черновик/);
 				assert.deepEqual(await releases(), ['second']);
 				assert.match(await p.getAttribute('script[type=module]', 'src'), /^@second\//);
 

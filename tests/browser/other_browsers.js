@@ -98,11 +98,11 @@ async function startSite() {
 			network.turn('cut');
 			await reload();
 			await lesson.mark(1, 3);
-			await shows(p, '.state', /^Нет сети\. Ждёт 1 запись/);
+			await shows(p, '.state', /^Нет связи со школой\. Ждёт 1 запись/);
 			// The page asks before it is left, until the mark is stored.
 			await p.until(() => dispatchEvent(new Event('beforeunload', {cancelable: true})));
 			await reload();
-			await shows(p, '.state', /^Нет сети\. Ждёт 1 запись/);
+			await shows(p, '.state', /^Нет связи со школой\. Ждёт 1 запись/);
 			network.turn('up');
 			await lesson.has(3);
 			await leaveAndReturn(p, lesson);

@@ -209,7 +209,7 @@ async function readsHelp(p, heading) {
 				const lost = await appends.next();
 				await lost.fetch();
 				await lost.abort();
-				await state(teacher, 'Нет сети');
+				await state(teacher, 'Нет связи со школой');
 				const again = await appends.next();
 				assert.equal(again.request().postData(), lost.request().postData());
 				await appends.end();
@@ -294,7 +294,7 @@ async function readsHelp(p, heading) {
 				await cell(other).click();
 				await other.keyboard.press('2');
 				await other.keyboard.press('Enter');
-				await state(other, 'Нет сети');
+				await state(other, 'Нет связи со школой');
 				await cell(teacher).click();
 				await teacher.keyboard.press('5');
 				await teacher.keyboard.press('Enter');
@@ -391,7 +391,7 @@ async function readsHelp(p, heading) {
 				await cell(teacher).click();
 				await teacher.keyboard.press('4');
 				await teacher.keyboard.press('Enter');
-				await state(teacher, 'Нет сети');
+				await state(teacher, 'Нет связи со школой');
 				await teacher.click('.me summary');
 				await teacher.click('.menu >> text=Выйти');
 				await teacher.click('dialog >> text=Выйти >> nth=-1');

@@ -170,7 +170,7 @@ async function answer(p, choice) {
 				await read(neighbour, 'Поговорим');
 				await answer(neighbour, '17:30');
 				await says(neighbour, '.answered', 'вы записаны 20 ноября, 17:30');
-				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.сети/);
+				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.связи/);
 				await says(mother, '.refusal', 'Время 17:30 уже заняли. Вы пока не записаны');
 				await mother.locator('.state', {hasText: /Не.записано/}).click();
 				await says(mother, 'dialog .refused', '«Поговорим об итогах четверти.*», Ислам: 20 ноября, 17:30 Это место уже заняла другая семья');
@@ -189,7 +189,7 @@ async function answer(p, choice) {
 				await answer(mother, '16:00');
 				await press(neighbour, 'Другое время');
 				await sends(neighbour, () => answer(neighbour, '16:00'));
-				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.сети/);
+				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.связи/);
 				await says(mother, '.refusal', 'Прежняя запись в силе: 17:45');
 				await press(mother, 'Понятно');
 				await sends(neighbour, () => press(neighbour, 'Отказаться'));
@@ -321,7 +321,7 @@ async function answer(p, choice) {
 				await says(mother, '.answered', 'ждёт отправки');
 				await read(teacher, 'украшаем');
 				await recordWords(/слов: Дадаев Ислам/, 'Не сможем');
-				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.сети/);
+				await reconnect(mother, /Жд[ёу]т|Записывается|Нет.связи/);
 				await says(mother, '.refusal', 'со слов семьи записали другой.*в силе: не сможем');
 
 				await press(mother, 'Изменить ответ');

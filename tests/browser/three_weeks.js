@@ -138,7 +138,7 @@ function lessonOf(of, n) {
 		await signInAgain(device);
 		await bounded(isOver, 'three entries');
 		network.instead = null;
-		await says(p, /^Нет сети\. Ждут/);
+		await says(p, /^Нет связи со школой\. Ждут/);
 	}
 	async function liveDay(n) {
 		const lessons = PAGES.map(of => lessonOf(of, n)),

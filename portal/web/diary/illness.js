@@ -86,7 +86,7 @@ export function reportRows({child, day, reports, loadReports}, pupilDay) {
 			.flatMap(event => event.absenceReported || [])
 			.filter(report => report.pupil === child.id && report.toDay),
 		latestFirst = [...reports].sort((a, b) => b.toDay - a.toDay),
-		noNetwork = () => h('small', h('b', 'Нет сети: школа ещё не знает.'), ' Отправим, когда появится сеть. Если срочно, позвоните в школу.');
+		noNetwork = () => h('small', h('b', 'Нет связи: школа ещё не знает.'), ' Отправим, когда появится связь. Если срочно, позвоните в школу.');
 	return {
 		rows: [...unsent.map(report => h('li.reported.due', h('div', head(report), noNetwork()))), ...latestFirst.filter(report => report.toDay >= day).map(row)],
 		past: latestFirst.filter(report => report.toDay < day).map(row),

@@ -12,9 +12,9 @@ export class Failure extends Error {
 		Object.assign(this, {code, offline, ru, ruBare, rule, about: verdict.about, retryMs: overloaded ? retryMs : 0});
 	}
 }
-// Why nothing was answered: 'offline' without a network, 'silent' if the portal is reached and the journal is not.
+// Why nothing was answered: 'offline' if the portal is not reached, 'silent' if it is and the journal is not.
 export const causeOf = failure => (failure.isUnreached ? 'offline' : 'silent');
-const unreached = () => Object.assign(new Failure({message: 'Нет сети'}, true), {isUnreached: true});
+const unreached = () => Object.assign(new Failure({message: 'Нет связи со школой.'}, true), {isUnreached: true});
 // Outcomes that gRPC calls unknown: CANCELLED, UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE, DATA_LOSS.
 const UNKNOWN = new Set([1, 2, 4, 13, 14, 15]);
 

@@ -9,7 +9,9 @@ import {me} from './me.js';
 
 /** @typedef {import('./store.js').Entry} Entry */
 
-const CAUSES = /** @type {Record<string, string>} */ ({offline: 'Нет сети', silent: 'Журнал не отвечает'});
+// A browser that has a network cannot tell whether that network or the portal has failed.
+const causeText = (/** @type {string} */ cause) =>
+	cause === 'silent' ? 'Журнал не отвечает' : cause && (navigator.onLine ? 'Нет связи со школой' : 'Нет сети');
 const entries = (/** @type {number} */ n) => many(n, 'запись', 'записи', 'записей');
 const isSingular = (/** @type {number} */ n) => n % 10 === 1 && n % 100 !== 11;
 export const time = (/** @type {number} */ ms) => when(ms).replace('сегодня, ', '');
@@ -59,7 +61,7 @@ export function sentence() {
 	const [refused, saving] = ['refused', 'saving'].map(store.having),
 		waiting = store.having('waiting').filter(store.isListed),
 		isOut = store.status.signedOut && me.person !== '',
-		cause = isOut ? 'Войдите снова' : CAUSES[(waiting.length && store.status.cause) || link.state],
+		cause = isOut ? 'Войдите снова' : causeText((waiting.length && store.status.cause) || link.state),
 		age = link.asOf > 0 && (!waiting.length || isFamily()) && `${cause ? 'д' : 'Д'}анные на ${time(link.asOf)}`,
 		inPencil = draftsText(refused.length + waiting.length > 0);
 	const isDone = !refused.length && !waiting.length && !saving.length && !inPencil && !isOut;
