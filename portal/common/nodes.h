@@ -43,7 +43,7 @@ struct nodes_answer {
     /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
      * outcome_note() in rpc/outcome.h. */
     bool is_unknown;
-    bool is_overload; /* The portal has asked no node, because it has too much to do. */
+    bool is_overload; /* The portal itself is too busy. It has written nothing to a node. */
     bool has_age;     /* False: the node is of an older version, and may lag without saying so. */
     uint64_t age_ms;  /* As the node has said. UINT64_MAX: it does not know. */
     /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
