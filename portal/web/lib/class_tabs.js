@@ -1,7 +1,7 @@
-// Head and deputies see a class on three screens. These tabs lead from one to another.
-import {go, tabs} from './ui.js';
+// What the screens of a class share. Head and deputies see it on three screens, and tabs lead from one to another.
+import {chooser, go, tabs} from './ui.js';
 import {today} from './dates.js';
-import {classOf, isHeadOrDeputy, me, periodAt} from './me.js';
+import {classOf, grantsOf, isHeadOrDeputy, me, periodAt} from './me.js';
 
 /**
  * @param {'results' | 'class' | 'absences'} place the screen that is open
@@ -16,4 +16,15 @@ export function classTabs(place, classId, chosen) {
 		['Средние', place === 'class', () => go('class', classId, period)],
 		['Пропуски', place === 'absences', () => go('absences', classId, period)]
 	]);
+}
+
+/** The own class as a heading; of several, one to choose. @param {string} place @param {string} id */
+export function ownClass(place, id) {
+	const mine = grantsOf('ROLE_CLASS_TEACHER').map(({classId}) => [classId, classOf(classId).name]);
+	return mine.length > 1 ? chooser('Класс', mine, id, (chosen = id) => go(place, chosen)) : classOf(id).name;
+}
+
+/** Where GetClass finds no period, there are no averages yet. @param {{code?: number}} error */
+export function noPeriod(error) {
+	throw error.code === 5 ? Error('Учебные периоды ещё не заданы. Их записывает завуч.') : error;
 }

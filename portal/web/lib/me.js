@@ -3,9 +3,9 @@ import * as api from './api.js';
 import * as device from './device.js';
 import * as store from './store.js';
 import * as vault from './vault.js';
-import {addDays, dayText, setZones, today} from './dates.js';
+import {addDays, setZones, today} from './dates.js';
 import {noteSchool, storeName} from './place.js';
-import {byText, chooser, fullName, go, h, initials, tabs} from './ui.js';
+import {byText, fullName, h, initials} from './ui.js';
 import {PERIOD_KIND, PERIOD_NUMBER} from './words.js';
 
 const NOBODY = {person: '', session: '', name: '', short: '', level: 0, grants: [], roles: [], lacksRoles: false, mayShowCopies: false, notes: undefined};
@@ -173,11 +173,6 @@ export const subjectOf = id => school.subjects.find(s => s.subject === id) || {}
 /** An absence from a club or ГПД is no missed lesson. A diary's line has only the name. @param {{subject?: string, subjectName?: string}} of */
 export const countsAbsences = of => !school.subjects.some(s => s.subjectKind && (of.subject ? s.subject === of.subject : s.name === of.subjectName));
 export const classOf = id => school.classes.find(c => c.classId === id) || {name: '', grade: 0};
-// The own class as a heading; of several, one to choose.
-export function ownClass(place, id) {
-	const mine = grantsOf('ROLE_CLASS_TEACHER').map(({classId}) => [classId, classOf(classId).name]);
-	return mine.length > 1 ? chooser('Класс', mine, id, c => go(place, c)) : classOf(id).name;
-}
 export const classes = (list = school.classes) => list.map(c => [c.classId, c.name]);
 
 // A locale takes a while to load.
@@ -227,10 +222,6 @@ function schoolIn(id, {facts = [], policies = [], keptFromDay = 0, protection = 
 }
 const gradesText = p => (p.firstGrade === p.lastGrade ? `${p.firstGrade} класс` : `${p.firstGrade}–${p.lastGrade} классы`);
 export const periodText = p => (p.firstGrade ? `${p.name}, ${gradesText(p)}` : p.name);
-// Where GetClass finds no period, there are no averages yet.
-export function noPeriod(error) {
-	throw error.code === 5 ? Error('Учебные периоды ещё не заданы. Их записывает завуч.') : error;
-}
 export const isFor = ({firstGrade = 0, lastGrade = 12}, grade) => firstGrade <= grade && grade <= lastGrade;
 export const isEnd = p => /D_YEAR|EXAM|OVERALL/.test(p.periodKind);
 export const periodsOf = grade => school.periods.filter(p => !isEnd(p) && isFor(p, grade));
@@ -246,16 +237,3 @@ export const periodAt = (grade, day) => periodsOf(grade).findLast(p => p.firstDa
 // An address has a day of the period, or this word for the year.
 export const WHOLE = 'year';
 export const periodFor = (grade, day) => (day === WHOLE && endsOf(grade)[0]) || periodAt(grade, +day || yearDay()) || null;
-export function periodTabs(place, id, grade, chosen, hasYear = true) {
-	const list = [...periodsOf(grade), ...endsOf(grade).slice(0, +hasYear)].map(p => {
-		const isAhead = p.firstDay > today(),
-			title = isAhead ? `Начнётся ${dayText(p.firstDay)}` : p.name;
-		return [
-			p.short,
-			p === chosen,
-			() => go(place, id, isEnd(p) ? WHOLE : Math.min(p.lastDay, today())),
-			{title, disabled: isAhead}
-		];
-	});
-	return list.length > 0 && tabs('Период', list);
-}

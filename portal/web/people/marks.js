@@ -6,7 +6,8 @@ import {dayText, today} from '../lib/dates.js';
 import {letter} from '../lib/letter.js';
 import {marksMinimum} from '../lib/limits.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
-import {me, periodsOf, periodTabs, refresh} from '../lib/me.js';
+import {me, periodsOf, refresh} from '../lib/me.js';
+import {periodTabs} from '../lib/period_tabs.js';
 import {skipsMark} from '../lib/mean.js';
 import {byText, h, heads, hundredths, initials, join, region} from '../lib/ui.js';
 

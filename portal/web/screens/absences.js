@@ -3,9 +3,9 @@ import {chooser, column, fill, go, h, join, many, redirect, select, small} from 
 import {addDays, daysBetween, dayText, spanText, today} from '../lib/dates.js';
 import {call, runReport, whole} from '../lib/api.js';
 import {having} from '../lib/store.js';
-import {classOf, countsAbsences, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, periodAt, periodsOf, school} from '../lib/me.js';
+import {classOf, countsAbsences, grantsOf, holds, isOtherYear, me, periodAt, periodsOf, school} from '../lib/me.js';
 import {press, shortForm} from '../lib/form.js';
-import {classTabs} from '../lib/class_tabs.js';
+import {classTabs, noPeriod, ownClass} from '../lib/class_tabs.js';
 import {letter} from '../lib/letter.js';
 import {isSame} from '../lib/overlay.js';
 import {excuseEvent, mayExcuse, reportCard} from '../lib/reported.js';

@@ -2,9 +2,9 @@
 import {add, byText, fill, h, heads, hundredths, join, redirect} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
 import {call, link, whole} from '../lib/api.js';
-import {classOf, countsAbsences, grantsOf, holds, isOtherYear, me, noPeriod, ownClass, paper, periodAt, periodsOf, sessionNotice, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
+import {classOf, countsAbsences, grantsOf, holds, isOtherYear, me, paper, periodAt, periodsOf, sessionNotice, shownDay, subjectOf, yearDay, wholeYearOf} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
-import {classTabs} from '../lib/class_tabs.js';
+import {classTabs, noPeriod, ownClass} from '../lib/class_tabs.js';
 import {called} from '../lib/book.js';
 import {DEBT, FAILING, FAIR, WORDS, markText, markWord, rankOf, scaleOf} from '../lib/marks.js';
 import {earlierQuarter} from '../lib/mean.js';

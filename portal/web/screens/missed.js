@@ -1,7 +1,8 @@
 // A pupil's absences of one period, for the family: a line for each day, the newest first.
 import {dayText, WD, weekday} from '../lib/dates.js';
 import {children, choose} from '../lib/family.js';
-import {countsAbsences, periodTabs} from '../lib/me.js';
+import {countsAbsences} from '../lib/me.js';
+import {periodTabs} from '../lib/period_tabs.js';
 import {h, join, lessonsText, many} from '../lib/ui.js';
 import {isMissed, lateText, missedText, reasonText} from '../diary/absence.js';
 import {kids} from '../diary/kids.js';

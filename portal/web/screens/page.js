@@ -2,7 +2,8 @@
 import {button, chooser, empty, go, h, keepYear, redirect} from '../lib/ui.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
-import {grantsOf, holds, inYear, isHeadOrDeputy, me as self, ofDay, ownPages, paper, periodTabs, refresh, school, overallOf} from '../lib/me.js';
+import {grantsOf, holds, inYear, isHeadOrDeputy, me as self, ofDay, ownPages, paper, refresh, school, overallOf} from '../lib/me.js';
+import {periodTabs} from '../lib/period_tabs.js';
 import * as drafts from '../lib/drafts.js';
 import {isClosed} from '../lib/years.js';
 import {makeGrid} from '../page/grid.js';

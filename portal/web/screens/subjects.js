@@ -1,7 +1,8 @@
 // A line a subject, with all its marks of a period: how they came, not only what they make.
 import {h, hundredths, many} from '../lib/ui.js';
 import {dayText} from '../lib/dates.js';
-import {inYear, periodsOf, periodTabs, paper, school} from '../lib/me.js';
+import {inYear, periodsOf, paper, school} from '../lib/me.js';
+import {periodTabs} from '../lib/period_tabs.js';
 import {table} from '../lib/table.js';
 import {children, choose, dot, visitOf} from '../lib/family.js';
 import {DEBT, markText, markWord} from '../lib/marks.js';
