@@ -33,9 +33,11 @@ def word_of(message, field):
 
 
 def held(school):
-    """Counts the tuples (surname, day, value) of the journal. The reason for a day is a value too."""
+    """Counts the tuples (surname, day, value) of the journal. The reason for a day is a value too.
+    An absence from a later lesson than the day's first has that lesson's number."""
     names, events = old_events(school)
     weights = {event.work_set.work: event.work_set.weight for event in events}
+    slots = {event.lesson_held.lesson: event.lesson_held.slot for event in events}
     found = collections.Counter()
     for event in events:
         day = f"{event.day % 100:02}.{event.day // 100 % 100:02}"
@@ -46,7 +48,9 @@ def held(school):
                 found[names[given.pupil], when, f"{text}, weight {weight}" if weight > 1 else text] += 1
         if event.HasField("absence_excused"):
             found[names[event.absence_excused.pupil], day, word_of(event.absence_excused, "absence_reason")] += 1
-        found.update((names[each.pupil], day, word_of(each, "code")) for each in event.attendance_taken.exceptions)
+        slot = slots.get(event.attendance_taken.lesson, 1)
+        found.update((names[each.pupil], day, word_of(each, "code") + (f", lesson {slot}" if slot > 1 else ""))
+                     for each in event.attendance_taken.exceptions)
     return found
 
 
@@ -74,11 +78,12 @@ def drawn(view, places):
     for place, (surname, when) in places.items():
         cell = cells[place]
         for text in (cell["results"] or [cell["text"]]) if (cell["role"], cell["state"]) == ("value", "used") else []:
-            if text.lower() in WORDS["absence_reason"].values():
-                found[surname, when, text.lower()] = 1
-                text = "н"
+            value, comma, rest = text.lower().replace(", lesson 1", "").partition(",")
+            if value in WORDS["absence_reason"].values():
+                found[surname, when, value] = 1
+                value = "н"
             if "left out" not in text:
-                found[surname, when, text.lower()] += 1
+                found[surname, when, value + comma + rest] += 1
     return found
 
 

@@ -105,6 +105,13 @@ def double_lessons(count, node):
     school = School(node, BASE)
     result = school.load(table.format("н", "н"), **FROM_DECEMBER)
     whole = marks(school)
+    shown = school.load("6А, История\nФИО;16.09;16.09;23.09;30.09\nГромов Ф.;н;4;5;н 3\nЁжикова З.;н;н\n", "--dry-run",
+                        view="1").json
+    lessons = [["Н, lesson 1", "4, lesson 1", "5", "Н, lesson 1 / 3, lesson 1"], ["Н, lesson 1", "Н, lesson 2", "", ""]]
+    count.expect("where a day may have two lessons, the table names that of each value",
+                 [row[1:] for row in shown["tables"][0]["rows"]] == lessons, shown["tables"])
+    drawn = [cell["results"] for cell in shown["markup"]["view"]["rows"][2]["cells"][1:4]]
+    count.expect("  and so does the sheet", drawn == [["Н, lesson 1"], ["4, lesson 1"], []], drawn)
     count.expect("both absences of a double lesson are recorded", not result.json["kept"] and
                  whole.count("Громов 20250902 absent") == whole.count("Ёжикова 20250909 absent") == 2, result, whole)
 

@@ -409,14 +409,20 @@ static struct old_work *work_of(
 
 /* A table does not number the lessons of a day. So all marks are of the first, and a pupil's second
  * absence is of the second. Earlier releases recorded the first absence at the first lesson, in
- * whichever column it stood: going by the column would record it again. */
+ * whichever column it stood: going by the column would record it again. So where a table may mean
+ * another lesson, the preview names the one that each value gets. */
 static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
 {
     struct old_lesson *lesson = old_lesson_at(t->m, mark->place, page, mark->day, 1);
     const bool is_absence = mark->kind == MARK_KIND_OF(UNSPECIFIED);
     const unsigned slot = is_absence ? position_of(t, mark, lesson) + 1 : 1;
+    const struct lookup_key other_kind =
+        LOOKUP_KEY(is_absence ? OLD_COUNTED : OLD_MISSED, (uintptr_t)lesson, t->pupil);
+    lesson->may_be_double |= slot > 1 || mark->place.column != lesson->place.column ||
+        lookup_first(&t->m->lookup, other_kind) != NULL;
     if (slot > 1 && slot <= MODEL_SLOT_MAX) {
         lesson = old_lesson_at(t->m, mark->place, page, mark->day, slot);
+        lesson->may_be_double = true;
     }
     (void)old_add_item(t->m, lesson,
         (struct old_item){.kind = is_absence ? OLD_ABSENCE : OLD_MARK,

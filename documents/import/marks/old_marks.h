@@ -50,6 +50,7 @@ struct old_lesson {
     unsigned slot;
     const char *topic;
     bool has_roll_call;
+    bool may_be_double; /* A table may mean several lessons of this day. */
     struct old_item *first, *last;
     struct old_lesson *next;
 };
@@ -165,7 +166,8 @@ bool results_claims(const struct lists *l, const struct sheet *sheet);
 void results_collect(struct old_marks *m);
 bool class_tables_claim(struct lists *l, const struct sheet *sheet);
 void class_tables_collect(struct old_marks *m);
-/* Says below the cells of the sheet what they become, after record_old_marks() has decided it. */
+/* Says in the tables and below the cells of the sheet what the values become, after
+ * record_old_marks() has decided it. */
 void table_cells_draw(struct old_marks *m);
 /* first_day.c. Sets m->kept_from. Returns false if no old mark can be recorded. */
 bool first_day_plan(struct old_marks *m);

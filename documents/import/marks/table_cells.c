@@ -106,12 +106,27 @@ struct shown_cell *table_cells_show(
     return cell;
 }
 
+static void name_lesson(struct lists *l, const struct old_lesson *lesson)
+{
+    for (const struct old_item *old = lesson->first; old != NULL; old = old->next) {
+        if (old->shown != NULL && !old->shown->is_left_out) {
+            old->shown->text = job_format(
+                l, SAY(l, "%s, lesson %u", "%s, %u-й урок"), old->shown->text, lesson->slot);
+        }
+    }
+}
+
 /* A value that is recorded as it is written needs no line. */
 void table_cells_draw(struct old_marks *m)
 {
     struct lists *l = m->l;
     char written[FOLD_SIZE];
     char read[FOLD_SIZE];
+    for (const struct old_lesson *lesson = m->lessons; lesson != NULL; lesson = lesson->next) {
+        if (lesson->may_be_double) {
+            name_lesson(l, lesson);
+        }
+    }
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(OLD_SHOWN, 0, 0))) {
         const struct shown_mark *shown = at->thing;
         const struct listed_mark *mark = shown->mark;
