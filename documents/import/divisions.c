@@ -136,9 +136,22 @@ static bool is_form_of(const char *word, const char *whole)
             common + strlen("ому") >= size);
 }
 
+#define LANGUAGE_WORDS "язык*|яз"
+
 static bool is_empty_word(const char *word)
 {
-    return value_is(word, PEOPLE_GROUP_WORDS "|по|и|для|на|номер|учебная|язык*|яз|study|for|of");
+    return value_is(
+        word, PEOPLE_GROUP_WORDS "|" LANGUAGE_WORDS "|по|и|для|на|номер|учебная|study|for|of");
+}
+
+/* `rest` is the text behind the word. «Английский» is a language also without «язык». */
+static bool is_language(const char *word, const char *rest)
+{
+    char next[VALUE_WORD_SIZE];
+    char folded[FOLD_SIZE];
+    const char *ending = strstr(fold_name(word, folded), "кий");
+    return (value_next_word(&rest, next) && value_is(next, LANGUAGE_WORDS)) ||
+        (ending != NULL && strcmp(ending, "кий") == 0);
 }
 
 /* A bit for each word of the text that says something. With `name`, only for those that it has. */
@@ -149,8 +162,11 @@ static uint32_t words_in(const char *text, const char *name)
     uint32_t found = 0;
     for (unsigned i = 0; i < WORDS_MAX && value_next_word(&text, word); i++) {
         bool is_found = name == NULL;
+        /* The name must explain «язык» too: «Ин. язык» is not «Информатика». */
+        const bool needs_language = is_language("", text);
         for (const char *at = name; !is_found && value_next_word(&at, other);) {
-            is_found = !is_empty_word(other) && is_form_of(word, other);
+            is_found = !is_empty_word(other) && is_form_of(word, other) &&
+                (!needs_language || is_language(other, at) || value_equals(word, other));
         }
         found |= is_found && !is_empty_word(word) ? 1U << i : 0;
     }

@@ -64,6 +64,19 @@ def words(count, node):
     count.expect("  which an answer settles", result.recorded == 2, result)
 
 
+def languages(count, node):
+    for heading, subjects, meant in (("Ин. язык", ["Информатика"], None), ("Ин. яз.", ["Индивидуальный проект"], None),
+                                     ("Группа по рус. яз.", ["Русская литература"], None),
+                                     ("Ин. язык", ["Информатика", "Иностранный язык"], "Иностранный язык"),
+                                     ("Группа по англ. яз.", ["Английский"], "Английский"),
+                                     ("Группа по англ. яз.", ["Англ."], "Англ.")):
+        school = School(node, changed(courses="+" + "\n".join(f"s{i},{name}" for i, name in enumerate(subjects))))
+        result = school.load(listed(heading, "1", "2"), "--dry-run")
+        named = [name for name in subjects if result.has("changed", name) or result.has("unread", f"6А, {name}")]
+        count.expect(f"{heading} among {subjects} is {meant or 'a question'}",
+                     named == ([meant] if meant else []) and result.has("questions", heading) == (not meant), result)
+
+
 def days(count, node):
     school = School(node, SUBJECTS)
     rows = listed("Группа по английскому", "1", "2") + "Ким Ада;05.05.2014;6А;1\n"
@@ -128,7 +141,7 @@ def groups_alone(count, node):
 def main():
     count = Count()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in words, days, before_the_timetable, groups_alone:
+        for check in words, languages, days, before_the_timetable, groups_alone:
             check(count, node)
     return count.end()
 
