@@ -706,7 +706,7 @@ const PASTED = {
 				await idle(secretary);
 				assert.match(await text(secretary, '.as-is [data-row="4"]'), /5\s*→\sне\sзапишем\s*4\s*→\sне\sзапишем/);
 				await look(secretary, 'numbers-left-out');
-				assert.match(await text(secretary, '.piece'), /В файле 5, запишем 1, не запишем 4/);
+				assert.match(await text(secretary, '.piece'), /Прочитано отметок 3, пропусков 1, итоговых 0\. В файле 5, запишем 1, не запишем 4: причины/);
 				await compare(secretary);
 				assert.match(await text(secretary), /Не всё из файла попадёт.*не бывают отметками: C, D/);
 			}

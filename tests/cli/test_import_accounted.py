@@ -118,7 +118,7 @@ def random_table(count, node, seed):
                      result.code == 0 and sheet == journal, sheet - journal, journal - sheet, *what)
         values = sum(n for (_, _, text), n in journal.items() if text not in WORDS["absence_reason"].values())
         count.expect("  and what the tables count",
-                     sum(table["counts"]["recorded"] for table in result.json["tables"]) == values, values, *what)
+                     sum(table["tally"]["recorded"] for table in result.json["tables"]) == values, values, *what)
         count.expect("  and a note names what is left out", not unnamed(result), unnamed(result), *what)
     count.expect("  the second import records nothing", result.recorded == 0, *what)
     return values

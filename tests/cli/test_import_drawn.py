@@ -364,7 +364,7 @@ def cells_beside_a_dash(count, node):
                  states, results(result))
     result = school.load("День;Урок;6А\nПн;0;История\n;1;История\n;2;Хор\n;3;-\n", "--dry-run", subjects="skip",
                          **{"lesson-0": "skip"})
-    counts = result.json["tables"][0]["counts"]
+    counts = result.json["tables"][0]["tally"]
     count.expect("a table counts its lessons in the file, recorded and left out",
                  [counts.get(what) for what in ("file", "recorded", "left_out")] == [3, 1, 2], counts)
 

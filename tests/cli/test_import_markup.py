@@ -62,8 +62,7 @@ def files_of_marks(count, node):
     count.expect("  as by the markup that comes with the product",
                  result.recorded == 0 and "doubtful" not in result.said, result)
     count.expect("  and the preview counts them",
-                 result.json["tables"][0]["counts"] ==
-                 {"marks": 5, "absences": 1, "finals": 0, "file": 6, "recorded": 6, "left_out": 0},
+                 result.json["tables"][0]["counts"] == {"marks": 5, "absences": 1, "finals": 0},
                  result.json["tables"])
 
     school = school_of(node)

@@ -108,8 +108,9 @@ def plain_tables(count, node):
     count.expect("a mended file corrects a weight", ("Громов", "Математика", 20250902, 5, 2) in marks(school))
     result = school.load("6А, История\nФИО;22.09;23.09;02.02\nВес;1,5\nГромов Фёдор;7 5;б;б\n", numbers="marks")
     [table] = result.json["tables"]
-    count.expect("a table shows what the journal will refuse", table["summary"].endswith("left out 2")
+    count.expect("a table shows what the journal will refuse", table["tally"]["left_out"] == 2
                  and table["rows"][0][1:] == ["7 (left out) / 5", "Б", "Б (left out)"], table)
+    count.expect("  which only its tally counts", table["summary"] == "marks 2, absences 2, final marks 0", table)
     count.expect("  and records two lessons, a work, a mark, an absence and its reason", result.recorded == 6, result)
     count.expect("  and a weight that is not read is named", result.has("warnings", "1,5"), result)
 
@@ -216,7 +217,7 @@ def counts(count, node):
     school = school_of(node)
 
     def of(source, **answers):
-        return [[table["counts"][what] for what in ("file", "recorded", "left_out")]
+        return [[table["tally"][what] for what in ("file", "recorded", "left_out")]
                 for table in school.load(source, "--dry-run", **KEPT, **answers).json["tables"]]
 
     path = school.write("6А, История\nФИО;02.09;03.09;04.09;02.02\nГромов Ф.;5/4;4,33;Повторение;5\nСоколов М.;н;4;-\n")
@@ -225,6 +226,11 @@ def counts(count, node):
     count.expect("  also if it is left out", of(path, tables="skip") == [[6, 0, 6]], of(path, tables="skip"))
     said = school.run(path, "--dry-run", "--answer", "kept-from=01.02.2026").stdout
     count.expect("  and as text", "in the file 7, recorded 3, left out 4" in said, said)
+    path = school.write("6А, История\n№;ФИО;02.09;03.09;Зачётная неделя\n1;Громов Ф.;5;4;3\n2;Соколов М.;н;4;-\n")
+    for what, answers, expected in (("that is not understood", {}, [5, 4, 1]),
+                                    ("that a person has struck out", {"mark-1-D:D": "none"}, [5, 2, 3]),
+                                    ("in a table that is left out", {"tables": "skip"}, [5, 0, 5])):
+        count.expect(f"  a column {what} is counted", of(path, **answers) == [expected], of(path, **answers))
     path = school.write("ФИО;Класс;Дата рождения\nРогов Лев Ильич;6Б;01.02.2014\nПанина Зоя Львовна;6А;02.03.2014\n")
     skip = school.load(path, "--dry-run").json["new"][0]["skip"]
     count.expect("a list counts its people", [of(path), of(path, **{skip: "yes"})] == [[[2, 2, 0]], [[2, 1, 1]]])
@@ -275,8 +281,8 @@ def timetables(count, node):
     count.expect("a teaching load assigns teachers, and changes no timetable", result.recorded == 2
                  and school.lines("teaching_assigned", "Нечаева", "6Б/Математика") and hours() == before, result)
     count.expect("  once", school.load(load).recorded == 0)
-    count.expect("  and counts them", result.json["tables"][0]["counts"].items() >=
-                 {"file": 1, "recorded": 1, "left_out": 0}.items(), result.json["tables"])
+    count.expect("  and counts them", result.json["tables"][0]["tally"] ==
+                 {"file": 1, "recorded": 1, "left_out": 0}, result.json["tables"])
     result = school.load("ФИО;Предмет;Класс;Часов\nКлимов Ю. П.;Немецкий язык;6Б (2 гр.), 6А;3\n", "--dry-run")
     count.expect("  a group may stand behind its class", result.has("new", "6Б", "группа 2")
                  and not result.has("new", "6А", "группа"), result, result.json["new"])
@@ -346,7 +352,7 @@ def many_at_once(count, node):
     count.expect("all unknown classes and subjects are new, but a short name keeps its subject", result.code == 0
                  and {e.name for e in school.events("subject_defined")} >= {"Хор"}
                  and school.lines("timetable_set", "7А/Математика"), result)
-    tallies = [table["counts"] for table in result.json["tables"] if table["kind"] == "bells"]
+    tallies = [table["counts"] | table["tally"] for table in result.json["tables"] if table["kind"] == "bells"]
     count.expect("all bells are counted as recorded", tallies and all(
         each["bells"] == each["file"] == each["recorded"] for each in tallies), tallies)
     bells = {(e.shift, tuple(e.weekdays), e.bells[0].from_minute) for e in school.events("bell_schedule_set")}

@@ -350,10 +350,10 @@ void import_show_tables(const json_t *preview)
             print_setting(preview, json_array_get(settings, k));
         }
         print_cells(table);
-        const json_t *counts = json_object_get(table, "counts");
-        printf("  in the file %lld, recorded %lld, left out %lld\n", number_of(counts, "file"),
-            number_of(counts, "recorded"), number_of(counts, "left_out"));
-        printf("  %s; --answer %s=skip leaves it out\n\n", text_of(table, "summary"),
+        const json_t *tally = json_object_get(table, "tally");
+        printf("  in the file %lld, recorded %lld, left out %lld\n", number_of(tally, "file"),
+            number_of(tally, "recorded"), number_of(tally, "left_out"));
+        printf("  read: %s; --answer %s=skip leaves it out\n\n", text_of(table, "summary"),
             text_of(table, "key"));
     }
     (void)fflush(stdout);

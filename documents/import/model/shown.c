@@ -173,6 +173,7 @@ bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear)
     for (const struct shown_setting *at = table->settings; at != NULL; at = at->next) {
         is_waiting |= at->value == NULL && !table->is_left_out;
     }
+    table->unread = table->is_left_out ? count.filled : count.unread;
     if (table->is_left_out || is_waiting) {
         markup_settle(table->found, is_waiting ? VALUE_WAITING : VALUE_LEFT_OUT);
     }
@@ -355,8 +356,6 @@ static size_t describe_cells(
 /* Each cell is one value, but a list of people has one in each row. */
 static void describe_counts(struct lists *l, json_t *object, const struct shown_table *table)
 {
-    json_t *counts = json_object_get(object, "counts");
-    struct markup_count marked = {0};
     size_t read = 0;
     size_t left_out = 0;
     for (size_t i = 0; i < table->rows.count; i++) {
@@ -366,25 +365,16 @@ static void describe_counts(struct lists *l, json_t *object, const struct shown_
         }
     }
     read = strcmp(table->kind, "people") == 0 ? table->rows.count : read;
-    if (table->found->sheet->rows->markup != NULL) {
-        (void)markup_is_misunderstood(table->found, &marked);
-    }
     const size_t recorded = table->is_left_out ? 0 : read - left_out;
-    const size_t all = read + marked.unread;
-    (void)json_object_update_new(counts,
+    const size_t all = read + table->unread;
+    (void)json_object_set_new(object, "tally",
         json_pack("{s:I, s:I, s:I}", "file", (json_int_t)all, "recorded", (json_int_t)recorded,
             "left_out", (json_int_t)(all - recorded)));
     for (size_t i = 0; i < SHOWN_COUNTS_MAX && table->counts[i].what != NULL; i++) {
-        (void)json_object_set_new(
-            counts, table->counts[i].what, json_integer((json_int_t)table->counts[i].count));
+        (void)json_object_set_new(json_object_get(object, "counts"), table->counts[i].what,
+            json_integer((json_int_t)table->counts[i].count));
     }
-    (void)json_object_set_new(object, "summary",
-        json_string(left_out == 0
-                ? clean(l, table->summary)
-                : notes_format(&l->notes,
-                      SAY(l, "%s; of them left out %zu",
-                          "%s. Из них не запишем %zu: причины названы на шаге «Проверка»"),
-                      table->summary, left_out)));
+    (void)json_object_set_new(object, "summary", json_string(clean(l, table->summary)));
 }
 
 /* A workbook may have hundreds of tables, so each list of choices is written once. */

@@ -77,6 +77,7 @@ struct shown_table {
     const char *corner;                          /* The heading of the labels of the rows. */
     const char *summary;                         /* May be NULL. */
     struct shown_count counts[SHOWN_COUNTS_MAX]; /* The numbers of the summary. */
+    size_t unread; /* Filled cells that are in none of its rows. shown_finish() counts them. */
     bool is_left_out;
     struct shown_setting *settings;
     struct shown_lines rows, columns;

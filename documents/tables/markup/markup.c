@@ -137,8 +137,12 @@ bool markup_is_misunderstood(const struct found_table *table, struct markup_coun
             const uint8_t state = markup_cell(sheet, row, column)->state;
             const bool is_wrong = state == VALUE_WRONG;
             count->values += is_wrong || is_value(sheet, row, column);
-            count->unread += is_value(sheet, row, column) && state != VALUE_USED &&
-                state != VALUE_WAITING && !value_is_none(sheet_text(sheet, row, column));
+            const markup_role role = markup_role_at(sheet, row, column);
+            if ((role == AS_VALUE || (role == AS_NONE && table->kinds[row] == TABLE_DATA)) &&
+                !value_is_none(sheet_text(sheet, row, column))) {
+                count->filled++;
+                count->unread += state != VALUE_USED && state != VALUE_WAITING;
+            }
             if (is_wrong && count->wrong++ == 0) {
                 count->first_wrong = sheet_place(sheet, row, column);
             }

@@ -96,7 +96,9 @@ void markup_settle(const struct found_table *table, uint8_t state);
 /* Whether so many values of the table do not parse that the others cannot be trusted. */
 struct markup_count {
     size_t values, wrong;
-    size_t unread; /* The wrong ones, and all others that are neither used nor waiting. */
+    /* The filled cells of values and of columns that are not read. `unread` are those that are
+     * neither used nor waiting. */
+    size_t filled, unread;
     struct place first_wrong;
 };
 bool markup_is_misunderstood(const struct found_table *table, struct markup_count *count);

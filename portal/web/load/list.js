@@ -373,7 +373,7 @@ function walk(root, kind, from, given, division, opened) {
 			waiting = openQuestions(questions),
 			sums = new Map();
 		for (const [what, count] of tables.flatMap(t => (t.left_out ? [] : Object.entries(t.counts))))
-			if (what in COUNTED) sums.set(COUNTED[what], (sums.get(COUNTED[what]) || 0) + count);
+			sums.set(COUNTED[what], (sums.get(COUNTED[what]) || 0) + count);
 		/** @type {import('./sheet.js').Read} */
 		const read = {
 			kind: kindName,

@@ -15,7 +15,7 @@ import {me} from '../lib/me.js';
  *   choices: number}} Setting
  * @typedef {{key: string, kind: string, sheet: number, where: string, first_row: number, last_row: number, heading: string,
  *   left_out: boolean, summary: string, counts: Record<string, number>, settings: Setting[], questions: string[],
- *   head: string[], rows: string[][], row_count: number}} Shown
+ *   tally: {file: number, recorded: number, left_out: number}, head: string[], rows: string[][], row_count: number}} Shown
  * @typedef {{column: number, text: string, role: string, state: string, rows: number, columns: number, within?: string,
  *   results: string[]}} Cell
  * @typedef {{row: number, column: number, table: string, where: string, text: string, left_out: boolean}} Recorded

@@ -23,8 +23,11 @@ const isWaiting = table => !table.left_out && table.settings.some(s => s.state =
 
 /** While a table waits for an answer, nobody knows what will be recorded. @param {Shown} table */
 function tallyOf(table) {
-	const {file, recorded, left_out: leftOut} = table.counts;
-	return file > 0 && !isWaiting(table) && `В файле ${file}, запишем ${recorded}, не запишем ${leftOut}`;
+	const {file, recorded, left_out: leftOut} = table.tally;
+	if (!file || isWaiting(table)) return table.summary;
+	// The summary lacks the cells that are not read, and has the values that are left out.
+	const read = table.kind === 'people' ? table.summary : `Прочитано ${table.summary.toLowerCase()}`;
+	return `${read}. В файле ${file}, запишем ${recorded}, не запишем ${leftOut}${leftOut ? ': причины на шаге «Проверка»' : ''}`;
 }
 
 /**
@@ -85,7 +88,7 @@ function othersOf({key, sheet, first_row: row}, {tables}, talk) {
  */
 function cellsOf(table, number, talk, more) {
 	const {key, kind, head, rows, row_count: count} = table,
-		sum = h('span', join([tallyOf(table), table.summary], '. '), '.');
+		sum = h('span', tallyOf(table), '.');
 	if (kind !== 'people' && kind !== 'bells') return h('p.offers', sum, more);
 	const shown = talk.unfolded.has(key) ? rows : rows.slice(0, ROWS_AT_FIRST);
 	const unfold = () => {
@@ -125,7 +128,7 @@ function pieceOf(table, number, preview, talk) {
 		h(
 			'span.dim',
 			isFolded && !isOut
-				? join([join(settings.map(s => settingText(s, preview))), tallyOf(table), table.summary], '. ')
+				? join([join(settings.map(s => settingText(s, preview))), tallyOf(table)], '. ')
 				: join([KINDS[table.kind], heading && `В файле: «${heading}»`], '. ')
 		),
 		isFolded && !isOut && h('button.link', {onclick: unfold, 'data-key': `${key}-open`}, 'Показать'),
