@@ -211,6 +211,9 @@ def other_numbers(count, node):
                  "B, D, E, F. --answer numbers=marks" in result.said, result)
     count.expect("  in one question", [note["key"] for note in result.json["questions"]] == ["numbers", "kept-from"],
                  result)
+    rows = school.load(points, "--dry-run", view="1").json["markup"]["view"]["rows"]
+    drawn = [cell["results"] for cell in rows[2]["cells"][3:]]
+    count.expect("  each cell of such a column says that it is left out", drawn == [["left out"]] * 3, drawn)
     result = school.load(points, numbers="marks")
     rest = ["Громов 20250916 5", "Ёжикова 20250902 5", "Ёжикова 20250923 2", "Ёжикова final 4",
             "Соколов 20250902 absent", "Соколов 20250916 4", "Соколов final 5"]

@@ -1,6 +1,7 @@
 /* A 5 beside an 8 or a 4,33 is probably no mark either. So one such number holds back its whole
  * column, until the person has said what these columns hold. */
 #include "documents/import/marks/class_tables.h"
+#include "documents/import/model/cell_results.h"
 #include "proto/words/scales.h"
 
 #include <string.h>
@@ -50,12 +51,17 @@ static struct job_note *ask(struct lists *l, const struct odd_number *odd)
 }
 
 /* One note names the column, so its untaken cells need none. */
-static void settle_column(const struct found_table *found, size_t column, bool is_waiting)
+static void settle_column(struct tables *t, size_t column)
 {
+    const struct found_table *found = t->table.found;
     for (size_t row = found->begin; row < found->end; row++) {
         struct markup_cell *cell = markup_cell(found->sheet, row, column);
-        if (cell->role == AS_VALUE && (is_waiting || cell->state == VALUE_UNTAKEN)) {
-            cell->state = is_waiting ? VALUE_WAITING : VALUE_LEFT_OUT;
+        if (cell->role == AS_VALUE && t->numbers->is_open) {
+            cell->state = VALUE_WAITING;
+        } else if (cell->role == AS_VALUE && cell->state == VALUE_UNTAKEN) {
+            cell->state = VALUE_LEFT_OUT;
+            cell_results_add(t->l, t->shown, sheet_place(found->sheet, row, column),
+                SAY(t->l, "left out", "не запишем"));
         }
     }
 }
@@ -83,7 +89,7 @@ void table_numbers_check(struct tables *t)
         if (is_taken) {
             odd->text = NULL;
         } else {
-            settle_column(found, column, t->numbers->is_open);
+            settle_column(t, column);
         }
     }
     if (columns[0] == '\0') {
