@@ -83,6 +83,10 @@ def a_table(count, node):
     count.expect("  and names the mark that it lacks", result.has("kept", "Громов", "does not have the mark 4"), result)
     result = school.undo()
     count.expect("the corrections can be taken back", marks(school) == sorted(MARKS), f"{result} {marks(school)}")
+    school.load(HISTORY + "3;Соколов Матвей;5\n")
+    result = school.undo()
+    count.expect("an undo counts what it takes back", [note["text"] for note in result.json["changed"]] ==
+                 ["records of this import on the page 6А, История: marks 1"], result.json["changed"])
     count.expect("a load of marks is listed", "Зуева" in school.run("--loads").stdout.splitlines()[1])
 
 

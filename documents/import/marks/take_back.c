@@ -118,26 +118,66 @@ static void take_back(struct old_marks *m, const held_fact *fact, const held_fac
     (void)plan_add(l, item);
 }
 
-/* One note for each page and outcome. */
-static void say(struct old_marks *m, uint64_t page, const char *why)
+static const struct {
+    uint32_t kind;
+    const char *english, *russian;
+} counted[] = {
+    {EVENT_KIND(LESSON_HELD), "lessons", "уроков"},
+    {EVENT_KIND(MARK_SET), "marks", "отметок"},
+    {EVENT_KIND(ATTENDANCE_TAKEN), "roll calls", "перекличек"},
+    {EVENT_KIND(FINAL_MARK_SET), "final marks", "итоговых отметок"},
+    {EVENT_KIND(ABSENCE_EXCUSED), "reasons of absences", "причин пропусков"},
+    {0, "other records", "других записей"},
+};
+enum { COUNTED = sizeof counted / sizeof *counted };
+
+/* The records of one page that are undone, or that stay for one reason. */
+struct outcome {
+    uint64_t page;
+    const char *why;
+    size_t counts[COUNTED];
+};
+
+static void count_outcome(struct old_marks *m, const Zhurnal__V1__Event *e, const char *why)
 {
-    struct lists *l = m->l;
+    const uint64_t page = page_of(m, e);
     const struct lookup_key key =
         LOOKUP_KEY(OLD_LEFT_OUT, page, why != NULL ? lookup_text(why) : 1);
-    if (lookup_claim(l, &m->lookup, key, m) != NULL) {
-        return;
+    struct outcome *outcome = lookup_first(&m->lookup, key);
+    if (outcome == NULL) {
+        outcome = job_array(m->l, 1, sizeof *outcome);
+        *outcome = (struct outcome){.page = page, .why = why};
+        lookup_add(m->l, &m->lookup, key, outcome);
+        lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0), outcome);
     }
-    const char *what = page != 0
-        ? job_format(l, SAY(l, "old lessons and marks of %s", "прежние уроки и отметки «%s»"),
-              holdings_page_name(l, page))
-        : SAY(l, "reasons of absences, and marks of other schools",
-              "причины пропусков и отметки из других школ");
-    if (why != NULL) {
+    size_t i = 0;
+    while (counted[i].kind != 0 && counted[i].kind != (uint32_t)e->kind_case) {
+        i++;
+    }
+    outcome->counts[i]++;
+}
+
+static void say(struct lists *l, const struct outcome *outcome)
+{
+    const char *what = outcome->page != 0
+        ? job_format(l, SAY(l, " on the page %s:", " на странице «%s»:"),
+              holdings_page_name(l, outcome->page))
+        : ":";
+    const char *comma = "";
+    for (size_t i = 0; i < COUNTED; i++) {
+        if (outcome->counts[i] > 0) {
+            what = job_format(l, "%s%s %s %zu", what, comma,
+                SAY(l, counted[i].english, counted[i].russian), outcome->counts[i]);
+            comma = ",";
+        }
+    }
+    if (outcome->why != NULL) {
         (void)job_note(l, SECTION_KEPT, NOWHERE,
-            SAY(l, "some %s stay: %s", "Частично останутся: %s — %s"), what, why);
+            SAY(l, "records of this import stay%s (%s)", "Останутся записи этой загрузки%s (%s)"),
+            what, outcome->why);
     } else {
-        (void)job_note(
-            l, SECTION_CHANGED, NOWHERE, SAY(l, "%s are undone", "Отменяются: %s"), what);
+        (void)job_note(l, SECTION_CHANGED, NOWHERE,
+            SAY(l, "records of this import%s", "Записи этой загрузки%s"), what);
     }
 }
 
@@ -164,6 +204,9 @@ void marks_take_back(struct lists *l, const held_fact *const *facts, size_t coun
         if (why == NULL) {
             take_back(&m, facts[i], former);
         }
-        say(&m, page_of(&m, held_event(facts[i])), why);
+        count_outcome(&m, held_event(facts[i]), why);
+    }
+    LOOKUP_EACH (at, lookup_all(&m.lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0))) {
+        say(l, at->thing);
     }
 }
