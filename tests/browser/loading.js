@@ -184,6 +184,8 @@ const PASTED = {
 				await paste(secretary, `load/pupils/${idOf('5А')}`, ['Елкина Майя Юрьевна|02.11.2015']);
 				await compare(secretary);
 				assert.match(await text(secretary), /Нужно решить.*Ёлкина/);
+				await answer(secretary, 'Елкина', /разные.люди/);
+				assert.match(await text(secretary), /Нужно решить: 0 из 1/);
 				await answer(secretary, 'Елкина', /как.в.журнале/);
 				assert.match(await text(secretary, '.lede'), /Изменений нет/);
 				assert.deepEqual(await people(), before);
@@ -860,6 +862,7 @@ const PASTED = {
 				await deputy.locator('.asks', {hasText: /^Информатика/}).locator('select').selectOption('new');
 				await idle(deputy);
 				assert.deepEqual(await all('.weeks td'), ['МатематикаМагомадова Л. А.', '', '', '', '', 'МатематикаМагомадова Л. А., каб. 14', '', '', '', '']);
+				assert.match(await text(deputy, '.lede'), /^Новых страниц журнала: 4\./);
 				await deputy.click('.weeks .tabs >> text=8А');
 				assert.deepEqual(await all('.weeks tbody tr:nth-child(2) .subject'), ['Английский язык, группа 2', 'Информатика, группа 1']);
 				await look(deputy, 'weeks');
@@ -933,6 +936,7 @@ const PASTED = {
 				assert.match(preview, /Получат доступ к дневнику: 2000/);
 				assert.match(preview, /Новые: 1000 учеников, 2000 взрослых\./);
 				assert.equal(preview.match(/Столбец «Пол»/g).length, 1);
+				assert.match(preview, /Не прочитано: \d\D.*таких мест ещё 39/);
 				const added = await newSince(before);
 				assert.deepEqual([added.length, added.filter(p => p.endsWith(' 9Д')).length], [3000, 25]);
 			}

@@ -11,7 +11,7 @@ import {isOfSheet, sheetChooser, sheetStep} from './sheet.js';
 import {textsOf} from './split.js';
 import {weeksOf} from './weeks.js';
 import {settingText, tablesStep, waitingTables} from './tables.js';
-import {group, openQuestions} from './preview.js';
+import {group, openQuestions, unreadGroup} from './preview.js';
 
 /**
  * @typedef {import('./send.js').Answers} Answers
@@ -432,7 +432,7 @@ function walk(root, kind, from, given, division, opened) {
 						)
 					),
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не загружать эти строки'}),
-				!byColumns.length && group('Не прочитано', preview.unread, talk(), {isFolded: true}),
+				!byColumns.length && unreadGroup(preview.unread, talk(), true),
 				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
 			],
 			[() => turn(drawFile)]
@@ -446,8 +446,11 @@ function walk(root, kind, from, given, division, opened) {
 		/** @type {(title: string, notes: Note[]) => unknown} */
 		const count = (title, notes) => notes.some(isTaken) && `${title}: ${notes.filter(isTaken).length}.`,
 			people = kind === KINDS.pupils && newcomers(preview.new.filter(isTaken)),
-			added = people ? `Новые: ${people}.` : count(kind === KINDS.timetable ? 'Новых строк' : 'Новых', preview.new),
-			named = [added, count('Изменений', preview.changed), count('Переводов', preview.moved)];
+			// Only the bells of a timetable cannot be left out.
+			bells = isTimetable ? preview.new.filter(note => !note.skip) : [],
+			others = preview.new.filter(note => !bells.includes(note)),
+			added = people ? `Новые: ${people}.` : count(isTimetable ? 'Новых страниц журнала' : 'Новых', others),
+			named = [added, bells.length > 0 && 'Новые звонки.', count('Изменений', preview.changed), count('Переводов', preview.moved)];
 		const marked = new Set(kind === KINDS.marks ? preview.new.flatMap(note => note.name || []) : []).size;
 		if (marked) return join([`Отметки и пропуски ${many(marked, 'ученика', 'учеников', 'учеников')}.`, ...named.slice(1)], ' ');
 		const things = preview.counts.filter(c => c.record).map(c => `${c.what} – ${c.record}`);
@@ -520,7 +523,7 @@ function walk(root, kind, from, given, division, opened) {
 				group('Получат доступ к дневнику', p.access, talk()),
 				group('Нет в файле', p.missing, talk(), {hint: 'сами никого не отчисляем'}),
 				group('Останется как в журнале', kept, talk()),
-				group('Не прочитано', p.unread, talk(), {isFolded: hasMarkup || sheets.some(s => s.table)}),
+				unreadGroup(p.unread, talk(), hasMarkup || sheets.some(s => s.table)),
 				group('Без изменений', p.unchanged, talk(), {isFolded: true, hint: isTimetable && 'прошедшие дни загрузка не трогает'}),
 				isSame
 					? confirmBar('Записывать нечего.', leave, '', false, 'Закрыть')

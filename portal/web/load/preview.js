@@ -161,10 +161,29 @@ export function group(title, notes, talk, {hint, look = '', isFolded = false, co
 		shown.map(alike => linesOfKind(title, alike, talk)),
 		rest > 0 && h('li.whole', h('p', button(`Показать ещё ${rest}`, unfold, 'button.link')))
 	);
-	const heading = count ? `${title}: ${count}` : title;
+	const heading = `${title}: ${count}${count < notes.length ? ` из ${notes.length}` : ''}`;
 	return isFolded
 		? h('details.group', {open: isWhole || notes.some(note => talk.answers[note.key || ''] || talk.answers[note.skip || ''])}, h('summary', h('b', heading), ' ', h('span.dim', hint)), list)
 		: h('section.group', h('div.cap', h('h2', heading), h('span.dim', hint)), list);
+}
+
+/**
+ * The section «Не прочитано». A heading or a signature that each sheet repeats has one line.
+ * @param {Note[]} notes
+ * @param {Talk} talk
+ * @param {boolean} isFolded
+ */
+export function unreadGroup(notes, talk, isFolded) {
+	/** @type {Map<string | Note, Note[]>} */
+	const texts = new Map();
+	for (const note of notes) {
+		const key = note.name || note.key ? note : note.text;
+		if (!texts.get(key)?.push(note)) texts.set(key, [note]);
+	}
+	const lines = [...texts.values()].map(([first, ...rest]) =>
+		rest.length ? {...first, where: join([first.where, `таких мест ещё ${rest.length}`], '; ')} : first
+	);
+	return group('Не прочитано', lines, talk, {isFolded, hint: 'проверьте, нет ли здесь нужного: в журнал это не попадёт'});
 }
 
 /**
