@@ -262,6 +262,10 @@ def questions(count, node):
         "mark-1-C3": "day", "mark-1-C4": "value", "heading-5_к%2Fр": "06.10.2025"})
     count.expect("a heading that is marked as a day takes a date as its answer",
                  not result.open and "06.10.2025" in str(result.json["tables"][0]["head"]), result)
+    result = school.load("6А, История\nФИО;02.09;Срез\nЁжикова Зоя;5;4\n", "--dry-run", **{
+        "mark-1-C2": "month", "mark-1-C3": "value", "heading-Срез": "октябрь"})
+    [asked] = [note for note in result.json["questions"] if note["key"] == "heading-Срез"]
+    count.expect("  and one that is marked as a month offers the months", len(asked["choices"]) > 12, asked)
     result = school.load("6А, 1 четверть\nФИО;История;История\nЁжикова Зоя;5;4\n")
     count.expect("two final marks for the same are a fault", result.has("faults", "another mark for the same"), result)
 

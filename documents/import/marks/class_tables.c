@@ -570,6 +570,7 @@ void class_tables_collect(struct old_marks *m)
             collect_table(&t);
         }
     }
+    shown_ask_about_unread(l);
     for (size_t i = 0; i < l->book.count; i++) {
         markup_name_unread(&l->book.sheets[i], &l->notes);
     }

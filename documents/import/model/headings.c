@@ -237,12 +237,8 @@ static void check_class_answer(struct lists *l, struct job_note *note)
     }
 }
 
-static const char *ask(void *arg, const struct text_question *question)
+static const char *ask_now(struct lists *l, const struct text_question *question)
 {
-    struct lists *l = arg;
-    if (question->topic == ASK_LESSON) {
-        return splits_answer(l, question);
-    }
     const bool is_sign = question->topic == ASK_SIGN;
     const char *text = notes_excerpt(&l->notes, question->text);
     const char *key = question->topic == ASK_DIGITS
@@ -256,13 +252,8 @@ static const char *ask(void *arg, const struct text_question *question)
     const bool is_wanted = is_needed
         ? l->open_count < QUESTIONS_MAX
         : is_doubt && l->sections[SECTION_QUESTIONS].count < PROPOSED_MAX;
-    /* The layout detection may have asked first, before a correction gave the heading its role. */
-    const bool lacks_input = note != NULL && is_needed && !note->is_answered &&
-        note->input == NULL && (question->role == AS_DAY || question->role == AS_CLASS);
-    if (lacks_input || (note == NULL && (is_wanted || job_answer(l, key) != NULL))) {
-        note = note != NULL ? note : job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
-        l->open_count -= note->is_open;
-        note->choices = NULL;
+    if (note == NULL && (is_wanted || job_answer(l, key) != NULL)) {
+        note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
         note->about = text;
         (void)job_ask(l, note, key, word_question(l, note, question));
         if (question->role == AS_CLASS && note->is_answered) {
@@ -282,6 +273,29 @@ static const char *ask(void *arg, const struct text_question *question)
         lookup_add(l, &l->shown, LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)l->last_table, 0), note);
     }
     return note != NULL && note->is_answered ? note->answer : NULL;
+}
+
+static const char *ask(void *arg, const struct text_question *question)
+{
+    struct lists *l = arg;
+    if (question->topic == ASK_LESSON) {
+        return splits_answer(l, question);
+    }
+    if (question->role != AS_NONE) {
+        return ask_now(l, question);
+    }
+    /* A correction may still give this heading a role, and with it another question. */
+    struct text_question *later = job_array(l, 1, sizeof *later);
+    *later = *question;
+    lookup_add(l, &l->shown, LOOKUP_KEY(SHOWN_UNREAD, 0, 0), later);
+    return job_answer(l, shown_key(l, "heading", notes_excerpt(&l->notes, question->text)));
+}
+
+void shown_ask_about_unread(struct lists *l)
+{
+    LOOKUP_EACH (at, lookup_all(&l->shown, LOOKUP_KEY(SHOWN_UNREAD, 0, 0))) {
+        (void)ask_now(l, at->thing);
+    }
 }
 
 bool shown_wait_for_signs(struct lists *l, const struct shown_table *table)

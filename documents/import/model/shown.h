@@ -15,6 +15,7 @@ enum {
     SHOWN_CLASSES,
     SHOWN_PERSON,
     SHOWN_SIGNS,
+    SHOWN_UNREAD,
     SHOWN_RESULT,
     SHOWN_SPLIT,
     SHOWN_PARTS,
@@ -90,6 +91,8 @@ struct shown_table *shown_add(struct lists *l, const struct found_table *found, 
 
 /* With the person's choices and gestures, and with questions about headings: see headings.c. */
 struct finder_options shown_finder_options(struct lists *l);
+/* Asks about the columns of marks that the guesser has not read. Call it after all tables. */
+void shown_ask_about_unread(struct lists *l);
 /* The key of a question about a text has that text, so that it holds for any file. */
 const char *shown_key(struct lists *l, const char *what, const char *text);
 /* If the table has a few signs that nobody has explained, their questions now block the load. */
