@@ -174,7 +174,10 @@ void settings_take_password(struct portal *portal, struct http_request *request)
             "Пароль слишком длинный. В нём может быть до 100 русских букв или до 200 латинских.");
         free(renewal);
     } else if (old == NULL && !session->needs_password) {
-        answer_code(request, GRPC_INVALID_ARGUMENT, "Введите прежний пароль.");
+        /* The form after a code has no such field. It gets here if its first answer was lost. */
+        answer_code(request, GRPC_INVALID_ARGUMENT,
+            "Введите прежний пароль. Если такого поля нет, новый пароль уже сохранён: обновите "
+            "страницу.");
         free(renewal);
     } else if (!calls_admit(portal, request, session, SHARE_OF_SECRET)) {
         answer_code(request, GRPC_RESOURCE_EXHAUSTED, NULL);

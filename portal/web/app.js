@@ -107,7 +107,11 @@ const signIn = () => {
 	location.hash = '#/signin';
 };
 const newMain = () => h('main', {id: 'main', tabindex: -1});
-const loading = () => h('output.loading', 'Открывается…');
+const loading = (text = 'Открывается…') => h('output.loading', text);
+function clearScreen(text) {
+	main.replaceWith((main = newMain()));
+	main.append(loading(text));
+}
 let leave = null,
 	role = '',
 	turn = 0,
@@ -133,6 +137,9 @@ async function signOut() {
 	await store.sent();
 	const leaveNow = async () => {
 		turn++;
+		// On a slow link the rest takes seconds, and she may already be walking away.
+		bar.hidden = true;
+		clearScreen('Выходим…');
 		const unsubscribing = tellPush('unsubscribe'),
 			forgetting = end();
 		await Promise.all([api.session.end(Promise.all([unsubscribing, forgetting])).catch(() => {}), forgetting]);
@@ -233,8 +240,7 @@ function closeScreen() {
 async function withdrawCopy(decided) {
 	if (location.hash === '#/signin') return;
 	const mine = closeScreen();
-	main.replaceWith((main = newMain()));
-	main.append(loading());
+	clearScreen();
 	await decided;
 	if (mine !== turn) return;
 	if (device.isOwn()) show();

@@ -102,7 +102,7 @@ export async function drawLock(main, {show}) {
 		main,
 		empty(
 			isBehind ? 'Проверьте дату на устройстве' : 'Страницы закрыты',
-			`${dates} ${advice}`,
+			device.isInDoubt() && !isBehind ? 'Вход закрылся. Чтобы войти снова, нужна сеть.' : `${dates} ${advice}`,
 			waits.length > 0 && [
 				h('br'),
 				h('h2', 'Ваши записи целы и ждут отправки'),

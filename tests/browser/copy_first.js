@@ -218,7 +218,11 @@ const AGE = /Данные на \d+:\d\d/;
 				await hearsLate(p);
 				await p.route(/\/api\//, route => route.abort());
 				await p.reload();
-				await p.waitForSelector('h1 >> text=Нужна сеть');
+				await p.waitForSelector('h1 >> text=/Нужна сеть|Страницы закрыты/');
+				// The service worker's page says more. The date is not the reason.
+				await p.evaluate(installHelpers);
+				await p.evaluate(async () => (await window.lib('../offline')).drawLock(document.querySelector('main'), {}));
+				assert.match(await p.innerText('main'), /Вход закрылся/);
 				await p.unrouteAll();
 				await p.reload();
 				await isErased(p);

@@ -40,6 +40,21 @@ const NAMES = /Мусаев|Соколов/;
 			'requests fail'
 		],
 		[
+			'«Выйти» clears its own tab before the portal has answered',
+			async () => {
+				const [, p] = await twoTabs(),
+					leaving = await hold(p, /\/session$/);
+				await p.click('.me summary');
+				await p.click('.menu >> text=Выйти');
+				await leaving.next();
+				assert.match(await p.innerText('main'), /^Выходим/);
+				assert.equal(await p.isVisible('.bar'), false);
+				await leaving.end();
+				await isCleared(p);
+			},
+			'requests fail'
+		],
+		[
 			'a tab that has missed the sign-out is cleared when it is shown again',
 			async () => {
 				const [first, second] = await twoTabs(() => addEventListener('storage', e => e.stopImmediatePropagation()));

@@ -134,16 +134,17 @@ export async function restored(epoch) {
 }
 /**
  * From the answer "no session" until the school has been asked whether the pages may stay, none of them opens.
- * @param {boolean} isInDoubt
+ * @param {boolean} begins
  */
-export function doubt(isInDoubt) {
-	if (isInDoubt) localStorage[IN_DOUBT] = 'yes';
+export function doubt(begins) {
+	if (begins) localStorage[IN_DOUBT] = 'yes';
 	else localStorage.removeItem(IN_DOUBT);
 }
+export const isInDoubt = () => IN_DOUBT in localStorage;
 /** The session of the last time, unless its pages are locked. */
 export async function lastSession() {
 	const row = await ownerRow();
-	return row && !localStorage[IN_DOUBT] && skewOf(row) !== undefined && isMarked(row) ? row : undefined;
+	return row && !isInDoubt() && skewOf(row) !== undefined && isMarked(row) ? row : undefined;
 }
 /** @param {Session & Contact} session of lastSession() */
 export function resume(session) {
