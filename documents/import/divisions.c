@@ -257,17 +257,41 @@ static bool names_lessons(struct lists *l, const struct study_group *group, cons
     return false;
 }
 
-const struct study_group *divisions_find_group(
-    struct lists *l, const struct division *division, const char *text)
+/* Whether the group has lessons, but the heading names only those of other groups. */
+static bool is_beside(struct lists *l, const struct division *division,
+    const struct study_group *group, const char *heading)
 {
+    if (holdings_pages_of(l, group->id, 0) == NULL || names_lessons(l, group, heading)) {
+        return false;
+    }
+    const struct study_group *other = division->groups;
+    while (other != NULL && !names_lessons(l, other, heading)) {
+        other = other->next;
+    }
+    return other != NULL;
+}
+
+const struct study_group *divisions_find_group(
+    struct lists *l, const struct division *division, const struct listed_group *cell)
+{
+    const char *text = cell->text;
     enum { BY_LABEL, BY_WORDS, BY_LESSONS, WAYS };
     const unsigned number = divisions_number(text);
     const char *words = number != 0 ? job_format(l, "%u", number) : text;
     const uint32_t all = words_in(words, NULL);
     bool yes = false;
-    if (division->groups != NULL && division->groups->next == NULL && division->subject == 0 &&
-        value_yes_no(text, &yes) && yes) {
-        return division->groups;
+    if (division->subject == 0 && value_yes_no(text, &yes) && yes) {
+        const struct study_group *only = NULL;
+        size_t count = 0;
+        for (const struct study_group *g = division->groups; g != NULL; g = g->next) {
+            if (!is_beside(l, division, g, cell->heading)) {
+                only = g;
+                count++;
+            }
+        }
+        if (count == 1 && (number == 0 || division->groups->next == NULL)) {
+            return only;
+        }
     }
     for (unsigned way = BY_LABEL; way < WAYS && all != 0; way++) {
         const struct study_group *found = NULL;
@@ -282,7 +306,7 @@ const struct study_group *divisions_find_group(
             }
         }
         if (count > 0) {
-            return count == 1 ? found : NULL;
+            return count == 1 && !is_beside(l, division, found, cell->heading) ? found : NULL;
         }
     }
     return NULL;

@@ -37,9 +37,10 @@ struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year)
 struct divisions divisions_named(struct division *first, const char *heading);
 /* Whether the heading says more than «Группа». */
 bool divisions_has_name(const char *heading);
-/* The one group that a cell names by its number, label, subject or teacher, or NULL. */
+/* The one group that a cell names by its number, label, subject or teacher, or NULL. The column of
+ * one subject names no group of another. */
 const struct study_group *divisions_find_group(
-    struct lists *l, const struct division *division, const char *text);
+    struct lists *l, const struct division *division, const struct listed_group *cell);
 /* The number of «2», «II», «2 гр.» and «вторая», or 0. */
 unsigned divisions_number(const char *text);
 void divisions_add_group(struct lists *l, struct division *division, struct study_group group);

@@ -198,13 +198,13 @@ static const struct study_group *find_group(const struct member *m, struct divis
 {
     struct lists *l = m->l;
     const char *text = m->cell->text;
-    const struct study_group *found = divisions_find_group(l, division, text);
+    const struct study_group *found = divisions_find_group(l, division, m->cell);
     /* Under the bare name of a subject the numbers may be marks. */
     if (found == NULL && division->subject != 0 && divisions_number(text) != 0 &&
         value_has(m->cell->heading, PEOPLE_GROUP_WORDS) &&
         holdings_pages_of(l, m->stay.of, division->subject) == NULL) {
         form_group(m, division, divisions_number(text));
-        found = divisions_find_group(l, division, text);
+        found = divisions_find_group(l, division, m->cell);
     }
     if (found != NULL) {
         return found;

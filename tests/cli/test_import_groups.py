@@ -77,6 +77,40 @@ def languages(count, node):
                      named == ([meant] if meant else []) and result.has("questions", heading) == (not meant), result)
 
 
+def subjects_side_by_side(count, node):
+    def loaded(*cells):
+        school = School(node, changed(NEXT, courses=NEXT["courses"].rstrip() + "\nfrench,Французский язык\n"))
+        table = "Класс;День недели;Номер урока;Предмет\n" + "".join(
+            f"6А;Пн;{slot};{cell}\n" for slot, cell in enumerate(cells, 1))
+        assert school.load(table).code == 0
+        count.expect("a timetable is recorded once", school.load(table).recorded == 0)
+        return school, sorted(e.division_name for e in school.events("group_formed") if e.name.startswith("6А, "))
+
+    english, french = "Английский язык", "Французский язык"
+    both = f"{english} / {french}"
+    for cells, expected in (([f"{english} / {both}"], [both] * 3),
+                            ([both, f"{english} / -"], [english, french]),
+                            ([both, f"{french} / {english}"], [english, english, french, french]),
+                            ([both, "Физика / Информатика", both], [both] * 2 + ["Физика / Информатика"] * 2)):
+        school, names = loaded(*cells)
+        count.expect(f"the divisions of {cells}", names == expected, names)
+    count.expect("  each with one id", len({e.division for e in school.events("group_formed")} - {0}) == 2)
+    school, _ = loaded(both, both)
+    groups = [f"Громов {english}, группа 1", f"Ёжикова {french}, группа 2"]
+    result = school.load(listed("Группа по английскому;Группа по французскому", "+;", ";+"), "--dry-run")
+    count.expect("the column of one subject names its group", joins(result) == groups, result)
+    result = school.load(listed("Группа по французскому", "1", "1"), "--dry-run")
+    count.expect("  and never that of the other", not joins(result) and result.has("questions", "which group"), result)
+    rows = listed("Ин. язык", "англ", "франц")
+    answers = {school.load(rows, "--dry-run").key("Ин. язык"): both}
+    result = school.load(rows, **answers)
+    count.expect("a column of languages needs one answer",
+                 joins(result) == groups and len(result.json["questions"]) == 1, result)
+    result = school.load(listed("Ин. язык", "англ", "англ"), **answers)
+    count.expect("who changes the language leaves the other", school.lines("group_joined", english, "Ёжикова") and
+                 not school.lines("group_joined", french), result)
+
+
 def days(count, node):
     school = School(node, SUBJECTS)
     rows = listed("Группа по английскому", "1", "2") + "Ким Ада;05.05.2014;6А;1\n"
@@ -141,7 +175,7 @@ def groups_alone(count, node):
 def main():
     count = Count()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in words, languages, days, before_the_timetable, groups_alone:
+        for check in words, languages, subjects_side_by_side, days, before_the_timetable, groups_alone:
             check(count, node)
     return count.end()
 

@@ -400,6 +400,76 @@ static void label_by_teacher(struct timetable_load *load, struct timetable_lesso
     lesson->is_parallel = true;
 }
 
+/* No page has two hours at one time. */
+static bool has_same_times(const Zhurnal__V1__TimetableSet *a, const Zhurnal__V1__TimetableSet *b)
+{
+    size_t same = 0;
+    for (size_t i = 0; i < a->n_hours && a->n_hours == b->n_hours; i++) {
+        for (size_t k = 0; k < b->n_hours; k++) {
+            same += a->hours[i]->weekday == b->hours[k]->weekday &&
+                a->hours[i]->slot == b->hours[k]->slot && a->hours[i]->week == b->hours[k]->week;
+        }
+    }
+    return same == a->n_hours;
+}
+
+/* Whether the class learns the subject of `page` only in new groups, at the times of `first`. */
+static bool runs_beside(const struct timetable_load *load, const struct timetable_page *page,
+    const struct timetable_page *first)
+{
+    LOOKUP_EACH (at,
+        lookup_all(
+            &load->lookup, LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, page->class->id, page->subject))) {
+        const struct timetable_page *own = at->thing;
+        if (!own->is_new || own->group == 0 || own->listed == NULL ||
+            !has_same_times(own->listed, first->listed) ||
+            (own != first && strcmp(label_of(own), label_of(first)) == 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Nobody can be in two groups that always have their lessons at once, as English and German may.
+ * So they are one division, which classes with the same subjects share. */
+static void join_divisions(struct timetable_load *load, const struct timetable_lesson *lesson)
+{
+    const struct timetable_page *first = lesson->page;
+    if (first->division != first->subject || first->listed == NULL ||
+        !runs_beside(load, first, first)) {
+        return;
+    }
+    struct timetable_page *pages[TIMETABLE_COMPARED_MAX];
+    size_t count = 0;
+    const char *name = first->division_name;
+    const struct lookup_item *at = lookup_all(&load->lookup,
+        timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, lesson->hour));
+    for (unsigned i = 0; at != NULL && i < TIMETABLE_COMPARED_MAX; i++, at = at->next) {
+        const struct timetable_lesson *other = at->thing;
+        if (other->page == NULL || !runs_beside(load, other->page, first)) {
+            continue;
+        }
+        bool is_named = other->page->subject == first->subject;
+        for (size_t k = 0; k < count; k++) {
+            is_named |= pages[k]->subject == other->page->subject;
+        }
+        name = is_named ? name : job_format(load->l, "%s / %s", name, other->subject->name);
+        pages[count++] = timetable_find(load, TIMETABLE_PAGE_BY_ID, other->page->id);
+    }
+    if (name == first->division_name) {
+        return;
+    }
+    const struct timetable_page *known = load->pages;
+    while (known != NULL && (known->division == 0 || strcmp(known->division_name, name) != 0)) {
+        known = known->next;
+    }
+    const uint64_t division = known != NULL ? known->division : plan_new_id(load->l);
+    for (size_t i = 0; i < count; i++) {
+        pages[i]->division = division;
+        pages[i]->division_name = name;
+    }
+}
+
 void timetable_place_lessons(struct timetable_load *load)
 {
     const size_t count = load->list.count;
@@ -417,6 +487,11 @@ void timetable_place_lessons(struct timetable_load *load)
     for (size_t i = 0; i < count; i++) {
         if (waits[i]) {
             (void)place_lesson(load, &lessons[i], false);
+        }
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (lessons[i].page != NULL) {
+            join_divisions(load, &lessons[i]);
         }
     }
     load->lessons = lessons;
