@@ -388,7 +388,8 @@ def shifts_above_classes(count, node):
                                    ("alone in its row", ";;;2 смена\nДень;Урок;6А;6Б\n", "22")):
         school = School(node, TABLES)
         result = school.load(table + lessons, "--dry-run")
-        asked = {note["key"]: note["answer"] for note in result.json["questions"] if "смена" in note["text"]}
+        asked = {note["key"]: note["answer"] for note in result.json["questions"] if "which shift" in note["text"]}
+        count.expect("no cell is quoted as that of the class", not result.has("questions", "смена"), result)
         count.expect(f"a shift above a class, {where}: the shift of each class is shown, and a script goes on",
                      result.code == 0 and asked == dict(zip(("shift-6А", "shift-6Б"), proposed)), asked, result)
         result = school.load(table + lessons, view="1", **{"shift-6А": "1", "shift-6Б": "2"})

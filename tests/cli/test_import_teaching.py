@@ -174,6 +174,7 @@ def unknown_headings(count, node):
     result = school.load(table, kind="teaching")
     count.expect("a teaching load is never read as people", result.code == 1 and not result.json["new"]
                  and result.has("faults", "mark the cells"), result)
+    count.expect("  the fault names its cells", result.has("faults", "hours, teachers, subjects and classes"), result)
     roles = {f"mark-1-{cell}2": role for cell, role in zip("ABCD", ("teacher", "subject", "class", "value"))}
     result = school.load(table, kind="teaching", **roles)
     count.expect("  and is read when its cells are marked", hours_of(school) == {"6А/История": 4}, result)

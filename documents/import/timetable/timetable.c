@@ -357,17 +357,17 @@ static void plan_shift_change(const struct timetable_load *load, struct timetabl
 
 /* A heading gives its shift to a whole table, or to nobody, although it may stand above one class.
  * So the result is shown for each class, and can be corrected. */
-static unsigned ask_shift(
-    const struct timetable_load *load, struct timetable_class *class, unsigned proposed)
+static unsigned ask_shift(const struct timetable_load *load, struct timetable_class *class,
+    unsigned proposed, struct place place)
 {
     struct lists *l = load->l;
-    struct job_note *note = job_note(l, SECTION_QUESTIONS, load->shift_place,
+    struct job_note *note = job_note(l, SECTION_QUESTIONS, place, "%s",
         SAY(l,
-            "the file says '%s', which may not be read for the right classes. In which shift is "
-            "this class?",
-            "В файле написано «%s», но мы могли не понять, о каких это классах. В какой смене этот "
-            "класс?"),
-        notes_excerpt(&l->notes, load->shift_text));
+            "the file speaks of shifts, which may not be read for the right classes. In which "
+            "shift "
+            "is this class?",
+            "В файле указаны смены, но мы могли не понять, у каких классов. В какой смене этот "
+            "класс?"));
     note->name = class->name;
     job_choice(l, note, "1", SAY(l, "the first shift", "В первой"));
     job_choice(l, note, "2", SAY(l, "the second shift", "Во второй"));
@@ -388,8 +388,8 @@ static void plan_shift(
     const unsigned listed = class->listed_shifts == 1U << 2 ? 2 : class->listed_shifts == 1U << 1;
     unsigned shift = listed != 0 && load->has_second_shift ? listed : class->shift;
     const held_fact *held = holdings_find(l, EVENT_KIND(CLASS_FORMED), class->id, 0);
-    if (load->shift_text != NULL && class->has_hours) {
-        shift = ask_shift(load, class, shift);
+    if (load->speaks_of_shifts && class->has_hours) {
+        shift = ask_shift(load, class, shift, place);
     }
     if (shift == class->shift) {
         return;

@@ -153,8 +153,7 @@ struct timetable_load {
     const Zhurnal__V1__SchoolYearOpened *year;
     uint32_t day; /* From which it holds. */
     bool had_classes, had_subjects, has_second_shift;
-    const char *shift_text; /* The first cell among the lessons that speaks of a shift, or NULL. */
-    struct place shift_place;
+    bool speaks_of_shifts; /* A cell on a sheet of lessons does. */
     /* NULL, or finds the time of a lesson where classes may have bells of their own. */
     const Zhurnal__V1__Bell *(*bell_of)(
         const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);

@@ -202,16 +202,16 @@ static unsigned settle_week(struct lesson_tables *t, const struct found_table *f
     return value != NULL ? timetable_weeks_in(value, false) : 0;
 }
 
-static void find_shift_text(struct timetable_load *load, const struct sheet *sheet)
+static bool speaks_of_shifts(const struct sheet *sheet)
 {
     for (size_t row = 0; row < sheet->row_count; row++) {
-        for (size_t at = 0; at < sheet->rows[row].count && load->shift_text == NULL; at++) {
+        for (size_t at = 0; at < sheet->rows[row].count; at++) {
             if (value_has(sheet_text(sheet, row, at), "смена|смены")) {
-                load->shift_text = sheet_text(sheet, row, at);
-                load->shift_place = sheet_place(sheet, row, at);
+                return true;
             }
         }
     }
+    return false;
 }
 
 static bool settle_table(void *arg, struct timetable_table *table)
@@ -238,9 +238,8 @@ static bool settle_table(void *arg, struct timetable_table *table)
     }
     if (!table->is_load && table->bells == NULL && !t->last->is_left_out) {
         table->week = settle_week(t, table->found);
-        if (table->found->is_first) {
-            find_shift_text(t->load, table->found->sheet);
-        }
+        t->load->speaks_of_shifts |=
+            table->found->is_first && speaks_of_shifts(table->found->sheet);
     }
     return is_settled;
 }
@@ -289,9 +288,12 @@ void timetable_read_files(struct timetable_load *load)
     } else if (load->list.count == 0 && !load->list.has_bells && !t.is_waiting &&
         l->open_count == 0 && !job_has_faults(l)) {
         job_fault(l, NOWHERE, "%s",
-            SAY(l, "no lesson was found: mark the cells of lessons, classes, weekdays and numbers",
-                "Не нашли ни одного урока. На шаге «Лист» выделите уроки, классы, дни недели и "
-                "номера уроков"));
+            SAY(l,
+                "nothing was found to record. In a timetable, mark the cells of lessons, classes, "
+                "weekdays and numbers. In a teaching load, mark hours, teachers, subjects and "
+                "classes",
+                "Не нашли, что записать. На шаге «Лист» выделите в расписании уроки, классы, дни "
+                "недели и номера уроков, а в нагрузке – часы, учителей, предметы и классы"));
     }
 }
 
