@@ -400,7 +400,7 @@ def two_years(count, here):
         books = [name for name in zipfile.ZipFile(here / "school.zip").namelist() if name.endswith(".xlsx")]
         count.expect("each year has its workbook", books == ["journal-2025-26.xlsx", "journal-2026-27.xlsx"], books)
         new.ctl("import", here / "school.zip", "--found", who="founder")
-        said = new.run("import", here / "school.zip", who="frontend").stderr.decode()
+        said = new.run("import", here / "school.zip", "--all-notes", who="frontend").stderr.decode()
         count.expect("the import names each workbook once, and does not open it", said.count(".xlsx") == 2, said[:2000])
         before = view(old)
         count.expect("both years have marks", {day // 10000 for _, day, *_ in before["marks"]} == {2025, 2026})
