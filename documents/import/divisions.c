@@ -272,9 +272,8 @@ static bool is_beside(struct lists *l, const struct division *division,
 }
 
 const struct study_group *divisions_find_group(
-    struct lists *l, const struct division *division, const struct listed_group *cell)
+    struct lists *l, const struct division *division, const char *heading, const char *text)
 {
-    const char *text = cell->text;
     enum { BY_LABEL, BY_WORDS, BY_LESSONS, WAYS };
     const unsigned number = divisions_number(text);
     const char *words = number != 0 ? job_format(l, "%u", number) : text;
@@ -284,7 +283,7 @@ const struct study_group *divisions_find_group(
         const struct study_group *only = NULL;
         size_t count = 0;
         for (const struct study_group *g = division->groups; g != NULL; g = g->next) {
-            if (!is_beside(l, division, g, cell->heading)) {
+            if (!is_beside(l, division, g, heading)) {
                 only = g;
                 count++;
             }
@@ -306,7 +305,7 @@ const struct study_group *divisions_find_group(
             }
         }
         if (count > 0) {
-            return count == 1 && !is_beside(l, division, found, cell->heading) ? found : NULL;
+            return count == 1 && !is_beside(l, division, found, heading) ? found : NULL;
         }
     }
     return NULL;

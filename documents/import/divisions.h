@@ -40,7 +40,7 @@ bool divisions_has_name(const char *heading);
 /* The one group that a cell names by its number, label, subject or teacher, or NULL. The column of
  * one subject names no group of another. */
 const struct study_group *divisions_find_group(
-    struct lists *l, const struct division *division, const struct listed_group *cell);
+    struct lists *l, const struct division *division, const char *heading, const char *text);
 /* The number of «2», «II», «2 гр.» and «вторая», or 0. */
 unsigned divisions_number(const char *text);
 void divisions_add_group(struct lists *l, struct division *division, struct study_group group);

@@ -198,13 +198,16 @@ static const struct study_group *find_group(const struct member *m, struct divis
 {
     struct lists *l = m->l;
     const char *text = m->cell->text;
-    const struct study_group *found = divisions_find_group(l, division, m->cell);
+    const char *usual = job_answer(l, "division");
+    const char *heading =
+        usual != NULL && !divisions_has_name(m->cell->heading) ? usual : m->cell->heading;
+    const struct study_group *found = divisions_find_group(l, division, heading, text);
     /* Under the bare name of a subject the numbers may be marks. */
     if (found == NULL && division->subject != 0 && divisions_number(text) != 0 &&
         value_has(m->cell->heading, PEOPLE_GROUP_WORDS) &&
         holdings_pages_of(l, m->stay.of, division->subject) == NULL) {
         form_group(m, division, divisions_number(text));
-        found = divisions_find_group(l, division, m->cell);
+        found = divisions_find_group(l, division, heading, text);
     }
     if (found != NULL) {
         return found;
@@ -384,8 +387,9 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
             continue;
         }
         const struct division *own = divisions_of(l, class_id, year->id);
+        /* A division of several subjects may be named by one of them. */
         while (division != NULL && own != NULL && own->subject == 0 &&
-            strcmp(own->name, division) != 0) {
+            strstr(own->name, division) == NULL) {
             own = own->next;
         }
         struct enrolled *pupil = job_array(l, 1, sizeof *pupil);

@@ -101,6 +101,8 @@ def subjects_side_by_side(count, node):
     count.expect("the column of one subject names its group", joins(result) == groups, result)
     result = school.load(listed("Группа по французскому", "1", "1"), "--dry-run")
     count.expect("  and never that of the other", not joins(result) and result.has("questions", "which group"), result)
+    result = school.load("ФИО\nЁжикова Зоя\n", "--dry-run", kind="groups", division=french)
+    count.expect("a script may name the division by one of its subjects", joins(result) == groups[1:], result)
     rows = listed("Ин. язык", "англ", "франц")
     answers = {school.load(rows, "--dry-run").key("Ин. язык"): both}
     result = school.load(rows, **answers)

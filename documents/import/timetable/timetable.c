@@ -364,8 +364,7 @@ static unsigned ask_shift(const struct timetable_load *load, struct timetable_cl
     struct job_note *note = job_note(l, SECTION_QUESTIONS, place, "%s",
         SAY(l,
             "the file speaks of shifts, which may not be read for the right classes. In which "
-            "shift "
-            "is this class?",
+            "shift is this class?",
             "В файле указаны смены, но мы могли не понять, у каких классов. В какой смене этот "
             "класс?"));
     note->name = class->name;
