@@ -9,6 +9,8 @@
 #include <utf8proc.h>
 
 enum { RELATIONS_MAX = 4 * WORKBOOK_SHEETS_MAX, FORMATS_MAX = 1024, STYLES_MAX = 65536 };
+/* More notes of cells would crowd out the other warnings: see NOTES_KEPT_MAX. */
+enum { COMMENTS_MAX = 200, COMMENT_SIZE_MAX = 1000 };
 
 struct part {
     const char *id;
@@ -34,7 +36,10 @@ struct xlsx {
     struct buffer fonts;          /* A byte for each: whether it strikes out. */
     struct buffer struck;         /* The same for each style. */
     bool in_cell_styles, in_fonts;
-    bool row_is_struck; /* A cell of this row was named as struck out. */
+    bool row_is_struck;        /* A cell of this row was named as struck out. */
+    const char *comments_path; /* Of the sheet that is being read, or "". */
+    struct place comment_place;
+    size_t comment_count;
     /* The string or cell that is being read. */
     struct buffer text;
     bool in_text, in_phonetics, has_formula;
@@ -55,6 +60,18 @@ static bool is_true(const char *value)
 static bool ends_with(const char *text, const char *end)
 {
     return strlen(text) >= strlen(end) && is(text + strlen(text) - strlen(end), end);
+}
+
+static const char *base_of(const char *path)
+{
+    return strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
+}
+
+/* The relations of "xl/workbook.xml" are in "xl/_rels/workbook.xml.rels". */
+static const char *relations_of(struct xlsx *x, const char *path)
+{
+    const char *base = base_of(path);
+    return notes_format(x->reader->notes, "%.*s_rels/%s.rels", (int)(base - path), path, base);
 }
 
 static int read_part(struct xlsx *x, const char *path, struct xml_handler handler)
@@ -81,17 +98,21 @@ static int add_part(struct xlsx *x, struct parts *parts, struct part part)
 
 /* ---- the workbook ---- */
 
+static const char *path_of(struct xlsx *x, const char *target)
+{
+    return notes_format(x->reader->notes, "%s%.400s", target[0] == '/' ? "" : x->folder,
+        target + (target[0] == '/'));
+}
+
 static int on_relation(void *context, const struct xml_element *element)
 {
     struct xlsx *x = context;
     const char *type = xml_attribute(element, "Type");
-    const char *target = xml_attribute(element, "Target");
     if (!ends_with(type, "/officeDocument") && !ends_with(type, "/sharedStrings") &&
         !ends_with(type, "/styles") && !ends_with(type, "sheet")) {
         return STATUS_OK;
     }
-    const char *path = notes_format(x->reader->notes, "%s%.400s", target[0] == '/' ? "" : x->folder,
-        target + (target[0] == '/'));
+    const char *path = path_of(x, xml_attribute(element, "Target"));
     if (!ends_with(type, "sheet")) {
         *(ends_with(type, "/styles")                ? &x->styles_path
                 : ends_with(type, "/sharedStrings") ? &x->strings_path
@@ -340,15 +361,98 @@ static int on_cell_end(void *context, const char *name)
     return status;
 }
 
+/* ---- the notes of cells: one may say who must not read a diary ---- */
+
+/* Sheets lie one folder below the workbook, so "../" leads to its folder. */
+static int on_sheet_relation(void *context, const struct xml_element *element)
+{
+    struct xlsx *x = context;
+    const char *target = xml_attribute(element, "Target");
+    if (ends_with(xml_attribute(element, "Type"), "/comments")) {
+        x->comments_path = path_of(x, target + (strncmp(target, "../", 3) == 0 ? 3 : 0));
+    }
+    return STATUS_OK;
+}
+
+static int on_comment(void *context, const struct xml_element *element)
+{
+    struct xlsx *x = context;
+    follow_text(x, element->name, true);
+    if (is(element->name, "comment")) {
+        struct place *place = &x->comment_place;
+        place->row = place->column = 0;
+        (void)notes_read_reference(xml_attribute(element, "ref"), &place->row, &place->column);
+        buffer_clear(&x->text);
+    }
+    return STATUS_OK;
+}
+
+/* A long note is cut, because it is no reason to refuse the file. */
+static int on_comment_text(void *context, const char *text, size_t size)
+{
+    struct xlsx *x = context;
+    const size_t room = x->text.size < COMMENT_SIZE_MAX ? COMMENT_SIZE_MAX - x->text.size : 0;
+    size_t kept = size < room ? size : room;
+    while (kept < size && ((uint8_t)text[kept] & 0xC0) == 0x80) {
+        kept++;
+    }
+    return on_text(x, text, kept);
+}
+
+static int on_comment_end(void *context, const char *name)
+{
+    struct xlsx *x = context;
+    struct notes *notes = x->reader->notes;
+    const char *text;
+    follow_text(x, name, false);
+    if (!is(name, "comment") || x->comment_count++ > COMMENTS_MAX) {
+        return STATUS_OK;
+    }
+    if (x->comment_count > COMMENTS_MAX) {
+        notes_add(notes, NOTE_WARNING, x->comment_place, "%s",
+            NOTES_IN(notes, "the further notes of cells are not read either. Read them in Excel",
+                "Остальные примечания к ячейкам тоже не прочитаны. Прочитайте их в Excel"));
+        return STATUS_OK;
+    }
+    const int status = clean_text(x, &text);
+    if (status == STATUS_OK) {
+        notes_add(notes, NOTE_WARNING, x->comment_place,
+            NOTES_IN(notes, "the cell's note '%s' is not read, and changes nothing",
+                "Примечание к ячейке «%s» не прочитано и ни на что не повлияет"),
+            text);
+    }
+    return status;
+}
+
+static int warn_of_comments(struct xlsx *x, const char *path, const char *sheet_name)
+{
+    const char *relations = relations_of(x, path);
+    int status = STATUS_OK;
+    x->comments_path = "";
+    x->comment_place = (struct place){.file = x->reader->file, .sheet = sheet_name};
+    if (unzip_find(x->zip, relations) >= 0) {
+        status = read_part(x, relations, (struct xml_handler){.begin = on_sheet_relation});
+    }
+    if (status == STATUS_OK && unzip_find(x->zip, x->comments_path) >= 0) {
+        status = read_part(x, x->comments_path,
+            (struct xml_handler){on_comment, on_comment_text, on_comment_end, NULL});
+    }
+    return status;
+}
+
+/* ---- the file ---- */
+
 static int read_sheet(struct xlsx *x, const struct part *sheet)
 {
     for (size_t i = 0; i < x->relations.count; i++) {
         if (is(x->relations.at[i].id, sheet->id)) {
             int status = reader_sheet(x->reader, sheet->name, sheet->is_hidden);
-            return status != STATUS_OK
-                ? status
-                : read_part(x, x->relations.at[i].name,
-                      (struct xml_handler){on_cell, on_text, on_cell_end, NULL});
+            const char *path = x->relations.at[i].name;
+            if (status == STATUS_OK) {
+                status =
+                    read_part(x, path, (struct xml_handler){on_cell, on_text, on_cell_end, NULL});
+            }
+            return status != STATUS_OK ? status : warn_of_comments(x, path, sheet->name);
         }
     }
     return reader_damaged(x->reader);
@@ -363,10 +467,9 @@ static int read_workbook(struct xlsx *x)
         status = read_part(x, "_rels/.rels", relations);
     }
     const char *workbook = x->workbook;
-    const char *base = strrchr(workbook, '/') != NULL ? strrchr(workbook, '/') + 1 : workbook;
-    x->folder = notes_format(notes, "%.*s", (int)(base - workbook), workbook);
+    x->folder = notes_format(notes, "%.*s", (int)(base_of(workbook) - workbook), workbook);
     if (status == STATUS_OK) {
-        status = read_part(x, notes_format(notes, "%s_rels/%s.rels", x->folder, base), relations);
+        status = read_part(x, relations_of(x, workbook), relations);
     }
     if (status == STATUS_OK) {
         status = read_part(x, workbook, (struct xml_handler){.begin = on_workbook});
