@@ -42,7 +42,7 @@ static void add_link(
     linked->guardian = link->guardian->id;
     linked->pupil = link->pupil->id;
     linked->guardian_kind = kind;
-    linked->restricted = link->is_restricted;
+    linked->restricted = link->is_restricted || link->is_refused;
     link->pupil->is_touched = link->guardian->is_touched = true;
     if (!plan_add(l, item)) {
         (void)note_on(l, SECTION_DEPUTY, link,
@@ -54,12 +54,18 @@ static void add_link(
             link->pupil->text);
         return;
     }
-    (void)note_on(l, link->is_restricted ? SECTION_CHANGED : SECTION_ACCESS, link,
-        link->is_restricted
+    (void)note_on(l, linked->restricted ? SECTION_CHANGED : SECTION_ACCESS, link,
+        linked->restricted
             ? SAY(l, "is a guardian of %s, and may not read the diary",
                   "Представитель без доступа к дневнику. Ребёнок — %s")
             : SAY(l, "gains access to the diary of %s", "Получит доступ к дневнику. Ребёнок — %s"),
         link->pupil->text);
+}
+
+static const char *remark_key(struct lists *l, const struct list_link *link, const char *what)
+{
+    return job_key(l, what, link->place,
+        job_format(l, "%s|%s|%s", link->guardian->text, link->pupil->text, link->remark));
 }
 
 static void compare_link(struct lists *l, const struct list_link *link)
@@ -71,6 +77,18 @@ static void compare_link(struct lists *l, const struct list_link *link)
         return;
     }
     plan_stands(l, THING_PUPILS);
+    /* Somebody else may have opened the diary while the question was on the screen. */
+    if (link->remark != NULL && job_answer_is(l, remark_key(l, link, "remark"), "no") &&
+        reads(last)) {
+        note_on(l, SECTION_WARNINGS, link,
+            SAY(l,
+                "already reads the diary of %s, and the answer 'no' does not close it. Close it on "
+                "the pupil's card in the portal",
+                "Уже читает дневник, и ответ «Не открывать» его не закроет. Ребёнок — %s. "
+                "Нажмите «Закрыть дневник» в карточке ученика"),
+            link->pupil->text)
+            ->pattern = "";
+    }
     if (!reads(last) && !link->is_restricted) {
         (void)note_on(l, SECTION_KEPT, link,
             SAY(l,
@@ -119,16 +137,18 @@ static bool is_cleared(struct lists *l, const struct list_link *link)
     return true;
 }
 
-/* Each such question has a text of its own to be read, so none is folded into others. */
-static bool lets_read(struct lists *l, struct job_note *note, const struct list_link *link,
+/* Each such question has a text of its own to be read, so none is folded into others. Returns
+ * whether the parent is recorded. A "no" that a person has given is recorded as a restriction:
+ * otherwise the next list would open the diary. */
+static bool ask_of_remark(struct lists *l, struct job_note *note, struct list_link *link,
     const char *what, const char *otherwise)
 {
-    const char *about =
-        job_format(l, "%s|%s|%s", link->guardian->text, link->pupil->text, link->remark);
     note->pattern = "";
     job_choice(l, note, "no", SAY(l, "give no access", "Не открывать"));
     job_choice(l, note, "yes", SAY(l, "give access to the diary", "Открыть дневник"));
-    return strcmp(job_ask(l, note, job_key(l, what, link->place, about), otherwise), "yes") == 0;
+    const bool opens = strcmp(job_ask(l, note, remark_key(l, link, what), otherwise), "yes") == 0;
+    link->is_refused = !opens && note->is_answered;
+    return opens || link->is_refused;
 }
 
 bool guardians_ask_barred(struct lists *l, struct list_link *link)
@@ -140,14 +160,14 @@ bool guardians_ask_barred(struct lists *l, struct list_link *link)
             "Ребёнок — %s. В строке есть пометка «%s». Мы не знаем, о ком она, и без ответа не "
             "запишем никого из родителей. Открыть дневник этому родителю?"),
         link->pupil->text, link->remark);
-    const bool is_read = lets_read(l, note, link, "rights", "no");
+    const bool is_read = ask_of_remark(l, note, link, "rights", "no");
     link->remark = NULL;
     return is_read;
 }
 
 /* «Отцу сведения не давать». Scripts have always gone on past such a text, so only the portal
  * waits. */
-static bool passes_remark(struct lists *l, const struct list_link *link)
+static bool passes_remark(struct lists *l, struct list_link *link)
 {
     if (link->remark == NULL) {
         return true;
@@ -160,7 +180,7 @@ static bool passes_remark(struct lists *l, const struct list_link *link)
             "Открыть дневник этому родителю?"),
         link->pupil->text, link->remark);
     note->waits_in_portal = !job_answer_is(l, "remarks", "read");
-    return lets_read(l, note, link, "remark", "yes");
+    return ask_of_remark(l, note, link, "remark", "yes");
 }
 
 /* In August a parent gets the code before the year begins. */
@@ -176,8 +196,8 @@ static uint32_t first_day(const struct lists *l)
 static bool is_in_file(const struct lists *l, const struct list_person *pupil, uint64_t guardian)
 {
     MODEL_EACH (at, l, MODEL_LINKS, (uintptr_t)pupil, 0) {
-        const struct list_person *named = ((const struct list_link *)at->thing)->guardian;
-        if (named->id == guardian && !named->is_disabled) {
+        const struct list_link *link = at->thing;
+        if (link->guardian->id == guardian && !link->guardian->is_disabled && !link->is_refused) {
             return true;
         }
     }
@@ -250,7 +270,7 @@ const char *guardians_of_missing(struct lists *l, uint64_t pupil)
 void guardians_plan(struct lists *l, struct list_person *pupil)
 {
     MODEL_EACH (at, l, MODEL_LINKS, (uintptr_t)pupil, 0) {
-        const struct list_link *link = at->thing;
+        struct list_link *link = at->thing;
         struct list_person *guardian = link->guardian;
         if (!persons_counts(guardian) || guardian->is_disabled) {
             continue;
@@ -259,7 +279,8 @@ void guardians_plan(struct lists *l, struct list_person *pupil)
             holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, guardian->id) != NULL) {
             persons_register(l, guardian);
             compare_link(l, link);
-        } else if (link->is_restricted || (is_cleared(l, link) && passes_remark(l, link))) {
+        } else if (link->is_restricted || link->is_refused ||
+            (is_cleared(l, link) && passes_remark(l, link))) {
             persons_register(l, guardian);
             add_link(l, link, first_day(l),
                 guardian == pupil      ? GUARDIAN(SELF)

@@ -236,6 +236,7 @@ void people_sort(struct lists *l)
             LOOKUP_KEY(MODEL_LINKS, (uintptr_t)link->pupil, (uintptr_t)link->guardian), link);
         if (other != NULL) {
             other->is_restricted = other->is_restricted || link->is_restricted;
+            other->is_refused = other->is_refused || link->is_refused;
             other->is_trustee = other->is_trustee || link->is_trustee;
             other->remark = other->remark != NULL ? other->remark : link->remark;
         } else {

@@ -354,6 +354,7 @@ const PASTED = {
 				await idle(secretary);
 				const readers = await section(secretary, 'Получат доступ к дневнику');
 				assert.match(readers, /дневнику: 2.*Юдина Ия.*Яшина Зоя/);
+				assert.match(await section(secretary, 'Изменились'), /Юдин Илья Петрович.*без доступа к дневнику/);
 				assert.ok(await secretary.isEnabled('.confirm .go'));
 			}
 		],

@@ -4,6 +4,7 @@ import json
 import pathlib
 import sys
 import tempfile
+import zipfile
 
 import openpyxl
 
@@ -196,10 +197,20 @@ def remarks(count, node):
     count.expect("the command names each such parent",
                  all(f"{name} Ада (6Б): the row" in result.said for name in names), result)
     rows = f"{head}{pupil}{mother};{father};;;{remark}"
-    result = school.load(rows, **{school.load(rows, "--dry-run").key(father): "no"})
-    count.expect("an answer keeps him out, and the mother in", not school.lines("Илья") and
-                 school.lines("guardian_linked", "Рогова Яна"), result)
-    count.expect("  who is not asked about again", school.load(rows, "--dry-run").names("questions") == [father])
+    refusal = {school.load(rows, "--dry-run").key(father): "no"}
+    result = school.load(rows, **refusal)
+    count.expect("an answer records him without the diary, and lets the mother in", result.names("access") == [mother] and
+                 result.has("changed", father, "may not read") and school.lines("guardian_linked", "Рогов Илья"), result)
+    for later in rows, rows.replace(remark, ""):
+        result = school.load(later)
+        count.expect("  a later list neither asks nor opens it", result.recorded == 0 and not result.json["questions"] and
+                     result.has("kept", father, "no access"), result)
+    result = school.undo()
+    count.expect("  and the load can be taken back", result.code == 0 and not school.lines("Рогов"), result)
+    school.load(rows)
+    result = school.load(rows, **refusal)
+    count.expect("an answer that comes too late names him, and where to close the diary", result.recorded == 0 and
+                 result.names("warnings") == [father] and result.has("warnings", "already", "card"), result)
 
     rows = f"{head}Панин Ян Олегович;6Б;Панина Зоя Львовна;Панин Олег Ильич;;;отец лишён родительских прав"
     result = school.load(rows)
@@ -210,6 +221,17 @@ def remarks(count, node):
     result = school.load(rows, **{result.key("Зоя"): "yes"})
     count.expect("  an answer lets the mother in", result.names("access") == ["Панина Зоя Львовна"] and
                  school.lines("guardian_linked", "Панина Зоя") and not school.lines("Панин Олег"), result)
+    result = school.load(rows, **{result.key("Олег Ильич"): "no", result.key("Зоя"): "no"})
+    count.expect("  the answer no records the father without the diary, and names her who has it already",
+                 result.names("changed") == ["Панин Олег Ильич"] and not result.json["access"] and
+                 result.has("kept", "Панина Зоя", "keeps access"), result)
+    result = school.load(rows.replace("отец лишён родительских прав", ""))
+    count.expect("  so a list without the remark does not open it",
+                 result.recorded == 0 and result.has("kept", "Панин Олег", "no access"), result)
+    result = school.load(f"{head}Жуков Ян;6Б;Жукова Анна Ивановна;Жуков Иван Ильич (умер);;;", "--dry-run")
+    drawn = json.dumps(result.json["tables"], ensure_ascii=False)
+    count.expect("a parent who may be no name is drawn as one who needs an answer",
+                 "Иван Ильич (only by an answer)" in drawn and "Ивановна (only" not in drawn, drawn)
 
 
 def parents(count, node):
@@ -372,12 +394,34 @@ def struck_out(count, node):
     count.expect("a row that is struck out gets one warning", len(places) == 1 and "A3" in places[0], places)
 
 
+def cell_notes(count, node):
+    school, book, path = School(node, BASE), openpyxl.Workbook(), "list.xlsx"
+    sheet = book.create_sheet("7 кл")
+    for row in (("ФИО", "Класс", "Отец"), ("Ким Ада", "6А", "Ким Лев Ильич")):
+        sheet.append(row)
+    sheet["C2"].comment = openpyxl.comments.Comment("Отцу дневник\nне открывать", "Завуч")
+    for row in range(3, 1200):
+        sheet.cell(row, 1).comment = openpyxl.comments.Comment("я" * 30000 if row == 3 else "я", "Завуч")
+    book.save(school.here / path)
+    # Excel names the part from the folder of the sheet, and openpyxl from the root.
+    with zipfile.ZipFile(school.here / path) as old, zipfile.ZipFile(school.here / "excel.xlsx", "w") as new:
+        for name in old.namelist():
+            new.writestr(name, old.read(name).replace(b'Target="/xl/comments', b'Target="../comments'))
+    for name in path, "excel.xlsx":
+        result = school.load(school.here / name, "--dry-run")
+        notes = [note for note in result.json["warnings"] if "not read" in note["text"]]
+        count.expect(f"{name}: a cell's note is named with its text", result.code == 0 and notes and
+                     '"7 кл", cell C2' in notes[0]["where"] and "'Отцу дневник не открывать'" in notes[0]["text"], notes[:1])
+        count.expect("  long ones are cut, and many leave room for other warnings", len(notes) == 201 and
+                     len(notes[1]["text"]) < 1000 and "further notes" in notes[-1]["text"], len(notes))
+
+
 def main():
     count = Count()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
         for check in (ids, twice, birth_dates, class_list, near, without_dates, another_list, parents, restrictions,
                       hidden_and_barred, merged, taken_back, interrupted, struck_out, struck_off, no_names,
-                      order_of_names, final_mark_keeps_its_page, remarks):
+                      order_of_names, final_mark_keeps_its_page, remarks, cell_notes):
             check(count, node)
     return count.end()
 

@@ -80,6 +80,7 @@ struct list_link {
     struct place place;
     struct list_person *guardian, *pupil;
     bool is_restricted, is_trustee;
+    bool is_refused; /* The answer about a remark gives no access. It closes none that is open. */
     const char *remark; /* As in struct listed_person, unless it has been asked about. */
 };
 
