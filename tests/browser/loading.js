@@ -359,6 +359,22 @@ const PASTED = {
 			}
 		],
 		[
+			'a parent without rights is recorded with a closed diary, and the other one reads it',
+			async () => {
+				await paste(secretary, `load/pupils/${idOf('5А')}`, [
+					'ФИО|Дата рождения|Мать|Отец|Примечание',
+					'Юдин Лев Ильич|05.02.2015|Юдина Ия Львовна|Юдин Илья Петрович|отец лишён родительских прав'
+				]);
+				await compare(secretary);
+				await answer(secretary, 'Юдина Ия Львовна', 'Открыть дневник');
+				assert.ok(await secretary.isDisabled('.confirm .go'));
+				await answer(secretary, 'Юдин Илья Петрович', 'Не открывать');
+				assert.match(await section(secretary, 'Получат доступ к дневнику'), /дневнику: 1.*Юдина Ия/);
+				assert.match(await section(secretary, 'Изменились'), /Юдин Илья Петрович.*без доступа к дневнику/);
+				assert.ok(await secretary.isEnabled('.confirm .go'));
+			}
+		],
+		[
 			'if somebody records the same pupil meanwhile, the preview returns',
 			async () => {
 				for (const p of [secretary, deputy]) {
