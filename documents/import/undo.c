@@ -290,7 +290,7 @@ static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact
 struct load {
     struct load_id id;
     uint64_t author, last_index;
-    size_t events, persons, marks, timetables, decisions;
+    size_t events, persons, marks, timetables, decisions, teaching, members;
     struct undo_council council;
 };
 
@@ -342,6 +342,9 @@ static struct loads find_loads(struct lists *l)
         load->marks += kind == EVENT_KIND(MARK_SET) || kind == EVENT_KIND(FINAL_MARK_SET) ? 1 : 0;
         load->timetables += kind == EVENT_KIND(TIMETABLE_SET) ? 1 : 0;
         load->decisions += kind == EVENT_KIND(YEAR_DECIDED) ? 1 : 0;
+        load->teaching +=
+            kind == EVENT_KIND(TEACHING_ASSIGNED) || kind == EVENT_KIND(PAGE_OPENED) ? 1 : 0;
+        load->members += kind == EVENT_KIND(GROUP_JOINED) || kind == EVENT_KIND(GROUP_LEFT) ? 1 : 0;
         undo_council_add(l, &load->council, fact);
     }
     if (loads.count > 1) {
@@ -370,10 +373,11 @@ void undo_list_loads(struct lists *l)
         const char *number = job_format(l, "%" PRIu64, load->id.load);
         const char *author = holdings_person_name(l, load->author);
         if (json_array_append_new(l->json,
-                json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:I, s:b, s:o*}", "load", number,
-                    "author", author, "events", (json_int_t)load->events, "persons",
+                json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:b, s:o*}", "load",
+                    number, "author", author, "events", (json_int_t)load->events, "persons",
                     (json_int_t)load->persons, "marks", (json_int_t)load->marks, "timetables",
                     (json_int_t)load->timetables, "decisions", (json_int_t)load->decisions,
+                    "teaching", (json_int_t)load->teaching, "members", (json_int_t)load->members,
                     "finished", load->id.is_last, "council",
                     undo_council_json(l, &load->council))) != 0) {
             longjmp(l->escape, 1);
@@ -855,4 +859,13 @@ void undo_plan(struct lists *l, uint64_t load)
     qsort_r(u.facts, u.count, sizeof *u.facts, newest_first, l);
     marks_take_back(l, u.facts, u.count);
     take_back_all(l, &u, load);
+    /* A load records nothing that the journal has, so no trace shows what a later file repeated. */
+    if (l->plan->count > 0 && load != loads.at[0]->id.load) {
+        job_warn(l, NOWHERE, "%s",
+            SAY(l,
+                "other imports followed this one, and what their files repeated is undone with it: "
+                "after the undo, import those files again",
+                "После этой загрузки были другие. То, что повторялось в их файлах, отменяется "
+                "вместе с ней: после отмены загрузите те файлы ещё раз"));
+    }
 }

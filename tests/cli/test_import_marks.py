@@ -81,13 +81,34 @@ def a_table(count, node):
         result,
     )
     count.expect("  and names the mark that it lacks", result.has("kept", "Громов", "does not have the mark 4"), result)
+    count.expect("  and says how a roll call changes",
+                 result.has("changed", "16.09", "the roll call gets", "Ёжикова", "(absent)")
+                 and not result.has("changed", "roll call", "Громов"), result.json["changed"])
     result = school.undo()
+    count.expect("an undo of corrections says that the former values come back",
+                 result.has("changed", "corrections", "marks 1, roll calls 1", "former values"), result.json["changed"])
     count.expect("the corrections can be taken back", marks(school) == sorted(MARKS), f"{result} {marks(school)}")
     school.load(HISTORY + "3;Соколов Матвей;5\n")
     result = school.undo()
     count.expect("an undo counts what it takes back", [note["text"] for note in result.json["changed"]] ==
                  ["records of this import on the page 6А, История: marks 1"], result.json["changed"])
     count.expect("a load of marks is listed", "Зуева" in school.run("--loads").stdout.splitlines()[1])
+
+
+def an_earlier_import(count, node):
+    school = School(node, BASE)
+    school.load(HISTORY, **FROM_DECEMBER)
+    first = school.run("--loads").stdout.splitlines()[1].split()[0]
+    later = HISTORY + "3;Соколов Матвей;5\n"
+    school.load(later)
+    whole = marks(school)
+    count.expect("an undo of the newest import warns of nothing", not school.undo("--dry-run").json["warnings"])
+    result = school.undo(first, "--dry-run")
+    count.expect("that of an earlier one warns of later files", result.has("warnings", "those files again"), result)
+    school.undo(first)
+    lost = marks(school) != whole
+    school.load(later)
+    count.expect("  and its advice brings their marks back", lost and marks(school) == whole, marks(school))
 
 
 def lost_rows(count, node):
@@ -331,8 +352,8 @@ class QuietCount(Count):
 def main():
     count = QuietCount()
     with tempfile.TemporaryDirectory() as temporary, Node(pathlib.Path(temporary) / "node", empty=True) as node:
-        for check in (a_table, lost_rows, double_lessons, taken_back, left_out, other_numbers, questions, oneroster,
-                      many):
+        for check in (a_table, an_earlier_import, lost_rows, double_lessons, taken_back, left_out, other_numbers,
+                      questions, oneroster, many):
             check(count, node)
     return count.end()
 

@@ -384,6 +384,29 @@ static void leave_lesson_out(
     }
 }
 
+/* Names the absences and latenesses of `taken` that `held` does not have. */
+static const char *roll_call_news(struct lists *l, const Zhurnal__V1__AttendanceTaken *taken,
+    const Zhurnal__V1__AttendanceTaken *held)
+{
+    const char *news = "";
+    for (size_t i = 0; i < taken->n_exceptions; i++) {
+        const Zhurnal__V1__AttendanceException *now = taken->exceptions[i];
+        bool is_held = false;
+        for (size_t k = 0; k < held->n_exceptions; k++) {
+            is_held |=
+                held->exceptions[k]->pupil == now->pupil && held->exceptions[k]->code == now->code;
+        }
+        if (!is_held) {
+            news = job_format(l, "%s%s%s (%s)", news, news[0] != '\0' ? ", " : "",
+                holdings_person_name(l, now->pupil),
+                now->code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_LATE
+                    ? SAY(l, "late", "опоздание")
+                    : SAY(l, "absent", "пропуск"));
+        }
+    }
+    return news;
+}
+
 /* The file may have only some pupils of the page, so the absences of the journal stay. */
 static void record_roll_call(struct old_marks *m, const struct old_lesson *lesson, struct cell cell)
 {
@@ -428,8 +451,9 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
         plan_replace(item, standing.fact);
         add_old(l, item);
         (void)job_note(l, SECTION_CHANGED, lesson->place,
-            SAY(l, "%s, %s: who was absent", "%s, %s: отсутствующие"),
-            holdings_page_name(l, lesson->page), job_day(l, lesson->day));
+            SAY(l, "%s, %s: the roll call gets %s", "%s, %s: в перекличку вносится %s"),
+            holdings_page_name(l, lesson->page), job_day(l, lesson->day),
+            roll_call_news(l, taken, held));
         return;
     }
     const bool is_new = add_once(m, item, standing) && standing.fact == NULL;

@@ -131,22 +131,27 @@ static const struct {
 };
 enum { COUNTED = sizeof counted / sizeof *counted };
 
-/* The records of one page that are undone, or that stay for one reason. */
+/* The records of one page that are voided, that get their former values, or that stay for one
+ * reason. */
 struct outcome {
     uint64_t page;
     const char *why;
+    bool restores;
     size_t counts[COUNTED];
 };
 
-static void count_outcome(struct old_marks *m, const Zhurnal__V1__Event *e, const char *why)
+static void count_outcome(
+    struct old_marks *m, const Zhurnal__V1__Event *e, const char *why, bool restores)
 {
     const uint64_t page = page_of(m, e);
-    const struct lookup_key key =
-        LOOKUP_KEY(OLD_LEFT_OUT, page, why != NULL ? lookup_text(why) : 1);
+    const struct lookup_key key = LOOKUP_KEY(OLD_LEFT_OUT, page,
+        why != NULL    ? lookup_text(why)
+            : restores ? 2
+                       : 1);
     struct outcome *outcome = lookup_first(&m->lookup, key);
     if (outcome == NULL) {
         outcome = job_array(m->l, 1, sizeof *outcome);
-        *outcome = (struct outcome){.page = page, .why = why};
+        *outcome = (struct outcome){.page = page, .why = why, .restores = restores};
         lookup_add(m->l, &m->lookup, key, outcome);
         lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0), outcome);
     }
@@ -175,6 +180,11 @@ static void say(struct lists *l, const struct outcome *outcome)
         (void)job_note(l, SECTION_KEPT, NOWHERE,
             SAY(l, "records of this import stay%s (%s)", "Останутся записи этой загрузки%s (%s)"),
             what, outcome->why);
+    } else if (outcome->restores) {
+        (void)job_note(l, SECTION_CHANGED, NOWHERE,
+            SAY(l, "corrections of this import%s (the former values come back)",
+                "Исправления этой загрузки%s (прежние значения возвращаются)"),
+            what);
     } else {
         (void)job_note(l, SECTION_CHANGED, NOWHERE,
             SAY(l, "records of this import%s", "Записи этой загрузки%s"), what);
@@ -204,7 +214,7 @@ void marks_take_back(struct lists *l, const held_fact *const *facts, size_t coun
         if (why == NULL) {
             take_back(&m, facts[i], former);
         }
-        count_outcome(&m, held_event(facts[i]), why);
+        count_outcome(&m, held_event(facts[i]), why, former != NULL);
     }
     LOOKUP_EACH (at, lookup_all(&m.lookup, LOOKUP_KEY(OLD_LEFT_OUT, 0, 0))) {
         say(l, at->thing);
