@@ -114,6 +114,11 @@ const PASTED = {
 		return all.map(p => [fullName(p).replace('’', "'"), p.birthDate, classOf(p)].filter(Boolean).join(' '));
 	}
 	const newSince = async before => (await people()).filter(p => !before.includes(p)).sort();
+	async function byDeputy(event) {
+		const {status, body} = await school.record(deputy, 'ROLE_DEPUTY', {day: 20260901, ...event});
+		assert.equal(status, 200, body.message);
+	}
+	const formClass = grade => byDeputy({classFormed: {classId: `${7200 + grade}`, year: classes[0].year, grade}});
 	const LIST = [
 		'Список учащихся на 16.11.2026',
 		'№ п/п|Ф.И.О.|Пол|Д. р.|Кл.|Мать',
@@ -185,7 +190,7 @@ const PASTED = {
 				await compare(secretary);
 				assert.match(await text(secretary), /Нужно решить.*Ёлкина/);
 				await answer(secretary, 'Елкина', /разные.люди/);
-				assert.match(await text(secretary), /Нужно решить: 0 из 1/);
+				assert.match(await text(secretary), /Нужно решить: всё решено/);
 				await answer(secretary, 'Елкина', /как.в.журнале/);
 				assert.match(await text(secretary, '.lede'), /Изменений нет/);
 				assert.deepEqual(await people(), before);
@@ -956,6 +961,59 @@ const PASTED = {
 				assert.match(preview, /Не прочитано: \d\D.*таких мест ещё 39/);
 				const added = await newSince(before);
 				assert.deepEqual([added.length, added.filter(p => p.endsWith(' 9Д')).length], [3000, 25]);
+			}
+		],
+		...['codes', 'people'].map((place, i) => [
+			`the screen «${place}» has a class that is younger than the sign-in`,
+			async () => {
+				await formClass(10 + i);
+				await go(secretary, place);
+				await secretary.waitForSelector(`:is(.class-list a, option):text-matches("^${10 + i}(,|$)")`, {state: 'attached'});
+			}
+		]),
+		[
+			'a class without a letter does not read as a count',
+			async () => {
+				await formClass(1);
+				await go(deputy, 'start');
+				assert.match(await text(deputy, '.steps'), /Не у всех предметов есть учитель: 1 класс, 1А/);
+			}
+		],
+		[
+			'a page says that its period has no teacher',
+			async () => {
+				const {year} = classes[0],
+					{subject} = (await ask(deputy, 'GetSchool', {})).body.facts.find(f => f.event.subjectDefined).event.subjectDefined;
+				await byDeputy({pageOpened: {page: '7100', year, subject, classId: idOf('9Д')}});
+				await go(deputy, 'page/7100');
+				assert.match(await text(deputy, '.rule'), /На этот период учитель не назначен\./);
+			}
+		],
+		[
+			'past loads are told apart, and the undo of an earlier one warns of later files',
+			async () => {
+				const {person} = (await ask(deputy, 'GetPerson', {person: await school.person(teacher)})).body,
+					post = to => `${person.surname} ${person.givenName} ${person.patronymic}|Математика|${to}|1`;
+				for (const [place, rows] of [
+					['load/teaching', ['Учитель|Предмет|Класс|Группа|Часы', ...['9В|1', '9В|2', '9Г|'].map(post)]],
+					['load/pupils', ['ФИО|Дата рождения|Класс|Группа по математике', 'Эмиров Тимур Ильич|04.02.2011|9В|1']]
+				]) {
+					await paste(deputy, place, rows);
+					await step(deputy, '/Таблицы|Лист/');
+					assert.equal(await text(deputy, '.confirm > .link'), 'Выйти без записи');
+					await compare(deputy);
+					assert.ok(await deputy.isEnabled('.confirm .go'), await text(deputy));
+					await confirm(deputy);
+				}
+				await go(deputy, 'load');
+				await deputy.click('text=Прежние загрузки');
+				assert.match(await text(deputy, '.notes'), /Состав групп\..*Нагрузка\./);
+				await deputy.click('text=Отменить загрузку >> nth=1');
+				await step(deputy, 'Проверка');
+				assert.match(await text(deputy, '.band.warn'), /загрузите те файлы ещё раз/);
+				await confirm(deputy);
+				assert.match(await text(deputy, '.result'), /Отменено.*9Г.*загрузите те файлы ещё раз/);
+				assert.doesNotMatch(await text(deputy, '.facts'), /Отменяется/);
 			}
 		]
 	];

@@ -3,8 +3,11 @@ import {join} from './ui.js';
 
 const NAMED_MAX = 12;
 
+/** A class without a letter would read as a count. @param {{name: string}} klass */
+const nameOf = ({name}) => (/^\d+$/.test(name) ? `${name} класс` : name);
+
 /** What some classes lack, or nothing. @param {string} what @param {{name: string}[]} classes */
 export function lackOf(what, classes) {
 	const others = classes.length > NAMED_MAX ? ` и ещё ${classes.length - NAMED_MAX}` : '';
-	return classes.length > 0 && `${what}: ${join(classes.slice(0, NAMED_MAX).map(c => c.name))}${others}`;
+	return classes.length > 0 && `${what}: ${join(classes.slice(0, NAMED_MAX).map(nameOf))}${others}`;
 }

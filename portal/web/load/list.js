@@ -18,7 +18,7 @@ import {group, openQuestions, unreadGroup} from './preview.js';
  * @typedef {import('./send.js').Note} Note
  * @typedef {import('./send.js').Preview} Preview
  * @typedef {{load: string, author: string, events: number, persons: number, marks: number, timetables: number,
- *   finished: boolean, council?: Council}} PastLoad
+ *   teaching: number, members: number, finished: boolean, council?: Council}} PastLoad
  * @typedef {{year: string, step: string, protocol: string, order: string, pupils: number, name: string}} Council
  * @typedef {{title: string, text: string, answers: Answers, back: () => Promise<void>, recorded?: () => void}} Given
  *   The table of «Итоги года», in place of a file. Without a text the year's recorded decisions are shown. back() returns to the table.
@@ -74,6 +74,7 @@ const DECISIONS = {name: '', hint: '', answers: {kind: 'decisions'}, go: 'Зап
 /** @type {Record<string, string>} */
 const COUNTED = {marks: 'отметок', absences: 'пропусков', finals: 'итоговых', lessons: 'уроков', posts: 'назначений', bells: 'звонков'};
 const NOTHING_YET = 'Пока ничего не записано.';
+const LEAVE = 'Выйти без записи';
 
 /**
  * Joins the notes that follow each other and are about one person.
@@ -113,6 +114,8 @@ function mostAlike(tables) {
 const isOfAccess = note => !!note.key?.startsWith('access-');
 /** For fact(), where a name alone would mislead. @param {Note} note */
 const withText = note => ({...note, name: join([note.name, note.text], ': ')});
+/** For fact(), whose title says that it is done. @param {Note} note */
+const asUndone = note => ({...note, text: note.text.replace(/^Отменяется: /, '')});
 
 /** @param {Council} council */
 const decidedText = ({pupils, name, protocol, order}) =>
@@ -121,11 +124,12 @@ const decidedText = ({pupils, name, protocol, order}) =>
 		'. '
 	);
 /** @param {PastLoad} past */
-const contentsOf = ({persons, marks, timetables, events}) =>
+const contentsOf = ({persons, marks, timetables, teaching, members, events}) =>
 	join([
 		persons > 0 && many(persons, 'новый человек', 'новых человека', 'новых человек'),
 		marks > 0 && many(marks, 'отметка', 'отметки', 'отметок'),
-		timetables > 0 && 'Расписание'
+		// A timetable also opens pages and names their teachers.
+		timetables > 0 ? 'Расписание' : teaching > 0 ? 'Нагрузка' : members > 0 && 'Состав групп'
 	]) || many(events, 'изменение', 'изменения', 'изменений');
 /** @param {Preview} preview */
 function decisionCounts({new: added, changed, moved}) {
@@ -398,7 +402,7 @@ function walk(root, kind, from, given, division, opened) {
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'разметкой или в файле'}),
 				tablesStep(preview, sheets, talk()),
 				textsOf(preview.texts, choose),
-				confirmBar([h('b', NOTHING_YET), ' ', found, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
+				confirmBar([h('b', NOTHING_YET), ' ', found, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), LEAVE)
 			],
 			[() => turn(drawFile)]
 		);
@@ -433,7 +437,7 @@ function walk(root, kind, from, given, division, opened) {
 					),
 				group('Нужно исправить', preview.faults, talk(), {look: '.faulty', hint: 'в файле, или не загружать эти строки'}),
 				!byColumns.length && unreadGroup(preview.unread, talk(), true),
-				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), 'Отменить загрузку')
+				confirmBar([NOTHING_YET, ' ', waiting], leave, 'Сравнить с журналом', !waiting && (() => turn(drawPreview)), LEAVE)
 			],
 			[() => turn(drawFile)]
 		);
@@ -657,10 +661,13 @@ function walk(root, kind, from, given, division, opened) {
 		unfolded.clear();
 		compare(drawUndo);
 	}
+	// The decisions of a council come from no file.
+	const undoWarnings = () => !given && preview.warnings.map(note => h('p.band.warn', `${note.text}.`));
 	function drawUndo() {
 		const p = preview;
 		frame.show(PREVIEW, `отмена ${given ? 'записи' : 'загрузки'}: ${when(+takeBack)}`, [
 			h('p.lede', p.events ? `${undoText}? Отмена останется в истории.` : 'Отменять нечего.'),
+			undoWarnings(),
 			group('Не получится', p.faults, talk(), {look: '.faulty'}),
 			group('Не отменится', byPerson(p.kept), talk(), {look: '.waiting'}),
 			group(`Нужен ${superior()}`, p.deputy, talk(), {look: '.waiting'}),
@@ -674,10 +681,11 @@ function walk(root, kind, from, given, division, opened) {
 			h('h2', given ? '✓ Запись отменена' : '✓ Загрузка отменена'),
 			h(
 				'dl.facts',
-				fact('Отменено', preview.changed),
+				fact('Отменено', preview.changed.map(asUndone)),
 				fact('Не отменено', byPerson(preview.kept).map(withText)),
 				fact(`Нужен ${superior()}`, preview.deputy)
 			),
+			undoWarnings(),
 			h('p.choice', onward())
 		);
 	}

@@ -161,7 +161,7 @@ export function group(title, notes, talk, {hint, look = '', isFolded = false, co
 		shown.map(alike => linesOfKind(title, alike, talk)),
 		rest > 0 && h('li.whole', h('p', button(`Показать ещё ${rest}`, unfold, 'button.link')))
 	);
-	const heading = `${title}: ${count}${count < notes.length ? ` из ${notes.length}` : ''}`;
+	const heading = count ? `${title}: ${count}${count < notes.length ? ` из ${notes.length}` : ''}` : `${title}: всё решено`;
 	return isFolded
 		? h('details.group', {open: isWhole || notes.some(note => talk.answers[note.key || ''] || talk.answers[note.skip || ''])}, h('summary', h('b', heading), ' ', h('span.dim', hint)), list)
 		: h('section.group', h('div.cap', h('h2', heading), h('span.dim', hint)), list);

@@ -9,7 +9,7 @@ import {sheets} from '../codes/slips.js';
 import {forgetUnprinted, unprinted} from '../codes/unprinted.js';
 import {fresh, persons} from '../lib/api.js';
 import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
-import {me, ofDay, school} from '../lib/me.js';
+import {me, ofDay, refresh, school} from '../lib/me.js';
 import {bindsNames} from '../lib/proxy.js';
 import {button, chooser, column, fill, fullName, h, join} from '../lib/ui.js';
 import binding from '../people/binding.js';
@@ -185,15 +185,16 @@ export default async function codes(root, person = '', ...rest) {
 	if (person === 'cards') return (await import('../cards/screen.js')).default(root, ...rest);
 	const ids = person ? person.split(',') : undefined,
 		isOne = ids?.length === 1,
-		who = groupChooser(draw),
 		/** @type {HTMLElement[]} */
 		[body, slips] = [h('div.giving'), h('div.slips', {hidden: true})],
 		cards = me.role === 'ROLE_HEAD' && me.level >= LEVEL_OF_SECOND_YEAR && h('a', {href: join(['#/codes/cards', isOne && person], '/')}, 'Защита входа'),
 		/** @type {Set<string>} Their codes were never printed. */
 		lost = new Set();
-	let [people] = await Promise.all([readPeople(ids), styled]),
+	// A colleague may have formed classes since the sign-in.
+	let [people] = await Promise.all([readPeople(ids), styled, refresh()]),
 		/** @type {Batch | undefined} */
 		batch;
+	const who = groupChooser(draw);
 	/** @param {Api.Person} p */
 	const isTicked = p => isOne || (!bindsNames() && !p.hasPassword && (!p.hasCode || lost.has(p.person)));
 	/** @param {Api.Person[]} some */

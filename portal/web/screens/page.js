@@ -176,16 +176,9 @@ export default async function page(root, id, day, slot, work) {
 		const lock = me.lock(),
 			grants = me.may?.grants || [],
 			days = new Set(grants.map(g => (g.toDay ? spanText(g.fromDay, g.toDay) : `с ${dayText(g.fromDay)}`))),
+			names = me.answer().teachers?.map(t => t.name).join(', '),
 			text = !me.may
-				? [
-						'Только чтение.',
-						`Страницу ведёт ${
-							me
-								.answer()
-								.teachers?.map(t => t.name)
-								.join(', ') || 'пока никто'
-						}.`
-					]
+				? ['Только чтение.', names ? `Страницу ведёт ${names}.` : 'На этот период учитель не назначен.']
 				: me.may.role === 'ROLE_SUBSTITUTE'
 					? ['Замена.', `Вы ведёте уроки ${[...days].join(', ')}.`]
 					: lock?.openToDay

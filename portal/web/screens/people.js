@@ -221,4 +221,9 @@ export default async function people(root, list = 'class', id = '') {
 		button('Новый человек', create)
 	);
 	desk(root, [h('h1', 'Люди'), end], notice, box);
+	// A colleague may have formed classes since the sign-in. This is the secretary's first screen, so it does not wait for them.
+	const drawn = classes().join();
+	refresh()
+		.then(() => (root.isConnected && classes().join() !== drawn ? draw() : undefined))
+		.catch(() => {});
 }
