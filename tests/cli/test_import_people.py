@@ -199,12 +199,13 @@ def remarks(count, node):
     rows = f"{head}{pupil}{mother};{father};;;{remark}"
     refusal = {school.load(rows, "--dry-run").key(father): "no"}
     result = school.load(rows, **refusal)
-    count.expect("an answer records him without the diary, and lets the mother in", result.names("access") == [mother] and
-                 result.has("changed", father, "may not read") and school.lines("guardian_linked", "Рогов Илья"), result)
+    count.expect("an answer records him without the diary, and lets the mother in",
+                 result.names("access") == [mother] and result.has("changed", father, "may not read") and
+                 school.lines("guardian_linked", "Рогов Илья"), result)
     for later in rows, rows.replace(remark, ""):
         result = school.load(later)
-        count.expect("  a later list neither asks nor opens it", result.recorded == 0 and not result.json["questions"] and
-                     result.has("kept", father, "no access"), result)
+        count.expect("  a later list neither asks nor opens it", result.recorded == 0 and
+                     not result.json["questions"] and result.has("kept", father, "no access"), result)
     result = school.undo()
     count.expect("  and the load can be taken back", result.code == 0 and not school.lines("Рогов"), result)
     school.load(rows)
@@ -411,7 +412,8 @@ def cell_notes(count, node):
         result = school.load(school.here / name, "--dry-run")
         notes = [note for note in result.json["warnings"] if "not read" in note["text"]]
         count.expect(f"{name}: a cell's note is named with its text", result.code == 0 and notes and
-                     '"7 кл", cell C2' in notes[0]["where"] and "'Отцу дневник не открывать'" in notes[0]["text"], notes[:1])
+                     '"7 кл", cell C2' in notes[0]["where"] and "'Отцу дневник не открывать'" in notes[0]["text"],
+                     notes[:1])
         count.expect("  long ones are cut, and many leave room for other warnings", len(notes) == 201 and
                      len(notes[1]["text"]) < 1000 and "further notes" in notes[-1]["text"], len(notes))
 
