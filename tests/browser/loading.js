@@ -976,7 +976,7 @@ const PASTED = {
 			async () => {
 				await formClass(1);
 				await go(deputy, 'start');
-				assert.match(await text(deputy, '.steps'), /Не у всех предметов есть учитель: 1 класс, 1А/);
+				assert.match(await text(deputy, 'small.warn:has-text("всех предметов")'), /есть учитель: 1 класс, 1А/);
 			}
 		],
 		[
