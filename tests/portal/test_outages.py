@@ -63,12 +63,13 @@ class OnePortal(Stage):
         self.gateway.code = lambda number: code if number in numbers and not refused.append(number) else None
         return refused
 
-    def expect_all(self, what, each):
-        """Ends all refusals. Each number must then have got so many SMS."""
+    def expect_all(self, what, each, repeats=0):
+        """Ends all refusals. Each number must then have got so many SMS, and at most `repeats` more."""
         self.refuse_sms(None, ())
         self.apple.reason = None
         wait_for(lambda: not self.has_waiting())
-        count.expect(what, sorted(to for to, _ in self.gateway.taken) == sorted(NUMBERS * each)
+        told = [to for to, _ in self.gateway.taken]
+        count.expect(what, set(told) <= set(NUMBERS) and all(0 <= told.count(to) - each <= repeats for to in NUMBERS)
                      and not events_of(self.school, "notice_failed"), self.gateway.taken)
         for got in (self.gateway.taken, self.mail.messages, self.google.requests):
             got.clear()
@@ -144,9 +145,11 @@ def channels_are_switched_off(stage):
     mark_with(whole.replace(line, ""))
     wait_for(lambda: "push = off" in stage.district.check(), explain=stage.district.check)
     mark_with(whole.replace(line, "push = off"))
-    wait_for(lambda: len(stage.gateway.taken) == 6 and "by push" not in stage.district.check() + portal.health()[1])
+    wait_for(lambda: len(stage.gateway.taken) >= 6 and "by push" not in stage.district.check() + portal.health()[1],
+             explain=lambda: f"{stage.gateway.taken} {stage.district.check()} {portal.health()}")
     count.expect("push = off ends the warning of a missing line, and sends no push", not stage.google.requests)
-    stage.expect_all("  and none waits", 2)
+    # The portal may have been killed between an SMS and its note in the spool. It then sends that one again.
+    stage.expect_all("  and none waits", 2, repeats=1)
     mark_with(re.sub(r"(?m)^(smtp|sms\w*) =.*", "", whole))
     wait_for(lambda: all(f"{key} = off" in stage.district.check() for key in ("smtp", "sms"))
              and len(stage.google.requests) == 3, explain=stage.district.check)
