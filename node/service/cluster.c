@@ -4,6 +4,7 @@
 #include "journal/reads/shared/night.h"
 #include "node/common/backup_findings.h"
 #include "node/service/cluster_orders.h"
+#include "node/service/epoch.h"
 #include "storage/crash_note.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -358,13 +359,13 @@ bool service_admits(const struct service *service, struct rpc_call *call)
 
 static void on_status(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
-    (void)message;
     (void)encoded;
     static const struct error no_memory = {.status = STATUS_NO_MEMORY, .text = "out of memory"};
+    const Zhurnal__V1__StatusRequest *request = (const void *)message;
     const struct service *service = rpc_call_context(call);
     const struct identity *caller = rpc_call_identity(call);
     struct buffer answer = {0};
-    if (!service_admits(service, call)) {
+    if (!service_admits(service, call) || !epoch_admit(call, request->epoch)) {
         return;
     }
     /* Whoever finds this node behind asks again, and must not find it still gathering. */

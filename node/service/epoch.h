@@ -1,6 +1,6 @@
 /* An index names a record only within an epoch: a restore or a recovery gives the indexes of lost
- * records to new ones. So Replay and WatchChanges send the epoch, and compare the one that a reader
- * sends back.
+ * records to new ones. So Replay, WatchChanges and Status send the epoch, and compare the one that
+ * a caller sends back.
  *
  * Threads: the loop. */
 #ifndef NODE_SERVICE_EPOCH_H

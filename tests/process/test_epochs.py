@@ -10,7 +10,8 @@ import tempfile
 import grpc
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
-from alone import TEACHER, WAIT_S, Count, append_surely, entry_pb2, journal_pb2, log_pb2, refused  # noqa: E402
+from alone import (STATUS, TEACHER, WAIT_S, Count, append_surely, call, cluster_pb2, entry_pb2,  # noqa: E402
+                   journal_pb2, log_pb2, refused)
 from cluster import Member, agree, await_leader, found, free_ports, member, wait_for  # noqa: E402
 from fake_node import nested  # noqa: E402
 from restores import command, recover, restore, save, start_alone  # noqa: E402
@@ -31,6 +32,10 @@ def watch(node, **fields):
         response_deserializer=journal_pb2.WatchChangesResponse.FromString)
     return stream(journal_pb2.WatchChangesRequest(actor=entry_pb2.Actor(person=TEACHER), school=node.school, **fields),
                   timeout=WAIT_S)
+
+
+def status(node, epoch):
+    yield call(node.channel("frontend"), STATUS, cluster_pb2.StatusRequest(epoch=epoch))
 
 
 def epoch_changed(stream):
@@ -57,12 +62,13 @@ class Reader:
         self.last = len(records)
 
     def expect(self, name, node, certain):
-        """Goes on at this node, by both calls."""
+        """Goes on at this node, by each call."""
         now = Reader(node)
         told = [epoch_changed(node.replay(from_index=self.last + 1, epoch=self.epoch)),
-                epoch_changed(watch(node, after_index=self.last, epoch=self.epoch))]
+                epoch_changed(watch(node, after_index=self.last, epoch=self.epoch)),
+                epoch_changed(status(node, self.epoch))]
         same = min(certain, self.last)
-        count.expect(name, told == 2 * [log_pb2.EpochChanged(epoch=now.epoch, certain_index=certain)]
+        count.expect(name, told == 3 * [log_pb2.EpochChanged(epoch=now.epoch, certain_index=certain)]
                      and self.records[:same] == now.records[:same], certain, told[0] and told[0].certain_index)
 
 
@@ -90,7 +96,8 @@ class Follower:
 def in_one_epoch(node):
     reader = Reader(node)
     index = marks(node, 1)
-    count.expect("the first epoch is not 0, and Status has the same", reader.epoch == node.status().epoch == 1)
+    count.expect("the first epoch is not 0, and Status has the same", reader.epoch == node.status().epoch == 1
+                 and next(status(node, reader.epoch)))
     change = next(watch(node, after_index=reader.last, epoch=reader.epoch))
     count.expect("a reader goes on with its epoch", (change.index, change.epoch) == (index, reader.epoch)
                  and next(node.replay(from_index=reader.last + 1, epoch=reader.epoch)).index == index)
