@@ -166,7 +166,7 @@ const textOf = async p => (await p.innerText('main')).replace(/\s/g, ' ');
 				const p = await visit(windows, 'teacher'),
 					cookies = async () => (await p.context().cookies()).map(c => `${c.name} ${c.domain}`).sort(),
 					reload = () => p.reload().then(() => ready(p));
-				await use(p, 'lib/me.js', 'markDevice', true);
+				await use(p, 'screens/account.js', 'markDevice', true);
 				const before = await cookies();
 				await have('sub-names on');
 				await reload();
@@ -183,7 +183,7 @@ const textOf = async p => (await p.innerText('main')).replace(/\s/g, ' ');
 				board.set('a', 'refusing');
 				await reload();
 				assert.equal(await recordMark(p, ++marks), 'recorded');
-				await use(p, 'lib/me.js', 'markDevice', false);
+				await use(p, 'screens/account.js', 'markDevice', false);
 				await p.click('.me summary');
 				await p.click('text=Выйти');
 				await p.waitForSelector('#n');

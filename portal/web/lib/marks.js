@@ -29,14 +29,6 @@ export const finalsOf = scale => [...numbersOf(scale), ...(scale.hasPass ? [PASS
 /** @param {Scale} scale */
 export const rangeOf = scale => `${scale.lowest}–${scale.highest}`;
 
-/** @param {string} line A subject as the office writes it: «Алгебра», or with the word of a scale, «Проект, зачёт». */
-export function readSubject(line) {
-	const plain = (text = '') => text.toLowerCase().replaceAll('ё', 'е'),
-		[, name, word] = /^(.*), *(.+)$/.exec(line) || [],
-		scale = word && SCALES.find(s => plain(s.word) === plain(word));
-	return scale ? {name, scale: scale.value} : {name: line, scale: SCALES[0].value};
-}
-
 export const FAILING = 0,
 	FAIR = 1,
 	GOOD = 2,

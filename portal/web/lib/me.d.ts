@@ -51,7 +51,7 @@ export function ownPages(more?: object): Promise<Api.PageSummary[]>;
 // For an unknown id these two give an object without the event's fields.
 export function subjectOf(id: string | undefined): Subject;
 export function classOf(id: string | undefined): Class;
-export function classesAhead(): Promise<(Api.ClassFormed & {name: string; firstDay: number})[]>;
+export function classList(formed: Api.ClassFormed[]): (Api.ClassFormed & {name: string})[];
 
 export function periodsOf(grade: number): Period[];
 export function endsOf(grade: number): Period[];

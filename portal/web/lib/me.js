@@ -78,15 +78,6 @@ function takeUpStore() {
 }
 vault.watch(takeUpStore);
 api.onLink(takeUpStore);
-// Says whether this device is the person's own. It needs the network.
-export async function markDevice(isOwn) {
-	const session = await api.session.confirm().catch(error => {
-		throw error.offline ? Error('Нет связи со школой. Попробуйте ещё раз.') : error;
-	});
-	if (isOwn && (session.lacksCode || session.onlyReads)) throw Error('Сначала войдите с кодом с карточки.');
-	device.mark(me.person, isOwn);
-	await begin(session);
-}
 // Whoever has no role yet may read neither the school nor a person.
 const mayRead = (method, request, more) =>
 	api.call(method, request, undefined, more).catch(error => {
@@ -177,18 +168,8 @@ export const classes = (list = school.classes) => list.map(c => [c.classId, c.na
 
 // A locale takes a while to load.
 const byName = (a, b) => (a.name < b.name ? -1 : 1);
-const classList = formed =>
+export const classList = formed =>
 	formed.map(c => ({...c, name: `${c.grade}${c.letter || ''}`})).sort((a, b) => a.grade - b.grade || byName(a, b));
-// A year that is open takes pupils before it begins: its classes, with its first day.
-export async function classesAhead() {
-	const year = school.of('schoolYearOpened').find(y => y.firstDay > today()),
-		{facts} = year ? await api.call('GetSchool', {year: year.year}) : {facts: []};
-	return classList(facts.flatMap(f => f.event.classFormed || [])).map(c => ({
-		...c,
-		name: `${c.name}, ${year.label}`,
-		firstDay: year.firstDay
-	}));
-}
 // As proto/words/school_history.h: the name on a day, and that of a document which ends with a day.
 export const nameOn = (day, of = school.of) => (of('schoolRenamed').findLast(r => r.day <= day) || of('schoolRegistered')[0])?.name || '';
 export const nameUntil = lastDay => nameOn(lastDay && lastDay < today() ? lastDay : today());

@@ -1,20 +1,24 @@
 // How screens say who somebody is, and how they name the classes of other years.
 import {call} from '../lib/api.js';
 import {dayText, today} from '../lib/dates.js';
-import {classesAhead, classOf as schoolClass, readYear, ROLE, school, shownDay} from '../lib/me.js';
+import {classList, classOf as schoolClass, readYear, ROLE, school, shownDay} from '../lib/me.js';
 import {fill, fullName, h, join} from '../lib/ui.js';
 
 /** @typedef {Api.Fact & Api.Event} Fact with the fields of its event beside its own */
 
 export const ENROLLED = 'В журналах класса это видно сразу. В учебные группы записывает завуч.';
 
-/** The classes of the next year. @type {Awaited<ReturnType<typeof classesAhead>>} */
+/** The classes of the next year. @type {(Api.ClassFormed & {name: string, firstDay: number})[]} */
 let ahead = [];
 /** The names of the classes of other years, as far as a screen has needed them. @type {Map<string | undefined, string>} */
 const ofOtherYears = new Map();
 
+/** A year that is open takes pupils before it begins. */
 export async function readClassesAhead() {
-	ahead = await classesAhead();
+	const year = school.years.find(y => y.firstDay > today()),
+		{facts = []} = year ? await call('GetSchool', {year: year.year}) : {},
+		classes = classList(facts.flatMap(f => f.event.classFormed || []));
+	ahead = year ? classes.map(c => ({...c, name: `${c.name}, ${year.label}`, firstDay: year.firstDay})) : [];
 }
 /** Lets className() know these classes. @param {(string | undefined)[]} ids */
 export async function readClasses(ids) {

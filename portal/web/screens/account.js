@@ -1,13 +1,24 @@
 // The own password, the own device, and the sessions in one's name. #/account/of/PERSON is the head's «Чужой вход».
 import {column, fill, h, password} from '../lib/ui.js';
-import {isOwn} from '../lib/device.js';
+import * as api from '../lib/api.js';
+import {isOwn, mark} from '../lib/device.js';
 import {alert} from '../lib/form.js';
-import {markDevice, school} from '../lib/me.js';
+import {begin, me, school} from '../lib/me.js';
 import * as proxy from '../lib/proxy.js';
 import {safariAdvice} from '../lib/safari.js';
 import disowned from '../sessions/disowned.js';
 import ownSessions, {staffRole} from '../sessions/own.js';
 import {ownPassword} from './signin.js';
+
+// Says whether this device is the person's own. It needs the network.
+export async function markDevice(isHers) {
+	const session = await api.session.confirm().catch(error => {
+		throw error.offline ? Error('Нет связи со школой. Попробуйте ещё раз.') : error;
+	});
+	if (isHers && (session.lacksCode || session.onlyReads)) throw Error('Сначала войдите с кодом с карточки.');
+	mark(me.person, isHers);
+	await begin(session);
+}
 
 export default async function account(root, part, person) {
 	if (part === 'of') return disowned(root, person);
