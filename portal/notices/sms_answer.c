@@ -34,7 +34,10 @@ static struct sms_meaning read_failure(
     const bool is_refused =
         answer->status == BAD_REQUEST || answer->status == GONE || answer->status == UNPROCESSABLE;
     if (is_own && is_refused) {
-        return (struct sms_meaning){COURIER_REFUSED, "the provider refused the message"};
+        /* The status alone may be about this one message. */
+        return sms_setting_answer_has(answer->body, "error:unknown_address")
+            ? (struct sms_meaning){COURIER_WRONG_ADDRESS, "the provider does not know the address"}
+            : (struct sms_meaning){COURIER_REFUSED, "the provider refused the message"};
     }
     for (size_t i = 0; i < sizeof PUBLISHED / sizeof *PUBLISHED; i++) {
         if (sms_setting_answer_has(answer->body, PUBLISHED[i].texts)) {

@@ -80,6 +80,7 @@ static const struct row {
     {OTHER_SMS, WAITS, {"200 rejected"}},
     {OTHER_SMS, THRICE, {"200 {\"error_code\": 0}"}},
     {OWN_SMS, ARRIVES, {"200 {\"id\": \"a17\"}", "202 "}},
+    {OWN_SMS, RESTS, {"410 {\"error\": \"unknown_address\"}"}},
     {OWN_SMS, GIVEN_UP, {"400 {\"status\": \"ERROR\"}", "410 ", "422 "}},
     {OWN_SMS, WAITS, {"302 ", "401 ", "404 ", "429 ", "500 ", "502 ", "503 ", "504 ", CUT}},
     {OWN_SMS, ALL_WAIT, {AWAY}},
