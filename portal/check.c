@@ -135,6 +135,7 @@ void portal_check(const struct portal_config *config, struct config_file *file)
     check_example(file, "sender", config->sender);
     check_example(file, "sms", config->sms);
     check_example(file, "app", config->app);
+    check_example(file, "app_hint", config->of_app.hint);
     check_example(file, "push", config->push);
     (void)can_read(file, "notices", "netrc", config->netrc);
     if (config->spool[0] != '\0') {

@@ -44,8 +44,9 @@ static const char HELP[] =
     "      account. The person's password stops working. The configuration must have\n"
     "      bound_logins = yes in the section [proxy].\n"
     "  zhurnal-portal notice --config FILE ADDRESS\n"
-    "      Sends a test message to an e-mail address or a phone number\n"
-    "      (+79281234567), and prints the server's response.\n"
+    "      Sends a test message to an e-mail address, a phone number\n"
+    "      (+79281234567) or the number of a chat in the district's messenger, and\n"
+    "      prints the server's response.\n"
     "\n"
     "  --help, --version\n";
 
@@ -176,10 +177,11 @@ static int hand_over(struct portal_config *config, const char *address, struct e
         .text = "Это проверка уведомлений школьного журнала."};
     if (!courier_address_is_valid(message.channel, address) ||
         (message.channel == COURIER_APP && !courier_has(config, COURIER_APP))) {
+        const char *messenger = courier_has(config, COURIER_APP) ? config->of_app.name : "";
         return error_set(err, STATUS_INVALID,
             "%s is neither an address such as you@example.org nor a phone number such as "
-            "+79281234567",
-            address);
+            "+79281234567%s%s",
+            address, messenger[0] != '\0' ? " nor the number of a chat in " : "", messenger);
     }
     if (!courier_has(config, message.channel)) {
         return error_set(err, STATUS_INVALID,

@@ -50,6 +50,7 @@ static void copy_for_notices(
     memcpy(to->password, from->password, sizeof to->password);
     to->retry_s = from->retry_s;
     to->of_sms = from->of_sms;
+    to->of_app = from->of_app;
     to->needs_confirmation = from->needs_confirmation;
     to->confirmed_epoch = from->confirmed_epoch;
     if (from->school == 0 && from->spool[0] != '\0') {

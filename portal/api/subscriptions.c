@@ -118,6 +118,22 @@ static json_t *describe_pushes(
     return json_pack("{s:s, s:o, s:i}", "key", key, "devices", devices, "nextDevice", next);
 }
 
+static const char *unless_empty(const char *text)
+{
+    return text[0] != '\0' ? text : NULL;
+}
+
+/* NULL: the district has not named the channel, so only its own app subscribes to it. */
+static json_t *describe_app(const struct portal_config *config)
+{
+    const struct app_setting *app = &config->of_app;
+    if (!courier_has(config, COURIER_APP) || app->name[0] == '\0') {
+        return NULL;
+    }
+    return json_pack("{s:s, s:s*, s:s*}", "name", app->name, "hint", unless_empty(app->hint),
+        "quiet", unless_empty(app->quiet));
+}
+
 static void on_list(void *arg, const struct nodes_answer *answer)
 {
     struct listing *listing = arg;
@@ -136,9 +152,9 @@ static void on_list(void *arg, const struct nodes_answer *answer)
         }
         const struct portal_config *config = &listing->portal->config;
         answer_json(listing->request,
-            json_pack("{s:o, s:o, s:o*, s:s*}", "channels", list_channels(config), "subscriptions",
-                list, "push", describe_pushes(listing, reply), "smsQuiet",
-                config->of_sms.quiet[0] != '\0' ? config->of_sms.quiet : NULL));
+            json_pack("{s:o, s:o, s:o*, s:s*, s:o*}", "channels", list_channels(config),
+                "subscriptions", list, "push", describe_pushes(listing, reply), "smsQuiet",
+                unless_empty(config->of_sms.quiet), "app", describe_app(config)));
     }
     free(listing);
 }
@@ -277,8 +293,9 @@ static void prove(struct portal *portal, struct http_request *request,
     if (address == NULL || chosen == COURIER_PUSH || !courier_has(&portal->config, chosen) ||
         !courier_address_is_valid(chosen, address)) {
         answer_code(request, GRPC_INVALID_ARGUMENT,
-            chosen == COURIER_EMAIL
-                ? "Проверьте адрес почты. Он выглядит так: mama@example.org."
+            chosen == COURIER_EMAIL ? "Проверьте адрес почты. Он выглядит так: mama@example.org."
+                : chosen == COURIER_APP
+                ? "Проверьте номер чата. В нём не бывает пробелов, русских букв и знака @."
                 : "Проверьте адрес. В номере телефона 11 цифр, как в +7 900 000-12-34.");
         return;
     }

@@ -69,6 +69,7 @@ struct portal_config {
     uint64_t retry_s;             /* Before a notice that was not taken is tried again. */
     uint64_t daily_limit;         /* Of e-mails from the sender. 0: there is none. */
     struct sms_setting of_sms;
+    struct app_setting of_app;
     struct mailbox *mailbox; /* It comes from no file: see mailbox.h. */
     /* These come from no file: see cluster_mail.h. */
     char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp, or "". */

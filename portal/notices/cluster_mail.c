@@ -24,6 +24,7 @@ static void put_all(struct portal_config *config, const struct mail_setting *mai
     put(config->push, sizeof config->push, mail->push);
     config->daily_limit = mail_setting_daily_limit(mail);
     config->of_sms = mail->of_sms;
+    config->of_app = mail->of_app;
 }
 
 static int open_and_put(struct portal_config *config, struct bytes sealed, struct error *err)

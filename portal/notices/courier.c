@@ -79,6 +79,13 @@ bool courier_is_off(const struct portal_config *config, enum courier_channel cha
     return channel_setting_is_off(url_of(config, channel));
 }
 
+const char *courier_quiet_hours(const struct portal_config *config, enum courier_channel channel)
+{
+    return channel == COURIER_SMS ? config->of_sms.quiet
+        : channel == COURIER_APP  ? config->of_app.quiet
+                                  : "";
+}
+
 const char *courier_channel_name(enum courier_channel channel)
 {
     static const char *const names[COURIER_CHANNELS] = {[COURIER_EMAIL] = "e-mail",
@@ -127,6 +134,10 @@ static void check_further_keys(const struct portal_config *config, struct config
 {
     const char *key;
     const char *fault = sms_setting_fault(&config->of_sms, config->sms[0] != '\0', &key);
+    if (fault != NULL) {
+        config_fault(file, config_line(file, "notices", key), "%s", fault);
+    }
+    fault = app_setting_fault(&config->of_app, config->app[0] != '\0', &key);
     if (fault != NULL) {
         config_fault(file, config_line(file, "notices", key), "%s", fault);
     }

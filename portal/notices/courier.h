@@ -95,6 +95,8 @@ const char *courier_code_text(const struct courier_answer *answer, char text[COU
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
 /* Whether the district has switched the channel off, so that its notices need not wait. */
 bool courier_is_off(const struct portal_config *config, enum courier_channel channel);
+/* As quiet_hours.h reads them. "": the channel has none. */
+const char *courier_quiet_hours(const struct portal_config *config, enum courier_channel channel);
 /* Whether it looks like an address of the channel: parent@example.org, +79281234567. */
 bool courier_address_is_valid(enum courier_channel channel, const char *address);
 

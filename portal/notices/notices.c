@@ -12,6 +12,7 @@
 #include "portal/notices/unsent_days.h"
 #include "portal/notices/unsubscribe_link.h"
 #include "portal/notices/weekly.h"
+#include "proto/credentials/quiet_hours.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -459,10 +460,11 @@ static bool is_due(const struct notices *n, const struct item *item, uint64_t no
         attempts_have_room(n->attempts, item->key, pacing_has_failed(&n->pacing, item->key));
 }
 
-static bool are_quiet_hours(const struct notices *n)
+static bool are_quiet_hours(const struct notices *n, enum courier_channel channel)
 {
     return n->unsent.knows_time &&
-        sms_setting_is_quiet(&n->config->of_sms, unsent_school_time_ms(&n->unsent));
+        quiet_hours_include(
+            courier_quiet_hours(n->config, channel), unsent_school_time_ms(&n->unsent));
 }
 
 /* When the quiet hours end, a child may have left for a school that is closed. From noon on, the
@@ -481,8 +483,7 @@ static bool changes_coming_morning(const struct notices *n, const Zhurnal__V1__N
 
 static bool keeps_quiet_hours(const struct notices *n, const struct item *item)
 {
-    return item->key.channel == COURIER_SMS &&
-        (item->batch->spool.digest_hour != 0 || !changes_coming_morning(n, item->notice));
+    return item->batch->spool.digest_hour != 0 || !changes_coming_morning(n, item->notice);
 }
 
 /* Addresses that work come first. Of the others, what was tried last comes last: a server may fail
@@ -490,7 +491,8 @@ static bool keeps_quiet_hours(const struct notices *n, const struct item *item)
 static struct item *find_due(struct notices *n)
 {
     const uint64_t now = steady_clock_ms();
-    const bool is_quiet = are_quiet_hours(n);
+    const bool is_quiet[COURIER_CHANNELS] = {[COURIER_SMS] = are_quiet_hours(n, COURIER_SMS),
+        [COURIER_APP] = are_quiet_hours(n, COURIER_APP)};
     struct item *first = NULL;
     struct batch *batch;
     TAILQ_FOREACH (batch, &n->batches, next) {
@@ -499,7 +501,8 @@ static struct item *find_due(struct notices *n)
             if (item->is_done || item->is_under_way) {
                 continue;
             }
-            const bool waits = (is_quiet && keeps_quiet_hours(n, item)) || !is_due(n, item, now);
+            const bool waits = (is_quiet[item->key.channel] && keeps_quiet_hours(n, item)) ||
+                !is_due(n, item, now);
             if (waits && !pacing_is_late(batch->taken_ms, now)) {
                 continue;
             }

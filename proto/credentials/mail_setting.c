@@ -20,18 +20,21 @@ static_assert(MAIL_SETTING_SEALED_SIZE ==
 #field, offsetof(struct mail_setting, field) \
     }
 
-#define SMS_ROW(field)                                             \
-    {                                                              \
-        "sms_" #field, offsetof(struct mail_setting, of_sms.field) \
+#define ROW_OF(channel, field)                                                 \
+    {                                                                          \
+#channel "_" #field, offsetof(struct mail_setting, of_##channel.field) \
     }
-static_assert((int)SMS_SETTING_VALUE_SIZE == MAIL_SETTING_VALUE_SIZE, "all values have one size");
+static_assert((int)SMS_SETTING_VALUE_SIZE == MAIL_SETTING_VALUE_SIZE &&
+        (int)APP_SETTING_VALUE_SIZE == MAIL_SETTING_VALUE_SIZE,
+    "all values have one size");
 
 static const struct {
     const char *name;
     size_t offset;
 } FIELDS[] = {ROW(smtp), ROW(sender), ROW(login), ROW(password), ROW(sms), ROW(app), ROW(push),
-    ROW(daily_limit), SMS_ROW(request), SMS_ROW(success), SMS_ROW(wrong_number),
-    SMS_ROW(account_fault), SMS_ROW(refusal), SMS_ROW(quiet)};
+    ROW(daily_limit), ROW_OF(sms, request), ROW_OF(sms, success), ROW_OF(sms, wrong_number),
+    ROW_OF(sms, account_fault), ROW_OF(sms, refusal), ROW_OF(sms, quiet), ROW_OF(app, name),
+    ROW_OF(app, hint), ROW_OF(app, quiet)};
 enum { FIELD_COUNT = sizeof FIELDS / sizeof *FIELDS };
 
 /* ---- the text ---- */
@@ -83,7 +86,7 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
     }
     return "is not KEY = VALUE; the keys are smtp, sender, login, password, sms, app, push, "
            "daily_limit, sms_request, sms_success, sms_wrong_number, sms_account_fault, "
-           "sms_refusal, sms_quiet";
+           "sms_refusal, sms_quiet, app_name, app_hint, app_quiet";
 }
 
 /* The port stands behind the last colon of the host, unless that is of a login or of IPv6. */
@@ -131,8 +134,9 @@ static const char *fault_of(const struct mail_setting *mail)
     char ascii[MAIL_ADDRESS_SIZE];
     const char *key;
     const char *of_sms = sms_setting_fault(&mail->of_sms, mail->sms[0] != '\0', &key);
-    if (of_sms != NULL) {
-        return of_sms;
+    const char *of_app = app_setting_fault(&mail->of_app, mail->app[0] != '\0', &key);
+    if (of_sms != NULL || of_app != NULL) {
+        return of_sms != NULL ? of_sms : of_app;
     }
     if (mail->daily_limit[0] != '\0' &&
         (mail_setting_daily_limit(mail) == 0 || mail->smtp[0] == '\0')) {

@@ -7,6 +7,7 @@
 #define PROTO_CREDENTIALS_MAIL_SETTING_H
 
 #include "base/bytes.h"
+#include "proto/credentials/app_setting.h"
 #include "proto/credentials/keys.h"
 #include "proto/credentials/sms_setting.h"
 
@@ -27,6 +28,7 @@ struct mail_setting {
     char push[MAIL_SETTING_VALUE_SIZE];
     char daily_limit[MAIL_SETTING_VALUE_SIZE];
     struct sms_setting of_sms;
+    struct app_setting of_app;
 };
 
 /* 0: there is none, or it is no number within the bounds. */

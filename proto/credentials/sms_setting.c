@@ -1,7 +1,7 @@
 #include "proto/credentials/sms_setting.h"
 
 #include "base/status.h"
-#include "base/time_units.h"
+#include "proto/credentials/quiet_hours.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -180,48 +180,11 @@ bool sms_setting_answer_has(const char *answer, const char *texts)
     return false;
 }
 
-/* ---- quiet hours ---- */
-
-/* "08:00", as milliseconds since midnight. Negative: it is no time. */
-static int64_t read_time(const char *text)
-{
-    enum { DECIMAL = 10, HOURS = 24, MINUTES = 60 };
-    if (strspn(text, DIGITS) != 2 || text[2] != ':' || strspn(text + 3, DIGITS) != 2) {
-        return -1;
-    }
-    const int64_t hour = (text[0] - '0') * DECIMAL + (text[1] - '0');
-    const int64_t minute = (text[3] - '0') * DECIMAL + (text[4] - '0');
-    return hour < HOURS && minute < MINUTES ? hour * MS_IN_HOUR + minute * MS_IN_MINUTE : -1;
-}
-
-static bool read_quiet(const char *text, int64_t *from_ms, int64_t *to_ms)
-{
-    const size_t half = strlen("21:00");
-    if (strlen(text) != 2 * half + 1 || text[half] != '-') {
-        return false;
-    }
-    *from_ms = read_time(text);
-    *to_ms = read_time(text + half + 1);
-    return *from_ms >= 0 && *to_ms >= 0 && *from_ms != *to_ms;
-}
-
-bool sms_setting_is_quiet(const struct sms_setting *sms, int64_t school_time_ms)
-{
-    int64_t from_ms, to_ms;
-    if (!read_quiet(sms->quiet, &from_ms, &to_ms)) {
-        return false;
-    }
-    const int64_t length_ms = (to_ms - from_ms + MS_IN_DAY) % MS_IN_DAY;
-    const int64_t passed_ms = (school_time_ms % MS_IN_DAY - from_ms + MS_IN_DAY) % MS_IN_DAY;
-    return passed_ms < length_ms;
-}
-
 /* ---- all keys ---- */
 
 const char *sms_setting_fault(const struct sms_setting *sms, bool has_provider, const char **key)
 {
     struct writing w = {.values = {"", "", "", ""}};
-    int64_t from_ms, to_ms;
     const char *of_answer = sms->success[0] != '\0' ? "sms_success"
         : sms->wrong_number[0] != '\0'              ? "sms_wrong_number"
         : sms->account_fault[0] != '\0'             ? "sms_account_fault"
@@ -240,8 +203,6 @@ const char *sms_setting_fault(const struct sms_setting *sms, bool has_provider, 
         return "sms_request needs sms_success: a text that only the answer to an accepted SMS has";
     }
     *key = "sms_quiet";
-    return has_quiet && !read_quiet(sms->quiet, &from_ms, &to_ms)
-        ? "sms_quiet needs two different times below 24:00, with leading zeros and no spaces: "
-          "21:00-08:00"
-        : NULL;
+    return has_quiet && !quiet_hours_are_valid(sms->quiet) ? "sms_quiet needs " QUIET_HOURS_FORM
+                                                           : NULL;
 }

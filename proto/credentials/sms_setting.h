@@ -41,7 +41,4 @@ enum sms_format sms_setting_write_request(
  * ends in a digit does not match the start of a longer number. */
 bool sms_setting_answer_has(const char *answer, const char *texts);
 
-/* Whether this time of the school's clocks lies in the quiet hours. */
-bool sms_setting_is_quiet(const struct sms_setting *sms, int64_t school_time_ms);
-
 #endif

@@ -27,12 +27,12 @@ def settings(spool, mail, more=""):
             f"spool = {spool}\nretry = 1\n{more}")
 
 
-def record_subscription(parent, channel, address, code):
+def record_subscription(parent, channel, address, code, person=GUARDIAN, role="ROLE_GUARDIAN"):
     return parent.call("JournalService/Append", draft={
-        "entryId": str(uuid.uuid4()), "actor": {"role": "ROLE_GUARDIAN"},
+        "entryId": str(uuid.uuid4()), "actor": {"role": role},
         "events": [{"day": FIRST_DAY, "subscriptionSet": {
             "channel": channel, "topics": ["NOTICE_TOPIC_MARK"], "addressPart": 1, "code": code}}]},
-        personal=[{"subject": str(GUARDIAN), "basis": "BASIS_CONSENT", "text": address}])
+        personal=[{"subject": str(person), "basis": "BASIS_CONSENT", "text": address}])
 
 
 def subscribe(parent, channel, address, read_text):

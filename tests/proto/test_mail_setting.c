@@ -22,7 +22,9 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
         "smtp=https://SECRET\nsender=a@b.example", "smtp=smtp://m\nsender=SECRET",
         SERVER "login=a\npassword=\"SECRET\"", SERVER "login=a\npassword='SECRET'",
         "smtp=smtp://SECRET:76500\nsender=a@b.example", "sms=https://SECRET:x/send",
-        "sms=https://m\nlogin=a\npassword=SECRET", "push=SECRET", "push=mailto:SECRET"};
+        "sms=https://m\nlogin=a\npassword=SECRET", "push=SECRET", "push=mailto:SECRET",
+        SERVER "app_name=SECRET", SERVER "app_quiet=21:00-08:00", "app=https://m\napp_hint=SECRET",
+        "app=https://m\napp_name=SECRET\x1b[0m", "app=https://m\napp_quiet=21-8"};
     struct mail_setting mail;
     struct error err;
     (void)state;
@@ -38,6 +40,7 @@ static void a_wrong_text_is_refused_and_not_quoted(void **state)
     assert_int_equal(parse(&mail, "push = mailto:admin@district.example", NULL), STATUS_OK);
     assert_int_equal(parse(&mail, "push = off", NULL), STATUS_OK);
     assert_int_equal(parse(&mail, "app = off", NULL), STATUS_OK);
+    assert_int_equal(parse(&mail, "app = off\napp_name = Чат\napp_hint = Бот", NULL), STATUS_OK);
     assert_int_equal(parse(&mail, "sms = off\nsms_quiet = 21:00-07:30", NULL), STATUS_OK);
     assert_int_equal(
         parse(&mail, "smtp = off\nsender = a@b.example\ndaily_limit = 500", NULL), STATUS_OK);

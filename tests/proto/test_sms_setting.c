@@ -2,6 +2,7 @@
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "proto/credentials/mail_setting.h"
+#include "proto/credentials/quiet_hours.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -159,12 +160,12 @@ static void quiet_hours_may_cross_midnight(void **state)
                                     noon = {.quiet = "13:00-15:00"};
     const int64_t hour = MS_IN_HOUR, day = 20000 * (int64_t)MS_IN_DAY;
     (void)state;
-    assert_false(sms_setting_is_quiet(&night, day + 21 * hour - 1));
-    assert_true(sms_setting_is_quiet(&night, day + 21 * hour));
-    assert_true(sms_setting_is_quiet(&night, day + 7 * hour));
-    assert_false(sms_setting_is_quiet(&night, day + 15 * hour / 2));
-    assert_true(sms_setting_is_quiet(&noon, day + 14 * hour));
-    assert_false(sms_setting_is_quiet(&noon, day + 22 * hour));
+    assert_false(quiet_hours_include(night.quiet, day + 21 * hour - 1));
+    assert_true(quiet_hours_include(night.quiet, day + 21 * hour));
+    assert_true(quiet_hours_include(night.quiet, day + 7 * hour));
+    assert_false(quiet_hours_include(night.quiet, day + 15 * hour / 2));
+    assert_true(quiet_hours_include(noon.quiet, day + 14 * hour));
+    assert_false(quiet_hours_include(noon.quiet, day + 22 * hour));
 }
 
 int main(void)

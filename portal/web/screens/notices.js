@@ -10,18 +10,22 @@ import {PUSH, deviceBox, familyRole, ownSubscription, remember, staffRole} from 
 
 /** @typedef {{topics: string[], digestTopics: string[]}} Wishes What is told at once, and what in the digest. */
 /** @typedef {{address: string, code: string, device?: number, withDayTexts?: boolean, beforeCode?: boolean, restsUntilDay?: number}} Address */
-/** @typedef {Wishes & {channel: string, now?: Address, say: HTMLElement}} Way `now`: where the subscription in force sends. */
+/** @typedef {{name: string, hint?: string, quiet?: string}} Offer How a channel is shown, and its quiet hours: 21:00-07:30. */
+/** @typedef {Wishes & Offer & {channel: string, now?: Address, say: HTMLElement}} Way `now`: where the subscription in force sends. */
 
 const EMAIL = 'NOTICE_CHANNEL_EMAIL',
 	SMS = 'NOTICE_CHANNEL_SMS',
+	APP = 'NOTICE_CHANNEL_APP',
 	ABSENCE = 'NOTICE_TOPIC_ABSENCE',
 	TIMETABLE = 'NOTICE_TOPIC_TIMETABLE',
 	SUBSTITUTION = 'NOTICE_TOPIC_SUBSTITUTION',
 	MESSAGE = 'NOTICE_TOPIC_MESSAGE';
-const CHANNELS = {
+const FIELDS = {
 	// In a field of the type email, Chrome turns почта.рф into xn--80a1acny.xn--p1ai.
-	[EMAIL]: ['Почта', 'Адрес', {inputmode: 'email', autocomplete: 'email', autocapitalize: 'none'}],
-	[SMS]: ['SMS', 'Номер телефона', {type: 'tel', autocomplete: 'tel'}]
+	[EMAIL]: ['Адрес', {inputmode: 'email', autocomplete: 'email', autocapitalize: 'none'}],
+	[SMS]: ['Номер телефона', {type: 'tel', autocomplete: 'tel'}],
+	// A phone's keypad of digits has no minus and no letters, and some messengers need them.
+	[APP]: ['Номер чата', {autocapitalize: 'none', spellcheck: 'false'}]
 };
 const TOPICS = {
 	[ABSENCE]: 'Нет на уроке',
@@ -49,7 +53,7 @@ const titleOf = topic => (topic === MESSAGE && !familyRole() ? 'Сообщени
 function usualWishes(channel) {
 	if (channel === SMS) return {topics: [ABSENCE, TIMETABLE, SUBSTITUTION].filter(isOffered), digestTopics: []};
 	if (!hasDigests()) return {topics: allTopics(), digestTopics: []};
-	const more = channel === PUSH ? [ABSENCE, MESSAGE] : staffRole() ? [MESSAGE] : [],
+	const more = channel === PUSH || channel === APP ? [ABSENCE, MESSAGE] : staffRole() ? [MESSAGE] : [],
 		topics = allTopics().filter(topic => [TIMETABLE, SUBSTITUTION, ...more].includes(topic));
 	return {topics, digestTopics: allTopics().filter(topic => !topics.includes(topic))};
 }
@@ -95,12 +99,18 @@ function subscriptionSet({channel, topics, digestTopics}, {address, code, device
 	return {subscriptionSet: {channel, device, withDayTexts, topics, ...digest, addressPart: about(me.person, address, 'BASIS_CONSENT'), code}};
 }
 
+/** The district's sentence, in which each https:// address is a link. @param {string} hint */
+function hintLine(hint) {
+	const parts = hint.split(/(https:\/\/\S*[^\s.,;:!?)»])/);
+	return h('p.how', parts.map((part, i) => (i % 2 ? h('a', {href: part, target: '_blank', rel: 'noreferrer'}, part) : part)));
+}
+
 /**
  * Asks for an address, and then for the code that has come there.
  * @param {Way} way @param {(to: Address) => Promise<void>} subscribe @param {(() => void) | undefined} back
  */
-function addressForm({channel, now}, subscribe, back) {
-	const [title, label, props] = CHANNELS[channel],
+function addressForm({channel, name, hint, now}, subscribe, back) {
+	const [label, props] = FIELDS[channel],
 		address = h('input', {...props, required: true, value: now?.address || ''}),
 		code = h('input', {inputmode: 'numeric', autocomplete: 'one-time-code', required: true}),
 		ask = h('div'),
@@ -123,13 +133,14 @@ function addressForm({channel, now}, subscribe, back) {
 		await send('notices', {channel, address: to, ...(secret.isConnected && {password: secret.value})});
 		secret.value = '';
 		sentTo = to;
-		fill(ask, field(`Код, который пришёл на ${readable(to)}`, code));
+		fill(ask, field(`Код, который пришёл ${channel === APP ? 'в чат' : 'на'} ${readable(to)}`, code));
 		return code.focus();
 	};
 	return h(
 		'form',
 		{onsubmit: attempt(save)},
-		h('h2', title),
+		h('h2', name),
+		hint && hintLine(hint),
 		field(label, address),
 		ask,
 		h('p.choice', h('button.go', now ? 'Сохранить' : 'Подписаться'), back && button('Отмена', back)),
@@ -166,10 +177,10 @@ function addressBox(way, hour) {
 				{onsubmit: attempt(() => subscribe({address, code}))},
 				h(
 					'div.pair',
-					h('div', h('h2', CHANNELS[way.channel][0]), h('small', `${readable(address)}, подтверждён`)),
+					h('div', h('h2', way.name), h('small', `${readable(address)}, подтверждён`)),
 					h('div.ways', button('Изменить', edit, 'button.quiet'), button('Отписаться', stop, 'button.quiet'))
 				),
-				warning && h('p.warn', warning),
+				warning && [h('p.warn', warning), way.hint && hintLine(way.hint)],
 				h('p.choice', {hidden: !warning}, h('button.go', 'Адрес верный')),
 				alert()
 			)
@@ -234,14 +245,14 @@ async function recordChange(say, build, undo) {
 	}
 }
 
-/** @param {string} hours As the school has set them: 21:00-07:30. */
-function quietHours(hours) {
+/** @param {string} hours As the school has set them: 21:00-07:30. @param {string} what */
+function quietHours(hours, what) {
 	const [from, to] = hours.split('-').map(time => time.replace(/^0/, ''));
-	return h('p', h('small', `С ${from} до ${to} SMS не приходят: их пришлют позже.`, isOffered(TIMETABLE) && ' Если изменится начало ближайшего утра, сообщат сразу.'));
+	return h('p', h('small', `С ${from} до ${to} ${what} не приходят: их пришлют позже.`, isOffered(TIMETABLE) && ' Если изменится начало ближайшего утра, сообщат сразу.'));
 }
 
-/** @param {Way} way @param {() => number} hour @param {string} [smsQuiet] */
-function channelSection(way, hour, smsQuiet) {
+/** @param {Way} way @param {() => number} hour */
+function channelSection(way, hour) {
 	const box = h('div'),
 		draw = () => fill(box, (way.channel !== PUSH || way.now) && (way.channel === SMS ? smsTicks : whenTable)(way, change));
 	/** @param {Wishes} wishes */
@@ -262,7 +273,7 @@ function channelSection(way, hour, smsQuiet) {
 		draw();
 	}
 	draw();
-	const quiet = way.channel === SMS && smsQuiet && quietHours(smsQuiet);
+	const quiet = way.quiet && quietHours(way.quiet, way.channel === SMS ? 'SMS' : 'уведомления');
 	return h('section', way.channel === PUSH ? deviceBox(way, putDevice) : addressBox(way, hour), box, quiet, way.say);
 }
 
@@ -285,18 +296,20 @@ function hourSection(ways, digest) {
 
 /** @param {HTMLElement} root */
 export default async function screen(root) {
-	const {channels, subscriptions: ofAddresses, push, smsQuiet} = await notices(),
+	const {channels, subscriptions: ofAddresses, push, smsQuiet, app} = await notices(),
 		subscriptions = [...ofAddresses, push && (await ownSubscription(push).catch(() => {}))].filter(Boolean),
 		digest = {hour: subscriptions.find(s => s.digestHour)?.digestHour || USUAL_HOUR};
+	// Without a name, the channel of apps is for the district's own app, which subscribes by itself.
+	const offers = {[PUSH]: push && {}, [EMAIL]: {name: 'Почта'}, [APP]: app, [SMS]: {name: 'SMS', quiet: smsQuiet}};
 	/** @type {Way[]} */
-	const ways = [PUSH, EMAIL, SMS]
-		.filter(channel => (channel === PUSH ? push : channels.includes(channel)))
+	const ways = Object.keys(offers)
+		.filter(channel => offers[channel] && (channel === PUSH || channels.includes(channel)))
 		.map(channel => {
 			const now = subscriptions.find(s => s.channel === channel),
 				{topics, digestTopics} = now || usualWishes(channel);
-			return {channel, now, topics, digestTopics, say: h('output')};
+			return {...offers[channel], channel, now, topics, digestTopics, say: h('output')};
 		});
-	const [first, ...others] = ways.map(way => channelSection(way, () => digest.hour, smsQuiet)),
+	const [first, ...others] = ways.map(way => channelSection(way, () => digest.hour)),
 		names = (await children()).filter(child => child.id !== me.person).map(child => child.given);
 	column(
 		root,

@@ -1,0 +1,20 @@
+/* How the channel `app` is offered to people as a messenger. These are the keys app_… of a portal's
+ * file and of the setting `mail`. docs/operating/notices.md describes them. Pure; any thread. */
+#ifndef PROTO_CREDENTIALS_APP_SETTING_H
+#define PROTO_CREDENTIALS_APP_SETTING_H
+
+#include <stdbool.h>
+
+enum { APP_SETTING_VALUE_SIZE = 256 };
+
+/* A value that is not given is empty. */
+struct app_setting {
+    char name[APP_SETTING_VALUE_SIZE];  /* Without it the portal's pages do not show the channel. */
+    char hint[APP_SETTING_VALUE_SIZE];  /* It tells a person how to learn the number of her chat. */
+    char quiet[APP_SETTING_VALUE_SIZE]; /* "21:00-08:00" */
+};
+
+/* Returns what is wrong, as a static text, and sets *key to the name of the key. NULL: nothing. */
+const char *app_setting_fault(const struct app_setting *app, bool has_provider, const char **key);
+
+#endif
