@@ -88,9 +88,9 @@ async function show(frontend) {
 
 /** @param {Frontend} frontend */
 async function follow(frontend) {
-  const index = Number((await frontend.read('GetAccess')).index);
-  console.log(`following after index ${index}`);
-  for await (const news of frontend.follow(index)) {
+  const position = await frontend.position();
+  console.log(`following after ${position}`);
+  for await (const news of frontend.follow(position)) {
     if (news === null) {
       console.log('the journal was restored: read all anew');
     } else {

@@ -94,9 +94,9 @@ def printable(text: str) -> str:
 
 
 def follow(frontend: Frontend) -> None:
-    index = frontend.read("GetAccess").index
-    print(f"following after index {index}", flush=True)
-    for news in frontend.follow(index):
+    position = frontend.position()
+    print(f"following after {position}", flush=True)
+    for news in frontend.follow(position):
         if news is None:
             print("the journal was restored: read all anew", flush=True)
         else:

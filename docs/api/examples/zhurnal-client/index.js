@@ -1,29 +1,24 @@
 // What every front end of zhurnal needs: other nodes to turn to, an outbox on disk, and the feed of changes.
-//
-// The outbox is a folder. The names of an entry's files begin with its id:
-//
-//     ID.request   the bytes of its AppendRequest
-//     ID.1.upload  a file that it names, as a PutFileRequest
-//     ID.answer    its AppendResponse, once it is recorded
-//     ID.refused   the reason, if it will never be recorded
-//
-// The files `cluster` and `epoch` say in which log the indexes of the answers count. Several programs may share an outbox.
-import {randomBytes} from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {setTimeout as sleep} from 'node:timers/promises';
-import {fileURLToPath} from 'node:url';
 import grpc from '@grpc/grpc-js';
-import protobuf from 'protobufjs';
+import {decode, details, encode, failureOf} from './contract.js';
+import {Failure, Invalid, Unavailable} from './errors.js';
+import {Feed, SchoolFeed} from './feed.js';
+import {Outbox} from './outbox.js';
+
+export {decode, details, encode} from './contract.js';
+export {Failure, Invalid, Refused, Unavailable} from './errors.js';
+export {positionOf} from './feed.js';
 
 const AGAIN = ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'CANCELLED', 'INTERNAL', 'DATA_LOSS', 'RESOURCE_EXHAUSTED'];
 const PATIENCE_MS = 60000;
 const SILENCE_MS = 12000; // A watch gives a sign of life every five seconds.
 const MAX_AGE_MS = 3000; // A node with older data is cut off from the others.
-const KEEP_DAYS = 30; // A restore can lose all that is newer than its backup.
 const REQUEST_MAX = 1 << 20;
-// The tarball has the contract inside. In a copy of the examples it stands beside this folder.
-const PROTO = ['proto', '../proto'].map((name) => fileURLToPath(new URL(name, import.meta.url))).find(fs.existsSync);
+const UPLOAD_MAX = (10 << 20) + 1024; // The largest file, and the other fields of its request.
+const [OUTSIDE_SCHOOLS, OPERATOR_IN_SCHOOL, MAY_NOT_WRITE] = [4, 6, 7]; // These rules are about the certificate.
 
 /** @typedef {Record<string, any>} Message Its numbers of 64 bits are strings. */
 // `make clients` generates the folder types from the contract.
@@ -33,63 +28,13 @@ const PROTO = ['proto', '../proto'].map((name) => fileURLToPath(new URL(name, im
 /** @typedef {import('./types/zhurnal/v1/Actor.js').Actor} Actor */
 /** @typedef {import('./types/zhurnal/v1/Event.js').Event} Event */
 
-/** Its text says what to do. */
-export class Failure extends Error {}
-
-if (!PROTO) throw new Failure('The contract is missing. Copy the folder proto of zhurnal beside the examples');
-const contract = new protobuf.Root();
-/** @param {string} _ @param {string} name */
-contract.resolvePath = (_, name) => path.join(PROTO, name);
-for (const folder of ['google/rpc', 'zhurnal/v1']) {
-  const names = fs.readdirSync(path.join(PROTO, folder)).filter((name) => name.endsWith('.proto'));
-  contract.loadSync(names.map((name) => `${folder}/${name}`));
-}
-
-/** @param {string} name */
-const kind = (name) => contract.lookupType(name.includes('.') ? name : `zhurnal.v1.${name}`);
-/** @param {string} name @param {Message} fields */
-export const encode = (name, fields) => Buffer.from(kind(name).encode(kind(name).fromObject(fields)).finish());
-/** @param {string} name @param {Uint8Array} bytes @returns {any} */
-export const decode = (name, bytes) => kind(name).toObject(kind(name).decode(bytes), {longs: String, defaults: true});
 /** @param {Buffer} bytes */
 const raw = (bytes) => bytes;
-/** @param {any} error */
-const mayPass = (error) => AGAIN.includes(grpc.status[error.code]);
-
-/** The messages of this kind that an error carries. @param {any} error @param {string} name @returns {Message[]} */
-function details(error, name) {
-  const [status = Buffer.of()] = error.metadata?.get('grpc-status-details-bin') ?? [];
-  /** @type {Message[]} */
-  const all = decode('google.rpc.Status', status).details;
-  return all.filter((each) => each.type_url.endsWith(`/${kind(name).fullName.slice(1)}`))
-    .map((each) => decode(name, each.value));
-}
-
-/** A refusal has a sentence for the teacher, in Russian. Other errors speak to you. @param {any} error */
-function sentence(error) {
-  const russian = details(error, 'google.rpc.LocalizedMessage').find((each) => each.locale === 'ru');
-  return String(russian?.message ?? error.details);
-}
-
-/** What a node has said becomes a Failure. Other errors stay what they are. @param {any} error */
-const failure = (error) => (error.metadata ? new Failure(sentence(error)) : error);
 
 function fresh() {
   const headers = new grpc.Metadata();
   headers.set('zhurnal-max-age-ms', String(MAX_AGE_MS));
   return headers;
-}
-
-/** After a kill or a power cut the file is whole, or is not there. @param {string} file @param {Buffer|string} data */
-function save(file, data) {
-  const stream = fs.openSync(`${file}.${process.pid}`, 'w');
-  fs.writeFileSync(stream, data);
-  fs.fsyncSync(stream);
-  fs.closeSync(stream);
-  fs.renameSync(`${file}.${process.pid}`, file);
-  const folder = fs.openSync(path.dirname(file), 'r');
-  fs.fsyncSync(folder);
-  fs.closeSync(folder);
 }
 
 /** Reads and writes for one person of one school. */
@@ -102,54 +47,30 @@ export class Frontend {
     this.client = this.connect();
     this.outbox = outbox;
     this.who = {school, actor};
-    fs.mkdirSync(outbox, {mode: 0o700, recursive: true});
-    this.cluster = this.recall('cluster', /^[0-9a-f]{32}$/);
-    this.epoch = this.recall('epoch', /^\d{1,19}$/) || '0';
-    for (const done of this.names(/\.(answer|refused)$/)) {
-      const status = fs.statSync(this.file(done), {throwIfNoEntry: false});
-      if (!status || status.mtimeMs > Date.now() - KEEP_DAYS * 864e5) continue;
-      const [entry] = done.split('.');
-      for (const name of [`${entry}.request`, ...this.names(`^${entry}`)]) fs.rmSync(this.file(name), {force: true});
-    }
-    // The highest index so far. No node may show an older journal.
-    this.seen = this.entries('answer').reduce((most, entry) => Math.max(most, this.indexOf(entry)), 0);
+    this.store = new Outbox(outbox);
+    this.isClosed = false;
+    this.sending = Promise.resolve(); // It ends when the last call that sends has ended.
+    /** What has last stopped the sender. @type {unknown} */
+    this.stop = undefined;
+    this.feedEpoch = ''; // The epoch in which a feed from a bare index has last run in this object.
   }
 
-  /** The text of a file of the outbox. Empty if it is missing or damaged. @param {string} name @param {RegExp} form */
-  recall(name, form) {
-    const text = fs.existsSync(this.file(name)) ? fs.readFileSync(this.file(name), 'utf8').trim() : '';
-    return form.test(text) ? text : '';
+  get epoch() {
+    return this.store.epoch;
   }
 
-  /**
-   * 0 if another program has taken the answer away. A damaged one is deleted: the node will give it again.
-   * @param {string} entry
-   */
-  indexOf(entry) {
-    try {
-      const index = Number(decode('AppendResponse', fs.readFileSync(this.file(`${entry}.answer`))).index);
-      if (index) return index;
-    } catch (/** @type {any} */ error) {
-      if (error.code === 'ENOENT') return 0;
-      if (error.syscall) throw error;
-    }
-    fs.rmSync(this.file(`${entry}.answer`), {force: true});
-    return 0;
+  get seen() {
+    return this.store.seen;
   }
 
   /** @param {string} name */
   file(name) {
-    return path.join(this.outbox, name);
-  }
-
-  /** @param {RegExp|string} pattern */
-  names(pattern) {
-    return fs.readdirSync(this.outbox).filter((name) => name.match(pattern)).sort();
+    return this.store.file(name);
   }
 
   /** The ids of the entries that have a file with this ending, the oldest first. @param {string} ending */
   entries(ending) {
-    return this.names(`\\.${ending}$`).map((name) => name.split('.')[0]);
+    return this.store.entries(ending);
   }
 
   /** A new client connects at once. An old one may have a dead connection, or pause for up to two minutes. */
@@ -158,16 +79,30 @@ export class Frontend {
   }
 
   close() {
+    this.isClosed = true;
+    this.store.close();
     this.client.close();
   }
 
-  /** @param {string} why @param {number} tries */
-  async turn(why, tries) {
-    if (tries < this.addresses.length) console.warn(`${this.addresses[0]}: ${why}. Trying the next node`);
+  /** Returns why a call has failed, if another node may do better. Otherwise it throws. @param {unknown} error */
+  excuse(error) {
+    if (this.isClosed) throw new Failure('this Frontend is closed. Make a new one');
+    const failure = failureOf(error);
+    if (!AGAIN.includes(failure.code)) throw failure;
+    return failure.code === 'CANCELLED' ? 'it is silent' : failure.message;
+  }
+
+  /**
+   * Leaves the node of this client, unless another call has done so.
+   * @param {grpc.Client} client @param {string} why @param {number} tries
+   */
+  async turn(client, why, tries) {
     await sleep(Math.min(50 * 2 ** tries, 2000));
-    this.close();
+    if (client !== this.client || this.isClosed) return;
+    if (tries < this.addresses.length) console.warn(`${this.addresses[0]}: ${why}. Trying the next node`);
     this.addresses = [...this.addresses.slice(1), this.addresses[0]];
     this.client = this.connect();
+    client.close();
   }
 
   /**
@@ -182,17 +117,21 @@ export class Frontend {
   }
 
   /** @template T @param {() => Promise<T>} attempt */
-  async retry(attempt) {
+  retry(attempt) {
+    return this.retryAt(() => attempt());
+  }
+
+  /** @template T @param {(index: number, epoch: string) => Promise<T>} attempt It gets the node's index and epoch. */
+  async retryAt(attempt) {
     for (let tries = 0, end = Date.now() + PATIENCE_MS; Date.now() < end; tries++) {
+      const {client} = this;
       try {
-        await this.checkEpoch();
-        return await attempt();
+        return await attempt(...await this.checkEpoch());
       } catch (error) {
-        if (!mayPass(error)) throw failure(error);
-        await this.turn(sentence(error), tries);
+        await this.turn(client, this.excuse(error), tries);
       }
     }
-    throw new Failure(`no node serves. Check them by zhurnalctl status. What waits in ${this.outbox} is sent next time`);
+    throw new Unavailable(`no node serves. Check them by zhurnalctl status. What waits in ${this.outbox} is sent next time`);
   }
 
   /**
@@ -200,11 +139,13 @@ export class Frontend {
    * @template {Exclude<keyof Calls, 'Append'|'WatchChanges'>} M
    * @param {M} method @param {Request<M>} fields @returns {Promise<Response<M>>}
    */
-  async read(method, fields = {}) {
-    const answer = decode(`${method}Response`, await this.retry(() => this.call(
-      `JournalService/${method}`, encode(`${method}Request`, {minIndex: this.seen, ...this.who, ...fields}))));
-    this.seen = Math.max(this.seen, answer.index);
-    return answer;
+  read(method, fields = {}) {
+    return this.retryAt(async (_, epoch) => {
+      const request = encode(`${method}Request`, {minIndex: this.seen, ...this.who, ...fields});
+      const answer = decode(`${method}Response`, await this.call(`JournalService/${method}`, request));
+      this.store.saw(answer.index, epoch);
+      return answer;
+    });
   }
 
   /**
@@ -212,102 +153,138 @@ export class Frontend {
    * @param {Event[]} events @param {Buffer[]} files @param {Request<'Append'>['personal']} personal
    */
   async record(events, files = [], personal = []) {
-    const entryId = randomBytes(16);
-    entryId.writeUIntBE(Date.now(), 0, 6); // As in a UUIDv7.
-    const request = encode('AppendRequest', {draft: {entryId, events, ...this.who}, personal});
-    if (request.length > REQUEST_MAX) throw new Failure('the entry has more than 1 MiB: split it');
-    const entry = entryId.toString('hex');
-    for (const [at, data] of files.entries()) {
-      save(this.file(`${entry}.${at + 1}.upload`), encode('PutFileRequest', {size: data.length, data, ...this.who}));
-    }
-    save(this.file(`${entry}.request`), request);
-    await this.send();
+    const entry = this.store.add((entryId) => {
+      const request = encode('AppendRequest', {draft: {entryId, events, ...this.who}, personal});
+      if (request.length > REQUEST_MAX) throw new Invalid('the entry has more than 1 MiB: split it');
+      return request;
+    }, files.map((data) => encode('PutFileRequest', {size: data.length, data, ...this.who})));
+    await this.sendThrough(entry).catch((error) => {
+      if (!(error instanceof Failure)) throw error;
+      // The calls that wait share one error, and each has an entry of its own.
+      throw Object.assign(new (error instanceof Unavailable ? Unavailable : Failure)(error.message), error, {entry});
+    });
     this.answer(entry);
     return entry;
   }
 
   /** The AppendResponse of an entry of the outbox. @param {string} entry @returns {Response<'Append'>} */
   answer(entry) {
-    const file = this.file(`${entry}.answer`);
-    if (!fs.existsSync(file)) throw new Failure(`entry ${entry} is not recorded. See ${this.outbox}`);
-    return decode('AppendResponse', fs.readFileSync(file));
+    return this.store.answer(entry);
   }
 
-  /** Sends all entries that have no answer, the oldest first. */
-  send() {
-    return this.retry(async () => {
-      for (const entry of this.entries('request')) {
-        if (['answer', 'refused'].some((ending) => fs.existsSync(this.file(`${entry}.${ending}`)))) continue;
-        await this.upload(entry);
-        await this.append(entry);
+  /** Sends all entries that wait in the outbox, the oldest first. */
+  async send() {
+    for (const entry of await this.retry(async () => this.store.waiting())) await this.sendThrough(entry);
+  }
+
+  /** Sends the queue up to this entry. One call sends at a time, and those behind it share its failure. @param {string} entry */
+  sendThrough(entry) {
+    const {stop} = this;
+    const sent = this.sending.then(async () => {
+      while (this.store.waits(entry)) {
+        if (this.stop !== stop) throw this.stop;
+        await this.retryAt((_, epoch) => this.deliver(this.store.first() || entry, epoch));
       }
+    });
+    this.sending = sent.catch((error) => {
+      this.stop = error;
+    });
+    return sent;
+  }
+
+  /** @param {string} entry @param {string} epoch */
+  async deliver(entry, epoch) {
+    for (const file of this.store.uploads(entry)) await this.upload(entry, fs.readFileSync(file));
+    const request = fs.readFileSync(this.file(`${entry}.request`));
+    try {
+      this.store.keepAnswer(entry, await this.call('JournalService/Append', request), epoch);
+    } catch (error) {
+      const failure = failureOf(error);
+      if (!await this.isAboutEntry(failure, request)) throw error;
+      this.store.setAside(entry, failure);
+      console.error(`entry ${entry} is refused: ${failure.message}`);
+    }
+  }
+
+  /** @param {string} entry @param {Buffer} request */
+  async upload(entry, request) {
+    await this.call('FileService/PutFile', request, 60000).catch((error) => {
+      const {code, message} = failureOf(error);
+      const isTooLarge = code === 'RESOURCE_EXHAUSTED' && request.length > UPLOAD_MAX;
+      if (AGAIN.includes(code) && !isTooLarge) throw error;
+      console.warn(`entry ${entry} goes without its file: ${message}`); // Marks must not wait.
     });
   }
 
-  /** @param {string} entry */
-  async upload(entry) {
-    for (const name of this.names(`^${entry}.*upload$`)) {
-      await this.call('FileService/PutFile', fs.readFileSync(this.file(name)), 60000).catch((error) => {
-        if (mayPass(error)) throw error;
-        console.warn(`entry ${entry} goes without its file: ${sentence(error)}`); // Marks must not wait.
-      });
-    }
+  /**
+   * False for an error of Append that is about the key or the cluster, or leaves the outcome unknown.
+   * @param {Failure} failure @param {Buffer} request
+   */
+  async isAboutEntry({code, rule, message}, request) {
+    if (rule === OUTSIDE_SCHOOLS) return decode('AppendRequest', request).draft.school !== String(this.who.school);
+    if (rule) return rule !== OPERATOR_IN_SCHOOL && rule !== MAY_NOT_WRITE;
+    if (code === 'PERMISSION_DENIED') return this.mayAppend();
+    // A full disk has this code too, so only the sentence tells of a request that is too large.
+    const isTooLarge = code === 'RESOURCE_EXHAUSTED' && message.includes('in several entries');
+    return isTooLarge || code === 'INVALID_ARGUMENT';
   }
 
-  /** @param {string} entry */
-  async append(entry) {
-    try {
-      const request = fs.readFileSync(this.file(`${entry}.request`));
-      save(this.file(`${entry}.answer`), await this.call('JournalService/Append', request));
-      this.seen = Math.max(this.seen, this.indexOf(entry));
-    } catch (/** @type {any} */ error) {
-      // The outcome is unknown, so the entry waits.
-      if (!details(error, 'Verdict').length && error.code !== grpc.status.INVALID_ARGUMENT) throw error;
-      save(this.file(`${entry}.refused`), sentence(error));
-      console.error(`entry ${entry} is refused: ${sentence(error)}`);
-    }
+  /** A node looks at the key before it finds that a request is empty. */
+  mayAppend() {
+    return this.call('JournalService/Append', Buffer.of()).then(() => true, (error) => {
+      if (AGAIN.includes(failureOf(error).code)) throw error;
+      return error.code === grpc.status.INVALID_ARGUMENT;
+    });
   }
 
-  /** After a restore, the entries that it may have lost wait again. */
-  async checkEpoch() {
-    const status = decode('StatusResponse', await this.call('ClusterService/Status', Buffer.of()));
-    if (!this.cluster) {
-      this.cluster = status.cluster.toString('hex');
-      save(this.file('cluster'), this.cluster);
-    }
-    if (this.cluster !== status.cluster.toString('hex')) {
-      throw new Failure(`${this.outbox} is of another cluster. Name the nodes of that one, or move the folder away`);
-    }
-    if (status.epoch === this.epoch) return;
-    let [epoch, certainIndex] = [status.epoch, this.epoch === '0' ? 0 : this.seen];
-    try {
-      // A watch in the old epoch fails, and says how much is certain.
-      if (this.epoch !== '0') for await ({epoch} of this.watch(0, this.epoch)) break;
-    } catch (error) {
-      const [changed] = details(error, 'EpochChanged');
-      if (!changed) throw error;
-      [epoch, certainIndex] = [changed.epoch, Number(changed.certainIndex)];
-    }
-    for (const entry of this.entries('answer')) {
-      if (this.indexOf(entry) > certainIndex) fs.rmSync(this.file(`${entry}.answer`), {force: true});
-    }
-    this.seen = Math.min(this.seen, certainIndex);
-    save(this.file('epoch'), epoch);
-    this.epoch = epoch;
+  async status(epoch = '0') {
+    return decode('StatusResponse', await this.call('ClusterService/Status', encode('StatusRequest', {epoch})));
   }
 
   /**
-   * The messages of the present node. If it falls silent, this fails with CANCELLED.
-   * @param {number} afterIndex @param {string} epoch
+   * Returns the node's index and epoch. After a restore, the entries that it may have lost wait again.
+   * @returns {Promise<[number, string]>}
    */
-  async* watch(afterIndex, epoch) {
-    const request = encode('WatchChangesRequest', {afterIndex, epoch, withProgress: true, ...this.who});
-    const stream = this.client.makeServerStreamRequest('/zhurnal.v1.JournalService/WatchChanges', raw, raw, request, fresh());
-    const alarm = setTimeout(() => stream.cancel(), SILENCE_MS);
+  async checkEpoch() {
+    const old = this.epoch;
+    // Without an epoch, because EpochChanged does not name the cluster.
+    const {cluster, epoch, groups: [group]} = await this.status();
+    this.store.checkCluster(cluster.toString('hex'));
+    if (epoch !== old) this.store.changeEpoch(old, epoch, old === '0' ? 0 : await this.certainIndex(old));
+    return [Math.max(group.committedIndex, group.appliedIndex, this.seen), epoch];
+  }
+
+  /**
+   * How far the log is as it was in that epoch. It is 0 if the node does not say, and then all is sent again.
+   * @param {string} epoch
+   */
+  async certainIndex(epoch) {
     try {
-      for await (const news of stream) {
-        yield decode('WatchChangesResponse', news);
-        alarm.refresh();
+      await this.status(epoch);
+      const watch = this.watch(0, epoch); // Nodes of release 0.4.0 compare the epoch only here.
+      await watch.next();
+      await watch.return();
+      return 0;
+    } catch (error) {
+      if (AGAIN.includes(failureOf(error).code)) throw error;
+      return Number(details(error, 'EpochChanged')[0]?.certainIndex ?? 0);
+    }
+  }
+
+  /**
+   * The messages of the present node, until it is cut off. If it falls silent, this fails with CANCELLED.
+   * @param {string} method @param {Buffer} request @returns {AsyncGenerator<any, void>}
+   */
+  async* stream(method, request) {
+    const stream = this.client.makeServerStreamRequest(`/zhurnal.v1.${method}`, raw, raw, request, fresh());
+    let alarm = setTimeout(() => stream.cancel(), SILENCE_MS);
+    try {
+      for await (const bytes of stream) {
+        clearTimeout(alarm);
+        const news = decode('WatchChangesResponse', bytes);
+        if (news.ageMs === undefined || news.ageMs > MAX_AGE_MS) return;
+        yield news;
+        alarm = setTimeout(() => stream.cancel(), SILENCE_MS);
       }
     } finally {
       clearTimeout(alarm);
@@ -315,33 +292,34 @@ export class Frontend {
     }
   }
 
+  /** @param {number} afterIndex @param {string} epoch */
+  watch(afterIndex, epoch) {
+    const request = encode('WatchChangesRequest', {afterIndex, epoch, withProgress: true, ...this.who});
+    return this.stream('JournalService/WatchChanges', request);
+  }
+
+  /** The present position. Later reads show all that lies before it. */
+  position() {
+    return this.retryAt(async (index, epoch) => {
+      this.store.saw(index, epoch);
+      return `${index}@${epoch}`;
+    });
+  }
+
   /**
-   * Yields the message of each change after this index, for ever. null tells of a restore: read all anew.
-   * @param {number} index @returns {AsyncGenerator<Response<'WatchChanges'>|null>}
+   * Yields each change after this position or bare index, for ever. null tells of a restore: read all anew.
+   * @param {string|number} position @returns {AsyncGenerator<Response<'WatchChanges'>|null>}
    */
-  async* follow(index) {
-    for (let {epoch} = this, tries = 0; ;) {
-      let why = 'it is cut off from the others';
-      try {
-        for await (const news of this.watch(index, epoch)) {
-          if (news.ageMs === undefined || news.ageMs > MAX_AGE_MS) break;
-          [index, tries] = [Math.max(index, news.index), 0];
-          if (!news.changes.length) continue;
-          this.seen = Math.max(this.seen, index);
-          yield news;
-        }
-      } catch (/** @type {any} */ error) {
-        const [changed] = details(error, 'EpochChanged');
-        if (changed) {
-          [epoch, index] = [changed.epoch, Math.max(1, Math.min(index, changed.certainIndex))]; // 0 would be now.
-          await this.send();
-          yield null;
-          continue;
-        }
-        if (!mayPass(error)) throw failure(error);
-        why = error.code === grpc.status.CANCELLED ? 'it is silent' : sentence(error);
-      }
-      await this.turn(why, tries++);
-    }
+  follow(position) {
+    return new Feed(this, position).run();
+  }
+
+  /**
+   * As follow(), for each Listener of a list that may change meanwhile.
+   * @template {Message} L
+   * @param {string} position @param {L[]} listeners @returns {AsyncGenerator<import('./feed.js').SchoolNews<L>|null>}
+   */
+  followSchool(position, listeners) {
+    return new SchoolFeed(this, position, listeners).run();
   }
 }

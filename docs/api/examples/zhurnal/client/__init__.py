@@ -1,37 +1,23 @@
-"""What every front end of zhurnal needs: other nodes to turn to, an outbox on disk, and the feed of changes.
-
-The outbox is a folder. The names of an entry's files begin with its id:
-
-    ID.request   the bytes of its AppendRequest
-    ID.1.upload  a file that it names, as a PutFileRequest
-    ID.answer    its AppendResponse, once it is recorded
-    ID.refused   the reason, if it will never be recorded
-
-The files `cluster` and `epoch` say in which log the indexes of the answers count. Several programs may share an outbox.
-"""
-import contextlib
+"""What every front end of zhurnal needs: other nodes to turn to, an outbox on disk, and the feed of changes."""
+import copy
 import logging
-import os
 import pathlib
-import re
-import secrets
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, TypeVar
 
-try:
-    import grpc
-    from google.protobuf import symbol_database
-    from google.protobuf.message import DecodeError
-    from zhurnal.v1 import cluster_pb2, file_pb2, journal_pb2, log_pb2  # noqa: F401
-except ImportError as lack:
-    raise ImportError(f"{lack}. Install the wheel. Or install python3-grpcio and python3-protobuf, and run:\n"
-                      "protoc -Iproto --python_out=. proto/zhurnal/v1/*.proto proto/google/rpc/*.proto") from None
-try:
-    from google.rpc import error_details_pb2, status_pb2
-except ImportError:  # Protobuf refuses a second definition of a message, so the wheel's own copy is the last choice.
-    from zhurnal.google_rpc import error_details_pb2, status_pb2  # noqa: F401
+from zhurnal.client.contract import details, kind  # It comes first, and says what to install.
+from zhurnal.client.errors import Failure, Invalid, Refused, Unavailable, failure_of, sentence
+from zhurnal.client.feed import Feed, SchoolFeed, SchoolNews, position_of
+from zhurnal.client.fields import encode
+from zhurnal.client.outbox import Outbox, save
+
+import grpc
+
+__all__ = ["AGAIN", "FRESH", "KEEP_DAYS", "MAX_AGE_MS", "PATIENCE_S", "REQUEST_MAX", "SILENCE_S", "Failure", "Frontend",
+           "Invalid", "Refused", "SchoolNews", "Unavailable", "details", "encode", "kind", "position_of", "save",
+           "sentence"]
 
 AGAIN = {"UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED", "INTERNAL", "DATA_LOSS", "RESOURCE_EXHAUSTED"}
 PATIENCE_S = 60
@@ -40,237 +26,242 @@ MAX_AGE_MS = 3000  # A node with older data is cut off from the others.
 FRESH = [("zhurnal-max-age-ms", str(MAX_AGE_MS))]
 KEEP_DAYS = 30  # A restore can lose all that is newer than its backup.
 REQUEST_MAX = 1 << 20
+UPLOAD_MAX = (10 << 20) + 1024  # The largest file, and the other fields of its request.
+OUTSIDE_SCHOOLS, OPERATOR_IN_SCHOOL, MAY_NOT_WRITE = 4, 6, 7  # These rules are about the certificate.
 
 T = TypeVar("T")
 logger = logging.getLogger(__name__)
 
 
-class Failure(Exception):
-    """Its text says what to do."""
-
-
-def kind(name: str) -> Any:
-    """The class of a message of the contract."""
-    return symbol_database.Default().GetSymbol(name if "." in name else f"zhurnal.v1.{name}")
-
-
-def encode(name: str, /, **fields: Any) -> bytes:
-    return bytes(kind(name)(**fields).SerializeToString())
-
-
-def details(error: Any, name: str) -> list[Any]:
-    """The messages of this kind that an error carries."""
-    status = dict(error.trailing_metadata() or ()).get("grpc-status-details-bin", b"")
-    return [kind(name).FromString(each.value) for each in status_pb2.Status.FromString(status).details
-            if each.Is(kind(name).DESCRIPTOR)]
-
-
-def sentence(error: Any) -> str:
-    """A refusal has a sentence for the teacher, in Russian. Other errors speak to you."""
-    texts = {each.locale: each.message for each in details(error, "google.rpc.LocalizedMessage")}
-    return str(texts.get("ru", error.details()))
-
-
-def save(file: pathlib.Path, data: bytes) -> None:
-    """After a kill or a power cut the file is whole, or is not there."""
-    fresh = file.with_name(f"{file.name}.{os.getpid()}")
-    with fresh.open("wb") as stream:
-        stream.write(data)
-        stream.flush()
-        os.fsync(stream.fileno())
-    fresh.replace(file)
-    folder = os.open(file.parent, os.O_RDONLY)
-    os.fsync(folder)
-    os.close(folder)
-
-
 class Frontend:
-    """Reads and writes for one person of one school."""
+    """Reads and writes for one person of one school. Any thread may call it."""
 
     def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int, actor: Any) -> None:
         files = [(tls / name).read_bytes() for name in ("ca.pem", "frontend.key", "frontend.pem")]
         self.addresses, self.credentials = addresses, grpc.ssl_channel_credentials(*files)
         self.channel = self.connect()
         self.outbox, self.who = outbox, {"school": school, "actor": actor}
-        outbox.mkdir(mode=0o700, exist_ok=True)
-        self.cluster, self.epoch = self.recall("cluster", "[0-9a-f]{32}"), int(self.recall("epoch", "[0-9]{1,19}") or 0)
-        for done in [*outbox.glob("*.answer"), *outbox.glob("*.refused")]:
-            with contextlib.suppress(FileNotFoundError):
-                if done.stat().st_mtime < time.time() - KEEP_DAYS * 86400:
-                    for file in [done.with_suffix(".request"), *outbox.glob(f"{done.stem}.*")]:
-                        file.unlink(missing_ok=True)
-        # The highest index so far. No node may show an older journal.
-        self.seen = max(map(self.index_of, outbox.glob("*.answer")), default=0)
+        self.closed, self.turning, self.sending = threading.Event(), threading.Lock(), threading.Lock()
+        self.store = Outbox(outbox, KEEP_DAYS, self.closed)
+        self.stop: Failure | None = None  # What has last stopped the sender.
+        self.feed_epoch = 0  # The epoch in which a feed from a bare index has last run in this object.
 
-    def recall(self, name: str, form: str) -> str:
-        """The text of a file of the outbox. Empty if it is missing or damaged."""
-        text = (self.outbox / name).read_text(errors="replace").strip() if (self.outbox / name).exists() else ""
-        return text if re.fullmatch(form, text) else ""
+    @property
+    def epoch(self) -> int:
+        return self.store.epoch
 
-    def index_of(self, answer: pathlib.Path) -> int:
-        """0 if another program has taken the answer away. A damaged one is deleted: the node will give it again."""
-        try:
-            if index := kind("AppendResponse").FromString(answer.read_bytes()).index:
-                return int(index)
-        except FileNotFoundError:
-            return 0
-        except DecodeError:
-            pass
-        answer.unlink(missing_ok=True)
-        return 0
+    @property
+    def seen(self) -> int:
+        return self.store.seen
 
     def connect(self) -> Any:
         """A new channel connects at once. An old one may have a dead connection, or pause for up to two minutes."""
         return grpc.secure_channel(self.addresses[0], self.credentials, [("grpc.use_local_subchannel_pool", 1)])
 
     def close(self) -> None:
-        self.channel.close()
+        with self.turning:
+            self.closed.set()
+            self.channel.close()
 
-    def turn(self, why: str, tries: int) -> None:
-        if tries < len(self.addresses):
-            logger.warning("%s: %s. Trying the next node", self.addresses[0], why)
-        self.close()
-        time.sleep(min(0.05 * 2 ** min(tries, 10), 2))
-        self.addresses = self.addresses[1:] + self.addresses[:1]
-        self.channel = self.connect()
+    def excuse(self, error: Any, channel: Any) -> str:
+        """Returns why a call on this channel has failed, if another node may do better. Otherwise it raises."""
+        if self.closed.is_set():
+            raise Failure("this Frontend is closed. Make a new one") from error
+        if not isinstance(error, grpc.RpcError):
+            if channel is self.channel:
+                raise error
+            return "another thread has closed the channel"
+        if error.code().name not in AGAIN:
+            raise failure_of(error) from error
+        return "it is silent" if error.code().name == "CANCELLED" else str(error.details())
+
+    def turn(self, channel: Any, why: str, tries: int) -> None:
+        """Leaves the node of this channel, unless another thread has done so."""
+        self.closed.wait(min(0.05 * 2 ** min(tries, 10), 2))
+        with self.turning:
+            if channel is self.channel and not self.closed.is_set():
+                if tries < len(self.addresses):
+                    logger.warning("%s: %s. Trying the next node", self.addresses[0], why)
+                self.addresses = self.addresses[1:] + self.addresses[:1]
+                self.channel = self.connect()
+                channel.close()
 
     def call(self, method: str, request: bytes) -> bytes:
         return bytes(self.channel.unary_unary(f"/zhurnal.v1.{method}")(request, timeout=10, metadata=FRESH))
 
     def retry(self, attempt: Callable[[], T]) -> T:
+        return self.retry_at(lambda _index, _epoch: attempt())
+
+    def retry_at(self, attempt: Callable[[int, int], T]) -> T:
+        """The attempt gets the node's index and epoch."""
         tries, end = 0, time.monotonic() + PATIENCE_S
         while time.monotonic() < end:
+            channel = self.channel
             try:
-                self.check_epoch()
-                return attempt()
-            except grpc.RpcError as error:
-                if error.code().name not in AGAIN:
-                    raise Failure(sentence(error)) from error
-                self.turn(error.details(), tries)
+                return attempt(*self.check_epoch())
+            except (grpc.RpcError, ValueError) as error:  # A closed channel raises ValueError.
+                self.turn(channel, self.excuse(error, channel), tries)
             tries += 1
-        raise Failure(f"no node serves. Check them by zhurnalctl status. What waits in {self.outbox} is sent next time")
+        failure = Unavailable(
+            f"no node serves. Check them by zhurnalctl status. What waits in {self.outbox} is sent next time")
+        failure.code = "UNAVAILABLE"
+        raise failure
 
     def read(self, method: str, **fields: Any) -> Any:
         """Calls a method of JournalService."""
-        answer = kind(f"{method}Response").FromString(self.retry(lambda: self.call(
-            f"JournalService/{method}", encode(f"{method}Request", min_index=self.seen, **self.who, **fields))))
-        self.seen = max(self.seen, answer.index)
-        return answer
+        def attempt(_: int, epoch: int) -> Any:
+            request = encode(f"{method}Request", min_index=self.seen, **self.who, **fields)
+            answer = kind(f"{method}Response").FromString(self.call(f"JournalService/{method}", request))
+            self.store.saw(answer.index, epoch)
+            return answer
+        return self.retry_at(attempt)
 
     def record(self, events: Sequence[Any], files: Sequence[bytes] = (), personal: Sequence[Any] = ()) -> str:
         """Records one entry, and returns its id."""
-        entry_id = int(time.time() * 1000).to_bytes(6, "big") + secrets.token_bytes(10)  # As in a UUIDv7.
-        request = encode("AppendRequest", draft=dict(entry_id=entry_id, events=events, **self.who), personal=personal)
-        if len(request) > REQUEST_MAX:
-            raise Failure("the entry has more than 1 MiB: split it")
-        entry = entry_id.hex()
-        for number, data in enumerate(files, 1):
-            upload = encode("PutFileRequest", size=len(data), data=data, **self.who)
-            save(self.outbox / f"{entry}.{number}.upload", upload)
-        save(self.outbox / f"{entry}.request", request)
-        self.send()
+        stop = self.stop
+        return self.finish(self.add(events, files, personal), stop)
+
+    def add(self, events: Sequence[Any], files: Sequence[bytes], personal: Sequence[Any]) -> str:
+        def request_of(entry_id: bytes) -> bytes:
+            draft = dict(entry_id=entry_id, events=events, **self.who)
+            request = encode("AppendRequest", draft=draft, personal=personal)
+            if len(request) > REQUEST_MAX:
+                raise Invalid("the entry has more than 1 MiB: split it")
+            return request
+        uploads = [encode("PutFileRequest", size=len(data), data=data, **self.who) for data in files]
+        return self.store.add(request_of, uploads)
+
+    def finish(self, entry: str, stop: Failure | None) -> str:
+        try:
+            self.send_through(entry, stop)
+        except Failure as failure:
+            failure.entry = entry
+            raise
         self.answer(entry)
         return entry
 
     def answer(self, entry: str) -> Any:
         """The AppendResponse of an entry of the outbox."""
-        if not (self.outbox / f"{entry}.answer").exists():
-            raise Failure(f"entry {entry} is not recorded. See {self.outbox}")
-        return kind("AppendResponse").FromString((self.outbox / f"{entry}.answer").read_bytes())
+        return self.store.answer(entry)
 
     def send(self) -> None:
-        """Sends all entries that have no answer, the oldest first."""
-        def attempt() -> None:
-            for request in sorted(self.outbox.glob("*.request")):
-                if not request.with_suffix(".answer").exists() and not request.with_suffix(".refused").exists():
-                    self.upload(request.stem)
-                    self.append(request)
-        self.retry(attempt)
+        """Sends all entries that wait in the outbox, the oldest first."""
+        for entry in self.retry(self.store.waiting):
+            self.send_through(entry, self.stop)
 
-    def upload(self, entry: str) -> None:
-        for file in self.outbox.glob(f"{entry}.*.upload"):
-            try:
-                self.channel.stream_unary("/zhurnal.v1.FileService/PutFile")(iter([file.read_bytes()]), timeout=60)
-            except grpc.RpcError as error:
-                if error.code().name in AGAIN:
+    def send_through(self, entry: str, stop: Failure | None) -> None:
+        """Sends the queue up to this entry. One thread sends at a time, and those behind it share its failure."""
+        with self.sending:
+            while self.store.waits(entry):
+                if self.stop and self.stop is not stop:
+                    raise copy.copy(self.stop)
+                try:
+                    self.retry_at(lambda _, epoch: self.deliver(self.store.first() or entry, epoch))
+                except Failure as failure:
+                    self.stop = failure
                     raise
-                logger.warning("entry %s goes without its file: %s", entry, sentence(error))  # Marks must not wait.
 
-    def append(self, request: pathlib.Path) -> None:
+    def deliver(self, entry: str, epoch: int) -> None:
+        for file in self.store.uploads(entry):
+            self.upload(entry, file.read_bytes())
+        request = self.store.file(entry, "request").read_bytes()
         try:
-            save(request.with_suffix(".answer"), self.call("JournalService/Append", request.read_bytes()))
-            self.seen = max(self.seen, self.index_of(request.with_suffix(".answer")))
+            self.store.keep_answer(entry, self.call("JournalService/Append", request), epoch)
         except grpc.RpcError as error:
-            if not details(error, "Verdict") and error.code().name != "INVALID_ARGUMENT":
-                raise  # The outcome is unknown, so the entry waits.
-            save(request.with_suffix(".refused"), sentence(error).encode())
-            logger.error("entry %s is refused: %s", request.stem, sentence(error))
-
-    def check_epoch(self) -> None:
-        """After a restore, the entries that it may have lost wait again."""
-        status = kind("StatusResponse").FromString(self.call("ClusterService/Status", b""))
-        if not self.cluster:
-            self.cluster = status.cluster.hex()
-            save(self.outbox / "cluster", self.cluster.encode())
-        if self.cluster != status.cluster.hex():
-            raise Failure(f"{self.outbox} is of another cluster. Name the nodes of that one, or move the folder away")
-        if status.epoch == self.epoch:
-            return
-        epoch, certain_index = status.epoch, self.seen if self.epoch else 0
-        try:
-            if self.epoch:  # A watch in the old epoch fails, and says how much is certain.
-                epoch = next(self.watch(0, self.epoch)).epoch
-        except grpc.RpcError as error:
-            if not details(error, "EpochChanged"):
+            if not self.is_about_entry(error, request):
                 raise
-            changed = details(error, "EpochChanged")[0]
-            epoch, certain_index = changed.epoch, changed.certain_index
-        for file in self.outbox.glob("*.answer"):
-            if self.index_of(file) > certain_index:
-                file.unlink(missing_ok=True)
-        self.seen = min(self.seen, certain_index)
-        save(self.outbox / "epoch", str(epoch).encode())
-        self.epoch = epoch
+            self.store.set_aside(entry, failure_of(error))
+            logger.error("entry %s is refused: %s", entry, sentence(error))
 
-    def watch(self, index: int, epoch: int) -> Iterator[Any]:
-        """The messages of the present node. If it falls silent, this fails with CANCELLED."""
-        request = encode("WatchChangesRequest", after_index=index, epoch=epoch, with_progress=True, **self.who)
-        stream = self.channel.unary_stream("/zhurnal.v1.JournalService/WatchChanges")(request, metadata=FRESH)
+    def upload(self, entry: str, request: bytes) -> None:
         try:
+            self.channel.stream_unary("/zhurnal.v1.FileService/PutFile")(iter([request]), timeout=60)
+        except grpc.RpcError as error:
+            is_too_large = error.code().name == "RESOURCE_EXHAUSTED" and len(request) > UPLOAD_MAX
+            if error.code().name in AGAIN and not is_too_large:
+                raise
+            logger.warning("entry %s goes without its file: %s", entry, sentence(error))  # Marks must not wait.
+
+    def is_about_entry(self, error: Any, request: bytes) -> bool:
+        """False for an error of Append that is about the key or the cluster, or leaves the outcome unknown."""
+        failure = failure_of(error)
+        if failure.rule == OUTSIDE_SCHOOLS:
+            return bool(kind("AppendRequest").FromString(request).draft.school != self.who["school"])
+        if failure.rule:
+            return failure.rule not in (OPERATOR_IN_SCHOOL, MAY_NOT_WRITE)
+        if failure.code == "PERMISSION_DENIED":
+            return self.may_append()
+        # A full disk has this code too, so only the sentence tells of a request that is too large.
+        is_too_large = failure.code == "RESOURCE_EXHAUSTED" and "in several entries" in str(failure)
+        return is_too_large or failure.code == "INVALID_ARGUMENT"
+
+    def may_append(self) -> bool:
+        """A node looks at the key before it finds that a request is empty."""
+        try:
+            self.call("JournalService/Append", b"")
+        except grpc.RpcError as error:
+            if error.code().name in AGAIN:
+                raise
+            return bool(error.code().name == "INVALID_ARGUMENT")
+        return True
+
+    def status(self, epoch: int = 0) -> Any:
+        answer = self.call("ClusterService/Status", encode("StatusRequest", epoch=epoch))
+        return kind("StatusResponse").FromString(answer)
+
+    def check_epoch(self) -> tuple[int, int]:
+        """Returns the node's index and epoch. After a restore, the entries that it may have lost wait again."""
+        old = self.epoch
+        status = self.status()  # Without an epoch, because EpochChanged does not name the cluster.
+        self.store.check_cluster(status.cluster.hex())
+        if status.epoch != old:
+            self.store.change_epoch(old, status.epoch, self.certain_index(old) if old else 0)
+        return max(status.groups[0].committed_index, status.groups[0].applied_index, self.seen), status.epoch
+
+    def certain_index(self, epoch: int) -> int:
+        """How far the log is as it was in that epoch. It is 0 if the node does not say, and then all is sent again."""
+        try:
+            self.status(epoch)
+            next(self.watch(0, epoch), None)  # Nodes of release 0.4.0 compare the epoch only here.
+        except grpc.RpcError as error:
+            if error.code().name in AGAIN:
+                raise
+            return next((changed.certain_index for changed in details(error, "EpochChanged")), 0)
+        return 0
+
+    def stream(self, method: str, request: bytes, hold: Callable[[Any], None]) -> Iterator[Any]:
+        """The messages of the present node, until it is cut off. If it falls silent, this fails with CANCELLED."""
+        stream = self.channel.unary_stream(f"/zhurnal.v1.{method}")(request, metadata=FRESH)
+        try:
+            hold(stream)
             while True:
                 alarm = threading.Timer(SILENCE_S, stream.cancel)
                 alarm.start()
                 try:
-                    news = next(stream, None)
+                    news = kind("WatchChangesResponse").FromString(next(stream, b""))
                 finally:
                     alarm.cancel()
-                if news is None:
+                if not news.HasField("age_ms") or news.age_ms > MAX_AGE_MS:
                     return
-                yield kind("WatchChangesResponse").FromString(news)
+                yield news
         finally:
             stream.cancel()
 
-    def follow(self, index: int) -> Iterator[Any]:
-        """Yields the message of each change after this index, for ever. None tells of a restore: read all anew."""
-        epoch, tries = self.epoch, 0
-        while True:
-            why = "it is cut off from the others"
-            try:
-                for news in self.watch(index, epoch):
-                    if not news.HasField("age_ms") or news.age_ms > MAX_AGE_MS:
-                        break
-                    index, tries = max(index, news.index), 0
-                    if news.changes:
-                        self.seen = max(self.seen, index)
-                        yield news
-            except grpc.RpcError as error:
-                if changed := details(error, "EpochChanged"):
-                    epoch, index = changed[0].epoch, max(1, min(index, changed[0].certain_index))  # 0 would be now.
-                    self.send()
-                    yield None
-                    continue
-                if error.code().name not in AGAIN:
-                    raise Failure(sentence(error)) from error
-                why = "it is silent" if error.code().name == "CANCELLED" else error.details()
-            self.turn(why, tries)
-            tries += 1
+    def watch(self, index: int, epoch: int, hold: Callable[[Any], None] = lambda _: None) -> Iterator[Any]:
+        request = encode("WatchChangesRequest", after_index=index, epoch=epoch, with_progress=True, **self.who)
+        return self.stream("JournalService/WatchChanges", request, hold)
+
+    def position(self) -> str:
+        """The present position. Later reads show all that lies before it."""
+        def attempt(index: int, epoch: int) -> str:
+            self.store.saw(index, epoch)
+            return f"{index}@{epoch}"
+        return self.retry_at(attempt)
+
+    def follow(self, index: str | int) -> Iterator[Any]:
+        """Yields each change after this position or bare index, for ever. None tells of a restore: read all anew."""
+        return Feed(self, index).run()
+
+    def follow_school(self, position: str, listeners: Sequence[Any]) -> Iterator[SchoolNews | None]:
+        """As follow(), for each Listener of a list that may change meanwhile."""
+        return SchoolFeed(self, position, listeners).run()

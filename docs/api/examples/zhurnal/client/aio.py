@@ -1,0 +1,63 @@
+"""The front end for asyncio. The calls of Frontend run in threads, so both behave alike."""
+import asyncio
+import concurrent.futures
+import pathlib
+from collections.abc import AsyncGenerator, Callable, Sequence
+from typing import Any, TypeVar
+
+from zhurnal.client import Frontend
+from zhurnal.client.feed import Feed, SchoolFeed, SchoolNews
+
+T = TypeVar("T")
+
+
+async def messages(feed: Feed) -> AsyncGenerator[Any, None]:
+    """A feed waits for hours, so it has a thread of its own."""
+    thread, source, end = concurrent.futures.ThreadPoolExecutor(1), feed.run(), object()
+    try:
+        while (news := await asyncio.wrap_future(thread.submit(lambda: next(source, end)))) is not end:
+            yield news
+    finally:
+        feed.cancel()
+        thread.submit(source.close)
+        thread.shutdown(wait=False)
+
+
+class AsyncFrontend:
+    """As Frontend. The entry of a cancelled `record` may be in the outbox, and is then sent like any other."""
+
+    def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int, actor: Any) -> None:
+        self.frontend = Frontend(addresses, tls, outbox, school, actor)
+        # One thread saves the entries in the order of the calls. Another waits for the nodes.
+        self.saver, self.sender = concurrent.futures.ThreadPoolExecutor(1), concurrent.futures.ThreadPoolExecutor(1)
+
+    def close(self) -> None:
+        self.frontend.close()
+        self.saver.shutdown(wait=False)
+        self.sender.shutdown(wait=False)
+
+    async def read(self, method: str, **fields: Any) -> Any:
+        return await asyncio.to_thread(self.frontend.read, method, **fields)
+
+    async def record(self, events: Sequence[Any], files: Sequence[bytes] = (), personal: Sequence[Any] = ()) -> str:
+        stop = self.frontend.stop
+        entry = await asyncio.wrap_future(self.saver.submit(self.frontend.add, events, files, personal))
+        return await asyncio.wrap_future(self.sender.submit(self.frontend.finish, entry, stop))
+
+    async def send(self) -> None:
+        await asyncio.wrap_future(self.sender.submit(self.frontend.send))
+
+    def answer(self, entry: str) -> Any:
+        return self.frontend.answer(entry)
+
+    async def retry(self, attempt: Callable[[], T]) -> T:
+        return await asyncio.to_thread(lambda: self.frontend.retry(attempt))
+
+    async def position(self) -> str:
+        return await asyncio.to_thread(self.frontend.position)
+
+    def follow(self, index: str | int) -> AsyncGenerator[Any, None]:
+        return messages(Feed(self.frontend, index))
+
+    def follow_school(self, position: str, listeners: Sequence[Any]) -> AsyncGenerator[SchoolNews | None, None]:
+        return messages(SchoolFeed(self.frontend, position, listeners))
