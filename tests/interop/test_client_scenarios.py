@@ -353,9 +353,10 @@ def bots_after_restore(column, accepted, epoch):
     newer = next(each for each in own[:-1] if each != f"{column.lost}@{epoch}")
     heard = heard_from("bot", int(newer.split("@")[0]))
     column.expect("  and not with a newer one", heard == own[own.index(newer) + 1:], heard)
-    for name, outbox in ("of 0.4.0", column.dir / "released"), ("that is new", None):
-        column.expect(f"an outbox {name} cannot know, and says so",
-                      heard_from("unknown", column.start_of_bots, outbox=outbox)[0] is None)
+    for name, outbox in ("of 0.4.0", column.dir / "released"), ("that is new", None), ("at its next start", None):
+        heard = heard_from("unknown", column.start_of_bots, outbox=outbox)
+        column.expect(f"an outbox {name} cannot know, says so, and brings no old changes",
+                      heard[0] is None and set(heard[1:]) <= set(own), heard)
 
 
 def index_from_read(world):

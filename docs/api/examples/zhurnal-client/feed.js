@@ -2,7 +2,7 @@
 //
 // A position is the text INDEX@EPOCH. For a caller that keeps a bare index, the outbox's file `feed-PERSON` has the epoch
 // in which his feed last ran. After a restore the file also has his last position before it, because he may still hold
-// that index when he starts again.
+// that index when he starts again. Its epoch is 0 if it was not known.
 import grpc from '@grpc/grpc-js';
 import {decode, details, encode} from './contract.js';
 import {Invalid} from './errors.js';
@@ -41,7 +41,7 @@ export class Feed {
   /** The epoch of a bare index. Empty if the outbox does not know it. */
   lastEpoch() {
     const [ran, index, epoch] = this.frontend.store.recall(this.name, /^\d{1,20}( \d+@\d{1,20})?$/).split(/[ @]/);
-    return this.frontend.feedEpoch || (index === String(this.index) ? epoch : ran);
+    return this.frontend.feedEpoch || (index === String(this.index) ? epoch.replace(/^0$/, '') : ran);
   }
 
   noteEpoch(before = '') {
@@ -65,7 +65,7 @@ export class Feed {
       this.noteEpoch();
     } else if (this.isBare && (isFromRead || !this.lastEpoch())) {
       // Such an index may well be of today, and then the caller must not get all changes since an old restore.
-      [this.index, this.epoch] = [Math.min(this.index, now), epoch];
+      [this.held, this.index, this.epoch] = [`${this.index}@0`, Math.min(this.index, now), epoch];
       store.saw(this.index, epoch);
       return true;
     }

@@ -2,7 +2,7 @@
 
 A position is the text INDEX@EPOCH. For a caller that keeps a bare index, the outbox's file `feed-PERSON` has the epoch
 in which his feed last ran. After a restore the file also has his last position before it, because he may still hold
-that index when he starts again.
+that index when he starts again. Its epoch is 0 if it was not known.
 """
 import collections
 import dataclasses
@@ -87,7 +87,7 @@ class Feed:
             self.note_epoch()
         elif self.is_bare and (is_from_read or not self.last_epoch()):
             # Such an index may well be of today, and then the caller must not get all changes since an old restore.
-            self.index, self.epoch = min(self.index, now), epoch
+            self.held, self.index, self.epoch = f"{self.index}@0", min(self.index, now), epoch
             store.saw(self.index, epoch)
             return True
         return False
