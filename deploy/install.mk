@@ -48,10 +48,12 @@ install-units:
 DOC      := $(TO)/share/doc/zhurnal
 EXAMPLES := $(wildcard deploy/*.conf deploy/*.json deploy/*.yml deploy/*.cfg deploy/Caddyfile)
 CONTRACT  = $(call below,proto/zhurnal/v1 proto/google proto/grpc/health,proto)
+# pip and npm leave these files when they install a client package from its folder.
+NOT_GENERATED := ! -path '*/__pycache__/*' ! -path '*/zhurnal-client/*/*' ! -name '*.d.ts'
 install-docs:
 	rm -rf $(DOC)/*.md $(DOC)/docs $(DOC)/proto
-	$(Q)for file in README.md $(EXAMPLES) $(CONTRACT) $$(find docs -type f ! -path 'docs/man/*') \
-	    $$(find $(LAYERS) tests deploy -name README.md); do \
+	$(Q)for file in README.md $(EXAMPLES) $(CONTRACT) \
+	    $$(find docs -type f ! -path 'docs/man/*' $(NOT_GENERATED)) $$(find $(LAYERS) tests deploy -name README.md); do \
 	    $(INSTALL) -D -m 644 $$file $(DOC)/$$file || exit 1; done
 	$(INSTALL) -m 644 -t $(DOC) $(EXAMPLES)
 	page=$$(deploy/make-man $(O)/$(SHIPPED)/zhurnalctl) && printf '%s\n' "$$page" | \

@@ -50,14 +50,18 @@ bundle: programs-to-pack
 	$(call pack,bundle,/opt/zhurnal,$(BUNDLE))
 
 NEEDED += $(call goal,clients,clients node)
+clients: $(NPM) deps
+	$(Q)deploy/make-clients $(O)/npm/node_modules $(O)/dist
+
+# The lint checks the sources of the packages against the types that their builds generate.
 CLIENT_TYPES := $(GEN)/client_types
-$(CLIENT_TYPES): $(wildcard proto/zhurnal/v1/*.proto) $(NPM)
-	$(Q)rm -rf $@ $@.new && $(O)/npm/node_modules/.bin/proto-loader-gen-types --longs=String --defaults --includeComments \
-	    --grpcLib=@grpc/grpc-js --importFileExtension=.js --includeDirs proto --outDir $@.new zhurnal/v1/journal.proto
+$(CLIENT_TYPES): $(addprefix docs/api/examples/,zhurnal-client/prepare.js zhurnal/build_backend.py zhurnal/protobuf_types.pyi) \
+    $(wildcard proto/zhurnal/v1/*.proto) $(NPM) | deps-lint
+	$(Q)rm -rf $@ $@.new && mkdir -p $@.new/python
+	$(Q)NODE_PATH=$(abspath $(O)/npm/node_modules) node docs/api/examples/zhurnal-client/prepare.js $@.new/node
+	$(Q)/usr/bin/python3 docs/api/examples/zhurnal/build_backend.py $@.new/python
 	$(Q)mv $@.new $@
 lint-scripts: $(CLIENT_TYPES)
-clients: $(CLIENT_TYPES) deps
-	$(Q)deploy/make-clients $(RELEASE) $(O)/npm/node_modules $< $(O)/dist
 
 # test-packages looks into the packages. test-district installs them on machines of its own, and needs root.
 run_packed = $(Q)V=1 SECONDS_EACH=3600 ZHURNAL_DEB=$(abspath $(DEB)) ZHURNAL_BUNDLE=$(abspath $(BUNDLE)) \

@@ -101,7 +101,8 @@ WITH_NODE  := $(WITH_NPM) $(addprefix tests/portal/,test_browser_% test_queue.sh
 later_scripts = $(filter-out %.c $(TIER_quick),$(1))
 groups_for  = $(if $(filter $(WITH_NODE),$(call later_scripts,$(1))),node) \
               $(if $(filter tests/browser/%,$(1)),browser) $(if $(filter %/test_sumdb.py,$(1)),go) \
-              $(if $(filter %/test_clients.py,$(1)),clients) $(if $(filter %/test_openid.py,$(1)),openid) \
+              $(if $(filter %/test_clients.py %/test_client_sources.py,$(1)),clients) \
+              $(if $(filter %/test_openid.py,$(1)),openid) \
               $(if $(filter %/test_other_browsers.py,$(1)),other-browsers)
 
 define test_dir

@@ -14,9 +14,9 @@ import tempfile
 import zipfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lib"))
+import developer  # noqa: E402
 from npm import skip_without_package  # noqa: E402
 from paired import Count  # noqa: E402
-from waits import PATIENCE_S  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXAMPLES = ROOT / "docs/api/examples"
@@ -45,24 +45,7 @@ console.log(decode('RunReportRequest', encode('RunReportRequest', {school: 77}))
 """
 
 
-class Folder:
-    """A developer's folder. Nothing in its environment leads to the modules of the checkout."""
-
-    def __init__(self, path, count, settings):
-        self.path, self.count = path, count
-        self.env = {name: value for name, value in os.environ.items() if name not in ("NODE_PATH", "PYTHONPATH")}
-        self.env.update(settings)
-        path.mkdir()
-
-    def run(self, name, line, words="", fails=False):
-        done = subprocess.run(["sh", "-ec", line], cwd=self.path, env=self.env, text=True, timeout=3 * PATIENCE_S,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        good = bool(done.returncode) == fails and words in done.stdout
-        self.count.expect(f"{self.path.name}: {name}", good, *(() if good else (done.stdout,)))
-
-    def write(self, name, text):
-        (self.path / name).write_text(text, encoding="utf-8")
-
+class Folder(developer.Folder):
     def take_programs(self, readme, ending):
         """Returns the program of the README."""
         program = re.search(r"```\w+\n(.*?)```", readme, re.DOTALL)[1]
@@ -104,8 +87,7 @@ def try_wheel(folder, wheel):
                         not re.search("^(Classifier: )?License", about, re.MULTILINE) and "Do Not Upload" in about
                         and all(name.startswith("zhurnal") for name in names))
     program = folder.take_programs(about, "py")
-    folder.run("pip installs it", "/usr/bin/python3 -m venv --system-site-packages --without-pip venv\n"
-               f"venv/bin/python -m pip install --no-index --no-cache-dir '{wheel}'")
+    folder.run("pip installs it", f"{developer.VENV}\n{developer.PIP_INSTALL} '{wheel}'")
     folder.run("the README's program gets a receipt", "venv/bin/python first.py", "tlog-proof")
     folder.run("the example needs only the package", "venv/bin/python lesson.py show", "1. Дроби")
     folder.write("twice.py", program.replace(".lessons) + 1", ".lessons)"))
@@ -154,6 +136,9 @@ def main():
     skip_without_package("typescript")
     count = Count()
     wheel, tarball = make_clients()
+    release = re.search(r'zhurnal_version\[\] = "(.*?)"', (ROOT / "base/version.c").read_text())[1]
+    count.expect("pyproject.toml and package.json have the version of base/version.c",
+                 f"-{release}-" in wheel.name and tarball.name.endswith(f"-{release}.tgz"), wheel, tarball)
     with tempfile.TemporaryDirectory() as here, trial_school(here := pathlib.Path(here)) as settings:
         try_wheel(Folder(here / "wheel", count, settings), wheel)
         try_tarball(Folder(here / "tarball", count, settings), tarball)
