@@ -44,6 +44,98 @@ import {decode, encode} from 'zhurnal-client';
 console.log(decode('RunReportRequest', encode('RunReportRequest', {school: 77})).school);
 """
 
+# These lines follow the README's program. Each line that says `wrong` must get an error, and no other line may.
+TYPED_PYTHON = """
+from zhurnal.client import Refused, position_of
+from zhurnal.client.aio import AsyncFrontend
+from zhurnal.v1 import watch_pb2
+frontend.read("GetAcess")  # wrong
+frontend.read("Append")  # wrong
+frontend.read("GetPage", pupli=3)  # wrong
+frontend.read("GetPage", page="3")  # wrong
+frontend.read("GetAccess").tomorrow  # wrong
+frontend.read("GetPage").lessons[0].marks[0].mark.numbr  # wrong
+len(frontend.read("GetAccess").today)  # wrong
+frontend.record([entry_pb2.Event(lesson_hold=held)])  # wrong
+frontend.record([held])  # wrong
+frontend.record([{"day": 20270111, "lesson_held": held}])
+frontend.answer(entry).verdikt  # wrong
+frontend.answer(entry).HasField("verdict")
+Refused().rule + Refused().russian  # wrong
+for news in frontend.follow(frontend.answer(entry).index):
+    news.index  # wrong
+    if news:
+        print(position_of(news), news.changes[0].pupil)
+        news.changes[0].pupli  # wrong
+async def main(later: AsyncFrontend) -> int:
+    await later.read("GetAcess")  # wrong
+    await later.read("GetPage", pupli=3)  # wrong
+    await later.read("GetPage", page="3")  # wrong
+    (await later.read("GetAccess")).tomorrow  # wrong
+    later.read("GetAccess").today  # wrong
+    await later.record([held])  # wrong
+    later.answer(await later.record([entry_pb2.Event(lesson_held=held)])).verdikt  # wrong
+    async for change in later.follow(await later.position()):
+        change and change.chagnes  # wrong
+    async for heard in later.follow_school(await later.position(), [watch_pb2.Listener(actor=teacher)]):
+        for listener, changes in heard.heard if heard else []:
+            print(listener.actor.person, changes[0].pupil)
+            listener.aktor  # wrong
+            changes[0].pupli  # wrong
+    return (await later.read("GetPage", page=page)).lessons[0].slot
+"""
+TYPED_NODE = """
+import {decode as decoded} from 'zhurnal-client';
+import {Role} from 'zhurnal-client/types/Role';
+import type {ListChangesRequest} from 'zhurnal-client/types/ListChangesRequest';
+import type {ReplayResponse__Output} from 'zhurnal-client/types/ReplayResponse';
+frontend.read('GetAcess'); // wrong
+frontend.read('GetPage', {from_day: today}); // wrong
+frontend.read('GetPage', {fromDay: 'today'}); // wrong
+(await frontend.read('GetAccess')).tomorrow; // wrong
+(await frontend.read('GetPage')).lessons[0].marks[0].mark?.numbr; // wrong
+frontend.record([{lessonHold: {}}]); // wrong
+frontend.record([{attendanceTaken: {exception: []}}]); // wrong
+frontend.answer(entry).verdikt; // wrong
+const asked: ListChangesRequest = {listeners: [{actor: {role: Role.ROLE_GUARDIAN}}]};
+const misspelt: ListChangesRequest = {listeners: [{actor: {role: 'ROLE_GARDIAN'}}]}; // wrong
+const replayed: ReplayResponse__Output = decoded('ReplayResponse', Buffer.of());
+replayed.indx; // wrong
+for await (const news of frontend.follow(frontend.answer(entry).index)) {
+  news?.changes[0].pupil.length;
+  news?.changes[0].pupli; // wrong
+}
+frontend.followSchool('1@1', [{actor: {}, pupls: []}]); // wrong
+for await (const news of frontend.followSchool(await frontend.position(), [{actor: {person: 1}}])) {
+  news?.heard[0].listener.actor?.person;
+  news?.heard[0].changes[0].pupli; // wrong
+}
+"""
+# It compiles against the tarball of release 0.4.0.
+OLD_TYPESCRIPT = """
+import {Failure, Frontend, decode, encode} from 'zhurnal-client';
+import type {Actor, Calls, Event, Message, Request, Response} from 'zhurnal-client';
+import {checkReceipt, getReceipt, leafData} from 'zhurnal-client/receipt';
+import type {Mark__Output} from 'zhurnal-client/types/Mark';
+import type {Role} from 'zhurnal-client/types/Role';
+export async function run(role: Role, method: string, loose: Message, request: Request<'GetPage'>, events: Event[]) {
+  const actor: Actor = {person: '1', role};
+  const frontend = new Frontend(['127.0.0.1:1'], 'tls', 'outbox', '1', actor);
+  const page: Response<'GetPage'> = await frontend.read('GetPage', request);
+  const ask = <M extends keyof Calls>(name: M, fields: Request<M>): Promise<Response<M>> => frontend.read(name, fields);
+  console.log((await ask('GetAccess', {})).today, (await frontend.read(method, loose)).index);
+  const mark: Mark__Output | null = page.lessons[0].marks[0].mark;
+  const entry: string = await frontend.record([...events, loose], [Buffer.of()], [{}]);
+  const bytes = await frontend.retry(() => frontend.call(`JournalService/${method}`, encode(method, loose)));
+  const rule: number = decode('AppendResponse', bytes).verdict.rule;
+  checkReceipt(await getReceipt(frontend, entry, ''), leafData(bytes, bytes, frontend.answer(entry)), '1', '');
+  await frontend.send();
+  for await (const news of frontend.follow(Number(page.index))) if (news === null || news.changes[0].day) break;
+  frontend.close();
+  throw new Failure(`${mark?.number} ${rule} ${frontend.entries('answer')[0]} ${frontend.seen + 1} ${frontend.outbox}`);
+}
+"""
+
 
 class Folder(developer.Folder):
     def take_programs(self, readme, ending):
@@ -52,6 +144,15 @@ class Folder(developer.Folder):
         self.write(f"first.{ending}", program)
         shutil.copy(EXAMPLES / f"lesson.{ending}", self.path)
         return program
+
+    def check_types(self, checker, name, text):
+        self.write(name, text)
+        said = subprocess.run(f"{checker} {name}", shell=True, cwd=self.path, env=self.env, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout
+        found = {(file, int(line)) for file, line in re.findall(r"^(\S+?)[:(](\d+)\S* error", said, re.MULTILINE)}
+        wrong = {(name, number) for number, line in enumerate(text.split("\n"), 1) if line.endswith(" wrong")}
+        self.count.expect(f"{self.path.name}: the check of types finds each wrong line, and no other", found == wrong,
+                          sorted(found ^ wrong), said)
 
     def take_modules(self):
         """They stand in for the registry. `npm install` deletes those that no package asks for."""
@@ -93,9 +194,8 @@ def try_wheel(folder, wheel):
     folder.write("twice.py", program.replace(".lessons) + 1", ".lessons)"))
     folder.run("it reads the details of a refusal", "venv/bin/python twice.py", "уже внесено", fails=True)
     folder.run("it has stubs", "venv/bin/python -c 'from zhurnal.v1.report_pb2_grpc import ReportServiceStub'")
-    folder.write("typed.py", program + "frontend.answer(access.today)\n")
-    folder.run("mypy finds the one wrong type", "/usr/bin/python3 -m mypy --python-executable venv/bin/python typed.py",
-               'incompatible type "int"; expected "str"  [arg-type]\nFound 1 error', fails=True)
+    folder.check_types("/usr/bin/python3 -m mypy --strict --python-executable venv/bin/python lesson.py", "typed.py",
+                       program + TYPED_PYTHON)
 
 
 def try_tarball(folder, tarball):
@@ -111,13 +211,11 @@ def try_tarball(folder, tarball):
     folder.run("the example needs only the package", "node lesson.js show", "2. Дроби")
     folder.write("other.js", OTHER_SERVICE)
     folder.run("it knows the other services", "node other.js", "77")
-    folder.write("typed.ts", program + "import type {Event} from 'zhurnal-client/types/Event';\n"
-                 "// @ts-expect-error\nconst event: Event = {day: 'today'};\n"
-                 "// @ts-expect-error\nfrontend.record([{lessonHold: {}}]);\n"
-                 "// @ts-expect-error\nfrontend.read('GetPage', {from_day: today});\n"
-                 "// @ts-expect-error\n(await frontend.read('GetAccess')).tomorrow;\n")
-    folder.run("tsc finds each wrong type, and no other",
-               f"'{os.environ['NODE_PATH']}/.bin/tsc' --strict --noEmit --module nodenext --lib es2023 typed.ts")
+    folder.write("enum.js", "import {Role} from 'zhurnal-client/types/Role';\nconsole.log(Role.ROLE_SYSTEM);")
+    folder.run("an enum is also a value", "node enum.js", "11")
+    folder.write("old.ts", OLD_TYPESCRIPT)
+    folder.check_types(f"'{os.environ['NODE_PATH']}/.bin/tsc' --strict --noEmit --module nodenext --lib es2023 "
+                       "--allowJs --checkJs lesson.js old.ts", "typed.ts", program + TYPED_NODE)
 
 
 def try_old_files(folder):

@@ -21,12 +21,14 @@ const UPLOAD_MAX = (10 << 20) + 1024; // The largest file, and the other fields 
 const [OUTSIDE_SCHOOLS, OPERATOR_IN_SCHOOL, MAY_NOT_WRITE] = [4, 6, 7]; // These rules are about the certificate.
 
 /** @typedef {Record<string, any>} Message Its numbers of 64 bits are strings. */
-// `make clients` generates the folder types from the contract.
-/** @typedef {import('./types/zhurnal/v1/JournalService.js').JournalServiceDefinition} Calls */
-/** @template {keyof Calls} M @typedef {Parameters<Calls[M]['requestSerialize']>[0]} Request */
-/** @template {keyof Calls} M @typedef {ReturnType<Calls[M]['responseDeserialize']>} Response */
+// prepare.js generates the folder types from the contract. A generated service has any name as a method, and Calls has not.
+/** @typedef {import('./types/zhurnal/v1/JournalService.js').JournalServiceDefinition} Service */
+/** @typedef {{[M in keyof Service as string extends M ? never : M]: Service[M]}} Calls */
+/** @template {keyof Service} M @typedef {Parameters<Service[M]['requestSerialize']>[0]} Request */
+/** @template {keyof Service} M @typedef {ReturnType<Service[M]['responseDeserialize']>} Response */
 /** @typedef {import('./types/zhurnal/v1/Actor.js').Actor} Actor */
 /** @typedef {import('./types/zhurnal/v1/Event.js').Event} Event */
+/** @typedef {import('./types/zhurnal/v1/Listener.js').Listener} Listener */
 
 /** @param {Buffer} bytes */
 const raw = (bytes) => bytes;
@@ -136,9 +138,17 @@ export class Frontend {
 
   /**
    * Calls a method of JournalService.
-   * @template {Exclude<keyof Calls, 'Append'|'WatchChanges'>} M
-   * @param {M} method @param {Request<M>} fields @returns {Promise<Response<M>>}
+   * @template {keyof Calls} M
+   * @overload
+   * @param {M} method @param {Request<M>} [fields] @returns {Promise<Response<M>>}
    */
+  /**
+   * A method that is only known to be a string cannot be checked.
+   * @template {string} S
+   * @overload
+   * @param {S & (string extends S ? unknown : never)} method @param {Message} [fields] @returns {Promise<any>}
+   */
+  /** @param {string} method @param {Message} fields */
   read(method, fields = {}) {
     return this.retryAt(async (_, epoch) => {
       const request = encode(`${method}Request`, {minIndex: this.seen, ...this.who, ...fields});
@@ -316,8 +326,8 @@ export class Frontend {
 
   /**
    * As follow(), for each Listener of a list that may change meanwhile.
-   * @template {Message} L
-   * @param {string} position @param {L[]} listeners @returns {AsyncGenerator<import('./feed.js').SchoolNews<L>|null>}
+   * @param {string} position @param {Listener[]} listeners
+   * @returns {AsyncGenerator<import('./feed.js').SchoolNews<Listener>|null>}
    */
   followSchool(position, listeners) {
     return new SchoolFeed(this, position, listeners).run();

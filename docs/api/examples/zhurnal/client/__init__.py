@@ -7,11 +7,13 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, TypeVar
 
-from zhurnal.client.contract import details, kind  # It comes first, and says what to install.
+# This module comes first, because it says what to install.
+from zhurnal.client.contract import Actor, Event, Listener, Personal, details, kind, typed_read
 from zhurnal.client.errors import Failure, Invalid, Refused, Unavailable, failure_of, sentence
 from zhurnal.client.feed import Feed, SchoolFeed, SchoolNews, position_of
 from zhurnal.client.fields import encode
 from zhurnal.client.outbox import Outbox, save
+from zhurnal.v1.journal_pb2 import AppendResponse, WatchChangesResponse
 
 import grpc
 
@@ -36,11 +38,13 @@ logger = logging.getLogger(__name__)
 class Frontend:
     """Reads and writes for one person of one school. Any thread may call it."""
 
-    def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int, actor: Any) -> None:
+    def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int,
+                 actor: Actor | None) -> None:
         files = [(tls / name).read_bytes() for name in ("ca.pem", "frontend.key", "frontend.pem")]
         self.addresses, self.credentials = addresses, grpc.ssl_channel_credentials(*files)
         self.channel = self.connect()
-        self.outbox, self.who = outbox, {"school": school, "actor": actor}
+        self.outbox = outbox
+        self.who: dict[str, Any] = {"school": school, "actor": actor}
         self.closed, self.turning, self.sending = threading.Event(), threading.Lock(), threading.Lock()
         self.store = Outbox(outbox, KEEP_DAYS, self.closed)
         self.stop: Failure | None = None  # What has last stopped the sender.
@@ -107,6 +111,7 @@ class Frontend:
         failure.code = "UNAVAILABLE"
         raise failure
 
+    @typed_read
     def read(self, method: str, **fields: Any) -> Any:
         """Calls a method of JournalService."""
         def attempt(_: int, epoch: int) -> Any:
@@ -116,7 +121,7 @@ class Frontend:
             return answer
         return self.retry_at(attempt)
 
-    def record(self, events: Sequence[Any], files: Sequence[bytes] = (), personal: Sequence[Any] = ()) -> str:
+    def record(self, events: Sequence[Event], files: Sequence[bytes] = (), personal: Sequence[Personal] = ()) -> str:
         """Records one entry, and returns its id."""
         stop = self.stop
         return self.finish(self.add(events, files, personal), stop)
@@ -140,7 +145,7 @@ class Frontend:
         self.answer(entry)
         return entry
 
-    def answer(self, entry: str) -> Any:
+    def answer(self, entry: str) -> AppendResponse:
         """The AppendResponse of an entry of the outbox."""
         return self.store.answer(entry)
 
@@ -258,10 +263,10 @@ class Frontend:
             return f"{index}@{epoch}"
         return self.retry_at(attempt)
 
-    def follow(self, index: str | int) -> Iterator[Any]:
+    def follow(self, index: str | int) -> Iterator[WatchChangesResponse | None]:
         """Yields each change after this position or bare index, for ever. None tells of a restore: read all anew."""
         return Feed(self, index).run()
 
-    def follow_school(self, position: str, listeners: Sequence[Any]) -> Iterator[SchoolNews | None]:
+    def follow_school(self, position: str, listeners: Sequence[Listener]) -> Iterator[SchoolNews[Listener] | None]:
         """As follow(), for each Listener of a list that may change meanwhile."""
         return SchoolFeed(self, position, listeners).run()

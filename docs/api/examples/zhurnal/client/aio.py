@@ -6,7 +6,9 @@ from collections.abc import AsyncGenerator, Callable, Sequence
 from typing import Any, TypeVar
 
 from zhurnal.client import Frontend
+from zhurnal.client.contract import Actor, Event, Listener, Personal, typed_async_read
 from zhurnal.client.feed import Feed, SchoolFeed, SchoolNews
+from zhurnal.v1.journal_pb2 import AppendResponse, WatchChangesResponse
 
 T = TypeVar("T")
 
@@ -26,7 +28,8 @@ async def messages(feed: Feed) -> AsyncGenerator[Any, None]:
 class AsyncFrontend:
     """As Frontend. The entry of a cancelled `record` may be in the outbox, and is then sent like any other."""
 
-    def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int, actor: Any) -> None:
+    def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int,
+                 actor: Actor | None) -> None:
         self.frontend = Frontend(addresses, tls, outbox, school, actor)
         # One thread saves the entries in the order of the calls. Another waits for the nodes.
         self.saver, self.sender = concurrent.futures.ThreadPoolExecutor(1), concurrent.futures.ThreadPoolExecutor(1)
@@ -36,10 +39,13 @@ class AsyncFrontend:
         self.saver.shutdown(wait=False)
         self.sender.shutdown(wait=False)
 
+    @typed_async_read
     async def read(self, method: str, **fields: Any) -> Any:
-        return await asyncio.to_thread(self.frontend.read, method, **fields)
+        read: Callable[..., Any] = self.frontend.read
+        return await asyncio.to_thread(read, method, **fields)
 
-    async def record(self, events: Sequence[Any], files: Sequence[bytes] = (), personal: Sequence[Any] = ()) -> str:
+    async def record(self, events: Sequence[Event], files: Sequence[bytes] = (),
+                     personal: Sequence[Personal] = ()) -> str:
         stop = self.frontend.stop
         entry = await asyncio.wrap_future(self.saver.submit(self.frontend.add, events, files, personal))
         return await asyncio.wrap_future(self.sender.submit(self.frontend.finish, entry, stop))
@@ -47,7 +53,7 @@ class AsyncFrontend:
     async def send(self) -> None:
         await asyncio.wrap_future(self.sender.submit(self.frontend.send))
 
-    def answer(self, entry: str) -> Any:
+    def answer(self, entry: str) -> AppendResponse:
         return self.frontend.answer(entry)
 
     async def retry(self, attempt: Callable[[], T]) -> T:
@@ -56,8 +62,9 @@ class AsyncFrontend:
     async def position(self) -> str:
         return await asyncio.to_thread(self.frontend.position)
 
-    def follow(self, index: str | int) -> AsyncGenerator[Any, None]:
+    def follow(self, index: str | int) -> AsyncGenerator[WatchChangesResponse | None, None]:
         return messages(Feed(self.frontend, index))
 
-    def follow_school(self, position: str, listeners: Sequence[Any]) -> AsyncGenerator[SchoolNews | None, None]:
+    def follow_school(self, position: str,
+                      listeners: Sequence[Listener]) -> AsyncGenerator[SchoolNews[Listener] | None, None]:
         return messages(SchoolFeed(self.frontend, position, listeners))

@@ -9,13 +9,14 @@ import dataclasses
 import re
 import threading
 from collections.abc import Callable, Generator, Iterator, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Generic
 
 import grpc
-from zhurnal.client.contract import details, kind
+from zhurnal.client.contract import Listener, details, kind
 from zhurnal.client.errors import Invalid
 from zhurnal.client.fields import encode
 from zhurnal.client.outbox import save
+from zhurnal.v1.journal_pb2 import Change, WatchChangesResponse
 
 if TYPE_CHECKING:
     from zhurnal.client import Frontend
@@ -25,15 +26,15 @@ QUERY_MAX = 64 << 10
 
 
 @dataclasses.dataclass
-class SchoolNews:
+class SchoolNews(Generic[Listener]):
     """One entry. `heard` has each listener who may know of it, with his changes."""
 
     index: int
     epoch: int
-    heard: list[tuple[Any, Sequence[Any]]]
+    heard: list[tuple[Listener, Sequence[Change]]]
 
 
-def position_of(news: Any) -> str:
+def position_of(news: "WatchChangesResponse | SchoolNews[Any] | Feed") -> str:
     """The position after a message of a feed."""
     return f"{news.index}@{news.epoch}"
 
@@ -134,7 +135,7 @@ class SchoolFeed(Feed):
             raise Invalid(f"{position!r} has no epoch. Take a position from position() or position_of()")
         self.listeners, self.school = listeners, frontend.who["school"]
 
-    def messages(self) -> Iterator[SchoolNews]:
+    def messages(self) -> Iterator[SchoolNews[Any]]:
         """WatchSchool has no heartbeats, but answers at once. So a silent stream is opened again, as a test."""
         request = encode("WatchSchoolRequest", school=self.school)
         while True:
@@ -160,7 +161,7 @@ class SchoolFeed(Feed):
             return self.list_changes(listeners[:len(listeners) // 2], **indexes)
         return kind("ListChangesResponse").FromString(self.frontend.call("WatchService/ListChanges", request))
 
-    def piece(self, last: int) -> Iterator[SchoolNews]:
+    def piece(self, last: int) -> Iterator[SchoolNews[Any]]:
         """The next entries, as far as the node has answered for all listeners."""
         listeners, entries = list(self.listeners), collections.defaultdict(list)
         while listeners:

@@ -22,11 +22,11 @@ import threading
 import time
 import weakref
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any
 
 from google.protobuf.message import DecodeError
 from zhurnal.client.contract import kind
 from zhurnal.client.errors import Failure, Refused
+from zhurnal.v1.journal_pb2 import AppendResponse
 
 TIDY_S = 3600
 
@@ -159,9 +159,9 @@ class Outbox:
         save(self.file(entry, "error"), json.dumps(dict(code=why.code, rule=why.rule, russian=why.russian)).encode())
         save(self.file(entry, "refused"), str(why).encode())
 
-    def answer(self, entry: str) -> Any:
+    def answer(self, entry: str) -> AppendResponse:
         with contextlib.suppress(FileNotFoundError):
-            return kind("AppendResponse").FromString(self.file(entry, "answer").read_bytes())
+            return AppendResponse.FromString(self.file(entry, "answer").read_bytes())
         failure = Failure(f"entry {entry} is not recorded. See {self.folder}")
         with contextlib.suppress(FileNotFoundError, ValueError, KeyError, TypeError):
             reason = self.file(entry, "refused").read_text("utf-8", "replace")
