@@ -29,7 +29,10 @@ from frontend import (AGAIN, FRESH, KEEP_DAYS, MAX_AGE_MS, PATIENCE_S, REQUEST_M
                       details, encode, kind, save, sentence)
 from receipt import COMMAND, GROUP, check_receipt, draft_of, get_receipt, is_signed, leaf_data, root_of, sha256
 from zhurnal.v1 import journal_pb2
-import lesson
+import lesson, os, pathlib
+other = Frontend(["127.0.0.1:1"], pathlib.Path(os.environ["ZHURNAL_TLS"]), pathlib.Path("other"), 77, {})
+other.seen = 7
+assert other.seen == 7
 assert lesson.Failure is Failure and lesson.main("show") == 0
 frontend.PATIENCE_S = 0
 assert lesson.main("show") == 1
@@ -37,7 +40,9 @@ assert lesson.main("show") == 1
 OLD_NODE = """
 import {Failure, Frontend, decode, encode} from './frontend.js';
 import {checkReceipt, getReceipt, leafData} from './receipt.js';
-console.log(encode('Mark', {number: 5}).toString('hex'));
+const other = new Frontend(['127.0.0.1:1'], process.env.ZHURNAL_TLS, 'other', '77', {});
+other.seen = 5;
+console.log(encode('Mark', {number: other.seen}).toString('hex'));
 """
 OTHER_SERVICE = """
 import {decode, encode} from 'zhurnal-client';

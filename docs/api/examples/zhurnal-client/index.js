@@ -65,6 +65,11 @@ export class Frontend {
     return this.store.seen;
   }
 
+  /** A program may pass on the index of another one, to read its writes. */
+  set seen(index) {
+    this.store.seen = index;
+  }
+
   /** @param {string} name */
   file(name) {
     return this.store.file(name);

@@ -58,6 +58,11 @@ class Frontend:
     def seen(self) -> int:
         return self.store.seen
 
+    @seen.setter
+    def seen(self, index: int) -> None:
+        """A program may pass on the index of another one, to read its writes."""
+        self.store.seen = index
+
     def connect(self) -> Any:
         """A new channel connects at once. An old one may have a dead connection, or pause for up to two minutes."""
         return grpc.secure_channel(self.addresses[0], self.credentials, [("grpc.use_local_subchannel_pool", 1)])
