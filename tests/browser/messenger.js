@@ -36,6 +36,8 @@ async function askFor(what) {
 				await look('of-app');
 				await parent.click('text=Отписаться');
 				await says('Подписка отменена');
+				await parent.getByLabel('Номер чата').fill('1');
+				assert.doesNotMatch(await parent.textContent('.notices'), /отменена/);
 			}
 		],
 		[
@@ -45,9 +47,13 @@ async function askFor(what) {
 				await school.reload(parent);
 				assert.equal(await parent.getAttribute('.how a', 'href'), 'https://messenger.example/school_bot?start=journal-of-the-district');
 				await says(/С\s21:00\sдо\s7:30\sуведомления/);
+				// She first types the number of somebody else's chat, and gets no code.
+				await parent.getByLabel('Номер чата').fill('100500');
+				await parent.click('text=Подписаться');
+				await says(/пришёл\sв\sчат\s100500/);
 				await parent.getByLabel('Номер чата').fill(' -100500 ');
 				await parent.click('text=Подписаться');
-				await says(/пришёл\sв\sчат/);
+				await says(/пришёл\sв\sчат\s-100500/);
 				await look('code');
 				await parent.fill('[autocomplete=one-time-code]', await askFor('code'));
 				await parent.click('text=Подписаться');

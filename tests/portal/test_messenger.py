@@ -106,6 +106,10 @@ def the_bridge_alone(bridge, messenger):
         statuses = [bridge.post(path, **message, chat="7")
                     for path in ("/", "/portal/", "/portal/wrong", "/portal/secret-of-bot", "/bot/secret-of-portal")]
         count.expect("the bridge sends nothing without the right secret", statuses == [403] * 5 and not said, statuses)
+        count.expect("it answers an update without a chat", bridge.post("/bot/secret-of-bot", type="started") == 400)
+        with socket.create_connection(("127.0.0.1", bridge.port), WAIT_S) as browser:  # main() reads the log.
+            browser.sendall(b"GET /bot/secret-of-bot HTTP/1.0\r\n\r\n")
+            count.expect("  and a browser", b" 501 " in browser.recv(100))
         status = bridge.post("/portal/secret-of-portal", **message)
         count.expect("a long text arrives whole", status == 200 and "".join(said) == message["text"], status)
     with bridge:

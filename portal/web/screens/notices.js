@@ -109,13 +109,19 @@ function hintLine(hint) {
  * Asks for an address, and then for the code that has come there.
  * @param {Way} way @param {(to: Address) => Promise<void>} subscribe @param {(() => void) | undefined} back
  */
-function addressForm({channel, name, hint, now}, subscribe, back) {
+function addressForm({channel, name, hint, now, say}, subscribe, back) {
 	const [label, props] = FIELDS[channel],
 		address = h('input', {...props, required: true, value: now?.address || ''}),
 		code = h('input', {inputmode: 'numeric', autocomplete: 'one-time-code', required: true}),
 		ask = h('div'),
 		secret = password('p');
 	let sentTo = '';
+	// The field of the code is required, and would keep her from sending a corrected address.
+	address.addEventListener('input', () => {
+		if (sentTo) fill(ask);
+		sentTo = code.value = '';
+		fill(say);
+	});
 	const save = async () => {
 		const to = channel === SMS ? fullNumber(address.value) : address.value.trim();
 		if (to === now?.address) return subscribe({address: to, code: now.code});
@@ -177,7 +183,7 @@ function addressBox(way, hour) {
 				{onsubmit: attempt(() => subscribe({address, code}))},
 				h(
 					'div.pair',
-					h('div', h('h2', way.name), h('small', `${readable(address)}, подтверждён`)),
+					h('div', h('h2', way.name), h('small', readable(address), !restsUntilDay && ', подтверждён')),
 					h('div.ways', button('Изменить', edit, 'button.quiet'), button('Отписаться', stop, 'button.quiet'))
 				),
 				warning && [h('p.warn', warning), way.hint && hintLine(way.hint)],
