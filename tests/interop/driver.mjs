@@ -54,6 +54,7 @@ const CALLS = {
   },
   heard: (name) => feeds[name],
   send: (name) => frontends[name].send(),
+  refused: (name) => frontends[name].refused().map(({entry, rule}) => [entry, rule]),
   index_of: (name, entry) => Number(frontends[name].answer(entry).index),
   read: async (name) => Number((await frontends[name].read('GetAccess')).index),
   position: (name) => frontends[name].position(),

@@ -110,6 +110,7 @@ async def with_asyncio(entries, *arguments):
 CALLS = dict(
     start=start, stop=stop, record=record, record_all=record_all, cost=cost, follow=follow, tidy_often=tidy_often,
     be_impatient=be_impatient, heard=feeds.get, send=lambda name: frontends[name].send(),
+    refused=lambda name: [[each.entry, each.rule] for each in frontends[name].refused()],
     index_of=lambda name, entry: frontends[name].answer(entry).index,
     read=lambda name: frontends[name].read("GetAccess").index, position=lambda name: frontends[name].position(),
     listings=lambda folder: sum(isinstance(each, (str, os.PathLike)) and str(each) == folder for each in listings),

@@ -81,6 +81,17 @@ def random_requests(driver, ending):
     count.expect(f"{ending}: {refused} slips are refused by name", refused > ROUNDS / 2 and not passed, *passed[:3])
 
 
+def wrong_values(driver, ending):
+    def event(**fields):
+        return "Event", {"mark_set" if ending == "py" else "markSet": fields}
+    for name, fields in (("Event", {"day": "2027-01-12"}), event(pupil="41\n"), event(pupil={"id": 41}),
+                         ("Draft", {"events": {"day": 1}}), ("ListAbsenceRequest", {})):
+        said = driver.encode(name, fields)
+        count.expect(f"{ending}: {name} {fields} is refused", isinstance(said, dict) and said["kind"] == "Invalid")
+    said = driver.start("slip", "127.0.0.1:1", "tls", "outbox", 77, {})
+    count.expect(f"{ending}: a text is no list of nodes", said["kind"] == "Invalid", said)
+
+
 def keys_of_no_field(driver):
     count.expect("js: right requests got no warning", not driver.warnings())
     said = [driver.encode("Mark", {"number": 5, "colour": "red"}) for _ in range(2)]
@@ -105,6 +116,7 @@ def main():
         for ending in "py", "js":
             with Driver(folder, ending) as driver:
                 random_requests(driver, ending)
+                wrong_values(driver, ending)
                 if ending == "js":
                     keys_of_no_field(driver)
     return count.end()

@@ -163,6 +163,7 @@ def refusal(column):
     column.expect("  and its Russian sentence", "а" in said["russian"] and said["russian"] in said["message"], said)
     column.start("writer")
     column.expect("  also after a new start", column.driver.index_of("writer", said["entry"]) == said)
+    column.expect("  and it is listed", column.driver.refused("writer") == [[said["entry"], 60]])
     files = set(column.outbox.iterdir())
     said = column.driver.record("writer", column.absence(toDya=TODAY))
     column.expect("a misspelt field saves nothing", said["kind"] == "Invalid" and set(column.outbox.iterdir()) == files)
@@ -320,10 +321,13 @@ def after_restore(column):
     with column.world.relay(column) as relay:
         column.start("writer", nodes=[relay])
         driver.read("writer")
-        driver.send("writer")
-        column.expect("after a restore only the newest entries go again", 1 <= relay.asked["Append"] <= 3, relay.asked)
+        column.expect("after a restore a read first sends the newest entries again",
+                      1 <= relay.asked["Append"] <= 3, relay.asked)
     with column.world.relay(column, OldNode) as relay:
         column.start("copy", "writer", nodes=[relay])
+        driver.position("copy")
+        said = driver.index_of("copy", column.entries[-2])
+        column.expect("an entry that waits says so", "It waits" in said["message"], said)
         driver.send("copy")
         sent, answers = relay.asked["Append"], len(list((column.dir / "copy").glob("*.answer")))
         column.expect("a node of 0.4.0 says so by a watch, or else all go again",

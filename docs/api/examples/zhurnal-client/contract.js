@@ -4,7 +4,7 @@ import path from 'node:path';
 import {fileURLToPath} from 'node:url';
 import grpc from '@grpc/grpc-js';
 import protobuf from 'protobufjs';
-import {Failure} from './errors.js';
+import {Failure, Invalid} from './errors.js';
 import {check} from './fields.js';
 
 /** @typedef {import('./index.js').Message} Message */
@@ -23,7 +23,12 @@ for (const folder of ['google/rpc', 'zhurnal/v1']) {
 contract.resolveAll();
 
 /** @param {string} name */
-export const kind = (name) => contract.lookupType(name.includes('.') ? name : `zhurnal.v1.${name}`);
+export function kind(name) {
+  const found = contract.lookup(name.includes('.') ? name : `zhurnal.v1.${name}`);
+  if (!(found instanceof protobuf.Type)) throw new Invalid(`the contract has no ${name}. Correct the name`);
+  return found;
+}
+
 /** @param {string} name @param {Uint8Array} bytes @returns {any} */
 export const decode = (name, bytes) => kind(name).toObject(kind(name).decode(bytes), {longs: String, defaults: true});
 

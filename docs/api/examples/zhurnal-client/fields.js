@@ -1,4 +1,4 @@
-// Checks the names in a request, because protobufjs drops those that it does not know without a word.
+// Checks the names and numbers in a request, because protobufjs drops or changes wrong ones without a word.
 import protobuf from 'protobufjs';
 import {Invalid} from './errors.js';
 
@@ -45,6 +45,18 @@ function checkUnknown(type, fields, key, path) {
   console.warn(`${path}.${key} is no field of ${type.name}, and is not sent`);
 }
 
+/** protobufjs would make 0 of '2027-01-12', and another id of an id with a line break.
+ * @param {protobuf.Field} field @param {any} value @param {string} path */
+function checkValue({type, long, resolvedType}, value, path) {
+  if (value === undefined || value === null) return;
+  if (!/int|fixed/.test(type) || resolvedType) {
+    check(resolvedType, value, path);
+  } else if (typeof value === 'object' ? !(long && 'low' in value)
+    : !Number.isFinite(Number(value)) || (long && typeof value === 'string' && !/^-?\d+$/.test(value))) {
+    throw new Invalid(`${path} cannot be ${JSON.stringify(String(value))}. Give a number, or a text of digits alone`);
+  }
+}
+
 /** @param {protobuf.Type|protobuf.Enum|null} type @param {any} value @param {string} path */
 export function check(type, value, path) {
   if (value === undefined || value === null) return;
@@ -55,9 +67,10 @@ export function check(type, value, path) {
   if (typeof value !== 'object' || Array.isArray(value)) throw new Invalid(`${path} is one ${type.name}. Give an object`);
   for (const [key, each] of Object.entries(value)) {
     if (Object.hasOwn(type.fields, key)) {
-      const {repeated, resolvedType} = type.fields[key];
-      if (!repeated || !Array.isArray(each)) check(resolvedType, each, `${path}.${key}`);
-      else each.forEach((item, at) => check(resolvedType, item, `${path}.${key}[${at}]`));
+      const field = type.fields[key];
+      if (!field.repeated) checkValue(field, each, `${path}.${key}`);
+      else if (Array.isArray(each)) each.forEach((item, at) => checkValue(field, item, `${path}.${key}[${at}]`));
+      else if (each) throw new Invalid(`${path}.${key} is a list. Give an array`);
     } else if (!(Object.hasOwn(type.oneofs ?? {}, key) && (each === undefined || typeof each === 'string'))) {
       checkUnknown(type, value, key, path); // The generated types let the name of a oneof say which field is set.
     }

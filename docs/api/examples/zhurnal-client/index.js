@@ -43,6 +43,9 @@ function fresh() {
 export class Frontend {
   /** @param {string[]} addresses @param {string} tls @param {string} outbox @param {string} school @param {Actor} actor */
   constructor(addresses, tls, outbox, school, actor) {
+    if (!Array.isArray(addresses) || !addresses.length) {
+      throw new Invalid("give the nodes as an array, such as ['node1.district.example:7400']");
+    }
     const files = ['ca.pem', 'frontend.key', 'frontend.pem'].map((name) => fs.readFileSync(path.join(tls, name)));
     this.addresses = addresses;
     this.credentials = grpc.credentials.createSsl(...files);
@@ -154,12 +157,25 @@ export class Frontend {
    * @param {S & (string extends S ? unknown : never)} method @param {Message} [fields] @returns {Promise<any>}
    */
   /** @param {string} method @param {Message} fields */
-  read(method, fields = {}) {
-    return this.retryAt(async (_, epoch) => {
+  async read(method, fields = {}) {
+    const attempt = async (/** @type {number} */ _, /** @type {string} */ epoch) => {
+      if (this.store.waits(this.store.lost)) return null;
       const request = encode(`${method}Request`, {minIndex: this.seen, ...this.who, ...fields});
       const answer = decode(`${method}Response`, await this.call(`JournalService/${method}`, request));
       this.store.saw(answer.index, epoch);
       return answer;
+    };
+    let answer;
+    while (!(answer = await this.retryAt(attempt))) await this.sendLost();
+    return answer;
+  }
+
+  /** A read must show earlier writes, also after a restore. But a key that may not write must still read. */
+  sendLost() {
+    return this.sendThrough(this.store.lost).catch((error) => {
+      if (!(error instanceof Failure) || error instanceof Unavailable) throw error;
+      this.store.lost = '';
+      console.error(`the entries that a restore has lost still wait: ${error.message}`);
     });
   }
 
@@ -185,6 +201,11 @@ export class Frontend {
   /** The AppendResponse of an entry of the outbox. @param {string} entry @returns {Response<'Append'>} */
   answer(entry) {
     return this.store.answer(entry);
+  }
+
+  /** The entries of the outbox that are set aside, the oldest first. */
+  refused() {
+    return this.store.refused();
   }
 
   /** Sends all entries that wait in the outbox, the oldest first. */

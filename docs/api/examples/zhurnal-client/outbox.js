@@ -51,6 +51,7 @@ export class Outbox {
     this.epoch = this.recall('epoch', /^\d{1,20}$/) || '0';
     this.isNew = !this.cluster; // This object has made the outbox, and has met no restore since.
     this.lastId = 0n;
+    this.lost = ''; // The newest entry that a restore may have lost.
     /** @type {string[]} */
     this.queue = [];
     // The highest index so far. No node may show an older journal.
@@ -183,7 +184,8 @@ export class Outbox {
   answer(entry) {
     if (this.has(`${entry}.answer`)) return decode('AppendResponse', fs.readFileSync(this.file(`${entry}.answer`)));
     if (!this.has(`${entry}.refused`)) {
-      throw Object.assign(new Failure(`entry ${entry} is not recorded. See ${this.folder}`), {entry});
+      const advice = this.waits(entry) ? 'It waits: call send, and do not record it again' : `See ${this.folder}`;
+      throw Object.assign(new Failure(`entry ${entry} is not recorded. ${advice}`), {entry});
     }
     const reason = this.recall(`${entry}.refused`, /./);
     const failure = Object.assign(new Refused(`entry ${entry} is not recorded: ${reason}`), {entry});
@@ -194,6 +196,19 @@ export class Outbox {
       failure.russian = /[а-я]/.test(reason) ? reason : '';
     }
     throw failure;
+  }
+
+  refused() {
+    const failures = [];
+    for (const entry of this.entries('refused')) {
+      try {
+        this.answer(entry);
+      } catch (failure) {
+        if (!(failure instanceof Failure)) throw failure;
+        if (failure instanceof Refused) failures.push(failure); // Another program may have deleted it.
+      }
+    }
+    return failures;
   }
 
   /** @param {string} cluster */
@@ -209,7 +224,9 @@ export class Outbox {
   changeEpoch(old, epoch, certainIndex) {
     if (this.epoch !== old) return; // Another call was faster.
     for (const entry of this.entries('answer')) {
-      if (this.indexOf(entry) > certainIndex) fs.rmSync(this.file(`${entry}.answer`), {force: true});
+      if (this.indexOf(entry) <= certainIndex) continue;
+      fs.rmSync(this.file(`${entry}.answer`), {force: true});
+      if (entry > this.lost) this.lost = entry;
     }
     save(this.file('epoch'), epoch);
     [this.seen, this.epoch, this.isNew] = [Math.min(this.seen, certainIndex), epoch, this.isNew && old === '0'];

@@ -40,13 +40,15 @@ class Frontend:
 
     def __init__(self, addresses: list[str], tls: pathlib.Path, outbox: pathlib.Path, school: int,
                  actor: Actor | None) -> None:
-        files = [(tls / name).read_bytes() for name in ("ca.pem", "frontend.key", "frontend.pem")]
+        if isinstance(addresses, str) or not addresses:
+            raise Invalid('give the nodes as a list, such as ["node1.district.example:7400"]')
+        files = [pathlib.Path(tls, name).read_bytes() for name in ("ca.pem", "frontend.key", "frontend.pem")]
         self.addresses, self.credentials = addresses, grpc.ssl_channel_credentials(*files)
         self.channel = self.connect()
-        self.outbox = outbox
+        self.outbox = pathlib.Path(outbox)
         self.who: dict[str, Any] = {"school": school, "actor": actor}
         self.closed, self.turning, self.sending = threading.Event(), threading.Lock(), threading.Lock()
-        self.store = Outbox(outbox, KEEP_DAYS, self.closed)
+        self.store = Outbox(self.outbox, KEEP_DAYS, self.closed)
         self.stop: Failure | None = None  # What has last stopped the sender.
         self.feed_epoch = 0  # The epoch in which a feed from a bare index has last run in this object.
 
@@ -120,11 +122,25 @@ class Frontend:
     def read(self, method: str, **fields: Any) -> Any:
         """Calls a method of JournalService."""
         def attempt(_: int, epoch: int) -> Any:
+            if self.store.waits(self.store.lost):
+                return None
             request = encode(f"{method}Request", min_index=self.seen, **self.who, **fields)
             answer = kind(f"{method}Response").FromString(self.call(f"JournalService/{method}", request))
             self.store.saw(answer.index, epoch)
             return answer
-        return self.retry_at(attempt)
+        while (answer := self.retry_at(attempt)) is None:
+            self.send_lost()
+        return answer
+
+    def send_lost(self) -> None:
+        """A read must show earlier writes, also after a restore. But a key that may not write must still read."""
+        try:
+            self.send_through(self.store.lost, self.stop)
+        except Unavailable:
+            raise
+        except Failure as failure:
+            self.store.lost = ""
+            logger.error("the entries that a restore has lost still wait: %s", failure)
 
     def record(self, events: Sequence[Event], files: Sequence[bytes] = (), personal: Sequence[Personal] = ()) -> str:
         """Records one entry, and returns its id."""
@@ -153,6 +169,10 @@ class Frontend:
     def answer(self, entry: str) -> AppendResponse:
         """The AppendResponse of an entry of the outbox."""
         return self.store.answer(entry)
+
+    def refused(self) -> list[Refused]:
+        """The entries of the outbox that are set aside, the oldest first."""
+        return self.store.refused()
 
     def send(self) -> None:
         """Sends all entries that wait in the outbox, the oldest first."""

@@ -5,7 +5,7 @@ import pathlib
 from collections.abc import AsyncGenerator, Callable, Sequence
 from typing import Any, TypeVar
 
-from zhurnal.client import Frontend
+from zhurnal.client import Frontend, Refused
 from zhurnal.client.contract import Actor, Event, Listener, Personal, typed_async_read
 from zhurnal.client.feed import Feed, SchoolFeed, SchoolNews
 from zhurnal.v1.journal_pb2 import AppendResponse, WatchChangesResponse
@@ -55,6 +55,9 @@ class AsyncFrontend:
 
     def answer(self, entry: str) -> AppendResponse:
         return self.frontend.answer(entry)
+
+    def refused(self) -> list[Refused]:
+        return self.frontend.refused()
 
     async def retry(self, attempt: Callable[[], T]) -> T:
         return await asyncio.to_thread(lambda: self.frontend.retry(attempt))

@@ -17,7 +17,7 @@ class Refused(Failure):
     """The entry is set aside, and later entries go on."""
 
 
-class Invalid(Failure, ValueError):
+class Invalid(Failure, ValueError, TypeError):
     """The request is wrong, so it was neither saved nor sent."""
 
 

@@ -64,6 +64,7 @@ class Outbox:
         self.cluster, self.epoch = self.recall("cluster", "[0-9a-f]{32}"), int(self.recall("epoch", "[0-9]{1,20}") or 0)
         self.is_new = not self.cluster  # This object has made the outbox, and has met no restore since.
         self.last_id = 0
+        self.lost = ""  # The newest entry that a restore may have lost.
         self.queue: collections.deque[str] = collections.deque()
         # The highest index so far. No node may show an older journal.
         self.seen = max(map(self.index_of, folder.glob("*.answer")), default=0)
@@ -162,7 +163,8 @@ class Outbox:
     def answer(self, entry: str) -> AppendResponse:
         with contextlib.suppress(FileNotFoundError):
             return AppendResponse.FromString(self.file(entry, "answer").read_bytes())
-        failure = Failure(f"entry {entry} is not recorded. See {self.folder}")
+        advice = "It waits: call send, and do not record it again" if self.waits(entry) else f"See {self.folder}"
+        failure = Failure(f"entry {entry} is not recorded. {advice}")
         with contextlib.suppress(FileNotFoundError, ValueError, KeyError, TypeError):
             reason = self.file(entry, "refused").read_text("utf-8", "replace")
             failure = Refused(f"entry {entry} is not recorded: {reason}")
@@ -171,6 +173,15 @@ class Outbox:
             failure.code, failure.rule, failure.russian = why["code"], why["rule"], why["russian"]
         failure.entry = entry
         raise failure
+
+    def refused(self) -> list[Refused]:
+        failures = []
+        for file in sorted(self.folder.glob("*.refused")):
+            try:
+                self.answer(file.stem)
+            except Failure as failure:
+                failures.append(failure)
+        return [each for each in failures if isinstance(each, Refused)]  # Another program may have deleted one.
 
     def check_cluster(self, cluster: str) -> None:
         with self.lock:
@@ -188,6 +199,7 @@ class Outbox:
             for file in self.folder.glob("*.answer"):
                 if self.index_of(file) > certain_index:
                     file.unlink(missing_ok=True)
+                    self.lost = max(self.lost, file.stem)
             save(self.folder / "epoch", str(new).encode())
             self.seen, self.epoch, self.is_new = min(self.seen, certain_index), new, self.is_new and not old
             self.scan()
