@@ -9,7 +9,7 @@ const load = name => import(`${process.argv[2]}/${name}.js`);
 const words = await load('words');
 const TEN = {value: 'SCALE_TEN', word: '10 баллов', lowest: 1, highest: 10, far: 100, fair: 350, good: 650, top: 850};
 words.WORK_KIND.WORK_KIND_TEST.name = 'Проверочная работа';
-const [marks, book, dates] = await Promise.all(['marks', 'book', 'dates'].map(load));
+const [marks, book, dates, {readSubject}] = await Promise.all(['marks', 'book', 'dates', 'subject_line'].map(load));
 const five = marks.scaleOf({scale: 'SCALE_FIVE'}),
 	pass = marks.scaleOf({scale: 'SCALE_PASS'});
 
@@ -47,9 +47,9 @@ const cases = {
 		assert.equal(marks.lengthened('2', 0, '5', five), '');
 	},
 	'the office chooses a scale by its word'() {
-		assert.deepEqual(marks.readSubject('Проект, Зачет'), {name: 'Проект', scale: 'SCALE_PASS'});
-		assert.deepEqual(marks.readSubject('Мир, труд,зачёт'), {name: 'Мир, труд', scale: 'SCALE_PASS'});
-		assert.deepEqual(marks.readSubject('Мир, труд'), {name: 'Мир, труд', scale: 'SCALE_FIVE'});
+		assert.deepEqual(readSubject('Проект, Зачет'), {name: 'Проект', scale: 'SCALE_PASS'});
+		assert.deepEqual(readSubject('Мир, труд,зачёт'), {name: 'Мир, труд', scale: 'SCALE_PASS'});
+		assert.deepEqual(readSubject('Мир, труд'), {name: 'Мир, труд', scale: 'SCALE_FIVE'});
 	},
 	'every mark of every scale can be typed'() {
 		for (const scale of words.SCALES) {
@@ -63,7 +63,7 @@ const cases = {
 		assert.equal(marks.scaleOf({scale: 'SCALE_TEN'}), TEN);
 		assert.deepEqual(marks.markOf('10'), {markKind: 'MARK_KIND_NUMBER', number: 10});
 		assert.equal(marks.markOf('1.5').markKind, undefined);
-		assert.equal(marks.readSubject('Логика, 10 баллов').name, 'Логика');
+		assert.equal(readSubject('Логика, 10 баллов').name, 'Логика');
 		assert.equal(marks.rankOf(450, TEN), marks.FAIR);
 		assert.equal(marks.lengthened('1/7', 0, '0', TEN), '10/7');
 		assert.equal(marks.lengthened('7/1', 1, '0', TEN), '7/10');

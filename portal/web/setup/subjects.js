@@ -4,6 +4,7 @@ import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {rangeOf} from '../lib/marks.js';
 import {me, school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
+import {readSubject} from '../lib/subject_line.js';
 import {h, join, select} from '../lib/ui.js';
 import {SCALES, SUBJECT_KIND} from '../lib/words.js';
 import {byCurriculum} from '../teaching/usual.js';
@@ -15,14 +16,6 @@ const SUBJECTS =
 	' География, Биология, Физика, Химия, Окружающий мир, Изобразительное искусство, Музыка, Труд (технология), Физическая культура, Основы безопасности и защиты Родины';
 const NO_HOMEWORK = /^(Изо|Музыка|Труд|Физическая)/;
 const UNMARKED = /, *без отметок$/i;
-
-/** @param {string} line A subject as the office writes it: «Алгебра», or with the word of a scale, «Проект, зачёт». */
-function readSubject(line) {
-	const plain = (text = '') => text.toLowerCase().replaceAll('ё', 'е'),
-		[, name, word] = /^(.*), *(.+)$/.exec(line) || [],
-		scale = word && SCALES.find(s => plain(s.word) === plain(word));
-	return scale ? {name, scale: scale.value} : {name: line, scale: SCALES[0].value};
-}
 
 export const hasKinds = () => me.level >= LEVEL_OF_FAMILIES;
 /** Its value is '' for lessons. @param {string} [chosen] @returns {HTMLSelectElement} */
