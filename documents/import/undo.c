@@ -860,7 +860,7 @@ void undo_plan(struct lists *l, uint64_t load)
     marks_take_back(l, u.facts, u.count);
     take_back_all(l, &u, load);
     /* A load records nothing that the journal has, so no trace shows what a later file repeated. */
-    if (l->plan->count > 0 && load != loads.at[0]->id.load) {
+    if (l->plan->count > 0 && loads.count > 0 && load != loads.at[0]->id.load) {
         job_warn(l, NOWHERE, "%s",
             SAY(l,
                 "other imports followed this one, and what their files repeated is undone with it: "

@@ -2,6 +2,7 @@
 #include "documents/tables/people_private.h"
 #include "proto/words/fold.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -153,6 +154,7 @@ static bool looks_like_name(
 static void take_parent(struct people_reading *r, struct listed_person *person,
     struct listed_parent parent, enum person_name_result result, const char *text)
 {
+    assert(text != NULL);
     const struct listed_parent *last =
         person->parent_count > 0 ? &person->parents[person->parent_count - 1] : NULL;
     const bool is_first = last == NULL || last->place.row != parent.place.row ||
