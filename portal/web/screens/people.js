@@ -175,6 +175,9 @@ async function classList(klass, {put, reread}) {
 	];
 }
 
+/** The session in which the screen was last opened. */
+let shownIn = '';
+
 /** @param {HTMLElement} root @param {string} [list] @param {string} [id] of a class */
 export default async function people(root, list = 'class', id = '') {
 	const [box, side] = [h('div'), h('aside.card', {'aria-label': 'Действия'})],
@@ -221,7 +224,11 @@ export default async function people(root, list = 'class', id = '') {
 		button('Новый человек', create)
 	);
 	desk(root, [h('h1', 'Люди'), end], notice, box);
-	// A colleague may have formed classes since the sign-in. This is the secretary's first screen, so it does not wait for them.
+	// This is the secretary's first screen, and then the school has just come with the session.
+	const isFirstScreen = me.role === 'ROLE_SECRETARY' && shownIn !== me.session;
+	shownIn = me.session;
+	if (isFirstScreen) return;
+	// A colleague may have formed classes since the sign-in. The screen does not wait for them.
 	const drawn = classes().join();
 	refresh()
 		.then(() => (root.isConnected && classes().join() !== drawn ? draw() : undefined))
