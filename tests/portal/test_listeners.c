@@ -12,7 +12,7 @@ enum {
     SCHOOL = 77,
 };
 
-static struct nodes_watch_events watch;
+static struct nodes_watch_events of_watch;
 static struct {
     nodes_cb done;
     void *arg;
@@ -25,13 +25,13 @@ struct nodes_watch *nodes_watch(
 {
     (void)cluster;
     (void)request;
-    watch = *events;
-    return (void *)&watch;
+    of_watch = *events;
+    return (void *)&of_watch;
 }
 
-void nodes_watch_cancel(struct nodes_watch *cancelled)
+void nodes_watch_cancel(struct nodes_watch *watch)
 {
-    (void)cancelled;
+    (void)watch;
 }
 
 void nodes_call(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg)
@@ -67,7 +67,7 @@ static void tell_newest(uv_loop_t *loop, uint64_t index)
 {
     Zhurnal__V1__WatchChangesResponse news = ZHURNAL__V1__WATCH_CHANGES_RESPONSE__INIT;
     news.index = index;
-    watch.on_message(watch.arg, &news.base);
+    of_watch.on_message(of_watch.arg, &news.base);
     (void)uv_run(loop, UV_RUN_DEFAULT);
 }
 
