@@ -1,7 +1,7 @@
 // node busy_signin.js OUTPUT: the sign-in page repeats what a busy portal refuses. The school is in test_evening.py.
 const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
-const {checkScreen, hold, open, run, PASSWORD} = require('./lib.js');
+const {checkScreen, hold, open, run, PASSWORD, PHONE} = require('./lib.js');
 
 const [SIGN_IN, SET_PASSWORD] = [/api\/session\?start$/, /api\/session\/password$/];
 const refusal = (seconds, said) => ({status: 429, headers: {'Retry-After': String(seconds)}, json: {code: 8, retryMs: seconds * 1000, ...said}});
@@ -48,6 +48,18 @@ async function endPause(p) {
 	const alertOf = async p => (await p.textContent('[role=alert]:not(:empty)')).replace(/\s/g, ' ');
 
 	const tests = [
+		[
+			'on a phone, the fields for signing in and for passwords have 16 px, below which iOS enlarges the page',
+			async () => {
+				const sizes = (p, fields) => p.$$eval(fields, all => all.map(field => getComputedStyle(field).fontSize)),
+					form = await signInPage(),
+					inside = await school.visit('lapina', PHONE);
+				await form.setViewportSize(PHONE.viewport);
+				assert.deepEqual(await sizes(form, '#n, #s'), ['16px', '16px']);
+				await school.go(inside, 'account');
+				assert.deepEqual(await sizes(inside, '[type=password]'), ['16px', '16px', '16px']);
+			}
+		],
 		[
 			'the code and the first password get through without another click',
 			async () => {
