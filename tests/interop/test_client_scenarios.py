@@ -24,7 +24,7 @@ from waits import PATIENCE_S  # noqa: E402
 
 RELEASE = (ROOT / "tests/releases/format-5/commit").read_text().strip()
 LIMITS = {"writer": "--event AbsenceReported --call GetAccess", "feed": "--call WatchChanges",
-          "school": "--call WatchSchool --call ListChanges"}
+          "school": "--call WatchSchool --call ListChanges", "only-reads": "--call GetAccess"}
 STRANGERS = [{"actor": {"person": 10_000 + number}} for number in range(6000)]  # They need more than one request.
 TODAY, ACCEPTED = day_in(0), 1
 count, counting = Count(), threading.Lock()
@@ -313,7 +313,8 @@ def before_restore(column):
         column.start("released", "writer", driver=old)
         column.record("released", old)
         old.record("released", column.absence(absenceReason=0))
-    shutil.copytree(column.outbox, column.dir / "copy")
+    for name in "copy", "only-reads":
+        shutil.copytree(column.outbox, column.dir / name)
 
 
 def after_restore(column):
@@ -323,6 +324,10 @@ def after_restore(column):
         driver.read("writer")
         column.expect("after a restore a read first sends the newest entries again",
                       1 <= relay.asked["Append"] <= 3, relay.asked)
+    column.start("only-reads", tls=column.world.here / "tls-only-reads")
+    said = driver.read("only-reads"), driver.index_of("only-reads", column.entries[-2])
+    column.expect("  but a key that may not write still reads, and the entries wait",
+                  isinstance(said[0], int) and "It waits" in said[1]["message"], said)
     with column.world.relay(column, OldNode) as relay:
         column.start("copy", "writer", nodes=[relay])
         driver.position("copy")

@@ -103,7 +103,7 @@ export class Feed {
         this.noteEpoch(this.held);
         yield null;
       } else {
-        await frontend.turn(client, why, this.tries++);
+        await frontend.turn(why, this.tries++, client);
       }
     }
   }

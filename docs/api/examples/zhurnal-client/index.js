@@ -60,6 +60,10 @@ export class Frontend {
     this.feedEpoch = ''; // The epoch in which a feed from a bare index has last run in this object.
   }
 
+  get cluster() {
+    return this.store.cluster;
+  }
+
   get epoch() {
     return this.store.epoch;
   }
@@ -103,10 +107,10 @@ export class Frontend {
   }
 
   /**
-   * Leaves the node of this client, unless another call has done so.
-   * @param {grpc.Client} client @param {string} why @param {number} tries
+   * Leaves the node of this client, or the present one, unless another call has done so.
+   * @param {string} why @param {number} tries @param {grpc.Client} client
    */
-  async turn(client, why, tries) {
+  async turn(why, tries, client = this.client) {
     await sleep(Math.min(50 * 2 ** tries, 2000));
     if (client !== this.client || this.isClosed) return;
     if (tries < this.addresses.length) console.warn(`${this.addresses[0]}: ${why}. Trying the next node`);
@@ -138,7 +142,7 @@ export class Frontend {
       try {
         return await attempt(...await this.checkEpoch());
       } catch (error) {
-        await this.turn(client, this.excuse(error), tries);
+        await this.turn(this.excuse(error), tries, client);
       }
     }
     throw new Unavailable(`no node serves. Check them by zhurnalctl status. What waits in ${this.outbox} is sent next time`);

@@ -180,13 +180,8 @@ export class Outbox {
     save(this.file(`${entry}.refused`), message);
   }
 
-  /** @param {string} entry */
-  answer(entry) {
-    if (this.has(`${entry}.answer`)) return decode('AppendResponse', fs.readFileSync(this.file(`${entry}.answer`)));
-    if (!this.has(`${entry}.refused`)) {
-      const advice = this.waits(entry) ? 'It waits: call send, and do not record it again' : `See ${this.folder}`;
-      throw Object.assign(new Failure(`entry ${entry} is not recorded. ${advice}`), {entry});
-    }
+  /** Of an entry that is set aside. @param {string} entry */
+  refusal(entry) {
     const reason = this.recall(`${entry}.refused`, /./);
     const failure = Object.assign(new Refused(`entry ${entry} is not recorded: ${reason}`), {entry});
     try {
@@ -195,20 +190,19 @@ export class Outbox {
     } catch { // Release 0.4.0 wrote no ID.error.
       failure.russian = /[а-я]/.test(reason) ? reason : '';
     }
-    throw failure;
+    return failure;
+  }
+
+  /** @param {string} entry */
+  answer(entry) {
+    if (this.has(`${entry}.answer`)) return decode('AppendResponse', fs.readFileSync(this.file(`${entry}.answer`)));
+    if (this.has(`${entry}.refused`)) throw this.refusal(entry);
+    const advice = this.waits(entry) ? 'It waits: call send, and do not record it again' : `See ${this.folder}`;
+    throw Object.assign(new Failure(`entry ${entry} is not recorded. ${advice}`), {entry});
   }
 
   refused() {
-    const failures = [];
-    for (const entry of this.entries('refused')) {
-      try {
-        this.answer(entry);
-      } catch (failure) {
-        if (!(failure instanceof Failure)) throw failure;
-        if (failure instanceof Refused) failures.push(failure); // Another program may have deleted it.
-      }
-    }
-    return failures;
+    return this.entries('refused').filter((entry) => !this.has(`${entry}.answer`)).map((entry) => this.refusal(entry));
   }
 
   /** @param {string} cluster */

@@ -53,6 +53,10 @@ class Frontend:
         self.feed_epoch = 0  # The epoch in which a feed from a bare index has last run in this object.
 
     @property
+    def cluster(self) -> str:
+        return self.store.cluster
+
+    @property
     def epoch(self) -> int:
         return self.store.epoch
 
@@ -86,8 +90,9 @@ class Frontend:
             raise failure_of(error) from error
         return "it is silent" if error.code().name == "CANCELLED" else str(error.details())
 
-    def turn(self, channel: Any, why: str, tries: int) -> None:
-        """Leaves the node of this channel, unless another thread has done so."""
+    def turn(self, why: str, tries: int, channel: Any = None) -> None:
+        """Leaves the node of this channel, or the present one, unless another thread has done so."""
+        channel = channel or self.channel
         self.closed.wait(min(0.05 * 2 ** min(tries, 10), 2))
         with self.turning:
             if channel is self.channel and not self.closed.is_set():
@@ -111,12 +116,10 @@ class Frontend:
             try:
                 return attempt(*self.check_epoch())
             except (grpc.RpcError, ValueError) as error:  # A closed channel raises ValueError.
-                self.turn(channel, self.excuse(error, channel), tries)
+                self.turn(self.excuse(error, channel), tries, channel)
             tries += 1
-        failure = Unavailable(
+        raise Unavailable(
             f"no node serves. Check them by zhurnalctl status. What waits in {self.outbox} is sent next time")
-        failure.code = "UNAVAILABLE"
-        raise failure
 
     @typed_read
     def read(self, method: str, **fields: Any) -> Any:

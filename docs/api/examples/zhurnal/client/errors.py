@@ -24,6 +24,8 @@ class Invalid(Failure, ValueError, TypeError):
 class Unavailable(Failure):
     """No node has served for a minute."""
 
+    code = "UNAVAILABLE"
+
 
 def russian(error: Any) -> str:
     return next((each.message for each in details(error, "google.rpc.LocalizedMessage") if each.locale == "ru"), "")

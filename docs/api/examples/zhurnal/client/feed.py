@@ -122,7 +122,7 @@ class Feed:
                 self.note_epoch(self.held)
                 yield None
             elif not self.cancelled.is_set():
-                frontend.turn(channel, why, self.tries)
+                frontend.turn(why, self.tries, channel)
                 self.tries += 1
 
 

@@ -160,28 +160,30 @@ class Outbox:
         save(self.file(entry, "error"), json.dumps(dict(code=why.code, rule=why.rule, russian=why.russian)).encode())
         save(self.file(entry, "refused"), str(why).encode())
 
+    def refusal(self, entry: str) -> Refused | None:
+        """None if the entry is not set aside."""
+        try:
+            reason = self.file(entry, "refused").read_text("utf-8", "replace")
+        except FileNotFoundError:
+            return None
+        failure = Refused(f"entry {entry} is not recorded: {reason}")
+        failure.entry, failure.russian = entry, reason if re.search("[а-я]", reason) else ""
+        with contextlib.suppress(FileNotFoundError, ValueError, KeyError, TypeError):
+            why = json.loads(self.file(entry, "error").read_bytes())  # Release 0.4.0 did not write this file.
+            failure.code, failure.rule, failure.russian = why["code"], why["rule"], why["russian"]
+        return failure
+
     def answer(self, entry: str) -> AppendResponse:
         with contextlib.suppress(FileNotFoundError):
             return AppendResponse.FromString(self.file(entry, "answer").read_bytes())
         advice = "It waits: call send, and do not record it again" if self.waits(entry) else f"See {self.folder}"
-        failure = Failure(f"entry {entry} is not recorded. {advice}")
-        with contextlib.suppress(FileNotFoundError, ValueError, KeyError, TypeError):
-            reason = self.file(entry, "refused").read_text("utf-8", "replace")
-            failure = Refused(f"entry {entry} is not recorded: {reason}")
-            failure.russian = reason if re.search("[а-я]", reason) else ""
-            why = json.loads(self.file(entry, "error").read_bytes())  # Release 0.4.0 did not write this file.
-            failure.code, failure.rule, failure.russian = why["code"], why["rule"], why["russian"]
+        failure = self.refusal(entry) or Failure(f"entry {entry} is not recorded. {advice}")
         failure.entry = entry
         raise failure
 
     def refused(self) -> list[Refused]:
-        failures = []
-        for file in sorted(self.folder.glob("*.refused")):
-            try:
-                self.answer(file.stem)
-            except Failure as failure:
-                failures.append(failure)
-        return [each for each in failures if isinstance(each, Refused)]  # Another program may have deleted one.
+        entries = (file.stem for file in sorted(self.folder.glob("*.refused")))
+        return [why for entry in entries if not self.file(entry, "answer").exists() and (why := self.refusal(entry))]
 
     def check_cluster(self, cluster: str) -> None:
         with self.lock:
