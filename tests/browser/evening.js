@@ -223,6 +223,8 @@ const number = n => ({markKind: 'MARK_KIND_NUMBER', number: n});
 				await school.sends(mother, () => mother.click('text="Отправить"'));
 				await mother.waitForSelector('.talk h2 >> text=Исаева');
 				await check(mother, 'messages');
+				// An answer that arrives in the open conversation is read at once, and gives no badge.
+				await go(mother, `subjects/${UMAR}`);
 				await go(isaeva, 'today');
 				await isaeva.waitForSelector('.bar .unread:visible');
 				await go(isaeva, 'messages');
