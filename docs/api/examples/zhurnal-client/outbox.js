@@ -180,8 +180,9 @@ export class Outbox {
     save(this.file(`${entry}.refused`), message);
   }
 
-  /** Of an entry that is set aside. @param {string} entry */
+  /** Gives null if the entry is not set aside. @param {string} entry */
   refusal(entry) {
+    if (!this.has(`${entry}.refused`)) return null;
     const reason = this.recall(`${entry}.refused`, /./);
     const failure = Object.assign(new Refused(`entry ${entry} is not recorded: ${reason}`), {entry});
     try {
@@ -196,13 +197,12 @@ export class Outbox {
   /** @param {string} entry */
   answer(entry) {
     if (this.has(`${entry}.answer`)) return decode('AppendResponse', fs.readFileSync(this.file(`${entry}.answer`)));
-    if (this.has(`${entry}.refused`)) throw this.refusal(entry);
     const advice = this.waits(entry) ? 'It waits: call send, and do not record it again' : `See ${this.folder}`;
-    throw Object.assign(new Failure(`entry ${entry} is not recorded. ${advice}`), {entry});
+    throw this.refusal(entry) ?? Object.assign(new Failure(`entry ${entry} is not recorded. ${advice}`), {entry});
   }
 
   refused() {
-    return this.entries('refused').filter((entry) => !this.has(`${entry}.answer`)).map((entry) => this.refusal(entry));
+    return this.entries('refused').filter((entry) => !this.has(`${entry}.answer`)).flatMap((entry) => this.refusal(entry) ?? []);
   }
 
   /** @param {string} cluster */

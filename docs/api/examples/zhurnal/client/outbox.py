@@ -176,8 +176,10 @@ class Outbox:
     def answer(self, entry: str) -> AppendResponse:
         with contextlib.suppress(FileNotFoundError):
             return AppendResponse.FromString(self.file(entry, "answer").read_bytes())
+        if refusal := self.refusal(entry):
+            raise refusal
         advice = "It waits: call send, and do not record it again" if self.waits(entry) else f"See {self.folder}"
-        failure = self.refusal(entry) or Failure(f"entry {entry} is not recorded. {advice}")
+        failure = Failure(f"entry {entry} is not recorded. {advice}")
         failure.entry = entry
         raise failure
 
