@@ -155,7 +155,7 @@ $(B)/gen/%.o: $(GEN)/%.c | $(PB_C)
 $(B)/journal/reports/catalogue.o: $(REPORTS)
 # Its macros name strncpy(), so it must be read before banned.h.
 $(B)/documents/export/spreadsheet.o: SEEN_CFLAGS += -include xlsxwriter.h
-$(B)/documents/paper/paper.o: documents/paper/paper.css
+$(B)/documents/printout/printout.o: documents/printout/printout.css
 $(B)/documents/import/model/markups.o: documents/import/model/ready_markups.json
 ARCHIVE_TEXTS := $(B)/documents/archive/archive_texts.o $(O)/lint/documents/archive/archive_texts.ok
 $(ARCHIVE_TEXTS): $(GEN)/archive_files

@@ -8,7 +8,7 @@
 #include "cli/common/options.h"
 #include "cli/common/scratch.h"
 #include "cli/common/text.h"
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -126,7 +126,7 @@ static int pdf_write(struct bytes html, const char *path, struct error *err)
 enum { DECIMAL = 10 };
 
 static struct {
-    struct paper_options options;
+    struct printout_options options;
     const char *output, *code;
 } asked;
 
@@ -162,33 +162,33 @@ static int write_pdf(const char *path, struct bytes html)
     return code;
 }
 
-static int write_paper(const struct paper *paper)
+static int write_printout(const struct printout *printout)
 {
-    char *html = paper_html(paper, NULL);
+    char *html = printout_html(printout, NULL);
     int code = EXIT_REFUSED;
     if (html == NULL) {
         say("out of memory");
     } else if (ends_with(asked.output, ".txt")) {
-        code = write_file(asked.output, paper_text(paper));
+        code = write_file(asked.output, printout_text(printout));
     } else if (ends_with(asked.output, ".html")) {
         code = write_file(asked.output, bytes_of(html, strlen(html)));
     } else {
         code = write_pdf(asked.output, bytes_of(html, strlen(html)));
     }
     free(html);
-    if (code == EXIT_OK && paper_index(paper) != 0) {
-        printf("registered at index %" PRIu64 "\n", paper_index(paper));
+    if (code == EXIT_OK && printout_index(printout) != 0) {
+        printf("registered at index %" PRIu64 "\n", printout_index(printout));
     }
     if (code == EXIT_OK && asked.code != NULL) {
-        struct paper_description about;
-        paper_describe(paper, &about);
+        struct printout_description about;
+        printout_describe(printout, &about);
         char line[3 * WORDS_NAME_SIZE];
-        snprintf(line, sizeof line, "%s; %s; as of %s, index %" PRIu64, paper_title(paper),
+        snprintf(line, sizeof line, "%s; %s; as of %s, index %" PRIu64, printout_title(printout),
             about.period, about.moment, about.index);
         text_write(line, strlen(line), stdout);
         putchar('\n');
     }
-    if (code == EXIT_OK && paper_awaits_level(paper)) {
+    if (code == EXIT_OK && printout_awaits_level(printout)) {
         say("the file is a working copy: raise the feature level to register such a printout");
         return EXIT_REFUSED;
     }
@@ -199,16 +199,16 @@ static int write_paper(const struct paper *paper)
 
 static bool read_order(char **argv)
 {
-    struct paper_options *options = &asked.options;
+    struct printout_options *options = &asked.options;
     char *end;
     options->now_ms = wall_clock_ms();
     uuid7(options->now_ms, options->entry_id);
-    if (!paper_find_kind(argv[0], &options->kind)) {
+    if (!printout_find_kind(argv[0], &options->kind)) {
         say("there is no printout '%s': see zhurnalctl print --help", argv[0]);
         return false;
     }
     options->id = strtoull(argv[1], &end, DECIMAL);
-    if (!paper_is_of_class(options->kind) && (*end != '\0' || options->id == 0)) {
+    if (!printout_is_of_class(options->kind) && (*end != '\0' || options->id == 0)) {
         say("'%s' is not an id", argv[1]);
         return false;
     }
@@ -221,19 +221,19 @@ static bool read_order(char **argv)
 
 static bool read_code(void)
 {
-    struct paper_options *options = &asked.options;
-    struct paper_name name;
+    struct printout_options *options = &asked.options;
+    struct printout_name name;
     if (options->period != 0 || options->day != 0 || options->is_of_year || options->as_of != 0 ||
         options->is_registered) {
         say("the code says which printout it is: give only --school and -o with it");
         return false;
     }
-    if (!paper_name_find(bytes_of(asked.code, strlen(asked.code)), &name)) {
+    if (!printout_name_find(bytes_of(asked.code, strlen(asked.code)), &name)) {
         say("this code does not specify a printout: it must have paper=KIND.ID… For an older "
             "printout give its kind and id, and the number of its entry by --as-of");
         return false;
     }
-    paper_options_of_name(options, &name);
+    printout_options_of_name(options, &name);
     return true;
 }
 
@@ -250,11 +250,11 @@ static int find_class(struct cli_session *session, const char *name)
 
 static int print(struct cli_session *session)
 {
-    struct paper *paper = paper_create(&asked.options);
-    int code =
-        paper != NULL ? document_fetch(session, paper_calls(paper), NULL, NULL) : EXIT_REFUSED;
-    code = code == EXIT_OK ? write_paper(paper) : code;
-    paper_free(paper);
+    struct printout *printout = printout_create(&asked.options);
+    int code = printout != NULL ? document_fetch(session, printout_calls(printout), NULL, NULL)
+                                : EXIT_REFUSED;
+    code = code == EXIT_OK ? write_printout(printout) : code;
+    printout_free(printout);
     return code;
 }
 
@@ -270,8 +270,8 @@ static int run(const struct context *context, int argc, char **argv)
     }
     int code = session_open(&session, context);
     if (code == EXIT_OK) {
-        code = argc > 0 && paper_is_of_class(asked.options.kind) ? find_class(&session, argv[1])
-                                                                 : EXIT_OK;
+        code = argc > 0 && printout_is_of_class(asked.options.kind) ? find_class(&session, argv[1])
+                                                                    : EXIT_OK;
         code = code == EXIT_OK ? print(&session) : code;
         session_close(&session);
     }

@@ -5,7 +5,7 @@
 #include "cli/common/options.h"
 #include "cli/common/progress.h"
 #include "cli/school/report_format.h"
-#include "documents/paper/person_file.h"
+#include "documents/printout/person_file.h"
 #include "proto/words/words.h"
 
 #include <stdlib.h>

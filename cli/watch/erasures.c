@@ -31,7 +31,7 @@ struct erasures {
     unsigned node_count;
 };
 
-enum { LINE_SIZE = 2048, CELL_SIZE = 128, PAPER_WIDTH = 80, INDENT = 4 };
+enum { LINE_SIZE = 2048, CELL_SIZE = 128, PRINTOUT_WIDTH = 80, INDENT = 4 };
 
 static const int64_t DUE_MS = (int64_t)ERASURE_DUE_DAYS * 24 * 60 * 60 * 1000;
 
@@ -440,7 +440,7 @@ static void print_wrapped(int indent, const char *text, const char *end)
 {
     char line[LINE_SIZE];
     (void)snprintf(line, sizeof line, "%*s%s%s", indent, "", text, end);
-    text_wrap(line, strlen(line), (size_t)indent, PAPER_WIDTH, stdout);
+    text_wrap(line, strlen(line), (size_t)indent, PRINTOUT_WIDTH, stdout);
 }
 
 static void print_paragraph(const char *text)

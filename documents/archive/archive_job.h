@@ -7,7 +7,7 @@
 #include "documents/archive/year_archive.h"
 #include "documents/export/school_export.h"
 #include "documents/export/spreadsheet.h"
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 #include "proto/words/words.h"
 #include <zhurnal/v1/journal.pb-c.h>
 #include <zhurnal/v1/log.pb-c.h>
@@ -29,8 +29,8 @@ struct archive_member {
     struct bytes bytes;          /* From then on: the file, mapped. */
 };
 
-struct archive_paper {
-    enum paper_kind kind;
+struct archive_printout {
+    enum printout_kind kind;
     uint64_t id, period;
     const Zhurnal__V1__ClassFormed *formed; /* NULL for a page. */
 };
@@ -74,10 +74,10 @@ struct year_archive {
     struct archive_page *pages; /* All of the year. */
     size_t page_count, page_room;
 
-    struct archive_paper *papers;
-    size_t paper_count, paper_room, paper_at;
+    struct archive_printout *printouts;
+    size_t printout_count, printout_room, printout_at;
     bool has_planned_pages;
-    struct paper *paper;
+    struct printout *printout;
 
     struct note_keys keys;
     const Zhurnal__V1__GetProofResponse *proof;
@@ -128,7 +128,7 @@ void archive_shown_keep(struct year_archive *a, const struct archive_entry *entr
 /* ---- the steps. Each sets the next call, and at its end begins the next step ---- */
 
 int archive_tables_begin(struct year_archive *a, struct error *err);
-int archive_papers_begin(struct year_archive *a, struct error *err);
+int archive_printouts_begin(struct year_archive *a, struct error *err);
 int archive_proof_begin(struct year_archive *a);
 /* Opens the checkpoint of an answer of GetProof, with the keys of the options or else of the node.
  */

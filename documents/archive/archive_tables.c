@@ -95,7 +95,7 @@ static int ask_next(struct year_archive *a, struct error *err)
     if (a->calls.next.request == NULL) {
         school_export_free(a->export);
         a->export = NULL;
-        return archive_papers_begin(a, err);
+        return archive_printouts_begin(a, err);
     }
     note_page(a, a->calls.next.request);
     return STATUS_OK;

@@ -1,6 +1,6 @@
 /* The files that explain an archive to somebody who has never heard of this program. */
 #include "documents/archive/archive_job.h"
-#include "documents/paper/html.h"
+#include "documents/printout/html.h"
 
 #include <inttypes.h>
 

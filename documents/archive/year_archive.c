@@ -252,7 +252,7 @@ static void end_attempt(struct year_archive *a)
     struct buffer *buffers[] = {
         &a->leaves, &a->payload, &a->verdict, &a->record, &a->shown, &a->blocks};
     school_export_free(a->export);
-    paper_free(a->paper);
+    printout_free(a->printout);
     archive_free_members(a);
     for (size_t i = 0; i < sizeof buffers / sizeof(struct buffer *); i++) {
         buffer_deinit(buffers[i]);

@@ -142,7 +142,7 @@ enum {
     EXCEL_DAY_OF_1970 = 25569, /* Excel counts days from 30 December 1899. */
     EXCEL_FIRST_DAY = 19000301,
     HUNDRED = 100,
-    PAPER_A4 = 9,
+    SHEET_A4 = 9,
 };
 
 struct spreadsheet {
@@ -325,7 +325,7 @@ static void begin_part(struct spreadsheet_tab *sheet)
         return;
     }
     worksheet_freeze_panes(sheet->writer, 1, 0);
-    worksheet_set_paper(sheet->writer, PAPER_A4);
+    worksheet_set_paper(sheet->writer, SHEET_A4);
     worksheet_set_landscape(sheet->writer);
     worksheet_fit_to_pages(sheet->writer, 1, 0);
     note(sheet->book, worksheet_repeat_rows(sheet->writer, 0, 0));

@@ -640,7 +640,7 @@ static bool is_for_founder(const Zhurnal__V1__PrintoutIssued *issued)
     return issued->printout_kind == ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_FOUNDER;
 }
 
-static bool check_paper_of_year(struct judgement *j, const Zhurnal__V1__PrintoutIssued *issued)
+static bool check_printout_of_year(struct judgement *j, const Zhurnal__V1__PrintoutIssued *issued)
 {
     const Zhurnal__V1__Role role = j->entry->draft->actor->role;
     const bool is_council =
@@ -678,7 +678,8 @@ static bool check_printed(struct judgement *j)
     case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_JOURNAL:
         return known_class(j, issued->class_id, 0) != NULL && check_own_class(j, issued->class_id);
     default:
-        return known_value(j, j->level >= LEVEL_OF_SECOND_YEAR) && check_paper_of_year(j, issued);
+        return known_value(j, j->level >= LEVEL_OF_SECOND_YEAR) &&
+            check_printout_of_year(j, issued);
     }
 }
 

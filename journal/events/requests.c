@@ -50,7 +50,7 @@ static bool check_guardian(struct judgement *j, const Zhurnal__V1__DataRequested
 }
 
 /* A person who was removed is still in the log, so the head may name one. */
-static bool check_paper(struct judgement *j, const Zhurnal__V1__DataRequested *asked)
+static bool check_printout(struct judgement *j, const Zhurnal__V1__DataRequested *asked)
 {
     if (facts_with_history(j->facts, ROW_PERSON, asked->person, 0).count == 0) {
         return judge_refuse_about(j, RULE_PERSON_UNKNOWN, asked->person);
@@ -95,7 +95,7 @@ static bool rule_data_requested(struct judgement *j)
     }
     return actor->role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN
         ? check_guardian(j, asked) && check_not_open(j, actor->person)
-        : check_paper(j, asked) && check_not_open(j, asked->requester);
+        : check_printout(j, asked) && check_not_open(j, asked->requester);
 }
 
 /* A guardian's own clock must not move the deadline. */

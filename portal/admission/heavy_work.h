@@ -15,7 +15,14 @@
 #include <stdbool.h>
 #include <sys/queue.h>
 
-enum heavy_kind { HEAVY_HASH, HEAVY_IMPORT, HEAVY_EXPORT, HEAVY_ARCHIVE, HEAVY_PAPER, HEAVY_KINDS };
+enum heavy_kind {
+    HEAVY_HASH,
+    HEAVY_IMPORT,
+    HEAVY_EXPORT,
+    HEAVY_ARCHIVE,
+    HEAVY_PRINTOUT,
+    HEAVY_KINDS
+};
 
 enum {
     HEAVY_THREADS_MAX = 4, /* Of one kind, however large the machine: each job takes much memory. */

@@ -3,7 +3,7 @@
 #include "documents/export/report_book.h"
 #include "documents/export/school_export.h"
 #include "documents/export/totals_book.h"
-#include "documents/paper/person_file.h"
+#include "documents/printout/person_file.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/document_job.h"

@@ -4,7 +4,7 @@
 #include "base/civil_day.h"
 #include "base/hex.h"
 #include "base/sha256.h"
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/document_job.h"
@@ -23,8 +23,8 @@ static const char PREFIX[] = "/paper/";
 
 struct print {
     struct document_job job;
-    struct paper_options options;
-    struct paper *paper;
+    struct printout_options options;
+    struct printout *printout;
     char path[PATH_SIZE]; /* Without the entry's id. */
     char
         address[CONFIG_TEXT_SIZE]; /* A copy, because a reload may change the school's meanwhile. */
@@ -57,25 +57,25 @@ static bool read_order(struct print *print, const char *rest)
     char text[PATH_SIZE];
     const char *segments[SEGMENTS];
     uint64_t when;
-    struct paper_options *options = &print->options;
+    struct printout_options *options = &print->options;
     options->is_registered = strcmp(print->job.request->method, "POST") == 0;
     if (snprintf(text, sizeof text, "%s", rest) >= PATH_SIZE ||
         split(text, segments) != (options->is_registered ? SEGMENTS : SEGMENTS - 1) ||
-        !paper_find_kind(segments[0], &options->kind) || !read_number(segments[1], &options->id) ||
-        !read_number(segments[2], &when)) {
+        !printout_find_kind(segments[0], &options->kind) ||
+        !read_number(segments[1], &options->id) || !read_number(segments[2], &when)) {
         return false;
     }
     const ProtobufCEnumValue *role =
         protobuf_c_enum_descriptor_get_value_by_name(&zhurnal__v1__role__descriptor, segments[3]);
-    if (options->kind == PAPER_DIARY || options->kind == PAPER_DIARIES ||
-        options->kind == PAPER_ASKED) {
+    if (options->kind == PRINTOUT_DIARY || options->kind == PRINTOUT_DIARIES ||
+        options->kind == PRINTOUT_ASKED) {
         options->day = (uint32_t)when;
     } else {
         options->period = when;
     }
     options->role = role != NULL ? (Zhurnal__V1__Role)role->value : 0;
     snprintf(print->path, sizeof print->path, "%s%s%s/%" PRIu64 "/%" PRIu64 "/%s",
-        print->job.portal->prefix, PREFIX, paper_kind_name(options->kind), options->id, when,
+        print->job.portal->prefix, PREFIX, printout_kind_name(options->kind), options->id, when,
         role != NULL ? role->name : "");
     return role != NULL && (options->day == 0 || civil_day_exists(options->day)) &&
         (!options->is_registered || hex_decode(segments[4], options->entry_id, UUID_SIZE));
@@ -108,18 +108,18 @@ static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
         print->job.portal->prefix);
     uuid7(print->options.now_ms, id);
     (void)hex_encode(id, sizeof id, hex);
-    if (paper_index(print->paper) != 0) {
+    if (printout_index(print->printout) != 0) {
         snprintf(markup, MARKUP_SIZE,
             "%s%s\"><button type=\"button\" autofocus>Напечатать</button>"
             "<span>В реестре документов: запись %" PRIu64 "</span>%s",
-            start, print->path, paper_index(print->paper), end);
-    } else if (paper_awaits_level(print->paper)) {
+            start, print->path, printout_index(print->printout), end);
+    } else if (printout_awaits_level(print->printout)) {
         snprintf(markup, MARKUP_SIZE,
             "%s%s\"><button type=\"button\">Напечатать</button><span>В реестр не записано. "
             "Попросите администратора завершить обновление журнала.</span>%s",
             start, print->path, end);
     } else {
-        bool may = paper_may_register(print->options.kind, print->options.role);
+        bool may = printout_may_register(print->options.kind, print->options.role);
         snprintf(markup, MARKUP_SIZE, "%s%s/%s\"><button type=\"button\">Напечатать</button>%s%s",
             start, print->path, hex,
             may ? "<button>Записать в реестр</button><span>Номер записи встанет внизу листа.</span>"
@@ -130,7 +130,7 @@ static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
 
 static void end(struct print *print)
 {
-    paper_free(print->paper);
+    printout_free(print->printout);
     free(print->html);
     free(print);
 }
@@ -146,9 +146,9 @@ static int write_html(void *arg, struct error *err)
 {
     struct print *print = arg;
     char bar[MARKUP_SIZE];
-    write_policy(paper_style(print->paper), print->policy);
+    write_policy(printout_style(print->printout), print->policy);
     write_bar(print, bar);
-    print->html = paper_html(print->paper, bar);
+    print->html = printout_html(print->printout, bar);
     return print->html != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
@@ -188,7 +188,7 @@ void print_take(struct portal *portal, struct http_request *request)
     }
     print->job = (struct document_job){.portal = portal,
         .request = request,
-        .kind = HEAVY_PAPER,
+        .kind = HEAVY_PRINTOUT,
         .write_file = write_html,
         .done = on_done,
         .arg = print};
@@ -211,14 +211,14 @@ void print_take(struct portal *portal, struct http_request *request)
         print->options.session = session->id;
         print->options.address =
             memcpy(print->address, portal->config.address, sizeof print->address);
-        print->paper = paper_create(&print->options);
-        refusal.code = print->paper != NULL ? GRPC_OK : GRPC_RESOURCE_EXHAUSTED;
+        print->printout = printout_create(&print->options);
+        refusal.code = print->printout != NULL ? GRPC_OK : GRPC_RESOURCE_EXHAUSTED;
     }
     if (refusal.code != GRPC_OK) {
         refuse(print, &refusal);
     } else {
         print->job.records = print->options.is_registered;
-        print->job.calls = paper_calls(print->paper);
+        print->job.calls = printout_calls(print->printout);
         document_job_run(&print->job);
     }
 }

@@ -1,6 +1,6 @@
 #include "portal/api/proofs.h"
 
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 #include "portal/api/answer.h"
 #include "portal/api/calls.h"
 #include "portal/api/context.h"
@@ -9,7 +9,7 @@
 #include "portal/auth/cookies.h"
 #include "portal/auth/signin.h"
 #include "portal/http/body.h"
-#include "portal/witness/printout.h"
+#include "portal/witness/printed_proof.h"
 #include "proto/codec/json.h"
 
 #include <jansson.h>
@@ -24,23 +24,23 @@
 
 struct redrawing {
     struct document_job job;
-    struct paper_options options;
-    struct paper *then, *now;
+    struct printout_options options;
+    struct printout *then, *now;
     json_t *answer;
 };
 
 /* paper NULL: the request fails with this code. */
-static void end(struct redrawing *r, json_t *paper, enum grpc_code code)
+static void end(struct redrawing *r, json_t *printout, enum grpc_code code)
 {
-    if (paper != NULL) {
-        (void)json_object_set_new(r->answer, "paper", paper);
+    if (printout != NULL) {
+        (void)json_object_set_new(r->answer, "paper", printout);
         answer_json(r->job.request, r->answer);
     } else {
         answer_error(r->job.request, &(struct answer_error){.code = code});
         json_decref(r->answer);
     }
-    paper_free(r->then);
-    paper_free(r->now);
+    printout_free(r->then);
+    printout_free(r->now);
     free(r);
 }
 
@@ -65,29 +65,30 @@ static bool is_missing(enum grpc_code code)
 }
 
 /* now NULL: there is no such paper any more. */
-static json_t *describe(const struct redrawing *r, const struct paper *now)
+static json_t *describe(const struct redrawing *r, const struct printout *now)
 {
-    struct paper_description about;
-    paper_describe(r->then, &about);
-    const struct paper_changes changes =
-        now != NULL ? paper_compare(r->then, now) : (struct paper_changes){.differs = true};
+    struct printout_description about;
+    printout_describe(r->then, &about);
+    const struct printout_changes changes =
+        now != NULL ? printout_compare(r->then, now) : (struct printout_changes){.differs = true};
     return json_pack("{s:s, s:s, s:s, s:s, s:I, s:s, s:b, s:s, s:b, s:I, s:I, s:s*}", "state",
-        "shown", "kind", paper_kind_name(r->options.kind), "title", paper_title(r->then), "period",
-        about.period, "index", (json_int_t)about.index, "moment", about.moment, "hasHidden",
-        about.has_hidden, "html", paper_markup(r->then), "differs", changes.differs, "changedMarks",
-        (json_int_t)changes.changed_marks, "addedMarks", (json_int_t)changes.added_marks, "htmlNow",
-        now != NULL && changes.differs ? paper_markup(now) : NULL);
+        "shown", "kind", printout_kind_name(r->options.kind), "title", printout_title(r->then),
+        "period", about.period, "index", (json_int_t)about.index, "moment", about.moment,
+        "hasHidden", about.has_hidden, "html", printout_markup(r->then), "differs", changes.differs,
+        "changedMarks", (json_int_t)changes.changed_marks, "addedMarks",
+        (json_int_t)changes.added_marks, "htmlNow",
+        now != NULL && changes.differs ? printout_markup(now) : NULL);
 }
 
-static void draw(struct redrawing *r, struct paper **paper,
+static void draw(struct redrawing *r, struct printout **printout,
     void (*done)(void *arg, const struct nodes_answer *refusal))
 {
-    *paper = paper_create(&r->options);
-    if (*paper == NULL) {
+    *printout = printout_create(&r->options);
+    if (*printout == NULL) {
         end(r, NULL, GRPC_RESOURCE_EXHAUSTED);
         return;
     }
-    r->job.calls = paper_calls(*paper);
+    r->job.calls = printout_calls(*printout);
     r->job.done = done;
     document_job_run(&r->job);
 }
@@ -122,7 +123,7 @@ static void on_then(void *arg, const struct nodes_answer *refusal)
 /* Adds the member `paper` to the answer, sends it, and releases it. options name the reader and the
  * paper. */
 static void redrawing_answer(struct portal *portal, struct http_request *request,
-    const struct paper_options *options, json_t *answer)
+    const struct printout_options *options, json_t *answer)
 {
     struct redrawing *r = calloc(1, sizeof *r);
     if (r == NULL) {
@@ -130,8 +131,8 @@ static void redrawing_answer(struct portal *portal, struct http_request *request
         answer_error(request, &(struct answer_error){.code = GRPC_RESOURCE_EXHAUSTED});
         return;
     }
-    r->job =
-        (struct document_job){.portal = portal, .request = request, .kind = HEAVY_PAPER, .arg = r};
+    r->job = (struct document_job){
+        .portal = portal, .request = request, .kind = HEAVY_PRINTOUT, .arg = r};
     r->options = *options;
     r->answer = answer;
     draw(r, &r->then, on_then);
@@ -154,16 +155,16 @@ struct check {
     struct portal *portal;
     struct http_request *request;
     bool has_checkpoint, has_name;
-    struct printout printout;
-    struct paper_name name;
-    struct paper_options options;
+    struct printed_proof printed_proof;
+    struct printout_name name;
+    struct printout_options options;
 };
 
 /* A journal that contradicts the checkpoint is no measure for the paper. Without a checkpoint the
  * paper is shown, because a phone's camera opens only the first line of a code. */
 static void end_check(struct check *check, const char *word)
 {
-    const struct checkpoint *printed = &check->printout.checkpoint;
+    const struct checkpoint *printed = &check->printed_proof.checkpoint;
     json_t *answer = json_pack("{s:s}", "word", word);
     if (check->has_checkpoint) {
         (void)json_object_set_new(answer, "size", json_integer((json_int_t)printed->size));
@@ -171,7 +172,7 @@ static void end_check(struct check *check, const char *word)
         check->name.size = printed->size;
     }
     if (check->has_name && (!check->has_checkpoint || strcmp(word, "same") == 0)) {
-        paper_options_of_name(&check->options, &check->name);
+        printout_options_of_name(&check->options, &check->name);
         redrawing_answer(check->portal, check->request, &check->options, answer);
     } else {
         answer_json(check->request, answer);
@@ -194,7 +195,7 @@ static void on_proof(void *arg, const struct nodes_answer *answer)
         struct note_keys keys = *genuine_log_keys(check->portal->genuine);
         proof_reply_add_keys(reply, &keys);
         end_check(check,
-            check->has_checkpoint ? printout_compare(&check->printout, &keys, reply)
+            check->has_checkpoint ? printed_proof_compare(&check->printed_proof, &keys, reply)
                                   : "unreadable");
     }
 }
@@ -205,7 +206,7 @@ static void on_newest(void *arg, uint64_t index)
     struct check *check = arg;
     Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
     request.school = check->portal->config.school;
-    request.old_size = check->has_checkpoint ? check->printout.checkpoint.size : 0;
+    request.old_size = check->has_checkpoint ? check->printed_proof.checkpoint.size : 0;
     request.min_index = check->options.min_index = index;
     nodes_call(check->portal->cluster, &request.base, on_proof, check);
 }
@@ -215,8 +216,9 @@ static void read_pasted(struct check *check)
     json_t *body = body_read(check->request);
     const char *text = body_text(body, "text", PASTED_MAX);
     if (text != NULL) {
-        check->has_checkpoint = printout_read(bytes_of(text, strlen(text)), &check->printout);
-        check->has_name = paper_name_find(bytes_of(text, strlen(text)), &check->name);
+        check->has_checkpoint =
+            printed_proof_read(bytes_of(text, strlen(text)), &check->printed_proof);
+        check->has_name = printout_name_find(bytes_of(text, strlen(text)), &check->name);
     }
     json_decref(body);
 }
@@ -241,7 +243,7 @@ void proofs_take_printout(struct portal *portal, struct http_request *request)
         return;
     }
     /* Without a role all the person's roles count. */
-    check->options = (struct paper_options){.now_ms = signin_now_ms(),
+    check->options = (struct printout_options){.now_ms = signin_now_ms(),
         .school = session->school,
         .person = session->person,
         .role = (Zhurnal__V1__Role)session->family_role};

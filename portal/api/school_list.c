@@ -1,6 +1,6 @@
 #include "portal/api/school_list.h"
 
-#include "documents/paper/html.h"
+#include "documents/printout/html.h"
 #include "portal/api/answer.h"
 #include "portal/http/files.h"
 

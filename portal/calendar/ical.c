@@ -148,7 +148,7 @@ static void put_description(struct ical *ical, const Zhurnal__V1__GetDiaryRespon
     const Zhurnal__V1__DiaryLesson *line = has_due ? diary->lessons[hour->due_line - 1] : NULL;
     ical->paragraphs = 0;
     if (hour->subject_kind != 0) {
-        put_paragraph(ical, "", words_of(WORDS_SUBJECT_KIND, hour->subject_kind)->paper);
+        put_paragraph(ical, "", words_of(WORDS_SUBJECT_KIND, hour->subject_kind)->printout);
     }
     put_move(ical, "Перенесён на ", hour->moved_to_day, hour->moved_to_slot);
     put_move(ical, "Перенесён с ", hour->moved_from_day, hour->moved_from_slot);

@@ -382,7 +382,8 @@ void day_words_add_sentence(const Change *change, char out[NOTICE_TEXT_SIZE])
 void day_words_add_next_day(const Day *day, char out[NOTICE_TEXT_SIZE])
 {
     char date[NOTICE_DATE_SIZE];
-    notice_add_as(words_of(WORDS_WEEKDAY, civil_day_weekday(day->day))->paper, NOTICE_SMALL, out);
+    notice_add_as(
+        words_of(WORDS_WEEKDAY, civil_day_weekday(day->day))->printout, NOTICE_SMALL, out);
     notice_add(out, ", %s, %s%s.", notice_date(day->day, false, date),
         day->state == STATE(DISTANT) ? "дистанционно " : "",
         (day->state == STATE(DISTANT) ? begin : come)(day).text);

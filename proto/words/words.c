@@ -91,10 +91,10 @@ const char *words_moment(int64_t ms, int32_t offset_minutes, char out[WORDS_SIZE
 const char *words_period(const Zhurnal__V1__PeriodDefined *period, char out[WORDS_SIZE])
 {
     const char *number = words_is_numbered(period->period_kind)
-        ? words_of(WORDS_PERIOD_NUMBER, period->number)->paper
+        ? words_of(WORDS_PERIOD_NUMBER, period->number)->printout
         : "";
     snprintf(out, WORDS_SIZE, "%s%s%s", number, number[0] != '\0' ? " " : "",
-        words_of(WORDS_PERIOD_KIND, period->period_kind)->paper);
+        words_of(WORDS_PERIOD_KIND, period->period_kind)->printout);
     return out;
 }
 
@@ -103,7 +103,7 @@ const char *words_mark(const Zhurnal__V1__Mark *mark, char out[WORDS_SIZE])
     if (mark == NULL) {
         return "";
     }
-    const char *word = words_of(WORDS_MARK_KIND, mark->mark_kind)->paper_short;
+    const char *word = words_of(WORDS_MARK_KIND, mark->mark_kind)->printout_short;
     if (word[0] == '\0' && mark->number != 0) {
         snprintf(out, WORDS_SIZE, "%" PRIu32, mark->number);
         return out;

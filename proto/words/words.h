@@ -37,7 +37,7 @@ struct words_row {
     uint32_t value;
     const char *name; /* The value without its prefix, "PASSED", or the number, "12". */
     const char *screen, *screen_short;
-    const char *paper, *paper_short;
+    const char *printout, *printout_short;
     const char *notice;
     const char *report, *report_short;
 };

@@ -2,7 +2,7 @@
  * seeded summers with steps in any order, interrupted anywhere. */
 #include "base/civil_day.h"
 #include "documents/import/lists.h"
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 #include "proto/codec/encode.h"
 #include "proto/words/promotion.h"
 #include "proto/words/words.h"
@@ -558,26 +558,26 @@ static struct bytes answer(struct rules_fixture *f, const ProtobufCMessage *requ
 }
 
 /* The text of which the register keeps the hash. */
-static void print_paper(
-    struct rules_fixture *f, enum paper_kind kind, uint64_t id, uint64_t period, FILE *out)
+static void print_printout(
+    struct rules_fixture *f, enum printout_kind kind, uint64_t id, uint64_t period, FILE *out)
 {
     struct error err = {0};
-    struct paper *paper = paper_create(&(struct paper_options){.kind = kind,
+    struct printout *printout = printout_create(&(struct printout_options){.kind = kind,
         .id = id,
         .period = period,
         .now_ms = f->ledger.clock_ms,
         .school = LEDGER_SCHOOL,
         .person = DEPUTY,
         .role = ZHURNAL__V1__ROLE__ROLE_DEPUTY});
-    struct document_calls *calls = paper_calls(paper);
+    struct document_calls *calls = printout_calls(printout);
     while (strstr(calls->next.request->descriptor->short_name, "GetProof") == NULL) {
         if (calls->take(calls->arg, answer(f, calls->next.request), &err) != STATUS_OK) {
-            fail_msg("%s: %s", paper_kind_name(kind), err.text);
+            fail_msg("%s: %s", printout_kind_name(kind), err.text);
         }
     }
     assert_true(calls->take_refusal(calls->arg, GRPC_FAILED_PRECONDITION));
-    (void)fwrite(paper_text(paper).data, 1, paper_text(paper).size, out);
-    paper_free(paper);
+    (void)fwrite(printout_text(printout).data, 1, printout_text(printout).size, out);
+    printout_free(printout);
 }
 
 /* The caller frees it. */
@@ -593,13 +593,13 @@ static char *print_last_year(struct rules_fixture *f)
             .name = "sheet", .arguments = {{"class", CLASS}, {"period", period}}};
         (void)fputs(report_run(f, &results), out);
         (void)fputs(report_run(f, &sheet), out);
-        print_paper(f, PAPER_SHEET, CLASS, (uint64_t)period, out);
-        print_paper(f, PAPER_SHEET, SENIORS, (uint64_t)period, out);
+        print_printout(f, PRINTOUT_SHEET, CLASS, (uint64_t)period, out);
+        print_printout(f, PRINTOUT_SHEET, SENIORS, (uint64_t)period, out);
     }
-    print_paper(f, PAPER_PAGE, PAGE, WHOLE, out);
-    print_paper(f, PAPER_PAGE, SENIOR_PAGE, WHOLE, out);
-    print_paper(f, PAPER_CARDS, CLASS, WHOLE, out);
-    print_paper(f, PAPER_CARDS, SENIORS, WHOLE, out);
+    print_printout(f, PRINTOUT_PAGE, PAGE, WHOLE, out);
+    print_printout(f, PRINTOUT_PAGE, SENIOR_PAGE, WHOLE, out);
+    print_printout(f, PRINTOUT_CARDS, CLASS, WHOLE, out);
+    print_printout(f, PRINTOUT_CARDS, SENIORS, WHOLE, out);
     assert_int_equal(fclose(out), 0);
     return text;
 }

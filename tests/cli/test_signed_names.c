@@ -2,7 +2,7 @@
  * corrections and in the archive. */
 #include "base/hex.h"
 #include "cli/audit/archive/tables_check.h"
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 #include "journal/reads/calls.h"
 #include "tests/lib/archive_fixture.h"
 #include "tests/lib/report_fixture.h"
@@ -22,33 +22,35 @@
 
 enum { WHOLE_YEAR = 105, EXAM = 106, JUNE = 20270601 };
 
-static const enum paper_kind OF_STAFF[] = {PAPER_PAGE, PAPER_SHEET, PAPER_JOURNAL};
+static const enum printout_kind OF_STAFF[] = {PRINTOUT_PAGE, PRINTOUT_SHEET, PRINTOUT_JOURNAL};
 enum { STAFF_KINDS = sizeof OF_STAFF / sizeof *OF_STAFF };
 
 static struct archive_fixture maker;
-static struct paper *printed;
+static struct printout *printed;
 static struct rules_event physics; /* It defines «Физика». */
 
 /* Returns its text, until the next paper is made. */
-static const char *print_for(uint64_t person, struct paper_options options)
+static const char *print_for(uint64_t person, struct printout_options options)
 {
     options.school = LEDGER_SCHOOL;
     options.now_ms = maker.f->ledger.clock_ms;
     options.person = maker.person = person;
     if (options.id == 0) {
-        options.id = options.kind == PAPER_PAGE ? PAGE : options.kind == PAPER_CARD ? ANNA : CLASS;
+        options.id = options.kind == PRINTOUT_PAGE ? PAGE
+            : options.kind == PRINTOUT_CARD        ? ANNA
+                                                   : CLASS;
     }
-    paper_free(printed);
-    printed = paper_create(&options);
-    if (archive_fixture_answer(&maker, paper_calls(printed)) != STATUS_OK) {
+    printout_free(printed);
+    printed = printout_create(&options);
+    if (archive_fixture_answer(&maker, printout_calls(printed)) != STATUS_OK) {
         fail_msg("the paper cannot be made: %s", maker.err.text);
     }
-    return (const char *)paper_text(printed).data;
+    return (const char *)printout_text(printed).data;
 }
 
-static const char *print(enum paper_kind kind, uint64_t period)
+static const char *print(enum printout_kind kind, uint64_t period)
 {
-    return print_for(HEAD, (struct paper_options){.kind = kind, .period = period});
+    return print_for(HEAD, (struct printout_options){.kind = kind, .period = period});
 }
 
 static void expect_text(const char *in, const char *text, bool is_there)
@@ -58,7 +60,7 @@ static void expect_text(const char *in, const char *text, bool is_there)
     }
 }
 
-static void expect_on_staff_papers(uint64_t period, const char *text, bool is_there)
+static void expect_on_staff_printouts(uint64_t period, const char *text, bool is_there)
 {
     for (size_t i = 0; i < STAFF_KINDS; i++) {
         expect_text(print(OF_STAFF[i], period), text, is_there);
@@ -184,10 +186,10 @@ static void two_swapped_names_do_not_swap_the_marks(void **state)
     add_name(d, ANNA, "Соседкин", "Борис");
     add_name(d, BORIS, "Ершова", "Анна");
     assert_int_equal(rules_end(f), 0);
-    expect_text(print(PAPER_SHEET, QUARTER), "Ершова Анна (ныне Соседкин Борис)\t\t3\t", true);
-    expect_text(print(PAPER_SHEET, QUARTER), "Соседкин Борис (ныне Ершова Анна)\t\t5\t", true);
-    expect_on_staff_papers(WHOLE_YEAR, "Ершова Анна (ныне Соседкин Борис)", true);
-    expect_on_staff_papers(WHOLE_YEAR, CHANGED, false);
+    expect_text(print(PRINTOUT_SHEET, QUARTER), "Ершова Анна (ныне Соседкин Борис)\t\t3\t", true);
+    expect_text(print(PRINTOUT_SHEET, QUARTER), "Соседкин Борис (ныне Ершова Анна)\t\t5\t", true);
+    expect_on_staff_printouts(WHOLE_YEAR, "Ершова Анна (ныне Соседкин Борис)", true);
+    expect_on_staff_printouts(WHOLE_YEAR, CHANGED, false);
     expect_text(corrections(f), "Ершова Анна | Соседкин Борис | ", true);
     assert_int_equal(report_count(corrections(f), "имя ученика"), 2);
     assert_int_equal(report_count(corrections(f), "5А | все предметы | да"), 2);
@@ -197,13 +199,13 @@ static void two_swapped_names_do_not_swap_the_marks(void **state)
 static void a_new_surname_needs_no_new_signature(void **state)
 {
     struct rules_fixture *f = close_year(teach(*state));
-    char *as_signed = strdup(print(PAPER_JOURNAL, WHOLE_YEAR));
+    char *as_signed = strdup(print(PRINTOUT_JOURNAL, WHOLE_YEAR));
     rename_to(f, ANNA, "Сидорова", NULL);
     rename_to(f, ANNA, "Петрова", NULL);
-    expect_on_staff_papers(QUARTER, "Ершова (ныне Петрова) Анна", true);
-    expect_on_staff_papers(QUARTER, "Сидорова", false);
-    expect_on_staff_papers(QUARTER, CHANGED, false);
-    const struct paper_options card = {.kind = PAPER_CARD, .period = QUARTER};
+    expect_on_staff_printouts(QUARTER, "Ершова (ныне Петрова) Анна", true);
+    expect_on_staff_printouts(QUARTER, "Сидорова", false);
+    expect_on_staff_printouts(QUARTER, CHANGED, false);
+    const struct printout_options card = {.kind = PRINTOUT_CARD, .period = QUARTER};
     expect_text(print_for(GUARDIAN, card), "Петрова Анна", true);
     expect_text(print_for(GUARDIAN, card), "Ершова", false);
     expect_text(print_for(HEAD, card), "Ершова", false);
@@ -211,7 +213,7 @@ static void a_new_surname_needs_no_new_signature(void **state)
     rename_to(f, ANNA, "Петрова", "Анна"); /* It says the same again. */
     assert_int_equal(report_count(corrections(f), "имя ученика"), 2);
     rename_to(f, ANNA, "Ершова", NULL);
-    assert_string_equal(print(PAPER_JOURNAL, WHOLE_YEAR), as_signed);
+    assert_string_equal(print(PRINTOUT_JOURNAL, WHOLE_YEAR), as_signed);
     free(as_signed);
 }
 
@@ -221,25 +223,25 @@ static void a_void_of_a_name_is_a_new_name(void **state)
     const struct rules_event renaming = rename_to(f, ANNA, "Петрова", NULL);
     sign(f, QUARTER);
     assert_int_equal(story_void(f, SECRETARY, MONDAY, renaming), 0);
-    expect_on_staff_papers(QUARTER, "Петрова (ныне Ершова) Анна", true);
+    expect_on_staff_printouts(QUARTER, "Петрова (ныне Ершова) Анна", true);
     assert_int_equal(report_count(corrections(f), "Петрова Анна | Ершова Анна | "), 1);
 }
 
 /* The year is not signed, but its papers show the marks and the signature of the quarter. */
-static void a_name_of_any_signing_stays_on_the_paper(void **state)
+static void a_name_of_any_signing_stays_on_the_printout(void **state)
 {
     struct rules_fixture *f = teach(*state);
     STORY(f, HEAD, JUNE, SIGN, PAGE, QUARTER, f->ledger.last);
     rename_to(f, ANNA, "Петрова", NULL);
-    expect_on_staff_papers(WHOLE_YEAR, "Ершова (ныне Петрова)", true);
+    expect_on_staff_printouts(WHOLE_YEAR, "Ершова (ныне Петрова)", true);
     STORY(f, HEAD, JUNE, SIGN, OTHER_PAGE, QUARTER, f->ledger.last);
     STORY(f, HEAD, JUNE, SIGN, OTHER_PAGE + 1, QUARTER, f->ledger.last);
-    expect_on_staff_papers(QUARTER, "Ершова (ныне Петрова)", true);
+    expect_on_staff_printouts(QUARTER, "Ершова (ныне Петрова)", true);
     rules_move_pupil(f, BORIS, CLASS, OTHER_CLASS, TUESDAY);
-    expect_on_staff_papers(QUARTER, CHANGED, true);
-    expect_on_staff_papers(QUARTER, "Ершова (ныне Петрова)", true);
+    expect_on_staff_printouts(QUARTER, CHANGED, true);
+    expect_on_staff_printouts(QUARTER, "Ершова (ныне Петрова)", true);
     sign(f, QUARTER);
-    expect_on_staff_papers(QUARTER, "Ершова", false);
+    expect_on_staff_printouts(QUARTER, "Ершова", false);
 }
 
 /* A late order takes Boris, who has a mark, and Vera off the page for the whole year. */
@@ -252,12 +254,12 @@ static void a_pupil_whom_the_page_does_not_name_gets_no_new_name(void **state)
     rules_move_pupil(f, BORIS, CLASS, OTHER_CLASS, SET_UP_DAY);
     rules_move_pupil(f, VERA, CLASS, OTHER_CLASS, SET_UP_DAY);
     sign(f, QUARTER);
-    char *as_signed = strdup(print(PAPER_PAGE, QUARTER));
+    char *as_signed = strdup(print(PRINTOUT_PAGE, QUARTER));
     expect_text(as_signed, "\tВне списка\t", true);
     expect_text(as_signed, "(только Вне списка, выбывший ученик)", true);
     rename_to(f, BORIS, "Петров", NULL);
     rename_to(f, VERA, "Петрова", NULL);
-    assert_string_equal(print(PAPER_PAGE, QUARTER), as_signed);
+    assert_string_equal(print(PRINTOUT_PAGE, QUARTER), as_signed);
     free(as_signed);
 }
 
@@ -284,22 +286,23 @@ static void subjects_teachers_and_the_school_keep_their_signed_names(void **stat
     STORY(f, DEPUTY, MONDAY,
         "{'teaching_assigned': {'teacher': 12, 'page': 130, 'from_day': 20260901}}");
     expect_text(corrections(f), "| Физика | Астрономия |", true);
-    expect_text(print(PAPER_SHEET, QUARTER), "Физика (ныне Астрономия)", true);
-    expect_text(print(PAPER_JOURNAL, QUARTER), "5А, Физика (ныне Астрономия). II четверть", true);
-    const char *page = print(PAPER_PAGE, QUARTER);
+    expect_text(print(PRINTOUT_SHEET, QUARTER), "Физика (ныне Астрономия)", true);
+    expect_text(
+        print(PRINTOUT_JOURNAL, QUARTER), "5А, Физика (ныне Астрономия). II четверть", true);
+    const char *page = print(PRINTOUT_PAGE, QUARTER);
     expect_text(page, "Подписана: Исаева (ныне Умарова)\u00a0А.", true);
     expect_text(page, "УчительОрлова (ныне Зайцева)\u00a0О.\nПроверил", true);
-    expect_on_staff_papers(WHOLE_YEAR, "Лицей", false);
-    expect_on_staff_papers(WHOLE_YEAR, CHANGED, false);
+    expect_on_staff_printouts(WHOLE_YEAR, "Лицей", false);
+    expect_on_staff_printouts(WHOLE_YEAR, CHANGED, false);
     const char *card =
-        print_for(GUARDIAN, (struct paper_options){.kind = PAPER_CARD, .period = QUARTER});
+        print_for(GUARDIAN, (struct printout_options){.kind = PRINTOUT_CARD, .period = QUARTER});
     expect_text(card, "Физика\t", true);
     expect_text(card, "Астрономия", false);
     expect_text(card, "Лицей", false);
     assert_true(archive_has("Физика (ныне Астрономия)"));
 }
 
-static void exams_come_into_the_papers_of_a_signed_year(void **state)
+static void exams_come_into_the_printouts_of_a_signed_year(void **state)
 {
     struct rules_fixture *f = teach(*state);
     sign(f, WHOLE_YEAR);
@@ -308,9 +311,9 @@ static void exams_come_into_the_papers_of_a_signed_year(void **state)
         "'first_day': 20270525, 'last_day': 20270620}}");
     STORY(f, TEACHER, JUNE, STORY_FINAL, ANNA, EXAM, 4);
     STORY(f, HEAD, MONDAY, "{'school_renamed': {'name': 'Лицей'}}");
-    expect_text(print(PAPER_PAGE, WHOLE_YEAR), "\t3\t4\t\n", true);
-    expect_text(print(PAPER_SHEET, WHOLE_YEAR), "\t\t4\t", true);
-    expect_on_staff_papers(WHOLE_YEAR, "Лицей", false);
+    expect_text(print(PRINTOUT_PAGE, WHOLE_YEAR), "\t3\t4\t\n", true);
+    expect_text(print(PRINTOUT_SHEET, WHOLE_YEAR), "\t\t4\t", true);
+    expect_on_staff_printouts(WHOLE_YEAR, "Лицей", false);
     assert_false(archive_has(CHANGED));
 }
 
@@ -332,8 +335,8 @@ static void move_with_group(struct rules_fixture *f, int pupil, int group)
 static void a_late_move_adds_no_column_to_a_signed_sheet(void **state)
 {
     enum { OF_ANNA = 140, OF_BORIS = 150, CHEMISTRY = 160, BIOLOGY = 161 };
-    const struct paper_options sheet = {
-        .kind = PAPER_SHEET, .id = OTHER_CLASS, .period = WHOLE_YEAR};
+    const struct printout_options sheet = {
+        .kind = PRINTOUT_SHEET, .id = OTHER_CLASS, .period = WHOLE_YEAR};
     struct rules_fixture *f = teach(*state);
     STORY(f, DEPUTY, SET_UP_DAY,
         "{'subject_defined': {'subject': %d, 'name': 'Химия', 'scale': 1, 'marked': true}},"
@@ -365,17 +368,17 @@ static void the_head_hides_a_former_name(void **state)
     assert_int_not_equal(story_try(f, SECRETARY, JUNE, BLOCK, ANNA, wholly), 0);
     const struct rules_event block = STORY(f, HEAD, JUNE, BLOCK, ANNA, wholly);
     assert_int_equal(renamed_index(f, HEAD), 0);
-    expect_on_staff_papers(QUARTER, "Петрова Мария (" HIDDEN ")", true);
-    expect_on_staff_papers(QUARTER, "Ершова", false);
-    expect_on_staff_papers(QUARTER, CHANGED, false);
-    expect_text(print(PAPER_CARD, QUARTER), HIDDEN, false);
+    expect_on_staff_printouts(QUARTER, "Петрова Мария (" HIDDEN ")", true);
+    expect_on_staff_printouts(QUARTER, "Ершова", false);
+    expect_on_staff_printouts(QUARTER, CHANGED, false);
+    expect_text(print(PRINTOUT_CARD, QUARTER), HIDDEN, false);
     expect_text(corrections(f), "Ершова", false);
     assert_int_equal(report_count(corrections(f), "имя ученика"), 2);
     assert_true(archive_has(HIDDEN));
     assert_false(archive_has("Ершова"));
 
     assert_int_equal(story_void(f, HEAD, JUNE, block), 0);
-    expect_on_staff_papers(QUARTER, "Ершова Анна (ныне Петрова Мария)", true);
+    expect_on_staff_printouts(QUARTER, "Ершова Анна (ныне Петрова Мария)", true);
 }
 
 static void a_former_name_can_be_erased(void **state)
@@ -387,7 +390,7 @@ static void a_former_name_can_be_erased(void **state)
     rules_wait_until(f, JUNE + 4, AT(9, 0));
     STORY(f, HEAD, JUNE + 4, "{'texts_erased': {'blocked': %s, 'act_number': '1'}}",
         story_ref(block));
-    expect_on_staff_papers(QUARTER, "Петрова Мария (" HIDDEN ")", true);
+    expect_on_staff_printouts(QUARTER, "Петрова Мария (" HIDDEN ")", true);
     assert_false(archive_has("Ершова"));
 }
 
@@ -413,14 +416,14 @@ static void overwrite_freed_memory(int byte)
 /* The school of the signing is freed before a caller asks for this. */
 static void the_card_of_a_signed_year_is_described_by_its_year(void **state)
 {
-    struct paper_description before, after;
+    struct printout_description before, after;
     struct rules_fixture *f = teach(*state);
-    (void)print(PAPER_CARD, QUARTER);
-    paper_describe(printed, &before);
+    (void)print(PRINTOUT_CARD, QUARTER);
+    printout_describe(printed, &before);
     (void)close_year(f);
     overwrite_freed_memory('?');
-    (void)print(PAPER_CARD, QUARTER);
-    paper_describe(printed, &after);
+    (void)print(PRINTOUT_CARD, QUARTER);
+    printout_describe(printed, &after);
     overwrite_freed_memory(0);
     assert_string_equal(after.period, before.period);
 }
@@ -441,15 +444,15 @@ static void a_blocked_person_has_neither_name(void **state)
     STORY(f, SECRETARY, 20270531,
         "{'pupil_left': {'pupil': %d, 'class_id': 110, 'order_number': '9'}}", BORIS);
     STORY(f, HEAD, JUNE, BLOCK, BORIS, (uint64_t)0);
-    expect_on_staff_papers(QUARTER, "Данные\u00a0скрыты", true);
-    expect_on_staff_papers(QUARTER, "ныне", false);
-    expect_on_staff_papers(QUARTER, HIDDEN, false);
+    expect_on_staff_printouts(QUARTER, "Данные\u00a0скрыты", true);
+    expect_on_staff_printouts(QUARTER, "ныне", false);
+    expect_on_staff_printouts(QUARTER, HIDDEN, false);
     assert_false(archive_has("Соседкин"));
     assert_false(archive_has("Петров"));
 }
 
 /* The hashes are those that this case gets at commit df373487. */
-static void below_level_13_papers_have_the_present_names(void **state)
+static void below_level_13_printouts_have_the_present_names(void **state)
 {
     static const char *const hashes[STAFF_KINDS] = {
         "931e0c0d468540e4bc825af747763bc8f09264488bf69f247062f726db046568",
@@ -469,27 +472,27 @@ static void below_level_13_papers_have_the_present_names(void **state)
 
     rules_raise_level(f, LEVEL_OF_FAMILIES);
     STORY(f, SECRETARY, JUNE, STORY_PERSON, 5000);
-    expect_on_staff_papers(WHOLE_YEAR, "Ершова (ныне Петрова)", true);
+    expect_on_staff_printouts(WHOLE_YEAR, "Ершова (ныне Петрова)", true);
     assert_true(archive_has("Ершова (ныне Петрова)"));
     for (size_t i = 0; i < STAFF_KINDS; i++) {
         const char *text = print_for(HEAD,
-            (struct paper_options){.kind = OF_STAFF[i], .period = WHOLE_YEAR, .as_of = renamed});
+            (struct printout_options){.kind = OF_STAFF[i], .period = WHOLE_YEAR, .as_of = renamed});
         sha256_of(bytes_of(text, strlen(text)), hash);
         assert_string_equal(hex_encode(hash, sizeof hash, digits), hashes[i]);
     }
 }
 
 /* «Проверить распечатку» names the index of the paper, and that is not the one of its signing. */
-static void a_signed_paper_is_made_again_from_its_code(void **state)
+static void a_signed_printout_is_made_again_from_its_code(void **state)
 {
     struct rules_fixture *f = close_year(teach(*state));
     rename_to(f, ANNA, "Петрова", NULL);
     const uint64_t index = f->ledger.last;
-    char *then = strdup(print(PAPER_JOURNAL, WHOLE_YEAR));
-    struct paper_options options = {0};
+    char *then = strdup(print(PRINTOUT_JOURNAL, WHOLE_YEAR));
+    struct printout_options options = {0};
     rename_to(f, ANNA, "Сидорова", NULL);
-    paper_options_of_name(&options,
-        &(struct paper_name){.kind = PAPER_JOURNAL,
+    printout_options_of_name(&options,
+        &(struct printout_name){.kind = PRINTOUT_JOURNAL,
             .id = CLASS,
             .when = WHOLE_YEAR,
             .index = index,
@@ -509,21 +512,21 @@ int main(void)
         TEST(a_pupil_with_a_hidden_name_stands_in_the_alphabet),
         TEST(the_card_of_a_signed_year_is_described_by_its_year),
         TEST(a_void_of_a_name_is_a_new_name),
-        TEST(a_name_of_any_signing_stays_on_the_paper),
+        TEST(a_name_of_any_signing_stays_on_the_printout),
         TEST(a_pupil_whom_the_page_does_not_name_gets_no_new_name),
         TEST(a_pupil_without_a_signed_result_is_not_in_the_register),
         TEST(subjects_teachers_and_the_school_keep_their_signed_names),
-        TEST(exams_come_into_the_papers_of_a_signed_year),
+        TEST(exams_come_into_the_printouts_of_a_signed_year),
         TEST(a_late_move_adds_no_column_to_a_signed_sheet),
         TEST(the_head_hides_a_former_name),
         TEST(a_former_name_can_be_erased),
         TEST(the_name_of_a_younger_merged_card_is_a_former_name),
         TEST(a_blocked_person_has_neither_name),
-        cmocka_unit_test_setup_teardown(
-            below_level_13_papers_have_the_present_names, rules_set_up_at_level_4, rules_tear_down),
-        TEST(a_signed_paper_is_made_again_from_its_code),
+        cmocka_unit_test_setup_teardown(below_level_13_printouts_have_the_present_names,
+            rules_set_up_at_level_4, rules_tear_down),
+        TEST(a_signed_printout_is_made_again_from_its_code),
     };
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    paper_free(printed);
+    printout_free(printed);
     return failed;
 }

@@ -308,7 +308,7 @@ static enum rule issue(struct rules_fixture *f, uint64_t person, const char *kin
         kind, of, MONDAY, 0);
 }
 
-static void the_register_takes_the_papers_of_a_year_from_level_11_on(void **state)
+static void the_register_takes_the_printouts_of_a_year_from_level_11_on(void **state)
 {
     const struct report_call documents = {
         .name = "documents", .arguments = {{"from", MONDAY}, {"to", WEDNESDAY}}};
@@ -342,7 +342,7 @@ int main(void)
         TEST(grade_11_counts_two_years_without_the_exam_or_a_repeated_year),
         TEST(a_grade_that_the_journal_lacks_is_copied_from_a_document),
         TEST(each_call_is_for_those_who_read_its_marks),
-        OLD_TEST(the_register_takes_the_papers_of_a_year_from_level_11_on),
+        OLD_TEST(the_register_takes_the_printouts_of_a_year_from_level_11_on),
     };
     return cmocka_run_group_tests_name("journal/overall", tests, NULL, NULL);
 }

@@ -262,8 +262,8 @@ static void nothing_of_another_guardian_is_there(void **state)
     PERSON_SAYS(f, SECRETARY, SECRETARY, "41:Суд отца оправдал",
         "{'entry_voided': {'ref': %s, 'reason': 4, 'reason_part': 1}}", story_ref(limit));
     /* The head records the letter of a restricted guardian without a requester. */
-    const struct rules_event paper = PERSON_SAYS(f, HEAD, HEAD, "41:Письмо отца", ASK, ANNA, 1);
-    PERSON_SAYS(f, HEAD, HEAD, "41:Нет, отцу нельзя", ANSWER, story_ref(paper), 2);
+    const struct rules_event printout = PERSON_SAYS(f, HEAD, HEAD, "41:Письмо отца", ASK, ANNA, 1);
+    PERSON_SAYS(f, HEAD, HEAD, "41:Нет, отцу нельзя", ANSWER, story_ref(printout), 2);
     for (uint64_t guardian = 0; guardian <= GUARDIAN; guardian += GUARDIAN) {
         static const char *const traces[] = {"Отцов", "отца", "отцу", "father@", "закрыт",
             "DiaryAcknowledged", "CalendarAddressSet", "Request", "EntryVoided"};

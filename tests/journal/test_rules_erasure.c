@@ -367,9 +367,9 @@ static void a_guardian_learns_nothing_of_the_other(void **state)
     assert_int_equal(try_history(f, FATHER, asked), STATUS_DENIED);
     assert_int_equal(try_history(f, CLASS_TEACHER, asked), STATUS_DENIED);
     assert_int_equal(try_history(f, GUARDIAN, asked), STATUS_OK);
-#define PAPER "{'data_requested': {'person': 41, 'request_kind': 2, 'requester': 32}}"
-    assert_int_equal(story_try(f, HEAD, TUESDAY, PAPER), RULE_IN_FUTURE);
-    STORY(f, HEAD, 20261120, PAPER);
+#define PRINTOUT "{'data_requested': {'person': 41, 'request_kind': 2, 'requester': 32}}"
+    assert_int_equal(story_try(f, HEAD, TUESDAY, PRINTOUT), RULE_IN_FUTURE);
+    STORY(f, HEAD, 20261120, PRINTOUT);
     assert_int_equal(requests(f, FATHER)->n_requests, 1);
 
     const Zhurnal__V1__ListRequestsResponse *list = requests(f, HEAD);

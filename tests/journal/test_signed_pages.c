@@ -24,7 +24,7 @@
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum { WHOLE_YEAR = QUARTER + 1, FIRST_QUARTER, OVERALL, PERIODS = 4, PAGES = 5, GROUP = 140 };
-enum { SCHOOLS = 12, MORE_SCHOOLS_MAX = 60, ENTRIES = 240, PAPERS_AT_ONCE = 2 };
+enum { SCHOOLS = 12, MORE_SCHOOLS_MAX = 60, ENTRIES = 240, PRINTOUTS_AT_ONCE = 2 };
 /* What is signed before the random entries come. */
 enum mode { SOME_PAGES, ALL_PAGES, YEAR_SIGNED, YEAR_CLOSED, MODES };
 
@@ -467,7 +467,7 @@ static void check_printed(const Zhurnal__V1__Event *event, uint16_t kind)
         signed_texts_take(&texts, 0, WHOLE_YEAR);
     }
     const unsigned compared = signed_texts_compared;
-    signed_texts_check(&texts, PAPERS_AT_ONCE);
+    signed_texts_check(&texts, PRINTOUTS_AT_ONCE);
     was_printed_after[event->kind_case] |= signed_texts_compared > compared;
 }
 
@@ -612,16 +612,16 @@ static void record(unsigned entries)
     }
 }
 
-static void follow_papers(void)
+static void follow_printouts(void)
 {
     signed_texts_init(&texts, s.f);
     for (uint64_t period = QUARTER; period <= WHOLE_YEAR; period++) {
         for (uint64_t page = PAGE; page < PAGE + PAGES; page++) {
-            signed_texts_follow(&texts, PAPER_PAGE, page, period);
+            signed_texts_follow(&texts, PRINTOUT_PAGE, page, period);
         }
-        signed_texts_follow(&texts, PAPER_SHEET, CLASS, period);
-        signed_texts_follow(&texts, PAPER_SHEET, OTHER_CLASS, period);
-        signed_texts_follow(&texts, PAPER_JOURNAL, CLASS, period);
+        signed_texts_follow(&texts, PRINTOUT_SHEET, CLASS, period);
+        signed_texts_follow(&texts, PRINTOUT_SHEET, OTHER_CLASS, period);
+        signed_texts_follow(&texts, PRINTOUT_JOURNAL, CLASS, period);
     }
 }
 
@@ -638,7 +638,7 @@ static void run_school(uint64_t number)
     for (unsigned i = 0; i < s.count; i++) {
         note_event(s.accepted[i].event, s.accepted[i].index);
     }
-    follow_papers();
+    follow_printouts();
     s.looks_back = true;
     record(number / MODES % 2 != 0 ? ENTRIES / 2 : 0);
     sign(s.f, (enum mode)(number % MODES));

@@ -1,6 +1,6 @@
 #include "tests/lib/signed_texts.h"
 
-#include "documents/paper/job.h"
+#include "documents/printout/job.h"
 #include "tests/lib/test.h"
 
 #include <inttypes.h>
@@ -25,7 +25,8 @@ void signed_texts_deinit(struct signed_texts *t)
     }
 }
 
-void signed_texts_follow(struct signed_texts *t, enum paper_kind kind, uint64_t id, uint64_t period)
+void signed_texts_follow(
+    struct signed_texts *t, enum printout_kind kind, uint64_t id, uint64_t period)
 {
     assert_true(t->count < SIGNED_TEXTS_MAX);
     t->at[t->count++] = (struct signed_text){.kind = kind, .id = id, .period = period};
@@ -38,13 +39,13 @@ struct printed {
     bool is_signed, has_mark;
 };
 
-static bool says_signed(const struct paper *paper, const char *text)
+static bool says_signed(const struct printout *printout, const char *text)
 {
     char period[WORDS_SIZE];
     char line[WORDS_NAME_SIZE];
-    snprintf(line, sizeof line, "\n%s. Подписана: ", words_period(paper->period, period));
+    snprintf(line, sizeof line, "\n%s. Подписана: ", words_period(printout->period, period));
     return strstr(text, line) != NULL || strstr(text, ". Закрыта вместе с годом: ") != NULL ||
-        (paper->period->period_kind < ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR &&
+        (printout->period->period_kind < ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR &&
             strstr(text, ". Подписана: ") != NULL);
 }
 
@@ -68,25 +69,25 @@ static void drop_decisions(char *text)
 static struct printed print_one(struct signed_texts *t, struct signed_text one)
 {
     struct printed printed = {0};
-    struct paper *paper = paper_create(&(struct paper_options){.kind = one.kind,
+    struct printout *printout = printout_create(&(struct printout_options){.kind = one.kind,
         .id = one.id,
         .period = one.period,
         .school = LEDGER_SCHOOL,
         .now_ms = t->maker.f->ledger.clock_ms});
-    const int status = archive_fixture_answer(&t->maker, paper_calls(paper));
+    const int status = archive_fixture_answer(&t->maker, printout_calls(printout));
     assert_true(status == STATUS_OK || status == STATUS_NOT_FOUND);
     if (status == STATUS_OK) {
-        const struct bytes text = paper_text(paper);
+        const struct bytes text = printout_text(printout);
         printed.text = strndup((const char *)text.data, text.size);
         drop_decisions(printed.text);
         printed.has_mark = strstr(printed.text, CHANGED) != NULL;
-        printed.is_signed = one.kind == PAPER_PAGE ? says_signed(paper, printed.text)
-                                                   : strstr(printed.text, UNSIGNED) == NULL &&
+        printed.is_signed = one.kind == PRINTOUT_PAGE ? says_signed(printout, printed.text)
+                                                      : strstr(printed.text, UNSIGNED) == NULL &&
                 strstr(printed.text, "\tПропущено уроков") != NULL &&
                 strstr(printed.text, "имя\tПропущено уроков") == NULL &&
                 strstr(printed.text, "имя\t\tПропущено уроков") == NULL;
     }
-    paper_free(paper);
+    printout_free(printout);
     return printed;
 }
 
@@ -94,11 +95,11 @@ static struct printed print_one(struct signed_texts *t, struct signed_text one)
  * only the cover counts: its list is that of today, and its pages are followed by themselves. */
 static struct printed print(struct signed_texts *t, struct signed_text one)
 {
-    if (one.kind != PAPER_JOURNAL) {
+    if (one.kind != PRINTOUT_JOURNAL) {
         return print_one(t, one);
     }
     struct printed journal = print_one(t, one);
-    one.kind = PAPER_SHEET;
+    one.kind = PRINTOUT_SHEET;
     const struct printed sheet = print_one(t, one);
     char *list = journal.text != NULL ? strstr(journal.text, "Список класса") : NULL;
     if (list != NULL) {
@@ -113,7 +114,7 @@ void signed_texts_take(struct signed_texts *t, uint64_t page, uint64_t period)
 {
     for (size_t i = 0; i < t->count; i++) {
         struct signed_text *one = &t->at[i];
-        if ((page == 0 || one->kind != PAPER_PAGE || one->id == page) &&
+        if ((page == 0 || one->kind != PRINTOUT_PAGE || one->id == page) &&
             (period == 0 || one->period == period)) {
             const struct printed printed = print(t, *one);
             free(one->text);
@@ -217,7 +218,7 @@ static void compare(const struct signed_texts *t, const struct signed_text *one,
         (void)fprintf(stderr, "Signed:\n%s\nNow:\n%s\n", then, now);
         fail_msg("at index %" PRIu64 " the %s of %" PRIu64 " for period %" PRIu64
                  " differs from what was signed, and does not say so",
-            t->maker.f->ledger.last, paper_kind_name(one->kind), one->id, one->period);
+            t->maker.f->ledger.last, printout_kind_name(one->kind), one->id, one->period);
     }
     free(then);
 }
@@ -231,7 +232,7 @@ void signed_texts_check(struct signed_texts *t, size_t count)
             continue;
         }
         const struct printed now = print(t, *one);
-        if (now.text != NULL && !now.has_mark && (now.is_signed || one->kind == PAPER_PAGE)) {
+        if (now.text != NULL && !now.has_mark && (now.is_signed || one->kind == PRINTOUT_PAGE)) {
             compare(t, one, now.text);
         }
         free(now.text);

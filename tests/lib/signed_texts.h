@@ -4,13 +4,13 @@
 #ifndef TESTS_LIB_SIGNED_TEXTS_H
 #define TESTS_LIB_SIGNED_TEXTS_H
 
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 #include "tests/lib/archive_fixture.h"
 
 enum { SIGNED_TEXTS_MAX = 64 };
 
 struct signed_text {
-    enum paper_kind kind;
+    enum printout_kind kind;
     uint64_t id, period;
     char *text; /* NULL: the period is not signed, or the paper had the mark from the start. */
 };
@@ -27,7 +27,7 @@ extern unsigned signed_texts_compared, signed_texts_renamed;
 void signed_texts_init(struct signed_texts *t, struct rules_fixture *f);
 void signed_texts_deinit(struct signed_texts *t);
 void signed_texts_follow(
-    struct signed_texts *t, enum paper_kind kind, uint64_t id, uint64_t period);
+    struct signed_texts *t, enum printout_kind kind, uint64_t id, uint64_t period);
 /* Takes the texts anew: those of this page, and of all classes. 0 is any page, or any period. */
 void signed_texts_take(struct signed_texts *t, uint64_t page, uint64_t period);
 /* Prints so many signed papers, each in its turn, and fails the test if one differs. */

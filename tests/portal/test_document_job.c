@@ -74,7 +74,7 @@ static int set_up(void **state)
     document = (struct document){.calls = {.next = {.request = &question}, .take = take},
         .job = {.portal = &portal,
             .calls = &document.calls,
-            .kind = HEAVY_PAPER,
+            .kind = HEAVY_PRINTOUT,
             .write_file = write_file,
             .done = on_done}};
     return uv_loop_init(&loop);
@@ -90,14 +90,14 @@ static void make(bool is_behind_another)
 {
     struct heavy_job other = {.run = do_nothing, .done = do_nothing};
     if (is_behind_another) {
-        heavy_work_add(&shared.heavy, HEAVY_PAPER, &other);
+        heavy_work_add(&shared.heavy, HEAVY_PRINTOUT, &other);
     }
     document_job_run(&document.job);
     (void)uv_run(&loop, UV_RUN_DEFAULT);
     assert_true(document.is_done);
 }
 
-static void a_paper_is_not_made_on_the_loop(void **state)
+static void a_printout_is_not_made_on_the_loop(void **state)
 {
     (void)state;
     make(true);
@@ -114,7 +114,7 @@ static void in_a_crowd_nothing_is_read_for_a_browser_that_has_left(void **state)
     assert_int_equal(document.code, GRPC_CANCELLED);
 }
 
-static void a_paper_that_is_registered_is_finished(void **state)
+static void a_printout_that_is_registered_is_finished(void **state)
 {
     (void)state;
     document.has_left = document.job.records = true;
@@ -133,9 +133,9 @@ static void a_calm_portal_answers_a_connection_that_is_half_closed(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST_WITH_FIXTURE(a_paper_is_not_made_on_the_loop),
+        TEST_WITH_FIXTURE(a_printout_is_not_made_on_the_loop),
         TEST_WITH_FIXTURE(in_a_crowd_nothing_is_read_for_a_browser_that_has_left),
-        TEST_WITH_FIXTURE(a_paper_that_is_registered_is_finished),
+        TEST_WITH_FIXTURE(a_printout_that_is_registered_is_finished),
         TEST_WITH_FIXTURE(a_calm_portal_answers_a_connection_that_is_half_closed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -78,13 +78,13 @@ static int tear_down(void **state)
 static void the_shares_follow_the_processors(void **state)
 {
     static const struct {
-        unsigned processors, hashes, papers;
+        unsigned processors, hashes, printouts;
     } machines[] = {{1, 1, 1}, {2, 1, 1}, {4, 2, 1}, {64, 4, 4}, {PROCESSORS, 4, 2}};
     (void)state;
     for (size_t i = 0; i < sizeof machines / sizeof *machines; i++) {
         heavy_work_init(&heavy, &loop, machines[i].processors);
         assert_int_equal(heavy.shares[HEAVY_HASH].threads, machines[i].hashes);
-        assert_int_equal(heavy.shares[HEAVY_PAPER].threads, machines[i].papers);
+        assert_int_equal(heavy.shares[HEAVY_PRINTOUT].threads, machines[i].printouts);
     }
 }
 
@@ -113,7 +113,7 @@ static void jobs_begin_in_the_order_of_their_arrival(void **state)
 {
     (void)state;
     for (unsigned i = 0; i < 4; i++) {
-        add(HEAVY_PAPER, "");
+        add(HEAVY_PRINTOUT, "");
     }
     uv_sem_wait(&begun);
     uv_sem_wait(&begun);

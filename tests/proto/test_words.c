@@ -30,31 +30,31 @@ static void assert_column(enum words_list list, size_t column, const char *expec
 }
 
 /* Journals hold the hashes of printouts with these words. If this fails, put the word back. */
-static void the_words_on_paper_never_change(void **state)
+static void the_printed_words_never_change(void **state)
 {
     (void)state;
-    assert_column(WORDS_MARK_KIND, COLUMN(paper), "|||долг|||");
-    assert_column(WORDS_MARK_KIND, COLUMN(paper_short), "|зач|нез|•|н/а|осв|");
-    assert_column(WORDS_ATTENDANCE_CODE, COLUMN(paper), "не был на уроке|опоздал|");
-    assert_column(WORDS_ATTENDANCE_CODE, COLUMN(paper_short), "Н|ОП|");
+    assert_column(WORDS_MARK_KIND, COLUMN(printout), "|||долг|||");
+    assert_column(WORDS_MARK_KIND, COLUMN(printout_short), "|зач|нез|•|н/а|осв|");
+    assert_column(WORDS_ATTENDANCE_CODE, COLUMN(printout), "не был на уроке|опоздал|");
+    assert_column(WORDS_ATTENDANCE_CODE, COLUMN(printout_short), "Н|ОП|");
     assert_column(
-        WORDS_CORRECTION_REASON, COLUMN(paper), "ошибка при вводе|пересдача|пришёл позже||");
-    assert_column(WORDS_WORK_KIND, COLUMN(paper_short), "|к/р|дикт|изл|соч|л/р|с/р|");
+        WORDS_CORRECTION_REASON, COLUMN(printout), "ошибка при вводе|пересдача|пришёл позже||");
+    assert_column(WORDS_WORK_KIND, COLUMN(printout_short), "|к/р|дикт|изл|соч|л/р|с/р|");
     assert_column(
-        WORDS_PERIOD_KIND, COLUMN(paper), "четверть|триместр|полугодие|год|экзамен|итог|");
-    assert_column(WORDS_PERIOD_KIND, COLUMN(paper_short), "четв.|трим.|пол.|Год|Экз.|Итог|");
-    assert_column(WORDS_SUBJECT_KIND, COLUMN(paper), "Внеурочная деятельность|Кружок|ГПД|");
+        WORDS_PERIOD_KIND, COLUMN(printout), "четверть|триместр|полугодие|год|экзамен|итог|");
+    assert_column(WORDS_PERIOD_KIND, COLUMN(printout_short), "четв.|трим.|пол.|Год|Экз.|Итог|");
+    assert_column(WORDS_SUBJECT_KIND, COLUMN(printout), "Внеурочная деятельность|Кружок|ГПД|");
     /* A seventh period is printed without its number. */
-    assert_column(WORDS_PERIOD_NUMBER, COLUMN(paper), "I|II|III|IV|V|VI||");
-    assert_column(WORDS_MONTH, COLUMN(paper),
+    assert_column(WORDS_PERIOD_NUMBER, COLUMN(printout), "I|II|III|IV|V|VI||");
+    assert_column(WORDS_MONTH, COLUMN(printout),
         "январь|февраль|март|апрель|май|июнь|"
         "июль|август|сентябрь|октябрь|ноябрь|декабрь|");
-    assert_column(WORDS_WEEKDAY, COLUMN(paper),
+    assert_column(WORDS_WEEKDAY, COLUMN(printout),
         "Понедельник|Вторник|Среда|Четверг|"
         "Пятница|Суббота|Воскресенье|");
     for (enum words_list list = 0; list < WORDS_LISTS; list++) {
-        assert_string_equal(words_of(list, 0)->paper, "");
-        assert_string_equal(words_of(list, 0)->paper_short, "");
+        assert_string_equal(words_of(list, 0)->printout, "");
+        assert_string_equal(words_of(list, 0)->printout_short, "");
     }
 }
 
@@ -98,10 +98,10 @@ static void every_value_of_the_contract_has_its_row(void **state)
     } enums[] = {
         {WORDS_MARK_KIND, ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED,
             &zhurnal__v1__mark_kind__descriptor,
-            {COLUMN(screen), COLUMN(screen_short), COLUMN(paper_short), COLUMN(notice),
+            {COLUMN(screen), COLUMN(screen_short), COLUMN(printout_short), COLUMN(notice),
                 COLUMN(report_short)}},
         {WORDS_ATTENDANCE_CODE, 1, &zhurnal__v1__attendance_code__descriptor,
-            {COLUMN(screen), COLUMN(screen_short), COLUMN(paper_short), COLUMN(notice),
+            {COLUMN(screen), COLUMN(screen_short), COLUMN(printout_short), COLUMN(notice),
                 COLUMN(report), COLUMN(report_short)}},
         {WORDS_ABSENCE_REASON, 1, &zhurnal__v1__absence_reason__descriptor,
             {COLUMN(screen), COLUMN(screen_short)}},
@@ -112,11 +112,11 @@ static void every_value_of_the_contract_has_its_row(void **state)
         {WORDS_LEAVING_REASON, 1, &zhurnal__v1__leaving_reason__descriptor,
             {COLUMN(screen), COLUMN(report)}},
         {WORDS_SUBJECT_KIND, 1, &zhurnal__v1__subject_kind__descriptor,
-            {COLUMN(screen), COLUMN(paper)}},
+            {COLUMN(screen), COLUMN(printout)}},
         {WORDS_WORK_KIND, 1, &zhurnal__v1__work_kind__descriptor,
             {COLUMN(screen), COLUMN(screen_short), COLUMN(report)}},
         {WORDS_PERIOD_KIND, 1, &zhurnal__v1__period_kind__descriptor,
-            {COLUMN(screen), COLUMN(paper), COLUMN(paper_short), COLUMN(report)}},
+            {COLUMN(screen), COLUMN(printout), COLUMN(printout_short), COLUMN(report)}},
     };
     (void)state;
     for (size_t i = 0; i < sizeof enums / sizeof *enums; i++) {
@@ -146,13 +146,13 @@ static void every_month_and_weekday_has_its_row(void **state)
 static void an_unknown_value_has_no_words(void **state)
 {
     (void)state;
-    assert_string_equal(words_of(WORDS_MONTH, MONTHS + 1)->paper, "");
-    assert_string_equal(words_of(WORDS_WEEKDAY, UINT32_MAX)->paper, "");
+    assert_string_equal(words_of(WORDS_MONTH, MONTHS + 1)->printout, "");
+    assert_string_equal(words_of(WORDS_WEEKDAY, UINT32_MAX)->printout, "");
     assert_string_equal(words_named(WORDS_MARK_KIND, "QUARTER")->report, "");
     assert_string_equal(words_named(WORDS_MARK_KIND, NULL)->report, "");
 }
 
-static void periods_and_marks_are_written_for_paper(void **state)
+static void periods_and_marks_are_written_for_print(void **state)
 {
     char text[WORDS_SIZE];
     Zhurnal__V1__PeriodDefined period = {
@@ -213,12 +213,12 @@ static void the_released_scales_never_change(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_words_on_paper_never_change),
+        cmocka_unit_test(the_printed_words_never_change),
         cmocka_unit_test(the_words_of_reports_stay_as_programs_know_them),
         cmocka_unit_test(every_value_of_the_contract_has_its_row),
         cmocka_unit_test(every_month_and_weekday_has_its_row),
         cmocka_unit_test(an_unknown_value_has_no_words),
-        cmocka_unit_test(periods_and_marks_are_written_for_paper),
+        cmocka_unit_test(periods_and_marks_are_written_for_print),
         cmocka_unit_test(every_scale_of_the_contract_has_its_row),
         cmocka_unit_test(the_released_scales_never_change),
     };

@@ -3,8 +3,8 @@
  * In a period a page says who was on it and on which of the period's days, what was recorded at
  * its lessons, and the results of the pupils who stayed to the end. A pupil's own page also says
  * the days of his individual plans. Names, teachers and the plan of topics are no part of that: a
- * paper keeps them as they were signed (documents/paper/signed_state.c). A text counts by the event
- * that holds it, so an erasure changes nothing.
+ * paper keeps them as they were signed (documents/printout/signed_state.c). A text counts by the
+ * event that holds it, so an erasure changes nothing.
  *
  * The page is read twice and compared. So no event has to say what it changes, and logs of every
  * feature level are covered. Threads: the source's. */

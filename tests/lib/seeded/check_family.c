@@ -180,22 +180,22 @@ void seeded_check_calendars(const struct seeded *s, struct seeded_comparison *c)
 
 #define ROW "date %u, %s: %s, room %.0u, remote %d, by %s, absent %d"
 
-char *seeded_print(const struct seeded *s, struct paper_options options)
+char *seeded_print(const struct seeded *s, struct printout_options options)
 {
     struct archive_fixture maker;
     options.school = LEDGER_SCHOOL;
     options.now_ms = s->f->ledger.clock_ms;
     options.person = HEAD;
-    struct paper *paper = paper_create(&options);
-    assert_non_null(paper);
+    struct printout *printout = printout_create(&options);
+    assert_non_null(printout);
     archive_fixture_init(&maker, s->f);
     maker.person = HEAD;
-    if (archive_fixture_answer(&maker, paper_calls(paper)) != STATUS_OK) {
+    if (archive_fixture_answer(&maker, printout_calls(printout)) != STATUS_OK) {
         fail_msg("the paper cannot be made: %s", maker.err.text);
     }
-    char *text = strndup((const char *)paper_text(paper).data, paper_text(paper).size);
+    char *text = strndup((const char *)printout_text(printout).data, printout_text(printout).size);
     assert_non_null(text);
-    paper_free(paper);
+    printout_free(printout);
     return text;
 }
 
@@ -241,8 +241,9 @@ void seeded_check_printed_diaries(const struct seeded *s, struct seeded_comparis
 {
     for (unsigned pupil = 0; pupil < count_pupils(s); pupil++) {
         char *text = seeded_print(s,
-            (struct paper_options){
-                .kind = PAPER_DIARY, .id = SEEDED_PUPIL + pupil, .day = seeded_date(monday_of(s))});
+            (struct printout_options){.kind = PRINTOUT_DIARY,
+                .id = SEEDED_PUPIL + pupil,
+                .day = seeded_date(monday_of(s))});
         seeded_set_whose(c, "pupil", pupil);
         show_rows(c, text);
         free(text);

@@ -31,7 +31,7 @@ static const char *read_pay(const struct seeded *s, unsigned last_day)
             .arguments = {{"from", seeded_date(0)}, {"to", seeded_date(last_day)}}});
 }
 
-static unsigned count_papers(const struct seeded *s)
+static unsigned count_printouts(const struct seeded *s)
 {
     return s->model.n_classes + s->model.n_pages;
 }
@@ -40,13 +40,13 @@ static unsigned count_papers(const struct seeded *s)
 static char *print(
     const struct seeded *s, const struct seeded_past *past, unsigned number, uint64_t as_of)
 {
-    struct paper_options options = {.as_of = as_of};
+    struct printout_options options = {.as_of = as_of};
     if (number < s->model.n_classes) {
-        options.kind = PAPER_DIARIES;
+        options.kind = PRINTOUT_DIARIES;
         options.id = SEEDED_CLASS + number;
         options.day = seeded_date(past->day);
     } else {
-        options.kind = PAPER_PAGE;
+        options.kind = PRINTOUT_PAGE;
         options.id = SEEDED_PAGE + number - s->model.n_classes;
         options.period = SEEDED_PERIOD;
     }
@@ -56,8 +56,8 @@ static char *print(
 void seeded_free_past(struct seeded_past *past)
 {
     free(past->pay);
-    for (unsigned i = 0; i < SEEDED_PAPERS; i++) {
-        free(past->papers[i]);
+    for (unsigned i = 0; i < SEEDED_PRINTOUTS; i++) {
+        free(past->printouts[i]);
     }
     *past = (struct seeded_past){0};
 }
@@ -70,8 +70,8 @@ void seeded_keep_past(const struct seeded *s, struct seeded_past *past)
     past->is_new = s->model.is_new;
     past->pay = strdup(read_pay(s, past->day));
     assert_non_null(past->pay);
-    for (unsigned i = 0; i < count_papers(s); i++) {
-        past->papers[i] = print(s, past, i, 0);
+    for (unsigned i = 0; i < count_printouts(s); i++) {
+        past->printouts[i] = print(s, past, i, 0);
     }
 }
 
@@ -81,13 +81,13 @@ void seeded_check_past_pay(
     compare(c, past->pay, read_pay(s, past->day));
 }
 
-static void compare_papers(const struct seeded *s, const struct seeded_past *past, uint64_t as_of,
-    struct seeded_comparison *c)
+static void compare_printouts(const struct seeded *s, const struct seeded_past *past,
+    uint64_t as_of, struct seeded_comparison *c)
 {
-    for (unsigned i = 0; i < count_papers(s); i++) {
+    for (unsigned i = 0; i < count_printouts(s); i++) {
         char *text = print(s, past, i, as_of);
         seeded_set_whose(c, "paper", i);
-        compare(c, past->papers[i], text);
+        compare(c, past->printouts[i], text);
         free(text);
     }
 }
@@ -97,14 +97,14 @@ void seeded_check_printed_anew(
     const struct seeded *s, const struct seeded_past *past, struct seeded_comparison *c)
 {
     if (past->is_new == s->model.is_new) {
-        compare_papers(s, past, 0, c);
+        compare_printouts(s, past, 0, c);
     }
 }
 
 void seeded_check_printed_as_then(
     const struct seeded *s, const struct seeded_past *past, struct seeded_comparison *c)
 {
-    compare_papers(s, past, past->index, c);
+    compare_printouts(s, past, past->index, c);
 }
 
 void seeded_check_signatures(const struct seeded *s, struct seeded_comparison *c)

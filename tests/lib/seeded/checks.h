@@ -3,7 +3,7 @@
 #ifndef TESTS_LIB_SEEDED_CHECKS_H
 #define TESTS_LIB_SEEDED_CHECKS_H
 
-#include "documents/paper/paper.h"
+#include "documents/printout/printout.h"
 #include "tests/lib/seeded/lines.h"
 #include "tests/lib/seeded/seeded.h"
 
@@ -29,7 +29,7 @@ void seeded_check_calendars(const struct seeded *s, struct seeded_comparison *c)
 void seeded_check_printed_diaries(const struct seeded *s, struct seeded_comparison *c);
 
 /* What the paper's hash is taken of. The head prints it. The caller frees the text. */
-char *seeded_print(const struct seeded *s, struct paper_options options);
+char *seeded_print(const struct seeded *s, struct printout_options options);
 
 /* ---- check_digests.c: at the hour of the digest ---- */
 
@@ -45,7 +45,7 @@ void seeded_check_gaps(const struct seeded *s, struct seeded_comparison *c);
 
 /* ---- check_past.c: these compare the product with what it has shown before ---- */
 
-enum { SEEDED_PAPERS = MODEL_CLASSES + MODEL_PAGES };
+enum { SEEDED_PRINTOUTS = MODEL_CLASSES + MODEL_PAGES };
 
 /* What was shown at the end of a week. Begin with {0}. */
 struct seeded_past {
@@ -53,7 +53,7 @@ struct seeded_past {
     uint64_t index;
     bool is_new;
     char *pay;
-    char *papers[SEEDED_PAPERS];
+    char *printouts[SEEDED_PRINTOUTS];
 };
 
 /* Keeps the pay of all days so far, this week's diaries and the signed pages. */

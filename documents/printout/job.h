@@ -1,0 +1,256 @@
+/* What the files of this folder share: a paper while it is made.
+ *
+ * It consists of documents, each with a hash of its own: of a class's diaries there is one for each
+ * pupil. Each file asks for what its documents need, by job_call(), and continues in the function
+ * that takes the answer. What it has written is a section. */
+#ifndef DOCUMENTS_PRINTOUT_JOB_H
+#define DOCUMENTS_PRINTOUT_JOB_H
+
+#include "base/arena.h"
+#include "base/sha256.h"
+#include "documents/printout/html.h"
+#include "documents/printout/printout.h"
+#include "proto/words/words.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+struct printout;
+
+/* Takes an answer. It asks for more, or writes and calls job_end_section(). */
+typedef int (*job_take)(
+    struct printout *printout, const ProtobufCMessage *reply, struct error *err);
+
+struct document {
+    uint64_t of; /* The page, pupil or class. */
+    uint32_t from_day, to_day;
+    uint64_t period;        /* Of a report card: any of its year. 0: it has none. */
+    const char *year_label; /* Of a report card, and of the council's lists. */
+    uint8_t sha256[SHA256_SIZE];
+    size_t page_begin; /* Where its contents begin in html.page. */
+};
+
+/* What the signatures of the present section say: signed_state.c. It points into `replies`. */
+struct signed_state {
+    uint64_t index; /* Of the last signing that the section shows. 0: it shows none. */
+    int64_t at_ms;  /* Of that entry. 0: it is not known. */
+    bool is_open;   /* A page of the section is not signed, or has changed. */
+    Zhurnal__V1__Renamed **renamed;
+    size_t renamed_count, renamed_room;
+    /* Not 0: the section is drawn as of this index, and so are the paper's school and period. */
+    uint64_t drawn_at;
+    const Zhurnal__V1__GetSchoolResponse *present_school;
+    const Zhurnal__V1__PeriodDefined *present_period;
+    int (*then)(struct printout *printout, struct error *err);
+};
+
+enum { DOCUMENTS_MAX = 1000 };
+
+struct printout {
+    struct printout_options options;
+    Zhurnal__V1__Actor actor;
+    struct arena lasting; /* Of the whole paper. */
+    struct arena replies; /* Of one page, diary or list. */
+
+    struct document_calls calls;
+    job_take take;
+    /* Goes on if the actor may not make this call. NULL: the paper fails then. */
+    int (*without)(struct printout *printout, struct error *err);
+
+    const Zhurnal__V1__GetSchoolResponse *school; /* Of the period's year. */
+    uint32_t today;                               /* In the school's time zone. */
+    uint32_t level; /* Whose form the paper has. 0: a node of an earlier release has answered. */
+    size_t years_tried;
+    const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the paper has none. */
+    struct signed_state signed_state;
+
+    uint64_t ids[DOCUMENTS_MAX]; /* Of the pupils or pages of a class. */
+    size_t id_count, next_id;
+    /* Of a journal's pages, in `lasting`. Its first sheets ask for them, and they are costly. */
+    const Zhurnal__V1__GetControlResponse *controls[DOCUMENTS_MAX];
+    size_t control_count;
+
+    struct html html;  /* The bodies of all documents. */
+    size_t text_begin; /* Of the present document, in html.text. */
+    size_t page_begin; /* The same in html.page. */
+    struct document documents[DOCUMENTS_MAX];
+    size_t document_count;
+    char title[WORDS_NAME_SIZE]; /* Of the file. */
+    char *style;                 /* Once all is written. */
+    uint64_t index;
+    int64_t recorded_at_ms;
+    uint64_t read_index;    /* The newest index of all replies. */
+    uint64_t as_of;         /* All is read as of this index. 0: it is not known yet. */
+    const char *checkpoint; /* A signed note that covers it, in an arena. NULL: there is none. */
+    uint32_t revision;      /* Of a summary sheet. */
+    uint64_t epoch, size;   /* Of the checkpoint. */
+    bool is_revision_known;
+    bool awaits_level;
+    bool is_again; /* Its entry was recorded before. */
+
+    /* Of the file that is at work. */
+    void *work;
+};
+
+/* All requests begin with actor and school: job_call() sets them, and an as_of_index that is
+ * still 0. request lies in an arena. */
+#define JOB_NEW(printout, type) ((void *)job_new((printout), &zhurnal__v1__##type##__descriptor))
+ProtobufCMessage *job_new(struct printout *printout, const ProtobufCMessageDescriptor *type);
+/* Returns a status. */
+int job_call(struct printout *printout, void *request, job_take take);
+
+/* Makes the first call of the paper itself. */
+int job_begin(struct printout *printout);
+/* One more page or diary to print after this section. */
+void job_add_id(struct printout *printout, uint64_t id);
+/* A page, diary, list or sheet is written: goes on to the next one, or to the end. Do not use its
+ * answers afterwards. */
+int job_end_section(struct printout *printout, struct document document, struct error *err);
+/* What the file is called. The first one holds. */
+void job_set_title(struct printout *printout, const char *about, const char *more);
+/* The name of a pupil of a list, and since and until when it is on it. */
+void job_put_name(
+    struct printout *printout, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i);
+/* Whether the stay has one of these days. */
+bool job_stay_meets(const Zhurnal__V1__Span *stay, uint32_t from_day, uint32_t to_day);
+/* Lines to sign on. name may be NULL. */
+void job_sign(struct printout *printout, const char *post, const char *name);
+/* The same for a person who may have been renamed since a signing. */
+void job_sign_person(
+    struct printout *printout, const char *post, uint64_t person, const char *name);
+
+/* ---- school.c: what GetSchool says ---- */
+
+/* Finds the year of the period or day, and then calls then(). */
+int printout_school_ask(
+    struct printout *printout, int (*then)(struct printout *printout, struct error *err));
+/* For a document that ends with this day. */
+const char *printout_school_name(const struct printout *printout, uint32_t last_day);
+/* Whether a planned name has begun since the last entry that the paper shows. */
+bool printout_school_has_new_name(const struct printout *printout);
+int32_t printout_school_offset(const struct printout *printout, int64_t at_ms);
+/* NULL: there is no such class in that year. */
+const Zhurnal__V1__ClassFormed *printout_school_class(
+    const struct printout *printout, uint64_t class_id);
+/* Sets paper->period if it is not known. grade 0: any. */
+int printout_school_choose_period(struct printout *printout, uint32_t grade, struct error *err);
+const Zhurnal__V1__PeriodDefined *printout_school_find_period(
+    const struct printout *printout, uint64_t period);
+/* id 0: the year of the paper's day. An unknown year is an empty one. */
+const Zhurnal__V1__SchoolYearOpened *printout_school_year(
+    const struct printout *printout, uint64_t id);
+/* On which day the class has the pupils of its list. */
+uint32_t printout_school_class_day(const struct printout *printout);
+/* Whether the subject is marked by half-years in that grade, and the period is quarter I or III. */
+bool printout_school_skips_mark(const struct printout *printout,
+    const Zhurnal__V1__PeriodDefined *period, uint32_t grade, uint64_t subject);
+/* Writes which subjects of the grade are marked by half-years, if any are. subject 0: of all. */
+void printout_school_write_half_years(struct printout *printout, uint32_t grade, uint64_t subject);
+/* NULL: there is no such subject. */
+const Zhurnal__V1__SubjectDefined *printout_school_subject(
+    const struct printout *printout, uint64_t subject);
+bool printout_school_is_marked(const struct printout *printout, uint64_t subject);
+/* Below feature level 13 all subjects are lessons. */
+Zhurnal__V1__SubjectKind printout_school_subject_kind(
+    const struct printout *printout, uint64_t subject);
+uint32_t printout_school_week_days(const struct printout *printout);
+/* «7Б», and «2026/27». */
+const char *printout_school_class_name(struct printout *printout, uint64_t class_id);
+const char *printout_school_year_label(const struct printout *printout);
+
+/* ---- redraw.c ---- */
+
+/* The figure with the QR code of the i-th document. False: out of memory. */
+bool redraw_write_code(const struct printout *printout, size_t i, FILE *out);
+/* Finds the index of the paper that is named, and goes on with job_begin(). */
+int redraw_begin(struct printout *printout);
+/* Returns the status that it sets. */
+int redraw_refuse_old_node(struct error *err);
+
+/* ---- signature.c: what GetControl says ---- */
+
+/* period 0: all periods. */
+int signature_ask(struct printout *printout, uint64_t page, uint64_t period, job_take take);
+/* NULL: the page is not signed for this period. */
+const Zhurnal__V1__PeriodLock *signature_find(const struct printout *printout,
+    const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period);
+/* Gives the signatures that the page shows to signed_state_note(). False: out of memory. */
+bool signature_note(struct printout *printout, const Zhurnal__V1__GetControlResponse *control);
+/* Who has signed the page and when, and whether it has changed since. */
+void signature_write(struct printout *printout, const Zhurnal__V1__GetControlResponse *control);
+
+/* ---- signed_state.c: a section as it was signed ---- */
+
+/* The section shows this signature, or marks that it covers. False: out of memory. */
+bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock *lock);
+/* The section is signed only if the page of `control` is. lock is for its period; NULL: none is. */
+void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
+    const Zhurnal__V1__PeriodLock *lock);
+/* Calls then(). Before that it sets drawn_at, if the section is signed and has not changed. The
+ * caller then asks for its data again, as of that index. */
+int signed_state_enter(struct printout *printout, uint64_t year,
+    int (*then)(struct printout *printout, struct error *err), struct error *err);
+void signed_state_leave(struct printout *printout);
+/* Whether the result is taken from the present: that of an exam, or an overall mark. */
+bool signed_state_is_later(
+    const struct printout *printout, const Zhurnal__V1__SubjectResult *result);
+/* The class as it was signed, with those later results. NULL: out of memory. */
+const Zhurnal__V1__GetClassResponse *signed_state_class(struct printout *printout,
+    const Zhurnal__V1__GetClassResponse *then, const Zhurnal__V1__GetClassResponse *now);
+
+/* ---- names.c: names that may have changed since a signing ---- */
+
+#define NAME_CHANGED " (имя изменено)"
+
+struct named {
+    Zhurnal__V1__Renamed__OfCase of;
+    uint64_t id;
+    const char *name; /* As an answer has it. */
+};
+#define NAMED(of, id, name) ((struct named){ZHURNAL__V1__RENAMED__OF_##of, (id), (name)})
+/* Words in the place of a pupil whom the page does not name. No new name can show there. */
+#define NAMED_NOBODY(words) ((struct named){.name = (words)})
+/* A row whose name is NULL is «Вне списка». */
+struct named names_of_row(const Zhurnal__V1__PagePupil *row);
+
+enum name_form { NAME_WHOLE, NAME_SHORT /* Without the patronymic. */, NAME_INITIALS };
+
+void names_put(struct printout *printout, struct named named, enum name_form form);
+void names_put_signer(struct printout *printout, const Zhurnal__V1__PeriodLock *lock);
+/* The class, group or pupil whose page it is. */
+void names_put_owner(
+    struct printout *printout, const Zhurnal__V1__PageSummary *page, const char *name);
+/* The class that the paper is about. */
+void names_put_class(struct printout *printout);
+/* Moves each pupil whose signed name is hidden to the place of the present name. */
+void names_place_hidden(
+    const struct printout *printout, Zhurnal__V1__PagePupil **pupils, size_t count);
+
+/* ---- decision.c: what GetYearResults says ---- */
+
+/* class_id and pupil may be 0. */
+int decision_ask(
+    struct printout *printout, uint64_t year, uint64_t class_id, uint64_t pupil, job_take take);
+/* About the year, or else about the exams. NULL: there is none. */
+const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupil);
+/* «перевести в 8 класс условно». grade: the pupil's present one; 0: any. */
+void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint32_t grade);
+/* The open debts. With a decision in `of`, also the settled ones for which it was made. */
+bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
+void decision_write_debts(
+    struct html *html, const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
+
+/* ---- one file each ---- */
+
+int page_ask(struct printout *printout, uint64_t page, struct error *err);
+int diary_ask(struct printout *printout, uint64_t pupil, struct error *err);
+/* Finds out who waits for the week's diary on paper. */
+int diary_ask_whose(struct printout *printout);
+int list_ask(struct printout *printout, struct error *err);
+int sheet_ask(struct printout *printout, struct error *err);
+int card_ask(struct printout *printout, uint64_t pupil);
+/* Finds out who is in the class at the end of its year. */
+int card_ask_whose(struct printout *printout, struct error *err);
+int council_ask(struct printout *printout);
+int founder_ask(struct printout *printout);
+extern const char founder_css[];
+
+#endif

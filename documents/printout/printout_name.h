@@ -1,0 +1,53 @@
+/* The first line of a paper's QR code, which says what paper it is:
+ *
+ *     ADDRESS#/check?paper=KIND.ID.WHEN.INDEX.EPOCH.SIZE[.DAY]
+ *
+ * Nobody signs it. Whoever edits it only names another true paper, so a reader must be shown which
+ * one that is. Pure; any thread. */
+#ifndef DOCUMENTS_PRINTOUT_PRINTOUT_NAME_H
+#define DOCUMENTS_PRINTOUT_PRINTOUT_NAME_H
+
+#include "base/bytes.h"
+
+#include <stdbool.h>
+#include <stdio.h>
+
+enum printout_kind {
+    PRINTOUT_PAGE,    /* A page of the journal in a period. */
+    PRINTOUT_DIARY,   /* A pupil's week. */
+    PRINTOUT_DIARIES, /* The same week of a whole class. */
+    PRINTOUT_ASKED,   /* The same week of all whose families wait for it on paper. */
+    PRINTOUT_LIST,    /* A class, today or on the nearest day of its year. */
+    PRINTOUT_SHEET,   /* Its final marks of a period; of a year with all periods in it. */
+    PRINTOUT_JOURNAL, /* Its list and all its pages in a period. */
+    PRINTOUT_CARD,    /* A pupil's report card, of the period's year or else of his last one. */
+    PRINTOUT_CARDS,   /* Those of a whole class. */
+    PRINTOUT_LEAVER,  /* A report card with the current marks, for the next school. */
+    PRINTOUT_COUNCIL, /* The pupils of a year by the council's decisions. */
+    PRINTOUT_FOUNDER, /* The school's checkpoint after a period. Its QR code has no name. */
+    PRINTOUT_KINDS,
+};
+
+/* "page", "diary" … False: there is no such kind. */
+bool printout_find_kind(const char *name, enum printout_kind *kind);
+const char *printout_kind_name(enum printout_kind kind);
+
+/* One document: of a class's diaries or cards it names one pupil's. */
+struct printout_name {
+    enum printout_kind kind;
+    uint64_t id;
+    uint64_t when;  /* A day, if printout_name_has_day(); else a period, or 0. */
+    uint64_t index; /* It shows the journal as it stood then. */
+    /* Of its checkpoint. A restore may give the index to another entry, and these two tell. */
+    uint64_t epoch, size;
+    /* The day of printing, if the school's name has changed since that entry. Otherwise 0. */
+    uint32_t printed_day;
+};
+
+bool printout_name_has_day(enum printout_kind kind);
+/* address: the school's portal, with a slash at its end, or empty. */
+void printout_name_write(FILE *out, const char *address, const struct printout_name *name);
+/* Finds the first name in a text. False: there is none, or it is damaged. */
+bool printout_name_find(struct bytes text, struct printout_name *name);
+
+#endif
