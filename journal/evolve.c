@@ -10,8 +10,8 @@
 #include "journal/facts/people.h"
 #include "journal/facts/questions.h"
 #include "journal/files/file_rows.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/loads.h"
+#include "journal/rules/validator.h"
 #include "proto/codec/wire.h"
 
 #include <assert.h>

@@ -7,9 +7,9 @@
 #include "journal/facts/epochs.h"
 #include "journal/facts/order_entries.h"
 #include "journal/facts/row_prefetch.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/lessons.h"
 #include "journal/rules/means.h"
+#include "journal/rules/validator.h"
 #include "journal/verdicts.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/tree_leaf.h"
@@ -43,7 +43,8 @@ static void check_rows(struct journal *journal, uint64_t index)
     }
     if (!are_current || journal->rows_arena.held > ROWS_KEPT) {
         arena_reset(&journal->rows_arena);
-        facts_init_judge(&journal->rows, journal->facts, &journal->rows_arena, &journal->row_cache);
+        facts_init_validator(
+            &journal->rows, journal->facts, &journal->rows_arena, &journal->row_cache);
     }
 }
 
@@ -232,14 +233,14 @@ static const struct fact *find_named(void *evolution, const Zhurnal__V1__EventRe
 }
 
 /* Judges the events one after the other, each with those before it in force. False: refused. */
-static bool judge_events(
+static bool validate_events(
     const struct journal *journal, struct evolution *e, struct verdict *verdict)
 {
     const Zhurnal__V1__Draft *draft = e->entry->draft;
     struct event_verdict *events = verdict->events; /* Made by decide(). */
     struct means means = {0};
     struct lessons_found found = {0};
-    struct judgement j = {.facts = e->facts,
+    struct validation j = {.facts = e->facts,
         .means = &means,
         .found = &found,
         .find = find_named,
@@ -249,18 +250,19 @@ static bool judge_events(
         .level = e->level,
         .ranges = journal->levels.ranges[e->level],
         .verdict = verdict};
-    if (e->level > 1 && !judge_entry(&j)) {
+    if (e->level > 1 && !validate_entry(&j)) {
         return false;
     }
     for (size_t k = 1; k <= draft->n_events && e->txn->status == STATUS_OK; k++) {
         j.result = &events[k - 1];
         j.event = j.as_sent = draft->events[k - 1];
         const Zhurnal__V1__EventRef *named = named_by(j.event);
-        if (e->level > 1 && !judge_event(&j, k, named != NULL ? evolve_target(e, named) : NULL)) {
+        if (e->level > 1 &&
+            !validate_event(&j, k, named != NULL ? evolve_target(e, named) : NULL)) {
             return false;
         }
         if (!evolve_event(e, k, j.as_sent, &events[k - 1])) {
-            return judge_refuse(&j, RULE_ROW_FULL);
+            return validator_refuse(&j, RULE_ROW_FULL);
         }
     }
     return true;
@@ -309,7 +311,7 @@ static bool carry_out(struct application *a, const struct entry *entry, struct v
     const struct evolve_at at = place_at(a->journal, a->record->index, a->state.level);
     facts_next(facts, a->txn, a->arena, entry->draft->school);
     evolve_begin(&e, facts, &at, entry, a->arena);
-    if (a->txn->status == STATUS_OK && judge_events(a->journal, &e, verdict)) {
+    if (a->txn->status == STATUS_OK && validate_events(a->journal, &e, verdict)) {
         evolve_end(&e, &a->draft.places);
     }
     facts_undo(facts);
@@ -326,7 +328,7 @@ static void note_orders(struct application *a, const Zhurnal__V1__Draft *draft)
     }
 }
 
-static void judge(struct application *a, const struct entry *entry, struct verdict *verdict)
+static void validate(struct application *a, const struct entry *entry, struct verdict *verdict)
 {
     const Zhurnal__V1__Draft *draft = entry->draft;
     struct row_prefetch prefetch;
@@ -374,7 +376,7 @@ static void apply_command(struct application *a, struct verdict *verdict)
         sha256_of(a->record->payload, a->payload_hash);
         memset(a->journal->entry_id, 0, ENTRY_ID_SIZE);
     } else {
-        judge(a, &entry, verdict);
+        validate(a, &entry, verdict);
     }
     a->arena->limit = JOURNAL_ARENA_LIMIT;
     verdicts_add(a->txn, a->journal->verdicts, a->record->index, verdict, &a->draft, a->arena);
@@ -600,7 +602,7 @@ static int check(struct txn *txn, struct journal *journal, const struct entry *e
     const struct evolve_at at = place_at(journal, journal_progress(txn, journal).index + 1, level);
     facts_init(&facts, txn, journal->facts, arena, entry->draft->school);
     evolve_begin(&e, &facts, &at, entry, arena);
-    bool accepted = judge_events(journal, &e, verdict);
+    bool accepted = validate_events(journal, &e, verdict);
     if (refuse_too_much(txn, arena, verdict) || !accepted) {
         verdict->events = NULL;
         verdict->count = 0;

@@ -5,7 +5,7 @@
 #include "journal/facts/entries.h"
 #include "journal/facts/homework.h"
 #include "journal/rules/event_table.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "journal/verdicts.h"
 #include "proto/codec/values.h"
 #include "proto/codec/wire.h"

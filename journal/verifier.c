@@ -79,31 +79,31 @@ static int differ(struct verifier *verifier, uint64_t index, const char *what, s
 /* A verdict names the leaf of its school's entry before. Where nothing else differs, that entry was
  * changed. Returns its index. */
 static uint64_t find_changed(const struct verifier *verifier, uint64_t index,
-    const struct verdict *judged, const struct verdict *said)
+    const struct verdict *validated, const struct verdict *said)
 {
     uint8_t hashes[2][SHA256_SIZE];
     struct verdict linked = *said;
-    memcpy(linked.school_chain, judged->school_chain, SHA256_SIZE);
-    verdict_hash(judged, hashes[0]);
+    memcpy(linked.school_chain, validated->school_chain, SHA256_SIZE);
+    verdict_hash(validated, hashes[0]);
     verdict_hash(&linked, hashes[1]);
     for (uint64_t i = index; memcmp(hashes[0], hashes[1], SHA256_SIZE) == 0 && i > 1; i--) {
-        if (memcmp(verifier->leaves[i - 2], judged->school_chain, SHA256_SIZE) == 0) {
+        if (memcmp(verifier->leaves[i - 2], validated->school_chain, SHA256_SIZE) == 0) {
             return i - 1;
         }
     }
     return index;
 }
 
-static int check_verdict(struct verifier *verifier, uint64_t index, const struct verdict *judged,
+static int check_verdict(struct verifier *verifier, uint64_t index, const struct verdict *validated,
     const struct verdict *said, struct error *err)
 {
     uint8_t hashes[2][SHA256_SIZE];
-    verdict_hash(judged, hashes[0]);
+    verdict_hash(validated, hashes[0]);
     verdict_hash(said, hashes[1]);
     if (memcmp(hashes[0], hashes[1], SHA256_SIZE) == 0) {
         return STATUS_OK;
     }
-    uint64_t changed = find_changed(verifier, index, judged, said);
+    uint64_t changed = find_changed(verifier, index, validated, said);
     return changed != index
         ? differ(verifier, changed, "the entry was changed after it was validated", err)
         : differ(verifier, index, "the rules give another verdict than the one that the node has",
@@ -188,8 +188,8 @@ static int commit(struct verifier *verifier)
     return journal_commit(&verifier->txn, &verifier->journal);
 }
 
-static int judge(struct verifier *verifier, const struct record *record, const struct verdict *said,
-    struct error *err)
+static int validate(struct verifier *verifier, const struct record *record,
+    const struct verdict *said, struct error *err)
 {
     struct verdict verdict;
     int status =
@@ -211,8 +211,8 @@ static int judge(struct verifier *verifier, const struct record *record, const s
         status = kept ? STATUS_OK : STATUS_NO_MEMORY;
         count(verifier, record, &verdict);
     }
-    if (status == STATUS_OK && verifier->on_judged != NULL) {
-        status = verifier->on_judged(verifier->arg, record, &verdict);
+    if (status == STATUS_OK && verifier->on_validated != NULL) {
+        status = verifier->on_validated(verifier->arg, record, &verdict);
     }
     return status == STATUS_OK
         ? STATUS_OK
@@ -254,7 +254,7 @@ int verifier_take(struct verifier *verifier, const struct record *record,
         return differ(verifier, record->index,
             "the entry was changed: it has a time or a day that does not exist", err);
     }
-    status = judge(verifier, record, said, err);
+    status = validate(verifier, record, said, err);
     arena_reset(&verifier->arena);
     if (status == STATUS_OK && ++verifier->batch == BATCH_RECORDS) {
         status = commit(verifier);
@@ -330,7 +330,7 @@ int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, st
 /* ---- other copies ---- */
 
 /* The verdict that the first copy got; zeros where it cannot be read. */
-static struct verdict judged_at(struct verifier *verifier, uint64_t index)
+static struct verdict validated_at(struct verifier *verifier, uint64_t index)
 {
     struct txn txn;
     struct verdict verdict = {0};
@@ -388,7 +388,7 @@ int verifier_compare(struct verifier *verifier, const struct record *record,
     if (said != NULL) {
         verdict = *said;
     } else if (record_is_entry(record->kind)) {
-        verdict = judged_at(verifier, record->index);
+        verdict = validated_at(verifier, record->index);
     }
     hash_leaf(verifier, record, &verdict, leaf);
     bool is_same = memcmp(leaf, verifier->leaves[record->index - 1], SHA256_SIZE) == 0 &&

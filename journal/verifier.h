@@ -46,7 +46,7 @@ struct verifier {
     bool digest_only;
     /* Set them after verifier_open(): each record of the first copy is passed on with the verdict
      * that the rules give. It returns a status. May be NULL. */
-    int (*on_judged)(void *arg, const struct record *record, const struct verdict *verdict);
+    int (*on_validated)(void *arg, const struct record *record, const struct verdict *verdict);
     void *arg;
     bool keep; /* Set it after verifier_end(): a node can go on with these tables. */
 };

@@ -96,7 +96,8 @@ static bool leads_somewhere(const char *address, const char *sub_name)
 /* ---- fetching ---- */
 
 /* A portal's 503 counts as an answer: it reports the faults of its schools by itself. */
-static void judge(const struct courier_get *get, const uint8_t *key, struct probe_attempt *attempt)
+static void validate(
+    const struct courier_get *get, const uint8_t *key, struct probe_attempt *attempt)
 {
     (void)snprintf(attempt->ip, sizeof attempt->ip, "%s", get->ip);
     attempt->begins_ms = get->begins_ms;
@@ -130,7 +131,7 @@ void probe_fetch(struct probe_round *round)
     courier_get(url, PROBE_HEADER, requests, count, &round->stop);
     for (unsigned i = 0, next = 0; i < round->count; i++) {
         if (round->attempts[i].is_made) {
-            judge(&requests[next++], round->key, &round->attempts[i]);
+            validate(&requests[next++], round->key, &round->attempts[i]);
         }
     }
 }

@@ -191,7 +191,7 @@ static int search_later_frame(struct write_ahead *ahead)
 }
 
 /* The frame at ahead->next is not whole. */
-static int judge_end(struct write_ahead *ahead, enum finding finding)
+static int check_end(struct write_ahead *ahead, enum finding finding)
 {
     if (ahead->copies == 1) {
         return finding == STALE ? STATUS_NOT_FOUND : STATUS_CORRUPT;
@@ -214,7 +214,7 @@ int write_ahead_read(struct write_ahead *ahead, uint8_t **data, struct bytes *by
     int status = take_frame(ahead, &frame);
     if (status != STATUS_OK || frame.finding != RIGHT) {
         free(frame.content);
-        return status != STATUS_OK ? status : judge_end(ahead, frame.finding);
+        return status != STATUS_OK ? status : check_end(ahead, frame.finding);
     }
     size_t size = get_u32_le(frame.content) - FORMAT_SIZE;
     *data = frame.content;

@@ -361,7 +361,7 @@ static uint64_t epoch_of_report(const struct against *against, const struct evid
         : 0;
 }
 
-static void judge(const struct against *against, struct against_result *result)
+static void validate(const struct against *against, struct against_result *result)
 {
     const struct evidence *piece = result->evidence;
     const struct against_school *school = find_school(against, piece->checkpoint.school);
@@ -396,7 +396,7 @@ enum witness_word against_end(struct against *against)
             against, &against->schools[i]); /* For recoveries that no entry follows. */
     }
     for (size_t i = 0; i < against->count; i++) {
-        judge(against, &against->results[i]);
+        validate(against, &against->results[i]);
         gravest = against->results[i].word > gravest ? against->results[i].word : gravest;
     }
     return gravest;

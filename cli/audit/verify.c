@@ -143,7 +143,7 @@ static int check_cluster_of_evidence(const uint8_t cluster[UUID_SIZE])
     return EXIT_OK;
 }
 
-static int take_judged(void *arg, const struct record *record, const struct verdict *verdict)
+static int take_validated(void *arg, const struct record *record, const struct verdict *verdict)
 {
     return against_take(arg, record, verdict);
 }
@@ -304,7 +304,7 @@ static int compare_and_report(const struct context *context)
     made.erased.uncovered = verify.uncovered;
     memcpy(digest, verify.verifier.digest, SHA256_SIZE);
     memcpy(made.cluster, verify.copies[0].cluster, UUID_SIZE);
-    verify.verifier.on_judged = NULL;
+    verify.verifier.on_validated = NULL;
     const bool is_same = against_end(&verify.against) == WITNESS_SAME;
     against_show_differences(&verify.against, &verify.keys);
     struct error err;
@@ -346,7 +346,7 @@ static int verify_in(const char *path, const struct context *context)
     }
     verify.against.keeps_leaves = verify.observer->take != NULL;
     if (verify.evidence.count > 0 || verify.against.keeps_leaves) {
-        verify.verifier.on_judged = take_judged;
+        verify.verifier.on_validated = take_validated;
         verify.verifier.arg = &verify.against;
     }
     verify.comparison.use_tables = verify.observer->use_tables != NULL ? pass_tables : NULL;

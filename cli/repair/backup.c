@@ -103,7 +103,7 @@ int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct err
 
 /* ---- judging ---- */
 
-struct judging {
+struct validating {
     struct backup_chain *chain;
     struct verifier verifier;
     const struct backup_pass *also; /* NULL: nobody. */
@@ -111,12 +111,12 @@ struct judging {
 };
 
 /* All records of the present link are judged. */
-static int check_digest(struct judging *judging, struct error *err)
+static int check_digest(struct validating *validating, struct error *err)
 {
-    const struct backup *link = &judging->chain->file;
-    int status = verifier_end(&judging->verifier, err);
+    const struct backup *link = &validating->chain->file;
+    int status = verifier_end(&validating->verifier, err);
     if (status == STATUS_OK &&
-        memcmp(judging->verifier.digest, link->head.digest, SHA256_SIZE) != 0) {
+        memcmp(validating->verifier.digest, link->head.digest, SHA256_SIZE) != 0) {
         status = error_set(err, STATUS_CORRUPT,
             "%s was changed: its records have another digest than the one that the node had",
             link->path);
@@ -124,81 +124,82 @@ static int check_digest(struct judging *judging, struct error *err)
     return status;
 }
 
-static int compare_histories(struct judging *judging, struct error *err)
+static int compare_histories(struct validating *validating, struct error *err)
 {
-    int status = verifier_end(&judging->verifier, err);
+    int status = verifier_end(&validating->verifier, err);
     if (status != STATUS_OK) {
         return status;
     }
-    status =
-        backup_find_compare(judging->chain, &judging->compare_at, judging->verifier.digest, err);
-    if (judging->also == NULL || judging->also->others == NULL) {
+    status = backup_find_compare(
+        validating->chain, &validating->compare_at, validating->verifier.digest, err);
+    if (validating->also == NULL || validating->also->others == NULL) {
         return status;
     }
-    judging->also->others->has_other_history = status != STATUS_OK;
+    validating->also->others->has_other_history = status != STATUS_OK;
     return STATUS_OK;
 }
 
-static int judge_records(void *arg, const struct record *records, size_t count, struct error *err)
+static int validate_records(
+    void *arg, const struct record *records, size_t count, struct error *err)
 {
-    struct judging *judging = arg;
-    struct backup_chain *chain = judging->chain;
-    struct backup_files *files = judging->also != NULL ? judging->also->files : NULL;
+    struct validating *validating = arg;
+    struct backup_chain *chain = validating->chain;
+    struct backup_files *files = validating->also != NULL ? validating->also->files : NULL;
     int status = STATUS_OK;
     for (size_t i = 0; i < count && status == STATUS_OK; i++) {
-        status = verifier_take(&judging->verifier, &records[i], NULL, err);
+        status = verifier_take(&validating->verifier, &records[i], NULL, err);
         if (status == STATUS_OK && files != NULL && records[i].index == files->until) {
-            status = verifier_list_files(&judging->verifier, &files->list, err);
+            status = verifier_list_files(&validating->verifier, &files->list, err);
         }
-        if (status == STATUS_OK && records[i].index == judging->compare_at) {
-            status = compare_histories(judging, err);
+        if (status == STATUS_OK && records[i].index == validating->compare_at) {
+            status = compare_histories(validating, err);
         }
     }
     if (status == STATUS_OK && records[count - 1].index == chain->file.head.last_index) {
-        status = check_digest(judging, err);
+        status = check_digest(validating, err);
     }
     chain->broken = status == STATUS_CORRUPT ? chain->links[chain->at] : NULL;
-    return status == STATUS_OK && judging->also != NULL && judging->also->take != NULL
-        ? judging->also->take(judging->also->arg, records, count, err)
+    return status == STATUS_OK && validating->also != NULL && validating->also->take != NULL
+        ? validating->also->take(validating->also->arg, records, count, err)
         : status;
 }
 
-static int judge_all(struct judging *judging, struct error *err)
+static int validate_all(struct validating *validating, struct error *err)
 {
-    struct backup_pass pass = {.take = judge_records, .arg = judging};
-    progress_begin(&pass.progress, "validating", judging->chain->last->head.last_index);
-    int status = backup_pass(judging->chain, &pass, err);
+    struct backup_pass pass = {.take = validate_records, .arg = validating};
+    progress_begin(&pass.progress, "validating", validating->chain->last->head.last_index);
+    int status = backup_pass(validating->chain, &pass, err);
     /* The last link may have no records. */
-    return status == STATUS_OK ? check_digest(judging, err) : status;
+    return status == STATUS_OK ? check_digest(validating, err) : status;
 }
 
-static int judge_in(struct backup_chain *chain, const struct backup_pass *also, const char *views,
-    bool keep, struct error *err)
+static int validate_in(struct backup_chain *chain, const struct backup_pass *also,
+    const char *views, bool keep, struct error *err)
 {
-    struct judging judging = {
+    struct validating validating = {
         .chain = chain, .also = also, .compare_at = also != NULL ? also->compare_at : 0};
-    int status = verifier_open(&judging.verifier, views, chain->last->head.group, err);
+    int status = verifier_open(&validating.verifier, views, chain->last->head.group, err);
     if (status == STATUS_OK) {
-        judging.verifier.digest_only = true;
-        status = judge_all(&judging, err);
-        judging.verifier.keep = keep && status == STATUS_OK;
-        verifier_close(&judging.verifier);
+        validating.verifier.digest_only = true;
+        status = validate_all(&validating, err);
+        validating.verifier.keep = keep && status == STATUS_OK;
+        verifier_close(&validating.verifier);
     }
     return status;
 }
 
-int backup_judge(struct backup_chain *chain, const struct backup_pass *also, const char *views,
+int backup_validate(struct backup_chain *chain, const struct backup_pass *also, const char *views,
     struct error *err)
 {
     char scratch[CLI_PATH_SIZE];
     if (views != NULL) {
-        return judge_in(chain, also, views, true, err);
+        return validate_in(chain, also, views, true, err);
     }
     if (!scratch_make(scratch)) {
         return error_set(
             err, STATUS_IO, "cannot create a temporary directory for validating the entries");
     }
-    int status = judge_in(chain, also, scratch, false, err);
+    int status = validate_in(chain, also, scratch, false, err);
     scratch_remove(scratch);
     return status;
 }
@@ -308,7 +309,7 @@ static int verify_chain(const struct context *context, const char *key, struct b
     int status = use_key(chain, context, key, &err);
     if (status == STATUS_OK) {
         progress_begin(&pass.progress, "verifying", files.until);
-        status = backup_chain_is_readable(chain) ? backup_judge(chain, &pass, NULL, &err)
+        status = backup_chain_is_readable(chain) ? backup_validate(chain, &pass, NULL, &err)
                                                  : backup_pass(chain, &pass, &err);
     }
     int code = status == STATUS_OK ? verify_files(context, chain, &files, &others)

@@ -49,8 +49,8 @@ struct backup_pass {
     /* Takes the records of each block. NULL: only the blocks are verified. */
     int (*take)(void *arg, const struct record *records, size_t count, struct error *err);
     void *arg;
-    struct backup_files *files; /* For backup_judge(), which fills its list. May be NULL. */
-    uint64_t compare_at;        /* For backup_judge(): the first index for backup_find_compare(). */
+    struct backup_files *files; /* For backup_validate(), which fills its list. May be NULL. */
+    uint64_t compare_at; /* For backup_validate(): the first index for backup_find_compare(). */
     struct backup_others *others; /* Another history is noted here. NULL: it ends the judging. */
 };
 /* Reads a backup from its first record to its end. It must be readable if there is a taker. */
@@ -59,7 +59,7 @@ int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct err
 /* Judges all records anew, and compares the digest with that of each head. `also` takes them too,
  * if it is not NULL. The tables that this needs are made in the empty directory `views`, and stay
  * there for a node. NULL: in a temporary one. */
-int backup_judge(struct backup_chain *chain, const struct backup_pass *also, const char *views,
+int backup_validate(struct backup_chain *chain, const struct backup_pass *also, const char *views,
     struct error *err);
 
 /* Prints what a backup holds, in one line or as JSON. `others` may be NULL. */

@@ -12,7 +12,7 @@
 
 /* Zeroed at first. The owner frees list.at. */
 struct backup_files {
-    uint64_t until; /* backup_judge() lists the files that the log had at this index. */
+    uint64_t until; /* backup_validate() lists the files that the log had at this index. */
     struct stored_files list;
     bool is_unknown;    /* Neither the log nor a list beside the backup could say which it needs. */
     bool is_purge_left; /* The copy of a file that a head has deleted could not be removed. */

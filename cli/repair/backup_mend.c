@@ -87,7 +87,7 @@ static int mend_log(const struct context *context, const struct backup_options *
 
 /* ---- files ---- */
 
-static int judge_log(struct verifier *verifier, uint64_t last, struct error *err)
+static int validate_log(struct verifier *verifier, uint64_t last, struct error *err)
 {
     struct progress progress;
     int status = STATUS_OK;
@@ -121,7 +121,7 @@ static bool list_named(struct stored_files *named)
     int status = verifier_open(&verifier, scratch, head->group, &err);
     if (status == STATUS_OK) {
         verifier.digest_only = true;
-        status = judge_log(&verifier, bounds.committed, &err);
+        status = validate_log(&verifier, bounds.committed, &err);
         status = status == STATUS_OK ? verifier_list_files(&verifier, named, &err) : status;
         verifier_close(&verifier);
     }
@@ -145,7 +145,7 @@ static int mend_files(const struct context *context, const struct backup_options
     struct backup_files files = {.until = chain->last->head.last_index};
     int status = backup_make_readable(chain, context, options->key, &err);
     if (status == STATUS_OK) {
-        status = backup_judge(chain, &(struct backup_pass){.files = &files}, NULL, &err);
+        status = backup_validate(chain, &(struct backup_pass){.files = &files}, NULL, &err);
     }
     if (status == STATUS_OK) {
         files.named = list_named(&named) ? &named : NULL;

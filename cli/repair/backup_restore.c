@@ -625,14 +625,14 @@ static void remove_views(void)
     }
 }
 
-static int judge_and_write(const struct backup_head *head, struct error *err)
+static int validate_and_write(const struct backup_head *head, struct error *err)
 {
     const struct backup_pass pass = {
         .take = write_records, .files = &restore.files, .compare_at = restore.compare_at};
     restore.files.until = restore.until;
     int status = directory_make(restore.views, err);
     if (status == STATUS_OK) {
-        status = backup_judge(&restore.chain, &pass, restore.views, err);
+        status = backup_validate(&restore.chain, &pass, restore.views, err);
     }
     restore.alone.certain_index = new_epoch_certain_of_backup(&restore.certainty, head->epoch);
     if (status == STATUS_OK) {
@@ -704,7 +704,7 @@ static int make_site(const struct backup_head *head, struct error *err)
     if (status != STATUS_OK) {
         return status;
     }
-    status = judge_and_write(head, err);
+    status = validate_and_write(head, err);
     if (status == STATUS_OK) {
         status = restored_orders_write(&restore.orders, options->data, err);
     }

@@ -36,7 +36,7 @@ static void find_copies(struct health_copies *copies)
             .status = orders_round.status[i],
             .error = ""};
     }
-    health_judge(&health, nodes, count, 0, 0); /* It finds the nodes from before a recovery. */
+    health_check(&health, nodes, count, 0, 0); /* It finds the nodes from before a recovery. */
     health_find_copies(copies, nodes, count);
 }
 

@@ -26,7 +26,7 @@ static void print_found(void *arg, const struct log_found *found)
     printf("committed %" PRIu64 "\n", found->committed);
 }
 
-static int judge(const struct log *log, struct error *err)
+static int validate(const struct log *log, struct error *err)
 {
     struct log_bounds bounds;
     int status = log_flushed(log, &bounds);
@@ -59,7 +59,7 @@ static int inspect(const char *path, struct error *err)
     }
     status = log_open(&log, &files, FOUNDING_GROUP, err);
     if (status == STATUS_OK) {
-        status = judge(&log, err);
+        status = validate(&log, err);
     }
     log_files_close(&files);
     return status;

@@ -365,13 +365,13 @@ static void give_up(struct flight *flight, struct bytes details)
     struct verdict verdict = {0};
     struct arena arena;
     arena_init(&arena, guard_arena_limit(details.size));
-    bool judged = refusal_decode(details, &arena, &verdict);
-    if (!judged && (flight->may_be_recorded || outcome_is_left_open(flight->code))) {
+    bool validated = refusal_decode(details, &arena, &verdict);
+    if (!validated && (flight->may_be_recorded || outcome_is_left_open(flight->code))) {
         append_report_unanswered(
             report, &flight->item, flight->code, flight->sentence, flight->may_be_recorded);
     } else {
         append_report_refusal(
-            report, &flight->item, flight->code, flight->sentence, judged ? &verdict : NULL);
+            report, &flight->item, flight->code, flight->sentence, validated ? &verdict : NULL);
     }
     arena_reset(&arena);
     finish(flight);

@@ -78,7 +78,7 @@ static const char *expected_for(const struct dns_machine *machine, const char *a
 }
 
 /* Returns whether the sub-name's own records are right. */
-static bool judge_sub_name(
+static bool check_sub_name(
     struct buffer *faults, const struct dns_machine *machines, const struct dns_machine *machine)
 {
     const size_t before = faults->size;
@@ -109,13 +109,13 @@ static bool has_right_sub_name(const struct dns_machine *machines, size_t count)
     struct buffer unused = {0};
     bool has_one = false;
     for (size_t i = 0; i < count && !has_one; i++) {
-        has_one = judge_sub_name(&unused, machines, &machines[i]);
+        has_one = check_sub_name(&unused, machines, &machines[i]);
     }
     buffer_deinit(&unused);
     return has_one;
 }
 
-void dns_records_judge(struct buffer *faults, const char *name, const struct dns_addresses *found,
+void dns_records_check(struct buffer *faults, const char *name, const struct dns_addresses *found,
     const struct dns_machine *machines, size_t count)
 {
     struct dns_addresses allowed = {0};
@@ -131,7 +131,7 @@ void dns_records_judge(struct buffer *faults, const char *name, const struct dns
         text_buffer_add(faults, "%s has no address\n", name);
     }
     for (const struct dns_machine *machine = machines; machine < machines + count; machine++) {
-        const bool is_right = judge_sub_name(faults, machines, machine);
+        const bool is_right = check_sub_name(faults, machines, machine);
         const struct dns_addresses *needed = is_right ? &machine->found : &machine->own;
         bool is_known = false;
         for (size_t i = 0; i < needed->count; i++) {

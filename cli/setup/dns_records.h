@@ -28,7 +28,7 @@ bool dns_is_private(const char *address);
 
 /* Adds a line for each fault, or one for all if no sub-name is right. found has the addresses of
  * the name. */
-void dns_records_judge(struct buffer *faults, const char *name, const struct dns_addresses *found,
+void dns_records_check(struct buffer *faults, const char *name, const struct dns_addresses *found,
     const struct dns_machine *machines, size_t count);
 
 #endif

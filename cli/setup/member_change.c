@@ -23,7 +23,7 @@ static bool is_done(
 
 /* ChangeMember has no verdict. But with these codes the leader has compared the change with the
  * newest membership, which an earlier attempt would have changed. */
-static bool is_judged(enum grpc_code code)
+static bool is_validated(enum grpc_code code)
 {
     return code == GRPC_INVALID_ARGUMENT || code == GRPC_NOT_FOUND || code == GRPC_ALREADY_EXISTS ||
         code == GRPC_FAILED_PRECONDITION;
@@ -57,7 +57,7 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
         }
         enum grpc_code code =
             session_call_at(&cluster->session, cluster->leader, &request->base, 0, &answer);
-        if ((code == GRPC_ALREADY_EXISTS || (outcome.is_unknown && is_judged(code))) &&
+        if ((code == GRPC_ALREADY_EXISTS || (outcome.is_unknown && is_validated(code))) &&
             leader_look(cluster)) {
             if (is_done(cluster, request)) {
                 member_say_repeated(again ? "" : request->why);

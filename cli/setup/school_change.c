@@ -9,7 +9,7 @@
 #include "cli/setup/school.h"
 #include "journal/entry/kind.h"
 #include "journal/rules/change_day.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/feature_levels.h"
 #include "proto/words/school_history.h"

@@ -6,7 +6,7 @@
 #include "cli/common/text.h"
 #include "cli/setup/school.h"
 #include "journal/entry/kind.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/feature_levels.h"
 

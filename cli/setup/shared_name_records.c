@@ -184,7 +184,7 @@ void shared_name_check_records(const struct district_directory *district)
     for (size_t i = 0; i < serving.count; i++) {
         look_up(serving.machines[i].sub_name, &serving.machines[i].found);
     }
-    dns_records_judge(&faults, serving.name, &found, serving.machines, serving.count);
+    dns_records_check(&faults, serving.name, &found, serving.machines, serving.count);
     if (faults.size > 0) {
         say("the records in DNS are not right yet, as this computer sees them. This is expected "
             "until you have changed them. This command checks them again, and reinstalls nothing: "

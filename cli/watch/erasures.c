@@ -52,10 +52,10 @@ static bool is_act(const Zhurnal__V1__Erasure *erasure)
     return erasure->erased != NULL && erasure->erased->index > 0;
 }
 
-static void judge(const struct erasures *erasures, const Zhurnal__V1__Erasure *act,
+static void check(const struct erasures *erasures, const Zhurnal__V1__Erasure *act,
     struct cluster_erasure *progress)
 {
-    erasure_judge(progress, erasures->nodes, erasures->node_count, act->erased->index);
+    erasure_assess(progress, erasures->nodes, erasures->node_count, act->erased->index);
 }
 
 /* ---- why a member is missing ---- */
@@ -262,7 +262,7 @@ static const char *state_text(
             time_text(erasure->erasable_at_ms, TIME_AS_SECOND_UTC, time));
         return text;
     }
-    judge(erasures, erasure, &progress);
+    check(erasures, erasure, &progress);
     if (progress.is_complete) {
         return "complete";
     }
@@ -307,7 +307,7 @@ static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Era
     struct cluster_erasure progress;
     const struct reasons reasons = {
         .take = print_reason, .due_ms = oldest->erased->recorded_at_ms + DUE_MS};
-    judge(erasures, newest, &progress);
+    check(erasures, newest, &progress);
     (void)putchar('\n');
     for (unsigned i = 0; i < progress.count; i++) {
         const struct erasure_member *member = &progress.members[i];
@@ -347,7 +347,7 @@ static int erasures_show(const struct erasures *erasures)
         struct cluster_erasure progress = {.is_complete = true};
         if (is_act(erasure)) {
             has_act = true;
-            judge(erasures, erasure, &progress);
+            check(erasures, erasure, &progress);
         }
         if (!progress.is_complete) {
             uint64_t index = erasure->erased->index;
@@ -422,7 +422,7 @@ static int erasures_show_json(const struct erasures *erasures)
         const Zhurnal__V1__Erasure *erasure = erasures->at[i];
         struct cluster_erasure progress = {0};
         if (is_act(erasure)) {
-            judge(erasures, erasure, &progress);
+            check(erasures, erasure, &progress);
         }
         json_t *line = json_pack("{so sb so so}", "erasure", json_of(&erasure->base), "complete",
             progress.is_complete, "missing", missing_to_json(&progress, erasure->erased),

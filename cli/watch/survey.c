@@ -68,7 +68,7 @@ static void ask(struct survey *survey, const struct survey_patience *patience)
     for (bool first = true;; first = false) {
         ask_all(survey);
         committed = committed != 0 ? committed : health_committed(survey->nodes, count);
-        health_judge(
+        health_check(
             &survey->health, survey->nodes, count, committed, (int64_t)time(NULL) * MS_IN_S);
         /* The first round may have waited long for a silent node, while the others went on. */
         bool doubts = first && survey->health.behind > 0;

@@ -287,7 +287,7 @@ static size_t group_words(const struct name_words *words, size_t begins[WORDS_MA
     return count;
 }
 
-static enum person_name_result judge(const struct person_name *name, bool is_odd, bool is_unsure)
+static enum person_name_result validate(const struct person_name *name, bool is_odd, bool is_unsure)
 {
     if (name->surname[0] == '\0') {
         return PERSON_NAME_NONE;
@@ -351,7 +351,7 @@ enum person_name_result person_name_split(
     } else {
         *name = (struct person_name){first, middle, last};
     }
-    return judge(name, words.is_odd, count > 3 || is_patronymic_second);
+    return validate(name, words.is_odd, count > 3 || is_patronymic_second);
 }
 
 static const char *clean_part(
@@ -388,7 +388,7 @@ enum person_name_result person_name_join(struct arena *arena, const char *surnam
         name->patronymic = space + 1;
         name->given = first != NULL ? first : "";
     }
-    return is_too_long ? PERSON_NAME_NONE : judge(name, is_odd, false);
+    return is_too_long ? PERSON_NAME_NONE : validate(name, is_odd, false);
 }
 
 const char *person_name_text(struct notes *notes, const struct person_name *name)

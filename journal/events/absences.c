@@ -4,21 +4,22 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/lessons.h"
+#include "journal/rules/validator.h"
 
-static bool check_guardian(struct judgement *j, uint64_t pupil)
+static bool check_guardian(struct validation *j, uint64_t pupil)
 {
     const uint64_t actor = j->entry->draft->actor->person;
     if (!guardians_is(j->facts, actor, pupil, j->today)) {
-        return judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+        return validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
     }
     /* Another guardian may not read its text, so he reports for himself. */
-    return j->replaced == NULL || j->replaced->author == actor || judge_refuse(j, RULE_NOT_AUTHOR);
+    return j->replaced == NULL || j->replaced->author == actor ||
+        validator_refuse(j, RULE_NOT_AUTHOR);
 }
 
-static bool rule_absence_reported(struct judgement *j)
+static bool rule_absence_reported(struct validation *j)
 {
     const Zhurnal__V1__AbsenceReported *e = j->event->absence_reported;
     const uint32_t day = j->event->day;
@@ -30,10 +31,10 @@ static bool rule_absence_reported(struct judgement *j)
         return true;
     }
     if (!civil_day_exists(day) || !civil_day_exists(e->from_day) || !civil_day_exists(e->to_day)) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (day > j->today) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     return known_days(j, e->from_day, e->to_day) &&
         known_value(j,

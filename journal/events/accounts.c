@@ -5,12 +5,12 @@
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/facts/protection.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/validator.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-static bool is_of_office(struct judgement *j, uint64_t person)
+static bool is_of_office(struct validation *j, uint64_t person)
 {
     static const uint32_t roles[] = {ROLE(HEAD), ROLE(DEPUTY), ROLE(SECRETARY), ROLE(TECH)};
     for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
@@ -22,14 +22,14 @@ static bool is_of_office(struct judgement *j, uint64_t person)
 }
 
 /* An acting head who signs in as the head could prolong his own days. */
-static bool may_as_head(struct judgement *j, uint64_t person)
+static bool may_as_head(struct validation *j, uint64_t person)
 {
     return j->level < LEVEL_OF_LEAVERS || !protection_is_head(j->facts, person, j->today) ||
         protection_is_head(j->facts, j->entry->draft->actor->person, j->today);
 }
 
 /* The older levels look only at the roles of today. */
-static bool may_give_code(struct judgement *j, uint64_t holder)
+static bool may_give_code(struct validation *j, uint64_t holder)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     if (j->level >= LEVEL_OF_SECOND_YEAR) {
@@ -41,24 +41,24 @@ static bool may_give_code(struct judgement *j, uint64_t holder)
 }
 
 /* Nobody sets a lasting password for another person. */
-static bool check_giver(struct judgement *j, const Zhurnal__V1__CredentialSet *set)
+static bool check_giver(struct validation *j, const Zhurnal__V1__CredentialSet *set)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     if (actor->person == set->person) {
         return true; /* Also before the person is registered: so a new school's head begins. */
     }
     if (!may_give_code(j, set->person) || !set->one_time) {
-        return judge_refuse_about(j, RULE_ROLE_MAY_NOT, set->person);
+        return validator_refuse_about(j, RULE_ROLE_MAY_NOT, set->person);
     }
     return known_person(j, set->person) != NULL;
 }
 
-static bool rule_credential_set(struct judgement *j)
+static bool rule_credential_set(struct validation *j)
 {
     const Zhurnal__V1__CredentialSet *set = j->event->credential_set;
     uint64_t login[2];
     if (set->person == 0 || set->login_hmac.len != ACCOUNTS_HMAC_SIZE || set->secret_part == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (!check_giver(j, set)) {
         return false;
@@ -66,7 +66,7 @@ static bool rule_credential_set(struct judgement *j)
     accounts_login(bytes_of(set->login_hmac.data, set->login_hmac.len), login);
     const struct fact *holder = accounts_of_login(j->facts, login);
     return holder == NULL || holder->credential.person == set->person ||
-        judge_refuse_clash(j, holder);
+        validator_refuse_clash(j, holder);
 }
 
 static void derive_credential_set(struct derivation *d)

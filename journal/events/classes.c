@@ -4,22 +4,23 @@
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/references.h"
+#include "journal/rules/validator.h"
 #include "proto/words/scales.h"
 
 /* False, with the entry refused: the id is taken. */
-static bool check_free(struct judgement *j, enum fact_row_kind row, uint64_t id, uint16_t fact_kind)
+static bool check_free(
+    struct validation *j, enum fact_row_kind row, uint64_t id, uint16_t fact_kind)
 {
     const struct fact *holder = facts_newest(j->facts, row, id, fact_kind);
     return known_value(j, id != 0) &&
-        (holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder));
+        (holder == NULL || validator_replaces(j, holder) || validator_refuse_clash(j, holder));
 }
 
 /* ---- classes, groups and subjects ---- */
 
-static bool rule_class_formed(struct judgement *j)
+static bool rule_class_formed(struct validation *j)
 {
     const Zhurnal__V1__ClassFormed *formed = j->event->class_formed;
     return known_value(j, formed->grade >= 1 && formed->grade <= KNOWN_GRADE_MAX) &&
@@ -49,7 +50,7 @@ static bool is_same_class(const struct fact *a, const struct fact *b)
     return a->class_formed.year == b->class_formed.year;
 }
 
-static bool is_class_referred_to(struct judgement *j, const struct fact *fact)
+static bool is_class_referred_to(struct validation *j, const struct fact *fact)
 {
     return references_in_row(j, ROW_CLASS, fact->class_formed.class_id, fact) ||
         references_in_row(j, ROW_PAGES_OF, fact->class_formed.class_id, fact);
@@ -76,12 +77,12 @@ const struct event_row event_class_formed = {
 };
 
 /* Past days keep their shift, because the hours of pay follow from it. */
-static bool rule_class_shift_set(struct judgement *j)
+static bool rule_class_shift_set(struct validation *j)
 {
     const Zhurnal__V1__ClassShiftSet *set = j->event->class_shift_set;
     return known_day(j) && known_value(j, set->shift >= 1 && set->shift <= KNOWN_SHIFTS) &&
         known_class(j, set->class_id, j->event->day) != NULL &&
-        (j->event->day >= j->today || judge_refuse(j, RULE_IN_PAST));
+        (j->event->day >= j->today || validator_refuse(j, RULE_IN_PAST));
 }
 
 static void derive_class_shift_set(struct derivation *d)
@@ -97,9 +98,9 @@ static void rows_of_shift(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add_one(rows, ROW_CALENDAR);
 }
 
-static bool may_void_shift(struct judgement *j)
+static bool may_void_shift(struct validation *j)
 {
-    return j->replaced->day >= j->today || judge_refuse(j, RULE_IN_PAST);
+    return j->replaced->day >= j->today || validator_refuse(j, RULE_IN_PAST);
 }
 
 const struct event_row event_class_shift_set = {
@@ -122,7 +123,7 @@ const struct event_row event_class_shift_set = {
     .may_void = may_void_shift,
 };
 
-static bool rule_class_closed(struct judgement *j)
+static bool rule_class_closed(struct validation *j)
 {
     uint64_t class_id = j->event->class_closed->class_id;
     return known_day(j) && known_class(j, class_id, 0) != NULL &&
@@ -154,7 +155,7 @@ const struct event_row event_class_closed = {
     .same_key = event_key_is_row,
 };
 
-static bool rule_subject_defined(struct judgement *j)
+static bool rule_subject_defined(struct validation *j)
 {
     const Zhurnal__V1__SubjectDefined *defined = j->event->subject_defined;
     bool has_scale = scales_find(defined->scale, j->level) != NULL;
@@ -178,7 +179,7 @@ static void rows_of_subject(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add(rows, ROW_SUBJECT, fact->subject.subject, 0);
 }
 
-static bool is_subject_referred_to(struct judgement *j, const struct fact *fact)
+static bool is_subject_referred_to(struct validation *j, const struct fact *fact)
 {
     return references_in_row(j, ROW_NAMED_BY, fact->subject.subject, fact);
 }
@@ -204,7 +205,7 @@ const struct event_row event_subject_defined = {
 };
 
 /* Below level 11 the judge sees none of these fields. */
-static bool check_division(struct judgement *j, const Zhurnal__V1__GroupFormed *formed)
+static bool check_division(struct validation *j, const Zhurnal__V1__GroupFormed *formed)
 {
     for (size_t i = 0; i < formed->n_class_ids; i++) {
         const struct fact *class = known_class(j, formed->class_ids[i], 0);
@@ -212,7 +213,7 @@ static bool check_division(struct judgement *j, const Zhurnal__V1__GroupFormed *
             return false;
         }
         if (class->class_formed.year != formed->year) {
-            return judge_refuse_about(j, RULE_OUTSIDE_YEAR, formed->year);
+            return validator_refuse_about(j, RULE_OUTSIDE_YEAR, formed->year);
         }
     }
     return known_value(j,
@@ -220,7 +221,7 @@ static bool check_division(struct judgement *j, const Zhurnal__V1__GroupFormed *
                               : !formed->is_without_lessons);
 }
 
-static bool rule_group_formed(struct judgement *j)
+static bool rule_group_formed(struct validation *j)
 {
     const Zhurnal__V1__GroupFormed *formed = j->event->group_formed;
     return known_year(j, formed->year) != NULL &&
@@ -248,7 +249,7 @@ static bool is_same_group(const struct fact *a, const struct fact *b)
     return a->group.year == b->group.year;
 }
 
-static bool is_group_referred_to(struct judgement *j, const struct fact *fact)
+static bool is_group_referred_to(struct validation *j, const struct fact *fact)
 {
     return references_in_row(j, ROW_GROUP, fact->group.group, fact) ||
         references_in_row(j, ROW_PAGES_OF, fact->group.group, fact);
@@ -277,7 +278,8 @@ const struct event_row event_group_formed = {
 /* ---- pages ---- */
 
 /* False, with the entry refused: the owner does not stand, or belongs to another year. */
-static bool check_owner(struct judgement *j, const Zhurnal__V1__PageOpened *opened, uint64_t *owner)
+static bool check_owner(
+    struct validation *j, const Zhurnal__V1__PageOpened *opened, uint64_t *owner)
 {
     const struct fact *fact;
     uint64_t year = opened->year;
@@ -297,14 +299,14 @@ static bool check_owner(struct judgement *j, const Zhurnal__V1__PageOpened *open
         fact = known_pupil(j, *owner);
         break;
     default:
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     return fact != NULL &&
-        (year == opened->year || judge_refuse_about(j, RULE_OUTSIDE_YEAR, opened->year));
+        (year == opened->year || validator_refuse_about(j, RULE_OUTSIDE_YEAR, opened->year));
 }
 
 /* An owner has one page in a subject and year. */
-static bool rule_page_opened(struct judgement *j)
+static bool rule_page_opened(struct validation *j)
 {
     const Zhurnal__V1__PageOpened *opened = j->event->page_opened;
     uint64_t owner = 0;
@@ -315,8 +317,8 @@ static bool rule_page_opened(struct judgement *j)
     }
     FOR_EACH_FACT (fact, j->facts, ROW_PAGES_OF, owner, ANY_KIND) {
         if (fact->page.subject == opened->subject && fact->page.year == opened->year &&
-            !judge_replaces(j, fact)) {
-            return judge_refuse_clash(j, fact);
+            !validator_replaces(j, fact)) {
+            return validator_refuse_clash(j, fact);
         }
     }
     return true;
@@ -355,7 +357,7 @@ static bool is_same_page(const struct fact *a, const struct fact *b)
         a->page.year == b->page.year;
 }
 
-static bool has_lesson(struct judgement *j, uint64_t page)
+static bool has_lesson(struct validation *j, uint64_t page)
 {
     struct days days;
     struct fact_list list;
@@ -371,7 +373,7 @@ static bool has_lesson(struct judgement *j, uint64_t page)
     return found;
 }
 
-static bool has_final_mark_of(struct judgement *j, const struct fact *page, uint64_t pupil)
+static bool has_final_mark_of(struct validation *j, const struct fact *page, uint64_t pupil)
 {
     FOR_EACH_FACT_OF_PAIR (
         fact, j->facts, ROW_FINALS, pupil, page->page.subject, KIND(FINAL_MARK_SET)) {
@@ -383,7 +385,7 @@ static bool has_final_mark_of(struct judgement *j, const struct fact *page, uint
 }
 
 /* Final marks are stored with their pupils, so everybody who has ever been on the page is asked. */
-static bool has_final_mark(struct judgement *j, const struct fact *page)
+static bool has_final_mark(struct validation *j, const struct fact *page)
 {
     if (page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         return has_final_mark_of(j, page, page->page.owner);
@@ -400,7 +402,7 @@ static bool has_final_mark(struct judgement *j, const struct fact *page)
     return false;
 }
 
-static bool has_only_plans(struct judgement *j, uint64_t page)
+static bool has_only_plans(struct validation *j, uint64_t page)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, ANY_KIND) {
         if (fact->kind != KIND(PAGE_OPENED) && fact->kind != KIND(PLAN_SET)) {
@@ -412,7 +414,7 @@ static bool has_only_plans(struct judgement *j, uint64_t page)
 
 /* Only its teacher can void a plan. So from level 11 on a plan keeps no page of a class or group.
  */
-static bool is_page_referred_to(struct judgement *j, const struct fact *fact)
+static bool is_page_referred_to(struct validation *j, const struct fact *fact)
 {
     const uint64_t page = fact->page.page;
     const bool is_bare = j->level >= LEVEL_OF_SECOND_YEAR &&
@@ -443,7 +445,7 @@ const struct event_row event_page_opened = {
 
 /* A plan is the teacher's own, and nobody else's. It is made before the year begins: whoever holds
  * the page on the first day may write it already. */
-static bool rule_plan_set(struct judgement *j)
+static bool rule_plan_set(struct validation *j)
 {
     const Zhurnal__V1__PlanSet *set = j->event->plan_set;
     const struct fact *page = known_page(j, set->page);
@@ -453,13 +455,13 @@ static bool rule_plan_set(struct judgement *j)
     }
     uint32_t day = j->today < year->year.first_day ? year->year.first_day : j->today;
     if (people_teaching(j->facts, j->entry->draft->actor->person, set->page, day) == NULL) {
-        return judge_refuse_about(j, RULE_NOT_OWN_PAGE, set->page);
+        return validator_refuse_about(j, RULE_NOT_OWN_PAGE, set->page);
     }
     uint32_t number = 0;
     for (size_t i = 0; i < set->n_topics; i++) {
         if (set->topics[i]->number <= number ||
             (set->topics[i]->topic_part == 0 && !known_is_text(set->topics[i]->topic))) {
-            return judge_refuse(j, RULE_VALUE_MISSING);
+            return validator_refuse(j, RULE_VALUE_MISSING);
         }
         number = set->topics[i]->number;
     }
@@ -477,11 +479,11 @@ static void rows_of_page(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add(rows, ROW_PAGE, fact->page.page, 0);
 }
 
-static bool may_void_plan(struct judgement *j)
+static bool may_void_plan(struct validation *j)
 {
     uint64_t page = j->replaced->page.page;
     return people_teaching(j->facts, j->entry->draft->actor->person, page, j->today) != NULL ||
-        judge_refuse_about(j, RULE_NOT_OWN_PAGE, page);
+        validator_refuse_about(j, RULE_NOT_OWN_PAGE, page);
 }
 
 const struct event_row event_plan_set = {
@@ -513,7 +515,7 @@ static bool are_own_times(const Zhurnal__V1__TimetableHour *hour)
 }
 
 /* Without hours the page has no lessons from that day on. */
-static bool rule_timetable_set(struct judgement *j)
+static bool rule_timetable_set(struct validation *j)
 {
     const Zhurnal__V1__TimetableSet *set = j->event->timetable_set;
     if (!known_day(j) || known_page(j, set->page) == NULL) {
@@ -523,7 +525,7 @@ static bool rule_timetable_set(struct judgement *j)
         const Zhurnal__V1__TimetableHour *hour = set->hours[i];
         if (hour->weekday == 0 || hour->weekday > DAYS_IN_WEEK || hour->slot == 0 ||
             hour->slot > UINT8_MAX || hour->week > 2 || !are_own_times(hour)) {
-            return judge_refuse(j, RULE_VALUE_MISSING);
+            return validator_refuse(j, RULE_VALUE_MISSING);
         }
     }
     return true;

@@ -9,15 +9,15 @@
 
 /* A closing never hides a lesson that stands in the journal, or freezes its marks. Only the days
  * until today count: a wrong clock may have left lessons far ahead, and today must always work. */
-static bool rule_school_closed(struct judgement *j)
+static bool rule_school_closed(struct validation *j)
 {
     const uint32_t day = j->event->day;
     if (!civil_day_exists(day)) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     return known_value(j, known_is_text(j->event->school_closed->reason)) &&
         (day >= j->today || !imports_is_any_held(j->facts, day + 1, j->today) ||
-            judge_refuse(j, RULE_LATER_LESSONS));
+            validator_refuse(j, RULE_LATER_LESSONS));
 }
 
 static void rows_of_closing(struct fact_rows *rows, const struct fact *fact)
@@ -45,7 +45,7 @@ const struct event_row event_school_closed = {
     .scope = event_scope_of_school,
 };
 
-static bool rule_school_reopened(struct judgement *j)
+static bool rule_school_reopened(struct validation *j)
 {
     return known_to_end(j, closing_find(j->facts), j->facts->school);
 }

@@ -2,14 +2,14 @@
  * them out. */
 #include "journal/entry/kind.h"
 #include "journal/rules/imports.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/references.h"
+#include "journal/rules/validator.h"
 
 /* An EntryCorrected that has a reference and a value is judged as the whole event, and never comes
  * here. */
-static bool rule_entry_corrected(struct judgement *j)
+static bool rule_entry_corrected(struct validation *j)
 {
-    return judge_refuse(j, RULE_VALUE_MISSING);
+    return validator_refuse(j, RULE_VALUE_MISSING);
 }
 
 static const Zhurnal__V1__EventRef *corrected_event(const Zhurnal__V1__Event *event)
@@ -35,31 +35,31 @@ const struct event_row event_entry_corrected = {
     .refers_to = corrected_event,
 };
 
-static bool rule_entry_voided(struct judgement *j)
+static bool rule_entry_voided(struct validation *j)
 {
     const struct event_row *row = event_table_find(j->replaced->kind);
     uint32_t role = (uint32_t)j->entry->draft->actor->role;
     if ((row->flags & EVENT_IS_KEPT) != 0) {
-        return judge_refuse(j, RULE_NOT_VOIDED);
+        return validator_refuse(j, RULE_NOT_VOIDED);
     }
     const bool is_by_heads = (row->flags & EVENT_HEADS_MAY_VOID) != 0 &&
         j->level >= LEVEL_OF_SIGNATURES && (BY_HEADS & 1U << role) != 0 &&
         !imports_made(j->replaced);
     j->is_import = !is_by_heads && imports_are_open(j, row);
     if ((event_table_by(row, j->level) & 1U << role) == 0 && !j->is_import && !is_by_heads) {
-        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     if (is_by_heads && j->event->entry_voided->reason == 0) {
-        return judge_refuse(j, RULE_REASON_MISSING);
+        return validator_refuse(j, RULE_REASON_MISSING);
     }
     if (j->event->day != j->replaced->day) {
-        return judge_refuse(j, RULE_OTHER_DAY);
+        return validator_refuse(j, RULE_OTHER_DAY);
     }
     if (j->is_import && !imports_check(j)) {
         return false;
     }
     if (references_exist(j, j->replaced)) {
-        return judge_refuse(j, RULE_REFERRED_TO);
+        return validator_refuse(j, RULE_REFERRED_TO);
     }
     return row->may_void == NULL || row->may_void(j);
 }

@@ -2,11 +2,11 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/validator.h"
 #include "proto/words/promotion.h"
 
-static bool was_in_year(struct judgement *j, uint64_t pupil, uint64_t year)
+static bool was_in_year(struct validation *j, uint64_t pupil, uint64_t year)
 {
     FOR_EACH_FACT (move, j->facts, ROW_PUPIL, pupil, KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED)) {
         const struct fact *formed =
@@ -20,7 +20,7 @@ static bool was_in_year(struct judgement *j, uint64_t pupil, uint64_t year)
 
 /* The marks do not bind the council. Nor does YearClosed, because a condition is lifted in autumn.
  */
-static bool rule_year_decided(struct judgement *j)
+static bool rule_year_decided(struct validation *j)
 {
     const Zhurnal__V1__YearDecided *e = j->event->year_decided;
     if (!known_day(j) || known_pupil(j, e->pupil) == NULL || known_year(j, e->year) == NULL ||
@@ -30,9 +30,10 @@ static bool rule_year_decided(struct judgement *j)
         return false;
     }
     if (j->event->day > j->today) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
-    return was_in_year(j, e->pupil, e->year) || judge_refuse_about(j, RULE_NOT_IN_CLASS, e->pupil);
+    return was_in_year(j, e->pupil, e->year) ||
+        validator_refuse_about(j, RULE_NOT_IN_CLASS, e->pupil);
 }
 
 static void derive_year_decided(struct derivation *d)

@@ -6,9 +6,9 @@
 #include "journal/rules/known.h"
 
 /* Its office reads names. With pupils of its own, it would have more than counts. */
-static bool rule_department_named(struct judgement *j)
+static bool rule_department_named(struct validation *j)
 {
-    return !department_finds_pupils(j->facts) || judge_refuse(j, RULE_SCHOOL_HAS_PUPILS);
+    return !department_finds_pupils(j->facts) || validator_refuse(j, RULE_SCHOOL_HAS_PUPILS);
 }
 
 static void rows_of_naming(struct fact_rows *rows, const struct fact *fact)
@@ -36,7 +36,7 @@ const struct event_row event_department_named = {
     .scope = event_scope_of_school,
 };
 
-static bool rule_department_withdrawn(struct judgement *j)
+static bool rule_department_withdrawn(struct validation *j)
 {
     return known_to_end(j, department_find_naming(j->facts), j->facts->school);
 }

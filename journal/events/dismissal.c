@@ -3,49 +3,49 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/validator.h"
 
 /* Nobody ends or restores a role that he could not revoke, and nobody decides about himself. A
  * person whom the founder has made the head since may change his own old dismissal. */
-static bool check_decider(struct judgement *j, uint64_t person, uint32_t last_day)
+static bool check_decider(struct validation *j, uint64_t person, uint32_t last_day)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     const enum people_rank rank = people_rank_to_dismiss(
         j->facts, person, civil_day_of_number(civil_day_number(last_day) + 1));
     if (rank == RANK_OF_HEAD && j->replaced == NULL) {
-        return judge_refuse(j, RULE_MAY_NOT_DISMISS);
+        return validator_refuse(j, RULE_MAY_NOT_DISMISS);
     }
     const bool is_head = actor->role == ZHURNAL__V1__ROLE__ROLE_HEAD;
     return ((is_head || rank == RANK_OF_OTHERS) &&
                (actor->person != person || rank == RANK_OF_HEAD)) ||
-        judge_refuse(j, RULE_MAY_NOT_DISMISS);
+        validator_refuse(j, RULE_MAY_NOT_DISMISS);
 }
 
-static bool may_change(struct judgement *j)
+static bool may_change(struct validation *j)
 {
     return check_decider(j, j->replaced->dismissal.person, j->replaced->dismissal.last_day);
 }
 
 /* Between two dismissals the person was hired again. */
-static bool check_order(struct judgement *j, const Zhurnal__V1__StaffDismissed *e)
+static bool check_order(struct validation *j, const Zhurnal__V1__StaffDismissed *e)
 {
     bool is_later = false;
     for (const struct fact *at = dismissals_next(j->facts, e->person, NULL); at != NULL;
          at = dismissals_next(j->facts, e->person, at)) {
         const uint32_t back_day = is_later ? e->back_day : at->dismissal.back_day;
         const uint32_t last_day = is_later ? at->dismissal.last_day : e->last_day;
-        if (judge_replaces(j, at)) {
+        if (validator_replaces(j, at)) {
             is_later = true;
         } else if (back_day == 0 || last_day < back_day) {
-            return judge_refuse_about(j, RULE_PERSON_DISMISSED, e->person);
+            return validator_refuse_about(j, RULE_PERSON_DISMISSED, e->person);
         }
     }
     return true;
 }
 
 /* Below level 13 a post that was voided counts too. */
-static bool check_staff(struct judgement *j, uint64_t person)
+static bool check_staff(struct validation *j, uint64_t person)
 {
     FOR_EACH_FACT_WITH_HISTORY (post, facts_with_history(j->facts, ROW_PERSON, person, 0)) {
         if (dismissals_holder(post) == person &&
@@ -56,11 +56,11 @@ static bool check_staff(struct judgement *j, uint64_t person)
     return known_to_end(j, NULL, person);
 }
 
-static bool rule_staff_dismissed(struct judgement *j)
+static bool rule_staff_dismissed(struct validation *j)
 {
     const Zhurnal__V1__StaffDismissed *e = j->event->staff_dismissed;
     if (!civil_day_exists(e->last_day) || (e->back_day != 0 && !civil_day_exists(e->back_day))) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     return known_days(j, e->last_day + 1, e->back_day) && known_person(j, e->person) != NULL &&
         check_staff(j, e->person) && check_decider(j, e->person, e->last_day) &&

@@ -5,9 +5,9 @@
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/presence.h"
+#include "journal/rules/validator.h"
 
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
 
@@ -22,7 +22,7 @@ static struct event_scope scope_of_block(const struct fact *fact)
 
 /* Whether each part of the present name, and the date of birth, were said in an entry that the
  * block does not reach. */
-static bool hides_only_former_names(struct judgement *j, const struct fact *block)
+static bool hides_only_former_names(struct validation *j, const struct fact *block)
 {
     enum { PARTS = 4 };
     uint64_t said_at[PARTS] = {0};
@@ -41,18 +41,18 @@ static bool hides_only_former_names(struct judgement *j, const struct fact *bloc
     return is_spared;
 }
 
-static bool check_name(struct judgement *j, const struct fact *block)
+static bool check_name(struct validation *j, const struct fact *block)
 {
     uint64_t person = block->block.person;
     if ((block->block.categories & 1U << CATEGORY(NAME)) == 0) {
         return true;
     }
     if (person == 0) {
-        return judge_refuse(j, RULE_BLOCK_TOO_WIDE);
+        return validator_refuse(j, RULE_BLOCK_TOO_WIDE);
     }
     return !presence_in_school(j->facts, person, j->today) ||
         (j->level >= LEVEL_OF_FAMILIES && hides_only_former_names(j, block)) ||
-        judge_refuse_about(j, RULE_STILL_IN_SCHOOL, person);
+        validator_refuse_about(j, RULE_STILL_IN_SCHOOL, person);
 }
 
 /* A fact for each id of the person, as merges stand now. The first one counts them all. */
@@ -85,7 +85,7 @@ static bool has_values(const Zhurnal__V1__TextsBlocked *blocked)
 
 /* The person need not be known: one who was removed, or whose registration was refused, has texts
  * in the log too. */
-static bool rule_texts_blocked(struct judgement *j)
+static bool rule_texts_blocked(struct validation *j)
 {
     const Zhurnal__V1__TextsBlocked *blocked = j->event->texts_blocked;
     struct fact block = {.index = j->index};
@@ -93,10 +93,10 @@ static bool rule_texts_blocked(struct judgement *j)
         return false;
     }
     if (blocked->person == 0 && blocked->entry_id.len == 0 && blocked->before_index == 0) {
-        return judge_refuse(j, RULE_BLOCK_TOO_WIDE);
+        return validator_refuse(j, RULE_BLOCK_TOO_WIDE);
     }
     if (blocked->request != NULL && (j->named == NULL || j->named->kind != KIND(DATA_REQUESTED))) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     blocks_describe(blocked, blocked->person, &block);
     return check_name(j, &block);
@@ -116,12 +116,12 @@ static void derive_texts_blocked(struct derivation *d)
     add_for_each_id(d);
 }
 
-static bool check_not_erased(struct judgement *j, const struct fact *block)
+static bool check_not_erased(struct validation *j, const struct fact *block)
 {
-    return blocks_act_of(j->facts, block) == NULL || judge_refuse(j, RULE_ERASED_ALREADY);
+    return blocks_act_of(j->facts, block) == NULL || validator_refuse(j, RULE_ERASED_ALREADY);
 }
 
-static bool may_void_block(struct judgement *j)
+static bool may_void_block(struct validation *j)
 {
     return check_not_erased(j, j->replaced);
 }
@@ -151,7 +151,7 @@ const struct event_row event_texts_blocked = {
 
 /* After the void of a merge the block would erase the texts of somebody else, and after a new merge
  * only a part of the person's. */
-static bool has_same_ids(struct judgement *j, const struct fact *block)
+static bool has_same_ids(struct validation *j, const struct fact *block)
 {
     const uint64_t person = block->block.person;
     if (person == 0) {
@@ -167,15 +167,15 @@ static bool has_same_ids(struct judgement *j, const struct fact *block)
 }
 
 /* The name is checked again, because the person may have come back since the block. */
-static bool rule_texts_erased(struct judgement *j)
+static bool rule_texts_erased(struct validation *j)
 {
     const char *number = j->event->texts_erased->act_number;
     const struct fact *block = j->named;
     if (block == NULL || block->kind != KIND(TEXTS_BLOCKED)) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     if (!facts_in_force(j->facts, block)) {
-        return judge_refuse(j, RULE_BLOCK_LIFTED);
+        return validator_refuse(j, RULE_BLOCK_LIFTED);
     }
     if (!known_value(j, known_is_text(number) && strlen(number) <= ACT_NUMBER_MAX) ||
         !check_not_erased(j, block)) {
@@ -186,9 +186,10 @@ static bool rule_texts_erased(struct judgement *j)
         : block->recorded_at_ms;
     if (j->entry->recorded_at_ms < blocked_ms ||
         (uint64_t)j->entry->recorded_at_ms - (uint64_t)blocked_ms < BLOCKS_WAIT_MS) {
-        return judge_refuse(j, RULE_BLOCK_TOO_YOUNG);
+        return validator_refuse(j, RULE_BLOCK_TOO_YOUNG);
     }
-    return (has_same_ids(j, block) || judge_refuse(j, RULE_BLOCK_OUTDATED)) && check_name(j, block);
+    return (has_same_ids(j, block) || validator_refuse(j, RULE_BLOCK_OUTDATED)) &&
+        check_name(j, block);
 }
 
 static const Zhurnal__V1__EventRef *block_of_act(const Zhurnal__V1__Event *event)

@@ -2,24 +2,24 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/rights.h"
+#include "journal/rules/validator.h"
 
 /* ---- absences ---- */
 
-static bool rule_absence_excused(struct judgement *j)
+static bool rule_absence_excused(struct validation *j)
 {
     const Zhurnal__V1__AbsenceExcused *excused = j->event->absence_excused;
     if (known_pupil(j, excused->pupil) == NULL || !rights_to_pupil(j, excused->pupil)) {
         return false;
     }
     if (excused->from_day == 0) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (excused->absence_reason < ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_VALID ||
         excused->absence_reason > ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_NOT_VALID) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     return known_days(j, excused->from_day, excused->to_day);
 }
@@ -44,7 +44,7 @@ static struct event_scope scope_of_excuse(const struct fact *fact)
     return (struct event_scope){.person = fact->excuse.pupil, .is_private = true};
 }
 
-static bool may_void_excuse(struct judgement *j)
+static bool may_void_excuse(struct validation *j)
 {
     return rights_to_pupil(j, j->replaced->excuse.pupil);
 }
@@ -73,12 +73,12 @@ const struct event_row event_absence_excused = {
 
 /* ---- the signature in the diary ---- */
 
-static bool rule_diary_acknowledged(struct judgement *j)
+static bool rule_diary_acknowledged(struct validation *j)
 {
     uint64_t pupil = j->event->diary_acknowledged->pupil;
     return known_day(j) &&
         (guardians_is(j->facts, j->entry->draft->actor->person, pupil, j->today) ||
-            judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil));
+            validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil));
 }
 
 static void derive_diary_acknowledged(struct derivation *d)

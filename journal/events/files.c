@@ -2,25 +2,25 @@
  * file has expired is no rule: the leader decides it (reads/shared/file_keeping.h). */
 #include "journal/entry/kind.h"
 #include "journal/files/file_quota.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "proto/feature_levels.h"
 
-static bool rule_file_stored(struct judgement *j)
+static bool rule_file_stored(struct validation *j)
 {
     const Zhurnal__V1__FileStored *stored = j->event->file_stored;
     if (stored->sha256.len != SHA256_SIZE || stored->size == 0 || stored->size > STORED_FILE_MAX) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     /* The quota would not count the other events of the entry. */
     if (j->entry->draft->n_events != 1) {
-        return judge_refuse(j, RULE_STANDS_ALONE);
+        return validator_refuse(j, RULE_STANDS_ALONE);
     }
     const struct file_state state = file_rows_state(j->facts, stored->sha256.data);
     if (state.file.generation != stored->generation) {
-        return judge_refuse(j, RULE_FILE_CHANGED);
+        return validator_refuse(j, RULE_FILE_CHANGED);
     }
     const uint32_t refusal = file_quota_refusal(j->facts, stored, &state, j->event->day);
-    return refusal == 0 || judge_refuse(j, (enum rule)refusal);
+    return refusal == 0 || validator_refuse(j, (enum rule)refusal);
 }
 
 const struct event_row event_file_stored = {
@@ -39,15 +39,15 @@ const struct event_row event_file_stored = {
     .rule = rule_file_stored,
 };
 
-static bool rule_file_deleted(struct judgement *j)
+static bool rule_file_deleted(struct validation *j)
 {
     const Zhurnal__V1__FileDeleted *deleted = j->event->file_deleted;
     if (deleted->sha256.len != SHA256_SIZE) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     const struct file_state state = file_rows_state(j->facts, deleted->sha256.data);
     bool is_as_seen = deleted->seen_index == 0 || state.changed_index <= deleted->seen_index;
-    return (state.stored_index != 0 && is_as_seen) || judge_refuse(j, RULE_FILE_CHANGED);
+    return (state.stored_index != 0 && is_as_seen) || validator_refuse(j, RULE_FILE_CHANGED);
 }
 
 const struct event_row event_file_deleted = {

@@ -6,7 +6,6 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/half_years.h"
 #include "journal/rules/imports.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/lessons.h"
 #include "journal/rules/locks.h"
@@ -14,17 +13,18 @@
 #include "journal/rules/means.h"
 #include "journal/rules/overall.h"
 #include "journal/rules/rights.h"
+#include "journal/rules/validator.h"
 #include "proto/words/scales.h"
 
 /* ---- what stands already ---- */
 
 /* Another school's sheet may have closed the period in place of a FinalMarkSet. */
-static bool check_key(struct judgement *j, uint64_t pupil, uint64_t subject, uint64_t period)
+static bool check_key(struct validation *j, uint64_t pupil, uint64_t subject, uint64_t period)
 {
     FOR_EACH_FACT_OF_PAIR (fact, j->facts, ROW_FINALS, pupil, subject, ANY_KIND) {
         if (fact->final.period == period && fact->final.mark_kind != 0 && !fact->final.of_lessons &&
-            !judge_replaces(j, fact)) {
-            return judge_refuse_clash(j, fact);
+            !validator_replaces(j, fact)) {
+            return validator_refuse_clash(j, fact);
         }
     }
     return true;
@@ -34,18 +34,18 @@ static bool check_key(struct judgement *j, uint64_t pupil, uint64_t subject, uin
 
 /* The final mark of a period that goes on here is the teacher's, from the page's first lesson on.
  */
-static bool check_imported_period(struct judgement *j, const struct fact *period, uint64_t page)
+static bool check_imported_period(struct validation *j, const struct fact *period, uint64_t page)
 {
     uint32_t kept_from = imports_kept_from(j->facts);
     bool is_kept_here = period->period.first_day >= kept_from ||
         (period->period.last_day >= kept_from &&
             imports_is_taught(j->facts, page, kept_from, period->period.last_day));
-    return !is_kept_here || judge_refuse(j, RULE_KEPT_HERE);
+    return !is_kept_here || validator_refuse(j, RULE_KEPT_HERE);
 }
 
 /* A final mark is given before the period ends or after it; who holds the page and who is on it is
  * asked for the last day that has been reached. */
-static bool open_period(struct judgement *j, const struct fact *period, struct lesson_place *place)
+static bool open_period(struct validation *j, const struct fact *period, struct lesson_place *place)
 {
     uint32_t last_day = period->period.last_day;
     uint64_t page = place->page->page.page;
@@ -58,7 +58,7 @@ static bool open_period(struct judgement *j, const struct fact *period, struct l
     }
     enum lock lock = locks_of_period(j, page, period->period.period);
     if (lock == LOCK_SHUT) {
-        return judge_refuse_about(j, RULE_PAGE_LOCKED, page);
+        return validator_refuse_about(j, RULE_PAGE_LOCKED, page);
     }
     place->is_opened = lock == LOCK_OPENED;
     place->until_limit = grant.until_limit;
@@ -67,18 +67,18 @@ static bool open_period(struct judgement *j, const struct fact *period, struct l
 }
 
 /* A final mark is voided by the same right and the same limit by which it is set. */
-static bool may_void_final(struct judgement *j)
+static bool may_void_final(struct validation *j)
 {
     struct lesson_place place = {.page = known_page(j, j->replaced->final.page)};
     const struct fact *period =
         place.page != NULL ? known_period(j, j->replaced->final.period) : NULL;
     return period != NULL && open_period(j, period, &place) &&
         locks_check_result(j, j->replaced->final.pupil, j->replaced->final.subject, period) &&
-        lessons_judge_time(j, &place, LIMIT_PERIOD, period->period.last_day);
+        lessons_validate_time(j, &place, LIMIT_PERIOD, period->period.last_day);
 }
 
 static void warn(
-    struct judgement *j, const struct fact *subject, uint8_t grade, const struct fact *period)
+    struct validation *j, const struct fact *subject, uint8_t grade, const struct fact *period)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
     const struct deadlines_policy policy = deadlines_policy_of(j->facts, period->period.last_day);
@@ -95,7 +95,7 @@ static void warn(
 
 /* Exams end after the year's last day, and graduates may leave in between. From level 11 on they
  * still get their marks. */
-static uint32_t day_on_page(struct judgement *j, uint64_t pupil, const struct lesson_place *place)
+static uint32_t day_on_page(struct validation *j, uint64_t pupil, const struct lesson_place *place)
 {
     if (j->level < LEVEL_OF_SECOND_YEAR ||
         people_on_page(j->facts, place->page, pupil, place->day) != NULL) {
@@ -106,7 +106,7 @@ static uint32_t day_on_page(struct judgement *j, uint64_t pupil, const struct le
 }
 
 /* Any other mark than the proposal gets the warning: a limit would let 3 pass for 3.5. */
-static bool check_overall(struct judgement *j, const struct fact *page)
+static bool check_overall(struct validation *j, const struct fact *page)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
     const struct fact *year = known_year(j, page->page.year);
@@ -118,7 +118,7 @@ static bool check_overall(struct judgement *j, const struct fact *page)
     overall_open(&way, j->facts, set->pupil, page->page.year,
         marks_grade_of(j, set->pupil, year->year.last_day));
     if (overall_carrier(way.courses, page->page.subject) != page->page.subject) {
-        return judge_refuse(j, RULE_OVERALL_ELSEWHERE);
+        return validator_refuse(j, RULE_OVERALL_ELSEWHERE);
     }
     overall_propose(&way, page->page.subject, &overall);
     if (overall.proposal.kind != 0 &&
@@ -129,7 +129,7 @@ static bool check_overall(struct judgement *j, const struct fact *page)
     return true;
 }
 
-static bool rule_final_mark_set(struct judgement *j)
+static bool rule_final_mark_set(struct validation *j)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
     struct lesson_place place = {.page = known_page(j, set->page)};
@@ -140,7 +140,7 @@ static bool rule_final_mark_set(struct judgement *j)
     }
     bool is_early = j->level >= LEVEL_OF_YEARS && period->period.first_day > j->today;
     if (j->event->day > j->today || is_early) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     if (!open_period(j, period, &place)) {
         return false;
@@ -156,10 +156,10 @@ static bool rule_final_mark_set(struct judgement *j)
     bool is_known = j->replaced != NULL && j->level >= LEVEL_OF_LEAVERS;
     if (!is_known &&
         (period->period.year != place.page->page.year || !marks_period_serves(period, grade))) {
-        return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, set->period);
+        return validator_refuse_about(j, RULE_PERIOD_UNKNOWN, set->period);
     }
     if (!is_known && half_years_skips(j->facts, period, grade, subject->subject.subject)) {
-        return judge_refuse_about(j, RULE_MARKED_BY_HALF_YEARS, subject->subject.subject);
+        return validator_refuse_about(j, RULE_MARKED_BY_HALF_YEARS, subject->subject.subject);
     }
     if (!marks_check_value(j, subject, grade, set->mark, MARKS_FINAL) ||
         !check_key(j, set->pupil, subject->subject.subject, set->period) ||
@@ -172,7 +172,7 @@ static bool rule_final_mark_set(struct judgement *j)
     const bool is_proposed = j->level >= LEVEL_OF_SECOND_YEAR && !j->is_import &&
         period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL;
     return (!is_proposed || check_overall(j, place.page)) &&
-        lessons_judge_time(j, &place, j->row->limit, period->period.last_day);
+        lessons_validate_time(j, &place, j->row->limit, period->period.last_day);
 }
 
 static void put_mark(struct derivation *d, const Zhurnal__V1__Mark *mark)
@@ -234,7 +234,7 @@ const struct event_row event_final_mark_set = {
 
 /* ---- from elsewhere ---- */
 
-static bool rule_marks_brought(struct judgement *j)
+static bool rule_marks_brought(struct validation *j)
 {
     const Zhurnal__V1__MarksBrought *brought = j->event->marks_brought;
     const struct fact *subject =
@@ -248,10 +248,10 @@ static bool rule_marks_brought(struct judgement *j)
      * may hold one, and the secretary's entries are no copies. */
     if (j->level >= LEVEL_OF_SIGNATURES && !j->is_import &&
         period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
-        return judge_refuse(j, RULE_OVERALL_NOT_BROUGHT);
+        return validator_refuse(j, RULE_OVERALL_NOT_BROUGHT);
     }
     if (brought->n_marks == 0 && brought->final_mark == NULL) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     uint8_t grade = marks_grade_of(j, brought->pupil, j->today);
     for (size_t i = 0; i < brought->n_marks; i++) {
@@ -264,7 +264,7 @@ static bool rule_marks_brought(struct judgement *j)
             check_key(j, brought->pupil, brought->subject, brought->period));
 }
 
-static bool may_void_brought(struct judgement *j)
+static bool may_void_brought(struct validation *j)
 {
     const struct fact *brought = j->replaced;
     const struct fact *period =

@@ -3,9 +3,9 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
+#include "journal/rules/validator.h"
 #include "proto/words/quarters.h"
 
 /* A subject in the year and grade of the event. */
@@ -68,17 +68,17 @@ static size_t place_of(const Zhurnal__V1__HalfYearMarksSet *set, uint64_t subjec
 }
 
 /* A subject that is added or removed gets other means, so nothing may rest on the old ones. */
-static bool check_change(struct judgement *j, uint64_t subject)
+static bool check_change(struct validation *j, uint64_t subject)
 {
     const Zhurnal__V1__HalfYearMarksSet *set = j->event->half_year_marks_set;
     const struct taught t = {j->facts, set->year, subject, (uint8_t)set->grade};
     const bool is_named = place_of(set, subject) < set->n_subjects;
     return is_named == half_years_has(j->facts, t.year, t.grade, subject) ||
         (!has_signed_page(&t) && !has_final_mark(&t)) ||
-        judge_refuse_about(j, RULE_SUBJECT_HAS_RESULTS, subject);
+        validator_refuse_about(j, RULE_SUBJECT_HAS_RESULTS, subject);
 }
 
-static bool rule_half_year_marks_set(struct judgement *j)
+static bool rule_half_year_marks_set(struct validation *j)
 {
     const Zhurnal__V1__HalfYearMarksSet *set = j->event->half_year_marks_set;
     bool ok = known_year(j, set->year) != NULL &&
@@ -86,7 +86,7 @@ static bool rule_half_year_marks_set(struct judgement *j)
             set->grade > 1 && set->grade <= KNOWN_GRADE_MAX &&
                 set->n_subjects <= QUARTERS_HALF_YEAR_SUBJECTS_MAX);
     if (ok && locks_find_closing(j->facts, set->year) != NULL) {
-        return judge_refuse_about(j, RULE_YEAR_CLOSED, set->year);
+        return validator_refuse_about(j, RULE_YEAR_CLOSED, set->year);
     }
     for (size_t i = 0; ok && i < set->n_subjects; i++) {
         ok = known_subject(j, set->subjects[i]) != NULL &&

@@ -9,20 +9,20 @@
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
 
-static bool check_family(struct judgement *j, uint64_t pupil)
+static bool check_family(struct validation *j, uint64_t pupil)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     const bool is_own = actor->role == ZHURNAL__V1__ROLE__ROLE_PUPIL
         ? actor->person == pupil
         : guardians_is(j->facts, actor->person, pupil, j->today);
-    return is_own || judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+    return is_own || validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 
 /* All cases get one refusal, so a family learns nothing about the works of other pupils. */
-static bool check_wanted(struct judgement *j, const struct fact *work, uint64_t pupil)
+static bool check_wanted(struct validation *j, const struct fact *work, uint64_t pupil)
 {
     if (work == NULL) {
-        return judge_refuse(j, RULE_PHOTOS_NOT_WANTED);
+        return validator_refuse(j, RULE_PHOTOS_NOT_WANTED);
     }
     const struct fact *page = facts_newest(j->facts, ROW_PAGE, work->work.page, KIND(PAGE_OPENED));
     const struct fact *homework = handed_in_homework(
@@ -30,21 +30,21 @@ static bool check_wanted(struct judgement *j, const struct fact *work, uint64_t 
     return (page != NULL && homework != NULL &&
                people_on_page(j->facts, page, pupil, work->day) != NULL &&
                handed_in_is_given_to(j->facts, homework, pupil)) ||
-        judge_refuse(j, RULE_PHOTOS_NOT_WANTED);
+        validator_refuse(j, RULE_PHOTOS_NOT_WANTED);
 }
 
-static bool check_state(struct judgement *j, const struct fact *work, uint64_t pupil)
+static bool check_state(struct validation *j, const struct fact *work, uint64_t pupil)
 {
     const struct fact_list lesson = facts_with_history(j->facts, ROW_LESSON, work->work.lesson, 0);
     const struct handed_in last = handed_in_find(j->facts, lesson, work->work.work, pupil);
     if (last.state == HANDED_IN_STATE(ACCEPTED) || last.state == HANDED_IN_STATE(MARKED)) {
-        return judge_refuse(j, RULE_WORK_CHECKED);
+        return validator_refuse(j, RULE_WORK_CHECKED);
     }
     return (last.times < HANDED_IN_TIMES_MAX && lesson.count < HANDED_IN_ROW_MAX) ||
-        judge_refuse(j, RULE_HANDED_IN_TOO_OFTEN);
+        validator_refuse(j, RULE_HANDED_IN_TOO_OFTEN);
 }
 
-static bool rule_homework_handed_in(struct judgement *j)
+static bool rule_homework_handed_in(struct validation *j)
 {
     const Zhurnal__V1__HomeworkHandedIn *e = j->event->homework_handed_in;
     const struct fact *work = derive_work(j->facts, e->work);
@@ -52,10 +52,10 @@ static bool rule_homework_handed_in(struct judgement *j)
         return false;
     }
     if (j->event->day != work->day) {
-        return judge_refuse(j, RULE_OTHER_DAY);
+        return validator_refuse(j, RULE_OTHER_DAY);
     }
     if (locks_is_day_signed(j->facts, work->work.page, work->day)) {
-        return judge_refuse(j, RULE_HANDING_IN_CLOSED);
+        return validator_refuse(j, RULE_HANDING_IN_CLOSED);
     }
     return check_state(j, work, e->pupil) &&
         attached_files_check(j, e->attachments, e->n_attachments);

@@ -7,12 +7,12 @@
 #include "journal/facts/people.h"
 #include "journal/rules/corrections.h"
 #include "journal/rules/deadlines.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/marks.h"
 #include "journal/rules/page_changed.h"
 #include "journal/rules/rights.h"
+#include "journal/rules/validator.h"
 
 /* Enumerators by the generated names. */
 #define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
@@ -22,7 +22,7 @@ enum {
     UNLOCK_DAYS = 3,
 };
 
-static bool is_head(const struct judgement *j)
+static bool is_head(const struct validation *j)
 {
     return (int)j->entry->draft->actor->role == ZHURNAL__V1__ROLE__ROLE_HEAD;
 }
@@ -39,36 +39,36 @@ static bool is_inspected(const Zhurnal__V1__InspectionRecorded *inspection, uint
     return false;
 }
 
-static const struct fact *find_remark(struct judgement *j, uint64_t remark)
+static const struct fact *find_remark(struct validation *j, uint64_t remark)
 {
     return facts_newest(j->facts, ROW_REMARK, remark, KIND(INSPECTION_RECORDED));
 }
 
-static bool check_remark(struct judgement *j, size_t i)
+static bool check_remark(struct validation *j, size_t i)
 {
     const Zhurnal__V1__InspectionRecorded *inspection = j->event->inspection_recorded;
     const Zhurnal__V1__Remark *remark = inspection->remarks[i];
     if (remark->remark == 0 || remark->text_part == 0 || !is_inspected(inspection, remark->page)) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (remark->due_day < j->event->day) {
-        return judge_refuse(j, remark->due_day == 0 ? RULE_DAY_MISSING : RULE_DAYS_REVERSED);
+        return validator_refuse(j, remark->due_day == 0 ? RULE_DAY_MISSING : RULE_DAYS_REVERSED);
     }
     for (size_t k = 0; k < i; k++) {
         if (inspection->remarks[k]->remark == remark->remark) {
-            return judge_refuse(j, RULE_VALUE_MISSING);
+            return validator_refuse(j, RULE_VALUE_MISSING);
         }
     }
     const struct fact *holder = find_remark(j, remark->remark);
-    return holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder);
+    return holder == NULL || validator_replaces(j, holder) || validator_refuse_clash(j, holder);
 }
 
-static bool rule_inspection_recorded(struct judgement *j)
+static bool rule_inspection_recorded(struct validation *j)
 {
     const Zhurnal__V1__InspectionRecorded *inspection = j->event->inspection_recorded;
     if (inspection->n_pages == 0 || inspection->n_pages > INSPECTED_MAX ||
         inspection->n_remarks > INSPECTED_MAX) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (!known_day(j)) {
         return false;
@@ -133,18 +133,18 @@ const struct event_row event_inspection_recorded = {
 };
 
 /* NULL, with the entry refused: there is no such remark, or it is closed. */
-static const struct fact *open_remark(struct judgement *j, uint64_t remark)
+static const struct fact *open_remark(struct validation *j, uint64_t remark)
 {
     const struct fact *recorded = find_remark(j, remark);
     if (recorded == NULL ||
         facts_newest(j->facts, ROW_REMARK, remark, KIND(REMARK_CLOSED)) != NULL) {
-        (void)judge_refuse_about(j, RULE_REMARK_UNKNOWN, remark);
+        (void)validator_refuse_about(j, RULE_REMARK_UNKNOWN, remark);
         return NULL;
     }
     return recorded;
 }
 
-static bool rule_remark_answered(struct judgement *j)
+static bool rule_remark_answered(struct validation *j)
 {
     const Zhurnal__V1__RemarkAnswered *answered = j->event->remark_answered;
     uint64_t person = j->entry->draft->actor->person;
@@ -154,10 +154,10 @@ static bool rule_remark_answered(struct judgement *j)
     }
     const struct fact *holds = people_teaching(j->facts, person, remark->remark.page, j->today);
     if (holds == NULL) {
-        return judge_refuse_about(j, RULE_NOT_OWN_PAGE, remark->remark.page);
+        return validator_refuse_about(j, RULE_NOT_OWN_PAGE, remark->remark.page);
     }
     if (answered->text_part == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     const struct deadline_question question = {.limit = j->row->limit,
         .day = remark->remark.due_day,
@@ -165,7 +165,7 @@ static bool rule_remark_answered(struct judgement *j)
         .author = person,
         .recorded_at_ms = j->entry->recorded_at_ms,
         .possible_since_ms = rights_since_ms(j, holds, j->today)};
-    deadlines_judge(j->facts, &question, j->result);
+    deadlines_validate(j->facts, &question, j->result);
     return true;
 }
 
@@ -184,7 +184,7 @@ static void derive_remark_answered(struct derivation *d)
 }
 
 /* Only its author takes an answer back. */
-static bool may_void_answer(struct judgement *j)
+static bool may_void_answer(struct validation *j)
 {
     return corrections_may_change(j, false, false);
 }
@@ -209,7 +209,7 @@ const struct event_row event_remark_answered = {
     .may_void = may_void_answer,
 };
 
-static bool rule_remark_closed(struct judgement *j)
+static bool rule_remark_closed(struct validation *j)
 {
     return open_remark(j, j->event->remark_closed->remark) != NULL;
 }
@@ -240,19 +240,19 @@ const struct event_row event_remark_closed = {
 /* ---- pages and periods ---- */
 
 /* NULL, with the entry refused: there is no such page, or its year has no such period. */
-static const struct fact *period_of_page(struct judgement *j, uint64_t page, uint64_t period)
+static const struct fact *period_of_page(struct validation *j, uint64_t page, uint64_t period)
 {
     const struct fact *opened = known_page(j, page);
     const struct fact *defined = opened != NULL ? known_period(j, period) : NULL;
     if (defined != NULL && defined->period.year != opened->page.year) {
-        (void)judge_refuse_about(j, RULE_PERIOD_UNKNOWN, period);
+        (void)validator_refuse_about(j, RULE_PERIOD_UNKNOWN, period);
         return NULL;
     }
     return defined;
 }
 
 /* What was signed is the page as the signer saw it. */
-static bool rule_page_signed_off(struct judgement *j)
+static bool rule_page_signed_off(struct validation *j)
 {
     const Zhurnal__V1__PageSignedOff *signed_off = j->event->page_signed_off;
     const struct fact *period = period_of_page(j, signed_off->page, signed_off->period);
@@ -260,16 +260,16 @@ static bool rule_page_signed_off(struct judgement *j)
         return false;
     }
     if (period->period.period_kind == PERIOD(YEAR) && !is_head(j)) {
-        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     if (j->today < period->period.first_day) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     if (signed_off->seen_index == 0 || signed_off->seen_index >= j->index) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     return !page_changed(j->facts, signed_off->page, period, signed_off->seen_index) ||
-        judge_refuse_about(j, RULE_PAGE_CHANGED, signed_off->page);
+        validator_refuse_about(j, RULE_PAGE_CHANGED, signed_off->page);
 }
 
 static void derive_page_signed_off(struct derivation *d)
@@ -308,7 +308,7 @@ const struct event_row event_page_signed_off = {
     .scope = scope_of_lock,
 };
 
-static bool fails(struct judgement *j, uint64_t pupil, const struct fact *opened, uint64_t period)
+static bool fails(struct validation *j, uint64_t pupil, const struct fact *opened, uint64_t period)
 {
     FOR_EACH_FACT_OF_PAIR (mark, j->facts, ROW_FINALS, pupil, opened->page.subject, ANY_KIND) {
         if (mark->final.page == opened->page.page && mark->final.period == period &&
@@ -321,7 +321,7 @@ static bool fails(struct judgement *j, uint64_t pupil, const struct fact *opened
 
 /* From level 11 on a deputy opens a closed year too, but only where a debt waits for its retake. A
  * pupil keeps the marks of an enrolment that was voided. */
-static bool is_for_retake(struct judgement *j, uint64_t page, const struct fact *period)
+static bool is_for_retake(struct validation *j, uint64_t page, const struct fact *period)
 {
     const struct fact *opened = j->level >= LEVEL_OF_SECOND_YEAR && marks_period_has_debts(period)
         ? known_page(j, page)
@@ -344,7 +344,7 @@ static bool is_for_retake(struct judgement *j, uint64_t page, const struct fact 
     return false;
 }
 
-static bool rule_unlock_granted(struct judgement *j)
+static bool rule_unlock_granted(struct validation *j)
 {
     const Zhurnal__V1__UnlockGranted *granted = j->event->unlock_granted;
     const struct fact *period = period_of_page(j, granted->page, granted->period);
@@ -353,16 +353,16 @@ static bool rule_unlock_granted(struct judgement *j)
     }
     if (locks_find_closing(j->facts, period->period.year) != NULL && !is_head(j) &&
         !is_for_retake(j, granted->page, period)) {
-        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     if (granted->reason_part == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (granted->to_day < j->today) {
-        return judge_refuse(j, granted->to_day == 0 ? RULE_DAY_MISSING : RULE_DAYS_REVERSED);
+        return validator_refuse(j, granted->to_day == 0 ? RULE_DAY_MISSING : RULE_DAYS_REVERSED);
     }
     return civil_day_number(granted->to_day) <= civil_day_number(j->today) + UNLOCK_DAYS ||
-        judge_refuse(j, RULE_UNLOCK_TOO_LONG);
+        validator_refuse(j, RULE_UNLOCK_TOO_LONG);
 }
 
 static void derive_unlock_granted(struct derivation *d)
@@ -392,17 +392,17 @@ const struct event_row event_unlock_granted = {
     .scope = scope_of_lock,
 };
 
-static bool rule_deadline_extended(struct judgement *j)
+static bool rule_deadline_extended(struct validation *j)
 {
     const Zhurnal__V1__DeadlineExtended *extended = j->event->deadline_extended;
     if (extended->from_day == 0 || extended->to_day == 0 || extended->due_day == 0) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (extended->to_day < extended->from_day || extended->due_day < extended->to_day) {
-        return judge_refuse(j, RULE_DAYS_REVERSED);
+        return validator_refuse(j, RULE_DAYS_REVERSED);
     }
     if (extended->reason_part == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     return (extended->page == 0 || known_page(j, extended->page) != NULL) &&
         (extended->teacher == 0 || known_person(j, extended->teacher) != NULL);
@@ -457,7 +457,7 @@ const struct event_row event_deadline_extended = {
 /* ---- the end of a period and of the year ---- */
 
 /* The sheet itself lists pages that are not signed off. */
-static bool rule_summary_sheet_issued(struct judgement *j)
+static bool rule_summary_sheet_issued(struct validation *j)
 {
     const Zhurnal__V1__SummarySheetIssued *issued = j->event->summary_sheet_issued;
     const struct fact *formed = known_class(j, issued->class_id, 0);
@@ -466,19 +466,19 @@ static bool rule_summary_sheet_issued(struct judgement *j)
         return false;
     }
     if (period->period.year != formed->class_formed.year) {
-        return judge_refuse_about(j, RULE_PERIOD_UNKNOWN, issued->period);
+        return validator_refuse_about(j, RULE_PERIOD_UNKNOWN, issued->period);
     }
     uint32_t revision = 0;
     FOR_EACH_FACT (fact, j->facts, ROW_CLASS, issued->class_id, KIND(SUMMARY_SHEET_ISSUED)) {
         if (fact->closing.period == issued->period) {
             if (fact->closing.revision == issued->revision) {
-                return judge_refuse_clash(j, fact);
+                return validator_refuse_clash(j, fact);
             }
             revision = fact->closing.revision;
         }
     }
     return (issued->revision == revision + 1 && issued->sha256.len == SHA256_SIZE) ||
-        judge_refuse(j, RULE_VALUE_MISSING);
+        validator_refuse(j, RULE_VALUE_MISSING);
 }
 
 static void derive_summary_sheet_issued(struct derivation *d)
@@ -514,7 +514,7 @@ const struct event_row event_summary_sheet_issued = {
 };
 
 /* Signed off for the year, and not unlocked since. */
-static bool is_settled(struct judgement *j, uint64_t page)
+static bool is_settled(struct validation *j, uint64_t page)
 {
     bool settled = false;
     FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(UNLOCK_GRANTED), KIND(PAGE_SIGNED_OFF)) {
@@ -528,7 +528,7 @@ static bool is_settled(struct judgement *j, uint64_t page)
     return settled;
 }
 
-static bool rule_year_closed(struct judgement *j)
+static bool rule_year_closed(struct validation *j)
 {
     uint64_t year = j->event->year_closed->year;
     const struct fact *holder = locks_find_closing(j->facts, year);
@@ -536,11 +536,11 @@ static bool rule_year_closed(struct judgement *j)
         return false;
     }
     if (holder != NULL) {
-        return judge_refuse_clash(j, holder);
+        return validator_refuse_clash(j, holder);
     }
     FOR_EACH_FACT (fact, j->facts, ROW_NAMED_BY, year, KIND(PAGE_OPENED)) {
         if (!is_settled(j, fact->page.page)) {
-            return judge_refuse_about(j, RULE_NOT_SIGNED_OFF, fact->page.page);
+            return validator_refuse_about(j, RULE_NOT_SIGNED_OFF, fact->page.page);
         }
     }
     return true;

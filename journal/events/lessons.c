@@ -6,17 +6,17 @@
 #include "journal/facts/derive.h"
 #include "journal/facts/handed_in.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/references.h"
+#include "journal/rules/validator.h"
 
-static bool judge_time(struct judgement *j, const struct lesson_place *place)
+static bool validate_time(struct validation *j, const struct lesson_place *place)
 {
-    return lessons_judge_time(j, place, j->row->limit, place->day);
+    return lessons_validate_time(j, place, j->row->limit, place->day);
 }
 
-static const struct fact *lesson_at(struct judgement *j, uint64_t page, uint32_t day, uint8_t slot)
+static const struct fact *lesson_at(struct validation *j, uint64_t page, uint32_t day, uint8_t slot)
 {
     FOR_EACH_FACT_IN (fact, j->facts, days_on(j->facts, page, day), KIND(LESSON_HELD)) {
         if (fact->slot == slot) {
@@ -26,15 +26,15 @@ static const struct fact *lesson_at(struct judgement *j, uint64_t page, uint32_t
     return NULL;
 }
 
-static bool rule_lesson_held(struct judgement *j)
+static bool rule_lesson_held(struct validation *j)
 {
     const Zhurnal__V1__LessonHeld *held = j->event->lesson_held;
     struct lesson_place place;
     if (held->lesson == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (held->slot == 0 || held->slot > UINT8_MAX) {
-        return judge_refuse(j, RULE_SLOT_MISSING);
+        return validator_refuse(j, RULE_SLOT_MISSING);
     }
     if (!lessons_open_page(j, held->page, (uint8_t)held->slot, &place)) {
         return false;
@@ -42,9 +42,9 @@ static bool rule_lesson_held(struct judgement *j)
     const struct fact *holder = derive_lesson(j->facts, held->lesson);
     holder = holder != NULL ? holder : lesson_at(j, held->page, place.day, place.slot);
     if (holder != NULL && j->replaced == NULL) {
-        return judge_refuse_clash(j, holder);
+        return validator_refuse_clash(j, holder);
     }
-    return judge_time(j, &place);
+    return validate_time(j, &place);
 }
 
 static void derive_lesson_held(struct derivation *d)
@@ -73,12 +73,12 @@ static bool is_same_lesson(const struct fact *a, const struct fact *b)
     return a->lesson.page == b->lesson.page;
 }
 
-static bool may_void_lesson(struct judgement *j)
+static bool may_void_lesson(struct validation *j)
 {
     return lessons_may_void(j, j->replaced->lesson.lesson);
 }
 
-static bool is_lesson_referred_to(struct judgement *j, const struct fact *fact)
+static bool is_lesson_referred_to(struct validation *j, const struct fact *fact)
 {
     return (j->is_import || !locks_is_unlocked(j, fact->lesson.page, fact->day)) &&
         references_marks_of_others(j, fact->lesson.lesson, 0);
@@ -109,7 +109,7 @@ const struct event_row event_lesson_held = {
 
 /* Whoever is named was absent or late, and is named once. A roll call that was taken before a merge
  * may name both ids of a pupil. */
-static bool check_exception(struct judgement *j, size_t i)
+static bool check_exception(struct validation *j, size_t i)
 {
     const Zhurnal__V1__AttendanceTaken *taken = j->as_sent->attendance_taken;
     const Zhurnal__V1__AttendanceException *exception = taken->exceptions[i];
@@ -118,10 +118,10 @@ static bool check_exception(struct judgement *j, size_t i)
     for (size_t k = 0; is_valid && k < i; k++) {
         is_valid = taken->exceptions[k]->pupil != exception->pupil;
     }
-    return is_valid || judge_refuse(j, RULE_VALUE_MISSING);
+    return is_valid || validator_refuse(j, RULE_VALUE_MISSING);
 }
 
-static bool rule_attendance_taken(struct judgement *j)
+static bool rule_attendance_taken(struct validation *j)
 {
     const Zhurnal__V1__AttendanceTaken *taken = j->event->attendance_taken;
     struct lesson_place place;
@@ -131,7 +131,7 @@ static bool rule_attendance_taken(struct judgement *j)
     const struct fact *holder =
         facts_newest(j->facts, ROW_LESSON, taken->lesson, KIND(ATTENDANCE_TAKEN));
     if (holder != NULL && j->replaced == NULL) {
-        return judge_refuse_clash(j, holder);
+        return validator_refuse_clash(j, holder);
     }
     for (size_t i = 0; i < taken->n_exceptions; i++) {
         if (!check_exception(j, i) ||
@@ -139,7 +139,7 @@ static bool rule_attendance_taken(struct judgement *j)
             return false;
         }
     }
-    return judge_time(j, &place);
+    return validate_time(j, &place);
 }
 
 static void derive_attendance_taken(struct derivation *d)
@@ -174,7 +174,7 @@ static struct event_scope scope_of_attendance(const struct fact *fact)
         .page = fact->attendance.page, .person = fact->attendance.pupil, .is_heard_by_page = true};
 }
 
-static bool may_void_attendance(struct judgement *j)
+static bool may_void_attendance(struct validation *j)
 {
     return lessons_may_void(j, j->replaced->attendance.lesson);
 }
@@ -202,7 +202,7 @@ const struct event_row event_attendance_taken = {
 };
 
 /* A correction may keep a work that was voided since: an EntryCorrected cannot leave it out. */
-static bool check_work_for_photos(struct judgement *j, uint64_t lesson, uint64_t id)
+static bool check_work_for_photos(struct validation *j, uint64_t lesson, uint64_t id)
 {
     if (j->replaced != NULL && j->replaced->text.work == id) {
         return true;
@@ -210,13 +210,13 @@ static bool check_work_for_photos(struct judgement *j, uint64_t lesson, uint64_t
     const struct fact *work = derive_work(j->facts, id);
     if (work == NULL || work->work.lesson != lesson ||
         work->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_HOMEWORK) {
-        return judge_refuse_about(j, RULE_WORK_UNKNOWN, id);
+        return validator_refuse_about(j, RULE_WORK_UNKNOWN, id);
     }
     return known_unheld(
         j, handed_in_homework(j->facts, facts_with_history(j->facts, ROW_LESSON, lesson, 0), id));
 }
 
-static bool rule_homework_set(struct judgement *j)
+static bool rule_homework_set(struct validation *j)
 {
     const Zhurnal__V1__HomeworkSet *set = j->event->homework_set;
     struct lesson_place place;
@@ -229,7 +229,7 @@ static bool rule_homework_set(struct judgement *j)
             return false;
         }
     }
-    return judge_time(j, &place);
+    return validate_time(j, &place);
 }
 
 static void add_text(struct derivation *d, uint64_t lesson)
@@ -265,7 +265,7 @@ static struct event_scope scope_of_text(const struct fact *fact)
     return (struct event_scope){.lesson = fact->text.lesson, .is_for_page = true};
 }
 
-static bool may_void_text(struct judgement *j)
+static bool may_void_text(struct validation *j)
 {
     return lessons_may_void(j, j->replaced->text.lesson);
 }
@@ -292,10 +292,10 @@ const struct event_row event_homework_set = {
     .may_void = may_void_text,
 };
 
-static bool rule_note_added(struct judgement *j)
+static bool rule_note_added(struct validation *j)
 {
     struct lesson_place place;
-    return lessons_open(j, j->event->note_added->lesson, &place) && judge_time(j, &place);
+    return lessons_open(j, j->event->note_added->lesson, &place) && validate_time(j, &place);
 }
 
 static void derive_note_added(struct derivation *d)
@@ -325,23 +325,23 @@ const struct event_row event_note_added = {
 };
 
 /* The teacher must have seen the photos that hold now. */
-static bool check_answered_work(struct judgement *j, const Zhurnal__V1__CommentAdded *added)
+static bool check_answered_work(struct validation *j, const Zhurnal__V1__CommentAdded *added)
 {
     const struct fact *named = j->named;
     if (named == NULL || named->kind != KIND(HOMEWORK_HANDED_IN) ||
         named->handed_in.lesson != added->lesson || named->handed_in.pupil != added->pupil) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     const struct handed_in last =
         handed_in_find(j->facts, facts_with_history(j->facts, ROW_LESSON, added->lesson, 0),
             named->handed_in.work, added->pupil);
     if (last.fact == NULL || last.fact->index != named->index || last.fact->event != named->event) {
-        return judge_refuse(j, RULE_WORK_REPLACED);
+        return validator_refuse(j, RULE_WORK_REPLACED);
     }
-    return !added->again || added->text_part != 0 || judge_refuse(j, RULE_VALUE_MISSING);
+    return !added->again || added->text_part != 0 || validator_refuse(j, RULE_VALUE_MISSING);
 }
 
-static bool rule_comment_added(struct judgement *j)
+static bool rule_comment_added(struct validation *j)
 {
     const Zhurnal__V1__CommentAdded *added = j->event->comment_added;
     struct lesson_place place;
@@ -349,12 +349,12 @@ static bool rule_comment_added(struct judgement *j)
         return false;
     }
     if (j->replaced != NULL && j->replaced->text.answered_index != 0) {
-        return judge_refuse(j, RULE_NOT_REPLACED);
+        return validator_refuse(j, RULE_NOT_REPLACED);
     }
     if (added->answers == NULL) {
-        return added->again ? judge_refuse(j, RULE_VALUE_MISSING) : judge_time(j, &place);
+        return added->again ? validator_refuse(j, RULE_VALUE_MISSING) : validate_time(j, &place);
     }
-    return check_answered_work(j, added) && lessons_judge_answer(j, &place);
+    return check_answered_work(j, added) && lessons_validate_answer(j, &place);
 }
 
 static const Zhurnal__V1__EventRef *answered_work(const Zhurnal__V1__Event *event)
@@ -375,12 +375,12 @@ static void derive_comment_added(struct derivation *d)
     add_text(d, e->lesson);
 }
 
-static bool may_void_comment(struct judgement *j)
+static bool may_void_comment(struct validation *j)
 {
     struct lesson_place place;
     return j->replaced->text.answered_index == 0
         ? may_void_text(j)
-        : lessons_open(j, j->replaced->text.lesson, &place) && lessons_judge_answer(j, &place);
+        : lessons_open(j, j->replaced->text.lesson, &place) && lessons_validate_answer(j, &place);
 }
 
 static struct event_scope scope_of_comment(const struct fact *fact)

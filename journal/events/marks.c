@@ -5,11 +5,11 @@
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/deadlines.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/lessons.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/references.h"
+#include "journal/rules/validator.h"
 
 enum { MARKS_MAX = 2 };
 
@@ -17,13 +17,13 @@ enum { MARKS_MAX = 2 };
 
 /* From level 8 on a substitute, or who held the page on the lesson's day, checks its works for as
  * long as the school gives everybody. Until then his right did not end. */
-static bool ends_with_checking(const struct judgement *j, const struct lesson_place *place)
+static bool ends_with_checking(const struct validation *j, const struct lesson_place *place)
 {
     return place->until_limit && j->level >= LEVEL_OF_LEAVERS;
 }
 
 static uint32_t last_checking_day(
-    struct judgement *j, const struct lesson_place *place, const struct fact *work)
+    struct validation *j, const struct lesson_place *place, const struct fact *work)
 {
     const struct deadline_work asked = {.page = place->page->page.page,
         .day = work->day,
@@ -32,24 +32,24 @@ static uint32_t last_checking_day(
     return deadlines_last_checking_day(j->facts, &asked);
 }
 
-static bool rule_work_set(struct judgement *j)
+static bool rule_work_set(struct validation *j)
 {
     const Zhurnal__V1__WorkSet *set = j->event->work_set;
     struct lesson_place place;
     if (set->work == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (!lessons_open(j, set->lesson, &place)) {
         return false;
     }
     const struct fact *holder = derive_work(j->facts, set->work);
     if (holder != NULL && j->replaced == NULL) {
-        return judge_refuse_clash(j, holder);
+        return validator_refuse_clash(j, holder);
     }
     if (set->marks > MARKS_MAX) {
-        return judge_refuse(j, RULE_MARKS_TOO_MANY);
+        return validator_refuse(j, RULE_MARKS_TOO_MANY);
     }
-    return lessons_judge_time(j, &place, j->row->limit, place.day);
+    return lessons_validate_time(j, &place, j->row->limit, place.day);
 }
 
 static void derive_work_set(struct derivation *d)
@@ -85,12 +85,12 @@ static bool is_same_work(const struct fact *a, const struct fact *b)
     return a->work.lesson == b->work.lesson;
 }
 
-static bool may_void_work(struct judgement *j)
+static bool may_void_work(struct validation *j)
 {
     return lessons_may_void(j, j->replaced->work.lesson);
 }
 
-static bool is_work_referred_to(struct judgement *j, const struct fact *fact)
+static bool is_work_referred_to(struct validation *j, const struct fact *fact)
 {
     return (j->is_import || !locks_is_unlocked(j, fact->work.page, fact->day)) &&
         references_marks_of_others(j, fact->work.lesson, fact->work.work);
@@ -118,34 +118,34 @@ const struct event_row event_work_set = {
     .is_referred_to = is_work_referred_to,
 };
 
-static bool rule_written_work_checked(struct judgement *j)
+static bool rule_written_work_checked(struct validation *j)
 {
     const Zhurnal__V1__WrittenWorkChecked *checked = j->event->written_work_checked;
     const struct fact *work = derive_work(j->facts, checked->work);
     struct lesson_place place;
     if (work == NULL) {
-        return judge_refuse_about(j, RULE_WORK_UNKNOWN, checked->work);
+        return validator_refuse_about(j, RULE_WORK_UNKNOWN, checked->work);
     }
     if (!lessons_open(j, work->work.lesson, &place)) {
         return false;
     }
     if (checked->finished_day > j->today) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     if (checked->finished_day < place.day) {
-        return judge_refuse(j, RULE_BEFORE_LESSON);
+        return validator_refuse(j, RULE_BEFORE_LESSON);
     }
     const struct fact *holder =
         facts_newest(j->facts, ROW_WORK, checked->work, KIND(WRITTEN_WORK_CHECKED));
     if (holder != NULL && j->replaced == NULL) {
-        return judge_refuse_clash(j, holder);
+        return validator_refuse_clash(j, holder);
     }
     if (j->replaced != NULL) {
-        return lessons_judge_time(j, &place, LIMIT_MARK, j->replaced->work.finished_day);
+        return lessons_validate_time(j, &place, LIMIT_MARK, j->replaced->work.finished_day);
     }
     return (!ends_with_checking(j, &place) ||
-               lessons_judge_time(j, &place, LIMIT_MARK, last_checking_day(j, &place, work))) &&
-        lessons_judge_time(j, &place, LIMIT_NONE, place.day);
+               lessons_validate_time(j, &place, LIMIT_MARK, last_checking_day(j, &place, work))) &&
+        lessons_validate_time(j, &place, LIMIT_NONE, place.day);
 }
 
 static void derive_written_work_checked(struct derivation *d)
@@ -159,11 +159,11 @@ static void derive_written_work_checked(struct derivation *d)
     derive_add(d);
 }
 
-static bool may_void_checking(struct judgement *j)
+static bool may_void_checking(struct validation *j)
 {
     struct lesson_place place;
     return lessons_open(j, j->replaced->work.lesson, &place) &&
-        lessons_judge_time(j, &place, LIMIT_MARK, j->replaced->work.finished_day);
+        lessons_validate_time(j, &place, LIMIT_MARK, j->replaced->work.finished_day);
 }
 
 const struct event_row event_written_work_checked = {
@@ -189,7 +189,7 @@ const struct event_row event_written_work_checked = {
 
 /* ---- the mark itself ---- */
 
-static bool check_value(struct judgement *j, const struct lesson_place *place)
+static bool check_value(struct validation *j, const struct lesson_place *place)
 {
     const Zhurnal__V1__MarkSet *set = j->event->mark_set;
     const struct fact *subject = known_subject(j, place->page->page.subject);
@@ -205,27 +205,27 @@ static bool is_written(const struct fact *work)
     return work != NULL && work->work.work_kind != ZHURNAL__V1__WORK_KIND__WORK_KIND_ANSWER;
 }
 
-static bool check_slot(struct judgement *j, const struct fact *work)
+static bool check_slot(struct validation *j, const struct fact *work)
 {
     uint32_t slot = j->event->mark_set->slot;
     uint32_t marks = work != NULL && work->work.marks > 1 ? work->work.marks : 1;
-    return slot <= marks || judge_refuse(j, RULE_MARKS_TOO_MANY);
+    return slot <= marks || validator_refuse(j, RULE_MARKS_TOO_MANY);
 }
 
-static bool check_key(struct judgement *j, const struct fact *work, uint64_t lesson)
+static bool check_key(struct validation *j, const struct fact *work, uint64_t lesson)
 {
     const Zhurnal__V1__MarkSet *set = j->event->mark_set;
     uint8_t slot = set->slot > 0 ? (uint8_t)set->slot : 1;
     FOR_EACH_FACT (fact, j->facts, ROW_LESSON, lesson, KIND(MARK_SET)) {
         if (j->replaced == NULL && fact->mark.pupil == set->pupil && fact->slot == slot &&
             fact->mark.work == (work != NULL ? work->work.work : 0)) {
-            return judge_refuse_clash(j, fact);
+            return validator_refuse_clash(j, fact);
         }
     }
     return true;
 }
 
-static bool is_absent(struct judgement *j, uint64_t pupil, uint64_t lesson)
+static bool is_absent(struct validation *j, uint64_t pupil, uint64_t lesson)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_LESSON, lesson, KIND(ATTENDANCE_TAKEN)) {
         if (fact->attendance.pupil == pupil &&
@@ -239,7 +239,7 @@ static bool is_absent(struct judgement *j, uint64_t pupil, uint64_t lesson)
 /* The day on which a written work's marks are due: when its checking ended. Until that is said it
  * is the day on which the mark is given. */
 static uint32_t due_day(
-    struct judgement *j, const struct lesson_place *place, const struct fact *work)
+    struct validation *j, const struct lesson_place *place, const struct fact *work)
 {
     const struct fact *checked =
         facts_newest(j->facts, ROW_WORK, work->work.work, KIND(WRITTEN_WORK_CHECKED));
@@ -253,20 +253,20 @@ static uint32_t due_day(
 }
 
 /* work is NULL for a mark of the lesson. */
-static bool judge_mark_time(
-    struct judgement *j, const struct lesson_place *place, const struct fact *work)
+static bool validate_mark_time(
+    struct validation *j, const struct lesson_place *place, const struct fact *work)
 {
-    return is_written(work) ? lessons_judge_time(j, place, LIMIT_MARK, due_day(j, place, work))
-                            : lessons_judge_time(j, place, LIMIT_LESSON_DAY, place->day);
+    return is_written(work) ? lessons_validate_time(j, place, LIMIT_MARK, due_day(j, place, work))
+                            : lessons_validate_time(j, place, LIMIT_LESSON_DAY, place->day);
 }
 
-static bool rule_mark_set(struct judgement *j)
+static bool rule_mark_set(struct validation *j)
 {
     const Zhurnal__V1__MarkSet *set = j->event->mark_set;
     bool for_work = set->given_for_case == ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK;
     const struct fact *work = for_work ? derive_work(j->facts, set->work) : NULL;
     if (for_work && work == NULL) {
-        return judge_refuse_about(j, RULE_WORK_UNKNOWN, set->work);
+        return validator_refuse_about(j, RULE_WORK_UNKNOWN, set->work);
     }
     struct lesson_place place;
     if (!lessons_open(j, for_work ? work->work.lesson : set->lesson, &place) ||
@@ -277,7 +277,7 @@ static bool rule_mark_set(struct judgement *j)
     if (!is_written(work) && is_absent(j, set->pupil, place.lesson)) {
         j->result->warnings |= WARNING_MARK_THOUGH_ABSENT;
     }
-    return judge_mark_time(j, &place, work);
+    return validate_mark_time(j, &place, work);
 }
 
 static void derive_mark_set(struct derivation *d)
@@ -322,12 +322,12 @@ static bool is_same_mark(const struct fact *a, const struct fact *b)
     return a->mark.pupil == b->mark.pupil && a->mark.work == b->mark.work;
 }
 
-static bool may_void_mark(struct judgement *j)
+static bool may_void_mark(struct validation *j)
 {
     struct lesson_place place;
     uint64_t work = j->replaced->mark.work;
     return lessons_open(j, j->replaced->mark.lesson, &place) &&
-        judge_mark_time(j, &place, work != 0 ? derive_work(j->facts, work) : NULL);
+        validate_mark_time(j, &place, work != 0 ? derive_work(j->facts, work) : NULL);
 }
 
 const struct event_row event_mark_set = {

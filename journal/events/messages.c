@@ -11,7 +11,7 @@
 #include "journal/facts/questions.h"
 #include "journal/rules/attached_files.h"
 #include "journal/rules/deadlines.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
@@ -19,25 +19,25 @@
 enum { RECIPIENTS_MAX = 1000, QUESTION_DAYS_MAX = 366 };
 enum { REMINDER_PAUSE_MS = 24 * 60 * 60 * 1000 }; /* A reminder may cost an SMS for each family. */
 
-static uint64_t actor(const struct judgement *j)
+static uint64_t actor(const struct validation *j)
 {
     return j->entry->draft->actor->person;
 }
 
-static uint64_t class_on(struct judgement *j, uint64_t pupil, uint32_t day)
+static uint64_t class_on(struct validation *j, uint64_t pupil, uint32_t day)
 {
     const struct fact *enrolled = people_enrolment(j->facts, pupil, day);
     return enrolled != NULL ? enrolled->move.to : 0;
 }
 
-static uint64_t class_of(struct judgement *j, uint64_t pupil)
+static uint64_t class_of(struct validation *j, uint64_t pupil)
 {
     return class_on(j, pupil, j->today);
 }
 
 /* ---- whom one may write to ---- */
 
-static bool teaches_class(struct judgement *j, uint64_t class_id)
+static bool teaches_class(struct validation *j, uint64_t class_id)
 {
     FOR_EACH_FACT (opened, j->facts, ROW_PAGES_OF, class_id, KIND(PAGE_OPENED)) {
         if (people_teaching(j->facts, actor(j), opened->page.page, j->today) != NULL) {
@@ -47,7 +47,7 @@ static bool teaches_class(struct judgement *j, uint64_t class_id)
     return false;
 }
 
-static bool may_write_to_class(struct judgement *j, uint64_t class_id)
+static bool may_write_to_class(struct validation *j, uint64_t class_id)
 {
     switch ((int)j->entry->draft->actor->role) {
     case ROLE(HEAD):
@@ -62,7 +62,7 @@ static bool may_write_to_class(struct judgement *j, uint64_t class_id)
     }
 }
 
-static bool may_write_about(struct judgement *j, uint64_t pupil)
+static bool may_write_about(struct validation *j, uint64_t pupil)
 {
     uint64_t class_id = class_of(j, pupil);
     return (class_id != 0 && may_write_to_class(j, class_id)) ||
@@ -71,7 +71,7 @@ static bool may_write_about(struct judgement *j, uint64_t pupil)
 }
 
 /* A restricted guardian passes here. From level 13 on check_conversations() refuses him. */
-static bool may_write_to_guardian(struct judgement *j, uint64_t guardian)
+static bool may_write_to_guardian(struct validation *j, uint64_t guardian)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PERSON, guardian, KIND(GUARDIAN_LINKED)) {
         const struct guardian_link link =
@@ -83,7 +83,7 @@ static bool may_write_to_guardian(struct judgement *j, uint64_t guardian)
     return false;
 }
 
-static bool is_staff(struct judgement *j, uint64_t person)
+static bool is_staff(struct validation *j, uint64_t person)
 {
     FOR_EACH_FACT (post, j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),
         KIND(CLASS_TEACHER_ASSIGNED), KIND(ROLE_GRANTED), KIND(ACTING_HEAD_APPOINTED),
@@ -96,14 +96,14 @@ static bool is_staff(struct judgement *j, uint64_t person)
 }
 
 /* The pupil whose guardian the fact makes the actor. 0: none. */
-static uint64_t own_child(struct judgement *j, const struct fact *fact)
+static uint64_t own_child(struct validation *j, const struct fact *fact)
 {
     const struct guardian_link link = guardians_link_by_fact(j->facts, fact, actor(j), j->today);
     return link.state == LINK_OPEN ? link.pupil : 0;
 }
 
 /* Whether the person is the pupil's class teacher, or teaches him. */
-static bool is_teacher_of(struct judgement *j, uint64_t person, uint64_t pupil)
+static bool is_teacher_of(struct validation *j, uint64_t person, uint64_t pupil)
 {
     uint64_t class_id = class_of(j, pupil);
     return class_id != 0 &&
@@ -112,7 +112,7 @@ static bool is_teacher_of(struct judgement *j, uint64_t person, uint64_t pupil)
                 people_teaches_pupil(j->facts, person, pupil, j->today)));
 }
 
-static bool teaches_own_child(struct judgement *j, uint64_t person)
+static bool teaches_own_child(struct validation *j, uint64_t person)
 {
     const uint64_t about = j->event->message_sent->about;
     FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(j->facts, ROW_PERSON, actor(j), 0)) {
@@ -124,7 +124,7 @@ static bool teaches_own_child(struct judgement *j, uint64_t person)
     return false;
 }
 
-static bool may_write_to_staff(struct judgement *j, uint64_t person)
+static bool may_write_to_staff(struct validation *j, uint64_t person)
 {
     switch ((int)j->entry->draft->actor->role) {
     case ROLE(GUARDIAN):
@@ -139,12 +139,12 @@ static bool may_write_to_staff(struct judgement *j, uint64_t person)
 /* ---- who received a message ---- */
 
 /* Whoever has left the staff no longer has the letters of his work, not even as a parent. */
-static bool has_left_work(struct judgement *j)
+static bool has_left_work(struct validation *j)
 {
     return j->level >= LEVEL_OF_SECOND_YEAR && !people_is_at_work(j->facts, actor(j), j->today);
 }
 
-static bool stands_with(struct judgement *j, uint64_t of)
+static bool stands_with(struct validation *j, uint64_t of)
 {
     const struct fact_row row = {
         .school = j->facts->school, .kind = ROW_MESSAGES, .a = of, .b = fact_month(j->named->day)};
@@ -157,12 +157,12 @@ static bool stands_with(struct judgement *j, uint64_t of)
 
 /* A pupil need not be a reader: he answers for his family. Below level 12 that is all that he can
  * write, and front ends rely on it. */
-static bool has_received_himself(struct judgement *j, uint32_t day)
+static bool has_received_himself(struct validation *j, uint32_t day)
 {
     return stands_with(j, actor(j)) || stands_with(j, class_on(j, actor(j), day));
 }
 
-static bool has_received_for_child(struct judgement *j, uint32_t day)
+static bool has_received_for_child(struct validation *j, uint32_t day)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(j->facts, ROW_PERSON, actor(j), 0)) {
         uint64_t pupil = own_child(j, fact);
@@ -174,7 +174,7 @@ static bool has_received_for_child(struct judgement *j, uint32_t day)
 }
 
 /* The refusal is the same as for a stranger's letter, so it tells the certificate nothing. */
-static bool is_hidden_from_key(struct judgement *j)
+static bool is_hidden_from_key(struct validation *j)
 {
     const struct message_reader reader = {.facts = j->facts, .person = actor(j), .today = j->today};
     return j->level >= LEVEL_OF_FAMILIES &&
@@ -184,10 +184,10 @@ static bool is_hidden_from_key(struct judgement *j)
 
 /* Neither test covers the other. Only has_received_himself() lets a pupil answer for his family,
  * and only messages_ways() knows the class teacher's copy of an announcement. */
-static bool check_received(struct judgement *j)
+static bool check_received(struct validation *j)
 {
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     const struct message_reader reader = {.facts = j->facts,
         .person = actor(j),
@@ -195,10 +195,10 @@ static bool check_received(struct judgement *j)
         .is_of_level_12 = j->level < LEVEL_OF_FAMILIES};
     const uint32_t day = j->level >= LEVEL_OF_PLACES ? j->named->day : j->today;
     if (j->level >= LEVEL_OF_FAMILIES && messages_is_closed(&reader, j->named)) {
-        return judge_refuse(j, RULE_CONVERSATION_CLOSED);
+        return validator_refuse(j, RULE_CONVERSATION_CLOSED);
     }
     if (is_hidden_from_key(j)) {
-        return judge_refuse(j, RULE_NO_RECIPIENT);
+        return validator_refuse(j, RULE_NO_RECIPIENT);
     }
     if (has_received_himself(j, day) || has_received_for_child(j, day) ||
         (j->level >= LEVEL_OF_SIGNATURES && messages_ways(&reader, j->named) != 0)) {
@@ -206,7 +206,7 @@ static bool check_received(struct judgement *j)
     }
     const uint64_t child =
         j->level >= LEVEL_OF_FAMILIES ? merges_kept(j->facts, j->named->message.about) : 0;
-    return judge_refuse(j,
+    return validator_refuse(j,
         child != 0 && guardians_is_closed(guardians_link(j->facts, actor(j), child, j->today).state)
             ? RULE_CONVERSATION_CLOSED
             : RULE_NO_RECIPIENT);
@@ -230,7 +230,7 @@ static uint64_t implied_child(const struct derivation *d)
 }
 
 struct conversation_check {
-    struct judgement *j;
+    struct validation *j;
     bool has_guardian, has_others, is_closed, is_of_stranger;
 };
 
@@ -238,7 +238,7 @@ struct conversation_check {
 static void note_addressee(void *arg, const struct fact *fact)
 {
     struct conversation_check *check = arg;
-    struct judgement *j = check->j;
+    struct validation *j = check->j;
     struct conversation c;
     if (fact->message.of == 0) {
         return; /* Such a fact is stored in no row. */
@@ -256,7 +256,7 @@ static void note_addressee(void *arg, const struct fact *fact)
 static void derive_message_sent(struct derivation *d);
 
 /* Looks at the facts that the message would leave, so that the rule and the reads cannot differ. */
-static bool check_conversations(struct judgement *j)
+static bool check_conversations(struct validation *j)
 {
     const uint64_t about = j->event->message_sent->about;
     const struct fact *named = j->named;
@@ -280,16 +280,16 @@ static bool check_conversations(struct judgement *j)
     const uint64_t implied = merges_kept(j->facts, implied_child(&d));
     derive_message_sent(&d);
     if (check.is_closed) {
-        return judge_refuse(j, RULE_CONVERSATION_CLOSED);
+        return validator_refuse(j, RULE_CONVERSATION_CLOSED);
     }
     const bool fits = implied != 0 ? about == implied : check.has_guardian && !check.has_others;
     return about == 0 || (fits && !check.is_of_stranger) ||
-        judge_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
+        validator_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
 }
 
 /* Naming another child must not open the conversation of the message that is answered, now or after
  * a later restriction. */
-static bool check_answered(struct judgement *j)
+static bool check_answered(struct validation *j)
 {
     const uint64_t about = j->event->message_sent->about;
     const bool is_of_guardian = j->named->message.author_role == ROLE(GUARDIAN);
@@ -298,7 +298,7 @@ static bool check_answered(struct judgement *j)
         .about = merges_kept(j->facts, j->named->message.about),
         .sent = j->named};
     if (is_of_guardian && conversations_is_closed(j->facts, &c, j->today)) {
-        return judge_refuse(j, RULE_CONVERSATION_CLOSED);
+        return validator_refuse(j, RULE_CONVERSATION_CLOSED);
     }
     if (about == 0 || c.about != 0 || stands_with(j, about) ||
         stands_with(j, class_on(j, about, j->named->day))) {
@@ -306,12 +306,12 @@ static bool check_answered(struct judgement *j)
     }
     c.about = about;
     return conversations_fits_teacher(j->facts, &c, j->today) ||
-        judge_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
+        validator_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
 }
 
 /* ---- messages ---- */
 
-static bool check_recipients(struct judgement *j, const Zhurnal__V1__MessageSent *sent)
+static bool check_recipients(struct validation *j, const Zhurnal__V1__MessageSent *sent)
 {
     bool may = sent->class_id == 0 || may_write_to_class(j, sent->class_id);
     for (size_t i = 0; may && i < sent->n_pupils; i++) {
@@ -323,20 +323,20 @@ static bool check_recipients(struct judgement *j, const Zhurnal__V1__MessageSent
     for (size_t i = 0; may && i < sent->n_staff; i++) {
         may = may_write_to_staff(j, sent->staff[i]);
     }
-    return may || judge_refuse(j, RULE_NO_RECIPIENT);
+    return may || validator_refuse(j, RULE_NO_RECIPIENT);
 }
 
 /* Members of a family do not write to each other here. A guardian who is restricted later could
  * else go on writing to the child. */
-static bool check_answer(struct judgement *j)
+static bool check_answer(struct validation *j)
 {
     return check_received(j) &&
         (j->level < LEVEL_OF_SIGNATURES || j->named->message.is_of_work ||
             messages_is_of_staff((uint32_t)j->entry->draft->actor->role) ||
-            judge_refuse(j, RULE_NO_RECIPIENT));
+            validator_refuse(j, RULE_NO_RECIPIENT));
 }
 
-static bool is_good_question(const struct judgement *j, const Zhurnal__V1__MessageSent *sent)
+static bool is_good_question(const struct validation *j, const Zhurnal__V1__MessageSent *sent)
 {
     bool has_texts = sent->n_choices > 0 && sent->n_choices <= QUESTIONS_CHOICES_MAX;
     for (size_t i = 0; i < sent->n_choices; i++) {
@@ -349,7 +349,7 @@ static bool is_good_question(const struct judgement *j, const Zhurnal__V1__Messa
         civil_day_number(sent->answer_by_day) - civil_day_number(j->today) <= QUESTION_DAYS_MAX;
 }
 
-static bool check_message(struct judgement *j)
+static bool check_message(struct validation *j)
 {
     const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
     int role = (int)j->entry->draft->actor->role;
@@ -357,41 +357,41 @@ static bool check_message(struct judgement *j)
         (role == ROLE(GUARDIAN) && j->level < LEVEL_OF_LETTERS);
     size_t named = sent->n_pupils + sent->n_guardians + sent->n_staff + (sent->class_id != 0);
     if (sent->text_part == 0 && (sent->n_attachments == 0 || sent->n_choices > 0)) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if ((sent->n_choices > 0 || sent->answer_by_day != 0) && !is_good_question(j, sent)) {
-        return judge_refuse(j, RULE_BAD_QUESTION);
+        return validator_refuse(j, RULE_BAD_QUESTION);
     }
     if (messages_is_of_staff((uint32_t)role) && has_left_work(j)) {
-        return judge_refuse_about(j, RULE_ROLE_NOT_HELD, actor(j));
+        return validator_refuse_about(j, RULE_ROLE_NOT_HELD, actor(j));
     }
     if ((sent->for_pupils || sent->for_class_teacher) && sent->class_id == 0 &&
         sent->n_pupils == 0) {
-        return judge_refuse(j, RULE_NO_RECIPIENT);
+        return validator_refuse(j, RULE_NO_RECIPIENT);
     }
     const bool has_conversations = j->level >= LEVEL_OF_FAMILIES;
     if (sent->reply_to != NULL) {
-        return (named == 0 ? check_answer(j) : judge_refuse(j, RULE_NO_RECIPIENT)) &&
+        return (named == 0 ? check_answer(j) : validator_refuse(j, RULE_NO_RECIPIENT)) &&
             (!has_conversations || (check_answered(j) && check_conversations(j)));
     }
     if (only_answers || named == 0 || named > RECIPIENTS_MAX) {
-        return judge_refuse(j, RULE_NO_RECIPIENT);
+        return validator_refuse(j, RULE_NO_RECIPIENT);
     }
     /* The reason of a later refusal would tell of a restriction, so these come first. */
     if (messages_is_of_staff((uint32_t)role) ? sent->about != 0 && !may_write_about(j, sent->about)
                                              : has_conversations && sent->n_guardians > 0) {
-        return judge_refuse(j, RULE_NO_RECIPIENT);
+        return validator_refuse(j, RULE_NO_RECIPIENT);
     }
     return (!has_conversations || check_conversations(j)) && check_recipients(j, sent);
 }
 
 /* A guardian's file is mostly about a child, and the erasure of that child must find it. */
-static bool rule_message_sent(struct judgement *j)
+static bool rule_message_sent(struct validation *j)
 {
     const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
     const bool lacks_child = sent->n_attachments > 0 && sent->about == 0 &&
         (int)j->entry->draft->actor->role == ROLE(GUARDIAN);
-    return check_message(j) && (!lacks_child || judge_refuse(j, RULE_BAD_FILES)) &&
+    return check_message(j) && (!lacks_child || validator_refuse(j, RULE_BAD_FILES)) &&
         attached_files_check(j, sent->attachments, sent->n_attachments);
 }
 
@@ -502,7 +502,7 @@ const struct event_row event_message_sent = {
     .scope = scope_of_message,
 };
 
-static bool rule_message_read(struct judgement *j)
+static bool rule_message_read(struct validation *j)
 {
     return check_received(j);
 }
@@ -548,17 +548,17 @@ const struct event_row event_message_read = {
 
 /* ---- what an author does with his message ---- */
 
-static bool check_own_message(struct judgement *j)
+static bool check_own_message(struct validation *j)
 {
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     if (j->named->author != actor(j) || (j->named->message.is_of_work && has_left_work(j)) ||
         is_hidden_from_key(j)) {
-        return judge_refuse(j, RULE_NOT_OWN_MESSAGE);
+        return validator_refuse(j, RULE_NOT_OWN_MESSAGE);
     }
     return messages_withdrawal(j->facts, j->named) == NULL ||
-        judge_refuse(j, RULE_MESSAGE_WITHDRAWN);
+        validator_refuse(j, RULE_MESSAGE_WITHDRAWN);
 }
 
 static void rows_of_act(struct fact_rows *rows, const struct fact *fact)
@@ -566,11 +566,11 @@ static void rows_of_act(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add(rows, ROW_MESSAGE_ACTS, fact->message.message, 0);
 }
 
-static bool rule_message_withdrawn(struct judgement *j)
+static bool rule_message_withdrawn(struct validation *j)
 {
     return check_own_message(j) &&
         (j->entry->recorded_at_ms - j->named->recorded_at_ms <= MESSAGES_WITHDRAW_MS ||
-            judge_refuse(j, RULE_TOO_LATE_TO_WITHDRAW));
+            validator_refuse(j, RULE_TOO_LATE_TO_WITHDRAW));
 }
 
 static const Zhurnal__V1__EventRef *withdrawn_message(const Zhurnal__V1__Event *event)
@@ -597,20 +597,20 @@ const struct event_row event_message_withdrawn = {
     .scope = scope_of_message,
 };
 
-static bool rule_reminder_sent(struct judgement *j)
+static bool rule_reminder_sent(struct validation *j)
 {
     if (!check_own_message(j)) {
         return false;
     }
     if (!j->named->message.is_for_families) {
-        return judge_refuse(j, RULE_NO_RECIPIENT);
+        return validator_refuse(j, RULE_NO_RECIPIENT);
     }
     if (j->named->message.choices > 0 && j->today > j->named->message.answer_by_day) {
-        return judge_refuse(j, RULE_QUESTION_CLOSED);
+        return validator_refuse(j, RULE_QUESTION_CLOSED);
     }
     const struct fact *last = messages_reminder(j->facts, j->named);
     return last == NULL || j->entry->recorded_at_ms - last->recorded_at_ms >= REMINDER_PAUSE_MS ||
-        judge_refuse(j, RULE_REMINDED_ALREADY);
+        validator_refuse(j, RULE_REMINDED_ALREADY);
 }
 
 static const Zhurnal__V1__EventRef *reminded_message(const Zhurnal__V1__Event *event)
@@ -640,37 +640,37 @@ const struct event_row event_reminder_sent = {
 
 /* ---- the answer to a question ---- */
 
-static bool check_guardian(struct judgement *j, const struct question *q, uint64_t pupil)
+static bool check_guardian(struct validation *j, const struct question *q, uint64_t pupil)
 {
     if (!questions_has_guardian(q, actor(j), pupil, j->today)) {
-        return judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+        return validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
     }
     /* This comes first, because the later refusals would tell of another class's message. */
     if (!questions_asks(q, pupil)) {
-        return judge_refuse_about(j, RULE_PUPIL_NOT_ASKED, pupil);
+        return validator_refuse_about(j, RULE_PUPIL_NOT_ASKED, pupil);
     }
     if (messages_withdrawal(j->facts, j->named) != NULL) {
-        return judge_refuse(j, RULE_MESSAGE_WITHDRAWN);
+        return validator_refuse(j, RULE_MESSAGE_WITHDRAWN);
     }
     if (q->is_late) {
-        return judge_refuse(j, RULE_QUESTION_CLOSED);
+        return validator_refuse(j, RULE_QUESTION_CLOSED);
     }
     return !questions_has_too_many_answers(q, actor(j), pupil) ||
-        judge_refuse(j, RULE_TOO_MANY_ANSWERS);
+        validator_refuse(j, RULE_TOO_MANY_ANSWERS);
 }
 
-static bool check_author(struct judgement *j, const struct question *q, uint64_t pupil)
+static bool check_author(struct validation *j, const struct question *q, uint64_t pupil)
 {
     return check_own_message(j) &&
-        (questions_asks(q, pupil) || judge_refuse_about(j, RULE_PUPIL_NOT_ASKED, pupil));
+        (questions_asks(q, pupil) || validator_refuse_about(j, RULE_PUPIL_NOT_ASKED, pupil));
 }
 
-static bool rule_choice_made(struct judgement *j)
+static bool rule_choice_made(struct validation *j)
 {
     const Zhurnal__V1__ChoiceMade *e = j->event->choice_made;
     /* The places of a question are stored only at the end of its entry. */
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT) || j->named->index == j->index) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     const struct question q = questions_open(j->facts, j->named, j->today);
     const bool is_guardian = (int)j->entry->draft->actor->role == ROLE(GUARDIAN);
@@ -678,11 +678,11 @@ static bool rule_choice_made(struct judgement *j)
         return false;
     }
     if (e->choice > j->named->message.choices) {
-        return judge_refuse(j, RULE_NO_SUCH_CHOICE);
+        return validator_refuse(j, RULE_NO_SUCH_CHOICE);
     }
     return e->choice == 0 || q.places[e->choice - 1] == 0 ||
         questions_places_left(&q, e->choice) > 0 ||
-        questions_choice_of(&q, e->pupil) == e->choice || judge_refuse(j, RULE_CHOICE_FULL);
+        questions_choice_of(&q, e->pupil) == e->choice || validator_refuse(j, RULE_CHOICE_FULL);
 }
 
 static const Zhurnal__V1__EventRef *answered_question(const Zhurnal__V1__Event *event)

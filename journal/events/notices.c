@@ -6,11 +6,11 @@
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/rights.h"
+#include "journal/rules/validator.h"
 
-static uint64_t actor(const struct judgement *j)
+static uint64_t actor(const struct validation *j)
 {
     return j->entry->draft->actor->person;
 }
@@ -30,7 +30,7 @@ static bool is_channel(Zhurnal__V1__NoticeChannel channel, uint32_t device)
 }
 
 static bool are_topics(
-    const struct judgement *j, const Zhurnal__V1__NoticeTopic *topics, size_t count)
+    const struct validation *j, const Zhurnal__V1__NoticeTopic *topics, size_t count)
 {
     const Zhurnal__V1__NoticeTopic last = j->level >= LEVEL_OF_SIGNATURES
         ? ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_SUBSTITUTION
@@ -49,7 +49,7 @@ static bool is_digest_hour(uint32_t hour)
     return hour >= 1 && hour <= LAST_HOUR;
 }
 
-static bool check_topics(struct judgement *j, const Zhurnal__V1__SubscriptionSet *set)
+static bool check_topics(struct validation *j, const Zhurnal__V1__SubscriptionSet *set)
 {
     return known_value(j,
         are_topics(j, set->topics, set->n_topics) &&
@@ -58,7 +58,7 @@ static bool check_topics(struct judgement *j, const Zhurnal__V1__SubscriptionSet
                                       : set->n_topics > 0 && set->digest_hour == 0));
 }
 
-static bool rule_subscription_set(struct judgement *j)
+static bool rule_subscription_set(struct validation *j)
 {
     const Zhurnal__V1__SubscriptionSet *set = j->event->subscription_set;
     return known_value(j,
@@ -136,12 +136,12 @@ const struct event_row event_subscription_set = {
     .scope = scope_of_subscription,
 };
 
-static bool rule_subscription_ended(struct judgement *j)
+static bool rule_subscription_ended(struct validation *j)
 {
     const Zhurnal__V1__SubscriptionEnded *ended = j->event->subscription_ended;
     const uint64_t place = notices_place((uint32_t)ended->channel, ended->device);
     return notices_subscription(j->facts, actor(j), place) != NULL ||
-        judge_refuse_about(j, RULE_NOTHING_TO_END, actor(j));
+        validator_refuse_about(j, RULE_NOTHING_TO_END, actor(j));
 }
 
 static void derive_subscription_ended(struct derivation *d)
@@ -170,12 +170,12 @@ const struct event_row event_subscription_ended = {
 
 /* ---- pushes ---- */
 
-static bool rule_push_ended(struct judgement *j)
+static bool rule_push_ended(struct validation *j)
 {
     const Zhurnal__V1__PushEnded *ended = j->event->push_ended;
     return notices_subscription(j->facts, ended->person, notices_place(PUSH, ended->device)) !=
         NULL ||
-        judge_refuse_about(j, RULE_NOTHING_TO_END, ended->person);
+        validator_refuse_about(j, RULE_NOTHING_TO_END, ended->person);
 }
 
 static void derive_push_ended(struct derivation *d)
@@ -207,13 +207,13 @@ const struct event_row event_push_ended = {
 
 /* ---- calendars ---- */
 
-static bool rule_calendar_address_set(struct judgement *j)
+static bool rule_calendar_address_set(struct validation *j)
 {
     uint64_t pupil = j->event->calendar_address_set->pupil;
     const bool is_guardian = guardians_is(j->facts, actor(j), pupil, j->today);
     bool is_own = j->entry->draft->actor->role == ZHURNAL__V1__ROLE__ROLE_PUPIL ? pupil == actor(j)
                                                                                 : is_guardian;
-    return is_own || judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+    return is_own || validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 
 static void derive_calendar_address_set(struct derivation *d)
@@ -256,17 +256,17 @@ const struct event_row event_calendar_address_set = {
 
 /* ---- delivery ---- */
 
-static bool check_progress(struct judgement *j, uint64_t taken, uint64_t from, uint64_t through)
+static bool check_progress(struct validation *j, uint64_t taken, uint64_t from, uint64_t through)
 {
     if (from != taken) {
-        return judge_refuse(j, RULE_TAKEN_OVER);
+        return validator_refuse(j, RULE_TAKEN_OVER);
     }
     /* Entries to come have no notices yet: whoever took them over would keep them from everybody.
      */
     return known_value(j, through < j->index && through > from);
 }
 
-static bool rule_notice_progress(struct judgement *j)
+static bool rule_notice_progress(struct validation *j)
 {
     const Zhurnal__V1__NoticeProgress *progress = j->event->notice_progress;
     return check_progress(
@@ -303,14 +303,14 @@ const struct event_row event_notice_progress = {
     .scope = event_scope_of_school,
 };
 
-static bool rule_digest_progress(struct judgement *j)
+static bool rule_digest_progress(struct validation *j)
 {
     const Zhurnal__V1__DigestProgress *progress = j->event->digest_progress;
     if (!known_value(j, is_digest_hour(progress->hour))) {
         return false;
     }
     if (j->event->day > j->today) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     const struct fact *taken = notices_digests(j->facts, progress->hour);
     return check_progress(j, taken != NULL ? taken->notices.through_index : 0, progress->from_index,
@@ -347,11 +347,11 @@ const struct event_row event_digest_progress = {
     .scope = event_scope_of_school,
 };
 
-static bool rule_days_progress(struct judgement *j)
+static bool rule_days_progress(struct validation *j)
 {
     const Zhurnal__V1__DaysProgress *progress = j->event->days_progress;
     if (j->event->day > j->today) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     return check_progress(
         j, notices_days_through(j->facts), progress->from_index, progress->through_index);
@@ -391,7 +391,7 @@ const struct event_row event_days_progress = {
     .scope = event_scope_of_school,
 };
 
-static bool rule_families_unreached(struct judgement *j)
+static bool rule_families_unreached(struct validation *j)
 {
     const Zhurnal__V1__FamiliesUnreached *e = j->event->families_unreached;
     return known_days(j, e->changed_day, e->changed_day) &&
@@ -430,14 +430,14 @@ const struct event_row event_families_unreached = {
     .scope = event_scope_of_school,
 };
 
-static bool check_notice(struct judgement *j, const Zhurnal__V1__NoticeRef *notice)
+static bool check_notice(struct validation *j, const Zhurnal__V1__NoticeRef *notice)
 {
     bool is_whole = notice != NULL && notice->index != 0 && notice->event != 0 &&
         notice->person != 0 && is_channel(notice->channel, notice->device);
-    return is_whole || judge_refuse(j, RULE_VALUE_MISSING);
+    return is_whole || validator_refuse(j, RULE_VALUE_MISSING);
 }
 
-static bool rule_notice_delivered(struct judgement *j)
+static bool rule_notice_delivered(struct validation *j)
 {
     return check_notice(j, j->event->notice_delivered->notice);
 }
@@ -457,7 +457,7 @@ const struct event_row event_notice_delivered = {
     .rule = rule_notice_delivered,
 };
 
-static bool rule_notice_failed(struct judgement *j)
+static bool rule_notice_failed(struct validation *j)
 {
     return check_notice(j, j->event->notice_failed->notice);
 }
@@ -477,15 +477,15 @@ const struct event_row event_notice_failed = {
     .rule = rule_notice_failed,
 };
 
-static bool rule_address_rested(struct judgement *j)
+static bool rule_address_rested(struct validation *j)
 {
     const Zhurnal__V1__AddressRested *e = j->event->address_rested;
     if (!is_channel(e->channel, 0) || e->subscription_index == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     const struct fact *set = notices_subscription(j->facts, e->person, (uint32_t)e->channel);
     return (set != NULL && set->index == e->subscription_index) ||
-        judge_refuse_about(j, RULE_NOTHING_TO_END, e->person);
+        validator_refuse_about(j, RULE_NOTHING_TO_END, e->person);
 }
 
 static void derive_address_rested(struct derivation *d)
@@ -531,16 +531,16 @@ const struct event_row event_address_rested = {
 /* ---- printed diaries ---- */
 
 /* A guardian asks for his own child, and the secretary for whoever came to the school. */
-static bool check_asker(struct judgement *j, uint64_t pupil)
+static bool check_asker(struct validation *j, uint64_t pupil)
 {
     if ((int)j->entry->draft->actor->role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {
         return known_pupil(j, pupil) != NULL;
     }
     return guardians_is(j->facts, actor(j), pupil, j->today) ||
-        judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+        validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 
-static bool rule_printout_requested(struct judgement *j)
+static bool rule_printout_requested(struct validation *j)
 {
     return check_asker(j, j->event->printout_requested->pupil);
 }
@@ -581,12 +581,12 @@ const struct event_row event_printout_requested = {
     .scope = scope_of_printout,
 };
 
-static bool rule_printout_ended(struct judgement *j)
+static bool rule_printout_ended(struct validation *j)
 {
     uint64_t pupil = j->event->printout_ended->pupil;
     return check_asker(j, pupil) &&
         (notices_printout(j->facts, pupil) != NULL ||
-            judge_refuse_about(j, RULE_NOTHING_TO_END, pupil));
+            validator_refuse_about(j, RULE_NOTHING_TO_END, pupil));
 }
 
 static void derive_printout_ended(struct derivation *d)
@@ -614,16 +614,16 @@ const struct event_row event_printout_ended = {
 };
 
 /* A class teacher prints what is of the own class. */
-static bool check_own_class(struct judgement *j, uint64_t class_id)
+static bool check_own_class(struct validation *j, uint64_t class_id)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     return (int)actor->role != ZHURNAL__V1__ROLE__ROLE_CLASS_TEACHER ||
         people_class_teacher(j->facts, actor->person, class_id, j->today) != NULL ||
-        judge_refuse_about(j, RULE_ROLE_MAY_NOT, class_id);
+        validator_refuse_about(j, RULE_ROLE_MAY_NOT, class_id);
 }
 
 /* A report card is printed also after the pupil has left the class. */
-static bool check_card(struct judgement *j, const Zhurnal__V1__PrintoutIssued *issued)
+static bool check_card(struct validation *j, const Zhurnal__V1__PrintoutIssued *issued)
 {
     if (known_pupil(j, issued->pupil) == NULL) {
         return false;
@@ -640,13 +640,13 @@ static bool is_for_founder(const Zhurnal__V1__PrintoutIssued *issued)
     return issued->printout_kind == ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_FOUNDER;
 }
 
-static bool check_printout_of_year(struct judgement *j, const Zhurnal__V1__PrintoutIssued *issued)
+static bool check_printout_of_year(struct validation *j, const Zhurnal__V1__PrintoutIssued *issued)
 {
     const Zhurnal__V1__Role role = j->entry->draft->actor->role;
     const bool is_council =
         issued->printout_kind == ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_COUNCIL;
     if (is_for_founder(issued) && j->level < LEVEL_OF_FAMILIES) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     switch ((int)issued->printout_kind) {
     case ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_CARD:
@@ -660,13 +660,13 @@ static bool check_printout_of_year(struct judgement *j, const Zhurnal__V1__Print
             known_year(j, issued->year) != NULL &&
             (role == ZHURNAL__V1__ROLE__ROLE_HEAD ||
                 (is_council && role == ZHURNAL__V1__ROLE__ROLE_DEPUTY) ||
-                judge_refuse(j, RULE_ROLE_MAY_NOT));
+                validator_refuse(j, RULE_ROLE_MAY_NOT));
     default:
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
 }
 
-static bool check_printed(struct judgement *j)
+static bool check_printed(struct validation *j)
 {
     const Zhurnal__V1__PrintoutIssued *issued = j->event->printout_issued;
     switch ((int)issued->printout_kind) {
@@ -683,11 +683,11 @@ static bool check_printed(struct judgement *j)
     }
 }
 
-static bool rule_printout_issued(struct judgement *j)
+static bool rule_printout_issued(struct validation *j)
 {
     const Zhurnal__V1__PrintoutIssued *issued = j->event->printout_issued;
     if (issued->sha256.len != SHA256_SIZE) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     return known_days(j, issued->from_day, issued->to_day) && check_printed(j);
 }

@@ -4,10 +4,10 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/marks.h"
 #include "journal/rules/rights.h"
+#include "journal/rules/validator.h"
 
 enum { COURSES_MAX = 60 };
 
@@ -23,7 +23,7 @@ static const Zhurnal__V1__Course *find_course(const Zhurnal__V1__CoursesSet *set
     return NULL;
 }
 
-static bool rule_courses_set(struct judgement *j)
+static bool rule_courses_set(struct validation *j)
 {
     const Zhurnal__V1__CoursesSet *set = j->event->courses_set;
     bool ok = known_year(j, set->year) != NULL &&
@@ -79,13 +79,13 @@ const struct event_row event_courses_set = {
 
 /* ---- marks of earlier grades ---- */
 
-static bool is_teacher(const struct judgement *j)
+static bool is_teacher(const struct validation *j)
 {
     return j->entry->draft->actor->role == ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER;
 }
 
 /* A teacher copies only what counts for an overall mark that she sets. */
-static bool check_page(struct judgement *j, uint64_t page, uint64_t pupil, uint64_t subject)
+static bool check_page(struct validation *j, uint64_t page, uint64_t pupil, uint64_t subject)
 {
     if (page == 0 && !is_teacher(j)) {
         return true;
@@ -99,25 +99,25 @@ static bool check_page(struct judgement *j, uint64_t page, uint64_t pupil, uint6
         return false;
     }
     if (people_on_page(j->facts, opened, pupil, year->year.last_day) == NULL) {
-        return judge_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
+        return validator_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
     }
     const uint8_t grade = marks_grade_of(j, pupil, year->year.last_day);
     const struct fact_list courses = overall_courses(j->facts, opened->page.year, grade);
     return overall_carrier(courses, subject) == opened->page.subject ||
-        judge_refuse(j, RULE_OVERALL_ELSEWHERE);
+        validator_refuse(j, RULE_OVERALL_ELSEWHERE);
 }
 
-static bool may_void_earlier(struct judgement *j)
+static bool may_void_earlier(struct validation *j)
 {
     const struct fact *fact = j->replaced;
     if (is_teacher(j) && fact->earlier.page == 0) {
-        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     return !is_teacher(j) ||
         check_page(j, fact->earlier.page, fact->earlier.pupil, fact->earlier.subject);
 }
 
-static bool rule_earlier_marks_copied(struct judgement *j)
+static bool rule_earlier_marks_copied(struct validation *j)
 {
     const Zhurnal__V1__EarlierMarksCopied *e = j->event->earlier_marks_copied;
     const struct fact *subject =

@@ -3,28 +3,28 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/validator.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-static bool check_end(struct judgement *j, uint32_t last_day)
+static bool check_end(struct validation *j, uint32_t last_day)
 {
-    return last_day != 0 || judge_refuse(j, RULE_DAY_MISSING);
+    return last_day != 0 || validator_refuse(j, RULE_DAY_MISSING);
 }
 
 /* ---- persons ---- */
 
 /* A role may have been granted before. */
-static bool rule_person_registered(struct judgement *j)
+static bool rule_person_registered(struct validation *j)
 {
     uint64_t person = j->event->person_registered->person;
     const struct fact *holder = facts_newest(j->facts, ROW_PERSON, person, KIND(PERSON_REGISTERED));
     if (person == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
-    return (holder == NULL || judge_replaces(j, holder) || judge_refuse_clash(j, holder)) &&
+    return (holder == NULL || validator_replaces(j, holder) || validator_refuse_clash(j, holder)) &&
         known_as_free(j, person);
 }
 
@@ -51,7 +51,7 @@ static struct event_scope scope_of_person(const struct fact *fact)
 }
 
 /* Whoever had a post may have written to the journal, also when the post was voided since. */
-static bool was_somebody(struct judgement *j, const struct fact *registered)
+static bool was_somebody(struct validation *j, const struct fact *registered)
 {
     uint64_t person = registered->person.person;
     if (facts_with_history(j->facts, ROW_PUPIL, person, 0).count > 0) {
@@ -86,7 +86,7 @@ const struct event_row event_person_registered = {
     .is_referred_to = was_somebody,
 };
 
-static bool rule_person_updated(struct judgement *j)
+static bool rule_person_updated(struct validation *j)
 {
     return known_person(j, j->event->person_updated->person) != NULL;
 }
@@ -125,26 +125,26 @@ const struct event_row event_person_updated = {
 /* ---- roles ---- */
 
 /* The founder appoints heads; the head appoints the office. */
-static bool check_granter(struct judgement *j, uint32_t role)
+static bool check_granter(struct validation *j, uint32_t role)
 {
     bool is_founder =
         (int)j->entry->principal->kind == ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER;
     switch (role) {
     case ROLE(HEAD):
-        return is_founder || judge_refuse(j, RULE_FOUNDER_ONLY);
+        return is_founder || validator_refuse(j, RULE_FOUNDER_ONLY);
     case ROLE(DEPUTY):
     case ROLE(SECRETARY):
     case ROLE(TECH):
-        return !is_founder || judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return !is_founder || validator_refuse(j, RULE_ROLE_MAY_NOT);
     default:
         return event_table_giving(role) != 0
-            ? judge_refuse_about(j, RULE_ROLE_FOLLOWS, event_table_giving(role))
-            : judge_refuse(j, RULE_VALUE_MISSING);
+            ? validator_refuse_about(j, RULE_ROLE_FOLLOWS, event_table_giving(role))
+            : validator_refuse(j, RULE_VALUE_MISSING);
     }
 }
 
 /* The person need not be registered yet: somebody must have the right to register the first. */
-static bool rule_role_granted(struct judgement *j)
+static bool rule_role_granted(struct validation *j)
 {
     const Zhurnal__V1__RoleGranted *granted = j->event->role_granted;
     uint32_t role = (uint32_t)granted->role;
@@ -156,12 +156,12 @@ static bool rule_role_granted(struct judgement *j)
         return false;
     }
     if (granted->person == 0 || granted->class_id != 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     uint32_t day = granted->from_day != 0 ? granted->from_day : j->today;
     const struct fact *holder = people_role(j->facts, granted->person, role, day);
-    return holder == NULL || holder->kind != KIND(ROLE_GRANTED) || judge_replaces(j, holder) ||
-        judge_refuse_clash(j, holder);
+    return holder == NULL || holder->kind != KIND(ROLE_GRANTED) || validator_replaces(j, holder) ||
+        validator_refuse_clash(j, holder);
 }
 
 static void derive_role_granted(struct derivation *d)
@@ -210,7 +210,7 @@ const struct event_row event_role_granted = {
     .same_key = is_same_role,
 };
 
-static bool rule_role_revoked(struct judgement *j)
+static bool rule_role_revoked(struct validation *j)
 {
     const Zhurnal__V1__RoleRevoked *revoked = j->event->role_revoked;
     uint32_t role = (uint32_t)revoked->role;
@@ -257,7 +257,7 @@ const struct event_row event_role_revoked = {
 
 /* An acting head appoints none: he could prolong his own days for ever. So could a head whom the
  * founder has dismissed from a later day on, by appointing himself. */
-static bool prolongs_himself(struct judgement *j)
+static bool prolongs_himself(struct validation *j)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     if (actor == NULL) {
@@ -268,17 +268,17 @@ static bool prolongs_himself(struct judgement *j)
         (j->level >= LEVEL_OF_LEAVERS && actor->person == j->event->acting_head_appointed->person);
 }
 
-static bool rule_acting_head_appointed(struct judgement *j)
+static bool rule_acting_head_appointed(struct validation *j)
 {
     const Zhurnal__V1__ActingHeadAppointed *appointed = j->event->acting_head_appointed;
     if (prolongs_himself(j)) {
-        return judge_refuse(j, RULE_FOUNDER_ONLY);
+        return validator_refuse(j, RULE_FOUNDER_ONLY);
     }
     if (appointed->person == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (appointed->from_day == 0 || appointed->to_day == 0) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     return known_days(j, appointed->from_day, appointed->to_day) &&
         known_as_employed(j, appointed->person, appointed->from_day, appointed->to_day);
@@ -315,7 +315,7 @@ const struct event_row event_acting_head_appointed = {
 
 /* ---- posts ---- */
 
-static bool rule_teaching_assigned(struct judgement *j)
+static bool rule_teaching_assigned(struct validation *j)
 {
     const Zhurnal__V1__TeachingAssigned *assigned = j->event->teaching_assigned;
     return known_person(j, assigned->teacher) != NULL && known_page(j, assigned->page) != NULL &&
@@ -376,7 +376,7 @@ const struct event_row event_teaching_assigned = {
     .same_key = is_same_post,
 };
 
-static bool rule_teaching_ended(struct judgement *j)
+static bool rule_teaching_ended(struct validation *j)
 {
     const Zhurnal__V1__TeachingEnded *ended = j->event->teaching_ended;
     return known_page(j, ended->page) != NULL && check_end(j, ended->last_day) &&
@@ -425,7 +425,7 @@ const struct event_row event_teaching_ended = {
     .ends = ends_teaching,
 };
 
-static bool rule_class_teacher_assigned(struct judgement *j)
+static bool rule_class_teacher_assigned(struct validation *j)
 {
     const Zhurnal__V1__ClassTeacherAssigned *assigned = j->event->class_teacher_assigned;
     return known_person(j, assigned->teacher) != NULL &&
@@ -472,7 +472,7 @@ const struct event_row event_class_teacher_assigned = {
     .same_key = is_same_post,
 };
 
-static bool rule_class_teacher_ended(struct judgement *j)
+static bool rule_class_teacher_ended(struct validation *j)
 {
     const Zhurnal__V1__ClassTeacherEnded *ended = j->event->class_teacher_ended;
     return known_class(j, ended->class_id, 0) != NULL && check_end(j, ended->last_day) &&

@@ -9,25 +9,26 @@
 
 /* The page's teacher decides about all its works, whoever has planned them. Somebody who has the
  * page only on that day does so until the day is over. */
-static bool check_right(struct judgement *j, uint64_t page, uint32_t day)
+static bool check_right(struct validation *j, uint64_t page, uint32_t day)
 {
     struct rights_grant grant = {0};
     if (!rights_to_lesson(j, &(struct rights_place){.page = page, .day = day}, &grant)) {
         return false;
     }
     if (grant.until_limit && day < j->today) {
-        return judge_refuse(j, RULE_RIGHT_ENDED);
+        return validator_refuse(j, RULE_RIGHT_ENDED);
     }
-    return locks_of_day(j, page, day) != LOCK_SHUT || judge_refuse_about(j, RULE_PAGE_LOCKED, page);
+    return locks_of_day(j, page, day) != LOCK_SHUT ||
+        validator_refuse_about(j, RULE_PAGE_LOCKED, page);
 }
 
-static bool may_change(struct judgement *j)
+static bool may_change(struct validation *j)
 {
     const uint64_t page = j->replaced->planned.page;
     return known_page(j, page) != NULL && check_right(j, page, j->replaced->planned.due_day);
 }
 
-static const struct fact *find_same(struct judgement *j, const Zhurnal__V1__WorkPlanned *work)
+static const struct fact *find_same(struct validation *j, const Zhurnal__V1__WorkPlanned *work)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PLANNED, work->page, ANY_KIND) {
         if (fact->planned.due_day == work->due_day && fact->planned.work_kind == work->work_kind) {
@@ -38,15 +39,16 @@ static const struct fact *find_same(struct judgement *j, const Zhurnal__V1__Work
 }
 
 /* The due day may be over, because the entry may have waited in a browser. */
-static bool check_days(struct judgement *j, uint64_t year, uint32_t due_day)
+static bool check_days(struct validation *j, uint64_t year, uint32_t due_day)
 {
-    return known_day(j) && (civil_day_exists(due_day) || judge_refuse(j, RULE_DAY_MISSING)) &&
-        (j->event->day <= j->today || judge_refuse(j, RULE_IN_FUTURE)) &&
+    return known_day(j) && (civil_day_exists(due_day) || validator_refuse(j, RULE_DAY_MISSING)) &&
+        (j->event->day <= j->today || validator_refuse(j, RULE_IN_FUTURE)) &&
         known_days(j, j->event->day, due_day) && closing_check_day(j, due_day) &&
-        (lessons_is_in_year(j, year, due_day) || judge_refuse_about(j, RULE_OUTSIDE_YEAR, year));
+        (lessons_is_in_year(j, year, due_day) ||
+            validator_refuse_about(j, RULE_OUTSIDE_YEAR, year));
 }
 
-static bool rule_work_planned(struct judgement *j)
+static bool rule_work_planned(struct validation *j)
 {
     const Zhurnal__V1__WorkPlanned *work = j->event->work_planned;
     const struct fact *page = known_page(j, work->page);

@@ -9,21 +9,21 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/known.h"
 
-static bool rule_protection_set(struct judgement *j)
+static bool rule_protection_set(struct validation *j)
 {
     const Zhurnal__V1__ProtectionSet *set = j->event->protection_set;
     const uint64_t head = j->entry->draft->actor->person;
     if (!protection_is_head(j->facts, head, j->today)) {
-        return judge_refuse(j, RULE_NOT_THE_HEAD);
+        return validator_refuse(j, RULE_NOT_THE_HEAD);
     }
     if (set->from_day != 0 && !civil_day_exists(set->from_day)) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (set->from_day != 0 && set->from_day < j->today) {
-        return judge_refuse(j, RULE_IN_PAST);
+        return validator_refuse(j, RULE_IN_PAST);
     }
     return !set->on || cards_in_force(j->facts, head, j->today).issued != NULL ||
-        judge_refuse_about(j, RULE_HEAD_WITHOUT_CARD, head);
+        validator_refuse_about(j, RULE_HEAD_WITHOUT_CARD, head);
 }
 
 static void derive_protection_set(struct derivation *d)
@@ -64,28 +64,28 @@ const struct event_row event_protection_set = {
 
 /* With an earlier nonce, the codes that were used would be good again. So the cards of a person who
  * was removed count too. */
-static bool check_nonce(struct judgement *j, const Zhurnal__V1__CardIssued *issued)
+static bool check_nonce(struct validation *j, const Zhurnal__V1__CardIssued *issued)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_CARDS, issued->person, 0);
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (fact->card.nonce == issued->nonce) {
-            return judge_refuse_clash(j, fact);
+            return validator_refuse_clash(j, fact);
         }
     }
     return true;
 }
 
 /* The head need not be registered yet: so a new school begins. */
-static bool rule_card_issued(struct judgement *j)
+static bool rule_card_issued(struct validation *j)
 {
     const Zhurnal__V1__CardIssued *issued = j->event->card_issued;
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     const struct accounts_giver giver = {actor->person, (uint32_t)actor->role, j->today};
     if (issued->person == 0 || issued->nonce == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (!accounts_may_give_code(j->facts, &giver, issued->person, j->today)) {
-        return judge_refuse_about(j, RULE_MAY_NOT_GIVE_CARD, issued->person);
+        return validator_refuse_about(j, RULE_MAY_NOT_GIVE_CARD, issued->person);
     }
     return (issued->person == actor->person ||
                (known_person(j, issued->person) != NULL &&

@@ -5,14 +5,14 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/validator.h"
 
 /* ---- pupils in classes ---- */
 
 /* From level 9 on a pupil may leave before a day for which his move was recorded already: in
  * August, for example, before the school year. */
-static bool may_forestall(const struct judgement *j, const struct fact *move)
+static bool may_forestall(const struct validation *j, const struct fact *move)
 {
     return j->level >= LEVEL_OF_PRESENCE && j->event->kind_case == KIND(PUPIL_LEFT) &&
         move->kind == KIND(PUPIL_MOVED);
@@ -20,7 +20,7 @@ static bool may_forestall(const struct judgement *j, const struct fact *move)
 
 /* Movements are recorded in the order of their days: one that is dated back before another would
  * change what that one says. */
-static bool check_later_moves(struct judgement *j, uint64_t pupil)
+static bool check_later_moves(struct validation *j, uint64_t pupil)
 {
     if (j->replaced != NULL) {
         return true; /* A correction keeps the day. */
@@ -30,18 +30,18 @@ static bool check_later_moves(struct judgement *j, uint64_t pupil)
         fact, j->facts, list, KIND(PUPIL_ENROLLED), KIND(PUPIL_LEFT), KIND(PUPIL_MOVED)) {
         if (fact->day > j->event->day && !may_forestall(j, fact) &&
             !people_is_forestalled(j->facts, list, fact)) {
-            return judge_refuse_clash(j, fact);
+            return validator_refuse_clash(j, fact);
         }
     }
     return true;
 }
 
-static bool rule_pupil_enrolled(struct judgement *j)
+static bool rule_pupil_enrolled(struct validation *j)
 {
     const Zhurnal__V1__PupilEnrolled *enrolled = j->event->pupil_enrolled;
     uint32_t day = j->event->day;
     if (j->level >= LEVEL_OF_SECOND_YEAR && department_find_naming(j->facts) != NULL) {
-        return judge_refuse(j, RULE_DEPARTMENT_ENROLS_NOBODY);
+        return validator_refuse(j, RULE_DEPARTMENT_ENROLS_NOBODY);
     }
     if (!known_day(j) || known_person(j, enrolled->pupil) == NULL ||
         known_class(j, enrolled->class_id, day) == NULL) {
@@ -50,7 +50,7 @@ static bool rule_pupil_enrolled(struct judgement *j)
     const struct fact *holder = people_enrolment(j->facts, enrolled->pupil, day);
     if (holder != NULL && j->replaced == NULL) {
         j->verdict->first_index = holder->index;
-        return judge_refuse_about(j, RULE_ENROLLED_ELSEWHERE, enrolled->pupil);
+        return validator_refuse_about(j, RULE_ENROLLED_ELSEWHERE, enrolled->pupil);
     }
     return check_later_moves(j, enrolled->pupil);
 }
@@ -100,7 +100,7 @@ const struct event_row event_pupil_enrolled = {
     .same_key = is_same_move,
 };
 
-static bool check_in_class(struct judgement *j, uint64_t pupil, uint64_t class_id)
+static bool check_in_class(struct validation *j, uint64_t pupil, uint64_t class_id)
 {
     if (known_person(j, pupil) == NULL || known_class(j, class_id, 0) == NULL) {
         return false;
@@ -110,12 +110,12 @@ static bool check_in_class(struct judgement *j, uint64_t pupil, uint64_t class_i
     }
     const struct fact *enrolled = people_enrolment(j->facts, pupil, j->event->day);
     return (enrolled != NULL && enrolled->move.to == class_id) ||
-        judge_refuse_about(j, RULE_NOT_IN_CLASS, pupil);
+        validator_refuse_about(j, RULE_NOT_IN_CLASS, pupil);
 }
 
 /* From level 9 to 11 an order that is dated back before his last move may name the class of today.
  * Cards and reports then say that he left a class which he never attended. */
-static bool has_moved_since(struct judgement *j, const Zhurnal__V1__PupilLeft *left)
+static bool has_moved_since(struct validation *j, const Zhurnal__V1__PupilLeft *left)
 {
     const struct fact *now = people_enrolment(j->facts, left->pupil, j->today);
     return j->level >= LEVEL_OF_PRESENCE && j->level < LEVEL_OF_SIGNATURES && now != NULL &&
@@ -123,7 +123,7 @@ static bool has_moved_since(struct judgement *j, const Zhurnal__V1__PupilLeft *l
         people_enrolment(j->facts, left->pupil, j->event->day) != NULL;
 }
 
-static bool rule_pupil_left(struct judgement *j)
+static bool rule_pupil_left(struct validation *j)
 {
     const Zhurnal__V1__PupilLeft *left = j->event->pupil_left;
     const uint32_t last_reason = j->level >= LEVEL_OF_FAMILIES
@@ -150,7 +150,7 @@ static bool ends_stay_in_class(const struct fact *fact, const struct fact *begun
 }
 
 /* Without his leaving, a pupil who has returned would be enrolled twice. */
-static bool has_returned(struct judgement *j, const struct fact *left)
+static bool has_returned(struct validation *j, const struct fact *left)
 {
     const uint64_t pupil = merges_kept(j->facts, left->move.pupil);
     FOR_EACH_FACT (fact, j->facts, ROW_PUPIL, pupil, KIND(PUPIL_ENROLLED)) {
@@ -183,7 +183,7 @@ const struct event_row event_pupil_left = {
     .ends = ends_stay_in_class,
 };
 
-static bool rule_pupil_moved(struct judgement *j)
+static bool rule_pupil_moved(struct validation *j)
 {
     const Zhurnal__V1__PupilMoved *moved = j->event->pupil_moved;
     if (!known_day(j) || !check_in_class(j, moved->pupil, moved->from_class) ||
@@ -191,7 +191,7 @@ static bool rule_pupil_moved(struct judgement *j)
         return false;
     }
     if (moved->from_class == moved->to_class) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     return check_later_moves(j, moved->pupil);
 }
@@ -229,7 +229,7 @@ const struct event_row event_pupil_moved = {
 
 /* ---- groups ---- */
 
-static bool rule_group_joined(struct judgement *j)
+static bool rule_group_joined(struct validation *j)
 {
     const Zhurnal__V1__GroupJoined *joined = j->event->group_joined;
     if (!known_day(j) || known_group(j, joined->group) == NULL ||
@@ -273,13 +273,13 @@ const struct event_row event_group_joined = {
     .same_key = is_same_move,
 };
 
-static bool rule_group_left(struct judgement *j)
+static bool rule_group_left(struct validation *j)
 {
     const Zhurnal__V1__GroupLeft *left = j->event->group_left;
     return known_day(j) && known_group(j, left->group) != NULL &&
         (j->replaced != NULL ||
             people_in_group(j->facts, left->group, left->pupil, j->event->day) != NULL ||
-            judge_refuse_about(j, RULE_NOT_IN_CLASS, left->pupil));
+            validator_refuse_about(j, RULE_NOT_IN_CLASS, left->pupil));
 }
 
 static void derive_group_left(struct derivation *d)
@@ -318,7 +318,7 @@ const struct event_row event_group_left = {
 
 /* ---- plans and guardians ---- */
 
-static bool rule_individual_plan_set(struct judgement *j)
+static bool rule_individual_plan_set(struct validation *j)
 {
     const Zhurnal__V1__IndividualPlanSet *set = j->event->individual_plan_set;
     return known_pupil(j, set->pupil) != NULL && known_subject(j, set->subject) != NULL &&
@@ -370,7 +370,7 @@ const struct event_row event_individual_plan_set = {
     .same_key = is_same_subject,
 };
 
-static bool rule_exemption_set(struct judgement *j)
+static bool rule_exemption_set(struct validation *j)
 {
     const Zhurnal__V1__ExemptionSet *set = j->event->exemption_set;
     return known_pupil(j, set->pupil) != NULL && known_subject(j, set->subject) != NULL &&
@@ -417,7 +417,7 @@ const struct event_row event_exemption_set = {
 };
 
 /* Linked again it says the link anew, with or without the right to read. */
-static bool rule_guardian_linked(struct judgement *j)
+static bool rule_guardian_linked(struct validation *j)
 {
     const Zhurnal__V1__GuardianLinked *linked = j->event->guardian_linked;
     if (!known_day(j) || known_person(j, linked->guardian) == NULL ||
@@ -428,7 +428,7 @@ static bool rule_guardian_linked(struct judgement *j)
     bool is_kind = linked->guardian_kind >= ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_PARENT &&
         linked->guardian_kind <= ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_SELF;
     return (is_kind && is_self == (linked->guardian == linked->pupil)) ||
-        judge_refuse(j, RULE_VALUE_MISSING);
+        validator_refuse(j, RULE_VALUE_MISSING);
 }
 
 static void derive_guardian_linked(struct derivation *d)
@@ -477,7 +477,7 @@ const struct event_row event_guardian_linked = {
     .same_key = is_same_guardian,
 };
 
-static bool rule_guardian_unlinked(struct judgement *j)
+static bool rule_guardian_unlinked(struct validation *j)
 {
     const Zhurnal__V1__GuardianUnlinked *unlinked = j->event->guardian_unlinked;
     if (!known_day(j) || known_person(j, unlinked->pupil) == NULL) {

@@ -3,9 +3,9 @@
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/records.h"
+#include "journal/rules/validator.h"
 
 /* Of both persons of a merge together. The time to join their classes grows fast with it. */
 enum { MOVES_MAX = 300 };
@@ -21,7 +21,7 @@ static bool is_wide_role(const struct fact *fact)
 
 /* The journal must go on saying who wrote what. So an id can go only if its posts are voided, and
  * it has written nothing on their pages. */
-static bool check_no_posts(struct judgement *j, uint64_t person)
+static bool check_no_posts(struct validation *j, uint64_t person)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
@@ -29,7 +29,7 @@ static bool check_no_posts(struct judgement *j, uint64_t person)
             (event_table_tie(fact) == PERSONS_POST && facts_in_force(j->facts, fact)) ||
             (fact->kind == KIND(TEACHING_ASSIGNED) &&
                 records_has_written(j->facts, person, fact->post.of))) {
-            return judge_refuse_about(j, RULE_HAS_POSTS, person);
+            return validator_refuse_about(j, RULE_HAS_POSTS, person);
         }
     }
     return true;
@@ -64,7 +64,7 @@ static bool has_records(struct facts *facts, uint64_t person)
 }
 
 /* The searches for records do not see what this entry has recorded so far. */
-static bool check_no_records_before(struct judgement *j)
+static bool check_no_records_before(struct validation *j)
 {
     for (size_t i = 0; i + 1 < j->number; i++) {
         const struct event_row *row =
@@ -72,18 +72,18 @@ static bool check_no_records_before(struct judgement *j)
         const bool is_record = row->persons.tie == PERSONS_RECORD &&
             (j->level >= LEVEL_OF_SIGNATURES || (row->flags & EVENT_IS_LASTING) == 0);
         if (is_record || (row->flags & EVENT_IS_IMPORTED) != 0) {
-            return judge_refuse(j, RULE_NOT_MIXED);
+            return validator_refuse(j, RULE_NOT_MIXED);
         }
     }
     return true;
 }
 
-static bool rule_person_removed(struct judgement *j)
+static bool rule_person_removed(struct validation *j)
 {
     uint64_t person = j->event->person_removed->person;
     return known_person(j, person) != NULL && check_no_records_before(j) &&
         check_no_posts(j, person) &&
-        (!has_records(j->facts, person) || judge_refuse_about(j, RULE_HAS_RECORDS, person));
+        (!has_records(j->facts, person) || validator_refuse_about(j, RULE_HAS_RECORDS, person));
 }
 
 /* evolve.c retires the facts of the person. */
@@ -125,7 +125,7 @@ const struct event_row event_person_removed = {
 
 /* ---- merge ---- */
 
-static bool are_linked(struct judgement *j, uint64_t person, uint64_t other)
+static bool are_linked(struct validation *j, uint64_t person, uint64_t other)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PERSON, person, KIND(GUARDIAN_LINKED)) {
         if (fact->guardian.guardian == other || fact->guardian.pupil == other) {
@@ -135,34 +135,34 @@ static bool are_linked(struct judgement *j, uint64_t person, uint64_t other)
     return false;
 }
 
-static bool check_size(struct judgement *j, uint64_t person, uint64_t dropped)
+static bool check_size(struct validation *j, uint64_t person, uint64_t dropped)
 {
     size_t ids = merges_ids_of(j->facts, person).count + merges_ids_of(j->facts, dropped).count;
     size_t moves = facts_with_history(j->facts, ROW_PUPIL, person, 0).count +
         facts_with_history(j->facts, ROW_PUPIL, dropped, 0).count;
-    return (ids <= MERGES_IDS_MAX && moves <= MOVES_MAX) || judge_refuse(j, RULE_ROW_FULL);
+    return (ids <= MERGES_IDS_MAX && moves <= MOVES_MAX) || validator_refuse(j, RULE_ROW_FULL);
 }
 
 static bool refuse_final_mark(void *arg, const struct fact *fact)
 {
-    return judge_refuse_about(arg, RULE_TWO_FINAL_MARKS, fact->final.subject);
+    return validator_refuse_about(arg, RULE_TWO_FINAL_MARKS, fact->final.subject);
 }
 
 static bool refuse_locked(void *arg, const struct fact *opened, const struct fact *period)
 {
     (void)period;
-    return judge_refuse_about(arg, RULE_PAGE_LOCKED, opened->page.page);
+    return validator_refuse_about(arg, RULE_PAGE_LOCKED, opened->page.page);
 }
 
 /* The first levels let a person have the id of a class. Its pages and messages would be merged too.
  */
-static bool check_own_id(struct judgement *j, uint64_t person)
+static bool check_own_id(struct validation *j, uint64_t person)
 {
     return j->level < LEVEL_OF_SECOND_YEAR || !known_as_class_or_group(j, person) ||
-        judge_refuse_about(j, RULE_ID_TAKEN, person);
+        validator_refuse_about(j, RULE_ID_TAKEN, person);
 }
 
-static bool rule_persons_merged(struct judgement *j)
+static bool rule_persons_merged(struct validation *j)
 {
     uint64_t person = j->event->persons_merged->person;
     uint64_t dropped = j->event->persons_merged->dropped;
@@ -170,7 +170,7 @@ static bool rule_persons_merged(struct judgement *j)
         return false;
     }
     if (person == dropped || are_linked(j, person, dropped)) {
-        return judge_refuse(j, RULE_NOT_ONE_PERSON);
+        return validator_refuse(j, RULE_NOT_ONE_PERSON);
     }
     return check_own_id(j, person) && check_own_id(j, dropped) && check_no_records_before(j) &&
         check_no_posts(j, dropped) && check_size(j, person, dropped) &&
@@ -198,10 +198,10 @@ static struct event_scope scope_of_merge(const struct fact *fact)
     return (struct event_scope){.person = fact->merge.person};
 }
 
-static bool may_void_merge(struct judgement *j)
+static bool may_void_merge(struct validation *j)
 {
     if (j->entry->draft->actor->role != ZHURNAL__V1__ROLE__ROLE_HEAD) {
-        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     return records_locked(j, merges_kept(j->facts, j->replaced->merge.person),
         j->replaced->merge.dropped, refuse_locked, j);

@@ -8,8 +8,8 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/deadlines.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/validator.h"
 
 #define REQUEST(name) ZHURNAL__V1__REQUEST_KIND__REQUEST_KIND_##name
 #define REASON(name)  ZHURNAL__V1__ERASURE_REASON__ERASURE_REASON_##name
@@ -29,7 +29,7 @@ static struct event_scope scope_of_request(const struct fact *fact)
 
 /* ---- the request ---- */
 
-static bool has_child(struct judgement *j, uint64_t person)
+static bool has_child(struct validation *j, uint64_t person)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(j->facts, ROW_PERSON, person, 0)) {
         if (guardians_link_by_fact(j->facts, fact, person, j->today).state == LINK_OPEN) {
@@ -40,34 +40,34 @@ static bool has_child(struct judgement *j, uint64_t person)
 }
 
 /* A link does not end when the child leaves the school, so the guardian can still ask then. */
-static bool check_guardian(struct judgement *j, const Zhurnal__V1__DataRequested *asked)
+static bool check_guardian(struct validation *j, const Zhurnal__V1__DataRequested *asked)
 {
     uint64_t actor = j->entry->draft->actor->person;
     bool may = asked->person == actor ? has_child(j, actor)
                                       : guardians_is(j->facts, actor, asked->person, j->today);
     return (may && (asked->requester == 0 || asked->requester == actor)) ||
-        judge_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
+        validator_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
 }
 
 /* A person who was removed is still in the log, so the head may name one. */
-static bool check_printout(struct judgement *j, const Zhurnal__V1__DataRequested *asked)
+static bool check_printout(struct validation *j, const Zhurnal__V1__DataRequested *asked)
 {
     if (facts_with_history(j->facts, ROW_PERSON, asked->person, 0).count == 0) {
-        return judge_refuse_about(j, RULE_PERSON_UNKNOWN, asked->person);
+        return validator_refuse_about(j, RULE_PERSON_UNKNOWN, asked->person);
     }
     if (!civil_day_exists(j->event->day)) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (j->event->day > j->today) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     return asked->requester == 0 || asked->requester == asked->person ||
         guardians_is(j->facts, asked->requester, asked->person, j->today) ||
-        judge_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
+        validator_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
 }
 
 /* So nobody can fill the head's list, or the row. */
-static bool check_not_open(struct judgement *j, uint64_t requester)
+static bool check_not_open(struct validation *j, uint64_t requester)
 {
     const Zhurnal__V1__DataRequested *asked = j->event->data_requested;
     const struct merges_ids ids = merges_ids_of(j->facts, asked->person);
@@ -76,14 +76,14 @@ static bool check_not_open(struct judgement *j, uint64_t requester)
             if (fact->request.request_kind == asked->request_kind &&
                 merges_kept(j->facts, fact->request.requester) == requester &&
                 requests_answer(j->facts, fact) == NULL) {
-                return judge_refuse(j, RULE_REQUEST_OPEN);
+                return validator_refuse(j, RULE_REQUEST_OPEN);
             }
         }
     }
     return true;
 }
 
-static bool rule_data_requested(struct judgement *j)
+static bool rule_data_requested(struct validation *j)
 {
     const Zhurnal__V1__DataRequested *asked = j->event->data_requested;
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
@@ -134,29 +134,29 @@ const struct event_row event_data_requested = {
 
 /* ---- the answer ---- */
 
-static bool check_block(struct judgement *j, const Zhurnal__V1__EventRef *ref)
+static bool check_block(struct validation *j, const Zhurnal__V1__EventRef *ref)
 {
     const struct fact *block = j->find(j->find_arg, ref);
     if (block == NULL || block->kind != KIND(TEXTS_BLOCKED)) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
-    return facts_in_force(j->facts, block) || judge_refuse(j, RULE_BLOCK_LIFTED);
+    return facts_in_force(j->facts, block) || validator_refuse(j, RULE_BLOCK_LIFTED);
 }
 
-static bool rule_request_answered(struct judgement *j)
+static bool rule_request_answered(struct validation *j)
 {
     const Zhurnal__V1__RequestAnswered *answer = j->event->request_answered;
     if (j->named == NULL || j->named->kind != KIND(DATA_REQUESTED)) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     if (!known_value(j, answer->outcome == OUTCOME(DONE) || answer->outcome == OUTCOME(REFUSED))) {
         return false;
     }
     if (answer->outcome == OUTCOME(REFUSED) && answer->text_part == 0) {
-        return judge_refuse(j, RULE_REFUSAL_UNEXPLAINED);
+        return validator_refuse(j, RULE_REFUSAL_UNEXPLAINED);
     }
     if (requests_answer(j->facts, j->named) != NULL) {
-        return judge_refuse(j, RULE_ANSWERED_ALREADY);
+        return validator_refuse(j, RULE_ANSWERED_ALREADY);
     }
     return answer->blocked == NULL || check_block(j, answer->blocked);
 }

@@ -6,10 +6,10 @@
 #include "journal/rules/change_day.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/references.h"
+#include "journal/rules/validator.h"
 #include "proto/words/school_year.h"
 
 #include <string.h>
@@ -25,7 +25,7 @@ enum {
 
 /* ---- the school ---- */
 
-static bool rule_school_registered(struct judgement *j)
+static bool rule_school_registered(struct validation *j)
 {
     const Zhurnal__V1__SchoolRegistered *school = j->event->school_registered;
     const struct fact_row row = {.school = school->school, .kind = ROW_SCHOOL};
@@ -37,7 +37,7 @@ static bool rule_school_registered(struct judgement *j)
     }
     const struct fact *holder =
         facts_newest_in(j->facts, facts_row_with_history(j->facts, &row), KIND(SCHOOL_REGISTERED));
-    return holder == NULL || judge_refuse_clash(j, holder);
+    return holder == NULL || validator_refuse_clash(j, holder);
 }
 
 static void derive_school_registered(struct derivation *d)
@@ -72,14 +72,14 @@ const struct event_row event_school_registered = {
     .scope = event_scope_of_school,
 };
 
-static bool is_day_near(struct judgement *j)
+static bool is_day_near(struct validation *j)
 {
-    return change_day_is_near(j->event->day, j->today) || judge_refuse(j, RULE_DAY_MISSING);
+    return change_day_is_near(j->event->day, j->today) || validator_refuse(j, RULE_DAY_MISSING);
 }
 
 /* Each time limit walks over the changes of zone that are near it, so they must be few. Those that
  * level 1 has voided count too. */
-static bool has_room_for_offset(struct judgement *j, int64_t from_ms)
+static bool has_room_for_offset(struct validation *j, int64_t from_ms)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);
     size_t count = 0;
@@ -87,15 +87,15 @@ static bool has_room_for_offset(struct judgement *j, int64_t from_ms)
         count += fact->kind == KIND(UTC_OFFSET_SET) &&
             fact->utc_offset.from_ms / MS_IN_DAY == from_ms / MS_IN_DAY;
     }
-    return count < OFFSETS_IN_DAY_MAX || judge_refuse(j, RULE_ROW_FULL);
+    return count < OFFSETS_IN_DAY_MAX || validator_refuse(j, RULE_ROW_FULL);
 }
 
 /* Entries that were judged by the old offset stay as they are, so it never changes for the past. */
-static bool rule_utc_offset_set(struct judgement *j)
+static bool rule_utc_offset_set(struct validation *j)
 {
     const Zhurnal__V1__UtcOffsetSet *set = j->event->utc_offset_set;
     if (set->from_ms <= j->entry->recorded_at_ms) {
-        return judge_refuse(j, RULE_IN_PAST);
+        return validator_refuse(j, RULE_IN_PAST);
     }
     return known_value(j, set->minutes >= OFFSET_MIN && set->minutes <= OFFSET_MAX) &&
         (j->level < LEVEL_OF_SIGNATURES ||
@@ -149,7 +149,7 @@ static bool is_school_name(const char *name)
     return has_word;
 }
 
-static bool rule_school_renamed(struct judgement *j)
+static bool rule_school_renamed(struct validation *j)
 {
     return is_day_near(j) && known_value(j, is_school_name(j->event->school_renamed->name));
 }
@@ -174,14 +174,14 @@ const struct event_row event_school_renamed = {
 };
 
 /* Lessons of earlier days keep the limits that their teachers knew. */
-static bool rule_policy_adopted(struct judgement *j)
+static bool rule_policy_adopted(struct validation *j)
 {
     const Zhurnal__V1__PolicyAdopted *policy = j->event->policy_adopted;
     if (!known_day(j)) {
         return false;
     }
     if (j->event->day < j->today) {
-        return judge_refuse(j, RULE_IN_PAST);
+        return validator_refuse(j, RULE_IN_PAST);
     }
     return known_value(j,
         policy->day_end_minutes <= MINUTES_IN_DAY && policy->next_day_minutes <= MINUTES_IN_DAY &&
@@ -204,9 +204,9 @@ static void derive_policy_adopted(struct derivation *d)
 }
 
 /* A policy that lessons were judged by stays. */
-static bool may_void_policy(struct judgement *j)
+static bool may_void_policy(struct validation *j)
 {
-    return j->replaced->day >= j->today || judge_refuse(j, RULE_IN_PAST);
+    return j->replaced->day >= j->today || validator_refuse(j, RULE_IN_PAST);
 }
 
 const struct event_row event_policy_adopted = {
@@ -232,13 +232,13 @@ const struct event_row event_policy_adopted = {
 
 /* The day never moves over a lesson that a teacher has recorded: that would hand days of this
  * journal to the office. */
-static bool rule_journal_started(struct judgement *j)
+static bool rule_journal_started(struct validation *j)
 {
     uint32_t before = imports_kept_from(j->facts);
     uint32_t day = j->event->day;
     return known_day(j) &&
         (day <= before || !imports_is_any_taught(j->facts, before, day - 1) ||
-            judge_refuse(j, RULE_KEPT_HERE));
+            validator_refuse(j, RULE_KEPT_HERE));
 }
 
 const struct event_row event_journal_started = {
@@ -267,7 +267,7 @@ static bool overlap(uint32_t first_a, uint32_t last_a, uint32_t first_b, uint32_
     return first_a <= last_b && first_b <= last_a;
 }
 
-static bool rule_school_year_opened(struct judgement *j)
+static bool rule_school_year_opened(struct validation *j)
 {
     const Zhurnal__V1__SchoolYearOpened *opened = j->event->school_year_opened;
     if (!known_value(j,
@@ -278,14 +278,14 @@ static bool rule_school_year_opened(struct judgement *j)
     }
     if (j->level >= LEVEL_OF_SECOND_YEAR &&
         !school_year_fits(opened->first_day, opened->last_day)) {
-        return judge_refuse(j, RULE_YEAR_TOO_LONG);
+        return validator_refuse(j, RULE_YEAR_TOO_LONG);
     }
     FOR_EACH_FACT (fact, j->facts, ROW_YEARS, 0, KIND(SCHOOL_YEAR_OPENED)) {
-        if (!judge_replaces(j, fact) &&
+        if (!validator_replaces(j, fact) &&
             (fact->year.year == opened->year ||
                 overlap(opened->first_day, opened->last_day, fact->year.first_day,
                     fact->year.last_day))) {
-            return judge_refuse_clash(j, fact);
+            return validator_refuse_clash(j, fact);
         }
     }
     return true;
@@ -312,7 +312,7 @@ static bool is_same_year(const struct fact *a, const struct fact *b)
     return a->year.year == b->year.year;
 }
 
-static bool has_period(struct judgement *j, uint64_t year)
+static bool has_period(struct validation *j, uint64_t year)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
         if (fact->period.year == year) {
@@ -322,7 +322,7 @@ static bool has_period(struct judgement *j, uint64_t year)
     return false;
 }
 
-static bool is_year_referred_to(struct judgement *j, const struct fact *fact)
+static bool is_year_referred_to(struct validation *j, const struct fact *fact)
 {
     return has_period(j, fact->year.year) ||
         references_in_row(j, ROW_NAMED_BY, fact->year.year, fact);
@@ -356,27 +356,27 @@ static bool share_a_grade(const struct fact *a, const Zhurnal__V1__PeriodDefined
     return overlap(a->period.first_grade, last_a, b->first_grade, last_b);
 }
 
-static bool check_other_periods(struct judgement *j, const Zhurnal__V1__PeriodDefined *defined)
+static bool check_other_periods(struct validation *j, const Zhurnal__V1__PeriodDefined *defined)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_YEARS, 0, KIND(PERIOD_DEFINED)) {
-        if (judge_replaces(j, fact)) {
+        if (validator_replaces(j, fact)) {
             continue;
         }
         if (fact->period.period == defined->period) {
-            return judge_refuse_clash(j, fact);
+            return validator_refuse_clash(j, fact);
         }
         if (fact->period.period_kind == (uint32_t)defined->period_kind &&
             share_a_grade(fact, defined) &&
             overlap(defined->first_day, defined->last_day, fact->period.first_day,
                 fact->period.last_day)) {
-            return judge_refuse_about(j, RULE_PERIOD_OVERLAPS, fact->period.period);
+            return validator_refuse_about(j, RULE_PERIOD_OVERLAPS, fact->period.period);
         }
     }
     return true;
 }
 
 /* The paper of a quarter shows the signature of its year too. */
-static bool is_part_of(struct judgement *j, const struct fact *period, uint64_t signed_period)
+static bool is_part_of(struct validation *j, const struct fact *period, uint64_t signed_period)
 {
     const struct fact *whole =
         j->level >= LEVEL_OF_FAMILIES ? locks_find_period(j->facts, signed_period) : NULL;
@@ -387,7 +387,7 @@ static bool is_part_of(struct judgement *j, const struct fact *period, uint64_t 
 }
 
 /* Its days say which lessons are locked. The closing of a year signs all its periods. */
-static bool is_signed_off(struct judgement *j, const struct fact *period)
+static bool is_signed_off(struct validation *j, const struct fact *period)
 {
     if (j->level >= LEVEL_OF_SIGNATURES &&
         locks_find_closing(j->facts, period->period.year) != NULL) {
@@ -409,7 +409,7 @@ static bool is_signed_off(struct judgement *j, const struct fact *period)
     return false;
 }
 
-static bool rule_period_defined(struct judgement *j)
+static bool rule_period_defined(struct validation *j)
 {
     const Zhurnal__V1__PeriodDefined *defined = j->event->period_defined;
     if (!known_value(j,
@@ -427,13 +427,13 @@ static bool rule_period_defined(struct judgement *j)
         return false;
     }
     if (j->replaced != NULL && is_signed_off(j, j->replaced)) {
-        return judge_refuse_about(j, RULE_SIGNED_OFF, defined->period);
+        return validator_refuse_about(j, RULE_SIGNED_OFF, defined->period);
     }
     /* Exams come after the last lesson. */
     bool has_lessons = defined->period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
     if (defined->first_day < year->year.first_day ||
         (has_lessons && defined->last_day > year->year.last_day)) {
-        return judge_refuse_about(j, RULE_OUTSIDE_YEAR, defined->year);
+        return validator_refuse_about(j, RULE_OUTSIDE_YEAR, defined->year);
     }
     return check_other_periods(j, defined);
 }
@@ -478,7 +478,7 @@ const struct event_row event_period_defined = {
 
 /* ---- days and bells ---- */
 
-static bool check_classes(struct judgement *j, const uint64_t *classes, size_t count)
+static bool check_classes(struct validation *j, const uint64_t *classes, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         if (known_class(j, classes[i], j->event->day) == NULL) {
@@ -498,7 +498,7 @@ static bool are_grades(const uint32_t *grades, size_t count)
     return true;
 }
 
-static bool rule_calendar_day_set(struct judgement *j)
+static bool rule_calendar_day_set(struct validation *j)
 {
     const Zhurnal__V1__CalendarDaySet *set = j->event->calendar_day_set;
     return known_day(j) &&
@@ -566,7 +566,7 @@ static bool are_bells(const Zhurnal__V1__BellScheduleSet *set)
         (set->shift == 0 || set->n_class_ids == 0) && strlen(set->name) <= KNOWN_LABEL_MAX;
 }
 
-static bool rule_bell_schedule_set(struct judgement *j)
+static bool rule_bell_schedule_set(struct validation *j)
 {
     const Zhurnal__V1__BellScheduleSet *set = j->event->bell_schedule_set;
     return known_day(j) && known_value(j, are_bells(set)) &&

@@ -4,7 +4,7 @@
 #include "journal/facts/cards.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/deadlines.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 enum { SESSION_DEVICE_MAX = 64, DISOWNINGS_A_DAY = 30 };
 
@@ -16,28 +16,28 @@ static struct event_scope scope_of_session(const struct fact *fact)
 /* ---- the beginning ---- */
 
 /* The numbers that a restore skips do not count here: no verdict depends on the epoch. */
-static bool check_draw(struct judgement *j, uint64_t person)
+static bool check_draw(struct validation *j, uint64_t person)
 {
     const struct fact *issued = cards_in_force(j->facts, person, j->today).issued;
     if (issued == NULL) {
-        return judge_refuse_about(j, RULE_NO_CARD, person);
+        return validator_refuse_about(j, RULE_NO_CARD, person);
     }
     if (cards_draws(j->facts, issued).count >= CARDS_CODES) {
-        return judge_refuse_about(j, RULE_CARD_SPENT, person);
+        return validator_refuse_about(j, RULE_CARD_SPENT, person);
     }
     return cards_draws_left(j->facts, issued, j->today) > 0 ||
-        judge_refuse_about(j, RULE_DRAWS_SPENT, person);
+        validator_refuse_about(j, RULE_DRAWS_SPENT, person);
 }
 
 /* The person need not be registered: a new school's head signs in before he is. */
-static bool rule_session_begun(struct judgement *j)
+static bool rule_session_begun(struct validation *j)
 {
     const Zhurnal__V1__SessionBegun *begun = j->event->session_begun;
     if (begun->person == 0 || begun->session == 0) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (strlen(begun->device) > SESSION_DEVICE_MAX) {
-        return judge_refuse(j, RULE_DEVICE_TOO_LONG);
+        return validator_refuse(j, RULE_DEVICE_TOO_LONG);
     }
     return !begun->draws_code || check_draw(j, begun->person);
 }
@@ -80,11 +80,11 @@ const struct event_row event_session_begun = {
     .scope = scope_of_session,
 };
 
-static bool rule_session_confirmed(struct judgement *j)
+static bool rule_session_confirmed(struct validation *j)
 {
     const Zhurnal__V1__SessionConfirmed *confirmed = j->event->session_confirmed;
     return (confirmed->person != 0 && confirmed->session != 0) ||
-        judge_refuse(j, RULE_VALUE_MISSING);
+        validator_refuse(j, RULE_VALUE_MISSING);
 }
 
 static void derive_session_confirmed(struct derivation *d)
@@ -114,10 +114,10 @@ const struct event_row event_session_confirmed = {
 
 /* ---- the end ---- */
 
-static bool rule_session_ended(struct judgement *j)
+static bool rule_session_ended(struct validation *j)
 {
     const Zhurnal__V1__SessionEnded *ended = j->event->session_ended;
-    return (ended->person != 0 && ended->session != 0) || judge_refuse(j, RULE_VALUE_MISSING);
+    return (ended->person != 0 && ended->session != 0) || validator_refuse(j, RULE_VALUE_MISSING);
 }
 
 static void derive_session_ended(struct derivation *d)
@@ -154,19 +154,19 @@ const struct event_row event_session_ended = {
 /* ---- «Это не я» ---- */
 
 /* The limit keeps one stolen account from filling the row of the whole school. */
-static bool rule_entries_disowned(struct judgement *j)
+static bool rule_entries_disowned(struct validation *j)
 {
     const Zhurnal__V1__EntriesDisowned *disowned = j->event->entries_disowned;
     if ((disowned->session == 0 && (disowned->from_index == 0 || disowned->to_index == 0)) ||
         (disowned->to_index != 0 && disowned->to_index < disowned->from_index)) {
-        return judge_refuse(j, RULE_VALUE_MISSING);
+        return validator_refuse(j, RULE_VALUE_MISSING);
     }
     const struct fact_list list =
         facts_with_history(j->facts, ROW_DISOWNED, j->entry->draft->actor->person, 0);
     return list.count < DISOWNINGS_A_DAY ||
         accounts_day(list.at[list.count - DISOWNINGS_A_DAY].recorded_at_ms) !=
         accounts_day(j->entry->recorded_at_ms) ||
-        judge_refuse(j, RULE_TOO_MANY_DISOWNINGS);
+        validator_refuse(j, RULE_TOO_MANY_DISOWNINGS);
 }
 
 static void derive_entries_disowned(struct derivation *d)

@@ -5,9 +5,9 @@
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/closing.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
 #include "journal/rules/references.h"
+#include "journal/rules/validator.h"
 
 #include <string.h>
 
@@ -43,7 +43,7 @@ static bool is_followed_at(const struct facts *facts, struct fact_list list,
 
 /* Changes are taken back from the last one. Otherwise a lesson that was moved twice would stand at
  * two bells, or two lessons at one. */
-static bool is_change_followed(struct judgement *j, const struct fact *change)
+static bool is_change_followed(struct validation *j, const struct fact *change)
 {
     const uint64_t page = change->change.page;
     const uint32_t to_day = change->change.to_day;
@@ -57,20 +57,20 @@ static bool is_change_followed(struct judgement *j, const struct fact *change)
                 j->facts, days_on(j->facts, page, to_day), change, to_day, change->change.to_slot));
 }
 
-static bool check_coming(struct judgement *j, uint64_t page, uint32_t slot)
+static bool check_coming(struct validation *j, uint64_t page, uint32_t slot)
 {
     if (known_page(j, page) == NULL || !known_day(j)) {
         return false;
     }
     if (slot == 0 || slot > UINT8_MAX) {
-        return judge_refuse(j, RULE_SLOT_MISSING);
+        return validator_refuse(j, RULE_SLOT_MISSING);
     }
-    return j->event->day >= j->today || judge_refuse(j, RULE_IN_PAST);
+    return j->event->day >= j->today || validator_refuse(j, RULE_IN_PAST);
 }
 
 /* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. From
  * level 12 on only the last change counts, because a lesson may have been moved here since. */
-static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
+static bool check_planned(struct validation *j, uint64_t page, uint32_t slot)
 {
     if (!check_coming(j, page, slot)) {
         return false;
@@ -79,16 +79,16 @@ static bool check_planned(struct judgement *j, uint64_t page, uint32_t slot)
     FOR_EACH_FACT_IN (
         fact, j->facts, list, KIND(LESSON_HELD), KIND(LESSON_CANCELLED), KIND(LESSON_MOVED)) {
         bool is_of_day = fact->day == j->event->day || j->level < LEVEL_OF_PLACES;
-        if (is_of_day && fact->slot == slot && !judge_replaces(j, fact) &&
+        if (is_of_day && fact->slot == slot && !validator_replaces(j, fact) &&
             (j->level < LEVEL_OF_SIGNATURES || fact->kind == KIND(LESSON_HELD) ||
                 !is_followed_at(j->facts, list, fact, fact->day, slot))) {
-            return judge_refuse_clash(j, fact);
+            return validator_refuse_clash(j, fact);
         }
     }
     return true;
 }
 
-static bool rule_lesson_cancelled(struct judgement *j)
+static bool rule_lesson_cancelled(struct validation *j)
 {
     const Zhurnal__V1__LessonCancelled *cancelled = j->event->lesson_cancelled;
     return check_planned(j, cancelled->page, cancelled->slot);
@@ -132,22 +132,22 @@ const struct event_row event_lesson_cancelled = {
     .is_referred_to = is_change_followed,
 };
 
-static bool rule_lesson_moved(struct judgement *j)
+static bool rule_lesson_moved(struct validation *j)
 {
     const Zhurnal__V1__LessonMoved *moved = j->event->lesson_moved;
     if (!check_planned(j, moved->page, moved->slot)) {
         return false;
     }
     if (moved->to_slot == 0 || moved->to_slot > UINT8_MAX) {
-        return judge_refuse(j, RULE_SLOT_MISSING);
+        return validator_refuse(j, RULE_SLOT_MISSING);
     }
     if (moved->to_day < j->today) {
-        return judge_refuse(j, moved->to_day == 0 ? RULE_DAY_MISSING : RULE_IN_PAST);
+        return validator_refuse(j, moved->to_day == 0 ? RULE_DAY_MISSING : RULE_IN_PAST);
     }
     if (j->level >= LEVEL_OF_SIGNATURES && j->replaced != NULL &&
         !arrives(j->replaced, moved->to_day, moved->to_slot) &&
         is_change_followed(j, j->replaced)) {
-        return judge_refuse(j, RULE_REFERRED_TO);
+        return validator_refuse(j, RULE_REFERRED_TO);
     }
     return closing_check_day(j, moved->to_day);
 }
@@ -192,7 +192,7 @@ const struct event_row event_lesson_moved = {
 
 /* ---- another room ---- */
 
-static bool rule_lesson_room_set(struct judgement *j)
+static bool rule_lesson_room_set(struct validation *j)
 {
     const Zhurnal__V1__LessonRoomSet *set = j->event->lesson_room_set;
     return check_coming(j, set->page, set->slot) &&
@@ -209,9 +209,9 @@ static void derive_lesson_room_set(struct derivation *d)
 }
 
 /* A past day keeps its rooms, because they may have been printed. */
-static bool may_void_room(struct judgement *j)
+static bool may_void_room(struct validation *j)
 {
-    return j->replaced->day >= j->today || judge_refuse(j, RULE_IN_PAST);
+    return j->replaced->day >= j->today || validator_refuse(j, RULE_IN_PAST);
 }
 
 const struct event_row event_lesson_room_set = {
@@ -238,11 +238,11 @@ const struct event_row event_lesson_room_set = {
 
 /* A last day is always named: who stays away longer gets another event, and nobody is away for ever
  * because it was forgotten. */
-static bool rule_staff_away(struct judgement *j)
+static bool rule_staff_away(struct validation *j)
 {
     const Zhurnal__V1__StaffAway *away = j->event->staff_away;
     if (away->from_day == 0 || away->to_day == 0) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     return known_days(j, away->from_day, away->to_day) && known_person(j, away->person) != NULL;
 }
@@ -287,22 +287,22 @@ const struct event_row event_staff_away = {
 
 /* Who is away for a part of the days can have a substitute of his own. A correction keeps the
  * substitute, who may have fallen ill since. */
-static bool check_there(struct judgement *j, const Zhurnal__V1__SubstitutionSet *set)
+static bool check_there(struct validation *j, const Zhurnal__V1__SubstitutionSet *set)
 {
     return j->replaced != NULL ||
         !people_away(j->facts, set->substitute, set->from_day, set->to_day) ||
-        judge_refuse_about(j, RULE_SUBSTITUTE_AWAY, set->substitute);
+        validator_refuse_about(j, RULE_SUBSTITUTE_AWAY, set->substitute);
 }
 
 /* May be dated back: a substitute is called at 8:25, and recorded when there is time for it. */
-static bool rule_substitution_set(struct judgement *j)
+static bool rule_substitution_set(struct validation *j)
 {
     const Zhurnal__V1__SubstitutionSet *set = j->event->substitution_set;
     if (set->from_day == 0) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (set->slot > UINT8_MAX) {
-        return judge_refuse(j, RULE_SLOT_MISSING);
+        return validator_refuse(j, RULE_SLOT_MISSING);
     }
     return known_days(j, set->from_day, set->to_day) && known_person(j, set->absent) != NULL &&
         known_person(j, set->substitute) != NULL &&

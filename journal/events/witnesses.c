@@ -5,8 +5,8 @@
 #include "base/sha256.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/known.h"
+#include "journal/rules/validator.h"
 
 enum {
     WITNESS_RECORDS_MAX = 100,
@@ -62,7 +62,7 @@ static void rows_of_witness(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add_one(rows, ROW_WITNESSES);
 }
 
-static bool rule_witness_recorded(struct judgement *j)
+static bool rule_witness_recorded(struct validation *j)
 {
     const Zhurnal__V1__WitnessRecorded *recorded = j->event->witness_recorded;
     uint8_t key[KEY_SIZE];
@@ -71,11 +71,11 @@ static bool rule_witness_recorded(struct judgement *j)
         return false;
     }
     if (!read_key(recorded->key, key)) {
-        return judge_refuse(j, RULE_NOT_WITNESS_KEY);
+        return validator_refuse(j, RULE_NOT_WITNESS_KEY);
     }
     const struct fact_list list = facts_with_history(j->facts, ROW_WITNESSES, 0, 0);
     return known_unheld(j, find_witness(j->facts, key)) &&
-        (list.count < WITNESS_RECORDS_MAX || judge_refuse(j, RULE_ROW_FULL));
+        (list.count < WITNESS_RECORDS_MAX || validator_refuse(j, RULE_ROW_FULL));
 }
 
 static void derive_witness_recorded(struct derivation *d)
@@ -103,11 +103,11 @@ const struct event_row event_witness_recorded = {
     .scope = event_scope_of_school,
 };
 
-static bool rule_witness_ended(struct judgement *j)
+static bool rule_witness_ended(struct validation *j)
 {
     uint8_t key[KEY_SIZE];
     return (read_key(j->event->witness_ended->key, key) && find_witness(j->facts, key) != NULL) ||
-        judge_refuse(j, RULE_WITNESS_UNKNOWN);
+        validator_refuse(j, RULE_WITNESS_UNKNOWN);
 }
 
 static void derive_witness_ended(struct derivation *d)
@@ -141,14 +141,14 @@ static void rows_of_audit(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add_one(rows, ROW_AUDITS);
 }
 
-static bool rule_audit_recorded(struct judgement *j)
+static bool rule_audit_recorded(struct validation *j)
 {
     const char *title = j->event->audit_recorded->title;
     return known_day(j) &&
         known_value(j, known_is_text(title) && strlen(title) <= WITNESS_TITLE_MAX) &&
-        (j->event->day <= j->today || judge_refuse(j, RULE_IN_FUTURE)) &&
+        (j->event->day <= j->today || validator_refuse(j, RULE_IN_FUTURE)) &&
         (facts_with_history(j->facts, ROW_AUDITS, 0, 0).count < AUDIT_RECORDS_MAX ||
-            judge_refuse(j, RULE_ROW_FULL));
+            validator_refuse(j, RULE_ROW_FULL));
 }
 
 const struct event_row event_audit_recorded = {

@@ -43,7 +43,7 @@ void facts_init(struct facts *facts, struct txn *txn, struct checked_table table
         .shared.arena = arena};
 }
 
-void facts_init_judge(
+void facts_init_validator(
     struct facts *facts, struct checked_table table, struct arena *shared, struct row_cache *kept)
 {
     facts_init(facts, NULL, table, shared, 0);

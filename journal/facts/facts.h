@@ -85,7 +85,7 @@ void facts_init(struct facts *facts, struct txn *txn, struct checked_table table
 
 /* For the judge of a log: rows of the school stay in these two from one entry to the next. Begin
  * each entry with facts_next(). */
-void facts_init_judge(
+void facts_init_validator(
     struct facts *facts, struct checked_table table, struct arena *shared, struct row_cache *kept);
 /* The rows that are kept must be as txn has them. An entry's arena counts them as if it held
  * them, so that its limit is reached at the same place on every node. */

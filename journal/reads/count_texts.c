@@ -6,7 +6,7 @@
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/recording.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "journal/school_entries.h"
 #include "journal/verdicts.h"
 #include "proto/codec/wire.h"

@@ -7,7 +7,7 @@
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/recording.h"
 #include "journal/rules/deadlines.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 #include <stdlib.h>
 

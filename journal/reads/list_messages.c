@@ -9,7 +9,7 @@
 #include "journal/reads/shared/addressees.h"
 #include "journal/reads/shared/attachments.h"
 #include "journal/rules/event_table.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 #include <inttypes.h>
 #include <stdio.h>

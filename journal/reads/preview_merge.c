@@ -165,7 +165,7 @@ static bool add_locked(void *arg, const struct fact *opened, const struct fact *
 
 static bool read_locked(struct preview *p)
 {
-    struct judgement j = {
+    struct validation j = {
         .facts = &p->source->facts, .level = JOURNAL_LEVEL_MAX, .today = p->today};
     return records_locked(&j, p->person, p->dropped, add_locked, p);
 }

@@ -5,7 +5,7 @@
 #include "journal/evolve.h"
 #include "journal/facts/entries.h"
 #include "journal/rules/event_table.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/codec/encode.h"
 
@@ -93,22 +93,22 @@ static bool read_kept(void *arg, uint64_t index, struct record *record)
 
 /* From level 2 on, the judge carries out an EntryCorrected as the whole event that it stands for.
  */
-static const Zhurnal__V1__Event *as_judged(struct evolution *e, size_t k)
+static const Zhurnal__V1__Event *as_validated(struct evolution *e, size_t k)
 {
     const Zhurnal__V1__Event *event = e->entry->draft->events[k - 1];
     if (e->level == 1 || event->kind_case != KIND(ENTRY_CORRECTED)) {
         return event;
     }
-    struct judgement j = {
+    struct validation j = {
         .facts = e->facts, .entry = e->entry, .index = e->index, .level = e->level};
-    (void)judge_read_event(&j, k, evolve_target(e, event->entry_corrected->ref));
+    (void)validator_read_event(&j, k, evolve_target(e, event->entry_corrected->ref));
     return j.as_sent;
 }
 
 static void evolve(struct extract *x, const struct record *record, const struct entry *entry,
     const struct verdict *verdict)
 {
-    static const struct event_verdict not_judged;
+    static const struct event_verdict not_validated;
     const Zhurnal__V1__Draft *draft = entry->draft;
     const struct evolve_at at = {.entries = x->journal.entries,
         .verdicts = x->journal.verdicts,
@@ -123,8 +123,8 @@ static void evolve(struct extract *x, const struct record *record, const struct 
     for (size_t k = 1; k <= draft->n_events; k++) {
         const Zhurnal__V1__Event *event = draft->events[k - 1];
         if (event_table_find((uint32_t)event->kind_case) != NULL) { /* Or a later version has it. */
-            (void)evolve_event(&e, k, as_judged(&e, k),
-                k <= verdict->count ? &verdict->events[k - 1] : &not_judged);
+            (void)evolve_event(&e, k, as_validated(&e, k),
+                k <= verdict->count ? &verdict->events[k - 1] : &not_validated);
         }
         is_kept = is_kept || is_read_again(event);
         if (event->kind_case == KIND(FEATURE_LEVEL_RAISED)) {

@@ -353,12 +353,12 @@ static void add_events(struct fill *fill, const struct record *record, const str
             continue;
         }
         /* At level 1 the verdict has no more than "not judged" for its events. */
-        const struct event_verdict *judged = k < verdict->count ? &verdict->events[k] : NULL;
+        const struct event_verdict *validated = k < verdict->count ? &verdict->events[k] : NULL;
         head.id = fill_row_id(record->index, (uint32_t)k + 1);
-        head.timeliness = judged != NULL && judged->timeliness != 0
-            ? schema_enum_name(&zhurnal__v1__timeliness__descriptor, judged->timeliness)
+        head.timeliness = validated != NULL && validated->timeliness != 0
+            ? schema_enum_name(&zhurnal__v1__timeliness__descriptor, validated->timeliness)
             : "NA";
-        head.due = judged != NULL ? moment_of(judged->due_at_ms, offset_minutes) : 0;
+        head.due = validated != NULL ? moment_of(validated->due_at_ms, offset_minutes) : 0;
         add_event(fill, draft->events[k], &head);
     }
 }

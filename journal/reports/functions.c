@@ -273,7 +273,7 @@ static void on_lesson_is_overdue(sqlite3_context *context, int count, sqlite3_va
     (void)count;
     if (civil_day_exists(question.day)) {
         question.possible_since_ms = closing_undone_at_ms(&source_of(context)->facts, question.day);
-        deadlines_judge(&source_of(context)->facts, &question, &verdict);
+        deadlines_validate(&source_of(context)->facts, &question, &verdict);
         sqlite3_result_int(context, verdict.timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE);
     }
 }

@@ -9,7 +9,7 @@ static bool is_well_formed(const Zhurnal__V1__Attachment *file)
 }
 
 /* The answer is the same whether or not somebody else has uploaded these bytes. */
-static bool is_uploaded(struct judgement *j, const Zhurnal__V1__Attachment *file)
+static bool is_uploaded(struct validation *j, const Zhurnal__V1__Attachment *file)
 {
     const struct file_state state = file_rows_state(j->facts, file->sha256.data);
     const uint64_t upload_index =
@@ -18,18 +18,18 @@ static bool is_uploaded(struct judgement *j, const Zhurnal__V1__Attachment *file
         state.file.size == file->size;
 }
 
-bool attached_files_check(struct judgement *j, Zhurnal__V1__Attachment *const *files, size_t count)
+bool attached_files_check(struct validation *j, Zhurnal__V1__Attachment *const *files, size_t count)
 {
     bool is_good = count <= ATTACHED_FILES_MAX;
     for (size_t i = 0; is_good && i < count; i++) {
         is_good = is_well_formed(files[i]);
     }
     if (!is_good) {
-        return judge_refuse(j, RULE_BAD_FILES);
+        return validator_refuse(j, RULE_BAD_FILES);
     }
     for (size_t i = 0; i < count; i++) {
         if (!is_uploaded(j, files[i])) {
-            return judge_refuse(j, RULE_FILE_NOT_UPLOADED);
+            return validator_refuse(j, RULE_FILE_NOT_UPLOADED);
         }
     }
     return true;

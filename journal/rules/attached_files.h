@@ -3,12 +3,13 @@
 #ifndef JOURNAL_RULES_ATTACHED_FILES_H
 #define JOURNAL_RULES_ATTACHED_FILES_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 enum { ATTACHED_FILES_MAX = 4 };
 
 /* False, with the entry refused: they are too many, a name is not in a part, or the actor has not
  * uploaded one of them. */
-bool attached_files_check(struct judgement *j, Zhurnal__V1__Attachment *const *files, size_t count);
+bool attached_files_check(
+    struct validation *j, Zhurnal__V1__Attachment *const *files, size_t count);
 
 #endif

@@ -17,10 +17,10 @@ bool closing_is_before(struct facts *facts, uint32_t day)
     return closed != NULL && closed->day < day;
 }
 
-bool closing_check_day(struct judgement *j, uint32_t day)
+bool closing_check_day(struct validation *j, uint32_t day)
 {
     return j->level < LEVEL_OF_SECOND_YEAR || !closing_is_before(j->facts, day) ||
-        judge_refuse(j, RULE_SCHOOL_CLOSED);
+        validator_refuse(j, RULE_SCHOOL_CLOSED);
 }
 
 int64_t closing_undone_at_ms(struct facts *facts, uint32_t day)

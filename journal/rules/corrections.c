@@ -1,7 +1,7 @@
 #include "journal/rules/corrections.h"
 
 #include "journal/entry/kind.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* ---- what is corrected ---- */
 
@@ -15,7 +15,7 @@ static void keep_first(void *arg, const struct fact *fact)
 }
 
 /* A correction speaks of the same thing: another pupil's mark is not a correction of this one. */
-static bool keeps_key(struct judgement *j, const struct fact *named)
+static bool keeps_key(struct validation *j, const struct fact *named)
 {
     const struct fact head = {.kind = (uint16_t)j->event->kind_case, .day = j->event->day};
     struct fact said = {0};
@@ -23,12 +23,12 @@ static bool keeps_key(struct judgement *j, const struct fact *named)
     return event_table_same_key(j->facts->school, &said, named);
 }
 
-static bool check_correction(struct judgement *j, const struct fact *named)
+static bool check_correction(struct validation *j, const struct fact *named)
 {
     if ((j->row->flags & EVENT_IS_ACT) != 0) {
-        return judge_refuse(j, RULE_NOT_REPLACED);
+        return validator_refuse(j, RULE_NOT_REPLACED);
     }
-    return keeps_key(j, named) || judge_refuse(j, RULE_OTHER_KEY);
+    return keeps_key(j, named) || validator_refuse(j, RULE_OTHER_KEY);
 }
 
 /* Heads are appointed and dismissed by the founder, in whose entries nobody acts: a head who was
@@ -40,7 +40,7 @@ static bool is_the_founders(const struct fact *named)
     return is_role && named->role.role == ZHURNAL__V1__ROLE__ROLE_HEAD && named->author == 0;
 }
 
-bool corrections_check(struct judgement *j, const struct fact *named)
+bool corrections_check(struct validation *j, const struct fact *named)
 {
     bool is_void = j->event->kind_case == KIND(ENTRY_VOIDED);
     j->replaced = NULL;
@@ -48,13 +48,13 @@ bool corrections_check(struct judgement *j, const struct fact *named)
         return true;
     }
     if (named == NULL) {
-        return judge_refuse(j, RULE_EVENT_UNKNOWN);
+        return validator_refuse(j, RULE_EVENT_UNKNOWN);
     }
     if (!facts_in_force(j->facts, named)) {
-        return judge_refuse(j, RULE_STALE);
+        return validator_refuse(j, RULE_STALE);
     }
     if (is_the_founders(named) && j->entry->draft->actor != NULL) {
-        return judge_refuse(j, RULE_FOUNDER_ONLY);
+        return validator_refuse(j, RULE_FOUNDER_ONLY);
     }
     j->replaced = named;
     return is_void || check_correction(j, named);
@@ -69,20 +69,20 @@ static bool has_reason(const Zhurnal__V1__Event *event)
 }
 
 /* Few front ends know who wrote what. Who is named must be the author all the same. */
-static bool speaks_for_author(const struct judgement *j)
+static bool speaks_for_author(const struct validation *j)
 {
     uint64_t person = j->entry->draft->actor->on_behalf_of;
     return person == j->replaced->author || (person == 0 && j->level >= LEVEL_OF_LEAVERS);
 }
 
-bool corrections_may_change(struct judgement *j, bool holds_page, bool is_late)
+bool corrections_may_change(struct validation *j, bool holds_page, bool is_late)
 {
     bool is_author = j->entry->draft->actor->person == j->replaced->author;
     if (!is_author && (!holds_page || !speaks_for_author(j))) {
-        return judge_refuse(j, RULE_NOT_AUTHOR);
+        return validator_refuse(j, RULE_NOT_AUTHOR);
     }
     if ((is_late || !is_author) && !has_reason(j->event)) {
-        return judge_refuse(j, RULE_REASON_MISSING);
+        return validator_refuse(j, RULE_REASON_MISSING);
     }
     j->result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_NA;
     j->result->due_at_ms = 0;

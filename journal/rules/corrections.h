@@ -6,15 +6,15 @@
 #ifndef JOURNAL_RULES_CORRECTIONS_H
 #define JOURNAL_RULES_CORRECTIONS_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* Sets j->replaced where the event corrects or voids another. Refuses where that one never stood in
  * the journal, stands there no more, or is about something else. named: its first fact. */
-bool corrections_check(struct judgement *j, const struct fact *named);
+bool corrections_check(struct validation *j, const struct fact *named);
 
 /* For entries that belong to their author: he alone changes them, or on his behalf whoever holds
  * the page now. is_late: the time limit has passed, and a reason is needed. The verdict says
  * nothing about time. */
-bool corrections_may_change(struct judgement *j, bool holds_page, bool is_late);
+bool corrections_may_change(struct validation *j, bool holds_page, bool is_late);
 
 #endif

@@ -90,11 +90,11 @@ uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
 /* When the school's clocks first reach so many minutes after the day's midnight. So a new zone
  * never moves a limit that has passed. */
 static int64_t moment(
-    struct facts *facts, int64_t day_number, uint32_t minutes, int64_t judged_at_ms)
+    struct facts *facts, int64_t day_number, uint32_t minutes, int64_t validated_at_ms)
 {
     const int64_t local_ms = day_number * MS_IN_DAY + (int64_t)minutes * MS_IN_MINUTE;
-    if (goes_by_one_zone(facts, judged_at_ms)) {
-        return local_ms - zone_at(facts, judged_at_ms).offset_ms;
+    if (goes_by_one_zone(facts, validated_at_ms)) {
+        return local_ms - zone_at(facts, validated_at_ms).offset_ms;
     }
     int64_t from_ms = local_ms - ZONES_APART_MS;
     struct zone zone = zone_at(facts, from_ms);
@@ -271,7 +271,7 @@ static int64_t possible_until(struct facts *facts, const struct deadline_questio
     return moment(facts, day + 1, NOON, question->recorded_at_ms);
 }
 
-void deadlines_judge(
+void deadlines_validate(
     struct facts *facts, const struct deadline_question *question, struct event_verdict *result)
 {
     result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_NA;

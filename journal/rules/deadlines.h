@@ -28,7 +28,7 @@ struct deadline_question {
 };
 
 /* Timeliness and due_at_ms. */
-void deadlines_judge(
+void deadlines_validate(
     struct facts *facts, const struct deadline_question *question, struct event_verdict *result);
 
 /* The school's offset from UTC in force at that moment. */

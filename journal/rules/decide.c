@@ -11,18 +11,18 @@ enum {
     EVENT_KINDS = 100, /* Fields of Event from this number on are kinds. */
 };
 
-struct judge {
+struct validate {
     const struct decide_state *state;
     const Zhurnal__V1__Draft *draft;
     const Zhurnal__V1__Principal *principal;
     struct verdict *verdict;
 };
 
-static bool refuse(struct judge *judge, enum rule rule, size_t event)
+static bool refuse(struct validate *validate, enum rule rule, size_t event)
 {
-    judge->verdict->outcome = VERDICT_REFUSED;
-    judge->verdict->rule = rule;
-    judge->verdict->event = (uint32_t)event;
+    validate->verdict->outcome = VERDICT_REFUSED;
+    validate->verdict->rule = rule;
+    validate->verdict->event = (uint32_t)event;
     return false;
 }
 
@@ -45,20 +45,21 @@ static uint32_t kind_of(struct bytes event)
 }
 
 /* In plain form the bytes hold nothing but what was decoded. */
-static bool plain_kinds_are_known(struct judge *judge)
+static bool plain_kinds_are_known(struct validate *validate)
 {
-    for (size_t i = 0; i < judge->draft->n_events; i++) {
-        if (!event_table_known((uint32_t)judge->draft->events[i]->kind_case, judge->state->level)) {
-            return refuse(judge, RULE_KIND_UNKNOWN, i + 1);
+    for (size_t i = 0; i < validate->draft->n_events; i++) {
+        if (!event_table_known(
+                (uint32_t)validate->draft->events[i]->kind_case, validate->state->level)) {
+            return refuse(validate, RULE_KIND_UNKNOWN, i + 1);
         }
     }
     return true;
 }
 
-static bool kinds_are_known(struct judge *judge, struct bytes slice)
+static bool kinds_are_known(struct validate *validate, struct bytes slice)
 {
-    if (judge->state->is_plain) {
-        return plain_kinds_are_known(judge);
+    if (validate->state->is_plain) {
+        return plain_kinds_are_known(validate);
     }
     size_t k = 0;
     struct wire_reader reader = wire_reader_of(slice);
@@ -66,27 +67,27 @@ static bool kinds_are_known(struct judge *judge, struct bytes slice)
     while (wire_next(&reader, &field)) {
         if (field.number == DRAFT_EVENTS) {
             k++;
-            if (!event_table_known(kind_of(field.bytes), judge->state->level)) {
-                return refuse(judge, RULE_KIND_UNKNOWN, k);
+            if (!event_table_known(kind_of(field.bytes), validate->state->level)) {
+                return refuse(validate, RULE_KIND_UNKNOWN, k);
             }
         }
     }
-    assert(k == judge->draft->n_events);
+    assert(k == validate->draft->n_events);
     return true;
 }
 
-static bool front_end_may(struct judge *judge)
+static bool front_end_may(struct validate *validate)
 {
-    uint64_t school = judge->draft->school;
+    uint64_t school = validate->draft->school;
     if (school == 0) {
-        return refuse(judge, RULE_CLUSTER_ONLY, 0);
+        return refuse(validate, RULE_CLUSTER_ONLY, 0);
     }
-    for (size_t i = 0; i < judge->principal->n_schools; i++) {
-        if (judge->principal->schools[i] == school) {
+    for (size_t i = 0; i < validate->principal->n_schools; i++) {
+        if (validate->principal->schools[i] == school) {
             return true;
         }
     }
-    return refuse(judge, RULE_OUTSIDE_SCHOOLS, 0);
+    return refuse(validate, RULE_OUTSIDE_SCHOOLS, 0);
 }
 
 static bool is_about_files(const Zhurnal__V1__Draft *draft)
@@ -101,90 +102,90 @@ static bool is_about_files(const Zhurnal__V1__Draft *draft)
 
 /* A node records only new members, clocks that differ, and orders; and in a school its files. Below
  * level 10 orders and files are decoded as events without a kind. */
-static bool node_may(struct judge *judge)
+static bool node_may(struct validate *validate)
 {
-    if (judge->draft->school != 0) {
-        return is_about_files(judge->draft) || refuse(judge, RULE_MAY_NOT_WRITE, 0);
+    if (validate->draft->school != 0) {
+        return is_about_files(validate->draft) || refuse(validate, RULE_MAY_NOT_WRITE, 0);
     }
-    for (size_t i = 0; i < judge->draft->n_events; i++) {
-        int kind = (int)judge->draft->events[i]->kind_case;
+    for (size_t i = 0; i < validate->draft->n_events; i++) {
+        int kind = (int)validate->draft->events[i]->kind_case;
         if (kind != ZHURNAL__V1__EVENT__KIND_NODE_ADDED &&
             kind != ZHURNAL__V1__EVENT__KIND_CLOCK_SKEW_SEEN &&
             kind != ZHURNAL__V1__EVENT__KIND_ORDER_RECORDED) {
-            return refuse(judge, RULE_MAY_NOT_WRITE, i + 1);
+            return refuse(validate, RULE_MAY_NOT_WRITE, i + 1);
         }
     }
     return true;
 }
 
-static bool principal_may(struct judge *judge)
+static bool principal_may(struct validate *validate)
 {
-    switch ((int)judge->principal->kind) {
+    switch ((int)validate->principal->kind) {
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FRONTEND:
-        return front_end_may(judge);
+        return front_end_may(validate);
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR:
-        return judge->draft->school == 0 || refuse(judge, RULE_OPERATOR_IN_SCHOOL, 0);
+        return validate->draft->school == 0 || refuse(validate, RULE_OPERATOR_IN_SCHOOL, 0);
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER:
         return true;
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_NODE:
-        return node_may(judge);
+        return node_may(validate);
     default:
-        return refuse(judge, RULE_MAY_NOT_WRITE, 0);
+        return refuse(validate, RULE_MAY_NOT_WRITE, 0);
     }
 }
 
 bool decide_may_write(const Zhurnal__V1__Draft *draft, const Zhurnal__V1__Principal *principal,
     struct verdict *verdict)
 {
-    struct judge judge = {.draft = draft, .principal = principal, .verdict = verdict};
-    return principal_may(&judge);
+    struct validate validate = {.draft = draft, .principal = principal, .verdict = verdict};
+    return principal_may(&validate);
 }
 
 /* FeatureLevelRaised and ClockReset change how all later entries are judged. */
-static bool turning_point_may(struct judge *judge, size_t k)
+static bool turning_point_may(struct validate *validate, size_t k)
 {
-    const Zhurnal__V1__Event *event = judge->draft->events[k - 1];
-    if ((int)judge->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR) {
-        return refuse(judge, RULE_OPERATOR_ONLY, k);
+    const Zhurnal__V1__Event *event = validate->draft->events[k - 1];
+    if ((int)validate->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR) {
+        return refuse(validate, RULE_OPERATOR_ONLY, k);
     }
-    if (judge->draft->school != 0) {
-        return refuse(judge, RULE_WRONG_SCHOOL, k);
+    if (validate->draft->school != 0) {
+        return refuse(validate, RULE_WRONG_SCHOOL, k);
     }
-    if (judge->draft->n_events != 1) {
-        return refuse(judge, RULE_STANDS_ALONE, k);
+    if (validate->draft->n_events != 1) {
+        return refuse(validate, RULE_STANDS_ALONE, k);
     }
     if (event->kind_case == ZHURNAL__V1__EVENT__KIND_FEATURE_LEVEL_RAISED &&
-        event->feature_level_raised->level != judge->state->level + 1) {
-        return refuse(judge, RULE_LEVEL_NOT_NEXT, k);
+        event->feature_level_raised->level != validate->state->level + 1) {
+        return refuse(validate, RULE_LEVEL_NOT_NEXT, k);
     }
     return true;
 }
 
-static bool school_may(struct judge *judge, size_t k)
+static bool school_may(struct validate *validate, size_t k)
 {
-    if ((int)judge->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER) {
-        return refuse(judge, RULE_FOUNDER_ONLY, k);
+    if ((int)validate->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER) {
+        return refuse(validate, RULE_FOUNDER_ONLY, k);
     }
-    return judge->draft->school == 0 || refuse(judge, RULE_WRONG_SCHOOL, k);
+    return validate->draft->school == 0 || refuse(validate, RULE_WRONG_SCHOOL, k);
 }
 
-static bool event_may(struct judge *judge, size_t k)
+static bool event_may(struct validate *validate, size_t k)
 {
-    switch ((int)judge->draft->events[k - 1]->kind_case) {
+    switch ((int)validate->draft->events[k - 1]->kind_case) {
     case ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED:
-        return school_may(judge, k);
+        return school_may(validate, k);
     case ZHURNAL__V1__EVENT__KIND_FEATURE_LEVEL_RAISED:
     case ZHURNAL__V1__EVENT__KIND_CLOCK_RESET:
-        return turning_point_may(judge, k);
+        return turning_point_may(validate, k);
     default:
         return true;
     }
 }
 
-static bool events_may(struct judge *judge)
+static bool events_may(struct validate *validate)
 {
-    for (size_t k = 1; k <= judge->draft->n_events; k++) {
-        if (!event_may(judge, k)) {
+    for (size_t k = 1; k <= validate->draft->n_events; k++) {
+        if (!event_may(validate, k)) {
             return false;
         }
     }
@@ -192,22 +193,22 @@ static bool events_may(struct judge *judge)
 }
 
 /* False where the entry id was recorded before. */
-static bool is_first(struct judge *judge)
+static bool is_first(struct validate *validate)
 {
-    if (judge->state->first_index == 0) {
+    if (validate->state->first_index == 0) {
         return true;
     }
-    judge->verdict->first_index = judge->state->first_index;
-    if (!judge->state->same_draft) {
-        return refuse(judge, RULE_ENTRY_ID_TAKEN, 0);
+    validate->verdict->first_index = validate->state->first_index;
+    if (!validate->state->same_draft) {
+        return refuse(validate, RULE_ENTRY_ID_TAKEN, 0);
     }
-    judge->verdict->outcome = VERDICT_DUPLICATE;
+    validate->verdict->outcome = VERDICT_DUPLICATE;
     return false;
 }
 
-static int accept(struct judge *judge, struct arena *arena)
+static int accept(struct validate *validate, struct arena *arena)
 {
-    size_t count = judge->draft->n_events;
+    size_t count = validate->draft->n_events;
     struct event_verdict *events =
         arena_alloc_as(arena, count * sizeof *events, count * COST_EVENT_VERDICT);
     if (events == NULL) {
@@ -216,9 +217,9 @@ static int accept(struct judge *judge, struct arena *arena)
     for (size_t i = 0; i < count; i++) {
         events[i].timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_NA;
     }
-    judge->verdict->outcome = VERDICT_ACCEPTED;
-    judge->verdict->events = events;
-    judge->verdict->count = count;
+    validate->verdict->outcome = VERDICT_ACCEPTED;
+    validate->verdict->events = events;
+    validate->verdict->count = count;
     return STATUS_OK;
 }
 
@@ -228,12 +229,12 @@ int decide(const struct decide_state *state, struct bytes slice, const Zhurnal__
     assert(state->level >= 1 && state->level <= JOURNAL_LEVEL_MAX);
     assert(draft->n_events >= 1);
 
-    struct judge judge = {
+    struct validate validate = {
         .state = state, .draft = draft, .principal = principal, .verdict = verdict};
     /* Refuse a principal without write access before revealing whether the id exists. */
-    if (!principal_may(&judge) || !is_first(&judge) || !kinds_are_known(&judge, slice) ||
-        !events_may(&judge)) {
+    if (!principal_may(&validate) || !is_first(&validate) || !kinds_are_known(&validate, slice) ||
+        !events_may(&validate)) {
         return STATUS_OK;
     }
-    return accept(&judge, arena);
+    return accept(&validate, arena);
 }

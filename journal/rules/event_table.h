@@ -155,7 +155,7 @@ struct event_scope {
     bool is_heard_by_all, is_heard_by_page;
 };
 
-struct judgement;
+struct validation;
 
 /* tests/journal/test_event_table.c says which field a row lacks. */
 struct event_row {
@@ -176,9 +176,9 @@ struct event_row {
     const char *russian; /* What a refusal calls it in Russian. */
 
     /* Checks the values, what the event refers to, who may write there, and time limits; it sets
-     * j->result. To refuse, it returns judge_refuse(). The judge has checked `by` and
+     * j->result. To refuse, it returns validator_refuse(). The judge has checked `by` and
      * Event.replaces before. Only events of the cluster may have no rule. */
-    bool (*rule)(struct judgement *j);
+    bool (*rule)(struct validation *j);
     /* Optional: the reference to another event that this one holds. The rule gets that event's fact
      * as j->named, in place of the one that Event.replaces names. */
     const Zhurnal__V1__EventRef *(*refers_to)(const Zhurnal__V1__Event *event);
@@ -195,10 +195,10 @@ struct event_row {
     bool (*same_key)(const struct fact *a, const struct fact *b);
     /* Whether the actor may void j->replaced; it refuses as a rule does. An EVENT_IS_KEPT has none.
      * An EVENT_ANY_WRITER_CORRECTS needs none if everybody in `by` may. */
-    bool (*may_void)(struct judgement *j);
+    bool (*may_void)(struct validation *j);
     /* Optional: whether other facts refer to this one, so that it cannot be voided. Without it, a
      * fact is referred to if a later fact in its first row `ends` it. */
-    bool (*is_referred_to)(struct judgement *j, const struct fact *fact);
+    bool (*is_referred_to)(struct validation *j, const struct fact *fact);
     /* Optional: whether this fact ends what the other fact, of any kind, has begun. */
     bool (*ends)(const struct fact *fact, const struct fact *begun);
 };

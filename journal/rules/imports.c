@@ -11,7 +11,7 @@ uint32_t imports_kept_from(struct facts *facts)
 
 /* What the heads record for the former journal's days stays a copy, although they may now record
  * such an event anyway: a load of old marks takes back only its copies. */
-static bool stays_copy(struct judgement *j, const struct event_row *row, uint32_t role)
+static bool stays_copy(struct validation *j, const struct event_row *row, uint32_t role)
 {
     return (row->flags & EVENT_WAS_NOT_OF_HEADS) != 0 && (role & BY_HEADS) != 0 &&
         j->event->kind_case == row->kind && j->event->replaces == NULL &&
@@ -19,7 +19,7 @@ static bool stays_copy(struct judgement *j, const struct event_row *row, uint32_
 }
 
 /* Below level 10 no school has a JournalStarted. */
-bool imports_are_open(struct judgement *j, const struct event_row *row)
+bool imports_are_open(struct validation *j, const struct event_row *row)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     uint32_t role = actor != NULL ? 1U << actor->role : 0;
@@ -28,14 +28,14 @@ bool imports_are_open(struct judgement *j, const struct event_row *row)
         (row->flags & EVENT_IS_IMPORTED) != 0 && imports_kept_from(j->facts) != 0;
 }
 
-bool imports_check(struct judgement *j)
+bool imports_check(struct validation *j)
 {
     if (j->event->day == 0) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (j->event->day >= imports_kept_from(j->facts) ||
         (j->replaced != NULL && !imports_made(j->replaced))) {
-        return judge_refuse(j, RULE_KEPT_HERE);
+        return validator_refuse(j, RULE_KEPT_HERE);
     }
     if (j->event->kind_case != KIND(ENTRY_VOIDED)) {
         j->result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_IMPORTED;

@@ -7,7 +7,7 @@
 #ifndef JOURNAL_RULES_IMPORTS_H
 #define JOURNAL_RULES_IMPORTS_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* The first day on which the journal is kept here; 0: the school has not said it. */
 uint32_t imports_kept_from(struct facts *facts);
@@ -18,9 +18,9 @@ static inline bool imports_made(const struct fact *fact)
 }
 
 /* Whether the actor can record events of this kind as imports, and only so. */
-bool imports_are_open(struct judgement *j, const struct event_row *row);
+bool imports_are_open(struct validation *j, const struct event_row *row);
 /* Checks the day of an import, or of its void, and what it replaces. Sets j->result. */
-bool imports_check(struct judgement *j);
+bool imports_check(struct validation *j);
 
 /* Whether a teacher has recorded a lesson on the page on one of these days. */
 bool imports_is_taught(struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day);

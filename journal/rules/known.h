@@ -3,39 +3,39 @@
 #ifndef JOURNAL_RULES_KNOWN_H
 #define JOURNAL_RULES_KNOWN_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
-const struct fact *known_person(struct judgement *j, uint64_t person);
+const struct fact *known_person(struct validation *j, uint64_t person);
 /* A person who is or was in a class. */
-const struct fact *known_pupil(struct judgement *j, uint64_t pupil);
-const struct fact *known_year(struct judgement *j, uint64_t year);
-const struct fact *known_period(struct judgement *j, uint64_t period);
+const struct fact *known_pupil(struct validation *j, uint64_t pupil);
+const struct fact *known_year(struct validation *j, uint64_t year);
+const struct fact *known_period(struct validation *j, uint64_t period);
 /* On that day the class is not closed yet. */
-const struct fact *known_class(struct judgement *j, uint64_t class_id, uint32_t day);
-const struct fact *known_group(struct judgement *j, uint64_t group);
-const struct fact *known_subject(struct judgement *j, uint64_t subject);
-const struct fact *known_page(struct judgement *j, uint64_t page);
+const struct fact *known_class(struct validation *j, uint64_t class_id, uint32_t day);
+const struct fact *known_group(struct validation *j, uint64_t group);
+const struct fact *known_subject(struct validation *j, uint64_t subject);
+const struct fact *known_page(struct validation *j, uint64_t page);
 
 /* False, with the entry refused: a person, class or group has this id already. */
-bool known_as_free(struct judgement *j, uint64_t id);
+bool known_as_free(struct validation *j, uint64_t id);
 /* This one refuses nothing. */
-bool known_as_class_or_group(struct judgement *j, uint64_t id);
+bool known_as_class_or_group(struct validation *j, uint64_t id);
 
 /* False, with the entry refused: Event.day is missing. */
-bool known_day(struct judgement *j);
+bool known_day(struct validation *j);
 /* False, with the entry refused: the last day is before the first. 0 is open. */
-bool known_days(struct judgement *j, uint32_t from_day, uint32_t to_day);
+bool known_days(struct validation *j, uint32_t from_day, uint32_t to_day);
 
 /* False, with the entry refused: a new post has days for which the person is dismissed. Until the
  * person has left, a post may begin, and ends with the dismissal. */
-bool known_as_employed(struct judgement *j, uint64_t person, uint32_t from_day, uint32_t to_day);
+bool known_as_employed(struct validation *j, uint64_t person, uint32_t from_day, uint32_t to_day);
 
 /* False, with the entry refused: `holder` has the same key, and this event does not correct it.
  * NULL is no holder. */
-bool known_unheld(struct judgement *j, const struct fact *holder);
+bool known_unheld(struct validation *j, const struct fact *holder);
 /* False, with the entry refused: there is no fact that this event could end. A correction of an end
  * needs none. about is the id that the refusal names. */
-bool known_to_end(struct judgement *j, const struct fact *fact, uint64_t about);
+bool known_to_end(struct validation *j, const struct fact *fact, uint64_t about);
 
 enum {
     KNOWN_GRADE_MAX = 12, /* Evening schools have a twelfth grade. */
@@ -44,9 +44,9 @@ enum {
 };
 
 /* Refuses the entry with RULE_VALUE_MISSING unless is_valid is true, and returns is_valid. */
-static inline bool known_value(struct judgement *j, bool is_valid)
+static inline bool known_value(struct validation *j, bool is_valid)
 {
-    return is_valid || judge_refuse(j, RULE_VALUE_MISSING);
+    return is_valid || validator_refuse(j, RULE_VALUE_MISSING);
 }
 
 static inline bool known_is_text(const char *text)

@@ -9,9 +9,9 @@
 #include "journal/rules/corrections.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
-#include "journal/rules/judge.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/rights.h"
+#include "journal/rules/validator.h"
 
 /* ---- where ---- */
 
@@ -21,7 +21,7 @@ static int64_t later(int64_t a, int64_t b)
 }
 
 /* Level 1 opened years without days, and pages without years: those have no bounds. */
-bool lessons_is_in_year(struct judgement *j, uint64_t year, uint32_t day)
+bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day)
 {
     const struct fact *opened = days_find_year(j->facts, year);
     return opened == NULL || opened->year.last_day == 0 ||
@@ -31,7 +31,7 @@ bool lessons_is_in_year(struct judgement *j, uint64_t year, uint32_t day)
 /* Nothing but rows of the school says whether a place is open, so it stays open until one changes.
  */
 static bool find_place(
-    const struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place)
+    const struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place)
 {
     const struct lessons_found *found = j->found;
     if (found->place_changes != j->facts->changes + 1 || found->place.day != j->event->day ||
@@ -42,25 +42,25 @@ static bool find_place(
     return true;
 }
 
-static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place)
+static bool open_page(struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place)
 {
     uint32_t day = j->event->day;
     *place = (struct lesson_place){.day = day, .slot = slot};
     place->page = facts_newest(j->facts, ROW_PAGE, page, KIND(PAGE_OPENED));
     if (place->page == NULL) {
-        return judge_refuse_about(j, RULE_PAGE_UNKNOWN, page);
+        return validator_refuse_about(j, RULE_PAGE_UNKNOWN, page);
     }
     if (day == 0) {
-        return judge_refuse(j, RULE_DAY_MISSING);
+        return validator_refuse(j, RULE_DAY_MISSING);
     }
     if (day > j->today) {
-        return judge_refuse(j, RULE_IN_FUTURE);
+        return validator_refuse(j, RULE_IN_FUTURE);
     }
     if (!closing_check_day(j, day)) {
         return false;
     }
     if (!lessons_is_in_year(j, place->page->page.year, day)) {
-        return judge_refuse_about(j, RULE_OUTSIDE_YEAR, place->page->page.year);
+        return validator_refuse_about(j, RULE_OUTSIDE_YEAR, place->page->page.year);
     }
     struct rights_grant grant = {0};
     if (!j->is_import &&
@@ -70,7 +70,7 @@ static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct l
     }
     enum lock lock = locks_of_day(j, page, day);
     if (lock == LOCK_SHUT) {
-        return judge_refuse_about(j, RULE_PAGE_LOCKED, page);
+        return validator_refuse_about(j, RULE_PAGE_LOCKED, page);
     }
     place->is_opened = lock == LOCK_OPENED;
     place->until_limit = grant.until_limit;
@@ -84,22 +84,23 @@ static bool open_page(struct judgement *j, uint64_t page, uint8_t slot, struct l
     return true;
 }
 
-bool lessons_open_page(struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place)
+bool lessons_open_page(
+    struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place)
 {
     return find_place(j, page, slot, place) || open_page(j, page, slot, place);
 }
 
-bool lessons_open(struct judgement *j, uint64_t lesson, struct lesson_place *place)
+bool lessons_open(struct validation *j, uint64_t lesson, struct lesson_place *place)
 {
     const struct fact *held = derive_lesson(j->facts, lesson);
     if (held == NULL) {
-        return judge_refuse_about(j, RULE_LESSON_UNKNOWN, lesson);
+        return validator_refuse_about(j, RULE_LESSON_UNKNOWN, lesson);
     }
     if (held->day != j->event->day) {
-        return judge_refuse(j, RULE_OTHER_DAY);
+        return validator_refuse(j, RULE_OTHER_DAY);
     }
     if (j->is_import && !imports_made(held)) {
-        return judge_refuse(j, RULE_KEPT_HERE);
+        return validator_refuse(j, RULE_KEPT_HERE);
     }
     if (!lessons_open_page(j, held->lesson.page, held->slot, place)) {
         return false;
@@ -109,7 +110,7 @@ bool lessons_open(struct judgement *j, uint64_t lesson, struct lesson_place *pla
 }
 
 /* Marks and comments are corrected for the same pupil. Whom homework was for is in no fact. */
-static bool stood_there(struct judgement *j, uint64_t pupil)
+static bool stood_there(struct validation *j, uint64_t pupil)
 {
     if (j->replaced == NULL || j->replaced->kind != KIND(ATTENDANCE_TAKEN)) {
         return j->replaced != NULL && j->replaced->kind != KIND(HOMEWORK_SET);
@@ -125,12 +126,12 @@ static bool stood_there(struct judgement *j, uint64_t pupil)
 
 /* From level 8 on a correction may say anew what was said of a pupil who is no longer on the page
  * that day: his leaving was recorded late. */
-bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_place *place)
+bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_place *place)
 {
     const struct fact *enrolled = people_on_page(j->facts, place->page, pupil, place->day);
     if (enrolled == NULL) {
         return (j->level >= LEVEL_OF_LEAVERS && stood_there(j, pupil)) ||
-            judge_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
+            validator_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
     }
     place->possible_since_ms =
         later(place->possible_since_ms, rights_since_ms(j, enrolled, place->day));
@@ -139,7 +140,7 @@ bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_plac
 
 /* ---- when ---- */
 
-static bool is_too_late(struct judgement *j, const struct lesson_place *place)
+static bool is_too_late(struct validation *j, const struct lesson_place *place)
 {
     uint32_t days = deadlines_policy_of(j->facts, place->day).refuse_after_days;
     return days != 0 && civil_day_number(j->today) > civil_day_number(place->day) + days;
@@ -152,12 +153,12 @@ static bool is_same(const struct deadline_question *a, const struct deadline_que
         a->possible_since_ms == b->possible_since_ms;
 }
 
-static void judge_limit(struct judgement *j, const struct deadline_question *question)
+static void validate_limit(struct validation *j, const struct deadline_question *question)
 {
     struct lessons_found *found = j->found;
     if (found->limit_changes != j->facts->changes + 1 || !is_same(&found->question, question)) {
         found->limit = (struct event_verdict){0};
-        deadlines_judge(j->facts, question, &found->limit);
+        deadlines_validate(j->facts, question, &found->limit);
         found->question = *question;
         found->limit_changes = j->facts->changes + 1;
     }
@@ -165,8 +166,8 @@ static void judge_limit(struct judgement *j, const struct deadline_question *que
     j->result->due_at_ms = found->limit.due_at_ms;
 }
 
-bool lessons_judge_time(
-    struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day)
+bool lessons_validate_time(
+    struct validation *j, const struct lesson_place *place, enum event_limit limit, uint32_t day)
 {
     if (j->is_import) {
         return true; /* No time limit applies, and imports_check() has said who may change it. */
@@ -177,15 +178,15 @@ bool lessons_judge_time(
         .author = j->entry->draft->actor->person,
         .recorded_at_ms = j->entry->recorded_at_ms,
         .possible_since_ms = place->possible_since_ms};
-    judge_limit(j, &question);
+    validate_limit(j, &question);
     bool is_late = j->result->timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_LATE;
     if (is_late && place->until_limit) {
-        return judge_refuse(j, RULE_RIGHT_ENDED);
+        return validator_refuse(j, RULE_RIGHT_ENDED);
     }
     /* A retake comes months after its period, and the unlock has allowed it. */
     bool is_allowed = j->level >= LEVEL_OF_SECOND_YEAR && limit == LIMIT_PERIOD && place->is_opened;
     if (is_late && !is_allowed && is_too_late(j, place)) {
-        return judge_refuse(j, RULE_TOO_LATE);
+        return validator_refuse(j, RULE_TOO_LATE);
     }
     if (j->replaced != NULL) {
         return corrections_may_change(j, !place->until_limit, is_late || place->is_opened);
@@ -196,18 +197,19 @@ bool lessons_judge_time(
     return true;
 }
 
-bool lessons_judge_answer(struct judgement *j, const struct lesson_place *place)
+bool lessons_validate_answer(struct validation *j, const struct lesson_place *place)
 {
     const struct deadline_work work = {.page = place->page->page.page, .day = place->day};
     return (!place->until_limit ||
-               lessons_judge_time(
+               lessons_validate_time(
                    j, place, LIMIT_MARK, deadlines_last_checking_day(j->facts, &work))) &&
-        lessons_judge_time(j, place, LIMIT_NONE, place->day);
+        lessons_validate_time(j, place, LIMIT_NONE, place->day);
 }
 
-bool lessons_may_void(struct judgement *j, uint64_t lesson)
+bool lessons_may_void(struct validation *j, uint64_t lesson)
 {
     struct lesson_place place;
     return lessons_open(j, lesson, &place) &&
-        lessons_judge_time(j, &place, event_table_find(j->replaced->kind)->limit, j->replaced->day);
+        lessons_validate_time(
+            j, &place, event_table_find(j->replaced->kind)->limit, j->replaced->day);
 }

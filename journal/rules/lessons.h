@@ -4,7 +4,7 @@
 #define JOURNAL_RULES_LESSONS_H
 
 #include "journal/rules/deadlines.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 struct lesson_place {
     const struct fact *page; /* PageOpened. */
@@ -26,24 +26,24 @@ struct lessons_found {
 };
 
 /* Whether the school year has this day. */
-bool lessons_is_in_year(struct judgement *j, uint64_t year, uint32_t day);
+bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day);
 /* The page must stand, take an entry of this day, and be the writer's. */
 bool lessons_open_page(
-    struct judgement *j, uint64_t page, uint8_t slot, struct lesson_place *place);
+    struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place);
 /* The same through a lesson that was held. */
-bool lessons_open(struct judgement *j, uint64_t lesson, struct lesson_place *place);
+bool lessons_open(struct validation *j, uint64_t lesson, struct lesson_place *place);
 /* The pupil must be on the page on the lesson's day. */
-bool lessons_check_pupil(struct judgement *j, uint64_t pupil, struct lesson_place *place);
+bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_place *place);
 /* Sets j->result; refuses where the writer's right has ended, the school takes nothing so late, or
  * the event corrects what this person may not change. day: of the limit. */
-bool lessons_judge_time(
-    struct judgement *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
+bool lessons_validate_time(
+    struct validation *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
 /* The same for the answer to a handed-in work, and for its void. It has no time limit, but a
  * substitute answers only for as long as he may mark the work. */
-bool lessons_judge_answer(struct judgement *j, const struct lesson_place *place);
+bool lessons_validate_answer(struct validation *j, const struct lesson_place *place);
 /* Whether the actor may void j->replaced, which was recorded at this lesson. The same right and the
  * same time limit hold as for recording it. */
-bool lessons_may_void(struct judgement *j, uint64_t lesson);
+bool lessons_may_void(struct validation *j, uint64_t lesson);
 
 /* The days of an AbsenceReported. It stands in ROW_MESSAGES by the month of its own day, so these
  * limits also say in which months a reader must look. */

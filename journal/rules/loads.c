@@ -11,7 +11,7 @@ void loads_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE])
     }
 }
 
-bool loads_check_turn(struct judgement *j)
+bool loads_check_turn(struct validation *j)
 {
     const Zhurnal__V1__Draft *draft = j->entry->draft;
     uint8_t last[ENTRY_ID_SIZE];
@@ -20,12 +20,12 @@ bool loads_check_turn(struct judgement *j)
     }
     /* Otherwise anybody who may record something could stop the office's loads. */
     if (draft->actor == NULL || (BY_OFFICE & 1U << draft->actor->role) == 0) {
-        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     loads_last_entry(j->facts, last);
     return bytes_equal(bytes_of(draft->last_load.data, draft->last_load.len),
                bytes_of(last, sizeof last)) ||
-        judge_refuse(j, RULE_LOAD_OUTDATED);
+        validator_refuse(j, RULE_LOAD_OUTDATED);
 }
 
 void loads_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index)

@@ -7,13 +7,13 @@
 #ifndef JOURNAL_RULES_LOADS_H
 #define JOURNAL_RULES_LOADS_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* The id of the school's last accepted entry of a load; zeros if there is none. */
 void loads_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE]);
 
 /* Refuses an entry of a load that is outdated, or that is not by the office. */
-bool loads_check_turn(struct judgement *j);
+bool loads_check_turn(struct validation *j);
 /* For each accepted entry, before facts_write(). */
 void loads_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index);
 

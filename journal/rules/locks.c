@@ -40,7 +40,7 @@ const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
 }
 
 /* The end of the page's year: it locks all periods, also those that nobody signed off. */
-static const struct fact *find_closing(struct judgement *j, uint64_t page)
+static const struct fact *find_closing(struct validation *j, uint64_t page)
 {
     const struct fact *opened = j->level >= LEVEL_OF_YEARS
         ? facts_newest(j->facts, ROW_PAGE, page, KIND(PAGE_OPENED))
@@ -54,7 +54,7 @@ static const struct fact *find_closing(struct judgement *j, uint64_t page)
 
 /* A sign-off protects what teachers have kept here. It does not stop an import into a period in
  * which the page has no lesson of a teacher. */
-static bool binds(struct judgement *j, uint64_t page, const struct fact *sign_off)
+static bool binds(struct validation *j, uint64_t page, const struct fact *sign_off)
 {
     const struct fact *period =
         j->is_import ? locks_find_period(j->facts, sign_off->control.period) : NULL;
@@ -64,7 +64,7 @@ static bool binds(struct judgement *j, uint64_t page, const struct fact *sign_of
 
 /* day 0: the period alone counts. An unlock of its `part` then opens it too. */
 static enum lock find_lock(
-    struct judgement *j, uint64_t page, uint64_t period, uint64_t part, uint32_t day)
+    struct validation *j, uint64_t page, uint64_t period, uint64_t part, uint32_t day)
 {
     const struct fact *closing = find_closing(j, page);
     enum lock lock = closing != NULL ? LOCK_SHUT : LOCK_NONE;
@@ -86,18 +86,18 @@ static enum lock find_lock(
     return lock;
 }
 
-enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day)
+enum lock locks_of_day(struct validation *j, uint64_t page, uint32_t day)
 {
     return find_lock(j, page, 0, 0, day);
 }
 
 bool locks_is_day_signed(struct facts *facts, uint64_t page, uint32_t day)
 {
-    struct judgement j = {.facts = facts, .level = JOURNAL_LEVEL_MAX};
+    struct validation j = {.facts = facts, .level = JOURNAL_LEVEL_MAX};
     return locks_of_day(&j, page, day) != LOCK_NONE;
 }
 
-bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
+bool locks_is_unlocked(struct validation *j, uint64_t page, uint32_t day)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PAGE, page, KIND(UNLOCK_GRANTED)) {
         if (j->today <= fact->control.to_day &&
@@ -109,7 +109,7 @@ bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day)
     return false;
 }
 
-enum lock locks_of_period(struct judgement *j, uint64_t page, uint64_t period)
+enum lock locks_of_period(struct validation *j, uint64_t page, uint64_t period)
 {
     return find_lock(j, page, period, period, 0);
 }
@@ -165,7 +165,7 @@ static bool ends_on(
 /* A mark of a whole period. */
 struct result {
     struct facts *facts;
-    struct judgement *j; /* NULL: a signature counts also while its page is unlocked. */
+    struct validation *j; /* NULL: a signature counts also while its page is unlocked. */
     uint64_t pupil, subject;
     const struct fact *period;
 };
@@ -209,11 +209,11 @@ static const struct fact *find_signed_page(const struct result *r)
 }
 
 bool locks_check_result(
-    struct judgement *j, uint64_t pupil, uint64_t subject, const struct fact *period)
+    struct validation *j, uint64_t pupil, uint64_t subject, const struct fact *period)
 {
     const struct result result = {j->facts, j, pupil, subject, period};
     const struct fact *page = j->level >= LEVEL_OF_SIGNATURES ? find_signed_page(&result) : NULL;
-    return page == NULL || judge_refuse_about(j, RULE_PAGE_LOCKED, page->page.page);
+    return page == NULL || validator_refuse_about(j, RULE_PAGE_LOCKED, page->page.page);
 }
 
 bool locks_is_result_signed(

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_RULES_LOCKS_H
 #define JOURNAL_RULES_LOCKS_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 enum lock {
     LOCK_NONE,
@@ -25,17 +25,17 @@ const struct fact *locks_find_signing(
     struct facts *facts, const struct fact *page, uint64_t period);
 
 /* For lessons of that day. */
-enum lock locks_of_day(struct judgement *j, uint64_t page, uint32_t day);
+enum lock locks_of_day(struct validation *j, uint64_t page, uint32_t day);
 /* Whether that day is signed off or in a closed year, also if it is unlocked for now. */
 bool locks_is_day_signed(struct facts *facts, uint64_t page, uint32_t day);
 /* Whether an unlock of a period with lessons on that day is in force, signed off or not. */
-bool locks_is_unlocked(struct judgement *j, uint64_t page, uint32_t day);
+bool locks_is_unlocked(struct validation *j, uint64_t page, uint32_t day);
 /* For the period's final marks. */
-enum lock locks_of_period(struct judgement *j, uint64_t page, uint64_t period);
+enum lock locks_of_period(struct validation *j, uint64_t page, uint64_t period);
 /* For a mark of the whole period, wherever it is recorded, and for its correction or void. From
  * level 12 on, it refuses one that would change the pupil's result on a page that is locked. */
 bool locks_check_result(
-    struct judgement *j, uint64_t pupil, uint64_t subject, const struct fact *period);
+    struct validation *j, uint64_t pupil, uint64_t subject, const struct fact *period);
 /* Whether such a mark is refused, or passes only by an unlock. It holds for logs of every level. */
 bool locks_is_result_signed(
     struct facts *facts, uint64_t pupil, uint64_t subject, const struct fact *period);

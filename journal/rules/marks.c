@@ -2,13 +2,13 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "proto/words/scales.h"
 
 /* Enumerators by the generated names. */
 #define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
-uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day)
+uint8_t marks_grade_of(struct validation *j, uint64_t pupil, uint32_t day)
 {
     const struct fact *enrolled = people_enrolment(j->facts, pupil, day);
     const struct fact *formed = enrolled != NULL
@@ -36,14 +36,15 @@ static bool is_on_scale(
     }
 }
 
-bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t grade,
+bool marks_check_value(struct validation *j, const struct fact *subject, uint8_t grade,
     const Zhurnal__V1__Mark *mark, enum marks_use use)
 {
     if (grade == 1 || !subject->subject.marked) {
-        return judge_refuse(j, RULE_NOT_MARKED);
+        return validator_refuse(j, RULE_NOT_MARKED);
     }
     const struct scale *scale = scales_find(subject->subject.scale, j->level);
-    return (mark != NULL && is_on_scale(mark, scale, use)) || judge_refuse(j, RULE_NOT_ON_SCALE);
+    return (mark != NULL && is_on_scale(mark, scale, use)) ||
+        validator_refuse(j, RULE_NOT_ON_SCALE);
 }
 
 bool marks_period_serves(const struct fact *period, uint8_t grade)

@@ -11,11 +11,11 @@ enum marks_use {
 
 /* False, with the entry refused: nobody marks this subject or this pupil, or the mark is not on the
  * subject's scale. */
-bool marks_check_value(struct judgement *j, const struct fact *subject, uint8_t grade,
+bool marks_check_value(struct validation *j, const struct fact *subject, uint8_t grade,
     const Zhurnal__V1__Mark *mark, enum marks_use use);
 
 /* Of the class that the pupil is in on that day; 0: of none. */
-uint8_t marks_grade_of(struct judgement *j, uint64_t pupil, uint32_t day);
+uint8_t marks_grade_of(struct validation *j, uint64_t pupil, uint32_t day);
 
 /* Whether classes of this grade have the period. */
 bool marks_period_serves(const struct fact *period, uint8_t grade);

@@ -204,16 +204,16 @@ static void count_finals(struct question *q)
     }
 }
 
-struct mean means_of(struct judgement *judgement, uint64_t pupil, uint8_t grade, uint64_t subject,
+struct mean means_of(struct validation *validation, uint64_t pupil, uint8_t grade, uint64_t subject,
     const struct fact *period)
 {
-    struct question q = {.means = judgement->means,
-        .facts = judgement->facts,
+    struct question q = {.means = validation->means,
+        .facts = validation->facts,
         .pupil = pupil,
         .subject = subject,
         .grade = grade,
         .period = period,
-        .first = half_years_first_part(judgement->facts, period, grade, subject),
+        .first = half_years_first_part(validation->facts, period, grade, subject),
         .of_lessons = period->period.period_kind < PERIOD(YEAR)};
     if (q.of_lessons) {
         count_lessons(&q);

@@ -4,7 +4,7 @@
 #define JOURNAL_RULES_MEANS_H
 
 #include "journal/facts/tally.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "proto/words/scales.h"
 
 /* What a page has in the days of a period, before this entry. */
@@ -43,7 +43,7 @@ struct mean {
 /* Of a quarter, trimester or half-year: the marks of its days, on all pages that the pupil has been
  * on, and those brought from elsewhere. Of a year: its final marks. half_years.h says
  * where two quarters have one mean. */
-struct mean means_of(struct judgement *judgement, uint64_t pupil, uint8_t grade, uint64_t subject,
+struct mean means_of(struct validation *validation, uint64_t pupil, uint8_t grade, uint64_t subject,
     const struct fact *period);
 
 /* Whether a final mark is farther from the mean than its scale allows without a warning. */

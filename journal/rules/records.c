@@ -275,7 +275,7 @@ bool records_has_written(struct facts *facts, uint64_t person, uint64_t page)
 /* ---- locks ---- */
 
 bool records_locked(
-    struct judgement *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg)
+    struct validation *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg)
 {
     const struct fact_list moves = merges_moves_of(j->facts, dropped);
     const struct fact_list years = facts_with_history(j->facts, ROW_YEARS, 0, 0);

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_RULES_RECORDS_H
 #define JOURNAL_RULES_RECORDS_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* Each function gives facts in force until each() returns false, and then returns false itself. */
 
@@ -31,6 +31,6 @@ bool records_has_written(struct facts *facts, uint64_t person, uint64_t page);
  * matter whether the two are merged already. j needs only its facts, level and today. */
 typedef bool (*records_locked_cb)(void *arg, const struct fact *opened, const struct fact *period);
 bool records_locked(
-    struct judgement *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg);
+    struct validation *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg);
 
 #endif

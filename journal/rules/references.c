@@ -10,7 +10,7 @@ static bool is_other_event(const struct fact *fact, const struct fact *than)
 
 /* Corrected works stand in the row of their page for readers alone. */
 bool references_in_row(
-    struct judgement *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact)
+    struct validation *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact)
 {
     /* A merge may hide an enrolment, and its void shows it again. */
     const struct fact_list list = facts_stored(
@@ -23,7 +23,7 @@ bool references_in_row(
     return false;
 }
 
-bool references_marks_of_others(struct judgement *j, uint64_t lesson, uint64_t work)
+bool references_marks_of_others(struct validation *j, uint64_t lesson, uint64_t work)
 {
     uint64_t actor = j->entry->draft->actor->person;
     FOR_EACH_FACT (fact, j->facts, ROW_LESSON, lesson, KIND(MARK_SET)) {
@@ -37,7 +37,7 @@ bool references_marks_of_others(struct judgement *j, uint64_t lesson, uint64_t w
     return false;
 }
 
-bool references_has_end(struct judgement *j, const struct fact *begun)
+bool references_has_end(struct validation *j, const struct fact *begun)
 {
     const struct fact_list list = event_table_first_row(j->facts, begun);
     bool is_later = false;
@@ -52,7 +52,7 @@ bool references_has_end(struct judgement *j, const struct fact *begun)
     return false;
 }
 
-bool references_exist(struct judgement *j, const struct fact *fact)
+bool references_exist(struct validation *j, const struct fact *fact)
 {
     const struct event_row *row = event_table_find(fact->kind);
     return row->is_referred_to != NULL ? row->is_referred_to(j, fact) : references_has_end(j, fact);

@@ -2,20 +2,20 @@
 #ifndef JOURNAL_RULES_REFERENCES_H
 #define JOURNAL_RULES_REFERENCES_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* Asks `is_referred_to` in the row of the fact's kind, or else looks for a fact that `ends` it. */
-bool references_exist(struct judgement *j, const struct fact *fact);
+bool references_exist(struct validation *j, const struct fact *fact);
 /* What references_exist() asks of a kind without is_referred_to. The row that it reads counts
  * against the limit of the entry, so a kind that gains that function asks this at older levels. */
-bool references_has_end(struct judgement *j, const struct fact *fact);
+bool references_has_end(struct validation *j, const struct fact *fact);
 
 /* Whether this row has a fact in force that another event than that of `fact` has left. */
 bool references_in_row(
-    struct judgement *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact);
+    struct validation *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact);
 
 /* A void of a lesson or a work takes along what was recorded for it, so only the marks of other
  * teachers hold it back. With work 0, any mark of the lesson counts. */
-bool references_marks_of_others(struct judgement *j, uint64_t lesson, uint64_t work);
+bool references_marks_of_others(struct validation *j, uint64_t lesson, uint64_t work);
 
 #endif

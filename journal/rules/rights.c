@@ -12,7 +12,7 @@
 
 /* Any post of this kind that the person has, or had: which page it opens is asked for each event.
  */
-static bool had_post(struct judgement *j, struct fact_list list, uint16_t kind, uint64_t person)
+static bool had_post(struct validation *j, struct fact_list list, uint16_t kind, uint64_t person)
 {
     FOR_EACH_FACT_IN (fact, j->facts, list, kind) {
         if ((kind != KIND(SUBSTITUTION_SET) || fact->substitution.substitute == person) &&
@@ -24,7 +24,7 @@ static bool had_post(struct judgement *j, struct fact_list list, uint16_t kind, 
     return false;
 }
 
-static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
+static bool holds_role(struct validation *j, uint64_t person, uint32_t role)
 {
     /* Nearly all entries take this short way. */
     if (role == ROLE(SUBJECT_TEACHER) && dismissals_next(j->facts, person, NULL) == NULL) {
@@ -55,13 +55,13 @@ static bool holds_role(struct judgement *j, uint64_t person, uint32_t role)
 }
 
 /* From level 4 on a front end records some events itself: nobody acts in the role SYSTEM. */
-static bool is_system(const struct judgement *j, const Zhurnal__V1__Actor *actor)
+static bool is_system(const struct validation *j, const Zhurnal__V1__Actor *actor)
 {
     return j->level >= LEVEL_OF_SYSTEM && (int)actor->role == ROLE(SYSTEM);
 }
 
 /* The bit of a certificate that writes without a person; 0: a front end's. */
-static uint32_t bit_of(const struct judgement *j)
+static uint32_t bit_of(const struct validation *j)
 {
     switch ((int)j->entry->principal->kind) {
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER:
@@ -75,38 +75,38 @@ static uint32_t bit_of(const struct judgement *j)
     }
 }
 
-bool rights_check_actor(struct judgement *j)
+bool rights_check_actor(struct validation *j)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     if (bit_of(j) != 0) {
-        return actor == NULL || judge_refuse(j, RULE_ACTOR_NOT_EXPECTED);
+        return actor == NULL || validator_refuse(j, RULE_ACTOR_NOT_EXPECTED);
     }
     return (actor != NULL && (actor->person != 0 || is_system(j, actor)) && actor->role > 0 &&
                (int)actor->role <= ROLE(SYSTEM)) ||
-        judge_refuse(j, RULE_ACTOR_MISSING);
+        validator_refuse(j, RULE_ACTOR_MISSING);
 }
 
-bool rights_check_role(struct judgement *j)
+bool rights_check_role(struct validation *j)
 {
     uint32_t certificate = bit_of(j);
     if (certificate != 0) {
-        return (j->row->by & certificate) != 0 || judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return (j->row->by & certificate) != 0 || validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     uint32_t role = (uint32_t)actor->role;
     if ((event_table_by(j->row, j->level) & 1U << role) == 0 && !j->is_import) {
-        return judge_refuse(j, RULE_ROLE_MAY_NOT);
+        return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
     if (holds_role(j, actor->person, role)) {
         return true;
     }
     const bool is_gone =
         (BY_FAMILY & 1U << role) == 0 && dismissals_is_gone(j->facts, actor->person, j->today);
-    return judge_refuse_about(
+    return validator_refuse_about(
         j, is_gone ? RULE_ACTOR_DISMISSED : RULE_ROLE_NOT_HELD, actor->person);
 }
 
-bool rights_to_pupil(struct judgement *j, uint64_t pupil)
+bool rights_to_pupil(struct validation *j, uint64_t pupil)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     const struct fact *enrolled = people_enrolment(j->facts, pupil, j->today);
@@ -114,7 +114,7 @@ bool rights_to_pupil(struct judgement *j, uint64_t pupil)
     return (int)actor->role != ROLE(CLASS_TEACHER) ||
         (class_id != 0 &&
             people_class_teacher(j->facts, actor->person, class_id, j->today) != NULL) ||
-        judge_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
+        validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 
 /* ---- what the protection leaves to the head ---- */
@@ -126,7 +126,7 @@ static bool says_name(uint32_t surname, uint32_t given_name, uint32_t patronymic
 
 /* Whose name the event changes; 0: nobody's. The judge reads no text, so a part counts even if it
  * says the same as before. */
-static uint64_t renamed_by(const struct judgement *j)
+static uint64_t renamed_by(const struct validation *j)
 {
     const struct fact *old = j->replaced;
     const Zhurnal__V1__PersonUpdated *e = j->event->person_updated;
@@ -140,33 +140,33 @@ static uint64_t renamed_by(const struct judgement *j)
     return ends_name ? old->person.person : 0;
 }
 
-static bool check_not_of_office(struct judgement *j, uint64_t person, enum rule rule)
+static bool check_not_of_office(struct validation *j, uint64_t person, enum rule rule)
 {
     return people_rank_from(j->facts, person, j->today) == RANK_OF_OTHERS ||
-        judge_refuse_about(j, rule, person);
+        validator_refuse_about(j, rule, person);
 }
 
 /* For an actor who is not the head. What only ends a role or a link stays open to him, but he may
  * not take such an end back. */
-static bool check_not_heads_act(struct judgement *j, uint32_t kind)
+static bool check_not_heads_act(struct validation *j, uint32_t kind)
 {
     const struct fact *old = j->replaced;
     uint64_t pupil;
     switch (kind) {
     case KIND(ROLE_GRANTED):
     case KIND(ACTING_HEAD_APPOINTED):
-        return event_table_is_idle(j->event) || judge_refuse(j, RULE_HEAD_APPOINTS);
+        return event_table_is_idle(j->event) || validator_refuse(j, RULE_HEAD_APPOINTS);
     case KIND(ROLE_REVOKED):
-        return old == NULL || judge_refuse(j, RULE_HEAD_APPOINTS);
+        return old == NULL || validator_refuse(j, RULE_HEAD_APPOINTS);
     case KIND(STAFF_DISMISSED):
         return old == NULL || check_not_of_office(j, old->dismissal.person, RULE_HEAD_APPOINTS);
     case KIND(PERSONS_MERGED):
-        return judge_refuse(j, RULE_HEAD_MERGES);
+        return validator_refuse(j, RULE_HEAD_MERGES);
     case KIND(PERSON_REGISTERED):
     case KIND(PERSON_UPDATED):
         pupil = renamed_by(j);
         return pupil == 0 || !records_has_marks(j->facts, pupil, 0) ||
-            judge_refuse_about(j, RULE_HEAD_RENAMES, pupil);
+            validator_refuse_about(j, RULE_HEAD_RENAMES, pupil);
     case KIND(GUARDIAN_LINKED):
         return check_not_of_office(j,
             old != NULL ? old->guardian.guardian : j->event->guardian_linked->guardian,
@@ -178,7 +178,7 @@ static bool check_not_heads_act(struct judgement *j, uint32_t kind)
     }
 }
 
-bool rights_check_protection(struct judgement *j)
+bool rights_check_protection(struct validation *j)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     /* No other role records such events, so a teacher's entry reads nothing here. */
@@ -205,7 +205,7 @@ static bool held_of(const struct fact *fact, uint32_t day)
     }
 }
 
-int64_t rights_since_ms(struct judgement *j, const struct fact *fact, uint32_t day)
+int64_t rights_since_ms(struct validation *j, const struct fact *fact, uint32_t day)
 {
     const struct fact_list list = event_table_first_row(j->facts, fact);
     for (size_t i = list.count; i > 0; i--) {
@@ -221,7 +221,7 @@ int64_t rights_since_ms(struct judgement *j, const struct fact *fact, uint32_t d
 /* ---- lessons ---- */
 
 bool rights_to_lesson(
-    struct judgement *j, const struct rights_place *place, struct rights_grant *grant)
+    struct validation *j, const struct rights_place *place, struct rights_grant *grant)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     bool holds_page = false;
@@ -235,7 +235,7 @@ bool rights_to_lesson(
         right = people_teaching(j->facts, actor->person, place->page, place->day);
     }
     if (!holds_page && (right == NULL || !dismissals_allow(j->facts, right, j->today))) {
-        return judge_refuse_about(j, RULE_NOT_OWN_PAGE, place->page);
+        return validator_refuse_about(j, RULE_NOT_OWN_PAGE, place->page);
     }
     grant->until_limit = !holds_page &&
         !(j->level >= LEVEL_OF_SIGNATURES && right->kind == KIND(TEACHING_ASSIGNED) &&

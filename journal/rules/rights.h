@@ -2,26 +2,26 @@
 #ifndef JOURNAL_RULES_RIGHTS_H
 #define JOURNAL_RULES_RIGHTS_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 /* Whether the entry names a person and a role where a front end sends it, and nobody where founder,
  * operator or a node does. Otherwise it is refused. */
-bool rights_check_actor(struct judgement *j);
+bool rights_check_actor(struct validation *j);
 
 /* Whether the actor may record events of this kind at all: the role that the request names must be
  * one of those, and the journal must hold it for the person today. Otherwise the entry is refused.
  */
-bool rights_check_role(struct judgement *j);
+bool rights_check_role(struct validation *j);
 /* Under the protection some events, with their corrections and voids, are for the head alone. Call
  * it when j->replaced is set. */
-bool rights_check_protection(struct judgement *j);
+bool rights_check_protection(struct validation *j);
 
 /* False, with the entry refused: a class teacher acts, and the pupil is in another class. */
-bool rights_to_pupil(struct judgement *j, uint64_t pupil);
+bool rights_to_pupil(struct validation *j, uint64_t pupil);
 
 /* When it was first recorded that the right, the page or the enrolment holds of that day: its
  * corrections do not begin it anew. */
-int64_t rights_since_ms(struct judgement *j, const struct fact *fact, uint32_t day);
+int64_t rights_since_ms(struct validation *j, const struct fact *fact, uint32_t day);
 
 /* The right to write to one lesson. */
 struct rights_place {
@@ -36,6 +36,6 @@ struct rights_grant {
 /* False, with the entry refused: the actor neither holds the page, nor held it or substituted on
  * that day. */
 bool rights_to_lesson(
-    struct judgement *j, const struct rights_place *place, struct rights_grant *grant);
+    struct validation *j, const struct rights_place *place, struct rights_grant *grant);
 
 #endif

@@ -366,7 +366,7 @@ static int create_group(struct daemon *d, struct error *err)
         .members = bytes_of(store->members.payload, store->members.size),
         .orders = d->order_store.orders,
         .sure = &d->time_file.time,
-        .judges_late = d->has_crashed,
+        .validates_late = d->has_crashed,
         .is_look_only = d->is_look_only};
     int status = writer_start(&d->writer, &d->loop, &store->log, &daemon_writer_hooks, d);
     if (status == STATUS_OK) {

@@ -265,7 +265,7 @@ static void on_apply(void *arg, uint64_t from, uint64_t to, bool patient)
     applier_give(patient ? d->patient_applier : d->applier, from, to);
 }
 
-static void on_judge(void *arg, const struct record *records, size_t count)
+static void on_validate(void *arg, const struct record *records, size_t count)
 {
     struct daemon *d = arg;
     applier_give_early(d->applier, records, count);
@@ -337,7 +337,7 @@ struct group_world daemon_world(struct daemon *d)
         .random = on_random,
         .wake = on_wake,
         .apply = on_apply,
-        .judge = on_judge,
+        .validate = on_validate,
         .settle = on_settle,
         .flush_views = on_flush_views,
         .arg = d};

@@ -177,7 +177,7 @@ static void answer(struct act_read *own)
     for (unsigned i = 0; i < own->count; i++) {
         nodes[i].status = own->calls[i].status;
     }
-    erasure_judge(&progress, nodes, own->count, own->erasure->erased->index);
+    erasure_assess(&progress, nodes, own->count, own->erasure->erased->index);
     for (unsigned i = 0; i < progress.count; i++) {
         list[i] = &members[i];
         zhurnal__v1__act_member__init(list[i]);

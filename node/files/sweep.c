@@ -173,7 +173,7 @@ static int64_t unnamed_before_ms(const struct sweep *sweep)
                                : (own_ms < sweep->sure_ms ? own_ms : sweep->sure_ms) - UNNAMED_MS;
 }
 
-static void judge_copy(struct step *step, const struct stored_file *copy)
+static void check_copy(struct step *step, const struct stored_file *copy)
 {
     const struct file_state state = files_view_state(&step->view, copy);
     if (is_good(step) && (state.stored_index == 0 || copy->generation != state.file.generation)) {
@@ -203,7 +203,7 @@ static void walk_copies(struct step *step)
         (void)blob_files(step->files->store.path, school, &found);
     }
     for (size_t i = 0; i < found.count; i++) {
-        judge_copy(step, &found.at[i]);
+        check_copy(step, &found.at[i]);
     }
     free(found.at);
 }

@@ -6,12 +6,12 @@
 /* The longest time that committed entries wait for later ones that are judged with them. */
 enum { EARLY_WAIT_MS = 50 };
 
-void group_judge_early(struct group *g)
+void group_validate_early(struct group *g)
 {
     struct early *early = &g->early;
     uint64_t next = g->applied.index + 1;
     const struct pending *pending = TAILQ_FIRST(&g->pending.order);
-    if (g->led_term == 0 || g->applying || g->parked != STATUS_OK || g->options.judges_late) {
+    if (g->led_term == 0 || g->applying || g->parked != STATUS_OK || g->options.validates_late) {
         return;
     }
     while (pending != NULL && pending->index == next && early->count < EARLY_MAX) {
@@ -27,7 +27,7 @@ void group_judge_early(struct group *g)
         early->since_ms = g->hooks.now_ms(g->world.arg);
         early->settled = false;
         g->applying = true;
-        g->world.judge(g->world.arg, early->records, early->count);
+        g->world.validate(g->world.arg, early->records, early->count);
     }
 }
 

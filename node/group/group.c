@@ -169,7 +169,7 @@ static bool is_log_stalled(struct group *g, uint64_t now)
 
 static uint64_t apply_stands_ms(struct group *g, uint64_t now)
 {
-    return stands_ms(&g->judging, g->applied.index, driver_status(g->driver).applicable, now);
+    return stands_ms(&g->validating, g->applied.index, driver_status(g->driver).applicable, now);
 }
 
 static bool is_far_behind(const struct group *g, uint64_t applied)
@@ -260,7 +260,7 @@ static void start_applying(struct group *g)
     const struct driver_status status = driver_status(g->driver);
     group_note_applicable(g, &status, now);
     if (now < apply_from_ms(g, &status)) {
-        group_judge_early(g);
+        group_validate_early(g);
         return;
     }
     g->applying = true;

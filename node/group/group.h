@@ -54,7 +54,7 @@ struct group_world {
     /* The same for records that are not committed yet, so that they are judged while they are
      * replicated. settle() says later whether they are committed: if not, nothing may be left of
      * them. group_applied() follows in both cases. The records stay until then. */
-    void (*judge)(void *arg, const struct record *records, size_t count);
+    void (*validate)(void *arg, const struct record *records, size_t count);
     void (*settle)(void *arg, bool committed);
     /* flushes: asks for views_calm(). group_views_flushed() reports it, and there is no second such
      * request before that. Otherwise: views_hurry(). */
@@ -80,7 +80,7 @@ struct group_options {
     struct sure_time *sure;
     /* Entries are judged only when they are committed. One that crashes the node earlier may not
      * reach the log, and its client would send it again for ever, each time for another index. */
-    bool judges_late;
+    bool validates_late;
     bool is_look_only; /* The log is a read-only restore of an old state, and accepts no writes. */
 };
 

@@ -102,10 +102,10 @@ struct group {
     struct early early;
     struct order_log order_log;
     int parked;
-    uint64_t retry_ms;                  /* When apply is tried again after it has parked. */
-    uint64_t pass_on_ms;                /* Leadership is not handed over again before this time. */
-    uint64_t passed_to;                 /* The voter that it was last handed to. 0: any. */
-    struct standstill storing, judging; /* Of the stored index, and of the applied one. */
+    uint64_t retry_ms;   /* When apply is tried again after it has parked. */
+    uint64_t pass_on_ms; /* Leadership is not handed over again before this time. */
+    uint64_t passed_to;  /* The voter that it was last handed to. 0: any. */
+    struct standstill storing, validating; /* Of the stored index, and of the applied one. */
     struct group_watch watches; /* Head of the ring of watches, in the order of their indexes. */
     uint64_t expected_index;    /* From group_expect_commit(). 0: the leader was asked. */
     uint64_t asked_stamp;       /* Of the last question of group_hurry(). */
@@ -152,7 +152,7 @@ bool group_has_time(const struct group *group, const struct driver_status *statu
 
 /* early.c */
 /* Has entries judged that are on their way to the others. */
-void group_judge_early(struct group *group);
+void group_validate_early(struct group *group);
 /* Says whether they are committed, once that is known. */
 void group_settle_early(struct group *group);
 /* Apply has reported them, or never will. */

@@ -36,19 +36,19 @@ static int note_result(
 }
 
 static int apply_record(
-    struct apply_judged *judged, const struct record *record, struct arena *arena)
+    struct apply_validated *validated, const struct record *record, struct arena *arena)
 {
-    struct apply_piece *piece = judged->piece;
+    struct apply_piece *piece = validated->piece;
     struct verdict verdict;
     crash_note_applying(record->index, record->term);
-    int status = journal_apply(&judged->txn, judged->journal, record, arena, &verdict);
+    int status = journal_apply(&validated->txn, validated->journal, record, arena, &verdict);
     if (status == STATUS_OK) {
         piece->upto = record->index;
-        piece->has_orders = judged->journal->has_orders;
+        piece->has_orders = validated->journal->has_orders;
         if (record->index % DIGESTS_STEP == 0) {
-            digests_add(&piece->digests, record->index, judged->journal->now.digest);
+            digests_add(&piece->digests, record->index, validated->journal->now.digest);
         }
-        status = record_is_entry(record->kind) ? note_result(piece, judged->journal, &verdict)
+        status = record_is_entry(record->kind) ? note_result(piece, validated->journal, &verdict)
                                                : STATUS_OK;
     }
     arena_reuse(arena);
@@ -67,60 +67,61 @@ static bool takes_large_pieces(struct journal *journal)
 }
 
 /* Whether the piece may take one more record. *until_ms is 0 until it outgrows the usual room. */
-static bool has_room(struct apply_judged *judged, uint64_t *until_ms)
+static bool has_room(struct apply_validated *validated, uint64_t *until_ms)
 {
-    if (judged->txn.takes < APPLY_PIECE_ROOM) {
+    if (validated->txn.takes < APPLY_PIECE_ROOM) {
         return true;
     }
-    if (*until_ms == 0 && takes_large_pieces(judged->journal)) {
+    if (*until_ms == 0 && takes_large_pieces(validated->journal)) {
         *until_ms = steady_clock_ms() + APPLY_FLUSHED_MS;
     }
-    return judged->txn.takes < (uint64_t)APPLY_FLUSHED_TIMES * APPLY_PIECE_ROOM &&
+    return validated->txn.takes < (uint64_t)APPLY_FLUSHED_TIMES * APPLY_PIECE_ROOM &&
         steady_clock_ms() < *until_ms;
 }
 
-void apply_judge(struct apply_judged *judged, struct journal *journal, const struct record *records,
-    size_t count, struct apply_piece *piece)
+void apply_validate(struct apply_validated *validated, struct journal *journal,
+    const struct record *records, size_t count, struct apply_piece *piece)
 {
     uint64_t until_ms = 0;
     struct arena arena;
-    *judged = (struct apply_judged){.journal = journal, .piece = piece, .from = records->index};
+    *validated =
+        (struct apply_validated){.journal = journal, .piece = piece, .from = records->index};
     begin_piece(piece, records->index);
     crash_note_applying(records->index, records->term);
-    journal_begin(&judged->txn, journal);
+    journal_begin(&validated->txn, journal);
     piece->results = arena_alloc(&piece->arena, count * sizeof *piece->results);
     piece->status = piece->results == NULL ? STATUS_NO_MEMORY : STATUS_OK;
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
     for (size_t i = 0; i < count && piece->status == STATUS_OK && !piece->has_orders &&
-         has_room(judged, &until_ms);
+         has_room(validated, &until_ms);
          i++) {
         if (i + 1 < count) {
             bytes_prefetch((uintptr_t)records[i + 1].payload.data, records[i + 1].payload.size);
         }
-        piece->status = apply_record(judged, &records[i], &arena);
+        piece->status = apply_record(validated, &records[i], &arena);
     }
     arena_reset(&arena);
     piece->progress = journal->now;
 }
 
-int apply_settle(struct apply_judged *judged, bool committed)
+int apply_settle(struct apply_validated *validated, bool committed)
 {
-    struct apply_piece *piece = judged->piece;
+    struct apply_piece *piece = validated->piece;
     bool keeps = committed && (piece->status == STATUS_OK || piece->status == STATUS_UNIMPLEMENTED);
     if (keeps) {
         const uint64_t began_ns = steady_clock_ns();
-        crash_note_committing(judged->from);
-        int status = journal_commit(&judged->txn, judged->journal);
+        crash_note_committing(validated->from);
+        int status = journal_commit(&validated->txn, validated->journal);
         piece->commit_ms = (steady_clock_ns() - began_ns) / NS_IN_MS;
         keeps = status == STATUS_OK;
         piece->status = keeps ? piece->status : status;
     } else {
-        txn_abort(&judged->txn);
+        txn_abort(&validated->txn);
         piece->status = committed ? piece->status : STATUS_OK;
     }
     crash_note_applying(0, 0);
     if (!keeps) {
-        piece->upto = judged->from - 1;
+        piece->upto = validated->from - 1;
         piece->count = 0;
         piece->has_orders = false;
         piece->digests.count = 0;
@@ -162,15 +163,15 @@ int apply_run(
 {
     assert(from >= 1 && from <= to);
 
-    struct apply_judged judged;
+    struct apply_validated validated;
     struct record *records = NULL;
     size_t count = 0;
     crash_note_review(from - 1);
     const int status = read_piece(journal, log, from, end_of_piece(from, to), &records, &count);
     const bool stops = status == STATUS_OK && crash_note_stops_at(from, records->term);
     if (status == STATUS_OK && !stops) {
-        apply_judge(&judged, journal, records, count, piece);
-        (void)apply_settle(&judged, true);
+        apply_validate(&validated, journal, records, count, piece);
+        (void)apply_settle(&validated, true);
         crash_note_review(piece->upto);
     } else {
         begin_piece(piece, from);
@@ -195,7 +196,7 @@ struct applier {
     struct worker worker;
     struct applier_options options;
     /* Only for the thread. journal is NULL where nothing is judged early. */
-    struct apply_judged judged;
+    struct apply_validated validated;
     /* For both threads, under the worker's lock. */
     uint64_t from, to;          /* from is 0 where there is nothing to do. */
     const struct record *early; /* Borrowed. NULL: the records are in the log. */
@@ -221,8 +222,8 @@ static int settle(struct applier *a)
         return WORKER_SLEEP;
     }
     worker_unlock(&a->worker);
-    (void)apply_settle(&a->judged, committed);
-    a->judged.journal = NULL;
+    (void)apply_settle(&a->validated, committed);
+    a->validated.journal = NULL;
     worker_lock(&a->worker);
     return finish(a);
 }
@@ -230,7 +231,7 @@ static int settle(struct applier *a)
 static int on_work(struct worker *worker)
 {
     struct applier *a = (struct applier *)worker;
-    if (a->judged.journal != NULL) {
+    if (a->validated.journal != NULL) {
         return settle(a);
     }
     if (a->from == 0) {
@@ -243,7 +244,7 @@ static int on_work(struct worker *worker)
     a->from = 0;
     worker_unlock(worker);
     if (early != NULL) {
-        apply_judge(&a->judged, a->options.journal, early, to - from + 1, piece);
+        apply_validate(&a->validated, a->options.journal, early, to - from + 1, piece);
     } else {
         apply_run(a->options.journal, a->options.log, from, to, piece);
     }
@@ -255,8 +256,8 @@ static int on_work(struct worker *worker)
 static void on_leave(struct worker *worker)
 {
     struct applier *a = (struct applier *)worker;
-    if (a->judged.journal != NULL) {
-        (void)apply_settle(&a->judged, false);
+    if (a->validated.journal != NULL) {
+        (void)apply_settle(&a->validated, false);
     }
 }
 

@@ -11,7 +11,7 @@
  * program (a feature level or a kind of record), the views have no space, or the node has crashed
  * at the next record (storage/crash_note.h).
  *
- * Threads: all functions on the loop. Only apply_run(), apply_judge() and apply_settle()
+ * Threads: all functions on the loop. Only apply_run(), apply_validate() and apply_settle()
  * run on the thread that writes the views. */
 #ifndef NODE_THREADS_APPLY_H
 #define NODE_THREADS_APPLY_H
@@ -74,15 +74,15 @@ int apply_run(struct journal *journal, struct log *log, uint64_t from, uint64_t 
  * before the second step, and nothing is left of them if `committed` is false: then the piece has
  * no results, and STATUS_OK. Both steps run on one thread, and nothing else writes the views in
  * between. */
-struct apply_judged { /* Private. */
+struct apply_validated { /* Private. */
     struct journal *journal;
     struct apply_piece *piece;
     struct txn txn;
     uint64_t from;
 };
-void apply_judge(struct apply_judged *judged, struct journal *journal, const struct record *records,
-    size_t count, struct apply_piece *piece);
-int apply_settle(struct apply_judged *judged, bool committed);
+void apply_validate(struct apply_validated *validated, struct journal *journal,
+    const struct record *records, size_t count, struct apply_piece *piece);
+int apply_settle(struct apply_validated *validated, bool committed);
 
 void apply_piece_deinit(struct apply_piece *piece);
 

@@ -12,7 +12,7 @@ enum {
     PAUSE_MS = 100,   /* Between two rounds, however fast new orders come. */
     ASKED_MS = 60000, /* So long after a portal's call the cluster is still judged. */
     CONFIRM_MS = 2000,
-    JUDGING_ARENA = 64 << 20,
+    VALIDATION_ARENA = 64 << 20,
 };
 
 /* ---- judging ---- */
@@ -29,7 +29,7 @@ static bool is_well(struct patrol *patrol, struct health *health, struct arena *
         }
     }
     /* The answers are of different moments, so nobody counts as behind for a few entries. */
-    health_judge(health, nodes, patrol->count, 0, wall_clock_ms());
+    health_check(health, nodes, patrol->count, 0, wall_clock_ms());
     health_advise(health, nodes, patrol->count);
     return health->problems == 0 && health->line_count == 0;
 }
@@ -51,14 +51,14 @@ static void pass_on(struct patrol *patrol, const struct health *health)
 }
 
 /* One bad round may be an election or a restart, which is nothing for the head of a school. */
-static void judge(struct patrol *patrol)
+static void validate(struct patrol *patrol)
 {
     struct arena arena;
     struct health *health = malloc(sizeof *health);
     if (health == NULL) {
         return;
     }
-    arena_init(&arena, JUDGING_ARENA);
+    arena_init(&arena, VALIDATION_ARENA);
     bool is_bad = !is_well(patrol, health, &arena);
     if (!patrol->confirms) {
         patrol->service->needs_attention = is_bad && patrol->was_bad;
@@ -74,8 +74,8 @@ static void end_call(struct patrol *patrol)
     if (--patrol->open_calls > 0) {
         return;
     }
-    if (patrol->judges) {
-        judge(patrol);
+    if (patrol->validates) {
+        validate(patrol);
     }
     for (unsigned i = 0; i < patrol->count; i++) {
         buffer_deinit(&patrol->visits[i].status);
@@ -173,9 +173,9 @@ static void begin_round(struct patrol *patrol)
             visit->exchange.keeps_lineage = true;
             exchange(visit);
         }
-        if (patrol->judges && is_self) {
+        if (patrol->validates && is_self) {
             (void)service_status(service, true, &visit->status);
-        } else if (patrol->judges) {
+        } else if (patrol->validates) {
             ask_status(visit);
         }
     }
@@ -200,7 +200,7 @@ void patrol_turn(struct patrol *patrol, uint64_t now_ms)
         service->alerts.result.level = CHECK_LEVEL_UNKNOWN;
     }
     is_due = is_due && !confirms;
-    patrol->judges = (is_due || confirms) && is_asked;
+    patrol->validates = (is_due || confirms) && is_asked;
     patrol->confirms = confirms;
     patrol->confirm_ms = confirms ? 0 : patrol->confirm_ms;
     patrol->began_ms = is_due ? now_ms : patrol->began_ms;

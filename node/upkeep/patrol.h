@@ -31,7 +31,7 @@ struct patrol {
     /* Private. */
     struct patrol_visit visits[DRIVER_MEMBERS_MAX];
     unsigned count, open_calls;
-    bool judges, was_bad;
+    bool validates, was_bad;
     bool has_missed;   /* The last round has missed a member, or its verdict was worse. */
     uint64_t began_ms; /* Of the last round that was due. 0: there was none. */
     uint64_t pause_until_ms;

@@ -73,7 +73,7 @@ static bool holds(const struct portal *portal, const struct portal_session *sess
 
 /* ---- a check ---- */
 
-static void judge(struct session_check *check, const struct family_found *family)
+static void validate(struct session_check *check, const struct family_found *family)
 {
     const struct accounts_found *found = &check->found;
     struct sessions *sessions = &check->portal->sessions;
@@ -105,7 +105,7 @@ static void end_check(void *arg, const struct family_found *family)
     bool is_answered = family->code == GRPC_OK && (code == GRPC_OK || code == GRPC_UNAUTHENTICATED);
     LIST_REMOVE(check, link);
     if (is_answered) {
-        judge(check, family);
+        validate(check, family);
     }
     struct waiter *next;
     for (struct waiter *waiter = check->waiters; waiter != NULL; waiter = next) {

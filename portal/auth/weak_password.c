@@ -7,7 +7,7 @@
 enum {
     /* The library's time grows faster than the length: 64 equal characters take 2 ms. A password
      * whose beginning of this length is weak counts as weak. */
-    JUDGED_MAX = 64,
+    CHECKED_MAX = 64,
     WORD_MIN = 3, /* Characters. */
     WORDS_MAX = 160,
     LETTERS = 32, /* From а to я. */
@@ -28,7 +28,7 @@ static const char *const SOUNDS[LETTERS] = {"a", "b", "v", "g", "d", "e", "zh", 
     "e", "yu", "ya"};
 
 struct spelled {
-    char text[JUDGED_MAX + 1];
+    char text[CHECKED_MAX + 1];
     size_t size;
 };
 
@@ -52,7 +52,7 @@ static int32_t next_character(const char **text)
 
 static void add_key(struct spelled *out, int32_t key)
 {
-    if (out->size < JUDGED_MAX) {
+    if (out->size < CHECKED_MAX) {
         out->text[out->size++] = (char)key;
     }
 }

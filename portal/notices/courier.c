@@ -237,7 +237,7 @@ static int on_dialogue(CURL *curl, curl_infotype type, char *data, size_t size, 
 }
 
 /* The server has heard the address, so this may concern no other one. */
-static enum courier_outcome judge_refusal(const struct courier *courier, unsigned code)
+static enum courier_outcome classify_refusal(const struct courier *courier, unsigned code)
 {
     enum { CLOSING = 421, PERMANENT = 500 };
     if (code == CLOSING) {
@@ -249,7 +249,8 @@ static enum courier_outcome judge_refusal(const struct courier *courier, unsigne
     return code >= PERMANENT && is(courier, "RCPT") ? COURIER_DENIED : COURIER_LATER;
 }
 
-static void judge_email(const struct courier *courier, CURLcode code, struct courier_answer *answer)
+static void classify_email(
+    const struct courier *courier, CURLcode code, struct courier_answer *answer)
 {
     answer->code = (unsigned)strtoul(courier->reply, NULL, 10);
     const char *what = "the mail server does not accept messages";
@@ -275,7 +276,7 @@ static void judge_email(const struct courier *courier, CURLcode code, struct cou
             : is(courier, "DATA")
             ? "the mail server refused the text"
             : "the mail server refused the address, or this machine or the sender";
-        answer->outcome = judge_refusal(courier, answer->code);
+        answer->outcome = classify_refusal(courier, answer->code);
         answer->russian =
             "Почтовый сервер не принял письмо. Проверьте адрес. Если он верный, попробуйте позже.";
     }
@@ -388,7 +389,7 @@ static void hand_over_email(
     const CURLcode code = send_email(courier, message);
     answer->code = last_status(courier);
     if (code != CURLE_OK) {
-        judge_email(courier, code, answer);
+        classify_email(courier, code, answer);
     }
     if (answer->outcome == COURIER_HELD) {
         mailbox_block(mailbox, email_block_ms(courier->reply), wall_clock_ms());
@@ -446,7 +447,7 @@ static int on_connected(void *arg, char *ip, char *own_ip, int port, int own_por
 }
 
 /* of_sms is NULL for an app. */
-static void judge_request(const struct courier *courier, const struct sms_setting *of_sms,
+static void classify_request(const struct courier *courier, const struct sms_setting *of_sms,
     CURLcode code, struct courier_answer *answer)
 {
     static const struct sms_setting none;
@@ -535,7 +536,7 @@ static void hand_over_request(
         answer->code = last_status(courier);
     }
     buffer_wipe(&text);
-    judge_request(courier, of_sms, code, answer);
+    classify_request(courier, of_sms, code, answer);
 }
 
 /* ---- both ---- */

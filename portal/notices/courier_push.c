@@ -239,7 +239,8 @@ static enum courier_outcome outcome_of(long code, const char *body)
                                                                     : COURIER_FAILED;
 }
 
-static void judge(const struct transfer *transfer, CURLcode result, struct courier_answer *answer)
+static void classify(
+    const struct transfer *transfer, CURLcode result, struct courier_answer *answer)
 {
     const char *host = strrchr(transfer->address.origin, '/') + 1;
     char reason[REASON_SIZE];
@@ -303,7 +304,7 @@ bool courier_push_step(struct courier_push *courier, size_t *place, struct couri
     const CURLMsg *done = curl_multi_info_read(courier->multi, &count);
     for (size_t i = 0; done != NULL && i < COURIER_PUSHES_MAX; i++) {
         if (courier->transfers[i].curl == done->easy_handle) {
-            judge(&courier->transfers[i], done->data.result, answer);
+            classify(&courier->transfers[i], done->data.result, answer);
             release(courier, &courier->transfers[i]);
             *place = i;
             return true;

@@ -384,7 +384,7 @@ json_t *look_at_school(const struct look_options *options)
     arena_init(&look->reply, guard_arena_limit(NODES_REPLY_MAX));
     if (read_memory(look)) {
         ask_nodes(look);
-        statements_judge(look);
+        statements_check(look);
         if (look->has_closed) {
             (void)json_array_append_new(look->outcomes,
                 json_pack("{s:I, s:s}", "at", (json_int_t)options->now, "text", options->outcome));

@@ -63,7 +63,7 @@ bool statements_list_witnesses(struct look *look, unsigned place);
 /* Takes what a node holds. It may have been written by anybody. */
 void statements_take(struct look *look, const Zhurnal__V1__GetProofResponse *reply);
 /* Asks for the proof of each witness's newest cosignature, and ends the cases that are over. */
-void statements_judge(struct look *look);
+void statements_check(struct look *look);
 /* An alarm as a case of the report. NULL: out of memory. */
 json_t *statements_case(const char *source, const struct witness_alarm *alarm);
 

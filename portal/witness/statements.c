@@ -248,7 +248,7 @@ static void count_cosignature(const struct look *look, json_t *witness, uint64_t
     }
 }
 
-static void judge_witness(struct look *look, json_t *witness)
+static void check_witness(struct look *look, json_t *witness)
 {
     struct witness_alarm alarm = {.raised = look->options->now};
     struct checkpoint cosigned;
@@ -274,7 +274,7 @@ static void judge_witness(struct look *look, json_t *witness)
 
 /* A witness ends its own alarm, by the cosignature that follows `witness --accept`. The head ends
  * what the portal has found, and the alarms of a witness that checks the school no more. */
-static void judge_case(struct look *look, json_t *one)
+static void check_case(struct look *look, json_t *one)
 {
     const json_t *witness = find_witness(look, look_text(one, "key"));
     bool is_alarm = has_text(one, "source", "witness");
@@ -296,12 +296,12 @@ static void judge_case(struct look *look, json_t *one)
     }
 }
 
-void statements_judge(struct look *look)
+void statements_check(struct look *look)
 {
     for (size_t i = 0; i < json_array_size(look->witnesses); i++) {
-        judge_witness(look, json_array_get(look->witnesses, i));
+        check_witness(look, json_array_get(look->witnesses, i));
     }
     for (size_t i = 0; i < json_array_size(look->cases); i++) {
-        judge_case(look, json_array_get(look->cases, i));
+        check_case(look, json_array_get(look->cases, i));
     }
 }

@@ -164,7 +164,7 @@ static int agree(const struct witness_look *look, struct witness_school *kept,
     return status;
 }
 
-static int judge(const struct witness_look *look, struct witness_school *kept,
+static int validate(const struct witness_look *look, struct witness_school *kept,
     struct witness_copy *shown, struct witness_finding *finding, struct error *err)
 {
     struct proof_history held = witness_copy_history(&kept->held);
@@ -201,7 +201,7 @@ int witness_look(const struct witness_look *look, struct witness_school *kept,
     }
     struct witness_copy shown = {0};
     int status = fetch(look, kept, &shown, err);
-    status = status != STATUS_OK ? status : judge(look, kept, &shown, finding, err);
+    status = status != STATUS_OK ? status : validate(look, kept, &shown, finding, err);
     witness_copy_free(&shown);
     return status;
 }

@@ -49,7 +49,7 @@ static void find_obstacles(struct erasure_member *member, uint64_t act_index)
         erasure->files_index < act_index, member, ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_FILES);
 }
 
-static void judge_copies(struct cluster_erasure *progress, uint64_t act_index)
+static void check_copies(struct cluster_erasure *progress, uint64_t act_index)
 {
     progress->is_complete &= !progress->copies.has_more;
     for (unsigned i = 0; i < progress->copies.count; i++) {
@@ -67,7 +67,7 @@ static void judge_copies(struct cluster_erasure *progress, uint64_t act_index)
     }
 }
 
-void erasure_judge(
+void erasure_assess(
     struct cluster_erasure *progress, struct health_node *nodes, unsigned count, uint64_t act_index)
 {
     assert(act_index > 0);
@@ -86,12 +86,12 @@ void erasure_judge(
         progress->is_complete &= member->obstacle_count == 0;
     }
     health_find_copies(&progress->copies, nodes, count);
-    judge_copies(progress, act_index);
+    check_copies(progress, act_index);
 }
 
 /* The age is that of the act, not of the member's lack. So an old copy of a node that comes back
  * is named as soon as it has caught up. */
-void health_judge_erasure(
+void health_check_erasure(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {
     const Zhurnal__V1__ErasureStatus *erasure = status->erasure;

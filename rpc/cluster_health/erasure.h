@@ -36,8 +36,8 @@ struct cluster_erasure {
     bool is_complete;
 };
 
-/* It sets is_old of the nodes, as health_judge() does. act_index is above 0. */
-void erasure_judge(struct cluster_erasure *progress, struct health_node *nodes, unsigned count,
+/* It sets is_old of the nodes, as health_check() does. act_index is above 0. */
+void erasure_assess(struct cluster_erasure *progress, struct health_node *nodes, unsigned count,
     uint64_t act_index);
 
 #endif

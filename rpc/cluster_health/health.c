@@ -112,7 +112,7 @@ static bool is_silent_endpoint(
 }
 
 /* What a node says of another one. Both may say that one refuses the other: it is added once. */
-static void judge_members(struct health *health, const struct health_view *view, struct detail name,
+static void check_members(struct health *health, const struct health_view *view, struct detail name,
     const group_status *group)
 {
     for (size_t i = 0; i < group->n_members; i++) {
@@ -155,7 +155,7 @@ void health_find_old(struct health_node *nodes, unsigned count)
 }
 
 /* Nodes with their data from before the recovery find each other, and elect a leader too. */
-static void judge_epochs(struct health *health, const struct health_view *view)
+static void check_epochs(struct health *health, const struct health_view *view)
 {
     struct detail old = {0};
     bool has_old = false, lead = false;
@@ -243,7 +243,7 @@ static enum finding_key cure_of(
 }
 
 /* A node may lead, and yet nobody gets a write confirmed. */
-static void judge_writes(
+static void check_writes(
     struct health *health, const struct health_view *view, const group_status *leading)
 {
     struct detail cures = {0};
@@ -273,7 +273,7 @@ static void judge_writes(
 
 /* Who has lost data gives no vote until a leader has given it back. Who is in doubt waits for that.
  */
-static void judge_losses(struct health *health, const struct health_view *view)
+static void check_losses(struct health *health, const struct health_view *view)
 {
     const struct health_node *nodes = view->nodes;
     size_t voters = 0;
@@ -329,7 +329,7 @@ static void find_no_leader(struct health *health, const struct health_view *view
 
 /* A leader has every committed entry. If it lacks some, most members have lost their data and were
  * set up anew, or the node belongs to another copy of the cluster. */
-static void judge_leader(struct health *health, const struct health_view *view, struct detail name,
+static void check_leader(struct health *health, const struct health_view *view, struct detail name,
     const group_status *group, const group_status *leading)
 {
     if (health->leads == 0 || group->leader == health->leads) {
@@ -420,7 +420,7 @@ static bool is_copy(const struct health_node *nodes, unsigned count)
     return false;
 }
 
-void health_judge(struct health *health, struct health_node *nodes, unsigned count,
+void health_check(struct health *health, struct health_node *nodes, unsigned count,
     uint64_t committed, int64_t now_ms)
 {
     health_find_old(nodes, count);
@@ -432,9 +432,9 @@ void health_judge(struct health *health, struct health_node *nodes, unsigned cou
     health->problems = health->leader == 0 && health->leads == 0;
     bool complete = health_all_members_answer(nodes, count);
     const group_status *leading = group_that_leads(health, nodes, count);
-    judge_epochs(health, &view);
-    judge_writes(health, &view, leading);
-    judge_losses(health, &view);
+    check_epochs(health, &view);
+    check_writes(health, &view, leading);
+    check_losses(health, &view);
     for (unsigned i = 0; i < count; i++) {
         const group_status *group = group_of(&nodes[i]);
         if (nodes[i].is_old) {
@@ -446,34 +446,34 @@ void health_judge(struct health *health, struct health_node *nodes, unsigned cou
             continue;
         }
         if (group == NULL) {
-            health_judge_silent(
+            health_check_silent(
                 health, &nodes[i], is_of_no_member(nodes, count, nodes[i].endpoint));
             continue;
         }
         health->answers++;
         const struct detail name = health_host(&view, nodes[i].status->node);
-        judge_leader(health, &view, name, group, leading);
-        health_judge_machine(health, name, nodes[i].status, now_ms);
+        check_leader(health, &view, name, group, leading);
+        health_check_machine(health, name, nodes[i].status, now_ms);
         /* With a full disk it is behind too, but the advice to wait would be wrong. */
-        health_judge_progress(health, &view, name, group,
+        health_check_progress(health, &view, name, group,
             nodes[i].status->disk_full ? 0 : committed, health_has_slow_disk(nodes[i].status));
         if (group->leader == nodes[i].status->node) {
-            health_judge_clocks(health, &view, group);
+            health_check_clocks(health, &view, group);
         }
-        judge_members(health, &view, name, group);
-        health_judge_orders(health, &view, name, &nodes[i]);
+        check_members(health, &view, name, group);
+        health_check_orders(health, &view, name, &nodes[i]);
         for (unsigned j = 0; j < i; j++) {
             compare(health, &view, &nodes[j], &nodes[i]);
         }
     }
-    health_judge_crashes(health, &view);
+    health_check_crashes(health, &view);
     find_no_leader(health, &view);
     if (!is_copy(nodes, count)) {
-        health_judge_served(health, &view);
-        health_judge_copies(health, &view);
-        health_judge_callers(health, &view);
-        health_judge_overdue(health, &view);
-        health_judge_settings(health, &view);
+        health_check_served(health, &view);
+        health_check_copies(health, &view);
+        health_check_callers(health, &view);
+        health_check_overdue(health, &view);
+        health_check_settings(health, &view);
     }
 }
 

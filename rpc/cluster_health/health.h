@@ -60,13 +60,13 @@ struct health {
 uint64_t health_committed(struct health_node *nodes, unsigned count);
 
 /* committed: up to there every node must have applied the log. now_ms: since 1970 UTC. */
-void health_judge(struct health *health, struct health_node *nodes, unsigned count,
+void health_check(struct health *health, struct health_node *nodes, unsigned count,
     uint64_t committed, int64_t now_ms);
 
 /* Adds warnings about what is missing for bad days. A cluster may be well without it. */
 void health_advise(struct health *health, const struct health_node *nodes, unsigned count);
 
-/* Finds the notices. Call it after health_judge(). */
+/* Finds the notices. Call it after health_check(). */
 void health_notice(struct health *health, const struct health_node *nodes, unsigned count);
 
 /* The name of a node for people. The rule is in machine_name.h. */

@@ -246,7 +246,7 @@ static bool has_reported(
     return false;
 }
 
-static void judge_portal(
+static void check_portal(
     struct health *health, const struct health_view *view, const struct sighting *portal)
 {
     int64_t silent_ms = view->now_ms - portal->reported_ms;
@@ -256,7 +256,7 @@ static void judge_portal(
     /* A portal that was started with another certificate is judged by that one at once. */
     bool is_older = has_reported(view, portal, portal->reported_ms);
     if (silent_ms <= SILENT_MS && (!is_older || portal->last_ms == view->now_ms)) {
-        health_judge_report(health, view, name_of(view, portal->caller), portal->report);
+        health_check_report(health, view, name_of(view, portal->caller), portal->report);
     } else if (!is_older && can_tell_silence(view) &&
         (silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY || is_paired(view, portal->caller))) {
         const uint64_t waiting = health_count_waiting(portal->report);
@@ -273,7 +273,7 @@ static void judge_portal(
     }
 }
 
-static void judge_expected(
+static void check_expected(
     struct health *health, const struct health_view *view, const Zhurnal__V1__OrdersStatus *orders)
 {
     for (size_t i = 0; orders != NULL && i < orders->n_portals; i++) {
@@ -443,7 +443,7 @@ static bool is_witness(const Zhurnal__V1__Principal *principal)
 
 /* The directory takes up its renewed certificates by itself, so only the orders tell of those. A
  * witness may go on with an old one. */
-static bool is_judged_by_use(const caller_status *caller)
+static bool is_checked_by_use(const caller_status *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;
     const bool is_watched =
@@ -451,52 +451,52 @@ static bool is_judged_by_use(const caller_status *caller)
     return is_watched ? is_witness(principal) || caller->portal != NULL : is_frontend(caller);
 }
 
-static void judge_end(
+static void check_end(
     struct health *health, const struct health_view *view, const caller_status *caller)
 {
     const int64_t ends_ms = caller->ends_ms;
-    if (is_witness(caller->principal) || (!is_judged_by_use(caller) && ends_ms > view->now_ms)) {
+    if (is_witness(caller->principal) || (!is_checked_by_use(caller) && ends_ms > view->now_ms)) {
         health_add(health, health_level_of_end(health, ends_ms),
             FINDING_OF(is_witness(caller->principal) ? FINDING_WITNESS_CERTIFICATE
                                                      : FINDING_DIRECTORY_CERTIFICATE,
                 who(view, caller), health_detail_of_end(health, ends_ms)));
     } else {
-        health_judge_end(health, who(view, caller), ends_ms);
+        health_check_end(health, who(view, caller), ends_ms);
     }
 }
 
 /* A certificate that has ended long ago, and whose holder does not call, was given up. */
-static void judge_ending(
+static void check_ending(
     struct health *health, const struct health_view *view, const Zhurnal__V1__OrdersStatus *orders)
 {
     const int64_t forgotten_ms = view->now_ms - FORGOTTEN_DAYS * (int64_t)MS_IN_DAY;
     for (size_t i = 0; orders != NULL && i < orders->n_ending; i++) {
         const caller_status *caller = orders->ending[i];
         if (is_of_known_kind(caller) && caller->ends_ms > forgotten_ms) {
-            judge_end(health, view, caller);
+            check_end(health, view, caller);
         }
     }
 }
 
-void health_judge_callers(struct health *health, const struct health_view *view)
+void health_check_callers(struct health *health, const struct health_view *view)
 {
     for (struct caller_walk walk = {0}; walk_on(view, &walk);) {
         struct sighting seen = walk.at;
         if (!join(view, &seen)) {
             continue;
         }
-        if (is_judged_by_use(seen.caller) && ends_soon(view, &seen)) {
-            judge_end(health, view, seen.caller);
+        if (is_checked_by_use(seen.caller) && ends_soon(view, &seen)) {
+            check_end(health, view, seen.caller);
         }
         if (seen.report != NULL) {
-            judge_portal(health, view, &seen);
+            check_portal(health, view, &seen);
         }
     }
     for (unsigned i = 0; i < view->count; i++) {
-        judge_ending(health, view, orders_of(&view->nodes[i]));
+        check_ending(health, view, orders_of(&view->nodes[i]));
     }
     for (unsigned i = 0; i < view->count && can_tell_silence(view); i++) {
-        judge_expected(health, view, orders_of(&view->nodes[i]));
+        check_expected(health, view, orders_of(&view->nodes[i]));
     }
 }
 

@@ -99,7 +99,7 @@ static uint64_t newest_act(const struct health_view *view)
     return index;
 }
 
-static void judge_age(struct health *health, const struct health_copy *copy, int64_t now_ms)
+static void check_age(struct health *health, const struct health_copy *copy, int64_t now_ms)
 {
     const int64_t since_ms = copy->saved_ms != 0 ? copy->saved_ms : copy->certificate->begins_ms;
     /* A backup from the future was made under a wrong clock, and may have any age. */
@@ -136,14 +136,14 @@ static void warn_of_lost_entries(struct health *health, const struct health_copy
     warning(health, FINDING_COPY_HAS_MORE, detail_plain(copy->name), detail_plain(file));
 }
 
-void health_judge_copies(struct health *health, const struct health_view *view)
+void health_check_copies(struct health *health, const struct health_view *view)
 {
     struct health_copies copies;
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < copies.count; i++) {
         const struct health_copy *copy = &copies.at[i];
         const Zhurnal__V1__CopyReport *report = copy->report;
-        judge_age(health, copy, view->now_ms);
+        check_age(health, copy, view->now_ms);
         if (report != NULL && report->failure[0] != '\0') {
             warning(
                 health, FINDING_COPY_FAILS, detail_plain(copy->name), detail_sent(report->failure));
@@ -174,7 +174,7 @@ void health_require_copy(struct health *health, const struct health_view *view)
     }
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < copies.count; i++) {
-        /* judge_age() names a copy that has had its time. */
+        /* check_age() names a copy that has had its time. */
         if (copies.at[i].saved_ms != 0 ||
             llabs(view->now_ms - copies.at[i].certificate->begins_ms) > OLD_MS) {
             return;

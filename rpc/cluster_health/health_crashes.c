@@ -11,7 +11,7 @@ static struct detail name_work(const Zhurnal__V1__Crash *crash)
 }
 
 /* A node that has stopped before an entry has a line of its own for that. */
-static void judge_node(struct health *health, struct detail host, const node_status *status)
+static void check_node(struct health *health, struct detail host, const node_status *status)
 {
     struct detail works = {.more = 0};
     uint64_t count = 0;
@@ -31,12 +31,12 @@ static void judge_node(struct health *health, struct detail host, const node_sta
     }
 }
 
-void health_judge_crashes(struct health *health, const struct health_view *view)
+void health_check_crashes(struct health *health, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         const node_status *status = view->nodes[i].status;
         if (status != NULL && !view->nodes[i].is_old && status->n_crashes > 0) {
-            judge_node(health, health_host(view, status->node), status);
+            check_node(health, health_host(view, status->node), status);
         }
     }
 }

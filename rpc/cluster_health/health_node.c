@@ -21,7 +21,7 @@ enum {
 static const int64_t EXPIRES_SOON_MS = INT64_C(30) * 24 * 60 * 60 * 1000;
 
 /* The error without the endpoint's address, which the line already names. */
-void health_judge_silent(struct health *health, const struct health_node *node, bool is_stranger)
+void health_check_silent(struct health *health, const struct health_node *node, bool is_stranger)
 {
     const char *why = strstr(node->error, node->endpoint);
     why = why != NULL ? why + strlen(node->endpoint) : node->error;
@@ -55,7 +55,7 @@ struct detail health_detail_of_end(const struct health *health, int64_t ends_ms)
 }
 
 /* Only a certificate that is still shown can be renewed. */
-void health_judge_end(struct health *health, struct detail whose, int64_t ends_ms)
+void health_check_end(struct health *health, struct detail whose, int64_t ends_ms)
 {
     health_add(health, health_level_of_end(health, ends_ms),
         FINDING_OF(
@@ -63,11 +63,11 @@ void health_judge_end(struct health *health, struct detail whose, int64_t ends_m
             whose, detail_date(ends_ms)));
 }
 
-static void judge_certificates(
+static void check_certificates(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {
     if (health_ends_soon(status->certificate_begins_ms, status->certificate_ends_ms, now_ms)) {
-        health_judge_end(health, name, status->certificate_ends_ms);
+        health_check_end(health, name, status->certificate_ends_ms);
     }
     if (health_ends_soon(status->authority_begins_ms, status->authority_ends_ms, now_ms)) {
         bool is_near = status->authority_ends_ms <= now_ms + EXPIRES_SOON_MS;
@@ -77,7 +77,7 @@ static void judge_certificates(
 }
 
 /* One may fail, and a large one takes a while. */
-static void judge_backup(
+static void check_backup(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {
     if (status->backup_failure[0] != '\0') {
@@ -108,7 +108,7 @@ struct detail health_reason(const char *sent)
 }
 
 /* A few files are always on their way while teachers upload. */
-static void judge_files(
+static void check_files(
     struct health *health, struct detail name, const Zhurnal__V1__FilesStatus *files)
 {
     if (files->unfetched > 0) {
@@ -123,7 +123,7 @@ static void judge_files(
     }
 }
 
-static void judge_failures(struct health *health, struct detail name, const node_status *status)
+static void check_failures(struct health *health, struct detail name, const node_status *status)
 {
     if (status->reports_failure[0] != '\0') {
         warning(health, FINDING_REPORTS_FAIL, name, detail_sent(status->reports_failure));
@@ -140,7 +140,7 @@ bool health_has_slow_disk(const node_status *status)
     return status->slowest_flush_ms > SLOW_FLUSH_MS;
 }
 
-void health_judge_machine(
+void health_check_machine(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {
     if (status->disk_full) {
@@ -156,15 +156,15 @@ void health_judge_machine(
         warning(health, FINDING_STUCK_JOB, detail_sent(status->stuck_job), name,
             detail_duration(status->stuck_job_ms));
     }
-    judge_failures(health, name, status);
-    judge_certificates(health, name, status, now_ms);
-    judge_backup(health, name, status, now_ms);
+    check_failures(health, name, status);
+    check_certificates(health, name, status, now_ms);
+    check_backup(health, name, status, now_ms);
     if (strncmp(status->reads_failure, HEALTH_LOST_READS, strlen(HEALTH_LOST_READS)) == 0) {
         warning(health, FINDING_LOST_READS, name, detail_sent(status->reads_failure));
     }
-    health_judge_erasure(health, name, status, now_ms);
+    health_check_erasure(health, name, status, now_ms);
     if (status->files != NULL) {
-        judge_files(health, name, status->files);
+        check_files(health, name, status->files);
     }
 }
 
@@ -188,7 +188,7 @@ static struct detail state_of(const struct health_view *view, const char *sent)
     return detail_phrase(PHRASE_WAITS_FOR, detail_sent(text), hosts);
 }
 
-static void judge_log(struct health *health, const struct health_view *view, struct detail name,
+static void validate_log(struct health *health, const struct health_view *view, struct detail name,
     const group_status *group)
 {
     if (group->damaged_index != 0 && group->n_members > 1) {
@@ -232,10 +232,10 @@ const char *health_fault_of_member(
                                                                 : NULL;
 }
 
-void health_judge_progress(struct health *health, const struct health_view *view,
+void health_check_progress(struct health *health, const struct health_view *view,
     struct detail name, const group_status *group, uint64_t committed, bool has_slow_disk)
 {
-    judge_log(health, view, name, group);
+    validate_log(health, view, name, group);
     if (group->refill != NULL && group->refill[0] != '\0') {
         problem(health, FINDING_LOST_DATA, name, state_of(view, group->refill));
     } else if (group->crashed_index != 0) {
@@ -272,7 +272,7 @@ static struct detail offset_of(int64_t ahead_ms)
     return detail_phrase(ahead_ms > 0 ? PHRASE_AHEAD : PHRASE_BEHIND, detail_duration(ahead_ms));
 }
 
-static void judge_member_clocks(
+static void check_member_clocks(
     struct health *health, const struct health_view *view, const group_status *group)
 {
     for (size_t i = 0; i < group->n_members; i++) {
@@ -304,14 +304,14 @@ static void name_all_clocks(
 }
 
 /* Without a majority of clocks the leader counts on from their last agreement. */
-static void judge_agreement(
+static void check_agreement(
     struct health *health, const struct health_view *view, const group_status *group)
 {
     if (group->clock_untrusted && group->clock_agreed_ms == 0) {
         name_all_clocks(health, view, group);
         return;
     }
-    judge_member_clocks(health, view, group);
+    check_member_clocks(health, view, group);
     if (group->clock_untrusted && group->n_members == 1) {
         problem(health, FINDING_CLOCK_JUMPED, detail_time(group->clock_agreed_ms));
     } else if (group->clock_untrusted) {
@@ -321,12 +321,12 @@ static void judge_agreement(
 
 /* The leader says how the clocks of all members stand. clock_ms is 0 if its software is older than
  * this field. */
-void health_judge_clocks(
+void health_check_clocks(
     struct health *health, const struct health_view *view, const group_status *group)
 {
     const int64_t now_ms = view->now_ms;
     int64_t ahead_ms = group->clock_ms != 0 ? group->clock_ms - now_ms : 0;
-    judge_agreement(health, view, group);
+    check_agreement(health, view, group);
     if (llabs(ahead_ms) > CLOCK_DIFFERENCE_MS) {
         problem(
             health, FINDING_OWN_CLOCK_DIFFERS, detail_time(group->clock_ms), detail_time(now_ms));

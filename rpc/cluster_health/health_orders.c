@@ -63,7 +63,7 @@ static bool is_long(const Zhurnal__V1__CallerStatus *certificate)
         certificate->ends_ms / MS_IN_S - certificate->begins_ms / MS_IN_S);
 }
 
-static void judge_members(struct health *health, const struct health_view *view,
+static void check_members(struct health *health, const struct health_view *view,
     const node_status *status, const group_status *group)
 {
     char id[HEX_ID_SIZE];
@@ -77,7 +77,7 @@ static void judge_members(struct health *health, const struct health_view *view,
     }
 }
 
-void health_judge_orders(struct health *health, const struct health_view *view, struct detail name,
+void health_check_orders(struct health *health, const struct health_view *view, struct detail name,
     const struct health_node *node)
 {
     const node_status *status = node->status;
@@ -86,7 +86,7 @@ void health_judge_orders(struct health *health, const struct health_view *view, 
     if (orders == NULL || group == NULL) {
         return;
     }
-    judge_members(health, view, status, group);
+    check_members(health, view, status, group);
     /* Only what setup revokes does no harm in a rehearsal. The first epoch is 1. */
     const enum finding_key still_valid =
         status->epoch > 1 ? FINDING_LOST_NODE_VALID : FINDING_REMOVED_NODE_VALID;

@@ -17,7 +17,7 @@ static const char FIRST_WITH_CARDS[] = "0.3.0";
 
 /* ---- schools and notices ---- */
 
-static void judge_school(
+static void check_school(
     struct health *health, struct detail name, const Zhurnal__V1__PortalSchool *at)
 {
     switch ((int)at->fault) {
@@ -48,7 +48,7 @@ uint64_t health_count_waiting(const Zhurnal__V1__PortalReport *report)
 
 /* False: the mailbox is not why e-mails wait. A block also stops codes and alerts, so it is named
  * while no notice waits. */
-static bool judge_mailbox(struct health *health, struct detail name,
+static bool check_mailbox(struct health *health, struct detail name,
     const Zhurnal__V1__PortalReport *report, bool is_stuck, int64_t now_ms)
 {
     const Zhurnal__V1__MailboxReport *mailbox = report->mailbox;
@@ -64,7 +64,7 @@ static bool judge_mailbox(struct health *health, struct detail name,
 }
 
 /* All schools of a portal have the same servers, so there is one line for each channel. */
-static void judge_channels(struct health *health, struct detail name,
+static void check_channels(struct health *health, struct detail name,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms)
 {
     static const struct {
@@ -85,7 +85,7 @@ static void judge_channels(struct health *health, struct detail name,
         warning(health, FINDING_PORTAL_OVERDUE, name);
     }
     const uint32_t email = 1U << ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL;
-    if (judge_mailbox(health, name, report, (stuck & email) != 0, now_ms)) {
+    if (check_mailbox(health, name, report, (stuck & email) != 0, now_ms)) {
         stuck &= ~email;
     }
     for (unsigned i = 1; i < sizeof channels / sizeof *channels; i++) {
@@ -104,7 +104,7 @@ static void judge_channels(struct health *health, struct detail name,
 }
 
 /* One portal may be meant to have no mail server, if another one has. */
-static void judge_mail(struct health *health, const struct health_view *view, struct detail name,
+static void check_mail(struct health *health, const struct health_view *view, struct detail name,
     const Zhurnal__V1__PortalReport *report)
 {
     if (report->mail_unusable) {
@@ -119,7 +119,7 @@ static void judge_mail(struct health *health, const struct health_view *view, st
 /* ---- HTTPS ---- */
 
 /* An older portal does not say when its certificate begins. */
-static void judge_https(struct health *health, enum finding_key key, struct detail shown_by,
+static void check_https(struct health *health, enum finding_key key, struct detail shown_by,
     int64_t begins_ms, int64_t ends_ms)
 {
     const int64_t problem_ms = HTTPS_PROBLEM_DAYS * (int64_t)MS_IN_DAY;
@@ -150,16 +150,16 @@ static bool is_named_otherwise(
     return is_named;
 }
 
-static void judge_certificates(
+static void check_certificates(
     struct health *health, struct detail name, const Zhurnal__V1__PortalReport *report)
 {
     char shown_by[HEALTH_LINE_SIZE];
-    judge_https(health, FINDING_PORTAL_HTTPS, name, report->https_begins_ms, report->https_ends_ms);
+    check_https(health, FINDING_PORTAL_HTTPS, name, report->https_begins_ms, report->https_ends_ms);
     for (size_t i = 0; i < report->n_probes; i++) {
         const Zhurnal__V1__PortalProbe *probe = report->probes[i];
         const char *at = probe->sub_name[0] != '\0' ? probe->sub_name : report->address;
         if (!is_named_otherwise(report, probe)) {
-            judge_https(health, FINDING_PROXY_HTTPS, detail_plain(served_host(at, shown_by)),
+            check_https(health, FINDING_PROXY_HTTPS, detail_plain(served_host(at, shown_by)),
                 probe->https_begins_ms, probe->https_ends_ms);
         }
     }
@@ -177,7 +177,7 @@ static bool is_older(const char *version, const char *than)
     return a[0] != '\0' && strverscmp(a, b) < 0;
 }
 
-static void judge_version(struct health *health, const struct health_view *view, struct detail name,
+static void check_version(struct health *health, const struct health_view *view, struct detail name,
     const Zhurnal__V1__PortalReport *report)
 {
     for (size_t i = 0; i < report->n_schools && is_older(report->version, FIRST_WITH_CARDS); i++) {
@@ -215,7 +215,7 @@ static struct detail seconds_of(uint32_t ms)
         PHRASE_SECONDS, detail_number(tenths / TENTHS), detail_number(tenths % TENTHS));
 }
 
-static void judge_requests(
+static void check_requests(
     struct health *health, struct detail name, const Zhurnal__V1__PortalRequests *requests)
 {
     if (screens_are_slow(requests)) {
@@ -252,15 +252,15 @@ bool health_screen_times(const struct health *health, const struct health_node *
 
 /* ---- the whole report ---- */
 
-void health_judge_report(struct health *health, const struct health_view *view, struct detail name,
+void health_check_report(struct health *health, const struct health_view *view, struct detail name,
     const Zhurnal__V1__PortalReport *report)
 {
     for (size_t i = 0; i < report->n_schools; i++) {
-        judge_school(health, name, report->schools[i]);
+        check_school(health, name, report->schools[i]);
     }
-    judge_requests(health, name, report->requests);
-    judge_channels(health, name, report, view->now_ms);
-    judge_mail(health, view, name, report);
-    judge_certificates(health, name, report);
-    judge_version(health, view, name, report);
+    check_requests(health, name, report->requests);
+    check_channels(health, name, report, view->now_ms);
+    check_mail(health, view, name, report);
+    check_certificates(health, name, report);
+    check_version(health, view, name, report);
 }

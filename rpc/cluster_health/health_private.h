@@ -80,26 +80,26 @@ enum { MACHINE_SILENT_UNSENT = 2, MACHINE_SILENT_RECORD }; /* Its arguments that
 enum health_level health_level_of_end(const struct health *health, int64_t ends_ms);
 struct detail health_detail_of_end(const struct health *health, int64_t ends_ms);
 /* For a certificate that ends soon, and needs the usual action. */
-void health_judge_end(struct health *health, struct detail whose, int64_t ends_ms);
+void health_check_end(struct health *health, struct detail whose, int64_t ends_ms);
 /* ": " and the text that was sent, or nothing if that is empty. */
 struct detail health_reason(const char *sent);
 bool health_has_slow_disk(const node_status *status);
 /* is_stranger: no member has the address of this endpoint. */
-void health_judge_silent(struct health *health, const struct health_node *node, bool is_stranger);
-void health_judge_machine(
+void health_check_silent(struct health *health, const struct health_node *node, bool is_stranger);
+void health_check_machine(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms);
-void health_judge_progress(struct health *health, const struct health_view *view,
+void health_check_progress(struct health *health, const struct health_view *view,
     struct detail name, const group_status *group, uint64_t committed, bool has_slow_disk);
 /* The leader says how the clocks of all members stand. */
-void health_judge_clocks(
+void health_check_clocks(
     struct health *health, const struct health_view *view, const group_status *group);
 
 /* erasure.c */
-void health_judge_erasure(
+void health_check_erasure(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms);
 
 /* health_callers.c */
-void health_judge_callers(struct health *health, const struct health_view *view);
+void health_check_callers(struct health *health, const struct health_view *view);
 void health_notice_people(struct health_notice *notice, const struct health_view *view);
 
 /* Goes through the portals that are in use. Zeroed at first. */
@@ -119,28 +119,28 @@ void health_list_portals(const struct health_view *view, struct served *served);
 bool health_is_just_certified(const Zhurnal__V1__PortalOrders *orders, int64_t now_ms);
 
 /* health_crashes.c */
-void health_judge_crashes(struct health *health, const struct health_view *view);
+void health_check_crashes(struct health *health, const struct health_view *view);
 
 /* health_schools.c */
 /* Whether the nodes know that no such school is registered. */
 bool health_lacks_school(const struct health_view *view, uint64_t school);
 bool health_has_protection(const struct health_view *view, uint64_t school);
-void health_judge_overdue(struct health *health, const struct health_view *view);
+void health_check_overdue(struct health *health, const struct health_view *view);
 
 /* health_portal.c */
 /* For a portal that has just sent this report. name is how the lines call it. */
-void health_judge_report(struct health *health, const struct health_view *view, struct detail name,
+void health_check_report(struct health *health, const struct health_view *view, struct detail name,
     const Zhurnal__V1__PortalReport *report);
 uint64_t health_count_waiting(const Zhurnal__V1__PortalReport *report);
 void health_notice_old_portals(struct health_notice *notice, const struct health_view *view);
 
 /* served.c */
-void health_judge_served(struct health *health, const struct health_view *view);
+void health_check_served(struct health *health, const struct health_view *view);
 void health_require_addresses(struct health *health, const struct health_view *view);
 void health_notice_unproven(struct health_notice *notice, const struct health_view *view);
 
 /* health_settings.c */
-void health_judge_settings(struct health *health, const struct health_view *view);
+void health_check_settings(struct health *health, const struct health_view *view);
 void health_notice_overridden(struct health_notice *notice, const struct health_view *view);
 bool health_has_alert_sender(const struct health_view *view);
 /* id is one of the SETTING_REQUIRE_*. What is required and not proven is a warning, and otherwise
@@ -152,7 +152,7 @@ void health_notice_no_alerts(struct health_notice *notice, const struct health_v
 void health_notice_pending(struct health_notice *notice, const struct health_view *view);
 
 /* health_copies.c */
-void health_judge_copies(struct health *health, const struct health_view *view);
+void health_check_copies(struct health *health, const struct health_view *view);
 void health_require_copy(struct health *health, const struct health_view *view);
 void health_notice_no_copy(struct health_notice *notice, const struct health_view *view);
 void health_notice_left_in_copies(struct health_notice *notice, const struct health_view *view);
@@ -163,7 +163,7 @@ bool health_refuses(const node_status *status, const char *caller);
 /* Whose key was stolen must find no node that still trusts it, such as a new one. */
 void health_compare_refusals(struct health *health, const struct health_view *view,
     const node_status *strict, const node_status *status);
-void health_judge_orders(struct health *health, const struct health_view *view, struct detail name,
+void health_check_orders(struct health *health, const struct health_view *view, struct detail name,
     const struct health_node *node);
 void health_notice_unknown_refusals(struct health_notice *notice, const struct health_view *view);
 void health_notice_unsigned_refusals(struct health_notice *notice, const struct health_view *view);

@@ -38,7 +38,7 @@ bool health_has_protection(const struct health_view *view, uint64_t school)
 }
 
 /* The schools stand behind the colon, so that one more of them causes no new alert. */
-void health_judge_overdue(struct health *health, const struct health_view *view)
+void health_check_overdue(struct health *health, const struct health_view *view)
 {
     const Zhurnal__V1__SchoolsStatus *all = newest(view);
     struct detail overdue = {0};

@@ -77,7 +77,7 @@ static const Zhurnal__V1__Configured *configured_of(const struct health_node *no
     return orders_of(node) != NULL ? orders_of(node)->configured : NULL;
 }
 
-void health_judge_settings(struct health *health, const struct health_view *view)
+void health_check_settings(struct health *health, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         if (orders_of(&view->nodes[i]) != NULL && orders_of(&view->nodes[i])->mail_waits) {

@@ -224,7 +224,7 @@ unsigned served_count_out(const Zhurnal__V1__StatusResponse *status)
 
 /* ---- the lines ---- */
 
-static void judge_schools(
+static void check_schools(
     struct health *health, const struct health_view *view, const struct served *served)
 {
     for (uint64_t school = 0; (school = next_out(served, school)) != 0;) {
@@ -263,7 +263,7 @@ static bool has_working_sibling(const struct served *served, const struct served
 }
 
 /* Browsers that come for the first time may try the dead address first, and wait for minutes. */
-static void judge_record(struct health *health, const struct health_view *view,
+static void check_record(struct health *health, const struct health_view *view,
     const struct served *served, const struct served_portal *portal)
 {
     char name[HEALTH_LINE_SIZE], sub_name[HEALTH_LINE_SIZE];
@@ -282,11 +282,11 @@ static void judge_record(struct health *health, const struct health_view *view,
     }
 }
 
-void health_judge_served(struct health *health, const struct health_view *view)
+void health_check_served(struct health *health, const struct health_view *view)
 {
     struct served served;
     find(&served, view);
-    judge_schools(health, view, &served);
+    check_schools(health, view, &served);
     for (const struct served_portal *portal = served.portals;
          portal < served.portals + served.count; portal++) {
         const bool fails = served_address_fails(portal);
@@ -301,7 +301,7 @@ void health_judge_served(struct health *health, const struct health_view *view)
         if (portal->report != NULL && portal->report->sub_name[0] != '\0' &&
             portal->state != SERVED_REMOVED && (at[0] != '\0' || portal->state == SERVED_SILENT) &&
             !has_heir(&served, portal) && has_working_sibling(&served, portal)) {
-            judge_record(health, view, &served, portal);
+            check_record(health, view, &served, portal);
         }
     }
 }

@@ -53,7 +53,7 @@ static void each_wrong_record_is_named(void **state)
             machines[k].own = addresses_of(cases[i].own[k]);
             machines[k].found = addresses_of(cases[i].found[k]);
         }
-        dns_records_judge(&faults, "j", &found, machines, 2);
+        dns_records_check(&faults, "j", &found, machines, 2);
         assert_int_equal(buffer_append(&faults, "", 1), STATUS_OK);
         assert_string_equal((const char *)faults.bytes, cases[i].faults);
         buffer_deinit(&faults);

@@ -24,7 +24,7 @@ static struct rules_fixture *f;
 static struct random_stream chance;
 static unsigned edits;     /* Of each of the three. */
 static struct arena arena; /* Of one edit, or of one call. */
-static struct journal judge;
+static struct journal validate;
 
 static struct log_copy {
     struct record at[RECORDS_MAX];
@@ -87,7 +87,7 @@ static int set_up(void **state)
     assert_int_equal(rules_set_up(state), 0);
     f = *state;
     write_school();
-    (void)ledger_open_journal(&f->ledger, &judge, "judge");
+    (void)ledger_open_journal(&f->ledger, &validate, "judge");
     archive_fixture_read_proof(f, &arena, &proof);
     struct evidence filed = {.kind = EVIDENCE_REPORT, .report.records = honest.count};
     struct evidence leaves = {.kind = EVIDENCE_LEAVES, .checkpoint = proof.checkpoint};
@@ -102,7 +102,7 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-    journal_close(&judge, true);
+    journal_close(&validate, true);
     evidence_free(&kept);
     free(stored);
     arena_reset(&arena);
@@ -190,11 +190,11 @@ static bool compare(const struct log_copy *log, struct against *against)
     struct arena of_record;
     int status = against_open(against, &kept, LEDGER_GROUP);
     arena_init(&of_record, JOURNAL_ARENA_LIMIT);
-    journal_begin(&txn, &judge);
+    journal_begin(&txn, &validate);
     for (size_t i = 0; i < log->count && status == STATUS_OK; i++) {
         struct verdict verdict;
-        status = verifier_has_possible_time(&judge, &log->at[i])
-            ? journal_apply(&txn, &judge, &log->at[i], &of_record, &verdict)
+        status = verifier_has_possible_time(&validate, &log->at[i])
+            ? journal_apply(&txn, &validate, &log->at[i], &of_record, &verdict)
             : STATUS_CORRUPT;
         status = status == STATUS_OK ? against_take(against, &log->at[i], &verdict) : status;
         arena_reset(&of_record);
@@ -218,12 +218,12 @@ static bool check_log(const struct log_copy *log)
 {
     struct against against;
     const size_t same = same_records(log);
-    const bool is_judged = compare(log, &against);
+    const bool is_validated = compare(log, &against);
     const struct against_result *by_leaves = &against.results[1];
-    const bool found = !is_judged || against.results[0].word != WITNESS_SAME;
+    const bool found = !is_validated || against.results[0].word != WITNESS_SAME;
     assert_true(found == (same < honest.count));
     assert_true(against.results[0].word != WITNESS_LOST || against.recoveries.size > 0);
-    if (is_judged && found && honest.at[same].kind == RECORD_COMMAND &&
+    if (is_validated && found && honest.at[same].kind == RECORD_COMMAND &&
         (same == log->count || !has_same_bare_payload(&log->at[same], &honest.at[same]))) {
         const struct verdict was = ledger_verdict(&f->journal, same + 1);
         const uint64_t named = by_leaves->differs ? by_leaves->school_index : by_leaves->size + 1;

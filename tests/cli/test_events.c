@@ -15,7 +15,7 @@ static char *read_file(FILE *file)
     return text;
 }
 
-static void the_document_is_the_table_of_the_judge(void **state)
+static void the_document_is_the_table_of_the_validator(void **state)
 {
     (void)state;
     char *printed = NULL;
@@ -35,7 +35,7 @@ static void the_document_is_the_table_of_the_judge(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_document_is_the_table_of_the_judge),
+        cmocka_unit_test(the_document_is_the_table_of_the_validator),
     };
     return cmocka_run_group_tests_name("cli/other/events", tests, NULL, NULL);
 }

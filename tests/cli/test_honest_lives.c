@@ -101,7 +101,7 @@ static struct world {
     struct journal journal;
     struct list applied; /* What the journal holds. */
     struct item founding, barrier, entries[RECORDS_MAX];
-    struct arena judging, answering;
+    struct arena validating, answering;
     struct origin origins[EPOCHS_MAX + 1];
     uint64_t words[WITNESS_CHANGED + 1], recoveries, restores;
 } world;
@@ -215,8 +215,9 @@ static void apply(const struct list *log, size_t to)
     for (size_t index = world.applied.count + 1; index <= to; index++) {
         const struct record record = record_at(log, index);
         struct verdict verdict;
-        assert_int_equal(journal_apply(&txn, &world.journal, &record, &world.judging, &verdict), 0);
-        arena_reuse(&world.judging);
+        assert_int_equal(
+            journal_apply(&txn, &world.journal, &record, &world.validating, &verdict), 0);
+        arena_reuse(&world.validating);
         world.applied.items[world.applied.count++] = log->items[index - 1];
     }
     assert_int_equal(journal_commit(&txn, &world.journal), STATUS_OK);
@@ -570,7 +571,7 @@ static int set_up(void **state)
     ledger_ahead_size = 1 << 20;
     ledger_open(&world.ledger);
     (void)ledger_open_journal(&world.ledger, &world.journal, "views");
-    arena_init(&world.judging, JOURNAL_ARENA_LIMIT);
+    arena_init(&world.validating, JOURNAL_ARENA_LIMIT);
     arena_init(&world.answering, ARENA);
     world.founding = make_founding();
     world.barrier = (struct item){.kind = RECORD_BARRIER, .payload = bytes_of("", 0)};
@@ -587,7 +588,7 @@ static int tear_down(void **state)
     for (size_t i = 0; i < RECORDS_MAX; i++) {
         free_item(&world.entries[i]);
     }
-    arena_reset(&world.judging);
+    arena_reset(&world.validating);
     arena_reset(&world.answering);
     journal_close(&world.journal, true);
     ledger_close(&world.ledger);

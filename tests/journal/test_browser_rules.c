@@ -104,10 +104,10 @@ static void check_limit(struct facts *facts, enum event_limit limit, uint32_t da
     assert_non_null(strptime(text, "%Y-%m-%dT%H:%M", &local));
     struct deadline_question question = {
         .limit = limit, .day = day, .recorded_at_ms = timegm(&local) * 1000 - AT(3, 0) - 1};
-    deadlines_judge(facts, &question, &verdict);
+    deadlines_validate(facts, &question, &verdict);
     assert_int_equal(verdict.timeliness, ZHURNAL__V1__TIMELINESS__TIMELINESS_ON_TIME);
     question.recorded_at_ms++;
-    deadlines_judge(facts, &question, &verdict);
+    deadlines_validate(facts, &question, &verdict);
     assert_int_not_equal(verdict.timeliness, ZHURNAL__V1__TIMELINESS__TIMELINESS_ON_TIME);
 }
 

@@ -416,7 +416,7 @@ static void live(uint64_t seed)
     }
 }
 
-static void both_forms_are_judged_and_shown_alike(void **state)
+static void both_forms_are_validated_and_shown_alike(void **state)
 {
     (void)state;
     static const enum rule expected[] = {RULE_ROLE_MAY_NOT, RULE_ROLE_NOT_HELD, RULE_NOT_OWN_PAGE,
@@ -511,7 +511,7 @@ static void a_late_enrolment_moves_the_limit_in_both_forms(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(both_forms_are_judged_and_shown_alike),
+        cmocka_unit_test(both_forms_are_validated_and_shown_alike),
         cmocka_unit_test_setup_teardown(homework_for_a_pupil_who_has_left_is_refused_in_both_forms,
             rules_set_up_whole_at_level_1, rules_tear_down),
         cmocka_unit_test_setup_teardown(homework_for_a_pupil_who_has_left_is_refused_in_both_forms,

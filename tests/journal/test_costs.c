@@ -35,7 +35,7 @@ static void collect(struct types *types, const ProtobufCMessageDescriptor *type)
     }
 }
 
-static void collect_judged(struct types *types)
+static void collect_validated(struct types *types)
 {
     types->count = 0;
     collect(types, &zhurnal__v1__draft__descriptor);
@@ -87,7 +87,7 @@ static void every_message_and_field_has_a_frozen_size(void **state)
     (void)state;
     struct types types;
     bool is_complete = true;
-    collect_judged(&types);
+    collect_validated(&types);
     for (size_t i = 0; i < types.count; i++) {
         const char *row = missing_row(types.at[i]);
         if (row[0] != '\0') {
@@ -132,7 +132,7 @@ static void every_row_names_fields_that_exist(void **state)
 {
     (void)state;
     struct types types;
-    collect_judged(&types);
+    collect_validated(&types);
     for (size_t i = 0; i < levels_messages.count; i++) {
         const struct frozen_row *row = &levels_messages.rows[i];
         size_t k = 0;

@@ -49,7 +49,7 @@ static void be(struct fixture *f, Zhurnal__V1__PrincipalKind kind)
     f->principal.n_schools = 0;
 }
 
-static void judge_slice(struct fixture *f)
+static void validate_slice(struct fixture *f)
 {
     Zhurnal__V1__Draft *draft = zhurnal__v1__draft__unpack(&f->arena.allocator, f->size, f->slice);
     assert_non_null(draft);
@@ -59,12 +59,12 @@ static void judge_slice(struct fixture *f)
         STATUS_OK);
 }
 
-static void judge(struct fixture *f)
+static void validate(struct fixture *f)
 {
     f->size = zhurnal__v1__draft__get_packed_size(&f->draft.draft);
     assert_true(f->size <= sizeof f->slice);
     zhurnal__v1__draft__pack(&f->draft.draft, f->slice);
-    judge_slice(f);
+    validate_slice(f);
 }
 
 static void assert_accepted(struct fixture *f, size_t events)
@@ -92,12 +92,12 @@ static void what_is_well_formed_is_accepted(void **state)
     struct fixture *f = *state;
     DRAFT_ADD(&f->draft, lesson_held, LESSON_HELD);
     DRAFT_ADD(&f->draft, mark_set, MARK_SET);
-    judge(f);
+    validate(f);
     assert_accepted(f, 2);
 }
 
 /* Adds an event of these bytes behind what is there. */
-static void judge_with_event(struct fixture *f, const char *event, size_t size)
+static void validate_with_event(struct fixture *f, const char *event, size_t size)
 {
     f->size = zhurnal__v1__draft__get_packed_size(&f->draft.draft);
     zhurnal__v1__draft__pack(&f->draft.draft, f->slice);
@@ -105,14 +105,14 @@ static void judge_with_event(struct fixture *f, const char *event, size_t size)
     f->slice[f->size++] = (uint8_t)size;
     memcpy(f->slice + f->size, event, size);
     f->size += size;
-    judge_slice(f);
+    validate_slice(f);
 }
 
 static void an_event_without_a_kind_is_refused(void **state)
 {
     struct fixture *f = *state;
     DRAFT_ADD(&f->draft, lesson_held, LESSON_HELD);
-    judge_with_event(f, "", 0);
+    validate_with_event(f, "", 0);
     assert_refused(f, RULE_KIND_UNKNOWN, 2);
 }
 
@@ -120,9 +120,9 @@ static void a_kind_beyond_the_level_is_refused(void **state)
 {
     struct fixture *f = *state;
     DRAFT_ADD(&f->draft, lesson_held, LESSON_HELD);
-    judge_with_event(f, "\xba\x06\x00", 3); /* Field 103 is SchoolYearOpened, */
+    validate_with_event(f, "\xba\x06\x00", 3); /* Field 103 is SchoolYearOpened, */
     assert_accepted(f, 2);
-    judge_with_event(f, "\xb2\x06\x00", 3); /* field 102 PolicyAdopted, of a later level. */
+    validate_with_event(f, "\xb2\x06\x00", 3); /* field 102 PolicyAdopted, of a later level. */
     assert_refused(f, RULE_KIND_UNKNOWN, 2);
 }
 
@@ -130,9 +130,9 @@ static void a_kind_beyond_the_level_is_refused(void **state)
 static void an_event_of_two_kinds_is_refused(void **state)
 {
     struct fixture *f = *state;
-    judge_with_event(f, "\xb2\x06\x00\xba\x06\x00", 6);
+    validate_with_event(f, "\xb2\x06\x00\xba\x06\x00", 6);
     assert_refused(f, RULE_KIND_UNKNOWN, 1);
-    judge_with_event(f, "\xba\x06\x00\xba\x06\x00", 6);
+    validate_with_event(f, "\xba\x06\x00\xba\x06\x00", 6);
     assert_refused(f, RULE_KIND_UNKNOWN, 1);
 }
 
@@ -140,13 +140,13 @@ static void a_front_end_writes_in_its_certificates_schools_only(void **state)
 {
     struct fixture *f = *state;
     DRAFT_ADD(&f->draft, lesson_held, LESSON_HELD);
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
     f->draft.draft.school = 78;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_OUTSIDE_SCHOOLS, 0);
     f->draft.draft.school = 0;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_CLUSTER_ONLY, 0);
 }
 
@@ -155,10 +155,10 @@ static void an_operator_writes_in_no_school(void **state)
     struct fixture *f = *state;
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR);
     DRAFT_ADD(&f->draft, mark_set, MARK_SET);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_OPERATOR_IN_SCHOOL, 0);
     f->draft.draft.school = 0;
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
 }
 
@@ -167,10 +167,10 @@ static void the_founder_writes_anywhere(void **state)
     struct fixture *f = *state;
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER);
     DRAFT_ADD(&f->draft, role_granted, ROLE_GRANTED);
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
     f->draft.draft.school = 0;
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
 }
 
@@ -179,13 +179,13 @@ static void auditors_and_strangers_write_nothing(void **state)
     struct fixture *f = *state;
     DRAFT_ADD(&f->draft, lesson_held, LESSON_HELD);
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_MAY_NOT_WRITE, 0);
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_UNSPECIFIED);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_MAY_NOT_WRITE, 0);
     be(f, (Zhurnal__V1__PrincipalKind)99);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_MAY_NOT_WRITE, 0);
 }
 
@@ -194,13 +194,13 @@ static void a_node_records_what_it_alone_knows_of_the_cluster(void **state)
     struct fixture *f = *state;
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_NODE);
     DRAFT_ADD(&f->draft, node_added, NODE_ADDED);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_MAY_NOT_WRITE, 0);
     f->draft.draft.school = 0;
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
     DRAFT_ADD(&f->draft, role_granted, ROLE_GRANTED);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_MAY_NOT_WRITE, 2);
 }
 
@@ -210,10 +210,10 @@ static void an_event_is_known_from_its_level_on(void **state)
     struct fixture *f = *state;
     (void)DRAFT_ADD(&f->draft, subscription_ended, SUBSCRIPTION_ENDED);
     for (f->known.level = 1; f->known.level < 4; f->known.level++) {
-        judge(f);
+        validate(f);
         assert_refused(f, RULE_KIND_UNKNOWN, 1);
     }
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
 }
 
@@ -231,13 +231,13 @@ static void an_operator_raises_the_level_by_one(void **state)
 {
     struct fixture *f = *state;
     Zhurnal__V1__FeatureLevelRaised *raised = raise_as_operator(f);
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
     raised->level = LEVEL + 2;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_LEVEL_NOT_NEXT, 1);
     raised->level = LEVEL;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_LEVEL_NOT_NEXT, 1);
 }
 
@@ -246,7 +246,7 @@ static void nobody_else_raises_the_level(void **state)
     struct fixture *f = *state;
     raise_as_operator(f);
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_OPERATOR_ONLY, 1);
 }
 
@@ -255,7 +255,7 @@ static void the_level_is_raised_by_an_entry_of_its_own(void **state)
     struct fixture *f = *state;
     raise_as_operator(f);
     raise_as_operator(f)->level = LEVEL + 2;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_STANDS_ALONE, 1);
 }
 
@@ -263,11 +263,11 @@ static void a_clock_is_reset_by_an_operator_in_school_0(void **state)
 {
     struct fixture *f = *state;
     DRAFT_ADD(&f->draft, clock_reset, CLOCK_RESET);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_OPERATOR_ONLY, 1);
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR);
     f->draft.draft.school = 0;
-    judge(f);
+    validate(f);
     assert_accepted(f, 1);
 }
 
@@ -277,12 +277,12 @@ static void an_entry_id_seen_before_is_a_duplicate_or_taken(void **state)
     DRAFT_ADD(&f->draft, lesson_held, LESSON_HELD);
     f->known.first_index = 12;
     f->known.same_draft = true;
-    judge(f);
+    validate(f);
     assert_int_equal(f->verdict.outcome, VERDICT_DUPLICATE);
     assert_int_equal(f->verdict.first_index, 12);
     assert_int_equal(f->verdict.count, 0);
     f->known.same_draft = false;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_ENTRY_ID_TAKEN, 0);
     assert_int_equal(f->verdict.first_index, 12);
 }
@@ -292,17 +292,17 @@ static void a_school_is_registered_in_school_0_by_the_founder_alone(void **state
     struct fixture *f = *state;
     DRAFT_ADD(&f->draft, school_year_opened, SCHOOL_YEAR_OPENED);
     DRAFT_ADD(&f->draft, school_registered, SCHOOL_REGISTERED);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_FOUNDER_ONLY, 2);
     f->draft.draft.school = 0;
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR);
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_FOUNDER_ONLY, 2);
     be(f, ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER);
-    judge(f);
+    validate(f);
     assert_accepted(f, 2);
     f->draft.draft.school = SCHOOL;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_WRONG_SCHOOL, 2);
 }
 
@@ -313,7 +313,7 @@ static void who_may_not_write_is_not_told_what_stands_there(void **state)
     f->draft.draft.school = 78;
     f->known.first_index = 12;
     f->known.same_draft = true;
-    judge(f);
+    validate(f);
     assert_refused(f, RULE_OUTSIDE_SCHOOLS, 0);
     assert_int_equal(f->verdict.first_index, 0);
 }

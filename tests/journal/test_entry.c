@@ -104,7 +104,7 @@ static void the_stamp_stands_beside_the_draft(void **state)
     zhurnal__v1__entry__free_unpacked(stored, NULL);
 }
 
-static void what_the_judge_reads_is_decoded(void **state)
+static void what_the_validator_reads_is_decoded(void **state)
 {
     struct fixture *f = *state;
     add_comment(f, "Внимательнее");
@@ -337,7 +337,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(the_drafts_bytes_are_stored_as_they_came),
         TEST_WITH_FIXTURE(the_stamp_stands_beside_the_draft),
-        TEST_WITH_FIXTURE(what_the_judge_reads_is_decoded),
+        TEST_WITH_FIXTURE(what_the_validator_reads_is_decoded),
         TEST_WITH_FIXTURE(a_draft_has_one_hash_wherever_it_stands),
         TEST_WITH_FIXTURE(used_up_memory_is_told_from_bytes_that_do_not_decode),
         TEST_WITH_FIXTURE(what_would_decode_to_too_much_is_not_encoded),

@@ -191,7 +191,7 @@ static void an_entry_that_concerns_too_much_is_refused(void **state)
 }
 
 /* Whatever the judge of level 2 allocates when its memory ends, the answer is a verdict. */
-static void the_judge_may_run_out_of_memory_at_any_place(void **state)
+static void the_validator_may_run_out_of_memory_at_any_place(void **state)
 {
     enum { STEP = 64, PARSED = 1 << 20 };
     struct rules_fixture *f = *state;
@@ -233,7 +233,7 @@ int main(void)
         TEST_WITH_FIXTURE(an_old_draft_of_very_many_fields_keeps_its_verdict),
         TEST_WITH_FIXTURE(an_entry_that_concerns_too_much_is_refused),
         cmocka_unit_test_setup_teardown(
-            the_judge_may_run_out_of_memory_at_any_place, rules_set_up, rules_tear_down),
+            the_validator_may_run_out_of_memory_at_any_place, rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

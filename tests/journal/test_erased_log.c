@@ -39,7 +39,7 @@ static bool by_chance(void *seed, size_t part)
     return (mixed >> 40) % 3 == 0;
 }
 
-struct judging {
+struct validating {
     struct journal journal;
     struct txn txn;
     struct arena arena;
@@ -47,14 +47,14 @@ struct judging {
     size_t used; /* What counts for RULE_TOO_MUCH. */
 };
 
-static void begin_judging(struct judging *j, struct ledger *ledger, const char *name)
+static void begin_validating(struct validating *j, struct ledger *ledger, const char *name)
 {
     (void)ledger_open_journal(ledger, &j->journal, name);
     arena_init(&j->arena, JOURNAL_ARENA_LIMIT);
     journal_begin(&j->txn, &j->journal);
 }
 
-static void judge(struct judging *j, const struct record *record)
+static void validate(struct validating *j, const struct record *record)
 {
     struct verdict verdict;
     assert_int_equal(journal_apply(&j->txn, &j->journal, record, &j->arena, &verdict), STATUS_OK);
@@ -63,8 +63,8 @@ static void judge(struct judging *j, const struct record *record)
     arena_reuse(&j->arena);
 }
 
-static void assert_same_table(
-    struct judging *a, struct checked_table of_a, struct judging *b, struct checked_table of_b)
+static void assert_same_table(struct validating *a, struct checked_table of_a, struct validating *b,
+    struct checked_table of_b)
 {
     struct checked_walk walks[2];
     struct bytes keys[2], values[2];
@@ -83,7 +83,7 @@ static void assert_same_table(
 
 /* The table `tree` has all leaves and inner hashes, so equal tables give equal roots and receipts.
  */
-static void assert_same_views(struct judging *a, struct judging *b)
+static void assert_same_views(struct validating *a, struct validating *b)
 {
     assert_memory_equal(a->journal.now.digest, b->journal.now.digest, SHA256_SIZE);
     schools_write(&a->txn, &a->journal.schools);
@@ -95,7 +95,7 @@ static void assert_same_views(struct judging *a, struct judging *b)
     assert_same_table(a, a->journal.tree, b, b->journal.tree);
 }
 
-static void end_judging(struct judging *j)
+static void end_validating(struct validating *j)
 {
     txn_abort(&j->txn);
     arena_reset(&j->arena);
@@ -105,30 +105,30 @@ static void end_judging(struct judging *j)
 /* Each record is erased twice, as by two acts. Returns how many records have changed. */
 static uint64_t compare_with_erased(struct ledger *ledger, uint64_t last, uint64_t seed)
 {
-    static struct judging whole, erased;
+    static struct validating whole, erased;
     struct buffer rooms[2] = {0};
     struct log_reader log;
     struct record record;
     uint64_t changed = 0;
-    begin_judging(&whole, ledger, "whole");
-    begin_judging(&erased, ledger, "erased");
+    begin_validating(&whole, ledger, "whole");
+    begin_validating(&erased, ledger, "erased");
     log_reader_open(&log, &ledger->log);
     for (uint64_t index = 1; index <= last; index++) {
         assert_true(log_read(&log, index, &record));
-        judge(&whole, &record);
+        validate(&whole, &record);
         for (size_t round = 0; round < 2; round++) {
             uint64_t chance = (seed * 2 + round) * last + index;
             record = erase(record, by_chance, &chance, &rooms[round]);
         }
         changed += record.kind == RECORD_ERASED;
-        judge(&erased, &record);
+        validate(&erased, &record);
         assert_memory_equal(whole.verdict_hash, erased.verdict_hash, SHA256_SIZE);
         assert_int_equal(whole.used, erased.used);
     }
     assert_int_equal(log_reader_close(&log), STATUS_OK);
     assert_same_views(&whole, &erased);
-    end_judging(&whole);
-    end_judging(&erased);
+    end_validating(&whole);
+    end_validating(&erased);
     buffer_deinit(&rooms[0]);
     buffer_deinit(&rooms[1]);
     return changed;

@@ -2,7 +2,7 @@
 #include "journal/entry/kind.h"
 #include "journal/levels.h"
 #include "journal/rules/event_table.h"
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "tests/lib/test.h"
 
 enum { KINDS_FROM = 100, LAST_LEVEL_OF_FIRST_SCHEMA = 9 };

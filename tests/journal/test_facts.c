@@ -27,7 +27,7 @@ static void open_facts(struct fixture *f)
     row_cache_deinit(&f->row_cache);
     arena_init(&f->rows, SIZE_MAX);
     row_cache_init(&f->row_cache);
-    facts_init_judge(&f->facts, f->journal.facts, &f->rows, &f->row_cache);
+    facts_init_validator(&f->facts, f->journal.facts, &f->rows, &f->row_cache);
 }
 
 static int set_up(void **state)

@@ -298,7 +298,7 @@ static void a_family_reads_what_its_diary_shows(void **state)
     assert_int_equal(open_as(f, NEWCOMER, 1), STATUS_OK); /* It is due on his first day. */
 }
 
-static void the_judge_counts_the_quota(void **state)
+static void the_validator_counts_the_quota(void **state)
 {
     struct rules_fixture *f = *state;
     const Zhurnal__V1__ListFilesResponse *list;
@@ -508,7 +508,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_hash_without_the_bytes_opens_nothing_and_tells_nothing),
         TEST_WITH_FIXTURE(a_correction_by_a_colleague_keeps_the_file),
         TEST_WITH_FIXTURE(a_family_reads_what_its_diary_shows),
-        TEST_WITH_FIXTURE(the_judge_counts_the_quota),
+        TEST_WITH_FIXTURE(the_validator_counts_the_quota),
         cmocka_unit_test_setup_teardown(
             homework_of_an_old_level_gets_its_file_later, rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test(seeded_histories_agree_with_the_model),

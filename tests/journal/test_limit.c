@@ -10,15 +10,15 @@
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
-struct judged {
+struct validated {
     uint64_t count; /* Of all records together. */
     uint32_t rule;  /* Of the last one. */
 };
 
 /* Applies the records up to `to`. */
-static struct judged judge(struct ledger *ledger, struct journal *journal, uint64_t to)
+static struct validated validate(struct ledger *ledger, struct journal *journal, uint64_t to)
 {
-    struct judged judged = {0};
+    struct validated validated = {0};
     struct log_reader log;
     struct txn txn;
     struct arena arena;
@@ -31,14 +31,14 @@ static struct judged judge(struct ledger *ledger, struct journal *journal, uint6
         struct verdict verdict;
         assert_true(log_read(&log, index, &record));
         assert_int_equal(journal_apply(&txn, journal, &record, &arena, &verdict), STATUS_OK);
-        judged.count += arena.used;
-        judged.rule = verdict.rule;
+        validated.count += arena.used;
+        validated.rule = verdict.rule;
         arena_reuse(&arena);
     }
     arena_reset(&arena);
     assert_int_equal(journal_commit(&txn, journal), STATUS_OK);
     assert_int_equal(log_reader_close(&log), STATUS_OK);
-    return judged;
+    return validated;
 }
 
 /* ---- a school year ---- */
@@ -56,7 +56,7 @@ static uint64_t count_year(uint32_t level)
     assert_non_null(year);
     year_write(year, &options, level);
     (void)ledger_open_journal(&year->ledger, &journal, "views");
-    uint64_t count = judge(&year->ledger, &journal, year->ledger.last).count;
+    uint64_t count = validate(&year->ledger, &journal, year->ledger.last).count;
     journal_close(&journal, true);
     year_close(year);
     free(year);
@@ -178,13 +178,13 @@ static void append_at_limit(struct rules_fixture *f, bool is_plain)
 
 static void check_at_limit(struct rules_fixture *f, struct journal *journal)
 {
-    (void)judge(&f->ledger, journal, f->ledger.last - 3);
+    (void)validate(&f->ledger, journal, f->ledger.last - 3);
     for (unsigned before = 2; before > 0; before--) {
-        const struct judged refused = judge(&f->ledger, journal, f->ledger.last - before);
+        const struct validated refused = validate(&f->ledger, journal, f->ledger.last - before);
         assert_int_equal(refused.rule, RULE_TOO_MUCH);
         assert_int_equal(refused.count, 267015768);
     }
-    const struct judged accepted = judge(&f->ledger, journal, f->ledger.last);
+    const struct validated accepted = validate(&f->ledger, journal, f->ledger.last);
     assert_int_equal(accepted.rule, 0);
     assert_int_equal(accepted.count, 267412584);
 }
@@ -239,7 +239,7 @@ static void check_one_more_field(struct rules_fixture *f, bool is_plain)
     struct arena arena;
     arena_init(&arena, SIZE_MAX);
     append_at_limit(f, is_plain);
-    (void)judge(&f->ledger, &f->journal, f->ledger.last);
+    (void)validate(&f->ledger, &f->journal, f->ledger.last);
     open_later(f, &later, &arena);
     check_at_limit(f, &later);
     const struct journal_progress first = ledger_state(&f->journal);
@@ -269,16 +269,16 @@ static void a_field_is_read_and_counts_from_its_level_on(void **state)
     open_later(f, &later, &arena);
     rules_hold_lesson(f, LESSON, MONDAY, 1);
     call_roll(f, PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED);
-    assert_int_equal(judge(&f->ledger, &later, ledger_end(&f->ledger)).rule, 0);
+    assert_int_equal(validate(&f->ledger, &later, ledger_end(&f->ledger)).rule, 0);
     rules_raise_level(f, LEVEL_OF_PROMISES);
     call_roll(f, PROTOBUF_C_WIRE_TYPE_LENGTH_PREFIXED);
-    assert_int_equal(judge(&f->ledger, &later, ledger_end(&f->ledger)).rule, RULE_UNDECODABLE);
+    assert_int_equal(validate(&f->ledger, &later, ledger_end(&f->ledger)).rule, RULE_UNDECODABLE);
 
-    (void)judge(&f->ledger, &f->journal, f->ledger.last);
+    (void)validate(&f->ledger, &f->journal, f->ledger.last);
     call_roll(f, PROTOBUF_C_WIRE_TYPE_VARINT);
-    uint64_t as_unknown = judge(&f->ledger, &f->journal, ledger_end(&f->ledger)).count;
+    uint64_t as_unknown = validate(&f->ledger, &f->journal, ledger_end(&f->ledger)).count;
     assert_int_equal(
-        judge(&f->ledger, &later, f->ledger.last).count, as_unknown - UNKNOWN_COST + 16);
+        validate(&f->ledger, &later, f->ledger.last).count, as_unknown - UNKNOWN_COST + 16);
     journal_close(&later, true);
     arena_reset(&arena);
 }
@@ -298,9 +298,10 @@ static void reads_count_from_level_10_on(void **state)
     for (uint32_t i = 0; i < 2; i++) {
         rules_raise_level(f, LEVEL_OF_PRESENCE + i);
         rules_add_final(rules_begin(f, TEACHER, ROLE(SUBJECT_TEACHER), MONDAY), ANNA + i, 4);
-        const struct judged judged = judge(&f->ledger, &f->journal, ledger_end(&f->ledger));
-        assert_int_equal(judged.rule, 0);
-        counts[i] = judged.count;
+        const struct validated validated =
+            validate(&f->ledger, &f->journal, ledger_end(&f->ledger));
+        assert_int_equal(validated.rule, 0);
+        counts[i] = validated.count;
     }
     assert_true(counts[1] >= counts[0] + (uint64_t)NOTES * FACT);
 }

@@ -618,7 +618,7 @@ static void a_later_correction_does_not_make_a_school_late(void **state)
 }
 
 /* R32: the small school lacks its timetable, and one class has no pupils, teacher or pages. */
-static void readiness_is_judged_on_5_september(void **state)
+static void readiness_is_validated_on_5_september(void **state)
 {
     struct rules_fixture *f = *state;
     struct report_call call = {.name = "readiness", .arguments = {{"day", 20260905}}};
@@ -722,7 +722,7 @@ int main(void)
         TEST(open_remarks_are_listed_with_their_age),
         TEST(notices_that_failed_are_counted_by_person),
         TEST(documents_are_registered_with_number_actor_and_hash),
-        TEST(readiness_is_judged_on_5_september),
+        TEST(readiness_is_validated_on_5_september),
         TEST(a_later_correction_does_not_make_a_school_late),
         TEST(movements_name_class_and_order),
         TEST(a_late_move_is_registered_under_both_classes),

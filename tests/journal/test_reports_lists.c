@@ -235,7 +235,7 @@ static void reports_and_rules_agree_who_is_on_a_page(void **state)
 
 /* The move was on its way while level 9 was raised, so its leader stamped level 8. Level 9 has
  * judged it, and ends the groups of the former class. */
-static void an_export_follows_the_level_that_has_judged_an_entry(void **state)
+static void an_export_follows_the_level_that_has_validated_an_entry(void **state)
 {
     struct rules_fixture *f = *state;
     open_pages(f);
@@ -254,7 +254,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reports_and_rules_agree_who_is_on_a_page),
-        cmocka_unit_test_setup_teardown(an_export_follows_the_level_that_has_judged_an_entry,
+        cmocka_unit_test_setup_teardown(an_export_follows_the_level_that_has_validated_an_entry,
             rules_set_up_at_level_4, rules_tear_down),
     };
     return cmocka_run_group_tests_name("journal/reports/lists", tests, NULL, NULL);

@@ -73,7 +73,7 @@ static enum rule record(struct school *s, char *who, const char *text)
     return rule;
 }
 
-static void judge_line(struct school *s, const char *line)
+static void validate_line(struct school *s, const char *line)
 {
     char word[WORD_SIZE];
     char who[WORD_SIZE];
@@ -119,7 +119,7 @@ static void follow_case(void **state)
             (day < s.today ? reset_clock_to : rules_wait_until)(s.f, day, AT(9, 0));
             s.today = day;
         } else {
-            judge_line(&s, *line);
+            validate_line(&s, *line);
         }
     }
     (void)rules_tear_down(&fixture);

@@ -402,7 +402,7 @@ static void a_work_with_marks_of_others_stays(void **state)
 }
 
 /* Two teachers hold the page. */
-static void a_void_is_judged_as_a_correction_is(void **state)
+static void a_void_is_validated_as_a_correction_is(void **state)
 {
     enum { KINDS = 6 };
     struct rules_fixture *f = *state;
@@ -648,7 +648,7 @@ int main(void)
         TEST(a_new_teacher_voids_a_lesson_with_its_marks),
         TEST(a_page_passes_from_hand_to_hand),
         TEST(a_work_with_marks_of_others_stays),
-        TEST(a_void_is_judged_as_a_correction_is),
+        TEST(a_void_is_validated_as_a_correction_is),
         TEST(a_mark_of_a_test_is_voided_by_the_limit_of_the_test),
         TEST(the_office_corrects_what_the_office_recorded),
         TEST(a_head_does_not_undo_the_founder),

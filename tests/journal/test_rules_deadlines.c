@@ -166,7 +166,7 @@ static void expect_read(struct rules_fixture *f, uint32_t day, int64_t due_after
     struct txn views;
     txn_begin_read(&views, &f->journal.views.env);
     facts_init(&facts, &views, f->journal.facts, &f->arena, LEDGER_SCHOOL);
-    deadlines_judge(&facts, &question, &verdict);
+    deadlines_validate(&facts, &question, &verdict);
     const uint32_t read_day = deadlines_day_at(&facts, question.recorded_at_ms);
     txn_abort(&views);
     assert_int_equal(read_day, day);

@@ -74,7 +74,7 @@ static enum rule record(struct rules_fixture *f, const char *role, const char *t
     return correct(f, role, text, NULL);
 }
 
-static void each_value_is_judged_as_the_table_says(void **state)
+static void each_value_is_validated_as_the_table_says(void **state)
 {
     struct rules_fixture *f = *state;
     char line[LINE_SIZE];
@@ -264,7 +264,7 @@ static void a_message_names_a_thousand_recipients_at_most(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(each_value_is_judged_as_the_table_says),
+        TEST(each_value_is_validated_as_the_table_says),
         TEST(what_has_ended_is_not_voided),
         TEST(a_correction_keeps_what_it_speaks_of),
         TEST(what_is_voided_is_there_no_more),

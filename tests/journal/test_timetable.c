@@ -249,7 +249,8 @@ static void a_substitute_can_have_a_substitute(void **state)
 }
 
 /* The lesson of Monday, which nobody has recorded yet, and then its teacher does. */
-static void expect_limit_of_judge(struct rules_fixture *f, uint64_t teacher, Zhurnal__V1__Role role)
+static void expect_limit_of_validator(
+    struct rules_fixture *f, uint64_t teacher, Zhurnal__V1__Role role)
 {
     const Zhurnal__V1__PlannedLesson *lesson = read_week(f, teacher)->lessons[0];
     int64_t due_at_ms = lesson->due_at_ms;
@@ -268,7 +269,7 @@ static void a_substitute_who_was_recorded_late_has_time(void **state)
     struct rules_fixture *f = *state;
     (void)substitute(f, TEACHER, OTHER_TEACHER, MONDAY);
     assert_int_equal(rules_end_at(f, WEDNESDAY, AT(9, 0)), 0);
-    expect_limit_of_judge(f, OTHER_TEACHER, ROLE(SUBSTITUTE));
+    expect_limit_of_validator(f, OTHER_TEACHER, ROLE(SUBSTITUTE));
 }
 
 static void a_later_limit_for_one_teacher_is_hers(void **state)
@@ -287,7 +288,7 @@ static void a_later_limit_for_one_teacher_is_hers(void **state)
     assert_int_equal(rules_end_at(f, TUESDAY, AT(9, 0)), 0);
     assert_true(read_week(f, TEACHER)->lessons[0]->due_at_ms > first_ms);
     assert_int_equal(read_week_of(f, TEACHER, before)->lessons[0]->due_at_ms, first_ms);
-    expect_limit_of_judge(f, TEACHER, ROLE(SUBJECT_TEACHER));
+    expect_limit_of_validator(f, TEACHER, ROLE(SUBJECT_TEACHER));
 }
 
 /* OTHER_TEACHER comes with her own subject. */

@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 static struct event_verdict on_record[] = {{.timeliness = 1}};
-static struct event_verdict judged[] = {
+static struct event_verdict validated[] = {
     {.timeliness = 4, .due_at_ms = 1795467600000, .warnings = 6},
     {.timeliness = 2, .due_at_ms = -1},
 };
@@ -52,7 +52,7 @@ static void the_hash_of_a_verdict_is_fixed_for_ever(void **state)
 
     verdict = accepted();
     verdict.school_index = 3;
-    verdict.events = judged;
+    verdict.events = validated;
     verdict.count = 2;
     assert_hash(&verdict, "3e22208e113777b99821ed022abaa73cbb4e99337c3a5db2775182b8ebb7c03a");
 }
@@ -63,7 +63,7 @@ static void a_verdict_is_read_as_it_was_stored(void **state)
     struct arena arena;
     arena_init(&arena, 1 << 20);
     struct verdict written = accepted();
-    written.events = judged;
+    written.events = validated;
     written.count = 2;
     memset(written.school_chain, 0x5a, SHA256_SIZE);
     struct bytes encoded;

@@ -42,7 +42,7 @@ static void check_signatures(struct year *year, struct journal *journal)
     arena_reset(&arena);
 }
 
-static void a_whole_year_is_accepted_and_judged_as_expected(void **state)
+static void a_whole_year_is_accepted_and_validated_as_expected(void **state)
 {
     (void)state;
     /* One class of each grade. The fifth learns some subjects in two groups. */
@@ -126,7 +126,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_verdicts_of_a_log_are_fixed_for_ever),
-        cmocka_unit_test(a_whole_year_is_accepted_and_judged_as_expected),
+        cmocka_unit_test(a_whole_year_is_accepted_and_validated_as_expected),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -6,7 +6,7 @@
 #ifndef TESTS_LIB_RULES_FIXTURE_H
 #define TESTS_LIB_RULES_FIXTURE_H
 
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 #include "tests/lib/ledger.h"
 
 /* The set-up is recorded on 1 September 2026, a Tuesday. The school year is 2026/27. */

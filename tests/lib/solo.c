@@ -103,7 +103,7 @@ static void on_apply(void *arg, uint64_t from, uint64_t to, bool patient)
     solo->apply_to = to;
 }
 
-static void on_judge(void *arg, const struct record *records, size_t count)
+static void on_validate(void *arg, const struct record *records, size_t count)
 {
     struct solo *solo = arg;
     on_apply(arg, records->index, records->index + count - 1, false);
@@ -182,7 +182,7 @@ static void start(struct solo *solo)
         .random = on_random,
         .wake = on_wake,
         .apply = on_apply,
-        .judge = on_judge,
+        .validate = on_validate,
         .settle = on_settle,
         .flush_views = on_flush_views,
         .arg = solo};
@@ -268,13 +268,13 @@ static bool write_all(struct solo *solo)
 
 static void apply(struct solo *solo, struct apply_piece *piece)
 {
-    struct apply_judged judged;
+    struct apply_validated validated;
     uint64_t from = solo->apply_from;
     if (solo->apply_fails != STATUS_OK) {
         *piece = (struct apply_piece){.upto = from - 1, .status = solo->apply_fails};
     } else if (solo->early != NULL) {
-        apply_judge(&judged, &solo->journal, solo->early, solo->apply_to - from + 1, piece);
-        (void)apply_settle(&judged, solo->committed);
+        apply_validate(&validated, &solo->journal, solo->early, solo->apply_to - from + 1, piece);
+        (void)apply_settle(&validated, solo->committed);
     } else {
         (void)apply_run(&solo->journal, &solo->log, from, solo->apply_to, piece);
     }

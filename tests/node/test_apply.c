@@ -222,7 +222,7 @@ static void an_unknown_kind_of_record_stops_apply(void **state)
     assert_int_equal(f->piece.upto, index - 1);
 }
 
-static void an_erased_record_is_judged_as_a_command(void **state)
+static void an_erased_record_is_validated_as_a_command(void **state)
 {
     struct fixture *f = *state;
     (void)add_marks(f, 1);
@@ -272,7 +272,7 @@ static void end_early(struct early *early)
     free(early->records);
 }
 
-static void what_is_judged_early_is_kept_only_if_it_is_committed(void **state)
+static void what_is_validated_early_is_kept_only_if_it_is_committed(void **state)
 {
     struct fixture *f = *state;
     static struct early early;
@@ -292,14 +292,14 @@ static void what_is_judged_early_is_kept_only_if_it_is_committed(void **state)
 }
 
 /* The thread has begun a transaction, and another one goes on with the views. */
-static void a_thread_that_ends_leaves_nothing_of_what_it_has_judged(void **state)
+static void a_thread_that_ends_leaves_nothing_of_what_it_has_validated(void **state)
 {
-    enum { JUDGED_MS = 50 };
+    enum { VALIDATED_MS = 50 };
     struct fixture *f = *state;
     static struct early early;
     uint64_t index = add_marks(f, 1);
     begin_early(&early, f, index);
-    uv_sleep(JUDGED_MS);
+    uv_sleep(VALIDATED_MS);
     end_early(&early);
     assert_int_equal(ledger_state(&f->journal).index, index - 1);
     assert_int_equal(run(f), STATUS_OK);
@@ -311,15 +311,15 @@ static void what_was_called_off_is_not_counted_when_apply_parks(void **state)
 {
     struct fixture *f = *state;
     static struct early early;
-    struct apply_judged judged;
+    struct apply_validated validated;
     uint64_t index = add_marks(f, 1);
     const struct record unknown = {.index = index, .kind = (enum record_kind)(RECORD_ERASED + 1)};
     begin_early(&early, f, index);
     applier_settle(early.applier, false);
     uv_run(&early.loop, UV_RUN_DEFAULT);
     end_early(&early);
-    apply_judge(&judged, &f->journal, &unknown, 1, &f->piece);
-    assert_int_equal(apply_settle(&judged, true), STATUS_UNIMPLEMENTED);
+    apply_validate(&validated, &f->journal, &unknown, 1, &f->piece);
+    assert_int_equal(apply_settle(&validated, true), STATUS_UNIMPLEMENTED);
 
     assert_int_equal(run(f), STATUS_OK);
     assert_int_equal(f->piece.results[0].verdict.school_index, 1);
@@ -334,9 +334,9 @@ int main(void)
         TEST_WITH_FIXTURE(a_damaged_record_is_named_and_the_views_are_kept),
         TEST_WITH_FIXTURE(damaged_views_are_not_reported_as_a_damaged_log),
         TEST_WITH_FIXTURE(an_unknown_kind_of_record_stops_apply),
-        TEST_WITH_FIXTURE(an_erased_record_is_judged_as_a_command),
-        TEST_WITH_FIXTURE(what_is_judged_early_is_kept_only_if_it_is_committed),
-        TEST_WITH_FIXTURE(a_thread_that_ends_leaves_nothing_of_what_it_has_judged),
+        TEST_WITH_FIXTURE(an_erased_record_is_validated_as_a_command),
+        TEST_WITH_FIXTURE(what_is_validated_early_is_kept_only_if_it_is_committed),
+        TEST_WITH_FIXTURE(a_thread_that_ends_leaves_nothing_of_what_it_has_validated),
         TEST_WITH_FIXTURE(what_was_called_off_is_not_counted_when_apply_parks),
     };
     return cmocka_run_group_tests_name("node/apply", tests, NULL, NULL);

@@ -14,7 +14,7 @@ static uint64_t applied(struct solo *solo)
     return index;
 }
 
-static void an_entry_is_judged_before_it_is_flushed_and_seen_after(void **state)
+static void an_entry_is_validated_before_it_is_flushed_and_seen_after(void **state)
 {
     static struct solo solo;
     struct solo_answer answer = {0};
@@ -103,7 +103,7 @@ static void nothing_is_left_of_entries_that_are_never_committed(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(an_entry_is_judged_before_it_is_flushed_and_seen_after),
+        cmocka_unit_test(an_entry_is_validated_before_it_is_flushed_and_seen_after),
         cmocka_unit_test(a_committed_entry_does_not_wait_long_for_the_next_ones),
         TEST_WITH_FIXTURE(nothing_is_left_of_entries_that_are_never_committed),
     };

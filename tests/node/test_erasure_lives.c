@@ -237,7 +237,7 @@ static void live_with_a_restore(struct sim *sim, uint64_t seed)
     }
     stop(source);
     sim_copy_take(&backup, source);
-    expect(sim, backup.bounds.committed == erasure.judged, "the backup has all entries");
+    expect(sim, backup.bounds.committed == erasure.validated, "the backup has all entries");
     if (sim->violation[0] == '\0') {
         begin(sim, seed, 3, true);
         for (size_t i = 0; i < backup.bounds.committed; i++) {

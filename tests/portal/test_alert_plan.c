@@ -75,7 +75,7 @@ static bool reaches(unsigned a, unsigned b)
 }
 
 /* The reasons and the times in the lines keep changing, as the real ones do. */
-static void judge(unsigned node)
+static void validate(unsigned node)
 {
     struct check_result *result = &world.at[node].board.result;
     char line[LINE_SIZE], since[DURATION_SIZE];
@@ -170,7 +170,7 @@ static void pass(int64_t ms)
             if (!world.at[i].is_off && !world.at[i].is_cut) {
                 world.at[i].silent_since_ms = world.now_ms;
             }
-            judge(i);
+            validate(i);
         }
         for (unsigned i = 0; i < MACHINES; i++) {
             if (!world.at[(first + i) % MACHINES].is_off) {

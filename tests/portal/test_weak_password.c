@@ -41,7 +41,7 @@ static void some_ordinary_words_are_enough(void **state)
     assert_false(password_is_weak("ПатиматГаджиевна", NULL, 0));
 }
 
-static void any_bytes_of_any_length_are_judged(void **state)
+static void any_bytes_of_any_length_are_validated(void **state)
 {
     char text[2000] = {0};
     const char *const known[] = {text, text};
@@ -62,7 +62,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_portal_notices_what_a_pupil_would_try),
         cmocka_unit_test(some_ordinary_words_are_enough),
-        cmocka_unit_test(any_bytes_of_any_length_are_judged),
+        cmocka_unit_test(any_bytes_of_any_length_are_validated),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,7 +8,7 @@ cp -r "$project"/{.ci,base,proto,storage,rpc,journal,documents,node,portal,cli} 
 cd "$copy"
 git init --quiet
 
-echo '#include "journal/rules/judge.h"' >>node/consensus/driver.c
+echo '#include "journal/rules/validator.h"' >>node/consensus/driver.c
 echo '#include "node/upkeep/memory.h"' >>node/members/join.c
 echo '#include "journal/journal.h"' >>portal/main.c
 echo '#include "proto/codec/wire.h"' >>base/hex.c

@@ -79,9 +79,9 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void judge(void)
+static void validate(void)
 {
-    health_judge(&cluster.health, cluster.nodes, NODES, COMMITTED, NOW_MS);
+    health_check(&cluster.health, cluster.nodes, NODES, COMMITTED, NOW_MS);
 }
 
 /* A line may go on with its action. */
@@ -95,7 +95,7 @@ static void assert_begins(const char *line, const char *expected)
 /* There must be so many problems, each with a line, and this must be the first line. */
 static void assert_problem(unsigned problems, const char *line)
 {
-    judge();
+    validate();
     assert_begins(health_line(&cluster.health, 0), line);
     assert_int_equal(cluster.health.problems, problems);
     assert_int_equal(cluster.health.line_count, problems);
@@ -104,7 +104,7 @@ static void assert_problem(unsigned problems, const char *line)
 static void all_is_well(void **state)
 {
     (void)state;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     assert_int_equal(cluster.health.line_count, 0);
     assert_int_equal(cluster.health.answers, NODES);
@@ -143,16 +143,16 @@ static void without_a_leader_the_slow_disk_is_named(void **state)
     cluster.group[0].leader = cluster.group[1].leader = 0;
     cluster.nodes[2].status = NULL;
     cluster.nodes[2].error = "no answer";
-    judge();
+    validate();
     assert_int_equal(cluster.health.no_leader.key, FINDING_NO_LEADER);
     cluster.status[1].slowest_flush_ms = 2000;
-    judge();
+    validate();
     (void)finding_text(&cluster.health.no_leader, LANGUAGE_ENGLISH, line);
     assert_begins(line, "no node leads, and writes are refused: the disk of b.example is too slow");
     assert_null(strstr(line, "network"));
     /* A node that is alone could not be elected with a quick disk either. */
     cluster.nodes[0] = cluster.nodes[2];
-    judge();
+    validate();
     assert_int_equal(cluster.health.no_leader.key, FINDING_NO_LEADER);
 }
 
@@ -185,7 +185,7 @@ static void assert_failing(const char *fault)
 {
     assert_string_equal(
         health_fault_of_member(&cluster.member[0][1], cluster.nodes[1].status), fault);
-    judge();
+    validate();
     assert_int_not_equal(cluster.health.problems, 0);
     (void)set_up(NULL);
 }
@@ -213,7 +213,7 @@ static void a_disk_that_damaged_records_is_a_warning(void **state)
 {
     (void)state;
     cluster.group[1].mended_records = 3;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     assert_begins(health_line(&cluster.health, 0),
         "the disk of a2 has damaged 3 records, which were copied again: replace the disk");
@@ -225,7 +225,7 @@ static void the_endpoint_of_a_removed_node_is_only_a_warning(void **state)
     cluster.nodes[2].status = NULL;
     cluster.nodes[2].error = "connection refused";
     cluster.group[0].n_members = cluster.group[1].n_members = NODES - 1;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     assert_begins(health_line(&cluster.health, 0),
         "localhost:7403 does not answer, but all members do: its node was removed. Leave it out of "
@@ -254,11 +254,11 @@ static void a_missing_leader_is_a_problem(void **state)
 {
     (void)state;
     cluster.group[1].leader = 0;
-    judge();
+    validate();
     assert_int_equal(cluster.health.leader, 0);
     assert_int_equal(cluster.health.problems, 1);
     cluster.group[1].leader = 0xa2;
-    judge();
+    validate();
     assert_int_equal(cluster.health.leader, 0);
 }
 
@@ -270,7 +270,7 @@ static void a_node_without_the_leader_of_the_others_is_named(void **state)
     assert_problem(1, "a2 does not follow a1");
     assert_int_equal(cluster.health.leads, 0xa1);
     cluster.group[2].leader = 0xa3;
-    judge();
+    validate();
     assert_int_equal(cluster.health.leads, 0);
 }
 
@@ -309,7 +309,7 @@ static void two_clusters_after_a_recovery_are_critical(void **state)
     assert_int_equal(cluster.health.leads, 0xa1);
     assert_int_equal(cluster.health.answers, NODES);
     cluster.group[1].leader = cluster.group[2].leader = 0;
-    judge();
+    validate();
     assert_int_equal(cluster.health.levels[0], HEALTH_PROBLEM);
 }
 
@@ -318,7 +318,7 @@ static void old_nodes_alone_say_that_there_are_two_clusters(void **state)
 {
     (void)state;
     cluster.status[1].newer_epoch = 7;
-    judge();
+    validate();
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
     assert_non_null(strstr(health_line(&cluster.health, 0), "two clusters accept writes"));
 }
@@ -345,7 +345,7 @@ static void digests_are_compared_at_a_common_index(void **state)
     (void)state;
     cluster.group[2].applied_index = COMMITTED + 1;
     set_digest(&cluster.group[2].digest, other);
-    judge(); /* No other node has applied this index. */
+    validate(); /* No other node has applied this index. */
     assert_int_equal(cluster.health.problems, 0);
     set_digest(&cluster.digest[2][1].digest, other);
     assert_problem(2, "a1 and a3 hold different journals: their digests differ at index 32");
@@ -363,7 +363,7 @@ static void a_node_that_is_behind_is_a_problem(void **state)
     assert_problem(1, "a2 is behind: it has applied index 99 of 100");
     assert_int_equal(cluster.health.behind, 1);
     cluster.status[1].slowest_flush_ms = 812;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 1);
     assert_int_equal(cluster.health.behind, 1);
     assert_begins(health_line(&cluster.health, 1),
@@ -405,13 +405,13 @@ static void a_leader_without_a_majority_that_records_is_critical(void **state)
     cluster.nodes[1].status = NULL;
     cluster.nodes[1].error = why;
     cluster.member[2][1].unreachable = why;
-    judge();
+    validate();
     assert_begins(health_line(&cluster.health, 0),
         "no write is confirmed: only 1 of 3 voters can record entries. To go on, free disk space "
         "on a1, or start a2");
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
     cluster.member[2][1].unreachable = (char *)protobuf_c_empty_string; /* It is no endpoint. */
-    judge();
+    validate();
     assert_null(strstr(health_line(&cluster.health, 0), "no write is confirmed"));
 }
 
@@ -420,7 +420,7 @@ static void a_node_in_doubt_says_whom_it_waits_for(void **state)
     (void)state;
     static char doubt[] = "is uncertain about the end of its log and waits for a3";
     cluster.group[1].doubt = doubt;
-    judge();
+    validate();
     assert_begins(health_line(&cluster.health, 0),
         "a2 is uncertain about the end of its log and waits for a3");
     assert_int_equal(cluster.health.line_count, 1);
@@ -437,12 +437,12 @@ static void a_majority_that_lost_data_does_not_heal(void **state)
     }
     cluster.group[0].refill = refill;
     cluster.member[2][0].refills = true; /* a1 says it better itself. */
-    judge();
+    validate();
     assert_begins(
         health_line(&cluster.health, 0), "a1 has lost data and waits for a leader to copy it from");
     assert_int_equal(cluster.health.line_count, 1);
     cluster.group[1].refill = refill;
-    judge();
+    validate();
     assert_begins(health_line(&cluster.health, 0),
         "most members have lost data, so no leader can be elected, and this will not fix itself. "
         "Let a3 continue alone, and add the others again: zhurnalctl recover");
@@ -461,7 +461,7 @@ static void a_node_in_doubt_waits_in_vain_for_one_that_lost_data(void **state)
     cluster.group[0].refill = refill;
     cluster.group[1].doubt = doubt;
     cluster.group[2].last_index++;
-    judge();
+    validate();
     assert_begins(health_line(&cluster.health, 0),
         "most members have lost data or are uncertain about the end of their log, so no leader can "
         "be elected, and this will not fix itself. Let a3 continue alone, and add the others "
@@ -473,7 +473,7 @@ static void a_slow_disk_is_only_a_warning(void **state)
 {
     (void)state;
     cluster.status[1].slowest_flush_ms = 812;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     assert_begins(health_line(&cluster.health, 0),
         "the disk of a2 is slow: a write took 812 ms in the last ten minutes");
@@ -484,12 +484,12 @@ static void an_old_backup_is_a_problem(void **state)
     (void)state;
     cluster.status[1].backup_every_ms = DAY_MS;
     cluster.status[1].backup_ms = NOW_MS - 2 * DAY_MS;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     cluster.status[1].backup_ms = NOW_MS - 3 * DAY_MS;
     assert_problem(1, "the newest backup of a2 is from 2026-12-14 00:00 UTC: its log says why");
     cluster.status[1].backup_ms = 0;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     cluster.status[1].uptime_ms = 3 * DAY_MS;
     assert_problem(1, "a2 has made no backup: its log says why");
@@ -501,7 +501,7 @@ static void a_backup_that_fails_is_a_warning_at_once(void **state)
     static char why[] = "cannot make /var/lib/zhurnal-backup: permission denied";
     cluster.status[1].backup_every_ms = DAY_MS;
     cluster.status[1].backup_failure = why;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     assert_begins(health_line(&cluster.health, 0),
         "a2 cannot save a backup: cannot make /var/lib/zhurnal-backup: permission denied");
@@ -511,10 +511,10 @@ static void a_node_that_alone_saves_unencrypted_is_named(void **state)
 {
     (void)state;
     cluster.status[2].backup_clear = true;
-    judge();
+    validate();
     assert_int_equal(cluster.health.line_count, 0);
     cluster.status[0].backup_encrypted = cluster.status[1].backup_encrypted = true;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     assert_int_equal(cluster.health.line_count, 1);
     assert_begins(health_line(&cluster.health, 0),
@@ -532,7 +532,7 @@ static void all_nodes_must_refuse_the_same_callers(void **state)
         cluster.status[i].n_refuses = 1;
         cluster.status[i].refuses = refused;
     }
-    judge();
+    validate();
     assert_begins(health_line(&cluster.health, 0),
         "a3 accepts the caller operator duty, whom other nodes refuse: add refuse = operator duty "
         "under "
@@ -550,7 +550,7 @@ static void a_certificate_that_expires_within_30_days_is_a_problem(void **state)
     assert_problem(
         1, "the certificate of a1 expired on 2026-12-16: issue a new one by zhurnalctl cert issue");
     cluster.status[0].certificate_ends_ms = NOW_MS + 31 * DAY_MS;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
 }
 
@@ -572,7 +572,7 @@ static void a_disk_that_is_nearly_full_is_a_problem(void **state)
     (void)state;
     cluster.status[2].disk_size_bytes = UINT64_C(100) << 30;
     cluster.status[2].disk_left_bytes = UINT64_C(1) << 30;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
     cluster.status[2].disk_left_bytes = UINT64_C(12) << 20;
     assert_problem(1,
@@ -585,7 +585,7 @@ static void the_clocks_of_the_cluster_may_differ_from_this_machine_by_a_minute(v
 {
     (void)state;
     cluster.group[0].clock_ms = NOW_MS + MINUTE_MS;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0); /* The answer may have been on its way. */
     cluster.group[0].clock_ms = NOW_MS - 2 * DAY_MS;
     assert_problem(1,
@@ -599,14 +599,14 @@ static void a_clock_that_is_off_is_named_by_the_leader_alone(void **state)
     for (unsigned i = 0; i < NODES; i++) {
         cluster.member[i][1].clock_ahead_ms = (int64_t)(30 + i) * DAY_MS;
     }
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0); /* Not heard. */
     cluster.member[0][1].clock_heard = cluster.member[2][1].clock_heard = true;
     assert_problem(1, "the clock of a2 is 30 d ahead: set it, and check its time synchronisation");
     cluster.member[0][1].clock_ahead_ms = -3000;
     assert_problem(1, "the clock of a2 is 3 s behind: set it, and check its time synchronisation");
     cluster.member[0][1].clock_ahead_ms = -2000;
-    judge();
+    validate();
     assert_int_equal(cluster.health.problems, 0);
 }
 
@@ -617,7 +617,7 @@ static void a_clock_that_agrees_with_this_machine_is_not_blamed(void **state)
     cluster.group[0].clock_ms = NOW_MS + 30 * DAY_MS;
     cluster.member[0][2].clock_heard = true;
     cluster.member[0][2].clock_ahead_ms = -30 * DAY_MS;
-    judge();
+    validate();
     assert_begins(health_line(&cluster.health, 0),
         "the clock of a3 agrees with this machine, and the others are 30 d ahead: find out which "
         "clock is right before you set one");
@@ -672,7 +672,7 @@ static void more_problems_than_lines_are_counted(void **state)
         snprintf(endpoints[i], sizeof endpoints[i], "node%u:7400", i);
         nodes[i] = (struct health_node){.endpoint = endpoints[i], .error = "gone"};
     }
-    health_judge(&cluster.health, nodes, MANY, 0, NOW_MS);
+    health_check(&cluster.health, nodes, MANY, 0, NOW_MS);
     assert_int_equal(cluster.health.line_count, HEALTH_LINES_MAX);
     assert_int_equal(cluster.health.problems, MANY + 1); /* The missing leader is one more. */
 }

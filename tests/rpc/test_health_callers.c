@@ -108,7 +108,7 @@ static struct caller *reporting(struct caller *caller)
 /* There must be one line, with these words. NULL: there must be none. */
 static void assert_line(const char *words, enum health_level level)
 {
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
     health_notice(&c.health, c.nodes, NODES);
     if (c.health.line_count != (words != NULL) ||
         (words != NULL && strstr(health_line(&c.health, 0), words) == NULL)) {
@@ -120,7 +120,7 @@ static void assert_line(const char *words, enum health_level level)
 /* The first line says that this school is out, and the second one why. */
 static void assert_out_because(const char *school, const char *words)
 {
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
     assert_int_equal(c.health.line_count, 2);
     assert_non_null(strstr(health_line(&c.health, 0), school));
     assert_int_equal(c.health.levels[0], HEALTH_CRITICAL);
@@ -218,7 +218,7 @@ static void a_portal_that_reports_elsewhere_is_not_silent(void **state)
     c.status[1].uptime_ms = MINUTE_MS / 2;
     assert_well();
     c.status[1].uptime_ms = DAY_MS;
-    health_judge(&c.health, c.nodes, 1, 0, NOW_MS);
+    health_check(&c.health, c.nodes, 1, 0, NOW_MS);
     assert_int_equal(c.health.line_count, 0);
     reporting(seen_at(1, certificate("portal", SCHOOL, 700), 0))->hash = before->hash;
     assert_well();
@@ -337,7 +337,7 @@ static void a_removed_node_is_a_warning_only_with_a_long_certificate(void **stat
     c.member[0].address = (char *)"c.example:7400";
     assert_line("the node c.example (a3) was removed", HEALTH_WARNING);
     c.group.pulling_to_index = 1;
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
     for (unsigned i = 0; i < c.health.line_count; i++) {
         assert_null(strstr(health_line(&c.health, i), "cert revoke"));
     }

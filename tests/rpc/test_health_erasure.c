@@ -56,7 +56,7 @@ static int tear_down(void **state)
 
 static bool is_complete(uint64_t act_index)
 {
-    erasure_judge(&c.progress, c.nodes, NODES, act_index);
+    erasure_assess(&c.progress, c.nodes, NODES, act_index);
     return c.progress.is_complete;
 }
 
@@ -124,9 +124,9 @@ static void a_copy_for_looking_completes_nothing(void **state)
     assert_false(is_complete(ACT));
 }
 
-static void judge(void)
+static void validate(void)
 {
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
     health_notice(&c.health, c.nodes, NODES);
     assert_int_equal(c.health.problems, 0);
 }
@@ -137,29 +137,29 @@ static void check_warns_when_an_open_act_is_20_days_old(void **state)
     c.marks[1].clean_index = 0;
     c.marks[1].open_index = ACT;
     c.marks[1].open_ms = NOW_MS - 20 * DAY_MS + 1;
-    judge();
+    validate();
     assert_int_equal(c.health.line_count, 0);
     c.marks[1].open_ms--;
-    judge();
+    validate();
     assert_int_equal(c.health.line_count, 1);
     assert_string_equal(health_line(&c.health, 0),
         "a2 may still hold texts that were erased on 2026-11-27, and the law gives 30 days: "
         "zhurnalctl erasures says what to do");
     c.marks[1].clean_index = ACT;
-    judge();
+    validate();
     assert_int_equal(c.health.line_count, 0);
 }
 
 static void clear_backups_and_disks_are_only_notices(void **state)
 {
     (void)state;
-    judge();
+    validate();
     assert_int_equal(c.health.notice_count, 0);
     for (unsigned i = 0; i < NODES; i++) {
         c.status[i].backup_clear = true;
     }
     c.status[2].disk_clear = (char *)"no dm-crypt above sda2";
-    judge();
+    validate();
     assert_int_equal(c.health.line_count, 0);
     assert_int_equal(c.health.notice_count, 2);
     assert_string_equal(c.health.notices[0].kind, "no-recipient");
@@ -237,7 +237,7 @@ static void a_silent_copy_counts_until_one_node_knows_that_it_is_retired(void **
 static unsigned count_warnings(const char *words)
 {
     unsigned count = 0;
-    judge();
+    validate();
     for (unsigned i = 0; i < c.health.line_count; i++) {
         count += strstr(health_line(&c.health, i), words) != NULL;
     }
@@ -257,7 +257,7 @@ static void check_warns_of_a_copy_that_is_old_or_whose_certificate_ends(void **s
     town.seen[0].begins_ms = NOW_MS - 700 * DAY_MS;
     town.seen[0].ends_ms = NOW_MS + 31 * DAY_MS;
     assert_int_equal(count_warnings("the certificate of the off-site copy town"), 1);
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS + DAY_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS + DAY_MS);
     assert_int_equal(c.health.problems, 1);
 }
 

@@ -126,7 +126,7 @@ static int tear_down(void **state)
 
 static bool says(const char *words)
 {
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
     for (unsigned i = 0; i < c.health.line_count; i++) {
         if (strstr(health_line(&c.health, i), words) != NULL) {
             assert_true(
@@ -139,7 +139,7 @@ static bool says(const char *words)
 
 static bool is_well(void)
 {
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
     health_notice(&c.health, c.nodes, NODES);
     return c.health.line_count == 0;
 }
@@ -312,7 +312,7 @@ static void an_address_that_has_never_worked_is_a_notice(void **state)
 static bool advises(const char *words)
 {
     bool found = false;
-    health_judge(&c.health, c.nodes, NODES, 0, NOW_MS);
+    health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
     health_advise(&c.health, c.nodes, NODES);
     for (unsigned i = 0; i < c.health.line_count; i++) {
         found |= strstr(health_line(&c.health, i), words) != NULL;

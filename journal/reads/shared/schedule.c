@@ -566,7 +566,7 @@ bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesso
 /* When the holder could write first, as the rules see it. */
 static int64_t possible_since_ms(struct facts *facts, const struct schedule_duty *duty)
 {
-    struct judgement j = {.facts = facts};
+    struct validation j = {.facts = facts};
     uint64_t page = duty->page->page.page;
     const struct fact *right = duty->is_substitute
         ? people_substitution(facts, duty->person, page, duty->day, (uint8_t)duty->slot)
@@ -588,6 +588,6 @@ int64_t schedule_due_at_ms(struct facts *facts, const struct schedule_duty *duty
         .recorded_at_ms = now_ms,
         .possible_since_ms = possible_since_ms(facts, duty)};
     struct event_verdict verdict = {0};
-    deadlines_judge(facts, &question, &verdict);
+    deadlines_validate(facts, &question, &verdict);
     return verdict.due_at_ms;
 }

@@ -275,17 +275,17 @@ static void note_verdict(struct sim_erasure *e, const struct apply_result *resul
 
 /* ---- apply ---- */
 
-static void judge(struct sim_erasure *e, struct sim_node *node, const struct record *record)
+static void validate(struct sim_erasure *e, struct sim_node *node, const struct record *record)
 {
-    struct apply_judged judged;
+    struct apply_validated validated;
     struct apply_piece piece;
     struct arena arena;
-    apply_judge(&judged, &e->journals[node->id - 1], record, 1, &piece);
-    assert(record->index <= e->judged + 1 && record->index / 2 < SIM_ERASURE_ENTRIES_MAX);
-    if (apply_settle(&judged, true) != STATUS_OK) {
+    apply_validate(&validated, &e->journals[node->id - 1], record, 1, &piece);
+    assert(record->index <= e->validated + 1 && record->index / 2 < SIM_ERASURE_ENTRIES_MAX);
+    if (apply_settle(&validated, true) != STATUS_OK) {
         sim_violation(node->sim, "index %" PRIu64 " does not apply", record->index);
-    } else if (record->index > e->judged) {
-        memcpy(e->digests[++e->judged], piece.progress.digest, SHA256_SIZE);
+    } else if (record->index > e->validated) {
+        memcpy(e->digests[++e->validated], piece.progress.digest, SHA256_SIZE);
         if (piece.count > 0) {
             note_verdict(e, &piece.results[0]);
         }
@@ -307,7 +307,7 @@ static void on_applied(void *arg, struct sim_node *node, const struct record *re
 {
     struct sim_erasure *e = arg;
     if (record->index == e->applied[node->id - 1] + 1) {
-        judge(e, node, record);
+        validate(e, node, record);
     }
 }
 
@@ -321,7 +321,7 @@ static void catch_up(struct sim_erasure *e, struct sim_node *node)
     for (uint64_t index = e->applied[node->id - 1] + 1; node->sim->violation[0] == '\0' &&
          index <= log_bounds(&reader).committed && log_read(&reader, index, &record);
          index++) {
-        judge(e, node, &record);
+        validate(e, node, &record);
     }
     (void)log_reader_close(&reader);
     e->count.caught_up++;
@@ -478,7 +478,7 @@ void sim_erasure_reset(struct sim_erasure *e, uint64_t seed)
     memset(e->erased_at, 0, sizeof e->erased_at);
     e->random.state = seed ^ 0x6572617365U;
     e->entry_count = SIM_SCHOOL_SET_UP;
-    e->newest_act = e->judged = 0;
+    e->newest_act = e->validated = 0;
     e->is_calm = false;
     e->writer = (struct sim_school_writer){0};
 }

@@ -106,7 +106,7 @@ static void on_apply(void *arg, uint64_t from, uint64_t to, bool patient)
     member_of(node)->apply_patient = patient;
 }
 
-static void on_judge(void *arg, const struct record *records, size_t count)
+static void on_validate(void *arg, const struct record *records, size_t count)
 {
     struct sim_node *node = arg;
     give(node, records->index, records->index + count - 1, records);
@@ -206,18 +206,18 @@ static void check_stamp(struct sim_node *node, const struct apply_result *result
     m->stamp_ms = result->recorded_at_ms;
 }
 
-static void check_judged(struct sim_node *node, const struct apply_piece *piece)
+static void check_validated(struct sim_node *node, const struct apply_piece *piece)
 {
     static const uint8_t not_yet[SHA256_SIZE];
     struct sim_group *g = member_of(node)->groups;
     assert(piece->upto < INDEXES_MAX);
-    uint8_t *judged = g->judged[piece->upto];
-    if (memcmp(judged, not_yet, SHA256_SIZE) != 0 &&
-        memcmp(judged, piece->progress.digest, SHA256_SIZE) != 0) {
+    uint8_t *validated = g->validated[piece->upto];
+    if (memcmp(validated, not_yet, SHA256_SIZE) != 0 &&
+        memcmp(validated, piece->progress.digest, SHA256_SIZE) != 0) {
         sim_violation(node->sim, "node %" PRIu64 " judges differently, at %" PRIu64 " or before",
             node->id, piece->upto);
     }
-    memcpy(judged, piece->progress.digest, SHA256_SIZE);
+    memcpy(validated, piece->progress.digest, SHA256_SIZE);
 }
 
 static void report(struct sim_node *node, struct apply_piece *piece)
@@ -231,7 +231,7 @@ static void report(struct sim_node *node, struct apply_piece *piece)
             }
             check_stamp(node, &piece->results[i]);
         }
-        check_judged(node, piece);
+        check_validated(node, piece);
         if (member_of(node)->groups->orders != NULL) {
             sim_orders_applied(member_of(node)->groups->orders, node, piece);
         }
@@ -260,14 +260,14 @@ static void apply(struct sim_node *node)
 static void apply_early(struct sim_node *node)
 {
     struct sim_member *m = member_of(node);
-    if (!m->is_judged) {
+    if (!m->is_validated) {
         size_t count = m->apply_to - m->apply_from + 1;
-        apply_judge(&m->judged, &m->journal, m->early, count, &m->piece);
-        m->is_judged = true;
+        apply_validate(&m->validated, &m->journal, m->early, count, &m->piece);
+        m->is_validated = true;
     }
     if (m->settled != SIM_NOT_SETTLED) {
-        (void)apply_settle(&m->judged, m->settled == SIM_COMMITTED);
-        m->is_judged = false;
+        (void)apply_settle(&m->validated, m->settled == SIM_COMMITTED);
+        m->is_validated = false;
         m->early = NULL;
         report(node, &m->piece);
     }
@@ -276,10 +276,10 @@ static void apply_early(struct sim_node *node)
 /* The node ends while its records are judged. */
 static void drop_early(struct sim_member *m)
 {
-    if (m->is_judged) {
-        (void)apply_settle(&m->judged, false);
+    if (m->is_validated) {
+        (void)apply_settle(&m->validated, false);
         apply_piece_deinit(&m->piece);
-        m->is_judged = false;
+        m->is_validated = false;
     }
     m->early = NULL;
 }
@@ -309,7 +309,7 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
         .random = on_random,
         .wake = on_wake,
         .apply = on_apply,
-        .judge = on_judge,
+        .validate = on_validate,
         .settle = on_settle,
         .flush_views = on_flush_views,
         .arg = node};
@@ -666,8 +666,8 @@ void sim_group_open(struct sim_group *g, const char *directory)
     g->app.arg = g;
     g->calls = calloc(SIM_CALLS_MAX, sizeof *g->calls);
     g->entries = calloc(SIM_CALLS_MAX, sizeof *g->entries);
-    g->judged = calloc(INDEXES_MAX, sizeof *g->judged);
-    assert(g->calls != NULL && g->entries != NULL && g->judged != NULL);
+    g->validated = calloc(INDEXES_MAX, sizeof *g->validated);
+    assert(g->calls != NULL && g->entries != NULL && g->validated != NULL);
     for (unsigned i = 0; i < SIM_NODES_MAX; i++) {
         char path[512];
         snprintf(path, sizeof path, "%s/group%u", directory, i + 1);
@@ -683,7 +683,7 @@ void sim_group_close(struct sim_group *g)
     }
     free(g->calls);
     free(g->entries);
-    free(g->judged);
+    free(g->validated);
 }
 
 void sim_group_reset(struct sim_group *g, uint64_t seed)
@@ -701,5 +701,5 @@ void sim_group_reset(struct sim_group *g, uint64_t seed)
     g->entry_count = 0;
     g->writer = (struct sim_school_writer){0};
     memset(g->entries, 0, SIM_CALLS_MAX * sizeof *g->entries);
-    memset(g->judged, 0, INDEXES_MAX * sizeof *g->judged);
+    memset(g->validated, 0, INDEXES_MAX * sizeof *g->validated);
 }

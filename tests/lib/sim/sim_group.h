@@ -64,8 +64,8 @@ struct sim_member {
     bool log_fails;             /* The next record to apply cannot be read. */
     const struct record *early; /* Records to judge before they are committed; NULL: none. */
     enum { SIM_NOT_SETTLED, SIM_COMMITTED, SIM_CALLED_OFF } settled;
-    bool is_judged; /* The early records are, in this transaction: */
-    struct apply_judged judged;
+    bool is_validated; /* The early records are, in this transaction: */
+    struct apply_validated validated;
     struct apply_piece piece;
     int64_t skew_ms, jump_ms; /* Errors of the wall clock: constant, and since it was set. */
     uint64_t stamp_index;
@@ -95,7 +95,8 @@ struct sim_group {
     bool nobody_reads;         /* The test reads itself. */
     struct sim_client_entry *entries;
     uint64_t entry_count;
-    uint8_t (*judged)[SHA256_SIZE]; /* The digest of each index; zeros: it was not applied yet. */
+    uint8_t (
+        *validated)[SHA256_SIZE]; /* The digest of each index; zeros: it was not applied yet. */
     struct sim_school_writer writer;
     struct school_draft draft;
     struct {

@@ -158,21 +158,21 @@ static void compare(struct sim_journal *j, struct sim_node *node, uint64_t index
 {
     struct sim_views *views = &j->views[node->id - 1];
     const struct journal_progress state = views->journal.now;
-    if (index < j->judged_count) {
-        if (memcmp(j->judged[index].digest, state.digest, SHA256_SIZE) != 0) {
+    if (index < j->validated_count) {
+        if (memcmp(j->validated[index].digest, state.digest, SHA256_SIZE) != 0) {
             sim_violation(node->sim,
                 "node %" PRIu64 " judges differently, at index %" PRIu64 " or before it", node->id,
                 index);
         }
         return;
     }
-    assert(index == j->judged_count);
-    if (j->judged_count == j->judged_capacity) {
-        j->judged_capacity = j->judged_capacity == 0 ? 1024 : 2 * j->judged_capacity;
-        j->judged = realloc(j->judged, j->judged_capacity * sizeof *j->judged);
-        assert(j->judged != NULL);
+    assert(index == j->validated_count);
+    if (j->validated_count == j->validated_capacity) {
+        j->validated_capacity = j->validated_capacity == 0 ? 1024 : 2 * j->validated_capacity;
+        j->validated = realloc(j->validated, j->validated_capacity * sizeof *j->validated);
+        assert(j->validated != NULL);
     }
-    memcpy(j->judged[j->judged_count++].digest, state.digest, SHA256_SIZE);
+    memcpy(j->validated[j->validated_count++].digest, state.digest, SHA256_SIZE);
 }
 
 static void check_once(
@@ -218,7 +218,7 @@ static void on_applied(void *arg, struct sim_node *node, const struct record *re
     } else {
         views->index = record->index;
         j->count.applied++;
-        if (record->index >= j->judged_count) {
+        if (record->index >= j->validated_count) {
             count(j, &verdict);
         }
         compare(j, node, record->index);
@@ -262,7 +262,7 @@ void sim_journal_close(struct sim_journal *j)
         commit(&j->views[i]);
         journal_close(&j->views[i].journal, true);
     }
-    free(j->judged);
+    free(j->validated);
     free(j->accepted_at);
 }
 
@@ -276,11 +276,11 @@ void sim_journal_reset(struct sim_journal *j, uint64_t seed)
     j->entries = 0;
     j->writer = (struct sim_school_writer){0};
     /* Index 0 is before the first entry. */
-    j->judged_count = 0;
-    if (j->judged_capacity == 0) {
-        j->judged_capacity = 1024;
-        j->judged = calloc(j->judged_capacity, sizeof *j->judged);
-        assert(j->judged != NULL);
+    j->validated_count = 0;
+    if (j->validated_capacity == 0) {
+        j->validated_capacity = 1024;
+        j->validated = calloc(j->validated_capacity, sizeof *j->validated);
+        assert(j->validated != NULL);
     }
-    j->judged_count = 1;
+    j->validated_count = 1;
 }

@@ -15,7 +15,7 @@
 enum { SIM_JOURNAL_ENTRIES_MAX = 20000 };
 
 /* What the first node found that applied this index. */
-struct sim_judged {
+struct sim_validated {
     uint8_t digest[SHA256_SIZE];
 };
 
@@ -30,8 +30,8 @@ struct sim_journal {
     struct sim_app app; /* For sim_begin() and sim_live(). */
     struct random_stream random;
     struct sim_views views[SIM_NODES_MAX];
-    struct sim_judged *judged; /* By index. */
-    size_t judged_count, judged_capacity;
+    struct sim_validated *validated; /* By index. */
+    size_t validated_count, validated_capacity;
     uint64_t *accepted_at; /* For each number of an entry: the index where it had its effect. */
     uint64_t entries;      /* So many numbers are in use. */
     uint64_t stamps;       /* Makes each payload different. */

@@ -1,4 +1,4 @@
-#include "journal/rules/judge.h"
+#include "journal/rules/validator.h"
 
 #include "journal/entry/kind.h"
 #include "journal/entry/ranges.h"
@@ -14,7 +14,7 @@
 
 #include <assert.h>
 
-void judge_note_refusal(struct judgement *j, enum rule rule)
+void validator_note_refusal(struct validation *j, enum rule rule)
 {
     j->verdict->outcome = VERDICT_REFUSED;
     j->verdict->rule = rule;
@@ -23,7 +23,7 @@ void judge_note_refusal(struct judgement *j, enum rule rule)
         j->number != 0 ? (uint32_t)j->entry->draft->events[j->number - 1]->kind_case : 0;
 }
 
-bool judge_replaces(const struct judgement *j, const struct fact *fact)
+bool validator_replaces(const struct validation *j, const struct fact *fact)
 {
     return j->replaced != NULL && fact->index == j->replaced->index &&
         fact->event == j->replaced->event;
@@ -31,16 +31,16 @@ bool judge_replaces(const struct judgement *j, const struct fact *fact)
 
 /* ---- the entry ---- */
 
-static bool check_school(struct judgement *j)
+static bool check_school(struct validation *j)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);
     return j->facts->school == 0 ||
         facts_newest_in(j->facts, list, ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED) != NULL ||
-        judge_refuse_about(j, RULE_SCHOOL_UNKNOWN, j->facts->school);
+        validator_refuse_about(j, RULE_SCHOOL_UNKNOWN, j->facts->school);
 }
 
 /* Stops at the first event that may not stand in this school, or with those before it. */
-static bool check_mix(struct judgement *j)
+static bool check_mix(struct validation *j)
 {
     const Zhurnal__V1__Draft *draft = j->entry->draft;
     uint32_t flags = 0;
@@ -49,25 +49,25 @@ static bool check_mix(struct judgement *j)
             event_table_find((uint32_t)draft->events[j->number - 1]->kind_case);
         bool is_of_cluster = (row->flags & EVENT_IS_OF_CLUSTER) != 0;
         if (is_of_cluster != (draft->school == 0)) {
-            return judge_refuse(j, is_of_cluster ? RULE_WRONG_SCHOOL : RULE_CLUSTER_ONLY);
+            return validator_refuse(j, is_of_cluster ? RULE_WRONG_SCHOOL : RULE_CLUSTER_ONLY);
         }
         flags |= row->flags;
         if ((flags & EVENT_IS_LASTING) != 0 && (flags & EVENT_IS_OF_LESSON) != 0) {
-            return judge_refuse(j, RULE_NOT_MIXED);
+            return validator_refuse(j, RULE_NOT_MIXED);
         }
     }
     return true;
 }
 
-static bool check_actor_is_kept(struct judgement *j)
+static bool check_actor_is_kept(struct validation *j)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     uint64_t person = actor != NULL ? actor->person : 0;
     uint64_t kept = merges_kept(j->facts, person);
-    return kept == person || judge_refuse_about(j, RULE_PERSON_MERGED, kept);
+    return kept == person || validator_refuse_about(j, RULE_PERSON_MERGED, kept);
 }
 
-bool judge_entry(struct judgement *j)
+bool validate_entry(struct validation *j)
 {
     j->number = 0;
     j->today = deadlines_day_at(j->facts, j->entry->recorded_at_ms);
@@ -80,7 +80,7 @@ bool judge_entry(struct judgement *j)
 /* Gives restated homework the pupils of the HomeworkSet that it corrects, so that its rule checks
  * them again. Those of this entry are not stored yet. */
 static void name_pupils(
-    struct judgement *j, const struct fact *homework, Zhurnal__V1__HomeworkSet *set)
+    struct validation *j, const struct fact *homework, Zhurnal__V1__HomeworkSet *set)
 {
     uint64_t index = homework->text.whole_index != 0 ? homework->text.whole_index : homework->index;
     if (index != j->index) {
@@ -100,7 +100,7 @@ static void name_pupils(
 
 /* The whole event for which an EntryCorrected stands; itself, if it lacks its reference or its
  * value. */
-static const Zhurnal__V1__Event *make_whole(struct judgement *j, const struct fact *named)
+static const Zhurnal__V1__Event *make_whole(struct validation *j, const struct fact *named)
 {
     Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);
     if (whole != NULL && whole->kind_case == KIND(HOMEWORK_SET) && named != NULL &&
@@ -112,18 +112,18 @@ static const Zhurnal__V1__Event *make_whole(struct judgement *j, const struct fa
 
 /* A teacher's entry may have waited in a browser while the pupil was merged, so it may name the
  * dropped id. The office changes the lists themselves, and has to know whom it means. */
-static bool check_dropped_id(struct judgement *j, uint64_t kept)
+static bool check_dropped_id(struct validation *j, uint64_t kept)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     bool is_office = actor == NULL || (BY_OFFICE & 1U << actor->role) != 0;
     return kept == 0 || !is_office || j->event->replaces != NULL ||
-        judge_refuse_about(j, RULE_PERSON_MERGED, kept);
+        validator_refuse_about(j, RULE_PERSON_MERGED, kept);
 }
 
 /* This check comes last, so that a program gets the same refusal as before for a value that the
  * event's own rule refuses. It reads what the client sent, and not what an EntryCorrected takes
  * over. A correction and a void have to repeat the day of their event, whichever it is. */
-static bool check_ranges(struct judgement *j)
+static bool check_ranges(struct validation *j)
 {
     if (j->ranges == NULL) {
         return true;
@@ -135,10 +135,10 @@ static bool check_ranges(struct judgement *j)
         without_day.day = 0;
         path = ranges_check(j->ranges, &without_day);
     }
-    return path == 0 || judge_refuse_about(j, RULE_OUT_OF_RANGE, path);
+    return path == 0 || validator_refuse_about(j, RULE_OUT_OF_RANGE, path);
 }
 
-uint64_t judge_read_event(struct judgement *j, size_t k, const struct fact *named)
+uint64_t validator_read_event(struct validation *j, size_t k, const struct fact *named)
 {
     assert(k >= 1 && k <= j->entry->draft->n_events);
 
@@ -154,9 +154,9 @@ uint64_t judge_read_event(struct judgement *j, size_t k, const struct fact *name
     return kept;
 }
 
-bool judge_event(struct judgement *j, size_t k, const struct fact *named)
+bool validate_event(struct validation *j, size_t k, const struct fact *named)
 {
-    const uint64_t kept = judge_read_event(j, k, named);
+    const uint64_t kept = validator_read_event(j, k, named);
     j->row = event_table_find((uint32_t)j->event->kind_case);
     assert(j->row != NULL); /* The kinds were checked before. */
     j->is_import = imports_are_open(j, j->row);

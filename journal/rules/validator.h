@@ -7,8 +7,8 @@
  * Pure: the same facts and the same entry give the same verdict on every node and in every later
  * version. No clock, no floating point, nothing that people read. Threads: those of the facts'
  * transaction. */
-#ifndef JOURNAL_RULES_JUDGE_H
-#define JOURNAL_RULES_JUDGE_H
+#ifndef JOURNAL_RULES_VALIDATOR_H
+#define JOURNAL_RULES_VALIDATOR_H
 
 #include "journal/entry/entry.h"
 #include "journal/facts/facts.h"
@@ -17,13 +17,13 @@
 #include "proto/feature_levels.h"
 
 /* Bits of EventVerdict.warnings. */
-enum judge_warning {
+enum validator_warning {
     WARNING_FEW_MARKS = 1 << 0,
     WARNING_FAR_FROM_MEAN = 1 << 1,
     WARNING_MARK_THOUGH_ABSENT = 1 << 2,
 };
 
-struct judgement {
+struct validation {
     struct facts *facts; /* Of the school; with the earlier events of this entry. */
     const struct entry *entry;
     uint64_t index; /* Of the entry; in a check, the next free one. */
@@ -55,35 +55,35 @@ struct judgement {
 
 /* Whether the entry may be judged by its events at all: the actor, the mix of kinds. Call it once,
  * before the first event. */
-bool judge_entry(struct judgement *j);
-/* What judge_event() begins with: sets `event`, `as_sent` and `named`, and judges nothing. Returns
- * the id that was kept for a dropped one in the event, or 0. */
-uint64_t judge_read_event(struct judgement *j, size_t k, const struct fact *named);
+bool validate_entry(struct validation *j);
+/* What validate_event() begins with: sets `event`, `as_sent` and `named`, and judges nothing.
+ * Returns the id that was kept for a dropped one in the event, or 0. */
+uint64_t validator_read_event(struct validation *j, size_t k, const struct fact *named);
 /* Judges event number k, from 1. `named` as above. */
-bool judge_event(struct judgement *j, size_t k, const struct fact *named);
+bool validate_event(struct validation *j, size_t k, const struct fact *named);
 
-void judge_note_refusal(struct judgement *j, enum rule rule);
+void validator_note_refusal(struct validation *j, enum rule rule);
 
-/* For rules. All return false, so that a rule ends with `return judge_refuse(…)`. They stand here
- * so that the linter sees it: after a refusal nothing is read that was not found. */
-static inline bool judge_refuse(struct judgement *j, enum rule rule)
+/* For rules. All return false, so that a rule ends with `return validator_refuse(…)`. They stand
+ * here so that the linter sees it: after a refusal nothing is read that was not found. */
+static inline bool validator_refuse(struct validation *j, enum rule rule)
 {
-    judge_note_refusal(j, rule);
+    validator_note_refusal(j, rule);
     return false;
 }
 /* id: what the refusal speaks of, such as the pupil who is not on the page. */
-static inline bool judge_refuse_about(struct judgement *j, enum rule rule, uint64_t id)
+static inline bool validator_refuse_about(struct validation *j, enum rule rule, uint64_t id)
 {
     j->verdict->about = id;
-    return judge_refuse(j, rule);
+    return validator_refuse(j, rule);
 }
 /* Something of the same key stands already, in the entry that the verdict then names. */
-static inline bool judge_refuse_clash(struct judgement *j, const struct fact *holder)
+static inline bool validator_refuse_clash(struct validation *j, const struct fact *holder)
 {
     j->verdict->first_index = holder->index;
-    return judge_refuse(j, RULE_STANDS_ALREADY);
+    return validator_refuse(j, RULE_STANDS_ALREADY);
 }
 /* Whether the fact is of the event that is replaced: it clashes with nothing. */
-bool judge_replaces(const struct judgement *j, const struct fact *fact);
+bool validator_replaces(const struct validation *j, const struct fact *fact);
 
 #endif
