@@ -205,9 +205,9 @@ int log_write(const struct log *log, const struct log_write *write);
  * from then on. Records that can still be read stay as they are. Before it stores any, it deletes
  * the scrubbed index, because the source may have texts that are erased here. Flushed when
  * it returns. Fails as log_batch_begin() does. */
-int log_mend(const struct log *log, const struct record *records, size_t count);
+int log_repair(const struct log *log, const struct record *records, size_t count);
 /* How many records were stored once more. */
-uint64_t log_mended(const struct log *log);
+uint64_t log_repaired(const struct log *log);
 
 /* ---- reading ---- */
 

@@ -186,11 +186,11 @@ bool log_find_next(struct txn *txn, const struct log_files *files, uint64_t *nex
 
 /* ---- damaged records ---- */
 
-struct mended_key {
+struct repaired_key {
     uint8_t data[sizeof(uint32_t) + sizeof(uint64_t)];
 };
 
-static struct bytes mended_key(const struct log *log, uint64_t index, struct mended_key *key)
+static struct bytes repaired_key(const struct log *log, uint64_t index, struct repaired_key *key)
 {
     put_u32_be(key->data, log->group);
     put_u64_be(key->data + sizeof(uint32_t), index);
@@ -198,18 +198,18 @@ static struct bytes mended_key(const struct log *log, uint64_t index, struct men
 }
 
 /* Mostly there are none. Then the table has a row for each group, and one more. */
-uint64_t log_count_mended(struct txn *txn, const struct log *log)
+uint64_t log_count_repaired(struct txn *txn, const struct log *log)
 {
     uint64_t rows = txn_count(txn, log->files->bounds);
     uint64_t others = log->files->group_count + 1;
     return rows > others ? rows - others : 0;
 }
 
-bool log_find_mended(struct txn *txn, const struct log *log, uint64_t index, struct bytes *value)
+bool log_find_repaired(struct txn *txn, const struct log *log, uint64_t index, struct bytes *value)
 {
-    struct mended_key key;
-    return log_count_mended(txn, log) > 0 &&
-        txn_get(txn, log->files->bounds, mended_key(log, index, &key), value);
+    struct repaired_key key;
+    return log_count_repaired(txn, log) > 0 &&
+        txn_get(txn, log->files->bounds, repaired_key(log, index, &key), value);
 }
 
 static bool can_be_read(const struct log *log, uint64_t index)
@@ -222,12 +222,12 @@ static bool can_be_read(const struct log *log, uint64_t index)
     return found;
 }
 
-static void put_mended(struct txn *txn, const struct log *log, const struct record *record)
+static void put_repaired(struct txn *txn, const struct log *log, const struct record *record)
 {
-    struct mended_key key;
+    struct repaired_key key;
     size_t size = record->payload.size;
     uint8_t *value = txn_put_room(
-        txn, log->files->bounds, mended_key(log, record->index, &key), RECORD_HEADER_SIZE + size);
+        txn, log->files->bounds, repaired_key(log, record->index, &key), RECORD_HEADER_SIZE + size);
     if (value != NULL) {
         record_encode_header(record, log->group, value);
         if (size > 0) {
@@ -236,7 +236,7 @@ static void put_mended(struct txn *txn, const struct log *log, const struct reco
     }
 }
 
-int log_mend(const struct log *log, const struct record *records, size_t count)
+int log_repair(const struct log *log, const struct record *records, size_t count)
 {
     struct txn txn;
     txn_begin_write(&txn, &log->files->log_env);
@@ -244,10 +244,10 @@ int log_mend(const struct log *log, const struct record *records, size_t count)
         assert(records[i].index <= log->state->flushed.bounds.committed);
         if (!can_be_read(log, records[i].index)) {
             (void)pthread_mutex_lock(&log->files->lock);
-            log->state->is_mended = true;
+            log->state->is_repaired = true;
             (void)pthread_mutex_unlock(&log->files->lock);
             txn_fail(&txn, log_scrubbed_delete(log->files));
-            put_mended(&txn, log, &records[i]);
+            put_repaired(&txn, log, &records[i]);
         }
     }
     bool fits = txn.status == STATUS_OK;

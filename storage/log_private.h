@@ -18,7 +18,7 @@ struct log_group {
     struct log_view staged;  /* The same with the batch that is being written. For the writer. */
     uint64_t changed_from;   /* The records of the two differ from this index on. */
     bool is_new;             /* LMDB has nothing of it. */
-    bool is_mended;          /* Since it was opened. Under log_files.lock. */
+    bool is_repaired;        /* Since it was opened. Under log_files.lock. */
 };
 
 /* ---- log_lmdb.c ---- */
@@ -30,8 +30,8 @@ struct log_key {
 struct bytes log_key_of(uint64_t index, struct log_key *key);
 
 /* Finds a record that was stored once more because the disk had damaged it. */
-bool log_find_mended(struct txn *txn, const struct log *log, uint64_t index, struct bytes *value);
-uint64_t log_count_mended(struct txn *txn, const struct log *log);
+bool log_find_repaired(struct txn *txn, const struct log *log, uint64_t index, struct bytes *value);
+uint64_t log_count_repaired(struct txn *txn, const struct log *log);
 
 /* Reads the group's tables into *group and checks that the log ends where its bounds say.
  * STATUS_NOT_FOUND: there is no such log, and err is not set. */

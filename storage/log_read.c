@@ -50,7 +50,7 @@ static bool find(struct log_reader *reader, uint64_t index, struct bytes *value)
         return true;
     }
     struct log_key key;
-    bool found = log_find_mended(&reader->txn, reader->log, index, value) ||
+    bool found = log_find_repaired(&reader->txn, reader->log, index, value) ||
         txn_get(&reader->txn, reader->log->records, log_key_of(index, &key), value);
     if (!found && index > 0) {
         txn_fail(&reader->txn, STATUS_CORRUPT); /* A log has no gaps: a page is misplaced. */
@@ -85,25 +85,25 @@ bool log_read(struct log_reader *reader, uint64_t index, struct record *record)
     return one.found;
 }
 
-struct mended {
+struct repaired {
     struct log_reader *reader;
     uint64_t count;
 };
 
-static void count_mended(void *arg)
+static void count_repaired(void *arg)
 {
-    struct mended *mended = arg;
-    mended->count = log_count_mended(&mended->reader->txn, mended->reader->log);
+    struct repaired *repaired = arg;
+    repaired->count = log_count_repaired(&repaired->reader->txn, repaired->reader->log);
 }
 
-uint64_t log_mended(const struct log *log)
+uint64_t log_repaired(const struct log *log)
 {
     struct log_reader reader;
-    struct mended mended = {.reader = &reader};
+    struct repaired repaired = {.reader = &reader};
     log_reader_open(&reader, log);
-    (void)bad_page_try(count_mended, &mended);
+    (void)bad_page_try(count_repaired, &repaired);
     (void)log_reader_close(&reader);
-    return mended.count;
+    return repaired.count;
 }
 
 bool log_find_membership(struct log_reader *reader, struct record *newest)
@@ -162,7 +162,7 @@ static bool walk_next(struct walk *walk, struct bytes *value)
     if (index >= reader->view.first || index > reader->view.bounds.last_index) {
         return find(reader, index, value);
     }
-    if (log_find_mended(&reader->txn, reader->log, index, value)) {
+    if (log_find_repaired(&reader->txn, reader->log, index, value)) {
         walk->placed = false;
         return true;
     }

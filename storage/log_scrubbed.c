@@ -76,9 +76,9 @@ int log_scrubbed_delete(struct log_files *files)
 int log_scrub_note_clean(const struct log *log, uint64_t act)
 {
     struct log_files *files = log->files;
-    int status = log_mended(log) == 0 ? log_scrubbed_delete(files) : STATUS_PRECONDITION;
+    int status = log_repaired(log) == 0 ? log_scrubbed_delete(files) : STATUS_PRECONDITION;
     (void)pthread_mutex_lock(&files->lock);
-    if (log->state->is_mended || log->state->flushed.bounds.committed < act) {
+    if (log->state->is_repaired || log->state->flushed.bounds.committed < act) {
         status = STATUS_PRECONDITION;
     }
     status = status == STATUS_OK ? log_scrubbed_write(files, act, 0) : status;

@@ -30,7 +30,7 @@ int backup_verify(
 int backup_make_key(const char *path);
 int backup_restore(
     const struct context *context, const struct backup_options *options, struct backup_paths paths);
-int backup_mend(
+int backup_repair(
     const struct context *context, const struct backup_options *options, struct backup_paths paths);
 /* text NULL: prints the recipient. */
 int backup_recipient(

@@ -64,7 +64,7 @@ static int run(const struct context *context, int argc, char **argv)
         return backup_restore(context, &given, paths);
     }
     if (argc >= 2 && strcmp(what, "mend") == 0) {
-        return backup_mend(context, &given, paths);
+        return backup_repair(context, &given, paths);
     }
     if (argc == 2 && strcmp(what, "key") == 0) {
         return backup_make_key(argv[1]);

@@ -82,7 +82,7 @@ static bool plan_day(struct lists *l, struct planned *item)
         if (says_same_day(l, e, item->event)) {
             same = same == NULL || !held_is_in_force(same) ? at->thing : same;
         } else if (held_is_in_force(at->thing) && !file_has(l, e) &&
-            MODEL_FIRST(l, MODEL_MENDED, day, (uintptr_t)e) == NULL) {
+            MODEL_FIRST(l, MODEL_REPAIRED, day, (uintptr_t)e) == NULL) {
             other = at->thing;
         }
     }
@@ -94,7 +94,7 @@ static bool plan_day(struct lists *l, struct planned *item)
     }
     if (is_loaded) {
         plan_replace(item, other);
-        MODEL_ADD(l, MODEL_MENDED, day, (uintptr_t)held_event(other), other);
+        MODEL_ADD(l, MODEL_REPAIRED, day, (uintptr_t)held_event(other), other);
     }
     if (plan_add(l, item) && is_loaded) {
         (void)job_note(l, SECTION_CHANGED, item->place,

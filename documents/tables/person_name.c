@@ -78,7 +78,7 @@ static bool stands_for_palochka(const struct word *word, size_t i, bool has_smal
 }
 
 /* Only a word that is mostly Cyrillic is mended: "Anna" stays Latin. */
-static void mend_letters(struct word *word)
+static void repair_letters(struct word *word)
 {
     size_t cyrillic = 0;
     size_t foreign = 0;
@@ -108,7 +108,7 @@ static void write_word(const struct word *word, char out[WORD_SIZE])
 }
 
 /* A word with both cases stays as it is: «МакГрегор». */
-static void mend_case(struct word *word, bool keeps_prefix)
+static void repair_case(struct word *word, bool keeps_prefix)
 {
     char text[WORD_SIZE];
     bool has_small = false;
@@ -136,7 +136,7 @@ static void mend_case(struct word *word, bool keeps_prefix)
 static void end_word(struct name_words *words, struct word *word, bool keeps_prefix)
 {
     bool has_letter = false;
-    mend_letters(word);
+    repair_letters(word);
     for (size_t i = 0; i < word->count; i++) {
         int32_t c = word->at[i];
         has_letter = has_letter || is_letter(c) || (c >= '0' && c <= '9');
@@ -145,7 +145,7 @@ static void end_word(struct name_words *words, struct word *word, bool keeps_pre
     }
     words->is_too_long = words->is_too_long || (has_letter && words->count == WORDS_MAX);
     if (has_letter && !words->is_too_long) {
-        mend_case(word, keeps_prefix);
+        repair_case(word, keeps_prefix);
         write_word(word, words->at[words->count++]);
     }
     word->count = 0;

@@ -84,7 +84,7 @@ int day_files_check_room(const char *path, uint64_t size, struct error *err)
 /* ---- writing ---- */
 
 /* A torn last line gets its line end, so that it does not spoil the next one. */
-static bool append_to(int fd, struct bytes lines, bool mends, bool *was_empty)
+static bool append_to(int fd, struct bytes lines, bool repairs, bool *was_empty)
 {
     struct stat file;
     char last = '\n';
@@ -92,12 +92,12 @@ static bool append_to(int fd, struct bytes lines, bool mends, bool *was_empty)
         return false;
     }
     *was_empty = file.st_size == 0;
-    return (last == '\n' || !mends || file_write_all(fd, bytes_of("\n", 1))) &&
+    return (last == '\n' || !repairs || file_write_all(fd, bytes_of("\n", 1))) &&
         file_write_and_flush(fd, lines);
 }
 
 static int append(
-    const char *folder, uint32_t day, struct bytes lines, bool mends, struct error *err)
+    const char *folder, uint32_t day, struct bytes lines, bool repairs, struct error *err)
 {
     const int flags = O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC;
     char path[DIRECTORY_PATH_SIZE];
@@ -106,7 +106,7 @@ static int append(
         return error_set(err, STATUS_TOO_LARGE, "the path %s is too long", folder);
     }
     int fd = open(path, flags, PRIVATE);
-    if (fd < 0 && errno == ENOENT && mends) {
+    if (fd < 0 && errno == ENOENT && repairs) {
         int made = directory_make(folder, err);
         if (made != STATUS_OK) {
             return made;
@@ -117,7 +117,7 @@ static int append(
         return file_error(err, "open", path);
     }
     int status =
-        append_to(fd, lines, mends, &was_empty) ? STATUS_OK : file_error(err, "write", path);
+        append_to(fd, lines, repairs, &was_empty) ? STATUS_OK : file_error(err, "write", path);
     (void)close(fd);
     return status == STATUS_OK && was_empty && directory_sync(folder) != STATUS_OK
         ? file_error(err, "flush", folder)

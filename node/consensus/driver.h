@@ -63,9 +63,9 @@ struct driver_options {
 struct driver_write {
     struct log_write change;
     uint64_t first, last; /* The entries it stores; none if last < first. */
-    /* For log_mend(). Then there is no change. One block, as from log_read_range(). */
-    struct record *mended;
-    size_t mended_count;
+    /* For log_repair(). Then there is no change. One block, as from log_read_range(). */
+    struct record *repaired;
+    size_t repaired_count;
     struct driver_write *next; /* Free for the borrower's queue. */
     /* Private to the driver. */
     struct driver_write *queued;
@@ -195,7 +195,7 @@ uint64_t driver_wants_pull(const struct driver *driver);
 /* The log cannot be read at this index. The driver fetches the record from another member, and
  * gives it to the disk once more. If that fails, call it again later. False: there is no other
  * member. */
-bool driver_mend(struct driver *driver, uint64_t index);
+bool driver_repair(struct driver *driver, uint64_t index);
 
 /* Hands leadership over to a voter; node 0: to the one with the most entries. Until the role
  * changes, or two election time-outs have passed, driver_submit() refuses. */

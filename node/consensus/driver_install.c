@@ -13,7 +13,7 @@ void driver_begin_install(struct driver *d, const struct raft_update *update)
 {
     assert(!d->install.active);
 
-    driver_stop_mending(d);
+    driver_stop_repairing(d);
     d->install.committed = driver_present_commit(d);
     d->install.active = true;
     d->install.metadata = update->snapshot.metadata;
@@ -44,7 +44,7 @@ void driver_take_snapshot(struct driver *d)
         return;
     }
     int status = driver_membership_at(d, membership, &event.snapshot.metadata.configuration);
-    if (status == STATUS_CORRUPT && driver_mend(d, membership)) {
+    if (status == STATUS_CORRUPT && driver_repair(d, membership)) {
         return; /* The next write tries it again. */
     }
     if (status != STATUS_OK) {
@@ -109,14 +109,14 @@ void driver_pursue_install(struct driver *d)
 uint64_t driver_wants_pull(const struct driver *d)
 {
     if (!d->install.active) {
-        return d->mend.writing ? 0 : d->mend.next;
+        return d->repair.writing ? 0 : d->repair.next;
     }
     return d->install.asked && !d->install.writing ? first_wanted(d) : 0;
 }
 
 void driver_pull_failed(struct driver *d)
 {
-    driver_stop_mending(d);
+    driver_stop_repairing(d);
     if (d->install.active) {
         d->install.asked = false;
         d->install.retry_ms = d->hooks->now_ms(d->arg) + d->options.heartbeat_ms;
@@ -192,7 +192,7 @@ int driver_pulled(struct driver *d, const struct record *records, size_t count)
         return STATUS_OK;
     }
     if (!d->install.active) {
-        return driver_take_mended(d, records, count);
+        return driver_take_repaired(d, records, count);
     }
     if (!pulled_is_sane(d, records, count)) {
         return STATUS_MALFORMED;

@@ -49,7 +49,7 @@ uint64_t driver_term_if_read(struct driver *d, uint64_t index)
     uint64_t term;
     int status = find_term(d, index, &term);
     if (status == STATUS_CORRUPT) {
-        (void)driver_mend(d, index);
+        (void)driver_repair(d, index);
     } else if (status != STATUS_OK) {
         driver_fail_log(d, index, status);
     }
@@ -116,7 +116,7 @@ void driver_free_write(struct driver_write *write)
     }
     free((void *)write->payloads);
     free((void *)write->change.records);
-    free(write->mended);
+    free(write->repaired);
     free(write);
 }
 

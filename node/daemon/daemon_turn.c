@@ -381,7 +381,7 @@ static void look_at_disk(struct daemon *d)
         failures_look(&d->service);
         time_file_look(&d->time_file, &d->pool, now_ms);
         d->service.damaged_index = d->log_check.lost_index;
-        d->service.mended_records = d->log_check.mended;
+        d->service.mended_records = d->log_check.repaired;
         d->service.compared_ms = d->log_check.compared_ms;
         copied_log_turn(&d->copied_log, &d->service);
         d->backups.waits_for_log = d->copied_log.is_pending;

@@ -56,13 +56,14 @@ void daemon_differs(struct daemon *d, uint64_t index)
 void daemon_log_damaged(void *arg, uint64_t index, int status)
 {
     struct daemon *d = arg;
-    bool mends = status == STATUS_CORRUPT && driver_mend(group_driver(d->group), index);
+    bool repairs = status == STATUS_CORRUPT && driver_repair(group_driver(d->group), index);
     if (index != d->logged.damaged_index) {
         log_error("the log cannot be read at index %" PRIu64 ", so the disk may be failing: %s",
             index,
-            mends ? "the record is copied from another member"
-                  : "no backup can be made until the record is repaired from an older backup, with "
-                    "zhurnalctl backup mend");
+            repairs
+                ? "the record is copied from another member"
+                : "no backup can be made until the record is repaired from an older backup, with "
+                  "zhurnalctl backup mend");
         d->logged.damaged_index = index;
     }
 }
@@ -141,11 +142,11 @@ static void on_write(void *arg, struct driver_write *write)
 static void on_written(void *arg, struct driver_write *write)
 {
     struct daemon *d = arg;
-    if (write->mended_count > 0) {
+    if (write->repaired_count > 0) {
         log_warn("the damaged record was copied from another member: index=%" PRIu64
                  " upto=%" PRIu64,
-            write->mended->index, write->mended[write->mended_count - 1].index);
-        d->service.mended++;
+            write->repaired->index, write->repaired[write->repaired_count - 1].index);
+        d->service.repaired++;
     }
     driver_written(group_driver(d->group), write);
     if (d->peers != NULL && driver_wants_pull(group_driver(d->group)) > 0) {

@@ -189,7 +189,7 @@ static void on_done(struct pool_job *job)
     uint64_t now_ms = uv_now(files->service->loop);
     beside->is_running = false;
     for (size_t i = 0; i < beside->lacking.count; i++) {
-        mend_add(files, &beside->lacking.at[i]);
+        repair_add(files, &beside->lacking.at[i]);
     }
     if (beside->removed > 0) {
         log_info("copies of files that no backup lists were deleted: files=%zu", beside->removed);

@@ -126,7 +126,7 @@ int files_create(struct service *service, struct rpc_server *server,
     files->service = service;
     files->backups = backups;
     files->sweep.round = SWEEP_NONE;
-    TAILQ_INIT(&files->mend.list);
+    TAILQ_INIT(&files->repair.list);
     service->files = files;
     return file_store_init(&files->store, service->store->path, err);
 }
@@ -144,7 +144,7 @@ void files_turn(struct files *files, bool stops)
     /* A copy for looking has no members, and must not touch the backups of the cluster. */
     if (!stops && !files->service->is_look_only) {
         sweep_turn(files, now_ms);
-        mend_turn(files, now_ms);
+        repair_turn(files, now_ms);
         beside_turn(files, now_ms);
     }
     fetch_turn(files);
@@ -158,7 +158,7 @@ void files_destroy(struct files *files)
     files->stops = files->fetches_wait = true;
     fetch_turn(files);
     assert(files->fetch_count == 0);
-    mend_end(files);
+    repair_end(files);
     free(files->sweep.lacking.at);
     free(files->sweep.expired.at);
     free(files->beside.files.at);

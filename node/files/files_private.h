@@ -68,17 +68,17 @@ void fetch_pace(struct fetch_line *line, uint64_t took_us);
 /* The message borrows from the file. */
 Zhurnal__Peer__V1__PeerFile fetch_name(const struct stored_file *file);
 
-/* ---- mend.c: the files that this node lacks ---- */
+/* ---- repair.c: the files that this node lacks ---- */
 
-enum { MEND_BUCKETS = 1 << 14 };
+enum { REPAIR_BUCKETS = 1 << 14 };
 
 struct lacking;
 TAILQ_HEAD(lacking_list, lacking);
 
-struct mend {
+struct repair {
     struct pool_job job;
     struct fetch_waiter waiter;
-    struct lacking *buckets[MEND_BUCKETS]; /* By hash. */
+    struct lacking *buckets[REPAIR_BUCKETS]; /* By hash. */
     struct lacking_list list; /* New ones first, then those that wait for another attempt. */
     struct lacking *at_work;  /* It is not in the list meanwhile. */
     uint64_t due_ms;
@@ -88,9 +88,9 @@ struct mend {
     struct error err;
 };
 
-void mend_add(struct files *files, const struct stored_file *file);
-void mend_turn(struct files *files, uint64_t now_ms);
-void mend_end(struct files *files);
+void repair_add(struct files *files, const struct stored_file *file);
+void repair_turn(struct files *files, uint64_t now_ms);
+void repair_end(struct files *files);
 
 /* ---- sweep.c: compares the copies with the log ---- */
 
@@ -170,7 +170,7 @@ struct files {
     size_t fetch_count;
     bool fetches_wait; /* fetch_turn() has something to do. */
     struct fetch_line lines[DRIVER_MEMBERS_MAX];
-    struct mend mend;
+    struct repair repair;
     struct sweep sweep;
     struct beside beside;
 };

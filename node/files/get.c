@@ -122,7 +122,7 @@ static void on_fetched(struct fetch_waiter *waiter, struct bytes data, const str
     struct get *get = (void *)((char *)waiter - offsetof(struct get, waiter));
     struct error err = *kept;
     if (kept->status != STATUS_OK) {
-        mend_add(get->files, &get->file);
+        repair_add(get->files, &get->file);
     }
     if (data.size == 0) {
         error_wrap(&err, STATUS_UNAVAILABLE, "this node's copy of the file is missing or damaged");

@@ -453,7 +453,7 @@ static void on_done(struct pool_job *job)
     sweep->is_running = false;
     files->service->file_counts.removed += sweep->removed;
     for (size_t i = 0; i < sweep->lacking.count; i++) {
-        mend_add(files, &sweep->lacking.at[i]);
+        repair_add(files, &sweep->lacking.at[i]);
     }
     if (sweep->status != STATUS_OK) {
         log_warn("the files cannot be compared with the log: %s", status_text(sweep->status));

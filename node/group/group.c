@@ -305,7 +305,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
     group_end_early(g);
     /* Another member may still have the record. */
     bool waits =
-        status == STATUS_CORRUPT && piece->log_failed && driver_mend(g->driver, piece->upto + 1);
+        status == STATUS_CORRUPT && piece->log_failed && driver_repair(g->driver, piece->upto + 1);
     bool parks = apply_parks(status) || waits;
     if (status != STATUS_OK && !parks && piece->log_failed) {
         log_fail(g->options.log, piece->upto + 1, status, g->hooks.fatal, g->world.arg);

@@ -51,7 +51,7 @@ static int read_recorded(struct call *call, struct txn *views, struct found *fou
         found->recorded_at_ms = entry_recorded_at(record.payload);
     }
     int status = log_reader_close(&reader);
-    if (status == STATUS_CORRUPT && driver_mend(g->driver, found->index)) {
+    if (status == STATUS_CORRUPT && driver_repair(g->driver, found->index)) {
         return STATUS_OUTCOME_UNKNOWN; /* The client asks again, and the record is there then. */
     }
     return status == STATUS_OK && !is ? STATUS_CORRUPT : status;

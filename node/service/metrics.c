@@ -137,7 +137,7 @@ static void write_machine(FILE *out, const struct metrics *metrics, bool full)
     gauge(out, "log_differs", "1 if the log differs from its hashes",
         log_differs_index(service->log_differs) != 0);
     counter(out, "log_mended_total",
-        "how often damaged records of the log were copied from another member", service->mended);
+        "how often damaged records of the log were copied from another member", service->repaired);
     gauge(out, "certificate_expiry_timestamp_seconds", "when the node's certificate expires",
         (double)service->certificate.not_after_s);
     gauge(out, "authority_expiry_timestamp_seconds", "when the CA's certificate expires",
@@ -172,7 +172,7 @@ static void write_files(FILE *out, const struct file_counts *counts)
         (double)counts->backup_missing);
     counter(out, "files_uploaded_total", "uploads that this node has confirmed", counts->uploads);
     counter(out, "files_mended_total",
-        "missing or damaged homework files that this node has found and fetched", counts->mended);
+        "missing or damaged homework files that this node has found and fetched", counts->repaired);
     counter(out, "files_removed_total", "copies of homework files that this node has removed",
         counts->removed);
 }

@@ -68,7 +68,7 @@ struct file_counts {
     bool compared; /* With the fields up to backup_failure as in zhurnal.v1.FilesStatus. */
     size_t missing, unfetched, backup_missing;
     struct error failure, backup_failure;
-    uint64_t uploads, mended, removed; /* Since the start. */
+    uint64_t uploads, repaired, removed; /* Since the start. */
     /* No file that an act up to this index takes is left here, or beside the backups. */
     uint64_t erased_index;
 };
@@ -116,7 +116,7 @@ struct service {
     struct disk_space disk;
     char disk_clear[DISK_CRYPT_TEXT_SIZE]; /* Why the disk does not seem encrypted. Empty: it is. */
     uint64_t damaged_index;                /* This record of the log cannot be read. 0: all can. */
-    uint64_t mended;            /* So often damaged records were copied from another member. */
+    uint64_t repaired;          /* So often damaged records were copied from another member. */
     int64_t compared_ms;        /* As in struct log_check. */
     uint64_t mended_records;    /* So many the log has, also from before the start. */
     int64_t backup_every_ms;    /* 0: the node makes no backups by itself. */

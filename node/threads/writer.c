@@ -36,16 +36,16 @@ int writer_execute(struct log *log, struct driver_write *writes, struct driver_w
     struct log_batch batch;
     struct driver_write *write = writes;
     *rest = writes;
-    if (write->mended_count > 0) {
-        int mended = log_mend(log, write->mended, write->mended_count);
-        *rest = mended == STATUS_OK ? write->next : write;
-        return mended;
+    if (write->repaired_count > 0) {
+        int repaired = log_repair(log, write->repaired, write->repaired_count);
+        *rest = repaired == STATUS_OK ? write->next : write;
+        return repaired;
     }
     int status = log_batch_begin(&batch, log->files);
     if (status != STATUS_OK) {
         return status;
     }
-    while (write != NULL && write->mended_count == 0 && add(&batch, log, write)) {
+    while (write != NULL && write->repaired_count == 0 && add(&batch, log, write)) {
         write = write->next;
     }
     status = log_batch_commit(&batch);

@@ -135,7 +135,7 @@ static void run(struct pool_job *job)
     if (first == 1) {
         check->began_ms = wall_clock_ms();
     }
-    check->mended_now = log_mended(&store->log);
+    check->repaired_now = log_repaired(&store->log);
     check->status_again =
         check->damaged_index > 0 ? read_one(&store->log, check->damaged_index) : STATUS_OK;
     views_begin_scan(&scan, &store->journal.views);
@@ -161,7 +161,7 @@ static void done(struct pool_job *job)
 {
     struct log_check *check = (struct log_check *)job;
     check->reads = false;
-    check->mended = check->mended_now;
+    check->repaired = check->repaired_now;
     check->compared_ms = check->compared_now_ms;
     if (check->status_again != STATUS_OK) {
         check->damaged(check->arg, check->damaged_index, check->status_again);

@@ -25,7 +25,7 @@ struct log_check {
     void (*damaged)(void *arg, uint64_t index, int status);
     void *arg;
     uint64_t lost_index;    /* A record that nobody has put back for ten seconds. 0: none. */
-    uint64_t mended;        /* So many records were damaged, and were stored once more. */
+    uint64_t repaired;      /* So many records were damaged, and were stored once more. */
     int64_t compared_ms;    /* When the last round began that has compared all. 0: none has. */
     uint64_t damaged_index; /* Private, like the next fields. It is tried again each second. */
     unsigned tries;
@@ -35,7 +35,7 @@ struct log_check {
     uint64_t next; /* 0: the place is not loaded yet. */
     struct hash_check hashes;
     int status, status_again;
-    uint64_t mended_now;
+    uint64_t repaired_now;
     int64_t began_ms; /* Of this round. 0: it has left something out. */
     int64_t compared_now_ms;
 };

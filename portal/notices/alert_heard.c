@@ -46,7 +46,7 @@ void alert_heard_join(struct alert_heard *all, const struct alert_heard *one)
     if (alert_record_is_newer(&one->record, &all->record)) {
         all->record = one->record;
     }
-    alert_record_mend_ages(&all->record, &one->record);
+    alert_record_repair_ages(&all->record, &one->record);
     /* A node that has just started does not know the portals that are lost. */
     all->rank = one->rank > all->rank ? one->rank : all->rank;
     all->senders = one->senders > all->senders ? one->senders : all->senders;

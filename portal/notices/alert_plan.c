@@ -37,7 +37,7 @@ void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved,
         .good_since_ms = NEVER,
         .new_since_ms = NEVER,
         .unnamed_since_ms = NEVER,
-        .mended_since_ms = NEVER};
+        .repaired_since_ms = NEVER};
     for (size_t level = 0; level < CHECK_LEVELS; level++) {
         plan->at_least_since_ms[level] = NEVER;
     }
@@ -52,7 +52,7 @@ static void take_record(struct alert_plan *plan, const struct alert_record *reco
         record->signs != plan->record.signs;
     if (!is_sign) {
         plan->untold[0] = '\0';
-        plan->untold_ms = plan->new_since_ms = plan->mended_since_ms = NEVER;
+        plan->untold_ms = plan->new_since_ms = plan->repaired_since_ms = NEVER;
         plan->unnamed_since_ms = NEVER;
     }
     plan->record = *record;
@@ -72,7 +72,7 @@ static void see_result(struct alert_plan *plan, int64_t now_ms)
     track(&plan->good_since_ms, level == CHECK_LEVEL_OK, now_ms);
     track(&plan->new_since_ms, !alert_faults_are_in(&faults, told), now_ms);
     track(&plan->unnamed_since_ms, !alert_faults_are_in(&faults, &named), now_ms);
-    track(&plan->mended_since_ms,
+    track(&plan->repaired_since_ms,
         level > CHECK_LEVEL_OK &&
             (level < plan->record.level || !alert_faults_are_in(told, &faults)),
         now_ms);
@@ -98,7 +98,7 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
     if (alert_record_is_newer(&heard->record, &plan->record)) {
         take_record(plan, &heard->record, now_ms);
     }
-    alert_record_mend_ages(&plan->record, &heard->record);
+    alert_record_repair_ages(&plan->record, &heard->record);
     if (heard->senders > 0) {
         if (heard->rank < plan->rank) { /* Otherwise two that move up could be due at once. */
             plan->not_before_ms = later(plan->not_before_ms, now_ms);
@@ -154,7 +154,7 @@ static struct due change_due(const struct alert_plan *plan)
         return (struct due){
             ALERT_CHANGE, told->level > CHECK_LEVEL_OK ? good_ms : untold_ms, place_for_news(plan)};
     }
-    const int64_t from_ms = earlier(plan->untold_ms, plan->mended_since_ms + calm_ms);
+    const int64_t from_ms = earlier(plan->untold_ms, plan->repaired_since_ms + calm_ms);
     const int64_t addition_ms =
         told->additions < ALERT_ADDITIONS_MAX ? plan->unnamed_since_ms + plan->wait_ms : NEVER;
     return (struct due){ALERT_CHANGE, earlier(addition_ms, later(from_ms, quiet_end_ms)),

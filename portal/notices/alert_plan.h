@@ -53,7 +53,7 @@ struct alert_plan {
     unsigned refusals;
     uint64_t seen_address_order;
     int64_t started_ms, seen_ms, not_before_ms, try_ms, untold_ms;
-    int64_t at_least_since_ms[CHECK_LEVELS], good_since_ms, new_since_ms, mended_since_ms;
+    int64_t at_least_since_ms[CHECK_LEVELS], good_since_ms, new_since_ms, repaired_since_ms;
     int64_t unnamed_since_ms;    /* A fault is in none of the e-mails that the record knows. */
     struct alert_record sending; /* The level, faults and address of the step under way. */
 };

@@ -64,7 +64,7 @@ bool alert_record_is_newer(const struct alert_record *record, const struct alert
                                            : record->sender > other->sender;
 }
 
-void alert_record_mend_ages(struct alert_record *record, const struct alert_record *other)
+void alert_record_repair_ages(struct alert_record *record, const struct alert_record *other)
 {
     if (record->number == other->number && record->sender == other->sender) {
         record->sent_ms = other->sent_ms < record->sent_ms ? other->sent_ms : record->sent_ms;

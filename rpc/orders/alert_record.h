@@ -39,6 +39,6 @@ Zhurnal__V1__AlertRecord *alert_record_write(
 bool alert_record_is_newer(const struct alert_record *record, const struct alert_record *other);
 /* Ages are never too high, but a holder that was off has missed some time. So if both are the same
  * record, `record` gets the earlier times. */
-void alert_record_mend_ages(struct alert_record *record, const struct alert_record *other);
+void alert_record_repair_ages(struct alert_record *record, const struct alert_record *other);
 
 #endif

@@ -94,7 +94,7 @@ static void a_voter_that_cannot_lead_has_not_answered(void **state)
     stop(t.leader, SIM_NO_BLOCK);
     sim_lose_log(t.leader);
     sim_disk_promise(t.leader, t.leader->state.term + 1); /* Its answer is of no older term. */
-    sim_net_mend(t.sim);
+    sim_net_repair(t.sim);
     sim_start(t.leader);
     sim_start(t.bad);
     sim_start(t.third);

@@ -165,7 +165,7 @@ static uint64_t index_of_an_erased_name(void)
     return erasure.entries[name / 2].index;
 }
 
-static void live_with_a_mend(struct sim *sim, uint64_t seed)
+static void live_with_a_repair(struct sim *sim, uint64_t seed)
 {
     begin(sim, seed, 3, false);
     struct sim_node *node = sim_node(sim, 1);
@@ -184,7 +184,7 @@ static void live_with_a_mend(struct sim *sim, uint64_t seed)
 
 static void a_node_that_heals_from_an_unscrubbed_one_scrubs_again(void **state)
 {
-    live_all(*state, live_with_a_mend, 4);
+    live_all(*state, live_with_a_repair, 4);
 }
 
 static void live_with_a_replacement(struct sim *sim, uint64_t seed)

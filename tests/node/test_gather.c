@@ -193,7 +193,7 @@ static void a_follower_that_fetches_many_entries_is_not_patient(void **state)
         sim_run(sim, WRITE_MS);
     }
     sim_run(sim, 10 * (uint64_t)SIM_ELECTION_MS);
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     uint64_t until_ms = sim->now_ms + 10 * (uint64_t)SIM_ELECTION_MS;
     uint64_t applied = 0;
     unsigned pieces = 0;

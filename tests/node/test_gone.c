@@ -162,7 +162,7 @@ static void keeps_the_lead(struct sim *sim, uint64_t seed, enum way way, unsigne
             assert_in_range(ms_to_next_entry(sim), 0, HEARTBEAT_MS);
         }
     }
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     sim_run(sim, ELECTION_MS);
     for (uint64_t id = 1; id <= options.nodes; id++) {
         assert_int_equal(status_of(sim, id).term, term);
@@ -276,7 +276,7 @@ static uint64_t elections_by_silence(
     for (unsigned i = 0; i < options->nodes; i++) {
         sim->links[leader->id - 1][i].stalled = false;
     }
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     sim_run(sim, ELECTION_MS);
     uint64_t elections = status_of(sim, leader->id).term - term;
     assert_true(ends_well(sim));

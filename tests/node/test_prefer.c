@@ -133,7 +133,7 @@ static void so_it_does_after_a_silence(void **state)
     expect_no_change(AFTER_MS / 3);
     sim_net_cut(sim, 1, 0, true);
     sim_run(sim, AFTER_MS); /* Nothing is written, so the member lacks nothing. */
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     expect_hand_over(AFTER_MS);
     end();
 }
@@ -224,7 +224,7 @@ static void after_each_failure_the_leader_waits_twice_as_long(void **state)
         }
         sim_net_cut(sim, 0, 1, true);
         write_for(3 * (uint64_t)SIM_ELECTION_MS);
-        sim_net_mend(sim);
+        sim_net_repair(sim);
         assert_int_equal(term(), before);
     }
     expect_hand_over(4 * (uint64_t)AFTER_MS);

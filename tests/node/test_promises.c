@@ -277,7 +277,7 @@ static void a_stop_amid_the_copy_takes_no_entry_for_committed(void **state)
     driver_note_commit(loser->driver);
     sim_run(sim, SIM_HEARTBEAT_MS);
     assert_true(loser->bounds.committed <= committed);
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     assert_true(ends_well(sim));
 }
 

@@ -109,7 +109,7 @@ static bool survives_catch_up(struct sim *sim, unsigned slow_links, uint64_t see
         assert_true(sim_submit(leader, 1));
         sim_run(sim, 100);
     }
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     sim_run(sim, STALL_MS);
     bool keep = all_keep(leader, term, STALL_MS);
     if (slow_links == SLOW) {

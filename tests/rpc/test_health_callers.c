@@ -270,7 +270,7 @@ static void a_paired_portal_is_called_by_its_host(void **state)
     }
 }
 
-static void what_a_portal_reports_is_named_until_it_is_mended(void **state)
+static void what_a_portal_reports_is_named_until_it_is_repaired(void **state)
 {
     (void)state;
     struct caller *portal = reporting(seen_at(0, certificate("portal", SCHOOL + 1, 700), 0));
@@ -404,7 +404,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_wrong_clock_of_a_node_silences_no_portal),
         TEST_WITH_FIXTURE(a_paired_portal_must_report),
         TEST_WITH_FIXTURE(a_paired_portal_is_called_by_its_host),
-        TEST_WITH_FIXTURE(what_a_portal_reports_is_named_until_it_is_mended),
+        TEST_WITH_FIXTURE(what_a_portal_reports_is_named_until_it_is_repaired),
         TEST_WITH_FIXTURE(a_stuck_channel_is_a_warning_and_a_silent_portal_has_its_notices_named),
         TEST_WITH_FIXTURE(a_node_that_lacks_a_revocation_is_named),
         TEST_WITH_FIXTURE(a_removed_node_is_a_warning_only_with_a_long_certificate),

@@ -144,7 +144,7 @@ static void a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one(void **st
     expect("FiSiiiSiii", 5, "..SiiiSiii");
 }
 
-static void a_chain_from_after_a_mend_waits_for_the_next_scrub(void **state)
+static void a_chain_from_after_a_repair_waits_for_the_next_scrub(void **state)
 {
     (void)state;
     expect("SiiiiiiiMiiiiiiiiF", 5, "SiiiiiiiMiiiiiiiiF");
@@ -189,7 +189,7 @@ int main(void)
         cmocka_unit_test(a_power_cut_before_the_scrub_does_not_shorten_the_seven_days),
         cmocka_unit_test(a_clock_that_is_far_off_does_not_change_the_seven_days),
         cmocka_unit_test(a_later_scrub_does_not_lengthen_the_wait_of_an_earlier_one),
-        cmocka_unit_test(a_chain_from_after_a_mend_waits_for_the_next_scrub),
+        cmocka_unit_test(a_chain_from_after_a_repair_waits_for_the_next_scrub),
         cmocka_unit_test(without_chains_a_scrub_shortens_nothing),
         cmocka_unit_test(a_chain_of_another_history_neither_goes_nor_counts),
         cmocka_unit_test(a_chain_of_a_former_key_neither_goes_nor_counts),

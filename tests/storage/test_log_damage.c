@@ -310,11 +310,11 @@ static void a_damaged_record_is_read_after_it_was_stored_again(void **state)
         records[i] = *fill(&fillers[i], i + 1, 1);
     }
     uint64_t rows = rows_of(f, f->files.bounds);
-    assert_int_equal(log_mend(&f->log, records, 4), STATUS_OK);
+    assert_int_equal(log_repair(&f->log, records, 4), STATUS_OK);
     assert_int_equal(rows_of(f, f->files.bounds), rows + 2); /* The others were whole. */
     assert_all_are_read(f, 5);
     assert_int_equal(reopen(f, NULL), STATUS_OK);
-    assert_int_equal(log_mended(&f->log), 2);
+    assert_int_equal(log_repaired(&f->log), 2);
     append_range(f, 6, 6, 1);
     assert_all_are_read(f, 6);
 }
@@ -362,7 +362,7 @@ static void a_damaged_page_damages_only_its_records(void **state)
     for (uint64_t i = 0; i < LAST; i++) {
         records[i] = *fill(&fillers[i], i + 1, 1);
     }
-    assert_int_equal(log_mend(&f->log, records, LAST), STATUS_OK);
+    assert_int_equal(log_repair(&f->log, records, LAST), STATUS_OK);
     assert_true(rows_of(f, f->files.bounds) < LAST / 2); /* Most were whole. */
     for (uint64_t i = 1; i <= LAST; i++) {
         assert_true(holds(f, i, 1));

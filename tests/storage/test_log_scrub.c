@@ -259,25 +259,25 @@ static void the_directory_may_be_a_link_but_no_file_in_it(void **state)
 
 /* ---- the scrubbed index ---- */
 
-static void a_mend_deletes_the_scrubbed_index(void **state)
+static void a_repair_deletes_the_scrubbed_index(void **state)
 {
     struct fixture *f = *state;
     write_secrets(f);
     scrub(f);
     const struct record old = record_at(3, false);
-    assert_int_equal(log_mend(&f->log, &old, 1), STATUS_OK);
+    assert_int_equal(log_repair(&f->log, &old, 1), STATUS_OK);
     assert_scrubbed(f); /* A record that can be read is not stored again. */
 
     fault_in_log(&f->log, 3, bytes_of("garbage", strlen("garbage")));
     const struct record again = record_at(3, false);
-    assert_int_equal(log_mend(&f->log, &again, 1), STATUS_OK);
+    assert_int_equal(log_repair(&f->log, &again, 1), STATUS_OK);
     assert_true(disk_has_secret(f));
     assert_int_equal(log_scrubbed(&f->log), 0);
     assert_int_equal(reopen(f, NULL), STATUS_OK);
     assert_int_equal(log_scrubbed(&f->log), 0);
     scrub(f);
     assert_scrubbed(f);
-    assert_int_equal(log_mended(&f->log), 0);
+    assert_int_equal(log_repaired(&f->log), 0);
 }
 
 /* A node whose database is gone fills a new one in the same directory, from any member. */
@@ -469,7 +469,7 @@ int main(void)
         TEST_WITH_FIXTURE(both_meta_pages_of_the_copy_have_everything),
         TEST_WITH_FIXTURE(a_long_log_is_copied_in_pieces),
         TEST_WITH_FIXTURE(the_directory_may_be_a_link_but_no_file_in_it),
-        TEST_WITH_FIXTURE(a_mend_deletes_the_scrubbed_index),
+        TEST_WITH_FIXTURE(a_repair_deletes_the_scrubbed_index),
         TEST_WITH_FIXTURE(the_scrubbed_index_of_a_lost_database_does_not_count_for_the_next),
         TEST_WITH_FIXTURE(the_scrubbed_index_does_not_count_for_an_old_copy_of_the_files),
         TEST_WITH_FIXTURE(a_scrubbed_index_with_any_wrong_bit_counts_as_none),

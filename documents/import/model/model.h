@@ -96,7 +96,7 @@ enum {
     MODEL_HELD_SUBJECT,  /* (name): held_fact */
     MODEL_HELD_CLASS,    /* (year, name): held_fact */
     MODEL_DAYS,          /* (day, or 0 for all): the planned days of the calendar */
-    MODEL_MENDED,        /* (day, event of the journal): the plan corrects it */
+    MODEL_REPAIRED,      /* (day, event of the journal): the plan corrects it */
     MODEL_BELLS,         /* (0): all planned bells; (1, for whom and when): one of them */
     MODEL_DATED,         /* (0, planned bells): the file gives their day */
     MODEL_CLASS_BY_ID,   /* (id): the list_class of a class */

@@ -304,7 +304,7 @@ static void copy_old_lesson(struct school_edges *e, unsigned number)
 }
 
 /* The only pupil of 5Б is registered twice more. One double is removed, and one is merged. */
-static void mend_double(struct school_edges *e, unsigned number)
+static void repair_double(struct school_edges *e, unsigned number)
 {
     struct school_draft *draft = begin_afterwards(e, 34 + number);
     uint64_t id = draw_id(&e->stream);
@@ -361,7 +361,7 @@ static const struct edge {
     {"страница передана другому учителю", 1, EDGES_ACCEPTED, hand_page_over},
     {"другой часовой пояс", 1, EDGES_ACCEPTED, set_utc_offset},
     {"урок из прежнего журнала", 1, EDGES_ACCEPTED, copy_old_lesson},
-    {"лишняя карточка и двойник", 2, EDGES_ACCEPTED, mend_double},
+    {"лишняя карточка и двойник", 2, EDGES_ACCEPTED, repair_double},
     {"событие неизвестного вида", 1, EDGES_REFUSED, write_unknown_kind},
 };
 

@@ -76,7 +76,7 @@ static void lay_out(struct school *school, unsigned number)
 
 /* ---- teachers who have two lessons at once ---- */
 
-struct mending {
+struct repairing {
     struct school *school;
     uint8_t lessons[TEACHERS_MAX][CALENDAR_WEEK_DAYS_MAX][CALENDAR_SLOTS];
     int clashes;
@@ -87,7 +87,7 @@ struct cell {
 };
 
 /* step: 1 adds a lesson of the teacher, and -1 takes one away. */
-static void count_lesson(struct mending *m, int teacher, struct cell at, int step)
+static void count_lesson(struct repairing *m, int teacher, struct cell at, int step)
 {
     uint8_t *lessons = &m->lessons[teacher][at.weekday][at.slot];
     m->clashes += *lessons > (step < 0) ? step : 0;
@@ -95,7 +95,7 @@ static void count_lesson(struct mending *m, int teacher, struct cell at, int ste
 }
 
 static void count_cell(
-    struct mending *m, const struct school_class *class, struct cell at, int step)
+    struct repairing *m, const struct school_class *class, struct cell at, int step)
 {
     unsigned number = class->timetable[at.weekday][at.slot];
     if (number != 0) {
@@ -117,7 +117,7 @@ static int repeats(const struct school_class *class, struct cell at)
     return count;
 }
 
-static void swap(struct mending *m, struct school_class *class, struct cell a, struct cell b)
+static void swap(struct repairing *m, struct school_class *class, struct cell a, struct cell b)
 {
     unsigned short number = class->timetable[a.weekday][a.slot];
     count_cell(m, class, a, -1);
@@ -136,7 +136,7 @@ static struct cell draw_cell(const struct school *school, struct random_stream *
 
 /* Two lessons of a class change places if that ends a clash. So its days keep their lengths and get
  * no gaps. is_stuck: a change that makes nothing worse is taken too. */
-static void try_swap(struct mending *m, struct random_stream *stream, bool is_stuck)
+static void try_swap(struct repairing *m, struct random_stream *stream, bool is_stuck)
 {
     struct school_class *class = &m->school->classes[draw_below(stream, m->school->class_count)];
     const struct cell a = draw_cell(m->school, stream);
@@ -152,11 +152,11 @@ static void try_swap(struct mending *m, struct random_stream *stream, bool is_st
     }
 }
 
-static void mend_clashes(struct school *school)
+static void repair_clashes(struct school *school)
 {
     /* The salt decides whose page the demo shows, and the browser tests know that page. */
     enum { TRIES = 2000000, SALT = 13 };
-    struct mending m = {.school = school};
+    struct repairing m = {.school = school};
     struct random_stream stream = draw_stream(school->options.seed + SALT, STREAM_CLASHES);
     for (unsigned number = 0; number < school->class_count; number++) {
         for (unsigned i = 0; i < school->options.week_days * CALENDAR_SLOTS; i++) {
@@ -193,6 +193,6 @@ void school_form_timetable(struct school *school)
         lay_out(school, number);
     }
     if (school->options.without_clashes) {
-        mend_clashes(school);
+        repair_clashes(school);
     }
 }

@@ -144,7 +144,7 @@ static void put_back(struct sim *sim, struct sim_node *node)
     bool remembered = sim->copied_after == starts_of_others(sim, node);
     take_down(node);
     sim_copy_put_back(&sim->copy, node);
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     sim->quiet = true;
     start_all(sim);
     rest_for_elections(sim, remembered ? ANSWER_ELECTIONS : CATCH_UP_ELECTIONS);
@@ -168,7 +168,7 @@ struct amnesia {
 /* False: it cannot be played now. */
 static bool begin_amnesia(struct sim *sim, struct amnesia *amnesia)
 {
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     start_all(sim);
     amnesia->late = &sim->nodes[amnesia->node->id % sim->options.nodes];
     amnesia->leader = await_leader(sim);
@@ -206,7 +206,7 @@ static bool let_them_talk(struct sim *sim, const struct amnesia *amnesia)
 
 static void end_amnesia(struct sim *sim, const struct amnesia *amnesia)
 {
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     rest_for_elections(sim, CATCH_UP_ELECTIONS);
     if (amnesia->node->lost) {
         note_lost(amnesia->node);

@@ -228,7 +228,7 @@ void sim_schedule_look(struct sim_node *node)
 
 void sim_found_damage(struct sim_node *node, uint64_t index)
 {
-    (void)driver_mend(node->driver, index);
+    (void)driver_repair(node->driver, index);
 }
 
 /* The first record that cannot be read; 0: there is none. */

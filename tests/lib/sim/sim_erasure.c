@@ -424,7 +424,7 @@ static void on_check(void *arg, struct sim *sim)
         }
         /* LMDB may go back by one transaction. If that was a mend, the scrub waits for another. */
         do {
-            sim_await_mended(sim);
+            sim_await_repaired(sim);
             driver_note_commit(node->driver);
             sim_crash_keeping(node, sim_disk_queued(node));
             sim_start(node);

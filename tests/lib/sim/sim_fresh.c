@@ -71,7 +71,7 @@ void sim_have_two_leaders(struct sim *sim)
     }
     uint64_t term = driver_status(leader->driver).term;
     uint64_t end_ms = sim->now_ms + sim->options.election_ms;
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     sim_transfer(leader, 0);
     /* The time stands still after a violation. */
     while (find_candidate(sim, term) == NULL && sim->now_ms < end_ms && sim->violation[0] == '\0') {

@@ -181,7 +181,7 @@ void sim_cut_power_of_all(struct sim *sim)
     }
     /* Just so many get the entries that they are committed. */
     unsigned lagging = sim->options.nodes / 2;
-    sim_net_mend(sim);
+    sim_net_repair(sim);
     for (unsigned i = 0; i < sim->options.nodes && lagging > 0; i++) {
         if (&sim->nodes[i] != leader && &sim->nodes[i] != node) {
             sim_net_part(sim, leader, &sim->nodes[i], true);

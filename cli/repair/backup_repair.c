@@ -20,7 +20,7 @@ static struct {
     struct backup_chain chain;
     struct stopped node;
     uint64_t same_upto; /* The newest record that is the same in both. */
-} mend;
+} repair;
 
 /* ---- the two passages ---- */
 
@@ -43,16 +43,16 @@ static int compare(void *arg, const struct record *records, size_t count, struct
     for (size_t i = 0; i < count; i++) {
         struct log_reader reader;
         struct record own;
-        log_reader_open(&reader, &mend.node.log);
+        log_reader_open(&reader, &repair.node.log);
         bool found = log_read(&reader, records[i].index, &own);
         bool same = found && equal(&own, &records[i]);
         (void)log_reader_close(&reader);
         if (found && !same) {
             return error_set(err, STATUS_PRECONDITION,
                 "%s is from another journal: it differs from the log at index %" PRIu64,
-                mend.chain.file.path, records[i].index);
+                repair.chain.file.path, records[i].index);
         }
-        mend.same_upto = same ? records[i].index : mend.same_upto;
+        repair.same_upto = same ? records[i].index : repair.same_upto;
     }
     return STATUS_OK;
 }
@@ -60,11 +60,11 @@ static int compare(void *arg, const struct record *records, size_t count, struct
 static int put_back(void *arg, const struct record *records, size_t count, struct error *err)
 {
     (void)arg;
-    while (count > 0 && records[count - 1].index > mend.same_upto) {
+    while (count > 0 && records[count - 1].index > repair.same_upto) {
         count--;
     }
-    int status = count > 0 ? log_mend(&mend.node.log, records, count) : STATUS_OK;
-    return error_set(err, status, "%s cannot be written: %s", mend.data, status_text(status));
+    int status = count > 0 ? log_repair(&repair.node.log, records, count) : STATUS_OK;
+    return error_set(err, status, "%s cannot be written: %s", repair.data, status_text(status));
 }
 
 static int pass(
@@ -72,17 +72,17 @@ static int pass(
     const char *what, struct error *err)
 {
     struct backup_pass pass = {.take = take};
-    progress_begin(&pass.progress, what, mend.chain.last->head.last_index);
-    return backup_pass(&mend.chain, &pass, err);
+    progress_begin(&pass.progress, what, repair.chain.last->head.last_index);
+    return backup_pass(&repair.chain, &pass, err);
 }
 
-static int mend_log(const struct context *context, const struct backup_options *options)
+static int repair_log(const struct context *context, const struct backup_options *options)
 {
     struct error err;
-    int status = backup_make_readable(&mend.chain, context, options->key, &err);
+    int status = backup_make_readable(&repair.chain, context, options->key, &err);
     status = status == STATUS_OK ? pass(compare, "comparing", &err) : status;
     status = status == STATUS_OK ? pass(put_back, "repairing", &err) : status;
-    return status == STATUS_OK ? EXIT_OK : backup_say_failure(&mend.chain, &err);
+    return status == STATUS_OK ? EXIT_OK : backup_say_failure(&repair.chain, &err);
 }
 
 /* ---- files ---- */
@@ -95,7 +95,7 @@ static int validate_log(struct verifier *verifier, uint64_t last, struct error *
     for (uint64_t index = 1; index <= last && status == STATUS_OK; index++) {
         struct log_reader reader;
         struct record record;
-        log_reader_open(&reader, &mend.node.log);
+        log_reader_open(&reader, &repair.node.log);
         status = log_read(&reader, index, &record)
             ? verifier_take(verifier, &record, NULL, err)
             : error_set(err, STATUS_CORRUPT, "the record at index %" PRIu64 " is damaged", index);
@@ -109,13 +109,13 @@ static int validate_log(struct verifier *verifier, uint64_t last, struct error *
 /* Lists the files of the node's log. False: it is no newer than the backup, or cannot tell. */
 static bool list_named(struct stored_files *named)
 {
-    const struct backup_head *head = &mend.chain.last->head;
+    const struct backup_head *head = &repair.chain.last->head;
     char scratch[CLI_PATH_SIZE];
     struct verifier verifier;
     struct log_bounds bounds;
     struct error err;
-    if (log_flushed(&mend.node.log, &bounds) != STATUS_OK || bounds.committed <= head->last_index ||
-        !scratch_make(scratch)) {
+    if (log_flushed(&repair.node.log, &bounds) != STATUS_OK ||
+        bounds.committed <= head->last_index || !scratch_make(scratch)) {
         return false;
     }
     int status = verifier_open(&verifier, scratch, head->group, &err);
@@ -134,9 +134,9 @@ static bool list_named(struct stored_files *named)
 }
 
 /* Only the judged log says under which generation a copy must stand. */
-static int mend_files(const struct context *context, const struct backup_options *options)
+static int repair_files(const struct context *context, const struct backup_options *options)
 {
-    struct backup_chain *chain = &mend.chain;
+    struct backup_chain *chain = &repair.chain;
     struct error err;
     if (!backup_files_are_beside(chain)) {
         return EXIT_OK;
@@ -168,12 +168,12 @@ static int mend_files(const struct context *context, const struct backup_options
 
 static int report(uint64_t before)
 {
-    uint64_t left = before > 0 ? log_find_damaged(&mend.node.log) : 0;
+    uint64_t left = before > 0 ? log_find_damaged(&repair.node.log) : 0;
     if (left > 0) {
         say("%s still has a damaged record at index %" PRIu64
             ", and %s ends before it: take a newer "
             "backup",
-            mend.data, left, mend.chain.last->path);
+            repair.data, left, repair.chain.last->path);
         return EXIT_REFUSED;
     }
     puts(before > 0
@@ -182,32 +182,32 @@ static int report(uint64_t before)
     return EXIT_OK;
 }
 
-static int mend_node(
+static int repair_node(
     const struct context *context, const struct backup_options *options, struct backup_paths paths)
 {
-    const uint64_t damaged = log_find_damaged(&mend.node.log);
-    int code = backup_find(&mend.chain, paths);
-    if (code != EXIT_OK && damaged == 0 && mend.chain.catalogue.count == 0) {
+    const uint64_t damaged = log_find_damaged(&repair.node.log);
+    int code = backup_find(&repair.chain, paths);
+    if (code != EXIT_OK && damaged == 0 && repair.chain.catalogue.count == 0) {
         return report(0); /* The log needs no backup, and there is none that has files. */
     }
-    code = code == EXIT_OK && damaged > 0 ? mend_log(context, options) : code;
+    code = code == EXIT_OK && damaged > 0 ? repair_log(context, options) : code;
     code = code == EXIT_OK ? report(damaged) : code;
-    return code == EXIT_OK ? mend_files(context, options) : code;
+    return code == EXIT_OK ? repair_files(context, options) : code;
 }
 
-int backup_mend(
+int backup_repair(
     const struct context *context, const struct backup_options *options, struct backup_paths paths)
 {
     struct error err;
-    mend.data = options->data;
-    if (mend.data == NULL) {
+    repair.data = options->data;
+    if (repair.data == NULL) {
         say("which node? give --data DIR");
         return EXIT_WRONG_USE;
     }
-    int code = stopped_open(&mend.node, mend.data, &err) == STATUS_OK
-        ? mend_node(context, options, paths)
+    int code = stopped_open(&repair.node, repair.data, &err) == STATUS_OK
+        ? repair_node(context, options, paths)
         : say_error(&err);
-    backup_chain_close(&mend.chain);
-    stopped_close(&mend.node);
+    backup_chain_close(&repair.chain);
+    stopped_close(&repair.node);
     return code;
 }

@@ -17,44 +17,44 @@ struct lacking {
 };
 
 /* Where the file stands in its bucket, or would stand. */
-static struct lacking **place_of(struct mend *mend, const struct stored_file *file)
+static struct lacking **place_of(struct repair *repair, const struct stored_file *file)
 {
-    struct lacking **at = &mend->buckets[get_u32_le(file->sha256) % MEND_BUCKETS];
+    struct lacking **at = &repair->buckets[get_u32_le(file->sha256) % REPAIR_BUCKETS];
     while (*at != NULL && stored_file_compare(&(*at)->file, file) != 0) {
         at = &(*at)->next;
     }
     return at;
 }
 
-void mend_add(struct files *files, const struct stored_file *file)
+void repair_add(struct files *files, const struct stored_file *file)
 {
-    struct mend *mend = &files->mend;
-    struct lacking **place = place_of(mend, file);
+    struct repair *repair = &files->repair;
+    struct lacking **place = place_of(repair, file);
     struct lacking *lacking = *place == NULL ? malloc(sizeof *lacking) : NULL;
     if (lacking == NULL) {
         return; /* It is known already, or the next round finds it again. */
     }
     *lacking = (struct lacking){.file = *file};
     *place = lacking;
-    TAILQ_INSERT_HEAD(&mend->list, lacking, link);
+    TAILQ_INSERT_HEAD(&repair->list, lacking, link);
     files->service->file_counts.missing++;
 }
 
 static void forget(struct files *files)
 {
-    struct mend *mend = &files->mend;
+    struct repair *repair = &files->repair;
     struct file_counts *counts = &files->service->file_counts;
     counts->missing--;
-    counts->unfetched -= mend->at_work->retry_ms != 0;
-    *place_of(mend, &mend->at_work->file) = mend->at_work->next;
-    free(mend->at_work);
-    mend->at_work = NULL;
+    counts->unfetched -= repair->at_work->retry_ms != 0;
+    *place_of(repair, &repair->at_work->file) = repair->at_work->next;
+    free(repair->at_work);
+    repair->at_work = NULL;
 }
 
 static void put_off(struct files *files, const char *why)
 {
-    struct mend *mend = &files->mend;
-    struct lacking *lacking = mend->at_work;
+    struct repair *repair = &files->repair;
+    struct lacking *lacking = repair->at_work;
     struct file_counts *counts = &files->service->file_counts;
     char hex[STORED_FILE_HEX_SIZE];
     error_set(&counts->failure, STATUS_UNAVAILABLE, "file %s of school %" PRIu64 ": %s",
@@ -64,17 +64,17 @@ static void put_off(struct files *files, const char *why)
     }
     counts->unfetched += lacking->retry_ms == 0;
     lacking->retry_ms = uv_now(files->service->loop) + FILES_RETRY_MS;
-    TAILQ_INSERT_TAIL(&mend->list, lacking, link);
-    mend->at_work = NULL;
+    TAILQ_INSERT_TAIL(&repair->list, lacking, link);
+    repair->at_work = NULL;
 }
 
 static void on_fetched(struct fetch_waiter *waiter, struct bytes data, const struct error *kept)
 {
-    struct files *files = (void *)((char *)waiter - offsetof(struct files, mend.waiter));
+    struct files *files = (void *)((char *)waiter - offsetof(struct files, repair.waiter));
     struct service *service = files->service;
-    files->mend.due_ms = uv_now(service->loop) + data.size * MS_IN_S / service->config->copy_rate;
+    files->repair.due_ms = uv_now(service->loop) + data.size * MS_IN_S / service->config->copy_rate;
     if (kept->status == STATUS_OK) {
-        service->file_counts.mended++;
+        service->file_counts.repaired++;
         forget(files);
     } else {
         put_off(files, kept->text);
@@ -84,32 +84,32 @@ static void on_fetched(struct fetch_waiter *waiter, struct bytes data, const str
 /* The file may have been deleted, or uploaded anew, since it was found missing. */
 static void look(struct pool_job *job)
 {
-    struct files *files = (void *)((char *)job - offsetof(struct files, mend.job));
-    struct mend *mend = &files->mend;
+    struct files *files = (void *)((char *)job - offsetof(struct files, repair.job));
+    struct repair *repair = &files->repair;
     struct files_view view;
     files_view_open(&view, files);
-    const struct file_state state = files_view_state(&view, &mend->at_work->file);
+    const struct file_state state = files_view_state(&view, &repair->at_work->file);
     int status = files_view_close(&view);
-    error_set(&mend->err, status, "%s", status_text(status));
-    mend->file = state.file;
-    mend->is_needed = status != STATUS_OK ||
+    error_set(&repair->err, status, "%s", status_text(status));
+    repair->file = state.file;
+    repair->is_needed = status != STATUS_OK ||
         (state.stored_index != 0 &&
             file_store_check(&files->store, &state.file, true) != STATUS_OK);
-    if (status == STATUS_OK && mend->is_needed) {
-        (void)blob_check_room(files->store.path, state.file.size, BLOB_LEAVES, &mend->err);
+    if (status == STATUS_OK && repair->is_needed) {
+        (void)blob_check_room(files->store.path, state.file.size, BLOB_LEAVES, &repair->err);
     }
 }
 
 static void on_looked(struct pool_job *job)
 {
-    struct files *files = (void *)((char *)job - offsetof(struct files, mend.job));
-    struct mend *mend = &files->mend;
-    mend->waiter = (struct fetch_waiter){.done = on_fetched, .is_patient = true};
-    if (!mend->is_needed) {
+    struct files *files = (void *)((char *)job - offsetof(struct files, repair.job));
+    struct repair *repair = &files->repair;
+    repair->waiter = (struct fetch_waiter){.done = on_fetched, .is_patient = true};
+    if (!repair->is_needed) {
         forget(files);
-    } else if (mend->err.status != STATUS_OK) {
-        put_off(files, mend->err.text);
-    } else if (fetch_join(files, &mend->file, 0, &mend->waiter) != STATUS_OK) {
+    } else if (repair->err.status != STATUS_OK) {
+        put_off(files, repair->err.text);
+    } else if (fetch_join(files, &repair->file, 0, &repair->waiter) != STATUS_OK) {
         put_off(files, "this node copies too many files at once");
     }
 }
@@ -121,28 +121,28 @@ static bool may_fetch_files(const struct files *files)
         files_is_up_to_date(files);
 }
 
-void mend_turn(struct files *files, uint64_t now_ms)
+void repair_turn(struct files *files, uint64_t now_ms)
 {
-    struct mend *mend = &files->mend;
-    struct lacking *next = TAILQ_FIRST(&mend->list);
-    if (next == NULL || mend->at_work != NULL || now_ms < mend->due_ms || now_ms < next->retry_ms ||
-        !may_fetch_files(files)) {
+    struct repair *repair = &files->repair;
+    struct lacking *next = TAILQ_FIRST(&repair->list);
+    if (next == NULL || repair->at_work != NULL || now_ms < repair->due_ms ||
+        now_ms < next->retry_ms || !may_fetch_files(files)) {
         return;
     }
-    TAILQ_REMOVE(&mend->list, next, link);
-    mend->at_work = next;
-    mend->job = (struct pool_job){.run = look,
+    TAILQ_REMOVE(&repair->list, next, link);
+    repair->at_work = next;
+    repair->job = (struct pool_job){.run = look,
         .done = on_looked,
         .kind = "the repair of homework files",
         .what = "the homework files"};
-    pool_give(files->service->pool, &mend->job);
+    pool_give(files->service->pool, &repair->job);
 }
 
-void mend_end(struct files *files)
+void repair_end(struct files *files)
 {
     struct lacking *next;
-    assert(files->mend.at_work == NULL);
-    for (struct lacking *lacking = TAILQ_FIRST(&files->mend.list); lacking != NULL;
+    assert(files->repair.at_work == NULL);
+    for (struct lacking *lacking = TAILQ_FIRST(&files->repair.list); lacking != NULL;
          lacking = next) {
         next = TAILQ_NEXT(lacking, link);
         free(lacking);

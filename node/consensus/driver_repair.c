@@ -22,34 +22,34 @@ static bool is_alone(const struct driver *d)
 }
 
 /* Only what is committed is certain to be the same elsewhere. */
-bool driver_mend(struct driver *d, uint64_t index)
+bool driver_repair(struct driver *d, uint64_t index)
 {
-    bool busy = d->failed || d->loss != 0 || d->install.active || d->mend.next != 0;
+    bool busy = d->failed || d->loss != 0 || d->install.active || d->repair.next != 0;
     if (is_alone(d)) {
         return false;
     }
     if (!busy && index <= d->marker) {
         uint64_t last = index + RECORDS_AT_ONCE - 1;
-        d->mend.next = index;
-        d->mend.last = last < d->marker ? last : d->marker;
-        d->hooks->pull(d->arg, index, d->mend.last, 0);
+        d->repair.next = index;
+        d->repair.last = last < d->marker ? last : d->marker;
+        d->hooks->pull(d->arg, index, d->repair.last, 0);
     }
     return true;
 }
 
-void driver_stop_mending(struct driver *d)
+void driver_stop_repairing(struct driver *d)
 {
-    d->mend.last = 0;
-    if (!d->mend.writing) {
-        d->mend.next = 0;
+    d->repair.last = 0;
+    if (!d->repair.writing) {
+        d->repair.next = 0;
     }
 }
 
-void driver_mended_written(struct driver *d, const struct driver_write *write)
+void driver_repaired_written(struct driver *d, const struct driver_write *write)
 {
-    uint64_t next = write->mended[write->mended_count - 1].index + 1;
-    d->mend.writing = false;
-    d->mend.next = next <= d->mend.last ? next : 0;
+    uint64_t next = write->repaired[write->repaired_count - 1].index + 1;
+    d->repair.writing = false;
+    d->repair.next = next <= d->repair.last ? next : 0;
 }
 
 static struct record *copy_block(const struct record *records, size_t count)
@@ -71,20 +71,20 @@ static struct record *copy_block(const struct record *records, size_t count)
     return block;
 }
 
-int driver_take_mended(struct driver *d, const struct record *records, size_t count)
+int driver_take_repaired(struct driver *d, const struct record *records, size_t count)
 {
     assert(count > 0);
 
     for (size_t i = 0; i < count; i++) {
-        if (records[i].index != d->mend.next + i || records[i].index > d->mend.last ||
+        if (records[i].index != d->repair.next + i || records[i].index > d->repair.last ||
             records[i].term > d->raft.current_term || !driver_is_whole(&records[i])) {
             return STATUS_MALFORMED;
         }
     }
     struct driver_write *write = driver_make_write(0);
-    struct record *mended = copy_block(records, count);
-    if (write == NULL || mended == NULL) {
-        free(mended);
+    struct record *repaired = copy_block(records, count);
+    if (write == NULL || repaired == NULL) {
+        free(repaired);
         if (write != NULL) {
             driver_free_write(write);
         }
@@ -92,9 +92,9 @@ int driver_take_mended(struct driver *d, const struct record *records, size_t co
     }
     write->first = tail_last(&d->tail) + 1;
     write->last = tail_last(&d->tail);
-    write->mended = mended;
-    write->mended_count = count;
-    d->mend.writing = true;
+    write->repaired = repaired;
+    write->repaired_count = count;
+    d->repair.writing = true;
     driver_give_write(d, write);
     return STATUS_OK;
 }
