@@ -577,12 +577,12 @@ static bool is_past(const struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__DigestProgress *digest = r->asked->digest;
     const uint32_t last_day = last_day_of(fact);
-    const int64_t sure_ms = r->source->reader->now_ms - r->source->reader->unsure_ms;
+    const int64_t trusted_ms = r->source->reader->now_ms - r->source->reader->unsure_ms;
     const int64_t school_ms = r->reply->school_time_ms - r->source->reader->unsure_ms;
     const uint32_t today = civil_day_of_number(school_ms / MS_IN_DAY);
     const bool is_afternoon = digest != NULL && school_ms % MS_IN_DAY >= OUTLOOKS_NOON_MS;
     const bool is_too_old = digest != NULL && fact->index == r->index &&
-        sure_ms - fact->recorded_at_ms > (int64_t)DIGEST_DAYS_MAX * MS_IN_DAY;
+        trusted_ms - fact->recorded_at_ms > (int64_t)DIGEST_DAYS_MAX * MS_IN_DAY;
     return is_too_old ||
         (last_day != 0 && (last_day < today || (last_day == today && is_afternoon)));
 }

@@ -346,8 +346,8 @@ uint32_t reads_folders_find_lost(
 
 static bool is_too_old(const struct reads_round *round, uint32_t day)
 {
-    return round->sure_day != 0 &&
-        civil_day_number(round->sure_day) - civil_day_number(day) > READS_KEPT_DAYS;
+    return round->trusted_day != 0 &&
+        civil_day_number(round->trusted_day) - civil_day_number(day) > READS_KEPT_DAYS;
 }
 
 /* The note of sizes goes first, so that no search takes these days for lost. */

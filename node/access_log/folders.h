@@ -40,9 +40,9 @@ int reads_folders_search(const struct reads_folders *folders, struct found_reads
     struct reads_wish wish, struct error *err);
 
 struct reads_round {
-    uint32_t today;    /* In UTC. */
-    uint32_t sure_day; /* The same by the sure time. 0: there is none, and no day goes. */
-    bool copies;       /* The disk of the backups is there. */
+    uint32_t today;       /* In UTC. */
+    uint32_t trusted_day; /* The same by the sure time. 0: there is none, and no day goes. */
+    bool copies;          /* The disk of the backups is there. */
     struct reads_wish wish;
 };
 

@@ -49,7 +49,7 @@ int64_t readers_now_ms(const struct readers *readers)
     const struct group_status status = group_status(group);
     /* Under clocks that are behind, a line would go into a day that soon counts as too old. */
     const int64_t newest_ms = status.applied.last_stamp_ms;
-    const int64_t past_ms = newest_ms - group_unsure_ms(group, newest_ms);
+    const int64_t past_ms = newest_ms - group_untrusted_ms(group, newest_ms);
     const int64_t now_ms = status.clock_ms < past_ms - CLOCK_BEHIND_MS ? past_ms : status.clock_ms;
     return now_ms < 0 ? 0 : now_ms > READ_LINE_TIME_MAX ? READ_LINE_TIME_MAX : now_ms;
 }

@@ -104,10 +104,10 @@ static void begin_keeping(struct flush_waiter *waiter, bool is_stalled)
     /* While backups fail, their disk may be missing, and a copy would fill the disk below it. */
     const char *failure = readers->service->backup_failure;
     const bool has_backups = keeping->backup_ms != 0 && (failure == NULL || failure[0] == '\0');
-    const int64_t sure_ms = group_sure_for_old_ms(readers->service->group);
+    const int64_t trusted_ms = group_trusted_for_old_ms(readers->service->group);
     keeping->round = (struct reads_round){
         .today = day_file_day(agreed_ms != 0 ? agreed_ms : readers_now_ms(readers)),
-        .sure_day = sure_ms != 0 ? day_file_day(sure_ms) : 0,
+        .trusted_day = trusted_ms != 0 ? day_file_day(trusted_ms) : 0,
         .copies = has_backups,
         .wish = {goes_on, readers}};
     keeping->job = (struct pool_job){.run = keep,

@@ -1,7 +1,7 @@
 #include "node/backup/backup_schedule.h"
 
-#include "base/sure_time.h"
 #include "base/time_units.h"
+#include "base/trusted_time.h"
 #include "base/wall_clock.h"
 #include "node/common/logline.h"
 #include "storage/crash_note.h"
@@ -55,7 +55,7 @@ static struct backup_moment moment_of(const struct backup_schedule *schedule)
 {
     const struct service *service = schedule->service;
     struct backup_moment moment = {.clock_ms = wall_clock_ms(),
-        .agreed_ms = group_sure_ms(service->group),
+        .agreed_ms = group_trusted_ms(service->group),
         .recipient = backup_recipient_of(service)};
     struct driver_member members[DRIVER_MEMBERS_MAX];
     const unsigned count = driver_members(group_driver(service->group), members);
@@ -77,7 +77,7 @@ static bool is_due(const struct backup_schedule *schedule, const struct backup_m
 {
     const int64_t every_ms = schedule->round.place.config->every_ms;
     const int64_t age_ms = moment->clock_ms - schedule->newest_ms;
-    return schedule->newest_ms == 0 || age_ms >= every_ms || age_ms < -SURE_TIME_JUMP_MS ||
+    return schedule->newest_ms == 0 || age_ms >= every_ms || age_ms < -TRUSTED_TIME_JUMP_MS ||
         backup_round_is_outdated(&schedule->round, moment);
 }
 

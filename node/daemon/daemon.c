@@ -258,7 +258,7 @@ static int create_server(struct daemon *d, struct error *err)
         .identity = d->store.state.identity,
         .level_max = JOURNAL_LEVEL_MAX,
         .version = zhurnal_version,
-        .sure = &d->time_file.time,
+        .trusted = &d->time_file.time,
         .slow_links = d->config->slow_links,
         .log = &d->store.log};
     d->server = rpc_server_create(&d->loop, &options);
@@ -365,7 +365,7 @@ static int create_group(struct daemon *d, struct error *err)
         .in_doubt = store->state.in_doubt,
         .members = bytes_of(store->members.payload, store->members.size),
         .orders = d->order_store.orders,
-        .sure = &d->time_file.time,
+        .trusted = &d->time_file.time,
         .validates_late = d->has_crashed,
         .is_look_only = d->is_look_only};
     int status = writer_start(&d->writer, &d->loop, &store->log, &daemon_writer_hooks, d);

@@ -51,8 +51,9 @@ static int on_hello(void *arg, const Zhurnal__Peer__V1__Hello *hello, struct err
     }
     d->woken = true;
     int status = admission_hello(&d->admission, hello->node, hello->directory.data, err);
-    if (status == STATUS_OK && hello->sure_time.len == SURE_TIME_SIZE) {
-        sure_time_hear(&d->time_file.time, (int64_t)steady_clock_boot_ms(), hello->sure_time.data);
+    if (status == STATUS_OK && hello->sure_time.len == TRUSTED_TIME_SIZE) {
+        trusted_time_hear(
+            &d->time_file.time, (int64_t)steady_clock_boot_ms(), hello->sure_time.data);
     }
     if (status == STATUS_OK && driver_of(d) != NULL &&
         hello->membership_index > driver_status(driver_of(d)).membership_index) {

@@ -111,7 +111,7 @@ struct sweep {
     uint64_t round_term;
     uint64_t round_index; /* The node had applied this index when the round began. */
     uint64_t again_ms;    /* The last pause after a round that had left something. */
-    int64_t sure_ms;      /* Of the step: group_sure_ms(). */
+    int64_t trusted_ms;   /* Of the step: group_trusted_ms(). */
     bool has_lacked_time; /* A step of the last round had no agreed time. */
     bool began_alone;     /* This node was the only member when the round began. */
     /* The thread writes the rest. */

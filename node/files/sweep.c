@@ -169,8 +169,9 @@ static void follow(struct step *step)
 static int64_t unnamed_before_ms(const struct sweep *sweep)
 {
     const int64_t own_ms = wall_clock_ms();
-    return sweep->sure_ms == 0 ? INT64_MIN
-                               : (own_ms < sweep->sure_ms ? own_ms : sweep->sure_ms) - UNNAMED_MS;
+    return sweep->trusted_ms == 0
+        ? INT64_MIN
+        : (own_ms < sweep->trusted_ms ? own_ms : sweep->trusted_ms) - UNNAMED_MS;
 }
 
 static void check_copy(struct step *step, const struct stored_file *copy)
@@ -212,7 +213,7 @@ static void walk_copies(struct step *step)
 static int64_t set_time(struct step *step)
 {
     const int64_t log_ms = step->progress.last_stamp_ms;
-    step->view.reader.now_ms = log_ms < step->sweep->sure_ms ? log_ms : step->sweep->sure_ms;
+    step->view.reader.now_ms = log_ms < step->sweep->trusted_ms ? log_ms : step->sweep->trusted_ms;
     return step->view.reader.now_ms;
 }
 
@@ -480,7 +481,7 @@ static void begin_round_if_due(
 {
     struct sweep *sweep = &files->sweep;
     bool is_due = now_ms >= sweep->round_ms || sweep->act_index > sweep->round_index ||
-        (sweep->has_lacked_time && sweep->sure_ms != 0) ||
+        (sweep->has_lacked_time && sweep->trusted_ms != 0) ||
         (sweep->may_expire &&
             (status->driver.term != sweep->round_term ||
                 status->applied.last_stamp_ms - sweep->round_stamp_ms >= ROUND_MS));
@@ -506,11 +507,11 @@ void sweep_turn(struct files *files, uint64_t now_ms)
     if (status.applied.level < LEVEL_OF_PROMISES || !files_is_up_to_date(files)) {
         return;
     }
-    sweep->sure_ms = group_sure_ms(files->service->group);
-    sweep->knows_ages = group_sure_for_old_ms(files->service->group) != 0;
-    sweep->may_expire = status.driver.role == DRIVER_LEADER && sweep->sure_ms != 0;
+    sweep->trusted_ms = group_trusted_ms(files->service->group);
+    sweep->knows_ages = group_trusted_for_old_ms(files->service->group) != 0;
+    sweep->may_expire = status.driver.role == DRIVER_LEADER && sweep->trusted_ms != 0;
     begin_round_if_due(files, &status, now_ms);
-    sweep->has_lacked_time |= sweep->round != SWEEP_NONE && sweep->sure_ms == 0;
+    sweep->has_lacked_time |= sweep->round != SWEEP_NONE && sweep->trusted_ms == 0;
     bool has_news = sweep->followed != 0 && status.applied.index > sweep->followed;
     sweep->step = has_news && now_ms >= sweep->follow_ms          ? SWEEP_FOLLOW
         : sweep->may_expire && now_ms >= sweep->room_ms           ? SWEEP_ROOM

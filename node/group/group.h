@@ -24,7 +24,7 @@
 #include "rpc/orders/orders.h"
 
 struct group;
-struct sure_time;
+struct trusted_time;
 
 enum {
     GROUP_UNCOMMITTED_MAX = 64 << 20, /* Bytes that wait; then STATUS_BUSY. */
@@ -77,7 +77,7 @@ struct group_options {
      * takes no write of a revoked caller. NULL: it does none of that. */
     struct orders *orders;
     /* Borrowed. The group shows it the agreed time. NULL: that time counts as sure at once. */
-    struct sure_time *sure;
+    struct trusted_time *trusted;
     /* Entries are judged only when they are committed. One that crashes the node earlier may not
      * reach the log, and its client would send it again for ever, each time for another index. */
     bool validates_late;
@@ -231,14 +231,14 @@ uint64_t group_differs(struct group *group);
 /* The time on which the members agree, since 1970 UTC, on a follower too. 0: there is none now, as
  * just after a start. */
 int64_t group_agreed_ms(struct group *group);
-/* The same without the jumps of the last week (base/sure_time.h). 0: there is none now. Whatever a
- * node deletes by age, it deletes by this time, or not at all. */
-int64_t group_sure_ms(struct group *group);
+/* The same without the jumps of the last week (base/trusted_time.h). 0: there is none now. Whatever
+ * a node deletes by age, it deletes by this time, or not at all. */
+int64_t group_trusted_ms(struct group *group);
 /* The same for what may be older than this node. 0 also in the first week of a node that has come
  * to an old log, because the clocks may have been wrong before it came. */
-int64_t group_sure_for_old_ms(struct group *group);
+int64_t group_trusted_for_old_ms(struct group *group);
 /* By how much `ms` is ahead of the sure time, also while the members do not agree. At least 0. */
-int64_t group_unsure_ms(struct group *group, int64_t ms);
+int64_t group_untrusted_ms(struct group *group, int64_t ms);
 /* By how much the clock of a member is ahead of the time for a stamp. False: it was not heard. */
 bool group_clock_ahead(struct group *group, uint64_t node, int64_t *ahead_ms);
 

@@ -1,7 +1,7 @@
 /* When the leader may give an entry its time, and which time that is. Writes that come too early
  * are held, in the order in which they came. */
 #include "base/duration.h"
-#include "base/sure_time.h"
+#include "base/trusted_time.h"
 #include "node/group/group_private.h"
 
 #include <assert.h>
@@ -40,11 +40,11 @@ struct clock_time group_now(struct group *g)
     return clock_now(&g->clock, &now);
 }
 
-static struct sure_reading agreed_reading(struct group *g)
+static struct trusted_time_reading agreed_reading(struct group *g)
 {
     const struct clock_question now = question(g);
     int64_t ms;
-    return (struct sure_reading){
+    return (struct trusted_time_reading){
         .shown_ms = clock_agreed(&g->clock, &now, &ms) ? ms : 0, .boot_ms = now.now.boot_ms};
 }
 
@@ -56,35 +56,35 @@ int64_t group_agreed_ms(struct group *g)
 /* A node that has not caught up yet cannot tell which entries came before a jump. */
 void group_follow_time(struct group *g)
 {
-    const struct sure_reading now = agreed_reading(g);
+    const struct trusted_time_reading now = agreed_reading(g);
     driver_tell_agreed(g->driver, g->led_term != 0 ? now.shown_ms : 0);
-    if (g->options.sure == NULL) {
+    if (g->options.trusted == NULL) {
         return;
     }
     if (now.shown_ms == 0 && group_now(g).ms < newest_stamp(g) - CLOCK_BEHIND_MS) {
-        sure_time_note_back(g->options.sure);
+        trusted_time_note_back(g->options.trusted);
     } else if (now.shown_ms != 0 && driver_fresh(g->driver).applied != 0) {
-        sure_time_note(g->options.sure, now, driver_status(g->driver).last_index);
+        trusted_time_note(g->options.trusted, now, driver_status(g->driver).last_index);
     }
 }
 
-int64_t group_unsure_ms(struct group *g, int64_t ms)
+int64_t group_untrusted_ms(struct group *g, int64_t ms)
 {
-    const struct sure_reading now = {ms, g->world.clock(g->world.arg).boot_ms};
-    return g->options.sure != NULL ? ms - sure_time_ms(g->options.sure, now) : 0;
+    const struct trusted_time_reading now = {ms, g->world.clock(g->world.arg).boot_ms};
+    return g->options.trusted != NULL ? ms - trusted_time_ms(g->options.trusted, now) : 0;
 }
 
-int64_t group_sure_ms(struct group *g)
+int64_t group_trusted_ms(struct group *g)
 {
     const int64_t agreed_ms = group_agreed_ms(g);
-    return agreed_ms - group_unsure_ms(g, agreed_ms);
+    return agreed_ms - group_untrusted_ms(g, agreed_ms);
 }
 
-int64_t group_sure_for_old_ms(struct group *g)
+int64_t group_trusted_for_old_ms(struct group *g)
 {
-    const struct sure_time *sure = g->options.sure;
-    return sure == NULL || sure_time_is_proven(sure, g->world.clock(g->world.arg).boot_ms)
-        ? group_sure_ms(g)
+    const struct trusted_time *trusted = g->options.trusted;
+    return trusted == NULL || trusted_time_is_proven(trusted, g->world.clock(g->world.arg).boot_ms)
+        ? group_trusted_ms(g)
         : 0;
 }
 

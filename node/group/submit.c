@@ -1,5 +1,5 @@
 /* The way of a write from the client's bytes to the log. */
-#include "base/sure_time.h"
+#include "base/trusted_time.h"
 #include "journal/facts/blocks.h"
 #include "node/group/group_private.h"
 #include "storage/crash_note.h"
@@ -217,7 +217,7 @@ static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__
     struct record record;
     uint8_t hash[SHA256_SIZE];
     uint64_t index = 0;
-    if (g->options.sure == NULL || block == NULL || block->entry_id.len != ENTRY_ID_SIZE) {
+    if (g->options.trusted == NULL || block == NULL || block->entry_id.len != ENTRY_ID_SIZE) {
         return false;
     }
     txn_begin_read(&views, &g->options.journal->views.env);
@@ -230,9 +230,9 @@ static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__
     log_reader_open(&log, g->options.log);
     const int64_t blocked_ms =
         log_read(&log, index, &record) ? entry_recorded_at(record.payload) : 0;
-    const int64_t age_ms =
-        sure_time_age_ms(g->options.sure, index, blocked_ms, g->world.clock(g->world.arg).boot_ms);
-    return log_reader_close(&log) != STATUS_OK || age_ms < BLOCKS_WAIT_MS - SURE_TIME_JUMP_MS;
+    const int64_t age_ms = trusted_time_age_ms(
+        g->options.trusted, index, blocked_ms, g->world.clock(g->world.arg).boot_ms);
+    return log_reader_close(&log) != STATUS_OK || age_ms < BLOCKS_WAIT_MS - TRUSTED_TIME_JUMP_MS;
 }
 
 /* The judge knows only the times of entries, so a jump of the clocks would shorten the 72 hours of

@@ -1,7 +1,7 @@
 /* The connection that this node opens to a member: the channel, and the stream that carries the
  * hello and then Raft's frames. */
 #include "base/steady_clock.h"
-#include "base/sure_time.h"
+#include "base/trusted_time.h"
 #include "node/peers/peers_private.h"
 #include "node/peers/probe.h"
 
@@ -129,10 +129,10 @@ static int send_hello(struct link *link)
     hello.session = ++peers->session;
     hello.version = (char *)peers->options.version;
     hello.start = (ProtobufCBinaryData){.data = peers->start, .len = sizeof peers->start};
-    uint8_t sure[SURE_TIME_SIZE];
-    if (peers->options.sure != NULL) {
-        sure_time_tell(peers->options.sure, (int64_t)steady_clock_boot_ms(), sure);
-        hello.sure_time = (ProtobufCBinaryData){.data = sure, .len = sizeof sure};
+    uint8_t trusted[TRUSTED_TIME_SIZE];
+    if (peers->options.trusted != NULL) {
+        trusted_time_tell(peers->options.trusted, (int64_t)steady_clock_boot_ms(), trusted);
+        hello.sure_time = (ProtobufCBinaryData){.data = trusted, .len = sizeof trusted};
     }
     struct payload *membership = peers->hooks->membership == NULL
         ? NULL

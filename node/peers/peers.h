@@ -23,7 +23,7 @@
 #include <zhurnal/v1/journal.pb-c.h>
 
 struct peers;
-struct sure_time;
+struct trusted_time;
 
 enum { PEERS_HOST_SIZE = 256 };
 
@@ -32,9 +32,9 @@ struct peers_options {
     struct state_identity identity; /* Of this node, for the hello. */
     uint32_t level_max;
     const char *version;
-    const struct sure_time *sure; /* For the hello. Borrowed. May be NULL. */
-    struct log *log;              /* For answers to Pull. */
-    bool slow_links;              /* Chooses the timers of base/links.h. */
+    const struct trusted_time *trusted; /* For the hello. Borrowed. May be NULL. */
+    struct log *log;                    /* For answers to Pull. */
+    bool slow_links;                    /* Chooses the timers of base/links.h. */
     /* After so long a silence another member is asked; 0: as those timers say. */
     unsigned pull_silence_ms;
 };

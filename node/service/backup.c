@@ -22,7 +22,7 @@ enum { STEP_RECORDS = 2048 };
 struct backup_read {
     struct read read;
     struct backup_recipient recipient;
-    int64_t sure_ms;
+    int64_t trusted_ms;
     struct backup_head head;
     struct backup_digest digest;
     struct hash_check hashes;
@@ -179,7 +179,7 @@ static int make_head(struct backup_read *backup, const struct journal_reader *re
     struct backup_head last;
     int status = backup_describe(&read->service->store->state.identity,
         group_log(read->service->group), reader, &backup->recipient, &backup->head);
-    backup->head.agreed_ms = backup->sure_ms;
+    backup->head.agreed_ms = backup->trusted_ms;
     backup->head.sealed = !request->clear;
     backup->head.has_list &= request->writes_list != 0;
     if (status != STATUS_OK || request->after.len == 0) {
@@ -336,7 +336,7 @@ static void on_save(struct rpc_call *call, const ProtobufCMessage *message, stru
     struct backup_read *backup = read_begin(call, message, &hooks, sizeof *backup);
     if (backup != NULL) {
         backup->recipient = backup_recipient_of(service);
-        backup->sure_ms = group_sure_ms(service->group);
+        backup->trusted_ms = group_trusted_ms(service->group);
         read_start(&backup->read, start);
     }
 }

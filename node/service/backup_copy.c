@@ -40,7 +40,7 @@ static void answer_or_go_on(struct read *read)
     }
     response.continues = is_ours && own->digest.index == own->present.last_index &&
         backup_digest_compare(&own->digest, &own->present, NULL) == STATUS_OK;
-    response.agreed_ms = group_sure_ms(read->service->group);
+    response.agreed_ms = group_trusted_ms(read->service->group);
     rpc_call_reply(read->call, &response.base);
 }
 

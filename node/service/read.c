@@ -145,7 +145,7 @@ static void run(struct read *read)
 {
     /* Rights depend on the day, so a wrong clock of this node must not decide. */
     read->now_ms = group_status(read->service->group).clock_ms;
-    read->unsure_ms = group_unsure_ms(read->service->group, read->now_ms);
+    read->unsure_ms = group_untrusted_ms(read->service->group, read->now_ms);
     if (!read->has_end) {
         read_note_age(read); /* Before the views are opened, so they are at least as new. */
     }

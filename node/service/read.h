@@ -85,7 +85,7 @@ struct read {
     LIST_ENTRY(read) open; /* For calls that stay open: in one of the service's lists. */
     unsigned users;
     int64_t now_ms;    /* As the nodes agree. */
-    int64_t unsure_ms; /* As group_unsure_ms() says of it. */
+    int64_t unsure_ms; /* As group_untrusted_ms() says of it. */
     uint64_t fresh;    /* Its data has all that was acknowledged before this stamp. 0: unknown. */
     /* While it waits in read_start(). */
     void (*start)(struct read *read);

@@ -11,7 +11,7 @@
 #define NAME "time"
 
 enum {
-    BOOT_ID_AT = SURE_TIME_SIZE,
+    BOOT_ID_AT = TRUSTED_TIME_SIZE,
     BOOT_MS_AT = BOOT_ID_AT + VIEWS_BOOT_ID_SIZE,
     CRC_AT = BOOT_MS_AT + sizeof(uint64_t),
     SAVE_MS = 5 * MS_IN_MINUTE, /* A reboot loses at most so much of the run time. */
@@ -19,14 +19,15 @@ enum {
 
 static void load(struct time_file *file, const uint8_t bytes[TIME_FILE_SIZE])
 {
-    struct sure_time time;
+    struct trusted_time time;
     const uint64_t boot_ms = get_u64_le(bytes + BOOT_MS_AT);
-    if (get_u32_le(bytes + CRC_AT) != crc32c(1, bytes, CRC_AT) || !sure_time_decode(&time, bytes)) {
+    if (get_u32_le(bytes + CRC_AT) != crc32c(1, bytes, CRC_AT) ||
+        !trusted_time_decode(&time, bytes)) {
         return;
     }
     if (memcmp(bytes + BOOT_ID_AT, file->store->journal.views.boot_id, VIEWS_BOOT_ID_SIZE) != 0 ||
         steady_clock_boot_ms() < boot_ms) {
-        sure_time_reboot(&time, (int64_t)boot_ms, (int64_t)steady_clock_boot_ms());
+        trusted_time_reboot(&time, (int64_t)boot_ms, (int64_t)steady_clock_boot_ms());
     }
     file->time = time;
 }
@@ -61,8 +62,8 @@ static void done(struct pool_job *job)
 
 void time_file_look(struct time_file *file, struct pool *pool, uint64_t now_ms)
 {
-    uint8_t time[SURE_TIME_SIZE];
-    sure_time_encode(&file->time, time);
+    uint8_t time[TRUSTED_TIME_SIZE];
+    trusted_time_encode(&file->time, time);
     if (file->saves || (now_ms < file->due_ms && memcmp(time, file->bytes, sizeof time) == 0)) {
         return;
     }

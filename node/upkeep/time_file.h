@@ -1,5 +1,5 @@
-/* Keeps the node's sure time (base/sure_time.h) in the file `time`, so that a restart under a wrong
- * clock deletes nothing. The file is little-endian:
+/* Keeps the node's sure time (base/trusted_time.h) in the file `time`, so that a restart under a
+ * wrong clock deletes nothing. The file is little-endian:
  *
  *     struct sure_time ‖ the machine's boot id ‖ CLOCK_BOOTTIME in ms u64 ‖ CRC-32C u32
  *
@@ -9,15 +9,15 @@
 #ifndef NODE_UPKEEP_TIME_FILE_H
 #define NODE_UPKEEP_TIME_FILE_H
 
-#include "base/sure_time.h"
+#include "base/trusted_time.h"
 #include "node/common/store.h"
 #include "node/threads/pool.h"
 
-enum { TIME_FILE_SIZE = SURE_TIME_SIZE + VIEWS_BOOT_ID_SIZE + 8 + 4 };
+enum { TIME_FILE_SIZE = TRUSTED_TIME_SIZE + VIEWS_BOOT_ID_SIZE + 8 + 4 };
 
 struct time_file {
     struct pool_job job; /* Private, like all fields but the next. */
-    struct sure_time time;
+    struct trusted_time time;
     const struct store *store;
     uint8_t bytes[TIME_FILE_SIZE]; /* As they were saved last. */
     uint64_t due_ms;

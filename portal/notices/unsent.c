@@ -53,9 +53,9 @@ uint32_t unsent_school_day(const struct unsent *unsent)
 
 bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *notice)
 {
-    const int64_t sure_ms = unsent_school_time_ms(unsent) - unsent->unsure_ms;
-    return notice->last_day != 0 && sure_ms > 0 &&
-        notice->last_day < civil_day_of_number(sure_ms / MS_IN_DAY);
+    const int64_t trusted_ms = unsent_school_time_ms(unsent) - unsent->unsure_ms;
+    return notice->last_day != 0 && trusted_ms > 0 &&
+        notice->last_day < civil_day_of_number(trusted_ms / MS_IN_DAY);
 }
 
 /* After an attempt that has ended with this code. Bytes of a wrong form were never recorded. */

@@ -1,6 +1,6 @@
 #include "storage/chain/backup_retention.h"
 
-#include "base/sure_time.h"
+#include "base/trusted_time.h"
 
 #include <stdlib.h>
 
@@ -24,8 +24,9 @@ static bool may_go(const struct backup_retention *retention, const struct own_ch
 static bool follows_jump(const struct backup_retention *retention, const struct own_chain *chain)
 {
     const struct own_chain *before = chain + 1;
-    return (chain->agreed_ms != 0 && chain->agreed_ms < before->agreed_ms - SURE_TIME_JUMP_MS) ||
-        (!retention->makes_chains && llabs(chain->ahead_ms - before->ahead_ms) > SURE_TIME_JUMP_MS);
+    return (chain->agreed_ms != 0 && chain->agreed_ms < before->agreed_ms - TRUSTED_TIME_JUMP_MS) ||
+        (!retention->makes_chains &&
+            llabs(chain->ahead_ms - before->ahead_ms) > TRUSTED_TIME_JUMP_MS);
 }
 
 /* With `if_whole`, the newer chains that were not read yet count too. */
@@ -48,7 +49,7 @@ static bool is_pushed_out(
 static int64_t began_ms(const struct backup_retention *retention, const struct own_chain *chain)
 {
     const int64_t shown_ms = chain->agreed_ms + chain->ahead_ms;
-    return chain->ahead_ms > SURE_TIME_JUMP_MS && shown_ms <= retention->agreed_ms
+    return chain->ahead_ms > TRUSTED_TIME_JUMP_MS && shown_ms <= retention->agreed_ms
         ? shown_ms
         : chain->agreed_ms;
 }

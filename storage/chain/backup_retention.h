@@ -5,8 +5,8 @@
  * - if it may hold erased texts and its owner makes chains: seven days after the first chain that
  *   does not.
  *
- * All times are sure ones (base/sure_time.h). A jump of a clock may still begin a chain early. Such
- * a chain pushes out only those that are old enough for `keep` chains at the usual pace.
+ * All times are sure ones (base/trusted_time.h). A jump of a clock may still begin a chain early.
+ * Such a chain pushes out only those that are old enough for `keep` chains at the usual pace.
  *
  * A chain for the key of a former authority stays until somebody deletes it.
  *

@@ -105,7 +105,7 @@ static size_t search(struct fixture *f)
 static void keep(struct fixture *f, uint32_t today, bool removes)
 {
     const struct reads_round round = {
-        .today = today, .sure_day = removes ? today : 0, .copies = true};
+        .today = today, .trusted_day = removes ? today : 0, .copies = true};
     assert_int_equal(reads_folders_keep(&f->folders, &round, NULL), STATUS_OK);
 }
 

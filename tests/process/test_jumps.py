@@ -68,7 +68,7 @@ def put_day(node, days_ago):
 
 
 def saved_jumps(node):
-    """Returns jump_count of base/sure_time.h, as the node has saved it."""
+    """Returns jump_count of base/trusted_time.h, as the node has saved it."""
     return struct.unpack_from("<6q", (node.data / "time").read_bytes())[-1]
 
 

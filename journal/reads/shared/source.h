@@ -25,7 +25,7 @@ struct journal_reader {
     const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
     uint32_t caller_roles; /* Those of a limited certificate, as 1 << role. 0: it is not limited. */
     int64_t now_ms;        /* Since 1970 UTC. It decides which rights hold today. */
-    int64_t unsure_ms;     /* So much of it may be a jump (base/sure_time.h). */
+    int64_t unsure_ms;     /* So much of it may be a jump (base/trusted_time.h). */
     uint64_t file_quota;   /* Bytes of files that the node lets a school have. */
     size_t text_max;       /* Not 0: texts with more bytes are shortened. reading_fit() sets it. */
     /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.

@@ -1,7 +1,7 @@
 /* The sure time under clocks that jump, with restarts and reboots. */
 #include "base/integer.h"
-#include "base/sure_time.h"
 #include "base/time_units.h"
+#include "base/trusted_time.h"
 #include "tests/lib/test.h"
 
 enum { WEEK_HOURS = 7 * 24 };
@@ -10,40 +10,40 @@ static const int64_t DAY_MS = MS_IN_DAY;
 static const int64_t START_MS = 1800000000000;
 
 struct machine {
-    struct sure_time time;
+    struct trusted_time time;
     int64_t true_ms, boot_ms, wrong_ms;
     uint64_t index;
 };
 
-static struct sure_reading reading(const struct machine *m)
+static struct trusted_time_reading reading(const struct machine *m)
 {
-    return (struct sure_reading){m->true_ms + m->wrong_ms, m->boot_ms};
+    return (struct trusted_time_reading){m->true_ms + m->wrong_ms, m->boot_ms};
 }
 
 static int64_t lag_ms(const struct machine *m)
 {
-    return m->true_ms - sure_time_ms(&m->time, reading(m));
+    return m->true_ms - trusted_time_ms(&m->time, reading(m));
 }
 
 /* The node is restarted each hour. */
 static void live(struct machine *m, int64_t wrong_ms, unsigned hours)
 {
-    uint8_t bytes[SURE_TIME_SIZE];
+    uint8_t bytes[TRUSTED_TIME_SIZE];
     m->wrong_ms = wrong_ms;
-    sure_time_note(&m->time, reading(m), m->index);
+    trusted_time_note(&m->time, reading(m), m->index);
     for (unsigned i = 0; i < hours; i++) {
         m->true_ms += MS_IN_HOUR;
         m->boot_ms += MS_IN_HOUR;
-        sure_time_encode(&m->time, bytes);
-        m->time = (struct sure_time){0};
-        assert_true(sure_time_decode(&m->time, bytes));
-        sure_time_note(&m->time, reading(m), m->index);
+        trusted_time_encode(&m->time, bytes);
+        m->time = (struct trusted_time){0};
+        assert_true(trusted_time_decode(&m->time, bytes));
+        trusted_time_note(&m->time, reading(m), m->index);
     }
 }
 
 static void reboot(struct machine *m, int64_t off_ms)
 {
-    sure_time_reboot(&m->time, m->boot_ms, MS_IN_S);
+    trusted_time_reboot(&m->time, m->boot_ms, MS_IN_S);
     m->boot_ms = MS_IN_S;
     m->true_ms += off_ms;
 }
@@ -73,7 +73,7 @@ static void no_week_of_wrong_clocks_makes_anything_older(void **state)
             live(&m, days[rest % kinds] * DAY_MS, WEEK_HOURS / 3 - 1);
             assert_true(lag_ms(&m) >= 0);
             assert_int_equal(
-                sure_time_age_ms(&m.time, m.index, recorded_ms, m.boot_ms), m.true_ms - true_ms);
+                trusted_time_age_ms(&m.time, m.index, recorded_ms, m.boot_ms), m.true_ms - true_ms);
         }
         live(&m, 0, 2 * WEEK_HOURS + 2);
         assert_int_equal(lag_ms(&m), 0);
@@ -86,12 +86,13 @@ static void short_jumps_never_add_up_and_delay_nothing(void **state)
     struct machine m = started(0);
     const int64_t recorded_ms = m.true_ms;
     m.index++;
-    for (unsigned i = 0; i < 2 * SURE_TIME_JUMPS_MAX; i++) {
+    for (unsigned i = 0; i < 2 * TRUSTED_TIME_JUMPS_MAX; i++) {
         live(&m, 400 * DAY_MS, WEEK_HOURS - 1);
         assert_int_equal(lag_ms(&m), 0);
         live(&m, 0, 0);
     }
-    assert_int_equal(sure_time_age_ms(&m.time, 1, recorded_ms, m.boot_ms), m.true_ms - recorded_ms);
+    assert_int_equal(
+        trusted_time_age_ms(&m.time, 1, recorded_ms, m.boot_ms), m.true_ms - recorded_ms);
     live(&m, -DAY_MS, 0);
     live(&m, 0, 0);
     assert_int_equal(lag_ms(&m), 0);
@@ -102,7 +103,7 @@ static void clocks_that_come_back_without_a_reset_end_the_week_too(void **state)
     (void)state;
     struct machine m = started(0);
     live(&m, 400 * DAY_MS, WEEK_HOURS - 1);
-    sure_time_note_back(&m.time);
+    trusted_time_note_back(&m.time);
     live(&m, 400 * DAY_MS, WEEK_HOURS - 1);
     assert_int_equal(lag_ms(&m), 0);
 }
@@ -116,7 +117,8 @@ static void a_summer_without_power_counts_after_a_week(void **state)
     const int64_t recorded_ms = m.true_ms;
     live(&m, 0, WEEK_HOURS - 1);
     assert_int_equal(lag_ms(&m), 90 * DAY_MS);
-    assert_int_equal(sure_time_age_ms(&m.time, 1, recorded_ms, m.boot_ms), m.true_ms - recorded_ms);
+    assert_int_equal(
+        trusted_time_age_ms(&m.time, 1, recorded_ms, m.boot_ms), m.true_ms - recorded_ms);
     live(&m, 0, 1);
     assert_int_equal(lag_ms(&m), 0);
 }
@@ -126,18 +128,18 @@ static void a_wrong_first_reading_is_gone_when_the_time_is_proven(void **state)
     (void)state;
     struct machine m = started(400 * DAY_MS);
     live(&m, 400 * DAY_MS, WEEK_HOURS - 3);
-    assert_false(sure_time_is_proven(&m.time, m.boot_ms));
+    assert_false(trusted_time_is_proven(&m.time, m.boot_ms));
     live(&m, 0, 1);
     live(&m, 400 * DAY_MS, 1);
-    assert_true(sure_time_is_proven(&m.time, m.boot_ms));
+    assert_true(trusted_time_is_proven(&m.time, m.boot_ms));
     assert_int_equal(lag_ms(&m), 0);
 }
 
 static void greet(const struct machine *from, struct machine *to)
 {
-    uint8_t bytes[SURE_TIME_SIZE];
-    sure_time_tell(&from->time, from->boot_ms, bytes);
-    sure_time_hear(&to->time, to->boot_ms, bytes);
+    uint8_t bytes[TRUSTED_TIME_SIZE];
+    trusted_time_tell(&from->time, from->boot_ms, bytes);
+    trusted_time_hear(&to->time, to->boot_ms, bytes);
 }
 
 /* Two machines are off in turns, under right and wrong clocks. One that comes back may be a new
@@ -155,7 +157,7 @@ static void no_time_is_lost_while_any_machine_runs(void **state)
             live(on, wrong_ms, 24);
             reboot(off, DAY_MS);
             if (way / 2 % 2 == 1) {
-                off->time = (struct sure_time){0};
+                off->time = (struct trusted_time){0};
             }
             if (way / 4 == 1) {
                 live(off, wrong_ms, 0);
@@ -165,7 +167,7 @@ static void no_time_is_lost_while_any_machine_runs(void **state)
             live(off, wrong_ms, 0);
             assert_int_equal(lag_ms(off), 0);
             assert_int_equal(
-                sure_time_age_ms(&off->time, 1, recorded_ms, off->boot_ms), day * DAY_MS);
+                trusted_time_age_ms(&off->time, 1, recorded_ms, off->boot_ms), day * DAY_MS);
         }
     }
 }
@@ -187,7 +189,7 @@ static void a_list_that_lacks_a_jump_back_is_not_taken(void **state)
         greet(&other, &own);
         live(&other, 0, 2 - hours_stopped);
         greet(&other, &own);
-        assert_int_equal(sure_time_age_ms(&own.time, 1, recorded_ms, own.boot_ms),
+        assert_int_equal(trusted_time_age_ms(&own.time, 1, recorded_ms, own.boot_ms),
             hours_stopped > 0 ? MS_IN_HOUR : 2 * MS_IN_HOUR);
     }
 }
@@ -196,13 +198,13 @@ static void bytes_with_an_impossible_number_are_not_taken(void **state)
 {
     (void)state;
     const struct machine m = started(0);
-    uint8_t bytes[SURE_TIME_SIZE];
+    uint8_t bytes[TRUSTED_TIME_SIZE];
     for (size_t at = 0; at < sizeof bytes; at += sizeof(int64_t)) {
-        struct sure_time time = {0};
-        sure_time_tell(&m.time, m.boot_ms, bytes);
+        struct trusted_time time = {0};
+        trusted_time_tell(&m.time, m.boot_ms, bytes);
         put_u64_le(bytes + at, INT64_MAX);
-        sure_time_hear(&time, 0, bytes);
-        assert_int_equal(sure_time_age_ms(&time, 1, START_MS, 0), INT64_MAX);
+        trusted_time_hear(&time, 0, bytes);
+        assert_int_equal(trusted_time_age_ms(&time, 1, START_MS, 0), INT64_MAX);
     }
 }
 

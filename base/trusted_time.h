@@ -10,28 +10,28 @@
  * time.
  *
  * Pure: the caller reads the clocks. Threads: one. */
-#ifndef BASE_SURE_TIME_H
-#define BASE_SURE_TIME_H
+#ifndef BASE_TRUSTED_TIME_H
+#define BASE_TRUSTED_TIME_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
 enum {
-    SURE_TIME_WAIT_MS = 7 * 24 * 3600 * 1000,
-    SURE_TIME_JUMP_MS = 60000, /* A smaller change of the offset is no jump. */
+    TRUSTED_TIME_WAIT_MS = 7 * 24 * 3600 * 1000,
+    TRUSTED_TIME_JUMP_MS = 60000, /* A smaller change of the offset is no jump. */
     /* A late message makes the time look early for a moment. A jump back must last so long. */
-    SURE_TIME_BACK_MS = 15000,
-    SURE_TIME_LONGER_MS = 10000, /* Another member's list must cover so much more time. */
-    SURE_TIME_JUMPS_MAX = 16,
-    SURE_TIME_SIZE = 8 * (6 + 3 * SURE_TIME_JUMPS_MAX),
+    TRUSTED_TIME_BACK_MS = 15000,
+    TRUSTED_TIME_LONGER_MS = 10000, /* Another member's list must cover so much more time. */
+    TRUSTED_TIME_JUMPS_MAX = 16,
+    TRUSTED_TIME_SIZE = 8 * (6 + 3 * TRUSTED_TIME_JUMPS_MAX),
 };
 
-struct sure_reading {
+struct trusted_time_reading {
     int64_t shown_ms; /* By the calendar, since 1970 UTC. */
     int64_t boot_ms;  /* CLOCK_BOOTTIME. */
 };
 
-struct sure_jump {
+struct trusted_time_jump {
     int64_t run_ms;
     int64_t offset_before_ms;
     uint64_t index; /* Of the last entry before it. */
@@ -39,42 +39,44 @@ struct sure_jump {
 
 /* Private. Zeroed at first. The run time is the time since the first reading, without the time in
  * which the machine was off. An offset is a time of the calendar less the run time. */
-struct sure_time {
+struct trusted_time {
     int64_t began_boot_ms; /* CLOCK_BOOTTIME less the run time. */
     int64_t offset_ms;     /* Since the last jump. */
-    int64_t sure_offset_ms;
+    int64_t trusted_offset_ms;
     int64_t doubt_run_ms;    /* Since then the offset has been above the sure one, */
     int64_t least_offset_ms; /* and at least this one. */
     unsigned jump_count;     /* The first reading counts as a jump. */
-    struct sure_jump jumps[SURE_TIME_JUMPS_MAX];
+    struct trusted_time_jump jumps[TRUSTED_TIME_JUMPS_MAX];
 };
 
 /* Call it often. `index` is that of the newest entry. */
-void sure_time_note(struct sure_time *time, struct sure_reading now, uint64_t index);
+void trusted_time_note(struct trusted_time *time, struct trusted_time_reading now, uint64_t index);
 /* The clocks have gone back, but give no reading. The week of a jump ahead begins anew. */
-void sure_time_note_back(struct sure_time *time);
+void trusted_time_note_back(struct trusted_time *time);
 /* CLOCK_BOOTTIME has begun anew, or is that of another machine. The old one was last seen at
  * last_boot_ms. */
-void sure_time_reboot(struct sure_time *time, int64_t last_boot_ms, int64_t boot_ms);
+void trusted_time_reboot(struct trusted_time *time, int64_t last_boot_ms, int64_t boot_ms);
 
 /* Never later than now.shown_ms. The first reading is believed. */
-int64_t sure_time_ms(const struct sure_time *time, struct sure_reading now);
+int64_t trusted_time_ms(const struct trusted_time *time, struct trusted_time_reading now);
 /* True after the first week. From then on a wrong first reading has no effect. */
-bool sure_time_is_proven(const struct sure_time *time, int64_t boot_ms);
+bool trusted_time_is_proven(const struct trusted_time *time, int64_t boot_ms);
 
 /* How much time has really passed since the entry at `index` was recorded at recorded_ms. It may be
- * off by SURE_TIME_JUMP_MS. INT64_MAX before the first reading. */
-int64_t sure_time_age_ms(
-    const struct sure_time *time, uint64_t index, int64_t recorded_ms, int64_t boot_ms);
+ * off by TRUSTED_TIME_JUMP_MS. INT64_MAX before the first reading. */
+int64_t trusted_time_age_ms(
+    const struct trusted_time *time, uint64_t index, int64_t recorded_ms, int64_t boot_ms);
 
 /* Each member of the struct as a little-endian u64. False: these bytes are no such struct. */
-void sure_time_encode(const struct sure_time *time, uint8_t out[SURE_TIME_SIZE]);
-bool sure_time_decode(struct sure_time *time, const uint8_t in[SURE_TIME_SIZE]);
+void trusted_time_encode(const struct trusted_time *time, uint8_t out[TRUSTED_TIME_SIZE]);
+bool trusted_time_decode(struct trusted_time *time, const uint8_t in[TRUSTED_TIME_SIZE]);
 
 /* The same bytes for another member, as if CLOCK_BOOTTIME were 0 now. A delay on the way only makes
  * things look younger. */
-void sure_time_tell(const struct sure_time *time, int64_t boot_ms, uint8_t out[SURE_TIME_SIZE]);
+void trusted_time_tell(
+    const struct trusted_time *time, int64_t boot_ms, uint8_t out[TRUSTED_TIME_SIZE]);
 /* Takes such bytes in place of `time`, if their member has watched the clocks for longer. */
-void sure_time_hear(struct sure_time *time, int64_t boot_ms, const uint8_t in[SURE_TIME_SIZE]);
+void trusted_time_hear(
+    struct trusted_time *time, int64_t boot_ms, const uint8_t in[TRUSTED_TIME_SIZE]);
 
 #endif
