@@ -26,14 +26,15 @@ static void add_jump(struct trusted_time *time, struct trusted_time_jump jump)
 
 static void follow_offset(struct trusted_time *time, int64_t run_ms)
 {
-    const bool is_in_doubt = time->least_offset_ms > time->trusted_offset_ms + TRUSTED_TIME_JUMP_MS;
-    if (is_in_doubt) {
+    const bool is_uncertain =
+        time->least_offset_ms > time->trusted_offset_ms + TRUSTED_TIME_JUMP_MS;
+    if (is_uncertain) {
         time->least_offset_ms = lesser(time->least_offset_ms, time->offset_ms);
     } else if (time->least_offset_ms != time->offset_ms) {
         time->least_offset_ms = time->offset_ms;
-        time->doubt_run_ms = run_ms;
+        time->uncertain_run_ms = run_ms;
     }
-    if (is_in_doubt && run_ms - time->doubt_run_ms >= TRUSTED_TIME_WAIT_MS) {
+    if (is_uncertain && run_ms - time->uncertain_run_ms >= TRUSTED_TIME_WAIT_MS) {
         time->trusted_offset_ms = time->least_offset_ms;
     }
     if (time->offset_ms < time->trusted_offset_ms &&
@@ -114,7 +115,7 @@ void trusted_time_encode(const struct trusted_time *time, uint8_t out[TRUSTED_TI
     put(&out, time->began_boot_ms);
     put(&out, time->offset_ms);
     put(&out, time->trusted_offset_ms);
-    put(&out, time->doubt_run_ms);
+    put(&out, time->uncertain_run_ms);
     put(&out, time->least_offset_ms);
     put(&out, time->jump_count);
     for (unsigned i = 0; i < TRUSTED_TIME_JUMPS_MAX; i++) {
@@ -145,7 +146,7 @@ bool trusted_time_decode(struct trusted_time *time, const uint8_t in[TRUSTED_TIM
     time->began_boot_ms = take(&in);
     time->offset_ms = take(&in);
     time->trusted_offset_ms = take(&in);
-    time->doubt_run_ms = take(&in);
+    time->uncertain_run_ms = take(&in);
     time->least_offset_ms = take(&in);
     time->jump_count = (unsigned)take(&in);
     for (unsigned i = 0; i < TRUSTED_TIME_JUMPS_MAX; i++) {

@@ -43,9 +43,9 @@ struct trusted_time {
     int64_t began_boot_ms; /* CLOCK_BOOTTIME less the run time. */
     int64_t offset_ms;     /* Since the last jump. */
     int64_t trusted_offset_ms;
-    int64_t doubt_run_ms;    /* Since then the offset has been above the sure one, */
-    int64_t least_offset_ms; /* and at least this one. */
-    unsigned jump_count;     /* The first reading counts as a jump. */
+    int64_t uncertain_run_ms; /* Since then the offset has been above the sure one, */
+    int64_t least_offset_ms;  /* and at least this one. */
+    unsigned jump_count;      /* The first reading counts as a jump. */
     struct trusted_time_jump jumps[TRUSTED_TIME_JUMPS_MAX];
 };
 

@@ -254,7 +254,7 @@ static bool take(struct probe *probe, struct target *target, const char *failure
 /* A reload may have changed the targets meanwhile, and then the next round is due already. */
 static bool end_round(struct probe *probe, const struct orders *orders, uint64_t now_ms)
 {
-    bool has_changed = false, doubts = false;
+    bool has_changed = false, is_uncertain = false;
     (void)uv_thread_join(&probe->thread);
     probe->is_running = false;
     for (unsigned i = 0; i < probe->round.count; i++) {
@@ -262,11 +262,11 @@ static bool end_round(struct probe *probe, const struct orders *orders, uint64_t
         struct target *target = find(&probe->targets, probe->round.address, attempt->sub_name);
         if (target != NULL && attempt->is_made) {
             has_changed |= take(probe, target, failure_of(attempt, orders), attempt);
-            doubts |= target->failures > 0 && target->failures < FAILURES_MIN;
+            is_uncertain |= target->failures > 0 && target->failures < FAILURES_MIN;
         }
     }
     if (probe->due_ms != 0) {
-        probe->due_ms = now_ms + (doubts ? AGAIN_MS : EVERY_MS);
+        probe->due_ms = now_ms + (is_uncertain ? AGAIN_MS : EVERY_MS);
     }
     if (probe->is_unsaved && !probe->has_new_proof) {
         save(probe);

@@ -111,9 +111,9 @@ uint64_t log_size(const struct log *log)
     return env_used(&log->files->log_env);
 }
 
-bool log_in_doubt(const struct log *log)
+bool log_is_uncertain(const struct log *log)
 {
-    return log->files->ahead.in_doubt;
+    return log->files->ahead.is_uncertain;
 }
 
 uint64_t log_bad_copies(const struct log *log)
@@ -167,7 +167,7 @@ int log_check_end(const struct log *log, struct error *err)
 {
     struct log_bounds bounds;
     int status = log_flushed(log, &bounds);
-    if (status != STATUS_OK || !log_in_doubt(log)) {
+    if (status != STATUS_OK || !log_is_uncertain(log)) {
         return status == STATUS_OK ? STATUS_OK : log_explain(log, 0, status, err);
     }
     return error_set(err, STATUS_CORRUPT,

@@ -120,7 +120,7 @@ int log_open(struct log *log, struct log_files *files, uint32_t group, struct er
 /* True if the write-ahead file ends with garbage in both copies: the log may have lost its last
  * batch, and that may have been acknowledged. It can be read, but until log_resume() a write fails
  * with STATUS_PRECONDITION, because it would erase the only sign of this. */
-bool log_in_doubt(const struct log *log);
+bool log_is_uncertain(const struct log *log);
 /* For a tool that judges a log. STATUS_CORRUPT: it is in doubt, and err says what that means. */
 int log_check_end(const struct log *log, struct error *err);
 
@@ -132,9 +132,9 @@ uint64_t log_bad_copies(const struct log *log);
  * stand in the page cache alone: the node would act on it, and a power cut would take it. So this
  * is due before the node acts on the log. Fails as log_write() does. */
 int log_renew(struct log *log);
-/* log_renew() for a node's start. A doubt is noted first, by state_begin_doubt(). Then the database
- * is filled, and then the garbage is blanked. So wherever the process ends, the next start learns
- * of the doubt from one of the two files. */
+/* log_renew() for a node's start. A doubt is noted first, by state_begin_uncertainty(). Then the
+ * database is filled, and then the garbage is blanked. So wherever the process ends, the next start
+ * learns of the doubt from one of the two files. */
 int log_resume(struct log *log, struct state *state);
 
 /* Renames the directory of a closed database, so that a new one can be made in its place and the

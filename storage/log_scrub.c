@@ -243,7 +243,7 @@ static int check_copy(struct copy *copy, struct error *err)
     int status = open_copy(copy, false, err);
     if (status == STATUS_OK &&
         (log_flushed(&copy->log, &bounds) != STATUS_OK || !are_equal(&bounds, &copy->bounds) ||
-            copy->files.filled != copy->old->files->filled || log_in_doubt(&copy->log) ||
+            copy->files.filled != copy->old->files->filled || log_is_uncertain(&copy->log) ||
             log_scrubbed(&copy->log) != copy->scrub->scrubbed ||
             log_find_damaged(&copy->log) != 0)) {
         status = error_set(err, STATUS_IO,

@@ -75,7 +75,7 @@ static int fill(struct log_files *files)
 
 int log_settle(struct log_files *files)
 {
-    int status = files->ahead.in_doubt ? STATUS_PRECONDITION : make_ahead(files);
+    int status = files->ahead.is_uncertain ? STATUS_PRECONDITION : make_ahead(files);
     if (status == STATUS_OK && atomic_load(&files->scrubbed) == 0) {
         status = log_scrubbed_delete(files);
     }
@@ -115,10 +115,10 @@ int log_renew(struct log *log)
 
 int log_resume(struct log *log, struct state *state)
 {
-    if (log_in_doubt(log) && state_begin_doubt(state) != STATUS_OK) {
+    if (log_is_uncertain(log) && state_begin_uncertainty(state) != STATUS_OK) {
         return STATUS_IO; /* Also on a full disk, because nothing is known of the state. */
     }
-    log->files->ahead.in_doubt = false;
+    log->files->ahead.is_uncertain = false;
     return log_renew(log);
 }
 

@@ -16,7 +16,7 @@
 enum {
     FORMAT = 1,
     FORMAT_WITH_LOSS = 2,
-    FORMAT_IN_DOUBT = 3,
+    FORMAT_UNCERTAIN = 3,
     AT_MAGIC = 0,
     AT_FORMAT = 8,
     AT_GROUP = 12,
@@ -44,8 +44,8 @@ static uint64_t slot_of(uint64_t sequence)
 /* The oldest format that can say it, so that only versions which would misread it refuse it. */
 static uint32_t format_of(const struct state *state)
 {
-    if (state->in_doubt) {
-        return FORMAT_IN_DOUBT;
+    if (state->is_uncertain) {
+        return FORMAT_UNCERTAIN;
     }
     return state->loss == STATE_WHOLE ? FORMAT : FORMAT_WITH_LOSS;
 }
@@ -77,7 +77,7 @@ static int decode_slot(const uint8_t slot[STATE_SLOT_SIZE], uint64_t number, str
         return STATUS_CORRUPT;
     }
     uint32_t format = get_u32_le(slot + AT_FORMAT);
-    if (format < FORMAT || format > FORMAT_IN_DOUBT) {
+    if (format < FORMAT || format > FORMAT_UNCERTAIN) {
         return STATUS_UNIMPLEMENTED;
     }
     if (sequence == 0 || slot_of(sequence) != number) {
@@ -92,7 +92,7 @@ static int decode_slot(const uint8_t slot[STATE_SLOT_SIZE], uint64_t number, str
     state->term = get_u64_le(slot + AT_TERM);
     state->vote = get_u64_le(slot + AT_VOTE);
     state->loss = get_u32_le(slot + AT_LOSS);
-    state->in_doubt = format == FORMAT_IN_DOUBT;
+    state->is_uncertain = format == FORMAT_UNCERTAIN;
     return STATUS_OK;
 }
 
@@ -187,21 +187,21 @@ int state_mark(struct state *state, unsigned loss)
     return write_slots(state);
 }
 
-int state_begin_doubt(struct state *state)
+int state_begin_uncertainty(struct state *state)
 {
     assert(state->sequence > 0);
 
-    state->in_doubt = true;
+    state->is_uncertain = true;
     state->term++;
     state->vote = 0;
     return write_slots(state);
 }
 
-int state_end_doubt(struct state *state)
+int state_end_uncertainty(struct state *state)
 {
     assert(state->sequence > 0);
 
-    state->in_doubt = false;
+    state->is_uncertain = false;
     return write_slots(state);
 }
 

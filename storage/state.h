@@ -67,9 +67,10 @@ struct state {
     int fd; /* Of state_open(); -1 over another io. */
     struct state_identity identity;
     uint64_t term;
-    uint64_t vote; /* 0: none. */
-    unsigned loss; /* enum state_loss, combined. */
-    bool in_doubt; /* The log may have lost its last frame. Only state_end_doubt() clears it. */
+    uint64_t vote;     /* 0: none. */
+    unsigned loss;     /* enum state_loss, combined. */
+    bool is_uncertain; /* The log may have lost its last frame. Only state_end_uncertainty() clears
+                          it. */
     uint64_t sequence;
 };
 
@@ -118,8 +119,8 @@ int state_mark(struct state *state, unsigned loss);
 /* Notes that the log may have lost its last frame, and enters the next term, in one write. The old
  * leader may still count an acknowledgement of that frame. A member that has entered the new term
  * does not help it to commit. Both fail as state_save() does. */
-int state_begin_doubt(struct state *state);
-int state_end_doubt(struct state *state);
+int state_begin_uncertainty(struct state *state);
+int state_end_uncertainty(struct state *state);
 
 /* The node goes on in another epoch of its cluster, in a newer term. Its vote there is free. Fails
  * as state_save() does. */

@@ -55,7 +55,7 @@ struct write_ahead {
     size_t used;    /* So many bytes of content. */
     int status;     /* The first failure of this frame. */
     /* What write_ahead_read() has found. */
-    bool in_doubt;
+    bool is_uncertain;
     uint64_t bad_copies;      /* In the frames before the last one, which were flushed. */
     uint64_t bad_copies_last; /* In the last one, where a power cut may be the cause. */
     bool *spoiled;            /* For each page of the file: it has garbage. */

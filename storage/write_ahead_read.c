@@ -200,7 +200,7 @@ static int check_end(struct write_ahead *ahead, enum finding finding)
     if (status != STATUS_OK) {
         return status;
     }
-    ahead->in_doubt = finding == GARBAGE;
+    ahead->is_uncertain = finding == GARBAGE;
     return STATUS_NOT_FOUND;
 }
 
@@ -210,7 +210,7 @@ int write_ahead_read(struct write_ahead *ahead, uint8_t **data, struct bytes *by
 
     struct frame frame;
     *data = NULL;
-    ahead->in_doubt = false;
+    ahead->is_uncertain = false;
     int status = take_frame(ahead, &frame);
     if (status != STATUS_OK || frame.finding != RIGHT) {
         free(frame.content);

@@ -108,7 +108,7 @@ static int take_membership(struct against *against, const struct record *record)
         .epoch = new_epoch_number_in(record), .kept = new_epoch_certain_in(record)};
     const bool is_recovery = against->epoch != 0 && recovery.epoch != against->epoch;
     if (is_recovery) {
-        backdated_doubt_after(&against->backdated, recovery.kept);
+        backdated_uncertain_after(&against->backdated, recovery.kept);
     }
     if (recovery.epoch != against->epoch &&
         backdated_begin_epoch(&against->backdated, recovery.epoch, record->payload) != STATUS_OK) {

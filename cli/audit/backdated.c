@@ -59,9 +59,9 @@ void backdated_pass(struct backdated *found, struct time_bound bound)
         return;
     }
     if (bound.seen.epoch != found->epoch && bound.seen.time > found->recovered_s) {
-        struct time_bound doubted = bound;
-        doubted.seen.is_confirmed = false;
-        raise_latest(found, doubted);
+        struct time_bound uncertain = bound;
+        uncertain.seen.is_confirmed = false;
+        raise_latest(found, uncertain);
         bound.seen.time = found->recovered_s;
     }
     raise_latest(found, bound);
@@ -112,7 +112,7 @@ void backdated_pass_epoch(struct backdated *found, const struct time_bounds *bou
     }
 }
 
-void backdated_doubt_after(struct backdated *found, uint64_t index)
+void backdated_uncertain_after(struct backdated *found, uint64_t index)
 {
     for (size_t i = found->count; i > 0 && found->entries[i - 1].index > index; i--) {
         found->entries[i - 1].bound.seen.is_confirmed = false;

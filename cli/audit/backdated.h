@@ -72,7 +72,7 @@ int backdated_begin_epoch(struct backdated *found, uint64_t epoch, struct bytes 
  * were lost. Call it after backdated_begin_epoch(), at the recovery's own record. */
 void backdated_pass_epoch(struct backdated *found, const struct time_bounds *bounds);
 /* A recovery has kept entries after this index that a majority may never have had. */
-void backdated_doubt_after(struct backdated *found, uint64_t index);
+void backdated_uncertain_after(struct backdated *found, uint64_t index);
 
 /* STATUS_OK or STATUS_NO_MEMORY. */
 int backdated_take(

@@ -188,7 +188,7 @@ static void explain(const struct found *found)
             bounds->committed + 1, bounds->last_index,
             time_text(found->newest_ms, TIME_AS_SECOND_UTC, newest));
     }
-    if (stopped_in_doubt(&recover.node)) {
+    if (stopped_uncertain(&recover.node)) {
         printf(
             "In doubt:    the last write of this node, after record %" PRIu64 ", cannot be read.\n"
             "             If the power failed during it, this node had not confirmed it. If the\n"
@@ -251,10 +251,10 @@ static int go_alone(const struct new_epoch *alone, struct error *err)
     int status = state_begin_epoch(state, alone->epoch, alone->term);
     if (status == STATUS_OK) {
         status = new_epoch_append(&recover.node.log, alone, err);
-        if (status != STATUS_OK || !state->in_doubt) {
+        if (status != STATUS_OK || !state->is_uncertain) {
             return status;
         }
-        status = state_end_doubt(state);
+        status = state_end_uncertainty(state);
     }
     return status == STATUS_OK ? STATUS_OK
                                : error_set(err, status, "%s/state cannot be written: %s",
@@ -290,8 +290,8 @@ static int recover_data(const struct context *context)
     if (look(&found, &err) != STATUS_OK) {
         return say_error(&err);
     }
-    bool in_doubt = stopped_in_doubt(&recover.node);
-    if (found.other_voters == 0 && !in_doubt) {
+    bool is_uncertain = stopped_uncertain(&recover.node);
+    if (found.other_voters == 0 && !is_uncertain) {
         say("%s is the only member that votes, so nothing is to be recovered: start it",
             found.name);
         return EXIT_REFUSED;
@@ -306,7 +306,7 @@ static int recover_data(const struct context *context)
         say("nothing was changed");
         return EXIT_REFUSED;
     }
-    if (in_doubt && stopped_accept_end(&recover.node, recover.data, &err) != STATUS_OK) {
+    if (is_uncertain && stopped_accept_end(&recover.node, recover.data, &err) != STATUS_OK) {
         return say_error(&err);
     }
     const struct new_epoch alone = plan(&found);

@@ -40,9 +40,9 @@ int stopped_open(struct stopped *stopped, const char *data, struct error *err)
         : status;
 }
 
-bool stopped_in_doubt(const struct stopped *stopped)
+bool stopped_uncertain(const struct stopped *stopped)
 {
-    return stopped->state.in_doubt || log_in_doubt(&stopped->log);
+    return stopped->state.is_uncertain || log_is_uncertain(&stopped->log);
 }
 
 /* Views without their stamp are dropped by the next start (storage/views.h). */

@@ -20,9 +20,9 @@ struct stopped {
 int stopped_open(struct stopped *stopped, const char *data, struct error *err);
 
 /* True if the log may have lost its end: it shows that, or the state has noted it. */
-bool stopped_in_doubt(const struct stopped *stopped);
-/* Makes a log in doubt ready for writes. The doubt stays noted until state_end_doubt(). The views
- * are dropped, because they may have applied entries that the log has lost. */
+bool stopped_uncertain(const struct stopped *stopped);
+/* Makes a log in doubt ready for writes. The doubt stays noted until state_end_uncertainty(). The
+ * views are dropped, because they may have applied entries that the log has lost. */
 int stopped_accept_end(struct stopped *stopped, const char *data, struct error *err);
 
 void stopped_close(struct stopped *stopped);

@@ -97,7 +97,7 @@ static bool read_name_and_zone(void)
 }
 
 /* Every zone of the world is a number of quarters of an hour. */
-static bool doubt_zone(int32_t minutes)
+static bool question_zone(int32_t minutes)
 {
     enum { QUARTER = 15 };
     char zone[ZONE_TEXT_SIZE];
@@ -472,7 +472,7 @@ static int add(uint64_t id)
     code = code == EXIT_OK ? school_get_zone(&adding.district, id, &adding.facts.utc_offset_minutes)
                            : code;
     adding.facts.has_zone = true;
-    (void)doubt_zone(adding.facts.utc_offset_minutes); /* Earlier releases took any zone. */
+    (void)question_zone(adding.facts.utc_offset_minutes); /* Earlier releases took any zone. */
     /* Only --new-code ends a password. */
     code = code == EXIT_OK ? give_code(adding.new_code || key == KEY_FIT_UNUSED) : code;
     return code == EXIT_OK ? report() : code;
@@ -614,7 +614,7 @@ static int run_change(const struct context *context, int argc)
         say("--from is the first day of the change, such as 2027-09-01, not '%s'", adding.from);
         return EXIT_WRONG_USE;
     }
-    if (!read_name_and_zone() || doubt_zone(adding.facts.utc_offset_minutes)) {
+    if (!read_name_and_zone() || question_zone(adding.facts.utc_offset_minutes)) {
         return EXIT_WRONG_USE;
     }
     wish.name = adding.name != NULL ? adding.facts.name : NULL;

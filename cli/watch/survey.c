@@ -71,8 +71,8 @@ static void ask(struct survey *survey, const struct survey_patience *patience)
         health_check(
             &survey->health, survey->nodes, count, committed, (int64_t)time(NULL) * MS_IN_S);
         /* The first round may have waited long for a silent node, while the others went on. */
-        bool doubts = first && survey->health.behind > 0;
-        if (!doubts && !is_pending(survey, patience, steady_clock_ms() - begun_ms)) {
+        bool is_uncertain = first && survey->health.behind > 0;
+        if (!is_uncertain && !is_pending(survey, patience, steady_clock_ms() - begun_ms)) {
             health_advise(&survey->health, survey->nodes, count);
             health_notice(&survey->health, survey->nodes, count);
             return;

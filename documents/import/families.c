@@ -49,7 +49,7 @@ static struct candidates linked_to(
     return found;
 }
 
-static const char *key_of_doubt(struct lists *l, const struct list_person *parent)
+static const char *key_of_uncertainty(struct lists *l, const struct list_person *parent)
 {
     return job_key(l, "parent", NOWHERE, parent->text);
 }
@@ -57,24 +57,24 @@ static const char *key_of_doubt(struct lists *l, const struct list_person *paren
 bool families_gains_nothing(struct lists *l, const struct list_person *parent, uint64_t pupil)
 {
     return linked_to(l, pupil, &parent->likeness, false).count > 0 ||
-        (parent->doubt != NULL && !job_answer_is(l, key_of_doubt(l, parent), "yes"));
+        (parent->uncertainty != NULL && !job_answer_is(l, key_of_uncertainty(l, parent), "yes"));
 }
 
 /* «Сведения отсутствуют» may stand in hundreds of rows, and is one question. */
 static bool is_a_name(struct lists *l, const struct list_person *parent)
 {
-    const struct lookup_key key = LOOKUP_KEY(DOUBTS, lookup_text(parent->text), 0);
+    const struct lookup_key key = LOOKUP_KEY(QUESTIONS, lookup_text(parent->text), 0);
     struct job_note *note = lookup_first(&l->school->names, key);
     if (note == NULL) {
         note = people_note_at(l, SECTION_QUESTIONS, parent->place, parent->child,
             SAY(l, "'%s' does not look like a name. Is it a parent?",
                 "«%s» не похоже на фамилию и имя. Это родитель?"),
-            parent->doubt);
+            parent->uncertainty);
         job_choice(l, note, "no", SAY(l, "no: record nobody", "Нет, никого не записывать"));
         job_choice(l, note, "yes",
             job_format(l, SAY(l, "yes: %s gains access to the diary", "Да, открыть дневник: %s"),
                 parent->text));
-        (void)job_ask(l, note, key_of_doubt(l, parent), "no");
+        (void)job_ask(l, note, key_of_uncertainty(l, parent), "no");
         lookup_add(l, &l->school->names, key, note);
     }
     return !note->is_open && strcmp(note->answer, "yes") == 0;
@@ -84,7 +84,7 @@ static void match_by_child(struct lists *l, const struct list_link *link, bool i
 {
     struct list_person *parent = link->guardian;
     const struct list_person *child = people_first(link->pupil);
-    if (is_near && parent->doubt != NULL && !parent->is_matched && !parent->is_skipped) {
+    if (is_near && parent->uncertainty != NULL && !parent->is_matched && !parent->is_skipped) {
         parent->is_skipped = !is_a_name(l, parent);
     }
     if (parent->is_matched || parent->is_skipped || child->held == NULL) {
@@ -494,8 +494,8 @@ void families_match(struct lists *l)
     for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
         if (!families_is_parent(p)) {
             note_new_adult(l, p);
-        } else if (p->child != NULL && !p->is_skipped && !p->is_in_doubt &&
-            !people_first(p->child)->is_in_doubt) {
+        } else if (p->child != NULL && !p->is_skipped && !p->is_uncertain &&
+            !people_first(p->child)->is_uncertain) {
             add_parent(l, people_first(p->child), 0, (struct parent){&p->likeness, p, 0});
         } else if (p->child == NULL && !p->is_matched && !p->is_skipped) {
             const struct candidates held = held_namesakes(l, p);

@@ -162,9 +162,9 @@ const char *match_ask(struct lists *l, struct job_note *note, struct list_person
         }
     }
     person->is_matched = true;
-    person->is_in_doubt = note->is_open;
+    person->is_uncertain = note->is_open;
     for (size_t i = 0; note->is_open && i < found->count; i++) {
-        MODEL_ADD(l, MODEL_IN_DOUBT, found->at[i]->id, 0, person);
+        MODEL_ADD(l, MODEL_UNCERTAIN, found->at[i]->id, 0, person);
     }
     return answer;
 }
@@ -313,7 +313,7 @@ static void ask_renamed(struct lists *l, struct list_person *person, uint64_t ke
     job_choice(l, note, "file",
         SAY(l, "one person, as in the file", "Один человек: исправить как в файле"));
     match_claim(l, person, kept, strcmp(job_ask(l, note, person->key, NULL), "file") == 0);
-    person->is_in_doubt = note->is_open;
+    person->is_uncertain = note->is_open;
 }
 
 static void match_by_id(struct lists *l, struct list_person *person)
@@ -340,7 +340,7 @@ static void match_by_id(struct lists *l, struct list_person *person)
                 "Верните людям прежние коды, а новым дайте новые"),
             person->sourced_id, described(l, kept), person->text);
         match_claim(l, person, kept, false);
-        person->is_in_doubt = true;
+        person->is_uncertain = true;
     } else if (changed >= 2 || parts[LIKE_BORN] == LIKE_OTHER || (other == 1 && !is_proved)) {
         ask_renamed(l, person, kept);
     } else {

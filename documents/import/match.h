@@ -21,7 +21,7 @@ enum {
     FAMILY_OF,      /* (the child's list_person, or 0 and the child's id): a family of families.c */
     FAMILIES,       /* (a parent's name): the same */
     PHONES,         /* (telephone): the same, once for each child */
-    DOUBTS,         /* (a text that may be no name): its question */
+    QUESTIONS,      /* (a text that may be no name): its question */
 };
 
 /* A name under which the journal knows or knew a person. */

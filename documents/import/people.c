@@ -86,7 +86,7 @@ uint32_t people_first_day(const struct list_enrolment *enrolment)
 /* ---- dates of birth ---- */
 
 /* Returns what is odd about it, or NULL. */
-static const char *doubt_about(struct lists *l, const struct list_person *person, uint32_t born)
+static const char *question_about(struct lists *l, const struct list_person *person, uint32_t born)
 {
     const uint32_t day = person->homeroom != NULL ? person->homeroom->year->first_day : l->today;
     const uint32_t age = day > born ? (day - born) / YEAR : 0;
@@ -105,11 +105,12 @@ static const char *doubt_about(struct lists *l, const struct list_person *person
 
 static void check_birth(struct lists *l, struct list_person *person)
 {
-    const char *doubt = person->born != 0 ? doubt_about(l, person, person->born) : NULL;
-    if (doubt == NULL || person->is_skipped || l->roster->is_export || match_is_known(l, person)) {
+    const char *uncertainty = person->born != 0 ? question_about(l, person, person->born) : NULL;
+    if (uncertainty == NULL || person->is_skipped || l->roster->is_export ||
+        match_is_known(l, person)) {
         return;
     }
-    struct job_note *note = people_note(l, SECTION_QUESTIONS, person, "%s", doubt);
+    struct job_note *note = people_note(l, SECTION_QUESTIONS, person, "%s", uncertainty);
     const char *for_all = job_answer(l, "dates");
     note->input = "date";
     if (person->born <= l->today) {

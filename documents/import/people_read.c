@@ -302,7 +302,7 @@ static void add_listed(struct lists *l, const struct listed_person *listed)
             people_add(l, listed->parents[i].place, listed->parents[i].name);
         parent->roles = BIT(GUARDIAN);
         parent->child = person;
-        parent->doubt = listed->parents[i].doubt;
+        parent->uncertainty = listed->parents[i].uncertainty;
         parent->phone = listed->parents[i].phone;
         struct list_link *link = people_link(l, parent->place, parent, person);
         link->remark = listed->remark;

@@ -42,7 +42,7 @@ static void show_people(struct people_tables *t)
         for (size_t k = 0; k < person->parent_count; k++) {
             const char *name = person_name_text(&l->notes, &person->parents[k].name);
             show_cell(t, row, 2, SAY(l, "parents", "Родители"),
-                person->parents[k].is_barred || person->parents[k].doubt != NULL
+                person->parents[k].is_barred || person->parents[k].uncertainty != NULL
                     ? job_format(l,
                           SAY(l, "%s (only by an answer)", "%s (спросим на шаге «Проверка»)"), name)
                     : name);

@@ -215,7 +215,7 @@ static void imply_class(struct lists *l, struct list_person *pupil)
 
 bool persons_counts(const struct list_person *person)
 {
-    return person->same_as == NULL && !person->is_skipped && !person->is_in_doubt;
+    return person->same_as == NULL && !person->is_skipped && !person->is_uncertain;
 }
 
 static void plan_family(struct lists *l, struct list_person *pupil)
@@ -296,7 +296,7 @@ static void find_missing(struct lists *l, uint64_t id, uint32_t newest_year)
 {
     const struct list_person *row = MODEL_FIRST(l, MODEL_PERSON_BY_ID, id, 0);
     if ((row != NULL && (row->homeroom != NULL || !persons_counts(row))) ||
-        MODEL_FIRST(l, MODEL_IN_DOUBT, id, 0) != NULL) {
+        MODEL_FIRST(l, MODEL_UNCERTAIN, id, 0) != NULL) {
         return;
     }
     const struct held_span stay = held_open_span(holdings_stays(l, id));

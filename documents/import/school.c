@@ -213,7 +213,7 @@ void school_plan(struct lists *l)
     l->plan->secretary = first_holder(l, ROLE_OF(SECRETARY));
     for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
         plan_join(l, true);
-        for (size_t i = 0; i < sizeof office / sizeof *office && !p->is_in_doubt; i++) {
+        for (size_t i = 0; i < sizeof office / sizeof *office && !p->is_uncertain; i++) {
             if (has_role(p, office[i])) {
                 register_officer(l, p);
                 plan_role(l, p, office[i]);

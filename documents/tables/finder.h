@@ -39,11 +39,11 @@ struct found_tables {
 
 /* A text of a grid that only a person can explain. README.md of markup/ has the answers. */
 enum question_topic {
-    ASK_HEADING, /* It holds for values, and does not fit its role in the markup. */
-    ASK_DOUBT,   /* It is read as a class or as one lesson, but may be meant in another way. */
-    ASK_SIGN,    /* «О» or «!» among marks. */
-    ASK_DIGITS,  /* "33" among marks of one digit. */
-    ASK_LESSON,  /* Any text of a lesson: a person may have said how to split it. */
+    ASK_HEADING,   /* It holds for values, and does not fit its role in the markup. */
+    ASK_UNCERTAIN, /* It is read as a class or as one lesson, but may be meant in another way. */
+    ASK_SIGN,      /* «О» or «!» among marks. */
+    ASK_DIGITS,    /* "33" among marks of one digit. */
+    ASK_LESSON,    /* Any text of a lesson: a person may have said how to split it. */
 };
 
 struct text_question {

@@ -368,7 +368,7 @@ static bool lacks_day(struct marks_reading *r, const struct marks_about *about, 
         (is_beside && (last->kind != mark->kind || last->number != mark->number));
     r->undated = *mark;
     r->table->repeats_finals |= !lacks && is_beside;
-    r->table->doubts_finals |=
+    r->table->has_uncertain_finals |=
         !lacks && (guessed == NULL || guessed->columns[column].role != AS_VALUE);
     if (lacks && !r->has_said_lack) {
         notes_add(r->notes, NOTE_FAULT, mark->place, "%s",

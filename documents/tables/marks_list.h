@@ -49,9 +49,10 @@ struct marks_table {
     unsigned month;       /* Of the first day, if the header has only its number. It may be 0. */
     bool keeps_month;     /* A day that is smaller than the one before it begins no month. */
     /* What the header leaves open. */
-    bool needs_month;    /* It does not name the month of its first day. */
-    bool has_odd_months; /* A day falls where the header names no next month. */
-    bool doubts_finals;  /* A person has marked cells that have no day and no period over them. */
+    bool needs_month;          /* It does not name the month of its first day. */
+    bool has_odd_months;       /* A day falls where the header names no next month. */
+    bool has_uncertain_finals; /* A person has marked cells that have no day and no period over
+                                  them. */
     bool repeats_finals; /* A row has several equal marks with no day and no period over them. */
     bool has_days, has_days_in_rows, has_subjects_in_rows;
     struct listed_mark *at;

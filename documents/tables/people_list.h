@@ -16,7 +16,8 @@ enum { LISTED_PARENTS_MAX = 4, LISTED_PHONES_MAX = 4 };
 struct listed_parent {
     struct place place;
     struct person_name name;
-    const char *doubt; /* The text of the file, if it does not look like a name. Otherwise NULL. */
+    const char
+        *uncertainty;  /* The text of the file, if it does not look like a name. Otherwise NULL. */
     const char *phone; /* «+7 900 123-45-67», or NULL. */
     bool is_barred;    /* The row says that a parent has lost the rights, and this may be he. */
 };

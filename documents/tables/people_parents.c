@@ -159,7 +159,7 @@ static void take_parent(struct people_reading *r, struct listed_person *person,
         person->parent_count > 0 ? &person->parents[person->parent_count - 1] : NULL;
     const bool is_first = last == NULL || last->place.row != parent.place.row ||
         last->place.column != parent.place.column;
-    if (parent.doubt == NULL &&
+    if (parent.uncertainty == NULL &&
         (result == PERSON_NAME_OK || result == PERSON_NAME_INITIALS ||
             (result == PERSON_NAME_UNSURE && person_name_words(text) == 4 &&
                 person_name_is_patronymic(parent.name.patronymic)))) {
@@ -167,7 +167,7 @@ static void take_parent(struct people_reading *r, struct listed_person *person,
         add_parent(r, person, parent);
     } else if (result < PERSON_NAME_ONE_WORD && is_first &&
         person->parent_count < LISTED_PARENTS_MAX / 2) {
-        parent.doubt = notes_excerpt(r->notes, text);
+        parent.uncertainty = notes_excerpt(r->notes, text);
         add_parent(r, person, parent);
     } else {
         r->has_unread_parent = true;
@@ -225,7 +225,7 @@ static void read_parent_cell(struct people_reading *r, size_t row, size_t column
             if (has_given_first(r, person, &parent.name)) {
                 parent.name = person_name_turned(r->notes, parent.name);
             }
-            parent.doubt = looks_like_name(person, name, &parent.name) ? NULL : name;
+            parent.uncertainty = looks_like_name(person, name, &parent.name) ? NULL : name;
             take_parent(r, person, parent, result, name);
             rest += size + (joint != NULL ? strlen(" и ") : rest[size] != '\0');
         }
@@ -326,7 +326,7 @@ void people_read_parents(struct people_reading *r, size_t row, struct listed_per
             text = given[0] != '\0' ? notes_format(r->notes, "%s %s", text, given) : text;
             const bool is_name = (given[0] != '\0' && person_name_words(text) > 0) ||
                 looks_like_name(person, text, &parent.name);
-            parent.doubt = is_name ? NULL : text;
+            parent.uncertainty = is_name ? NULL : text;
             take_parent(r, person, parent, result, text);
         }
     }

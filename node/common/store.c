@@ -400,7 +400,7 @@ static int open_incomplete(
     if (status != STATUS_OK) {
         return status;
     }
-    status = log_in_doubt(&store->log) ? lose_end(store, err) : STATUS_OK;
+    status = log_is_uncertain(&store->log) ? lose_end(store, err) : STATUS_OK;
     if (status == STATUS_OK) {
         status = open_views(store, options->views_map, err);
     }

@@ -66,7 +66,7 @@ static bool has_other_voters(struct store *store)
 
 /* The log is asked, and not the file `members`: the node waits for the voters that its log names.
  */
-static int check_doubt(const struct store *store, struct error *err)
+static int check_uncertainty(const struct store *store, struct error *err)
 {
     struct log_reader reader;
     struct record newest;
@@ -101,7 +101,9 @@ int store_check_end(const struct store *store, struct error *err)
                  "the disk: file=%s/log/ahead blocks=%" PRIu64,
             store->path, bad);
     }
-    return log_in_doubt(&store->log) || store->state.in_doubt ? check_doubt(store, err) : STATUS_OK;
+    return log_is_uncertain(&store->log) || store->state.is_uncertain
+        ? check_uncertainty(store, err)
+        : STATUS_OK;
 }
 
 /* ---- losing ---- */

@@ -97,7 +97,7 @@ struct driver_hooks {
     /* Notes what this node has lost (enum state_loss, combined) on stable storage. */
     int (*mark)(void *arg, unsigned loss);
     /* Notes on stable storage that the log is no longer in doubt. */
-    int (*end_doubt)(void *arg);
+    int (*end_uncertainty)(void *arg);
     /* The process must end and be started again, to get back what it has lost, or because it has it
      * back. `why` is borrowed until the hook returns. */
     void (*restart)(void *arg, const char *why);
@@ -116,7 +116,7 @@ struct driver_world {
     /* From the state file. Unless it is 0, the driver does not start the core. It fetches the log
      * from the other members and then asks for a restart. The log may be empty. */
     unsigned loss;
-    bool in_doubt;        /* From the state file: the log may have lost its end. */
+    bool is_uncertain;    /* From the state file: the log may have lost its end. */
     struct bytes members; /* The payload of a membership record, for a node with losses. */
     const struct driver_hooks *hooks;
     void *arg; /* Passed to each hook. */
@@ -262,7 +262,7 @@ struct driver_status {
     uint64_t install_to;       /* While entries are fetched in bulk: the last one; else 0. */
     uint64_t successor;        /* The member that driver_transfer() has named, while it lasts. */
     unsigned loss;             /* What this node has lost and is getting back. */
-    bool in_doubt;             /* Its log may have lost its end, so it is careful with its vote. */
+    bool is_uncertain;         /* Its log may have lost its end, so it is careful with its vote. */
     bool accepts;              /* driver_submit() takes entries. */
 };
 struct driver_status driver_status(const struct driver *driver);

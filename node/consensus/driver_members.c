@@ -50,7 +50,7 @@ struct driver_peer *driver_meet(struct driver *d, uint64_t node)
         peer = make_room(d);
         if (peer != NULL) {
             *peer = (struct driver_peer){
-                .node = node, .hearing = d->in_doubt ? DRIVER_UNHEARD : DRIVER_HEARD};
+                .node = node, .hearing = d->is_uncertain ? DRIVER_UNHEARD : DRIVER_HEARD};
             outbox_init(&peer->outbox, &d->options.outbox);
         }
     }

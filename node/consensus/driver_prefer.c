@@ -19,7 +19,7 @@ void driver_prefer(struct driver *d, uint64_t node)
 
 uint32_t driver_offer(const struct driver *d)
 {
-    if (d->unwell || d->in_doubt || d->install.active || d->repair.next != 0 ||
+    if (d->unwell || d->is_uncertain || d->install.active || d->repair.next != 0 ||
         !driver_could_lead(d) || !driver_may_stand(d)) {
         return 0;
     }

@@ -185,7 +185,7 @@ void driver_pursue_asking(struct driver *d)
         if (asks) {
             Zhurnal__Peer__V1__Frame frame = driver_new_frame(d);
             frame.question = d->question;
-            frame.in_doubt = d->in_doubt;
+            frame.in_doubt = d->is_uncertain;
             driver_put_carrier(d, peer, frame);
         }
         if (asks || peer->hearing == DRIVER_AHEAD) {
@@ -269,7 +269,7 @@ static void take_answer(
     if (has_lost(d, peer->node, &remembered) || peer->hearing != DRIVER_UNHEARD) {
         return;
     }
-    if (d->in_doubt && peer->newest.term < d->raft.current_term) {
+    if (d->is_uncertain && peer->newest.term < d->raft.current_term) {
         return; /* It may still commit with a forgotten acknowledgement. It is asked again. */
     }
     peer->hearing = DRIVER_AHEAD;
@@ -301,7 +301,7 @@ void driver_note_leader(struct driver *d, uint64_t leader)
             d->peers[i].hearing = DRIVER_HEARD;
         }
     }
-    driver_end_doubt(d);
+    driver_end_uncertainty(d);
 }
 
 void driver_hear(struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Frame *frame)
@@ -327,5 +327,5 @@ void driver_hear(struct driver *d, struct driver_peer *peer, const Zhurnal__Peer
         !is_behind(d->flushed.last_term, d->flushed.last_index, &peer->newest)) {
         peer->hearing = DRIVER_HEARD;
     }
-    driver_pursue_doubt(d);
+    driver_resolve_uncertainty(d);
 }

@@ -121,7 +121,7 @@ bool driver_awaits(const struct driver *d, uint64_t node)
 {
     const struct driver_peer *peer = driver_find_peer((struct driver *)d, node);
     if (d->loss == 0) {
-        return d->in_doubt && peer != NULL && driver_lacks_answer(d, peer);
+        return d->is_uncertain && peer != NULL && driver_lacks_answer(d, peer);
     }
     return (d->loss & STATE_PROMISES_LOST) && peer != NULL && !peer->answered &&
         driver_is_voter(d, node);
@@ -201,7 +201,7 @@ void driver_refill_answered(
 void driver_finish_refill(struct driver *d)
 {
     d->install.active = false;
-    driver_end_doubt(d);
+    driver_end_uncertainty(d);
     if (d->failed) {
         return;
     }

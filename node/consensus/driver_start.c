@@ -212,7 +212,7 @@ int driver_create(struct driver **driver, const struct driver_options *options,
     d->log = world->log;
     d->hooks = world->hooks;
     d->arg = world->arg;
-    d->in_doubt = world->in_doubt;
+    d->is_uncertain = world->is_uncertain;
     set_defaults(&d->options);
     tail_init(&d->tail, 1);
     int status = init_core(d, err);

@@ -362,7 +362,7 @@ static int create_group(struct daemon *d, struct error *err)
         .term = store->state.term,
         .vote = store->state.vote,
         .loss = store->state.loss,
-        .in_doubt = store->state.in_doubt,
+        .is_uncertain = store->state.is_uncertain,
         .members = bytes_of(store->members.payload, store->members.size),
         .orders = d->order_store.orders,
         .trusted = &d->time_file.time,

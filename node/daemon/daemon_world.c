@@ -120,11 +120,11 @@ static int on_mark(void *arg, unsigned loss)
     return state_mark(&d->store.state, loss);
 }
 
-static int on_end_doubt(void *arg)
+static int on_end_uncertainty(void *arg)
 {
     struct daemon *d = arg;
     log_info("the end of the log is no longer uncertain: this node votes as usual");
-    return state_end_doubt(&d->store.state);
+    return state_end_uncertainty(&d->store.state);
 }
 
 static void on_restart(void *arg, const char *why)
@@ -321,7 +321,7 @@ const struct driver_hooks daemon_hooks = {
     .boot_us = on_boot,
     .save = on_save,
     .mark = on_mark,
-    .end_doubt = on_end_doubt,
+    .end_uncertainty = on_end_uncertainty,
     .restart = on_restart,
     .write = on_write,
     .ready = on_ready,

@@ -62,7 +62,7 @@ int group_create(struct group **group, const struct group_options *options,
         .term = options->term,
         .vote = options->vote,
         .loss = options->loss,
-        .in_doubt = options->in_doubt,
+        .is_uncertain = options->is_uncertain,
         .members = options->members,
         .hooks = &g->hooks,
         .arg = world->arg};

@@ -70,7 +70,7 @@ struct group_options {
     bool are_views_flushed; /* As views_are_calm() says. */
     uint64_t term, vote;
     unsigned loss; /* With in_doubt and members as in struct driver_world. */
-    bool in_doubt;
+    bool is_uncertain;
     struct bytes members;
     uint64_t behind_max; /* 0: GROUP_BEHIND_MAX. For tests. */
     /* Borrowed. The group adds the orders that it applies, and records those that others add. It

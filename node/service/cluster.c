@@ -179,7 +179,7 @@ static void fill_refill(struct answer *answer)
         (void)snprintf(text, REFILL_SIZE, "has lost data and waits for");
         name_awaited(answer, "a leader to copy it from", text);
         answer->group.refill = text;
-    } else if (driver->in_doubt) {
+    } else if (driver->is_uncertain) {
         (void)snprintf(text, REFILL_SIZE, "is uncertain about the end of its log and waits for");
         name_awaited(answer, "a leader to bring it up to date", text);
         answer->group.doubt = text;

@@ -166,7 +166,7 @@ void failures_note_report(
     }
 }
 
-void failures_doubt_tables(struct service *service, uint64_t school)
+void failures_suspect_tables(struct service *service, uint64_t school)
 {
     (void)begin(&service->failed_report, service, "reports", school);
 }

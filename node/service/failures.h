@@ -37,7 +37,7 @@ struct failure {
 void failures_note_report(
     struct service *service, const Zhurnal__V1__RunReportRequest *request, const struct error *err);
 /* The school's tables could not be filled in the background. */
-void failures_doubt_tables(struct service *service, uint64_t school);
+void failures_suspect_tables(struct service *service, uint64_t school);
 /* A good copy of this file could not be written. */
 void failures_note_upload(
     struct service *service, const struct stored_file *file, const struct error *err);

@@ -83,7 +83,7 @@ static void write_log(FILE *out, const struct group_status *status)
     gauge(out, "log_in_doubt",
         "1 if the log may have lost its end, so the node does not vote until all other voters have "
         "answered or a leader has updated it",
-        status->driver.in_doubt);
+        status->driver.is_uncertain);
     gauge(out, "waiting_writes", "writes that wait for an answer", (double)status->waiting);
     durations(out, "commit_seconds",
         "time from the timestamp of a write to its verdict, on the leader", status->commits);

@@ -37,7 +37,7 @@ static void done(struct pool_job *job)
     service->has_zone = upkeep->has_zone;
     service->zone_minutes = upkeep->zone_minutes;
     if (upkeep->rounds.failed_school != 0) {
-        failures_doubt_tables(service, upkeep->rounds.failed_school);
+        failures_suspect_tables(service, upkeep->rounds.failed_school);
         upkeep->rounds.failed_school = 0;
     }
     upkeep->works = false;

@@ -278,7 +278,7 @@ static void check_losses(struct health *health, const struct health_view *view)
     const struct health_node *nodes = view->nodes;
     size_t voters = 0;
     size_t lost = 0;
-    size_t doubting = 0;
+    size_t uncertain = 0;
     const struct health_node *whole = NULL; /* The one with the longest log. */
     uint64_t last_index = 0;
     for (unsigned i = 0; i < view->count; i++) {
@@ -288,7 +288,7 @@ static void check_losses(struct health *health, const struct health_view *view)
         }
         size_t named = count_voters(group);
         voters = named > voters ? named : voters;
-        doubting += is_in_doubt(group);
+        uncertain += is_uncertain(group);
         if (has_lost_data(&nodes[i])) {
             lost++;
         } else if (whole == NULL || group->last_index > last_index) {
@@ -296,11 +296,11 @@ static void check_losses(struct health *health, const struct health_view *view)
             last_index = group->last_index;
         }
     }
-    if (health->leads != 0 || health->leader != 0 || lost == 0 || 2 * (lost + doubting) < voters) {
+    if (health->leads != 0 || health->leader != 0 || lost == 0 || 2 * (lost + uncertain) < voters) {
         return;
     }
     if (whole != NULL) {
-        critical(health, doubting > 0 ? FINDING_MOST_UNCERTAIN : FINDING_MOST_LOST,
+        critical(health, uncertain > 0 ? FINDING_MOST_UNCERTAIN : FINDING_MOST_LOST,
             health_host(view, whole->status->node));
     } else {
         critical(health, FINDING_ALL_LOST);

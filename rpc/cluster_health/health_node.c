@@ -199,7 +199,7 @@ static void validate_log(struct health *health, const struct health_view *view, 
     if (group->differs_index != 0) {
         critical(health, FINDING_LOG_DIFFERS, name, detail_number(group->differs_index));
     }
-    if (is_in_doubt(group)) {
+    if (is_uncertain(group)) {
         problem(health, FINDING_UNCERTAIN, name, state_of(view, group->doubt));
     }
     if (group->mended_records > 0) {

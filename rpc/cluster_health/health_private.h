@@ -37,7 +37,7 @@ struct health_view {
 };
 
 /* The node may have lost the last entries that it confirmed. group->doubt says why. */
-static inline bool is_in_doubt(const group_status *group)
+static inline bool is_uncertain(const group_status *group)
 {
     return group->doubt != NULL && group->doubt[0] != '\0';
 }

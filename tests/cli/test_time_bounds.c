@@ -51,7 +51,7 @@ static void expect(const char *story, const char *expected)
     for (const char *at = strpbrk(story, "er"); at != NULL; at = strpbrk(at + 1, "er")) {
         const long number = strtol(at + 1, NULL, 10);
         if (*at == 'r') {
-            backdated_doubt_after(&found, (uint64_t)number);
+            backdated_uncertain_after(&found, (uint64_t)number);
             assert_int_equal(backdated_begin_epoch(&found, found.epoch + 1, (struct bytes){0}), 0);
             backdated_pass_epoch(&found, &bounds);
         } else {

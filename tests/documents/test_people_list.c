@@ -30,8 +30,8 @@ static const char *people(void)
             }
         }
         for (size_t k = 0; k < p->parent_count; k++) {
-            all = p->parents[k].doubt != NULL
-                ? TEXT("%s <%s?>", all, p->parents[k].doubt)
+            all = p->parents[k].uncertainty != NULL
+                ? TEXT("%s <%s?>", all, p->parents[k].uncertainty)
                 : TEXT("%s <%s%s>", all, person_name_text(&notes, &p->parents[k].name),
                       p->parents[k].is_barred ? "!" : "");
         }
@@ -212,9 +212,9 @@ static void only_a_parent_gains_a_diary(void **state)
     assert_said(NOTE_WARNING, "column C: no parent is read from the cell");
 }
 
-static void a_text_without_a_sign_of_a_name_is_doubtful(void **state)
+static void a_text_without_a_sign_of_a_name_is_uncertain(void **state)
 {
-    static const char *const doubtful[] = {"Сведения отсутствуют", "со слов матери",
+    static const char *const uncertain[] = {"Сведения отсутствуют", "со слов матери",
         "СВЕДЕНИЯ ОТСУТСТВУЮТ", "Не Установлен", "Иванова умерла", "Рогов Илья погиб", "ИП Иванов",
         "ИП Орлов Глеб Ильич", "МБОУ Сосновская", "ООО Ромашка", "ул. Ленина", "Органы Опеки",
         "в разводе", "Проживает Отдельно"};
@@ -223,9 +223,9 @@ static void a_text_without_a_sign_of_a_name_is_doubtful(void **state)
         {"цой ён ильинична", "Цой Ён Ильинична"}, {"Алиса Панина", "Панина Алиса"},
         {"Цой Карина", "Цой Карина"}};
     (void)state;
-    for (size_t i = 0; i < sizeof doubtful / sizeof *doubtful; i++) {
-        assert_people(
-            TEXT("ФИО;Отец\nРогов Лев;%s\n", doubtful[i]), TEXT("Рогов|Лев| <%s?>\n", doubtful[i]));
+    for (size_t i = 0; i < sizeof uncertain / sizeof *uncertain; i++) {
+        assert_people(TEXT("ФИО;Отец\nРогов Лев;%s\n", uncertain[i]),
+            TEXT("Рогов|Лев| <%s?>\n", uncertain[i]));
     }
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         assert_people(
@@ -316,7 +316,7 @@ static void headers_and_headings_with_more_in_them(void **state)
     assert_said(NOTE_WARNING, "is called '5Б', but this title says 5А");
 }
 
-static void what_is_doubtful_names_its_cell(void **state)
+static void what_is_uncertain_names_its_cell(void **state)
 {
     static const char *const cases[][2] = {
         {"ФИО;Дата рождения\nКим Ян;01/02/2015\n", "row 2, column B: the date 01/02/2015 may be"},
@@ -543,11 +543,11 @@ int main(void)
         TEST_WITH_FIXTURE(lists_side_by_side_or_stacked),
         TEST_WITH_FIXTURE(parents),
         TEST_WITH_FIXTURE(only_a_parent_gains_a_diary),
-        TEST_WITH_FIXTURE(a_text_without_a_sign_of_a_name_is_doubtful),
+        TEST_WITH_FIXTURE(a_text_without_a_sign_of_a_name_is_uncertain),
         TEST_WITH_FIXTURE(a_column_has_one_order_of_names),
         TEST_WITH_FIXTURE(only_a_pupil_is_enrolled),
         TEST_WITH_FIXTURE(headers_and_headings_with_more_in_them),
-        TEST_WITH_FIXTURE(what_is_doubtful_names_its_cell),
+        TEST_WITH_FIXTURE(what_is_uncertain_names_its_cell),
         TEST_WITH_FIXTURE(a_person_may_say_what_columns_and_rows_mean),
         TEST_WITH_FIXTURE(any_layout_gives_the_same_people),
         TEST_WITH_FIXTURE(classes_stand_beside_or_below_each_other),

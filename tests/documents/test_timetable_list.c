@@ -719,7 +719,7 @@ static void test_what_stands_below_grids_side_by_side_is_named(void **state)
     assert_noted(NOTE_NOT_READ, 5, "Строка не прочитана");
 }
 
-static void test_bells_and_what_is_doubtful(void **state)
+static void test_bells_and_what_is_uncertain(void **state)
 {
     (void)state;
     assert_string_equal(read_file("День;Урок;Время;5А;Каб.\nПн;;8.00-8.40;Классный час\n"
@@ -846,7 +846,7 @@ int main(void)
         TEST_WITH_FIXTURE(test_grids_as_schools_draw_them),
         TEST_WITH_FIXTURE(test_what_only_the_cells_tell),
         TEST_WITH_FIXTURE(test_what_stands_below_grids_side_by_side_is_named),
-        TEST_WITH_FIXTURE(test_bells_and_what_is_doubtful),
+        TEST_WITH_FIXTURE(test_bells_and_what_is_uncertain),
         TEST_WITH_FIXTURE(test_a_sheet_of_bells),
         TEST_WITH_FIXTURE(test_bells_keep_their_shift_and_number_in_any_layout),
         TEST_WITH_FIXTURE(test_a_lesson_never_gets_the_wrong_day),

@@ -114,7 +114,8 @@ static void read_ahead(struct bytes blocks)
     }
     expect(
         status == STATUS_NOT_FOUND || status == STATUS_CORRUPT || status == STATUS_UNIMPLEMENTED);
-    expect(!ahead.in_doubt || (status == STATUS_NOT_FOUND && ahead.copies == WRITE_AHEAD_COPIES));
+    expect(
+        !ahead.is_uncertain || (status == STATUS_NOT_FOUND && ahead.copies == WRITE_AHEAD_COPIES));
     write_ahead_close(&ahead);
 }
 

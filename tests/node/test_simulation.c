@@ -43,7 +43,7 @@ static void report(const struct sim *sim, const struct lives *lives, double seco
         sim->count.losses, sim->count.refills, sim->count.changes, sim->count.cold_reads,
         sim->count.messages, seconds);
     printf("%" PRIu64 " ages checked, %" PRIu64 " bad sectors, %" PRIu64 " doubts\n",
-        sim->count.ages, sim->count.sectors, sim->count.doubts);
+        sim->count.ages, sim->count.sectors, sim->count.uncertainties);
     printf("probes found %" PRIu64 " dead leaders, and took %" PRIu64 " living ones for dead\n",
         sim->count.true_probes, sim->count.false_probes);
 }

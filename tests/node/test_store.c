@@ -280,7 +280,7 @@ static void with_other_members_a_lost_state_is_made_again(void **state)
 }
 
 /* Closes the store, and leaves garbage in both copies of the block behind its last frame. */
-static void close_in_doubt(struct store *store)
+static void close_uncertain(struct store *store)
 {
     static const uint8_t garbage[WRITE_AHEAD_BLOCK_SIZE] = {1};
     const struct write_ahead ahead = store->log_files.ahead;
@@ -295,7 +295,7 @@ static void close_in_doubt(struct store *store)
 }
 
 /* The file `members` does not help: the node would wait only for the voters that its log names. */
-static void a_doubt_is_refused_if_the_log_names_no_other_voter(void **state)
+static void an_uncertainty_is_refused_if_the_log_names_no_other_voter(void **state)
 {
     (void)state;
     struct store store;
@@ -305,10 +305,10 @@ static void a_doubt_is_refused_if_the_log_names_no_other_voter(void **state)
         assert_int_equal(open_in(&store, founded(name, 1), &err), STATUS_OK);
         note_another_voter(&store);
         if (noted) {
-            assert_int_equal(state_begin_doubt(&store.state), STATUS_OK);
+            assert_int_equal(state_begin_uncertainty(&store.state), STATUS_OK);
             store_close(&store, false);
         } else {
-            close_in_doubt(&store);
+            close_uncertain(&store);
         }
         assert_int_equal(open_in(&store, tmpdir_path(&dir, name), &err), STATUS_DENIED);
         assert_non_null(strstr(err.text, "zhurnalctl recover --data"));
@@ -316,18 +316,18 @@ static void a_doubt_is_refused_if_the_log_names_no_other_voter(void **state)
     }
 }
 
-static void a_node_without_its_state_counts_a_doubtful_end_as_lost(void **state)
+static void a_node_without_its_state_counts_an_uncertain_end_as_lost(void **state)
 {
     (void)state;
     struct store store;
     struct error err;
     assert_int_equal(open_in(&store, founded("node", 1), &err), STATUS_OK);
     note_another_voter(&store);
-    close_in_doubt(&store);
+    close_uncertain(&store);
     assert_int_equal(unlink(tmpdir_path(&dir, "node/state")), 0);
     assert_int_equal(open_in(&store, tmpdir_path(&dir, "node"), &err), STATUS_OK);
     assert_int_equal(store.state.loss, STATE_PROMISES_LOST | STATE_LOG_LOST);
-    assert_false(log_in_doubt(&store.log)); /* So it can be filled. */
+    assert_false(log_is_uncertain(&store.log)); /* So it can be filled. */
     store_close(&store, false);
 }
 
@@ -532,8 +532,8 @@ int main(void)
         TEST_WITH_FIXTURE(with_other_members_a_damaged_log_is_set_aside),
         TEST_WITH_FIXTURE(a_log_that_the_disk_does_not_read_is_set_aside),
         TEST_WITH_FIXTURE(with_other_members_a_lost_state_is_made_again),
-        TEST_WITH_FIXTURE(a_doubt_is_refused_if_the_log_names_no_other_voter),
-        TEST_WITH_FIXTURE(a_node_without_its_state_counts_a_doubtful_end_as_lost),
+        TEST_WITH_FIXTURE(an_uncertainty_is_refused_if_the_log_names_no_other_voter),
+        TEST_WITH_FIXTURE(a_node_without_its_state_counts_an_uncertain_end_as_lost),
         TEST_WITH_FIXTURE(a_node_that_has_caught_up_can_still_lose_its_log),
         TEST_WITH_FIXTURE(a_state_that_is_older_than_its_log_is_refused),
         TEST_WITH_FIXTURE(a_refused_start_has_written_to_neither_state_nor_log),

@@ -415,11 +415,11 @@ static void a_leader_without_a_majority_that_records_is_critical(void **state)
     assert_null(strstr(health_line(&cluster.health, 0), "no write is confirmed"));
 }
 
-static void a_node_in_doubt_says_whom_it_waits_for(void **state)
+static void an_uncertain_node_says_whom_it_waits_for(void **state)
 {
     (void)state;
-    static char doubt[] = "is uncertain about the end of its log and waits for a3";
-    cluster.group[1].doubt = doubt;
+    static char uncertainty[] = "is uncertain about the end of its log and waits for a3";
+    cluster.group[1].doubt = uncertainty;
     validate();
     assert_begins(health_line(&cluster.health, 0),
         "a2 is uncertain about the end of its log and waits for a3");
@@ -449,17 +449,17 @@ static void a_majority_that_lost_data_does_not_heal(void **state)
     assert_int_equal(cluster.health.levels[0], HEALTH_CRITICAL);
 }
 
-static void a_node_in_doubt_waits_in_vain_for_one_that_lost_data(void **state)
+static void an_uncertain_node_waits_in_vain_for_one_that_lost_data(void **state)
 {
     (void)state;
     static char refill[] = "has lost data and waits for a leader to copy it from";
-    static char doubt[] = "is uncertain about the end of its log and waits for a1";
+    static char uncertainty[] = "is uncertain about the end of its log and waits for a1";
     let_all_vote();
     for (unsigned i = 0; i < NODES; i++) {
         cluster.group[i].leader = 0;
     }
     cluster.group[0].refill = refill;
-    cluster.group[1].doubt = doubt;
+    cluster.group[1].doubt = uncertainty;
     cluster.group[2].last_index++;
     validate();
     assert_begins(health_line(&cluster.health, 0),
@@ -700,9 +700,9 @@ int main(void)
         TEST_WITH_FIXTURE(a_node_that_is_behind_is_a_problem),
         TEST_WITH_FIXTURE(a_full_disk_is_a_problem),
         TEST_WITH_FIXTURE(a_leader_without_a_majority_that_records_is_critical),
-        TEST_WITH_FIXTURE(a_node_in_doubt_says_whom_it_waits_for),
+        TEST_WITH_FIXTURE(an_uncertain_node_says_whom_it_waits_for),
         TEST_WITH_FIXTURE(a_majority_that_lost_data_does_not_heal),
-        TEST_WITH_FIXTURE(a_node_in_doubt_waits_in_vain_for_one_that_lost_data),
+        TEST_WITH_FIXTURE(an_uncertain_node_waits_in_vain_for_one_that_lost_data),
         TEST_WITH_FIXTURE(a_slow_disk_is_only_a_warning),
         TEST_WITH_FIXTURE(an_old_backup_is_a_problem),
         TEST_WITH_FIXTURE(a_backup_that_fails_is_a_warning_at_once),

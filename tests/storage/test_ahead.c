@@ -126,7 +126,7 @@ static void a_flipped_bit_in_one_copy_loses_nothing(void **state)
 
 enum { FRAMES = 3, FRAME_SECTORS = 2 * WRITE_AHEAD_COPIES };
 enum sector { NEW, OLD, GARBAGE, SECTOR_KINDS };
-enum end { END, DOUBT, DAMAGE };
+enum end { END, UNCERTAINTY, DAMAGE };
 
 struct verdict {
     unsigned whole; /* Frames. */
@@ -154,7 +154,7 @@ static struct verdict expect_of(enum sector sectors[FRAMES][2][WRITE_AHEAD_COPIE
     verdict.whole = k;
     if (k < FRAMES) {
         enum sector missing = better(sectors[k][better(sectors[k][0]) == NEW]);
-        verdict.end = missing == OLD ? END : DOUBT;
+        verdict.end = missing == OLD ? END : UNCERTAINTY;
     }
     for (k++; k < FRAMES; k++) {
         verdict.end = better(sectors[k][0]) == NEW ? DAMAGE : verdict.end;
@@ -172,13 +172,13 @@ static struct verdict read_all(struct fixture *f, uint64_t first)
         verdict.whole++;
     }
     assert_true(status == STATUS_NOT_FOUND || status == STATUS_CORRUPT);
-    verdict.end = status == STATUS_CORRUPT ? DAMAGE : f->ahead.in_doubt ? DOUBT : END;
+    verdict.end = status == STATUS_CORRUPT ? DAMAGE : f->ahead.is_uncertain ? UNCERTAINTY : END;
     verdict.bad_copies = f->ahead.bad_copies;
     return verdict;
 }
 
 /* All states of two frames, and some of the third. */
-static void the_end_is_told_from_damage_and_from_doubt(void **state)
+static void the_end_is_told_from_damage_and_from_uncertainty(void **state)
 {
     struct fixture *f = *state;
     enum { FILES = 6561 };
@@ -228,7 +228,7 @@ static void the_rest_of_a_torn_frame_is_no_later_frame(void **state)
     memcpy(block_of(f, number, 0), old, sizeof old);
     memcpy(block_of(f, number, 1), old, sizeof old);
     assert_int_equal(read_frame(f, number, FRAME_MAX, 1), STATUS_NOT_FOUND);
-    assert_false(f->ahead.in_doubt);
+    assert_false(f->ahead.is_uncertain);
 }
 
 /* Each of two torn writes leaves another block. If both had the same numbers, the frame would look
@@ -264,7 +264,7 @@ static void a_frame_of_a_newer_version_is_not_called_damage(void **state)
 }
 
 /* A torn write leaves garbage on pages behind its first one. The log will end there one day. */
-static void blanked_garbage_causes_no_later_doubt(void **state)
+static void blanked_garbage_causes_no_later_uncertainty(void **state)
 {
     struct fixture *f = *state;
     uint64_t end = f->ahead.next;
@@ -275,12 +275,12 @@ static void blanked_garbage_causes_no_later_doubt(void **state)
     }
     memcpy(f->disk.flushed, f->disk.written, SIZE);
     assert_int_equal(read_frame(f, end, 0, 0), STATUS_NOT_FOUND);
-    assert_true(f->ahead.in_doubt);
+    assert_true(f->ahead.is_uncertain);
     assert_int_equal(write_ahead_blank(&f->ahead), STATUS_OK);
     assert_memory_equal(f->disk.flushed, f->disk.written, SIZE);
     for (uint64_t number = end; number < end + RING; number += WRITE_AHEAD_PAGE_BLOCKS) {
         assert_int_equal(read_frame(f, number, 0, 0), STATUS_NOT_FOUND);
-        assert_false(f->ahead.in_doubt);
+        assert_false(f->ahead.is_uncertain);
     }
 }
 
@@ -319,12 +319,12 @@ static void an_unreadable_page_is_garbage_but_an_unreadable_disk_is_not(void **s
     assert_true(found.whole == FRAMES && found.end == END && found.bad_copies == 4);
     unreadable[TWIN + FRAMES - 1] = true;
     found = read_all(f, first);
-    assert_true(found.whole == FRAMES - 1 && found.end == DOUBT);
+    assert_true(found.whole == FRAMES - 1 && found.end == UNCERTAINTY);
     unreadable[TWIN] = true;
     assert_int_equal(read_all(f, first).end, DAMAGE);
     memset(unreadable, true, sizeof unreadable);
     assert_int_equal(read_frame(f, first, TWO_BLOCKS, 0), STATUS_IO);
-    assert_false(f->ahead.in_doubt);
+    assert_false(f->ahead.is_uncertain);
 }
 
 int main(void)
@@ -332,11 +332,11 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(frames_are_read_as_they_were_written),
         TEST_WITH_FIXTURE(a_flipped_bit_in_one_copy_loses_nothing),
-        TEST_WITH_FIXTURE(the_end_is_told_from_damage_and_from_doubt),
+        TEST_WITH_FIXTURE(the_end_is_told_from_damage_and_from_uncertainty),
         TEST_WITH_FIXTURE(the_rest_of_a_torn_frame_is_no_later_frame),
         TEST_WITH_FIXTURE(after_a_skip_a_torn_frame_is_not_mixed_with_a_new_one),
         TEST_WITH_FIXTURE(a_frame_of_a_newer_version_is_not_called_damage),
-        TEST_WITH_FIXTURE(blanked_garbage_causes_no_later_doubt),
+        TEST_WITH_FIXTURE(blanked_garbage_causes_no_later_uncertainty),
         TEST_WITH_FIXTURE(an_unreadable_page_is_garbage_but_an_unreadable_disk_is_not),
     };
     return cmocka_run_group_tests_name("storage/write_ahead", tests, NULL, NULL);

@@ -133,7 +133,7 @@ static bool assert_whole(struct fixture *f)
     struct record record;
     const struct log_bounds found = bounds_of(f);
     assert_memory_equal(&found, &bounds, sizeof bounds);
-    assert_false(log_in_doubt(&f->log));
+    assert_false(log_is_uncertain(&f->log));
     assert_int_equal(log_files_check_writable(&f->files, NULL), STATUS_OK);
     log_reader_open(&reader, &f->log);
     const bool is_scrubbed = log_read(&reader, 3, &record) && record.kind == RECORD_ERASED;

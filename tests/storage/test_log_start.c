@@ -117,10 +117,10 @@ static void destroy_last_frame(struct node *n, unsigned block)
     put_block(n, number % RING, garbage);
     put_block(n, RING + number % RING, garbage);
     assert_int_equal(restart(n, false), STATUS_OK);
-    assert_true(log_in_doubt(&n->log));
+    assert_true(log_is_uncertain(&n->log));
 }
 
-static void a_log_in_doubt_takes_no_write_before_the_doubt_is_noted(void **state)
+static void an_uncertain_log_takes_no_write_before_the_uncertainty_is_noted(void **state)
 {
     (void)state;
     static struct node n;
@@ -135,7 +135,7 @@ static void a_log_in_doubt_takes_no_write_before_the_doubt_is_noted(void **state
     remove_node(&n);
 }
 
-static void no_crash_makes_a_node_forget_its_doubt(void **state)
+static void no_crash_makes_a_node_forget_its_uncertainty(void **state)
 {
     (void)state;
     static struct node n;
@@ -146,9 +146,9 @@ static void no_crash_makes_a_node_forget_its_doubt(void **state)
         n.fault = (struct fault){.delay = (int)(turn / TRIES), .repeat = INT_MAX};
         failed = log_resume(&n.log, &n.state) != STATUS_OK;
         assert_int_equal(restart(&n, true), STATUS_OK);
-        assert_true(failed || !log_in_doubt(&n.log)); /* The garbage is gone. */
+        assert_true(failed || !log_is_uncertain(&n.log)); /* The garbage is gone. */
         assert_int_equal(log_resume(&n.log, &n.state), STATUS_OK);
-        assert_true(n.state.in_doubt && n.state.term > TERM);
+        assert_true(n.state.is_uncertain && n.state.term > TERM);
         assert_int_equal(last_index(&n), RECORDS - 1);
         remove_node(&n);
     }
@@ -225,7 +225,8 @@ static void no_crash_in_the_change_of_the_layout_loses_a_record(void **state)
         assert_int_equal(restart(&n, true), STATUS_OK);
         assert_int_equal(last_index(&n), last + 1);
         assert_int_equal(row_format(&n), 2);
-        assert_false(log_in_doubt(&n.log) || n.state.in_doubt || log_bad_copies(&n.log) > 0);
+        assert_false(
+            log_is_uncertain(&n.log) || n.state.is_uncertain || log_bad_copies(&n.log) > 0);
         remove_node(&n);
     }
 }
@@ -253,8 +254,8 @@ static void a_layout_of_a_newer_version_is_not_called_damage(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_log_in_doubt_takes_no_write_before_the_doubt_is_noted),
-        cmocka_unit_test(no_crash_makes_a_node_forget_its_doubt),
+        cmocka_unit_test(an_uncertain_log_takes_no_write_before_the_uncertainty_is_noted),
+        cmocka_unit_test(no_crash_makes_a_node_forget_its_uncertainty),
         cmocka_unit_test(no_crash_in_the_change_of_the_layout_loses_a_record),
         cmocka_unit_test(garbage_in_the_older_layout_is_damage),
         cmocka_unit_test(a_layout_of_a_newer_version_is_not_called_damage),

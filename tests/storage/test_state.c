@@ -179,7 +179,7 @@ static void what_was_lost_is_remembered_until_it_is_back(void **state)
 }
 
 /* The power fails at each step. */
-static void a_doubt_and_its_term_begin_in_one_step(void **state)
+static void an_uncertainty_and_its_term_begin_in_one_step(void **state)
 {
     (void)state;
     static struct disk disk;
@@ -188,33 +188,33 @@ static void a_doubt_and_its_term_begin_in_one_step(void **state)
         struct state s = format(&disk);
         assert_int_equal(state_save(&s, 2, 9), STATUS_OK);
         disk.fault = (struct fault){.delay = step, .repeat = 1};
-        failed = state_begin_doubt(&s) != STATUS_OK;
+        failed = state_begin_uncertainty(&s) != STATUS_OK;
         power_cut(&disk);
         s = load(&disk);
-        bool old = !s.in_doubt && s.term == 2 && s.vote == 9;
-        bool new = s.in_doubt &&s.term == 3 && s.vote == 0;
+        bool old = !s.is_uncertain && s.term == 2 && s.vote == 9;
+        bool new = s.is_uncertain &&s.term == 3 && s.vote == 0;
         assert_true(failed ? old || new : new);
     }
 }
 
-static void a_doubt_is_remembered_until_it_ends(void **state)
+static void an_uncertainty_is_remembered_until_it_ends(void **state)
 {
     (void)state;
     enum { AT_FORMAT = 8 };
     static struct disk disk;
     struct state s = format(&disk);
-    assert_int_equal(state_begin_doubt(&s), STATUS_OK);
+    assert_int_equal(state_begin_uncertainty(&s), STATUS_OK);
     assert_int_equal(state_mark(&s, STATE_LOG_LOST), STATUS_OK);
     assert_int_equal(load(&disk).loss, STATE_LOG_LOST);
     s = load(&disk);
     assert_int_equal(state_mark(&s, STATE_WHOLE), STATUS_OK);
     assert_int_equal(state_save(&s, 5, 7), STATUS_OK);
     s = load(&disk);
-    assert_true(s.in_doubt);
+    assert_true(s.is_uncertain);
     assert_int_equal(get_u32_le(disk.flushed + AT_FORMAT), 3); /* Older versions refuse it. */
-    assert_int_equal(state_end_doubt(&s), STATUS_OK);
+    assert_int_equal(state_end_uncertainty(&s), STATUS_OK);
     s = load(&disk);
-    assert_true(!s.in_doubt && s.term == 5 && s.vote == 7);
+    assert_true(!s.is_uncertain && s.term == 5 && s.vote == 7);
     assert_int_equal(get_u32_le(disk.flushed + AT_FORMAT), 1);
 }
 
@@ -450,8 +450,8 @@ int main(void)
         cmocka_unit_test(the_last_promise_is_loaded),
         cmocka_unit_test(one_flipped_bit_makes_nobody_forget_a_vote),
         cmocka_unit_test(what_was_lost_is_remembered_until_it_is_back),
-        cmocka_unit_test(a_doubt_and_its_term_begin_in_one_step),
-        cmocka_unit_test(a_doubt_is_remembered_until_it_ends),
+        cmocka_unit_test(an_uncertainty_and_its_term_begin_in_one_step),
+        cmocka_unit_test(an_uncertainty_is_remembered_until_it_ends),
         cmocka_unit_test(a_promise_that_a_newer_version_wrote_is_not_passed_over),
         cmocka_unit_test(a_write_torn_anywhere_gives_the_old_promise_or_the_new),
         cmocka_unit_test(what_was_not_flushed_may_be_lost_but_not_what_was_promised_before),

@@ -243,7 +243,7 @@ static void write_own_clock(const struct inspection *in, FILE *out)
     }
 }
 
-bool dates_write_doubts(const struct inspection *inspection, size_t most, FILE *out)
+bool dates_write_uncertainties(const struct inspection *inspection, size_t most, FILE *out)
 {
     write_own_clock(inspection, out);
     const bool has_more_steps = write_steps(inspection, most, out);

@@ -19,6 +19,6 @@ int dates_keep(const char *folder, const struct inspection *inspection, struct e
 /* Lines for «ЧТО НАЙДЕНО» and for «ЧТО УТОЧНИТЬ», with at most `most` items in a list. They may
  * call a node for names. True: a list is longer. */
 bool dates_write_found(const struct inspection *inspection, size_t most, FILE *out);
-bool dates_write_doubts(const struct inspection *inspection, size_t most, FILE *out);
+bool dates_write_uncertainties(const struct inspection *inspection, size_t most, FILE *out);
 
 #endif

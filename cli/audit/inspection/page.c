@@ -284,10 +284,10 @@ static const char *advice_of(const struct inspection *in)
           "повторите команду: она закончит проверку.";
 }
 
-static void write_advice(const struct inspection *in, bool has_doubts, FILE *out)
+static void write_advice(const struct inspection *in, bool has_uncertainties, FILE *out)
 {
     (void)fprintf(out, "\nЧТО ДЕЛАТЬ\n%s%s\n",
-        has_doubts && in->conclusion <= CONCLUSION_FIRST
+        has_uncertainties && in->conclusion <= CONCLUSION_FIRST
             ? "Сначала выясните то, что названо под заголовком «ЧТО УТОЧНИТЬ». "
             : "",
         advice_of(in));
@@ -306,14 +306,14 @@ static void write_advice(const struct inspection *in, bool has_doubts, FILE *out
 /* ---- the whole ---- */
 
 /* Most pages have no such section. False: out of memory. */
-static bool write_doubts(const struct inspection *in, size_t most, bool *has_more, FILE *out)
+static bool write_uncertainties(const struct inspection *in, size_t most, bool *has_more, FILE *out)
 {
     struct memory_text items;
     if (!memory_text_open(&items)) {
         return false;
     }
-    sheet_lines_doubts(in, items.out);
-    *has_more |= dates_write_doubts(in, most, items.out);
+    sheet_lines_uncertainties(in, items.out);
+    *has_more |= dates_write_uncertainties(in, most, items.out);
     const bool is_whole = memory_text_flush(&items);
     if (is_whole && items.size > 0) {
         (void)fprintf(out, "\nЧТО УТОЧНИТЬ\n%s", items.text);
@@ -329,9 +329,9 @@ static bool write_lines(const struct inspection *in, size_t most, bool *has_more
     if (in->conclusion > CONCLUSION_FIRST) {
         *has_more |= found_write(in, most, out);
     }
-    const long before_doubts = ftell(out);
-    const bool is_whole = write_doubts(in, most, has_more, out);
-    const bool has_doubts = ftell(out) > before_doubts;
+    const long before_uncertainties = ftell(out);
+    const bool is_whole = write_uncertainties(in, most, has_more, out);
+    const bool has_uncertainties = ftell(out) > before_uncertainties;
     if (in->earlier.size > 0) {
         write_earlier(buffer_bytes(&in->earlier), out);
     }
@@ -343,7 +343,7 @@ static bool write_lines(const struct inspection *in, size_t most, bool *has_more
         write_compared(in, &all, out);
         write_limits(in, &all, out);
     }
-    write_advice(in, has_doubts, out);
+    write_advice(in, has_uncertainties, out);
     return is_whole;
 }
 

@@ -110,7 +110,7 @@ void sheet_lines_found(const struct inspection *inspection, FILE *out)
     }
 }
 
-void sheet_lines_doubts(const struct inspection *inspection, FILE *out)
+void sheet_lines_uncertainties(const struct inspection *inspection, FILE *out)
 {
     char day[WORDS_SIZE];
     char time[LOCAL_TIME_SIZE];

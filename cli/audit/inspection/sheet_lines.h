@@ -10,6 +10,6 @@ bool sheet_lines_has_match(const struct inspection *inspection);
 /* For «ЧТО СВЕРЕНО», for «ЧТО НАЙДЕНО» and for «ЧТО УТОЧНИТЬ». */
 void sheet_lines_compared(const struct inspection *inspection, FILE *out);
 void sheet_lines_found(const struct inspection *inspection, FILE *out);
-void sheet_lines_doubts(const struct inspection *inspection, FILE *out);
+void sheet_lines_uncertainties(const struct inspection *inspection, FILE *out);
 
 #endif

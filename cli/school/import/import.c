@@ -492,7 +492,7 @@ static int check(struct import *import)
     }
     json_t *preview = lists_preview(import->lists);
     show_tables(import, preview);
-    import_show_doubts(preview, false, !import->request.all_notes);
+    import_show_questions(preview, false, !import->request.all_notes);
     code = refuse(import, preview);
     json_decref(preview);
     return code;
@@ -581,7 +581,7 @@ static int show_and_record(struct import *import, json_t *preview)
     int code = request->quiet || import->context.json || has_faults
         ? EXIT_OK
         : import_show_plan(preview, request->undo);
-    import_show_doubts(preview, request->undo, !request->all_notes);
+    import_show_questions(preview, request->undo, !request->all_notes);
     if (code == EXIT_OK && request->save_markup != NULL && !has_faults) {
         code = save_markup(import, preview);
     }

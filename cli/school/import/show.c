@@ -189,7 +189,7 @@ static void say_offers(const json_t *preview)
     }
 }
 
-void import_show_doubts(const json_t *preview, bool takes_back, bool folds)
+void import_show_questions(const json_t *preview, bool takes_back, bool folds)
 {
     say_kinds(preview, "unread", "", folds);
     say_offers(preview);

@@ -8,7 +8,7 @@
 
 /* On standard error: faults, questions, warnings, and what is missing, kept or not read. If it
  * `folds`, one line stands for many notes of one kind. */
-void import_show_doubts(const json_t *preview, bool takes_back, bool folds);
+void import_show_questions(const json_t *preview, bool takes_back, bool folds);
 /* On standard output: what will be recorded, by name and in numbers. Returns an exit code. */
 int import_show_plan(const json_t *preview, bool takes_back);
 /* On standard error, after the others: why nothing is recorded. */

@@ -261,9 +261,9 @@ static bool settle_subject(struct tables *t, const struct listed_mark *mark)
 static bool settle_period(struct tables *t)
 {
     struct lists *l = t->l;
-    const bool is_doubted = t->table.doubts_finals;
+    const bool is_questioned = t->table.has_uncertain_finals;
     const struct value_period none = {0};
-    const struct value_period said = is_doubted ? none : t->table.found->facts.period;
+    const struct value_period said = is_questioned ? none : t->table.found->facts.period;
     struct job_choice **choices = choices_of_year(t, EVENT_KIND(PERIOD_DEFINED));
     Zhurnal__V1__PeriodDefined named = ZHURNAL__V1__PERIOD_DEFINED__INIT;
     char text[WORDS_SIZE];
@@ -282,7 +282,7 @@ static bool settle_period(struct tables *t)
     value = settle(t,
         (struct shown_setting){"period", SAY(l, "period", "Период"), value,
             value_has_period(t->table.found->own.period), *choices,
-            .question = is_doubted
+            .question = is_questioned
                 ? SAY(l,
                       "these marks have no day and no period over them. Marks of lessons cannot be "
                       "imported without their days: mark the days, or do not read these cells. If "
@@ -293,7 +293,7 @@ static bool settle_period(struct tables *t)
                 : shown_question(l, t->shown,
                       SAY(l, "for which period are these marks?", "За какой период эти отметки?")),
             /* Tables of different periods must not share the answer. */
-            .shared_by = is_doubted ? t->shown->key : NULL});
+            .shared_by = is_questioned ? t->shown->key : NULL});
     (void)value_period(value != NULL ? value : "", &t->period);
     return !value_has_period(said);
 }
@@ -319,11 +319,11 @@ static void settle_kind(struct tables *t, bool is_explained)
 {
     struct lists *l = t->l;
     const struct found_table *found = t->table.found;
-    const bool is_doubtful = found->unknown != NULL && !is_explained &&
+    const bool is_uncertain = found->unknown != NULL && !is_explained &&
         !gestures_correct(t->options.gestures, found->sheet) &&
         (found->is_half_understood || !t->table.has_days);
     struct job_choice *choices = NULL;
-    if (!is_doubtful && !found->is_of_absences) {
+    if (!is_uncertain && !found->is_of_absences) {
         return;
     }
     /* «Анализ успеваемости» has marks of the journal, and «Прогноз оценок» has not. */

@@ -134,7 +134,7 @@ static const char *offer_meanings(struct lists *l, struct job_note *note)
     return proposal != NULL ? proposal : "none";
 }
 
-static void word_doubt(struct lists *l, struct job_note *note, markup_role role)
+static void word_uncertainty(struct lists *l, struct job_note *note, markup_role role)
 {
     const char *text = note->about;
     if (role == AS_SLOT) {
@@ -174,8 +174,8 @@ static const char *word_question(
         job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "one mark", "Это одна отметка"));
         job_choice(l, note, ANSWER_APART, SAY(l, "each digit is a mark", "Каждая цифра – отметка"));
         return ANSWER_AS_WRITTEN;
-    case ASK_DOUBT:
-        word_doubt(l, note, role);
+    case ASK_UNCERTAIN:
+        word_uncertainty(l, note, role);
         offer(l, note, role);
         return ANSWER_AS_WRITTEN;
     case ASK_HEADING:
@@ -247,11 +247,11 @@ static const char *ask_now(struct lists *l, const struct text_question *question
     const struct lookup_key known = LOOKUP_KEY(SHOWN_QUESTION, lookup_text(key), 0);
     struct job_note *note = lookup_first(&l->shown, known);
     const bool is_needed = question->topic == ASK_HEADING && !question->is_optional;
-    const bool is_doubt = question->topic != ASK_HEADING ||
+    const bool is_uncertainty = question->topic != ASK_HEADING ||
         (question->role == AS_NONE && is_repeated(l, question, key));
     const bool is_wanted = is_needed
         ? l->open_count < QUESTIONS_MAX
-        : is_doubt && l->sections[SECTION_QUESTIONS].count < PROPOSED_MAX;
+        : is_uncertainty && l->sections[SECTION_QUESTIONS].count < PROPOSED_MAX;
     if (note == NULL && (is_wanted || job_answer(l, key) != NULL)) {
         note = job_note(l, SECTION_QUESTIONS, question->place, "%s", text);
         note->about = text;

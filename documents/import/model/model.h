@@ -52,13 +52,13 @@ struct list_person {
     const char *text, *key, *skip;
     const struct roster_row *row;       /* NULL in a plain list. */
     const struct listed_person *listed; /* Only in a plain list, and not of a parent there. */
-    const char *doubt, *phone;          /* As in struct listed_parent. */
+    const char *uncertainty, *phone;    /* As in struct listed_parent. */
     struct likeness likeness;
     struct list_class *homeroom;     /* The last class that the file names for a pupil. */
     struct list_person *child;       /* Of a parent who stands in a pupil's row. */
     struct list_person *same_as;     /* The file has this person twice, and that row counts. */
     const Zhurnal__V1__Person *held; /* NULL: the person is new. */
-    bool is_in_doubt; /* A question is open, so the preview says nothing else about the person. */
+    bool is_uncertain; /* A question is open, so the preview says nothing else about the person. */
     struct job_note *news; /* The note that the person is new. */
     bool is_matched, takes_name, is_planned, is_touched, is_moved;
     uint32_t leaves_on;      /* The first leaving that is planned, or 0. */
@@ -103,7 +103,7 @@ enum {
     MODEL_GROUP,         /* (id): the first page of a group */
     MODEL_HELD_GROUP,    /* (year, name): held_fact */
     MODEL_PAGE_BY_ID,    /* (the id that the file gives): list_class */
-    MODEL_IN_DOUBT,      /* (id): a list_person who may be this person of the journal */
+    MODEL_UNCERTAIN,     /* (id): a list_person who may be this person of the journal */
     MODEL_PAGE,          /* (owner, subject): list_class */
     MODEL_DIVISIONS,     /* (class, or class and subject): a division of divisions.h */
     MODEL_GROUP_HAS,     /* (group, class): the group has a pupil of that class */

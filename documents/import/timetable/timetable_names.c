@@ -334,7 +334,7 @@ static uint64_t register_teacher(
     return registered->person;
 }
 
-struct doubt {
+struct uncertainty {
     struct place place;
     struct person_name name;
     const char *text, *subject; /* The subject is "" unless several teachers fit. */
@@ -363,56 +363,59 @@ static void learn_staff_names(struct timetable_load *load)
     }
 }
 
-static void find_similar_teachers(struct timetable_load *load, struct doubt *doubt)
+static void find_similar_teachers(struct timetable_load *load, struct uncertainty *uncertainty)
 {
     if (timetable_find(load, TIMETABLE_STAFF, 0) == NULL) {
         learn_staff_names(load);
     }
-    const struct likeness name = likeness_of(load->l, doubt->name, 0);
+    const struct likeness name = likeness_of(load->l, uncertainty->name, 0);
     LOOKUP_EACH (at, lookup_all(&load->lookup, LOOKUP_KEY(TIMETABLE_STAFF, 0, 0))) {
         const struct staff_name *staff = at->thing;
-        if (doubt->count < CANDIDATES_MAX && likeness_near_name(&name, &staff->name)) {
-            doubt->found[doubt->count++] = staff->teacher;
+        if (uncertainty->count < CANDIDATES_MAX && likeness_near_name(&name, &staff->name)) {
+            uncertainty->found[uncertainty->count++] = staff->teacher;
         }
     }
 }
 
-static const struct timetable_teacher *ask_teacher(struct lists *l, const struct doubt *doubt)
+static const struct timetable_teacher *ask_teacher(
+    struct lists *l, const struct uncertainty *uncertainty)
 {
-    struct job_note *note = !doubt->is_unknown
-        ? job_note(l, SECTION_QUESTIONS, doubt->place,
-              SAY(l, "who teaches %s?", "Кто ведёт предмет «%s»?"), doubt->subject)
-        : job_note(l, SECTION_QUESTIONS, doubt->place, "%s",
-              doubt->is_whole || doubt->count > 0
+    struct job_note *note = !uncertainty->is_unknown
+        ? job_note(l, SECTION_QUESTIONS, uncertainty->place,
+              SAY(l, "who teaches %s?", "Кто ведёт предмет «%s»?"), uncertainty->subject)
+        : job_note(l, SECTION_QUESTIONS, uncertainty->place, "%s",
+              uncertainty->is_whole || uncertainty->count > 0
                   ? SAY(l, "the journal has no such teacher", "Такого учителя в журнале нет")
                   : SAY(l, "the journal has no such teacher: import the list of the staff first",
                         "Такого учителя в журнале нет, а по инициалам его не записать. "
                         "Сначала загрузите список сотрудников"));
-    note->name = doubt->text;
-    for (size_t i = 0; i < doubt->count; i++) {
-        const struct timetable_teacher *at = doubt->found[i];
+    note->name = uncertainty->text;
+    for (size_t i = 0; i < uncertainty->count; i++) {
+        const struct timetable_teacher *at = uncertainty->found[i];
         job_choice(l, note, id_text(l, at->id),
             job_format(
                 l, "%s%s", at->name, at->is_staff ? "" : SAY(l, ", a guardian", ", родитель")));
     }
-    if (doubt->is_whole) {
+    if (uncertainty->is_whole) {
         job_choice(l, note, "new", SAY(l, "a new teacher", "Записать нового учителя"));
     }
     job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
-    const char *about = job_format(l, "%s|%s", doubt->text, doubt->subject);
+    const char *about = job_format(l, "%s|%s", uncertainty->text, uncertainty->subject);
     const char *answer = job_ask(l, note, job_key(l, "teacher", NOWHERE, about),
-        !doubt->is_unknown                                          ? NULL
-            : doubt->is_whole && !job_answer_is(l, "staff", "none") ? "new"
-                                                                    : "none");
-    for (size_t i = 0; i < doubt->count; i++) {
-        if (strcmp(answer, id_text(l, doubt->found[i]->id)) == 0) {
-            return doubt->found[i];
+        !uncertainty->is_unknown                                          ? NULL
+            : uncertainty->is_whole && !job_answer_is(l, "staff", "none") ? "new"
+                                                                          : "none");
+    for (size_t i = 0; i < uncertainty->count; i++) {
+        if (strcmp(answer, id_text(l, uncertainty->found[i]->id)) == 0) {
+            return uncertainty->found[i];
         }
     }
     struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
-    teacher->name = doubt->text;
-    teacher->is_asked = !note->is_answered && doubt->count > 0 && strcmp(answer, "new") != 0;
-    teacher->id = strcmp(answer, "new") == 0 ? register_teacher(l, doubt->place, &doubt->name) : 0;
+    teacher->name = uncertainty->text;
+    teacher->is_asked = !note->is_answered && uncertainty->count > 0 && strcmp(answer, "new") != 0;
+    teacher->id = strcmp(answer, "new") == 0
+        ? register_teacher(l, uncertainty->place, &uncertainty->name)
+        : 0;
     return teacher;
 }
 
@@ -420,15 +423,15 @@ const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load
     const struct listed_hour *hour, const struct timetable_subject *subject)
 {
     struct lists *l = load->l;
-    struct doubt doubt = {.place = hour->place, .subject = ""};
-    enum person_name_result result = person_name_split(&l->arena, hour->teacher, &doubt.name);
+    struct uncertainty uncertainty = {.place = hour->place, .subject = ""};
+    enum person_name_result result = person_name_split(&l->arena, hour->teacher, &uncertainty.name);
     job_check_memory(l);
     if (result == PERSON_NAME_NONE) {
         return NULL;
     }
-    doubt.text = person_name_text(&l->notes, &doubt.name);
-    doubt.is_whole = result == PERSON_NAME_OK;
-    const uint64_t text = lookup_name(doubt.text);
+    uncertainty.text = person_name_text(&l->notes, &uncertainty.name);
+    uncertainty.is_whole = result == PERSON_NAME_OK;
+    const uint64_t text = lookup_name(uncertainty.text);
     const struct timetable_teacher *teacher = timetable_find(load, TIMETABLE_TEACHER_BY_TEXT, text);
     teacher = teacher != NULL
         ? teacher
@@ -436,17 +439,17 @@ const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load
     if (teacher != NULL) {
         return teacher;
     }
-    doubt.count = find_teachers(load, &doubt.name, doubt.found);
-    const bool has_namesakes = doubt.count > 1;
-    if (doubt.count == 0) {
-        doubt.is_unknown = true;
-        find_similar_teachers(load, &doubt);
-        teacher = ask_teacher(l, &doubt);
-    } else if (doubt.count == 1 && doubt.found[0]->is_staff) {
-        teacher = doubt.found[0];
+    uncertainty.count = find_teachers(load, &uncertainty.name, uncertainty.found);
+    const bool has_namesakes = uncertainty.count > 1;
+    if (uncertainty.count == 0) {
+        uncertainty.is_unknown = true;
+        find_similar_teachers(load, &uncertainty);
+        teacher = ask_teacher(l, &uncertainty);
+    } else if (uncertainty.count == 1 && uncertainty.found[0]->is_staff) {
+        teacher = uncertainty.found[0];
     } else {
-        doubt.subject = subject->name;
-        teacher = ask_teacher(l, &doubt);
+        uncertainty.subject = subject->name;
+        teacher = ask_teacher(l, &uncertainty);
     }
     /* Namesakes are told apart by their subjects. */
     lookup_add(l, &load->lookup,

@@ -85,7 +85,7 @@ static struct slot_words count_slot_words(const char *text)
     return words;
 }
 
-enum slot_reading { SLOT_UNKNOWN, SLOT_DOUBTED, SLOT_CLEAR };
+enum slot_reading { SLOT_UNKNOWN, SLOT_UNCERTAIN, SLOT_CLEAR };
 
 /* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». Any other
  * text that begins with a number and has a bell is that one lesson, as in released versions. It is
@@ -104,7 +104,7 @@ static enum slot_reading read_slots(const char *text, struct listed_hour *at)
     if (!timetable_slot(text, &at->slot)) {
         return SLOT_UNKNOWN;
     }
-    return words.numbers > 1 || words.times > 2 ? SLOT_DOUBTED : SLOT_CLEAR;
+    return words.numbers > 1 || words.times > 2 ? SLOT_UNCERTAIN : SLOT_CLEAR;
 }
 
 /* Sets the member of `at` that the heading tells. */
@@ -139,7 +139,7 @@ static bool is_same_class(const struct listed_hour *a, const struct listed_hour 
 }
 
 /* «11И (физ.)» and «11И (хим.)» may be two groups of one class, or two classes. */
-static bool doubts_class(const struct walk_heading *heading)
+static bool is_class_uncertain(const struct walk_heading *heading)
 {
     const struct sheet *sheet = heading->table->sheet;
     struct listed_hour own = {0};
@@ -162,12 +162,12 @@ static bool doubts_class(const struct walk_heading *heading)
     return false;
 }
 
-static bool doubts(const struct walk_heading *heading)
+static bool is_uncertain(const struct walk_heading *heading)
 {
     if (heading->role == AS_SLOT) {
-        return read_slots(heading->text, &(struct listed_hour){0}) == SLOT_DOUBTED;
+        return read_slots(heading->text, &(struct listed_hour){0}) == SLOT_UNCERTAIN;
     }
-    return heading->role == AS_CLASS && doubts_class(heading);
+    return heading->role == AS_CLASS && is_class_uncertain(heading);
 }
 
 /* A heading of all columns gives way to the caption of a later table. In a grid, what stands to the
@@ -800,7 +800,8 @@ void timetable_read_tables(struct timetable_list *list, const struct found_table
     const struct timetable_options *options, struct notes *notes)
 {
     struct lesson_reading r = {list,
-        {&options->finder, notes, .understands = understands, .doubts = doubts}, .notes = notes};
+        {&options->finder, notes, .understands = understands, .is_uncertain = is_uncertain},
+        .notes = notes};
     const size_t width = tables->count > 0 ? sheet_whole(tables->at->sheet)->width : 0;
     r.columns = arena_alloc(notes->arena, (width + 1) * sizeof *r.columns);
     for (size_t i = 0; i < tables->count && r.columns != NULL; i++) {

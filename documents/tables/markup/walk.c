@@ -222,7 +222,7 @@ void walk_begin(struct walk *walk, const struct found_table *table)
 {
     const struct sheet *sheet = table->sheet;
     if (sheet != walk->sheet) {
-        *walk = (struct walk){walk->options, walk->notes, walk->understands, walk->doubts,
+        *walk = (struct walk){walk->options, walk->notes, walk->understands, walk->is_uncertain,
             walk->may_leave_out, .sheet = sheet};
     }
     walk->table = table;
@@ -267,14 +267,15 @@ const char *walk_answer(const struct walk *walk, const struct text_question *que
 static void check(const struct walk *walk, struct walk_heading *heading, bool is_needed)
 {
     const bool is_understood = walk->understands == NULL || walk->understands(heading, walk->notes);
-    const bool is_doubted = is_understood && walk->doubts != NULL && walk->doubts(heading);
+    const bool is_questioned =
+        is_understood && walk->is_uncertain != NULL && walk->is_uncertain(heading);
     /* «вс» may stand under one day of this page, and be known from another page. */
-    if (is_understood && !is_doubted && (heading->role != AS_WORK || !heading->is_above)) {
+    if (is_understood && !is_questioned && (heading->role != AS_WORK || !heading->is_above)) {
         heading->is_checked = true;
         return;
     }
     const struct text_question question = {walk_place(walk, heading), heading->role, heading->text,
-        is_understood || !is_needed, .topic = is_doubted ? ASK_DOUBT : ASK_HEADING,
+        is_understood || !is_needed, .topic = is_questioned ? ASK_UNCERTAIN : ASK_HEADING,
         .may_be_left_out = walk->may_leave_out != NULL && walk->may_leave_out(heading)};
     const char *answer = walk_answer(walk, &question);
     heading->is_checked = answer != NULL || is_understood || is_needed;

@@ -34,7 +34,7 @@ struct walk {
     /* Whether the text fits its role. Otherwise options->ask is called. May be NULL: all do. */
     bool (*understands)(const struct walk_heading *heading, struct notes *notes);
     /* Whether a heading that is understood may be meant in another way. May be NULL. */
-    bool (*doubts)(const struct walk_heading *heading);
+    bool (*is_uncertain)(const struct walk_heading *heading);
     /* Whether an import goes on without the values of a heading that is not understood. May be
      * NULL. */
     bool (*may_leave_out)(const struct walk_heading *heading);

@@ -298,7 +298,7 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
         .term = world->term,
         .vote = world->vote,
         .loss = world->loss,
-        .in_doubt = world->in_doubt,
+        .is_uncertain = world->is_uncertain,
         .members = world->members,
         .behind_max = g->behind_max,
         .orders = g->orders != NULL ? sim_orders_start(g->orders, node) : NULL};

@@ -144,7 +144,7 @@ void sim_spoil_sectors(struct sim_node *node)
     if (!sim->options.sectors || !write_ahead_is_open(&node->files.ahead)) {
         return;
     }
-    bool doubted = log_in_doubt(&node->log);
+    bool uncertain = log_is_uncertain(&node->log);
     spoil_single_copies(node);
     enum sim_block_loss loss = choose_loss(node);
     bool both = loss != SIM_NO_BLOCK && lose_block(node, loss);
@@ -163,10 +163,10 @@ void sim_spoil_sectors(struct sim_node *node)
     if (both && loss != SIM_BEHIND_LAST_FRAME) {
         note_what_is_left(node);
     }
-    if (log_in_doubt(&node->log) && !doubted && !both) {
+    if (log_is_uncertain(&node->log) && !uncertain && !both) {
         sim_violation(sim, "node %" PRIu64 " is in doubt, and each block has a copy", node->id);
     }
-    sim->count.doubts += log_in_doubt(&node->log);
+    sim->count.uncertainties += log_is_uncertain(&node->log);
 }
 
 /* ---- a power cut that makes the most of it ---- */
@@ -219,19 +219,19 @@ void sim_cut_power_of_all(struct sim *sim)
 bool sim_needs_operator(const struct sim *sim)
 {
     unsigned lost = 0;
-    unsigned doubting = 0;
+    unsigned uncertain = 0;
     for (unsigned i = 0; i < sim->options.nodes; i++) {
         const struct state *state = &sim->nodes[i].state;
         lost += state->loss != STATE_WHOLE;
-        doubting += state->loss == STATE_WHOLE && state->in_doubt;
+        uncertain += state->loss == STATE_WHOLE && state->is_uncertain;
     }
-    return lost > 0 && doubting > 0 && lost + doubting > (sim->options.nodes - 1) / 2;
+    return lost > 0 && uncertain > 0 && lost + uncertain > (sim->options.nodes - 1) / 2;
 }
 
-void sim_check_no_doubt(struct sim *sim)
+void sim_check_no_uncertainty(struct sim *sim)
 {
     for (unsigned i = 0; i < sim->options.nodes; i++) {
-        if (sim_has_all(sim, i) && sim->nodes[i].state.in_doubt) {
+        if (sim_has_all(sim, i) && sim->nodes[i].state.is_uncertain) {
             sim_violation(sim, "node %u stays in doubt", i + 1);
         }
     }

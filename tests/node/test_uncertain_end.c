@@ -66,20 +66,20 @@ static void a_later_frame_shows_that_entries_are_lost(void **state)
     }
 }
 
-static void a_node_in_doubt_waits_for_every_voter_also_after_a_restart(void **state)
+static void an_uncertain_node_waits_for_every_voter_also_after_a_restart(void **state)
 {
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         const struct three t = begin(state, seed);
         lose_entries(&t, SIM_IN_LAST_FRAME);
         for (int starts = 0; starts < 2; starts++) {
             wait_long(t.sim);
-            assert_true(status_of(t.sim, t.bad->id).in_doubt);
+            assert_true(status_of(t.sim, t.bad->id).is_uncertain);
             assert_null(sim_leader(t.sim));
             stop(t.bad, SIM_NO_BLOCK);
             sim_start(t.bad);
         }
         assert_true(ends_well(t.sim));
-        assert_false(t.bad->state.in_doubt);
+        assert_false(t.bad->state.is_uncertain);
     }
 }
 
@@ -104,7 +104,7 @@ static void a_voter_that_cannot_lead_has_not_answered(void **state)
     sim_end(t.sim);
 }
 
-static void three_nodes_in_doubt_keep_their_logs_and_go_on(void **state)
+static void three_uncertain_nodes_keep_their_logs_and_go_on(void **state)
 {
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         const struct three t = begin(state, seed);
@@ -112,16 +112,16 @@ static void three_nodes_in_doubt_keep_their_logs_and_go_on(void **state)
         for (uint64_t id = 1; id <= 3; id++) {
             stop(sim_node(t.sim, id), SIM_BEHIND_LAST_FRAME);
         }
-        uint64_t doubts = t.sim->count.doubts;
+        uint64_t uncertainties = t.sim->count.uncertainties;
         uint64_t refills = t.sim->count.refills;
         assert_true(ends_well(t.sim));
-        assert_int_equal(t.sim->count.doubts, doubts + 3);
+        assert_int_equal(t.sim->count.uncertainties, uncertainties + 3);
         assert_int_equal(t.sim->count.refills, refills);
     }
 }
 
 /* Nothing is written over the garbage in between. */
-static void a_doubt_that_has_ended_does_not_come_back(void **state)
+static void an_uncertainty_that_has_ended_does_not_come_back(void **state)
 {
     const struct three t = begin(state, 1);
     stop(t.leader, SIM_NO_BLOCK);
@@ -130,11 +130,11 @@ static void a_doubt_that_has_ended_does_not_come_back(void **state)
     for (uint64_t id = 1; id <= 3; id++) {
         sim_start(sim_node(t.sim, id));
     }
-    assert_true(t.bad->state.in_doubt);
-    while (t.bad->state.in_doubt && sim_leader(t.sim) == NULL) {
+    assert_true(t.bad->state.is_uncertain);
+    while (t.bad->state.is_uncertain && sim_leader(t.sim) == NULL) {
         sim_run(t.sim, 1);
     }
-    assert_false(t.bad->state.in_doubt);
+    assert_false(t.bad->state.is_uncertain);
     stop(t.leader, SIM_NO_BLOCK);
     stop(t.bad, SIM_NO_BLOCK);
     sim_start(t.bad);
@@ -144,7 +144,7 @@ static void a_doubt_that_has_ended_does_not_come_back(void **state)
 }
 
 /* With five nodes the others need no vote of the node in doubt, and one of them never answers. */
-static void a_leader_ends_the_doubt(void **state)
+static void a_leader_ends_the_uncertainty(void **state)
 {
     struct sim *sim = &((struct fixture *)*state)->sim;
     const struct sim_options options = {
@@ -155,9 +155,9 @@ static void a_leader_ends_the_doubt(void **state)
     stop(sim_node(sim, bad->id % 5 + 1), SIM_NO_BLOCK);
     stop(bad, SIM_BEHIND_LAST_FRAME);
     sim_start(bad);
-    assert_true(bad->state.in_doubt);
+    assert_true(bad->state.is_uncertain);
     wait_long(sim);
-    assert_false(bad->state.in_doubt);
+    assert_false(bad->state.is_uncertain);
     assert_true(ends_well(sim));
 }
 
@@ -188,11 +188,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(a_later_frame_shows_that_entries_are_lost),
-        TEST_WITH_FIXTURE(a_node_in_doubt_waits_for_every_voter_also_after_a_restart),
+        TEST_WITH_FIXTURE(an_uncertain_node_waits_for_every_voter_also_after_a_restart),
         TEST_WITH_FIXTURE(a_voter_that_cannot_lead_has_not_answered),
-        TEST_WITH_FIXTURE(three_nodes_in_doubt_keep_their_logs_and_go_on),
-        TEST_WITH_FIXTURE(a_doubt_that_has_ended_does_not_come_back),
-        TEST_WITH_FIXTURE(a_leader_ends_the_doubt),
+        TEST_WITH_FIXTURE(three_uncertain_nodes_keep_their_logs_and_go_on),
+        TEST_WITH_FIXTURE(an_uncertainty_that_has_ended_does_not_come_back),
+        TEST_WITH_FIXTURE(a_leader_ends_the_uncertainty),
         TEST_WITH_FIXTURE(the_old_leader_cannot_commit_with_a_forgotten_acknowledgement),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

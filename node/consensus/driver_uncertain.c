@@ -15,7 +15,7 @@
 
 bool driver_asks_again(const struct driver *d, const struct driver_peer *peer)
 {
-    return d->in_doubt && peer->newest.last_term == 0;
+    return d->is_uncertain && peer->newest.last_term == 0;
 }
 
 bool driver_lacks_answer(const struct driver *d, const struct driver_peer *peer)
@@ -27,7 +27,7 @@ bool driver_lacks_answer(const struct driver *d, const struct driver_peer *peer)
 
 bool driver_abstains(const struct driver *d)
 {
-    for (unsigned i = 0; d->in_doubt && i < d->peer_count; i++) {
+    for (unsigned i = 0; d->is_uncertain && i < d->peer_count; i++) {
         if (driver_lacks_answer(d, &d->peers[i])) {
             return true;
         }
@@ -35,9 +35,9 @@ bool driver_abstains(const struct driver *d)
     return false;
 }
 
-void driver_pursue_doubt(struct driver *d)
+void driver_resolve_uncertainty(struct driver *d)
 {
-    if (!d->in_doubt || d->loss != 0) {
+    if (!d->is_uncertain || d->loss != 0) {
         return;
     }
     for (unsigned i = 0; i < d->peer_count; i++) {
@@ -45,16 +45,16 @@ void driver_pursue_doubt(struct driver *d)
             return;
         }
     }
-    driver_end_doubt(d);
+    driver_end_uncertainty(d);
 }
 
-void driver_end_doubt(struct driver *d)
+void driver_end_uncertainty(struct driver *d)
 {
-    if (!d->in_doubt || d->failed) {
+    if (!d->is_uncertain || d->failed) {
         return;
     }
-    d->in_doubt = false;
-    if (d->hooks->end_doubt(d->arg) != STATUS_OK) {
+    d->is_uncertain = false;
+    if (d->hooks->end_uncertainty(d->arg) != STATUS_OK) {
         driver_fail(d, STATUS_IO, "cannot record on disk that the end of the log is certain again");
     }
 }
