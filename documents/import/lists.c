@@ -283,10 +283,9 @@ static void name_idle_answers(struct lists *l)
 }
 
 /* A list of people has no markup, so gestures would be lost on it. */
-static void check_gestures(struct lists *l)
+static void check_markup_edits(struct lists *l)
 {
-    const struct sheet *sheet =
-        l->markups.gestures.count > 0 ? l->markups.gestures.at->sheet : NULL;
+    const struct sheet *sheet = l->markups.edits.count > 0 ? l->markups.edits.at->sheet : NULL;
     if (sheet != NULL && job_answer(l, "kind") == NULL && l->people.count > 0 &&
         sheet->row_count > 0 && !marks_claims(l, sheet)) {
         job_fault(l, NOWHERE, "%s",
@@ -296,7 +295,7 @@ static void check_gestures(struct lists *l)
 
 static void finish(struct lists *l)
 {
-    check_gestures(l);
+    check_markup_edits(l);
     name_withheld(l);
     shown_describe(l);
     splits_describe(l);

@@ -1,6 +1,6 @@
 #include "documents/tables/finder.h"
 
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -317,13 +317,13 @@ bool finder_find(struct found_tables *tables, const struct sheet *sheet,
 {
     struct cutting c = begin_cutting(tables, sheet, options, notes);
     const bool has_markup = sheet->row_count > 0 && sheet->rows->markup != NULL;
-    const bool is_blank = has_markup && gestures_blank(options->gestures, sheet);
+    const bool is_blank = has_markup && markup_edits_blank(options->edits, sheet);
     for (const struct sheet *rest = sheet; rest != NULL;) {
         struct header *header = arena_alloc(notes->arena, sizeof *header);
         if (header == NULL || is_blank ||
             (!header_find(header, rest, kind) && kind->form == NULL)) {
             if (header != NULL && has_markup && begin_blank(header, rest, notes)) {
-                gestures_apply(options->gestures, header, notes);
+                markup_edits_apply(options->edits, header, notes);
                 cut_part(&c, header, false);
             }
             return rest != sheet;
@@ -337,7 +337,7 @@ bool finder_find(struct found_tables *tables, const struct sheet *sheet,
         if (part != NULL && header_find_rows(header, kind, options->choices, notes)) {
             if (has_markup) {
                 propose(&c, header, kind);
-                gestures_apply(options->gestures, header, notes);
+                markup_edits_apply(options->edits, header, notes);
             }
             cut_part(&c, header, kind->form != NULL);
         }

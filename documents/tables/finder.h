@@ -63,7 +63,7 @@ struct finder_options {
     struct class_title class_title; /* For tables whose class nothing names. It may be zero. */
     bool skips_file_name;
     const struct table_choices *choices; /* May be NULL. */
-    const struct gestures *gestures;     /* The same. */
+    const struct markup_edits *edits;    /* The same. */
     bool has_captions_below;             /* A person has said so. */
     /* Returns what a person has answered, or NULL. For a heading that is the role of its cells, the
      * text that it stands for, or ANSWER_AS_WRITTEN. May be NULL: an unknown heading is a fault. */

@@ -1,7 +1,7 @@
 /* Guesses which rows of a sheet hold marks, and proposes their markup. The guesses are frozen: a
  * new layout gets gestures or a saved markup, and no rule here. */
 #include "documents/tables/marks_private.h"
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 #include "documents/tables/people_private.h"
 
 #include <string.h>
@@ -166,7 +166,7 @@ static void propose(void *arg, const struct found_table *table)
     if (header != NULL && !header->is_proposed) {
         /* What a guesser doubts, a person may have settled. */
         marks_header_propose(table, r->options,
-            gestures_correct(r->options->gestures, r->sheet) ? &silent : r->notes);
+            markup_edits_correct(r->options->edits, r->sheet) ? &silent : r->notes);
     }
     for (size_t row = table->begin; header != NULL && row < table->end; row++) {
         if (table->kinds[row] == TABLE_DATA) {

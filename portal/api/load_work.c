@@ -161,7 +161,7 @@ static int read_topics(struct load_work *work)
     notes_init(&notes, &arena, NOTES_RUSSIAN);
     (void)topics_open(&book, work->files[0].name, work->files[0].content, &notes);
     const struct table_choices choices = columns_choices(work->options.answers, &book, &notes);
-    const struct finder_options options = {.choices = &choices, .gestures = &markups.gestures};
+    const struct finder_options options = {.choices = &choices, .edits = &markups.edits};
     const bool has_memory = markups_take(&markups, work->options.answers, &book, &notes);
     if (notes_status(&notes) == STATUS_OK) {
         topics_read(&list, &book, civil_day_exists(begins) ? begins : 0,

@@ -26,10 +26,10 @@ static const char *answer(void *arg, const struct text_question *question)
 }
 
 /* `gestures` has pairs such as "C2:T2=day", each followed by a space. */
-static void open_file(const char *text, const char *gestures)
+static void open_file(const char *text, const char *edits)
 {
     json_t *answers = json_object();
-    for (const char *at = gestures; *at != '\0'; at = strchr(at, ' ') + 1) {
+    for (const char *at = edits; *at != '\0'; at = strchr(at, ' ') + 1) {
         const int key = (int)strcspn(at, "=");
         json_object_set_new(answers, TEXT("mark-1-%.*s", key, at),
             json_string(TEXT("%.*s", (int)strcspn(at + key + 1, " "), at + key + 1)));
@@ -39,7 +39,7 @@ static void open_file(const char *text, const char *gestures)
     assert_true(markups_take(&markups, answers, &book, &notes));
     markups_deinit(&markups);
     json_decref(answers);
-    options = (struct finder_options){.gestures = &markups.gestures, .ask = answer};
+    options = (struct finder_options){.edits = &markups.edits, .ask = answer};
     is_asked = false;
 }
 
@@ -63,12 +63,12 @@ static const char *joined(struct lines *lines)
     return all;
 }
 
-static struct lines read_marks(const char *text, const char *gestures)
+static struct lines read_marks(const char *text, const char *edits)
 {
     struct found_tables found = {0};
     struct lines lines = {0};
     struct walk walk = {&options, .notes = &notes};
-    open_file(text, gestures);
+    open_file(text, edits);
     marks_list_find(&found, book.sheets, &options, &notes);
     for (size_t i = 0; i < found.count; i++) {
         struct marks_table table;
@@ -94,12 +94,12 @@ static bool settle(void *arg, struct timetable_table *table)
     return true;
 }
 
-static struct lines read_lessons(const char *text, const char *gestures)
+static struct lines read_lessons(const char *text, const char *edits)
 {
     static struct timetable_list list;
     struct lines lines = {0};
     list = (struct timetable_list){0};
-    open_file(text, gestures);
+    open_file(text, edits);
     timetable_list_read(
         &list, book.sheets, &(struct timetable_options){options, .settle = settle}, &notes);
     is_asked |= list.has_unclear;
@@ -111,15 +111,15 @@ static struct lines read_lessons(const char *text, const char *gestures)
     return lines;
 }
 
-static const char *marks(const char *text, const char *gestures)
+static const char *marks(const char *text, const char *edits)
 {
-    struct lines lines = read_marks(text, gestures);
+    struct lines lines = read_marks(text, edits);
     return joined(&lines);
 }
 
-static const char *lessons(const char *text, const char *gestures)
+static const char *lessons(const char *text, const char *edits)
 {
-    struct lines lines = read_lessons(text, gestures);
+    struct lines lines = read_lessons(text, edits);
     return joined(&lines);
 }
 
@@ -143,7 +143,7 @@ static void ranges_are_written_as_in_a_spreadsheet(void **state)
     assert_said(NOTE_FAULT, "names no sheet, cells and role");
 }
 
-static void a_gesture_holds_for_like_pages(void **state)
+static void a_markup_edit_holds_for_like_pages(void **state)
 {
     static const char text[] =
         "Кто;Когда\n;02.09;03.09\nКим Ян;5;4\nКто;Когда\n;04.09\nКим Ян;3\nЛи Ада;2\n";
@@ -319,7 +319,7 @@ static void one_band_stands_for_all(void **state)
         "5А 1.1 Хор|\n5А 2.1 ИЗО|\n5Б 1.1 ИЗО|\n5Б 2.1 Хор|\n");
 }
 
-static void a_gesture_within_lessons_moves_no_other(void **state)
+static void a_markup_edit_within_lessons_moves_no_other(void **state)
 {
     static const char text[] =
         "<table><tr><td>Класс<td colspan=2>Пн<tr><td>Класс<td>1<td>2"
@@ -350,15 +350,15 @@ static void a_distant_heading_gives_way_to_one_that_is_pointed_at(void **state)
         "Ким 0902 5*0\nКим 0909 4*0\n");
 }
 
-static void one_gesture_gives_all_days_their_rows(void **state)
+static void one_markup_edit_gives_all_days_their_rows(void **state)
 {
     static const char *const texts[] = {";;5А;5Б\n;1;Хор\nПн;2;ИЗО\n;1;Труд\nВт;2;;Хор\n",
         ";;5А;5Б\nП;1;Хор\nН;2;ИЗО\nВ;1;Труд\nТ;2;;Хор\n"};
-    static const char *const gestures[] = {"A:A-like=weekday ",
+    static const char *const edits[] = {"A:A-like=weekday ",
         "all=none A:A-like=weekday B:B-like=lesson C1:D1-like=class C:D-like=value "};
     (void)state;
     for (size_t i = 0; i < 4; i++) {
-        assert_string_equal(lessons(texts[i / 2], gestures[i % 2]),
+        assert_string_equal(lessons(texts[i / 2], edits[i % 2]),
             "5А 1.1 Хор|\n5А 1.2 ИЗО|\n5А 2.1 Труд|\n5Б 2.2 Хор|\n");
     }
 }
@@ -424,7 +424,7 @@ static void the_printed_ranges_change_nothing(void **state)
 {
     static const char text[] =
         "№;ФИО;Сентябрь;;;Ср. балл\n;;2;;9\n;;оц;вс;оц\n1;Ким Ян;5;2;4;4,5\n2;Ли Ада;;;3\n";
-    const char *gestures = "";
+    const char *edits = "";
     size_t i;
     json_t *range;
     (void)state;
@@ -432,13 +432,13 @@ static void the_printed_ranges_change_nothing(void **state)
     json_t *ranges = sheet_view_ranges(book.sheets, &notes);
     json_array_foreach(ranges, i, range)
     {
-        gestures = TEXT("%s%s=%s ", gestures, json_string_value(json_array_get(range, 0)),
+        edits = TEXT("%s%s=%s ", edits, json_string_value(json_array_get(range, 0)),
             json_string_value(json_array_get(range, 1)));
     }
     json_decref(ranges);
     assert_string_equal(proposed, "Ким 0902 5*2\nКим 0909 4*0\nЛи 0909 3*0\n");
-    assert_string_equal(marks(text, gestures), proposed);
-    assert_string_equal(marks(text, TEXT("all=none %s", gestures)), proposed);
+    assert_string_equal(marks(text, edits), proposed);
+    assert_string_equal(marks(text, TEXT("all=none %s", edits)), proposed);
 }
 
 static void a_table_is_misunderstood_from_five_values_and_five_percent_on(void **state)
@@ -500,7 +500,7 @@ static const char *file_of(const struct layout *l)
 /* A gesture for each run of cells in a row. Values come first, so that their rows are of data. */
 static const char *true_markup(const struct layout *l)
 {
-    const char *gestures[2] = {"all=none ", ""};
+    const char *edits[2] = {"all=none ", ""};
     for (uint32_t row = 0; row < l->rows; row++) {
         for (uint32_t left = 0, end; left < l->columns; left = end) {
             const char *role = l->roles[row][left];
@@ -508,13 +508,13 @@ static const char *true_markup(const struct layout *l)
                 end++;
             }
             if (role != NULL) {
-                const char **to = &gestures[strcmp(role, "value") != 0];
+                const char **to = &edits[strcmp(role, "value") != 0];
                 *to = TEXT("%s%s=%s ", *to,
                     range_text((struct range){row + 1, left + 1, row + 1, end}, &notes), role);
             }
         }
     }
-    return TEXT("%s%s", gestures[0], gestures[1]);
+    return TEXT("%s%s", edits[0], edits[1]);
 }
 
 /* Numbers that are no marks or rooms. Their heading may be known, unknown or missing. */
@@ -662,13 +662,13 @@ static bool is_true(const char *line, const char *truth)
             strstr(truth, TEXT("%.*s", (int)size - (line[size - 1] == '0'), line)) != NULL);
 }
 
-typedef struct lines reader(const char *text, const char *gestures);
+typedef struct lines reader(const char *text, const char *edits);
 
 static void check_true_markup(struct layout *l, reader *read, unsigned seed)
 {
-    const char *gestures =
+    const char *edits =
         TEXT("%s%s", true_markup(l), l->has_days_in_middle ? "A:A-like=weekday " : "");
-    struct lines lines = read(file_of(l), gestures);
+    struct lines lines = read(file_of(l), edits);
     if (strcmp(joined(&lines), joined(&l->truth)) != 0 || is_asked ||
         notes_status(&notes) != STATUS_OK) {
         fail_msg("seed %u, with the true markup: %s\n%s\ngives\n%s", seed, said(NOTE_FAULT),
@@ -754,7 +754,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST_WITH_FIXTURE(ranges_are_written_as_in_a_spreadsheet),
-        TEST_WITH_FIXTURE(a_gesture_holds_for_like_pages),
+        TEST_WITH_FIXTURE(a_markup_edit_holds_for_like_pages),
         TEST_WITH_FIXTURE(a_row_that_is_read_after_all_keeps_its_pupil),
         TEST_WITH_FIXTURE(a_column_that_reaches_no_cell_says_why),
         TEST_WITH_FIXTURE(one_heading_among_empty_cells_holds_for_them),
@@ -769,9 +769,9 @@ int main(void)
         TEST_WITH_FIXTURE(a_class_may_have_numbers_of_its_own),
         TEST_WITH_FIXTURE(a_split_is_read_as_it_is_written),
         TEST_WITH_FIXTURE(one_band_stands_for_all),
-        TEST_WITH_FIXTURE(a_gesture_within_lessons_moves_no_other),
+        TEST_WITH_FIXTURE(a_markup_edit_within_lessons_moves_no_other),
         TEST_WITH_FIXTURE(a_distant_heading_gives_way_to_one_that_is_pointed_at),
-        TEST_WITH_FIXTURE(one_gesture_gives_all_days_their_rows),
+        TEST_WITH_FIXTURE(one_markup_edit_gives_all_days_their_rows),
         TEST_WITH_FIXTURE(a_day_may_stand_among_classes_or_numbers),
         TEST_WITH_FIXTURE(a_word_that_repeats_between_classes_is_no_class),
         TEST_WITH_FIXTURE(a_margin_that_each_class_repeats_is_marked_once),

@@ -47,7 +47,7 @@ static const char *read_with(const char *text, const char *answers)
     struct markups markups = {0};
     assert_true(markups_take(&markups, json, &book, &notes));
     topics_read(&list, &book, YEAR_BEGINS, grade,
-        &(struct finder_options){.choices = &choices, .gestures = &markups.gestures}, &notes);
+        &(struct finder_options){.choices = &choices, .edits = &markups.edits}, &notes);
     markups_deinit(&markups);
     json_decref(json);
     const char *lines = "";

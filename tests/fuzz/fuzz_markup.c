@@ -81,7 +81,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     (void)workbook_read(
         &book, "5А Труд.csv", bytes_of(end + 1, size - (size_t)(end + 1 - data)), &notes);
     expect(markups_take(&markups, answers, &book, &notes));
-    const struct finder_options options = {.gestures = &markups.gestures,
+    const struct finder_options options = {.edits = &markups.edits,
         .has_captions_below = json_object_get(answers, "captions") != NULL,
         .ask = ask,
         .arg = &markups};

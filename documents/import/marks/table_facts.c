@@ -320,7 +320,7 @@ static void settle_kind(struct tables *t, bool is_explained)
     struct lists *l = t->l;
     const struct found_table *found = t->table.found;
     const bool is_uncertain = found->unknown != NULL && !is_explained &&
-        !gestures_correct(t->options.gestures, found->sheet) &&
+        !markup_edits_correct(t->options.edits, found->sheet) &&
         (found->is_half_understood || !t->table.has_days);
     struct job_choice *choices = NULL;
     if (!is_uncertain && !found->is_of_absences) {

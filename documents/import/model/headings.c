@@ -315,7 +315,7 @@ bool shown_wait_for_signs(struct lists *l, const struct shown_table *table)
 struct finder_options shown_finder_options(struct lists *l)
 {
     return (struct finder_options){.choices = l->choices,
-        .gestures = &l->markups.gestures,
+        .edits = &l->markups.edits,
         .has_captions_below = job_answer_is(l, "captions", "above"),
         .ask = ask,
         .stands_below = stands_below,

@@ -27,44 +27,43 @@ static const char *text_of(const json_t *object, const char *key)
 
 /* ---- gestures ---- */
 
-static bool is_gesture(const char *key)
+static bool is_markup_edit(const char *key)
 {
     return strncmp(key, "mark-", strlen("mark-")) == 0;
 }
 
 /* "mark-1-C2:T2-like". Returns the number of the sheet, or 0 if it is no gesture. */
-static size_t read_gesture(const char *key, const json_t *role, struct gesture *gesture)
+static size_t read_markup_edit(const char *key, const json_t *role, struct markup_edit *edit)
 {
     char *end = NULL;
     const size_t number = strtoul(key + strlen("mark-"), &end, DECIMAL);
     if (*end++ != '-' || !json_is_string(role) ||
-        !markup_role_find(json_string_value(role), &gesture->role)) {
+        !markup_role_find(json_string_value(role), &edit->role)) {
         return 0;
     }
-    const char *reach = range_read(end, &gesture->range);
-    for (gesture->reach = REACH_HERE; reach != NULL && gesture->reach < REACH_BLANK;
-         gesture->reach++) {
-        if (strcmp(reach, reaches[gesture->reach]) == 0) {
+    const char *reach = range_read(end, &edit->range);
+    for (edit->reach = REACH_HERE; reach != NULL && edit->reach < REACH_BLANK; edit->reach++) {
+        if (strcmp(reach, reaches[edit->reach]) == 0) {
             return number;
         }
     }
-    gesture->reach = REACH_BLANK;
-    return strcmp(end, reaches[REACH_BLANK]) == 0 && gesture->role == AS_NONE ? number : 0;
+    edit->reach = REACH_BLANK;
+    return strcmp(end, reaches[REACH_BLANK]) == 0 && edit->role == AS_NONE ? number : 0;
 }
 
 /* `sheet` is NULL for a person's own gestures. Saved ones are for it, `shift` rows further down. */
-static void take_gestures(struct markups *m, json_t *answers, const struct workbook *book,
+static void take_markup_edits(struct markups *m, json_t *answers, const struct workbook *book,
     const struct sheet *sheet, int64_t shift, struct notes *notes)
 {
     const char *key;
     json_t *role;
     json_object_foreach(answers, key, role)
     {
-        struct gesture gesture = {0};
-        if (!is_gesture(key) || (json_is_string(role) && json_string_length(role) == 0)) {
+        struct markup_edit edit = {0};
+        if (!is_markup_edit(key) || (json_is_string(role) && json_string_length(role) == 0)) {
             continue;
         }
-        const size_t number = read_gesture(key, role, &gesture);
+        const size_t number = read_markup_edit(key, role, &edit);
         if (number == 0 || (sheet == NULL && number > book->count)) {
             notes_add(notes, NOTE_FAULT, (struct place){0},
                 NOTES_IN(notes,
@@ -73,30 +72,29 @@ static void take_gestures(struct markups *m, json_t *answers, const struct workb
                 notes_excerpt(notes, key));
             return;
         }
-        if (m->gestures.count == GESTURES_MAX) {
+        if (m->edits.count == MARKUP_EDITS_MAX) {
             notes_add(notes, NOTE_FAULT, (struct place){0},
                 NOTES_IN(notes, "a markup has at most %d ranges: mark whole rows and columns",
                     "В разметке может быть не больше %d выделений: выделяйте целые строки и "
                     "столбцы"),
-                GESTURES_MAX);
+                MARKUP_EDITS_MAX);
             return;
         }
-        struct range *range = &gesture.range;
-        gesture.sheet = sheet != NULL ? sheet : &book->sheets[number - 1];
-        const struct gesture *last =
-            m->gestures.count > 0 ? &m->gestures.at[m->gestures.count - 1] : NULL;
-        gesture.page_top = last != NULL && last->sheet == gesture.sheet
-            ? last->page_top
-            : like_pages_top(gesture.sheet);
-        if (gesture.reach < REACH_EACH && range->bottom + shift <= 0) {
+        struct range *range = &edit.range;
+        edit.sheet = sheet != NULL ? sheet : &book->sheets[number - 1];
+        const struct markup_edit *last =
+            m->edits.count > 0 ? &m->edits.at[m->edits.count - 1] : NULL;
+        edit.page_top =
+            last != NULL && last->sheet == edit.sheet ? last->page_top : like_pages_top(edit.sheet);
+        if (edit.reach < REACH_EACH && range->bottom + shift <= 0) {
             continue; /* This file lacks that title. */
         }
-        if (gesture.reach < REACH_EACH) {
+        if (edit.reach < REACH_EACH) {
             range->top = range->top + shift > 0 ? (uint32_t)(range->top + shift) : 1;
             range->bottom =
                 range->bottom < RANGE_OPEN ? (uint32_t)(range->bottom + shift) : RANGE_OPEN;
         }
-        m->gestures.at[m->gestures.count++] = gesture;
+        m->edits.at[m->edits.count++] = edit;
     }
 }
 
@@ -149,8 +147,8 @@ static void take_chosen(struct markups *m, const struct workbook *book, struct n
         for (size_t i = 0; is_chosen && i < book->count && notes_status(notes) == STATUS_OK; i++) {
             int64_t shift;
             const struct sheet *sheet = &book->sheets[i];
-            if (!gestures_correct(&m->gestures, sheet) && fits(markup, sheet, &shift)) {
-                take_gestures(m, answers, book, sheet, shift, notes);
+            if (!markup_edits_correct(&m->edits, sheet) && fits(markup, sheet, &shift)) {
+                take_markup_edits(m, answers, book, sheet, shift, notes);
                 last = sheet;
             }
         }
@@ -174,7 +172,7 @@ static void check_work(const struct markups *m, const struct workbook *book, str
     for (size_t i = 0; i < book->count; i++) {
         cells += book->sheets[i].row_count * book->sheets[i].width;
     }
-    if (!book->is_large && cells * m->gestures.count > WORK_MAX) {
+    if (!book->is_large && cells * m->edits.count > WORK_MAX) {
         notes_add(notes, NOTE_FAULT, (struct place){0},
             NOTES_IN(notes, "files of this size can have at most %zu marked ranges: divide them",
                 "В таких больших файлах может быть не больше %zu выделений: разделите их"),
@@ -210,7 +208,7 @@ bool markups_take(
         take_chosen(m, book, notes);
     }
     if (book->count > 0) {
-        take_gestures(m, own, book, NULL, 0, notes);
+        take_markup_edits(m, own, book, NULL, 0, notes);
     }
     check_work(m, book, notes);
     return is_whole;
@@ -287,8 +285,8 @@ static json_t *describe_to_save(
     json_t *answers = json_object();
     const char *key;
     json_t *value;
-    for (size_t i = 0; i < m->gestures.count; i++) {
-        const struct gesture *at = &m->gestures.at[i];
+    for (size_t i = 0; i < m->edits.count; i++) {
+        const struct markup_edit *at = &m->edits.at[i];
         if (at->reach == REACH_HERE ? at->sheet == sheet && at->role != AS_NONE
                                     : like_pages_match(at->sheet, sheet)) {
             key = notes_format(notes, "mark-1-%s%s",
@@ -313,7 +311,7 @@ json_t *markups_describe(const struct markups *m, const struct workbook *book, s
     const uint32_t from = *end == '-' ? (uint32_t)strtoul(end + 1, NULL, DECIMAL) : 0;
     json_t *sheets = json_array();
     size_t shown = 0; /* The sheet that is asked for, or the nearest one that is read. */
-    const struct sheet *first = m->gestures.count > 0 ? m->gestures.at[0].sheet : NULL;
+    const struct sheet *first = m->edits.count > 0 ? m->edits.at[0].sheet : NULL;
     for (size_t i = 0; i < book->count; i++) {
         const struct sheet *sheet = &book->sheets[i];
         if (sheet->row_count == 0 || sheet->rows->markup == NULL) {

@@ -4,7 +4,7 @@
 #ifndef DOCUMENTS_IMPORT_MODEL_MARKUPS_H
 #define DOCUMENTS_IMPORT_MODEL_MARKUPS_H
 
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 
 #include <jansson.h>
 
@@ -14,7 +14,7 @@ struct markups {
     json_t *saved;    /* Those of the answer "markups", and those that come with the product. */
     size_t own_count; /* How many of these are the person's. They come first. */
     json_t *chosen;   /* The answers of the chosen one among them, or NULL. */
-    struct gestures gestures;
+    struct markup_edits edits;
 };
 
 /* `answers` may be NULL. What is wrong with them is a fault. Returns false without memory. */

@@ -4,7 +4,7 @@
 #ifndef DOCUMENTS_IMPORT_MODEL_SHEET_VIEW_H
 #define DOCUMENTS_IMPORT_MODEL_SHEET_VIEW_H
 
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 
 #include <jansson.h>
 

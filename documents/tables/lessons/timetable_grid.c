@@ -3,7 +3,7 @@
  * may have several grids below each other. The guesses are frozen: a new layout gets gestures or a
  * saved markup, and no rule here. */
 #include "documents/tables/lessons/timetable_cell.h"
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 #include "documents/tables/person_name.h"
 
 #include <string.h>
@@ -611,7 +611,7 @@ static size_t find_band(struct grid_search *search, const struct sheet *sheet)
         row++;
     }
     const bool is_beside = row < sheet->row_count && header_find(&first, sheet, &any_grid) &&
-        !gestures_blank(search->options->gestures, sheet);
+        !markup_edits_blank(search->options->edits, sheet);
     struct sheet band = *sheet;
     band.row_count = !is_beside ? sheet->row_count
         : first.begin < row     ? row

@@ -1,6 +1,6 @@
 #include "documents/tables/lessons/timetable_list.h"
 
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -385,7 +385,7 @@ void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
         return;
     }
     /* What a guesser doubts, a person may have settled. */
-    const bool is_corrected = gestures_correct(finder->gestures, sheet);
+    const bool is_corrected = markup_edits_correct(finder->edits, sheet);
     struct notes silent;
     notes_init(&silent, notes->arena, notes->language);
     struct list_guess guess = {list, &lesson_form, finder->choices, is_corrected ? &silent : notes};

@@ -1,6 +1,6 @@
 #include "documents/tables/lessons/topics.h"
 
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 #include "documents/tables/markup/walk.h"
 
 #include <ctype.h>
@@ -652,7 +652,7 @@ void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint
     struct notes silent;
     notes_init(&silent, notes->arena, notes->language);
     if (!table_find(table, sheet, &topics_form, options->choices,
-            gestures_correct(options->gestures, sheet) ? &silent : notes)) {
+            markup_edits_correct(options->edits, sheet) ? &silent : notes)) {
         table->sheet = NULL;
         return;
     }
@@ -667,7 +667,7 @@ void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint
     }
     keep_first_columns(table);
     const bool is_proposed =
-        table_column(table, TOPIC) != SHEET_WHOLE && !gestures_blank(options->gestures, sheet);
+        table_column(table, TOPIC) != SHEET_WHOLE && !markup_edits_blank(options->edits, sheet);
     const struct header header = {sheet, table->kinds, .lines = is_proposed};
     if (is_proposed) {
         propose(&reader);
@@ -675,7 +675,7 @@ void topics_read_sheet(struct topics_list *list, const struct sheet *sheet, uint
     for (size_t row = 0; !is_proposed && row < sheet->row_count; row++) {
         table->kinds[row] = TABLE_OTHER;
     }
-    gestures_apply(options->gestures, &header, notes);
+    markup_edits_apply(options->edits, &header, notes);
     read_topics(&reader, &header);
     if (is_proposed && !reader.is_numbered) {
         warn_of_unread_table(table, notes);

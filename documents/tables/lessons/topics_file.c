@@ -1,6 +1,6 @@
 /* Finds the plan within a file: the sheet, and in a working programme the tables of one grade. */
 #include "documents/tables/lessons/topics.h"
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 
 #include <string.h>
 
@@ -199,7 +199,7 @@ static const struct sheet *best_plan(struct topics_list *list, const struct work
     bool is_marked_anew = false;
     for (size_t i = 0; i < book->count; i++) {
         is_marked_anew |=
-            is_wanted(book, i, choices) && gestures_blank(options->gestures, &book->sheets[i]);
+            is_wanted(book, i, choices) && markup_edits_blank(options->edits, &book->sheets[i]);
     }
     for (size_t i = 0; found != NULL && i < book->count; i++) {
         if (is_wanted(book, i, choices) && !is_marked_anew) {
@@ -215,7 +215,7 @@ static const struct sheet *best_plan(struct topics_list *list, const struct work
         struct topics_list tried = {0};
         notes_init(&trial, notes->arena, notes->language);
         const struct sheet *plan = is_wanted(book, i, choices) &&
-                is_marked_anew == gestures_blank(options->gestures, &book->sheets[i]) &&
+                is_marked_anew == markup_edits_blank(options->edits, &book->sheets[i]) &&
                 markup_begin(&book->sheets[i], notes)
             ? plan_within(&book->sheets[i], &found[i], grade, &trial)
             : NULL;

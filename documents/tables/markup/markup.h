@@ -1,5 +1,5 @@
 /* The markup of a sheet gives each cell one role. A guesser proposes it, a person corrects it by
- * gestures (gestures.h), and one reader follows it (walk.h). README.md has an example.
+ * gestures (markup_edits.h), and one reader follows it (walk.h). README.md has an example.
  *
  * All functions also take a part of a sheet. Rows are indexes into sheet->rows, and columns count
  * from 0. Memory and threads: see documents/tables/notes.h. */

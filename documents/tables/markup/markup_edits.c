@@ -1,4 +1,4 @@
-#include "documents/tables/markup/gestures.h"
+#include "documents/tables/markup/markup_edits.h"
 
 #include "documents/tables/lessons/timetable_list.h"
 #include "documents/tables/markup/lesson_cells.h"
@@ -39,38 +39,37 @@ const char *range_text(struct range range, struct notes *notes)
 
 /* ---- which gestures hold for a sheet ---- */
 
-static bool holds_for(const struct gesture *gesture, const struct sheet *sheet)
+static bool holds_for(const struct markup_edit *edit, const struct sheet *sheet)
 {
     const struct sheet *whole = sheet_whole(sheet);
-    return gesture->sheet == whole ||
-        (gesture->reach != REACH_HERE &&
-            like_pages_first(whole, gesture->sheet, gesture->page_top) < whole->row_count);
+    return edit->sheet == whole ||
+        (edit->reach != REACH_HERE &&
+            like_pages_first(whole, edit->sheet, edit->page_top) < whole->row_count);
 }
 
-bool gestures_correct(const struct gestures *gestures, const struct sheet *sheet)
+bool markup_edits_correct(const struct markup_edits *edits, const struct sheet *sheet)
 {
     bool holds = false;
-    for (size_t i = 0; gestures != NULL && i < gestures->count && !holds; i++) {
-        holds = holds_for(&gestures->at[i], sheet);
+    for (size_t i = 0; edits != NULL && i < edits->count && !holds; i++) {
+        holds = holds_for(&edits->at[i], sheet);
     }
     return holds;
 }
 
 /* The gestures before this one do not count, because the sheet was marked anew. */
-static size_t first_in_force(const struct gestures *gestures, const struct sheet *sheet)
+static size_t first_in_force(const struct markup_edits *edits, const struct sheet *sheet)
 {
-    size_t first = gestures != NULL ? gestures->count : 0;
+    size_t first = edits != NULL ? edits->count : 0;
     while (first > 0 &&
-        !(gestures->at[first - 1].reach == REACH_BLANK &&
-            holds_for(&gestures->at[first - 1], sheet))) {
+        !(edits->at[first - 1].reach == REACH_BLANK && holds_for(&edits->at[first - 1], sheet))) {
         first--;
     }
     return first;
 }
 
-bool gestures_blank(const struct gestures *gestures, const struct sheet *sheet)
+bool markup_edits_blank(const struct markup_edits *edits, const struct sheet *sheet)
 {
-    return first_in_force(gestures, sheet) > 0;
+    return first_in_force(edits, sheet) > 0;
 }
 
 /* ---- one range ---- */
@@ -354,12 +353,12 @@ static void mark_range(struct marking m, struct range range)
 /* ---- the same in other places ---- */
 
 /* A cell that is alone in its row is a band: a weekday, a subject or a caption above its rows. */
-static bool mark_bands(const struct marking *m, const struct gesture *gesture)
+static bool mark_bands(const struct marking *m, const struct markup_edit *edit)
 {
-    const struct sheet *source = gesture->sheet;
-    const size_t own = sheet_row_from(source, gesture->range.top);
+    const struct sheet *source = edit->sheet;
+    const size_t own = sheet_row_from(source, edit->range.top);
     size_t column;
-    if (own == source->row_count || source->rows[own].number != gesture->range.bottom ||
+    if (own == source->row_count || source->rows[own].number != edit->range.bottom ||
         table_filled(source, own, &column) != 1 ||
         (m->role != AS_CAPTION && m->role != AS_SUBJECT && m->role != AS_WEEKDAY &&
             m->role != AS_CLASS && m->role != AS_TEACHER && m->role != AS_PUPIL)) {
@@ -404,12 +403,12 @@ static bool is_single(const struct sheet *sheet, size_t row, size_t column)
  * Итог». These columns count from the right, and no other column reaches into them. `own` tops the
  * page of the gesture, and `row` the other one. */
 static struct range columns_on_page(
-    const struct gesture *gesture, size_t own, const struct sheet *sheet, size_t row)
+    const struct markup_edit *edit, size_t own, const struct sheet *sheet, size_t row)
 {
-    const struct sheet *source = gesture->sheet;
+    const struct sheet *source = edit->sheet;
     const uint32_t own_width = filled_width(source, own);
     const uint32_t width = filled_width(sheet, row);
-    struct range range = gesture->range;
+    struct range range = edit->range;
     uint32_t own_tail = own_width; /* So many columns stand before these headings. */
     uint32_t tail = width;
     while (own_width != width && own_tail > 1 && tail > 1 && width - tail < TAIL_MAX &&
@@ -423,7 +422,7 @@ static struct range columns_on_page(
         const uint32_t edge = range.right == source->width ? sheet->width
             : range.right == own_width                     ? width
                                                            : 0;
-        if (range.left < range.right && range.right < edge && gesture->role != AS_NONE) {
+        if (range.left < range.right && range.right < edge && edit->role != AS_NONE) {
             range.right = edge;
         }
         return range;
@@ -500,12 +499,12 @@ static void mark_on_page(const struct marking *m, struct range range, bool is_pl
     }
 }
 
-static void mark_pages(const struct marking *m, const struct gesture *gesture)
+static void mark_pages(const struct marking *m, const struct markup_edit *edit)
 {
-    const struct sheet *source = gesture->sheet;
+    const struct sheet *source = edit->sheet;
     const struct sheet *whole = sheet_whole(m->sheet);
-    const struct range range = gesture->range;
-    const size_t top = gesture->page_top;
+    const struct range range = edit->range;
+    const size_t top = edit->page_top;
     const struct likeness_count count = count_alike(source, range, m->role);
     const bool is_plain = 2 * count.alike > count.filled;
     if (top == source->row_count || (!m->is_open && range.top < source->rows[top].number)) {
@@ -513,8 +512,8 @@ static void mark_pages(const struct marking *m, const struct gesture *gesture)
         return;
     }
     if (m->is_open) {
-        mark_on_page(m, columns_on_page(gesture, top, whole, like_pages_first(whole, source, top)),
-            is_plain);
+        mark_on_page(
+            m, columns_on_page(edit, top, whole, like_pages_first(whole, source, top)), is_plain);
         return;
     }
     size_t own = top; /* The top of the page on which the gesture was made. */
@@ -536,7 +535,7 @@ static void mark_pages(const struct marking *m, const struct gesture *gesture)
         const uint32_t first = whole->rows[row].number;
         const uint32_t last = next < whole->row_count ? whole->rows[next].number - 1 : RANGE_OPEN;
         const uint32_t bottom = range.bottom - base + first;
-        struct range moved = columns_on_page(gesture, own, whole, row);
+        struct range moved = columns_on_page(edit, own, whole, row);
         moved.top = range.top - base + first;
         moved.bottom = bottom < last && !is_to_end ? bottom : last;
         mark_on_page(m, moved, is_plain);
@@ -655,33 +654,32 @@ static void free_title(const struct header *header)
     }
 }
 
-void gestures_apply(
-    const struct gestures *gestures, const struct header *header, struct notes *notes)
+void markup_edits_apply(
+    const struct markup_edits *edits, const struct header *header, struct notes *notes)
 {
-    for (size_t i = first_in_force(gestures, header->sheet);
-         gestures != NULL && i < gestures->count; i++) {
-        const struct gesture *gesture = &gestures->at[i];
-        const struct marking m = {header, header->sheet, gesture->role,
-            .is_open = gesture->range.bottom >= RANGE_OPEN,
-            .is_own = gesture->sheet == sheet_whole(header->sheet), .notes = notes};
-        if (!holds_for(gesture, header->sheet)) {
+    for (size_t i = first_in_force(edits, header->sheet); edits != NULL && i < edits->count; i++) {
+        const struct markup_edit *edit = &edits->at[i];
+        const struct marking m = {header, header->sheet, edit->role,
+            .is_open = edit->range.bottom >= RANGE_OPEN,
+            .is_own = edit->sheet == sheet_whole(header->sheet), .notes = notes};
+        if (!holds_for(edit, header->sheet)) {
             continue;
         }
-        if (gesture->reach == REACH_EACH) {
-            mark_lessons(&m, gesture->range);
-        } else if (gesture->reach == REACH_HERE) {
-            mark_range(m, gesture->range);
-        } else if (!mark_bands(&m, gesture)) {
-            mark_pages(&m, gesture);
+        if (edit->reach == REACH_EACH) {
+            mark_lessons(&m, edit->range);
+        } else if (edit->reach == REACH_HERE) {
+            mark_range(m, edit->range);
+        } else if (!mark_bands(&m, edit)) {
+            mark_pages(&m, edit);
         }
-        if (gesture->reach == REACH_LIKE &&
+        if (edit->reach == REACH_LIKE &&
             (m.role == AS_WEEKDAY || m.role == AS_CLASS || m.role == AS_SLOT)) {
             spread_days(m);
         }
     }
     free_title(header);
     lesson_cells_number(header);
-    if (gestures_correct(gestures, header->sheet)) {
+    if (markup_edits_correct(edits, header->sheet)) {
         lesson_cells_follow_merges(header->sheet);
     }
 }

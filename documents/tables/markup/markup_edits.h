@@ -1,12 +1,12 @@
 /* A gesture is what a person says of some cells: "C2:T2 are days". Gestures correct the markup that
  * a guesser has proposed, and a later one wins. README.md says how they are written.
  * Memory and threads: see documents/tables/notes.h. */
-#ifndef DOCUMENTS_TABLES_MARKUP_GESTURES_H
-#define DOCUMENTS_TABLES_MARKUP_GESTURES_H
+#ifndef DOCUMENTS_TABLES_MARKUP_MARKUP_EDITS_H
+#define DOCUMENTS_TABLES_MARKUP_MARKUP_EDITS_H
 
 #include "documents/tables/markup/like_pages.h"
 
-enum { GESTURES_MAX = 300 };
+enum { MARKUP_EDITS_MAX = 300 };
 enum { RANGE_OPEN = 1000000 }; /* A last row or column: the range runs to the edge. */
 
 /* As in a spreadsheet, from 1. Rows are numbers, and no indexes. */
@@ -18,32 +18,32 @@ struct range {
 const char *range_read(const char *text, struct range *range);
 const char *range_text(struct range range, struct notes *notes);
 
-enum gesture_reach {
+enum markup_edit_reach {
     REACH_HERE,
     REACH_LIKE,  /* Also the same cells of like sheets and printed pages. */
     REACH_EACH,  /* In each lesson of like sheets. The range counts from a lesson's first cell. */
     REACH_BLANK, /* No range: nothing is proposed for like sheets. */
 };
 
-struct gesture {
+struct markup_edit {
     const struct sheet *sheet;
     size_t page_top; /* like_pages_top() of the sheet. */
     struct range range;
-    enum gesture_reach reach;
+    enum markup_edit_reach reach;
     markup_role role;
 };
 
-struct gestures {
-    struct gesture at[GESTURES_MAX];
+struct markup_edits {
+    struct markup_edit at[MARKUP_EDITS_MAX];
     size_t count;
 };
 
 /* Whether a gesture holds for the sheet; and whether one of REACH_BLANK does. */
-bool gestures_correct(const struct gestures *gestures, const struct sheet *sheet);
-bool gestures_blank(const struct gestures *gestures, const struct sheet *sheet);
+bool markup_edits_correct(const struct markup_edits *edits, const struct sheet *sheet);
+bool markup_edits_blank(const struct markup_edits *edits, const struct sheet *sheet);
 
 /* Changes the markup of header->sheet, and the kinds of its rows. `gestures` may be NULL. */
-void gestures_apply(
-    const struct gestures *gestures, const struct header *header, struct notes *notes);
+void markup_edits_apply(
+    const struct markup_edits *edits, const struct header *header, struct notes *notes);
 
 #endif
