@@ -410,7 +410,7 @@ static int open_incomplete(
     return status;
 }
 
-static int open_or_refill(
+static int open_or_resync(
     struct store *store, const struct store_options *options, struct error *err)
 {
     int status = STATUS_OK;
@@ -439,7 +439,7 @@ int store_open(struct store *store, const struct store_options *options, struct 
     if (status != STATUS_OK) {
         return status;
     }
-    status = open_or_refill(store, options, err);
+    status = open_or_resync(store, options, err);
     if (status != STATUS_OK) {
         state_close(&store->state);
         return status;

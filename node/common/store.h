@@ -2,14 +2,14 @@
  *
  *     DIR/lock               names the process that holds the directory
  *     DIR/state              identity, term, vote (storage/state.h)
- *     DIR/members            who the members were last (node/common/store_refill.c)
+ *     DIR/members            who the members were last (node/common/store_resync.c)
  *     DIR/log/               the log (storage/log.h)
  *     DIR/views/<group>/     the views, which can be rebuilt (storage/views.h)
  *     DIR/tls/               certificates and keys
  *
  * A node that has lost its state has forgotten what it promised to the others, and does not start.
  * A node that has lost its log, or whose log is damaged, starts with an incomplete one if it has
- * other members: state.loss is then not 0, and node/consensus/driver_refill.c fetches the log.
+ * other members: state.loss is then not 0, and node/consensus/driver_resync.c fetches the log.
  * A node that may have lost only the end of its log keeps the log: state.in_doubt is then true.
  *
  * Threads: the loop. The log and the journal have their own rules. */

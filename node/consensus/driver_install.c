@@ -72,7 +72,7 @@ void driver_pulled_piece_written(struct driver *d, const struct driver_write *wr
     d->install.compared = true;
     if (d->install.position == d->install.metadata.index) {
         if (d->loss != 0) {
-            driver_finish_refill(d);
+            driver_finish_resync(d);
         } else {
             finish_install(d);
         }

@@ -149,7 +149,7 @@ void driver_give_write(struct driver *d, struct driver_write *write)
 
 uint64_t driver_pulled_commit(const struct driver *d, uint64_t index)
 {
-    return d->loss != 0 && d->refill_committed < index ? d->refill_committed : index;
+    return d->loss != 0 && d->resync_committed < index ? d->resync_committed : index;
 }
 
 uint64_t driver_present_commit(const struct driver *d)

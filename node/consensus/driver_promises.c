@@ -260,7 +260,7 @@ static void take_answer(
     struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Remembered *answer)
 {
     if (d->loss != STATE_WHOLE) {
-        driver_refill_answered(d, peer, answer);
+        driver_resync_answered(d, peer, answer);
         return;
     }
     const struct driver_promise remembered = {.term = answer->promised_term,

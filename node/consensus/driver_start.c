@@ -223,7 +223,7 @@ int driver_create(struct driver **driver, const struct driver_options *options,
     struct log_bounds bounds;
     int flushed = log_flushed(d->log, &bounds);
     if (world->loss != 0) { /* The log may be damaged: it is copied anew. */
-        status = driver_begin_refill(d, world, &bounds, err);
+        status = driver_begin_resync(d, world, &bounds, err);
     } else if (flushed != STATUS_OK) {
         status = log_explain(d->log, 0, flushed, err);
     } else {

@@ -275,14 +275,14 @@ static void note_members(struct daemon *d)
 
 static void log_loss(struct daemon *d, const struct driver_member *member)
 {
-    bool refills = member->loss != 0;
+    bool resyncs = member->loss != 0;
     for (unsigned i = 0; i < d->member_count; i++) {
         struct daemon_member *told = &d->members[i];
-        if (told->node != member->node || told->refills == refills) {
+        if (told->node != member->node || told->resyncs == resyncs) {
             continue;
         }
-        told->refills = refills;
-        if (refills) {
+        told->resyncs = resyncs;
+        if (resyncs) {
             log_warn(
                 "%" PRIx64 " has lost data and is copying it from the other members", told->node);
         } else {
@@ -318,7 +318,7 @@ void daemon_follow_members(struct daemon *d)
     d->member_count = count;
     for (unsigned i = 0; i < count; i++) {
         d->members[i].node = members[i].node;
-        d->members[i].refills = false;
+        d->members[i].resyncs = false;
         (void)snprintf(
             d->members[i].address, sizeof d->members[i].address, "%s", members[i].address);
     }

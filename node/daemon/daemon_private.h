@@ -46,7 +46,7 @@ enum {
 struct daemon_member {
     uint64_t node;
     char address[DAEMON_ADDRESS_SIZE];
-    bool refills; /* It has lost data, and this was logged. */
+    bool resyncs; /* It has lost data, and this was logged. */
 };
 
 /* The state in the last log lines. */

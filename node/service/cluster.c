@@ -132,11 +132,11 @@ static void fill_certificates(const struct service *service, Zhurnal__V1__Status
     out->certificate_order.len = SHA256_SIZE;
 }
 
-enum { REFILL_SIZE = 512, ORDERS_ARENA = 8 << 20 };
+enum { RESYNC_SIZE = 512, ORDERS_ARENA = 8 << 20 };
 
 /* The memory that the answer points to. */
 struct answer {
-    char refill[REFILL_SIZE];
+    char resync[RESYNC_SIZE];
     struct group_status status;
     struct driver_member known[DRIVER_MEMBERS_MAX];
     Zhurnal__V1__MemberStatus members[DRIVER_MEMBERS_MAX], *member_list[DRIVER_MEMBERS_MAX];
@@ -149,38 +149,38 @@ struct answer {
 };
 
 /* Ends the sentence with the members without which the node cannot go on, or else with `rest`. */
-static void name_awaited(const struct answer *answer, const char *rest, char text[REFILL_SIZE])
+static void name_awaited(const struct answer *answer, const char *rest, char text[RESYNC_SIZE])
 {
     size_t begun = strlen(text);
     size_t used = begun;
-    for (size_t i = 0; i < answer->group.n_members && used < REFILL_SIZE; i++) {
+    for (size_t i = 0; i < answer->group.n_members && used < RESYNC_SIZE; i++) {
         if (answer->known[i].awaited) {
-            used += (size_t)snprintf(text + used, REFILL_SIZE - used, "%s %" PRIx64,
+            used += (size_t)snprintf(text + used, RESYNC_SIZE - used, "%s %" PRIx64,
                 used > begun ? "," : "", answer->known[i].node);
         }
     }
     if (used == begun) {
-        (void)snprintf(text + used, REFILL_SIZE - used, " %s", rest);
+        (void)snprintf(text + used, RESYNC_SIZE - used, " %s", rest);
     }
 }
 
 /* A doubt is not worth a word beside a loss. */
-static void fill_refill(struct answer *answer)
+static void fill_resync(struct answer *answer)
 {
     const struct driver_status *driver = &answer->status.driver;
-    char *text = answer->refill;
+    char *text = answer->resync;
     if (driver->loss != 0 && driver->install_to > 0) {
-        (void)snprintf(text, REFILL_SIZE,
+        (void)snprintf(text, RESYNC_SIZE,
             "has lost data and copies it from the other members: %" PRIu64 " of %" PRIu64
             " entries",
             driver->stored_index, driver->install_to);
         answer->group.refill = text;
     } else if (driver->loss != 0) {
-        (void)snprintf(text, REFILL_SIZE, "has lost data and waits for");
+        (void)snprintf(text, RESYNC_SIZE, "has lost data and waits for");
         name_awaited(answer, "a leader to copy it from", text);
         answer->group.refill = text;
     } else if (driver->is_uncertain) {
-        (void)snprintf(text, REFILL_SIZE, "is uncertain about the end of its log and waits for");
+        (void)snprintf(text, RESYNC_SIZE, "is uncertain about the end of its log and waits for");
         name_awaited(answer, "a leader to bring it up to date", text);
         answer->group.doubt = text;
     }
@@ -195,7 +195,7 @@ static void fill_members(const struct service *service, struct answer *answer)
     }
     answer->group.n_members = count;
     answer->group.members = answer->member_list;
-    fill_refill(answer);
+    fill_resync(answer);
 }
 
 static void fill_digests(struct answer *answer)

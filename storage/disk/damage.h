@@ -6,7 +6,7 @@
     "This node stays stopped. Other nodes continue. Keep its data directory, or a copy, so that " \
     "the damage can be examined"
 
-/* For a damaged log: node/common/store_refill.c sets it aside. */
+/* For a damaged log: node/common/store_resync.c sets it aside. */
 #define DAMAGED_LOG_ADVICE                                                                 \
     "A node that has other members copies its log from them again. Without them it stays " \
     "stopped. Keep its data directory, or a copy, so that the damage can be examined"

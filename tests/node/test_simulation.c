@@ -40,7 +40,7 @@ static void report(const struct sim *sim, const struct lives *lives, double seco
            " cold reads, %" PRIu64 " messages, %.1f s\n",
         lives->seed + 1 - lives->from, lives->nodes, lives->from, sim->count.steps,
         sim->count.acknowledged, sim->count.elections, sim->count.crashes, sim->count.installs,
-        sim->count.losses, sim->count.refills, sim->count.changes, sim->count.cold_reads,
+        sim->count.losses, sim->count.resyncs, sim->count.changes, sim->count.cold_reads,
         sim->count.messages, seconds);
     printf("%" PRIu64 " ages checked, %" PRIu64 " bad sectors, %" PRIu64 " doubts\n",
         sim->count.ages, sim->count.sectors, sim->count.uncertainties);

@@ -113,10 +113,10 @@ static void three_uncertain_nodes_keep_their_logs_and_go_on(void **state)
             stop(sim_node(t.sim, id), SIM_BEHIND_LAST_FRAME);
         }
         uint64_t uncertainties = t.sim->count.uncertainties;
-        uint64_t refills = t.sim->count.refills;
+        uint64_t resyncs = t.sim->count.resyncs;
         assert_true(ends_well(t.sim));
         assert_int_equal(t.sim->count.uncertainties, uncertainties + 3);
-        assert_int_equal(t.sim->count.refills, refills);
+        assert_int_equal(t.sim->count.resyncs, resyncs);
     }
 }
 

@@ -430,18 +430,18 @@ static void an_uncertain_node_says_whom_it_waits_for(void **state)
 static void a_majority_that_lost_data_does_not_heal(void **state)
 {
     (void)state;
-    static char refill[] = "has lost data and waits for a leader to copy it from";
+    static char resync[] = "has lost data and waits for a leader to copy it from";
     let_all_vote();
     for (unsigned i = 0; i < NODES; i++) {
         cluster.group[i].leader = 0;
     }
-    cluster.group[0].refill = refill;
+    cluster.group[0].refill = resync;
     cluster.member[2][0].refills = true; /* a1 says it better itself. */
     validate();
     assert_begins(
         health_line(&cluster.health, 0), "a1 has lost data and waits for a leader to copy it from");
     assert_int_equal(cluster.health.line_count, 1);
-    cluster.group[1].refill = refill;
+    cluster.group[1].refill = resync;
     validate();
     assert_begins(health_line(&cluster.health, 0),
         "most members have lost data, so no leader can be elected, and this will not fix itself. "
@@ -452,13 +452,13 @@ static void a_majority_that_lost_data_does_not_heal(void **state)
 static void an_uncertain_node_waits_in_vain_for_one_that_lost_data(void **state)
 {
     (void)state;
-    static char refill[] = "has lost data and waits for a leader to copy it from";
+    static char resync[] = "has lost data and waits for a leader to copy it from";
     static char uncertainty[] = "is uncertain about the end of its log and waits for a1";
     let_all_vote();
     for (unsigned i = 0; i < NODES; i++) {
         cluster.group[i].leader = 0;
     }
-    cluster.group[0].refill = refill;
+    cluster.group[0].refill = resync;
     cluster.group[1].doubt = uncertainty;
     cluster.group[2].last_index++;
     validate();

@@ -55,7 +55,7 @@ static int take_members(struct driver *d, struct bytes payload)
 /* The members may have changed while this node was off. */
 static void learn_members(struct driver *d, const Zhurnal__Peer__V1__Remembered *answer)
 {
-    if (answer->membership == NULL || answer->membership_index <= d->refill_members) {
+    if (answer->membership == NULL || answer->membership_index <= d->resync_members) {
         return;
     }
     size_t size = zhurnal__peer__v1__membership__get_packed_size(answer->membership);
@@ -63,7 +63,7 @@ static void learn_members(struct driver *d, const Zhurnal__Peer__V1__Remembered 
     if (payload != NULL) { /* Out of memory: the next answer says it again. */
         zhurnal__peer__v1__membership__pack(answer->membership, payload);
         if (take_members(d, bytes_of(payload, size)) == STATUS_OK) {
-            d->refill_members = answer->membership_index;
+            d->resync_members = answer->membership_index;
             driver_ask_all(d);
             d->hooks->moved(d->arg);
         }
@@ -95,7 +95,7 @@ static bool enter(struct driver *d, uint64_t term)
 
 /* ---- beginning ---- */
 
-int driver_begin_refill(struct driver *d, const struct driver_world *world,
+int driver_begin_resync(struct driver *d, const struct driver_world *world,
     const struct log_bounds *bounds, struct error *err)
 {
     int status = take_members(d, world->members);
@@ -160,7 +160,7 @@ static bool find_term(const struct driver *d, uint64_t *term)
 /* The last entry is always fetched, so that what this node has after it is removed. */
 static void copy_from(struct driver *d, const Zhurnal__Peer__V1__Remembered *log)
 {
-    d->refill_committed = log->committed;
+    d->resync_committed = log->committed;
     d->install.committed = d->marker;
     d->install.compared = false;
     d->install.active = true;
@@ -171,7 +171,7 @@ static void copy_from(struct driver *d, const Zhurnal__Peer__V1__Remembered *log
     driver_pursue_install(d);
 }
 
-void driver_refill_answered(
+void driver_resync_answered(
     struct driver *d, struct driver_peer *peer, const Zhurnal__Peer__V1__Remembered *answer)
 {
     uint64_t term;
@@ -198,7 +198,7 @@ void driver_refill_answered(
     }
 }
 
-void driver_finish_refill(struct driver *d)
+void driver_finish_resync(struct driver *d)
 {
     d->install.active = false;
     driver_end_uncertainty(d);
