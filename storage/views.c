@@ -387,7 +387,7 @@ static void distrust(struct views *views)
 {
     char path[DIRECTORY_PATH_SIZE];
     views->is_distrusted = true;
-    atomic_store(&views->is_calm, false);
+    atomic_store(&views->is_flushed, false);
     /* On a full disk the new name may find no room. Then only the reason is lost. */
     if (rename_stamp(views, "stamp", "stamp.damaged", NULL) == STATUS_OK ||
         (directory_join(path, views->path, "stamp") == STATUS_OK && unlink(path) == 0)) {
@@ -396,7 +396,7 @@ static void distrust(struct views *views)
 }
 
 /* flushed: what came of the flushes before this one. */
-static int become_calm(struct views *views, int flushed)
+static int become_flushed(struct views *views, int flushed)
 {
     if (flushed != STATUS_OK || env_sync(&views->env) != STATUS_OK) {
         distrust(views);
@@ -408,14 +408,14 @@ static int become_calm(struct views *views, int flushed)
     /* The lock keeps commits away, so it is soon enough to let LMDB flush here. */
     views->flushes = views->may_be_clean;
     env_flush_commits(&views->env, views->flushes);
-    atomic_store(&views->is_calm, status == STATUS_OK);
+    atomic_store(&views->is_flushed, status == STATUS_OK);
     return status;
 }
 
 /* If the clean flag cannot be removed, as on a full disk, LMDB goes on flushing. */
 static int become_busy(struct views *views)
 {
-    atomic_store(&views->is_calm, false);
+    atomic_store(&views->is_flushed, false);
     int status = write_stamp(views, false);
     if (status == STATUS_OK) {
         views->flushes = false;
@@ -433,8 +433,8 @@ int views_commit(struct txn *txn, struct views *views, uint64_t index)
     put_u64_le(value + ROW_AT_TXN, txn_number(txn));
     txn_put(txn, views->stamp, index_key, bytes_of(value, sizeof value));
     pthread_mutex_lock(&views->lock);
-    bool stays_calm = views->flushes && !atomic_load(&views->hurries);
-    if (views->may_be_clean && !stays_calm && txn->status == STATUS_OK) {
+    bool stays_flushed = views->flushes && !atomic_load(&views->hurries);
+    if (views->may_be_clean && !stays_flushed && txn->status == STATUS_OK) {
         txn_fail(txn, become_busy(views));
     }
     assert(txn->status != STATUS_OK || views->flushes == views->may_be_clean);
@@ -444,7 +444,7 @@ int views_commit(struct txn *txn, struct views *views, uint64_t index)
     return status;
 }
 
-int views_calm(struct views *views)
+int views_make_flushed(struct views *views)
 {
     int status = STATUS_OK;
     atomic_store(&views->hurries, false);
@@ -458,7 +458,7 @@ int views_calm(struct views *views)
         status = env_write_back(&views->env, at, WRITE_BACK_STEP);
     }
     pthread_mutex_lock(&views->lock);
-    status = become_calm(views, status);
+    status = become_flushed(views, status);
     pthread_mutex_unlock(&views->lock);
     return status;
 }
@@ -468,9 +468,9 @@ void views_hurry(struct views *views)
     atomic_store(&views->hurries, true);
 }
 
-bool views_are_calm(const struct views *views)
+bool views_are_flushed(const struct views *views)
 {
-    return atomic_load(&views->is_calm);
+    return atomic_load(&views->is_flushed);
 }
 
 /* ---- the end ---- */
@@ -490,9 +490,9 @@ void views_close(struct views *views, bool broken)
     pthread_mutex_lock(&views->lock);
     if (broken) {
         distrust(views);
-    } else if (!views_are_calm(views)) {
+    } else if (!views_are_flushed(views)) {
         /* Without room for the stamp, the views are rebuilt after the next boot. */
-        (void)become_calm(views, STATUS_OK);
+        (void)become_flushed(views, STATUS_OK);
     }
     pthread_mutex_unlock(&views->lock);
     env_close(&views->env);

@@ -32,7 +32,7 @@
  *     stamp.damaged        the stamp of views in which damage was found; it is never read
  *
  * Threads: the apply thread writes; any thread reads. Any thread may call views_calm(),
- * views_hurry(), views_are_calm() and views_distrust() meanwhile. */
+ * views_hurry(), views_are_flushed() and views_distrust() meanwhile. */
 #ifndef STORAGE_VIEWS_H
 #define STORAGE_VIEWS_H
 
@@ -68,7 +68,7 @@ struct views {
     bool may_be_clean;       /* The stamp has the clean flag, or may have it after a power cut. */
     bool flushes;            /* LMDB flushes each commit. */
     bool is_distrusted;      /* No stamp is written any more. */
-    atomic_bool is_calm;     /* The clean flag is certain. */
+    atomic_bool is_flushed;  /* The clean flag is certain. */
     atomic_bool hurries;     /* views_hurry() was called after the last views_calm() began. */
     const char *why_dropped; /* By views_open(), for the log. Static text. NULL: none were. */
     _Atomic uint64_t taken;  /* The sum of txn.takes of all commits. */
@@ -112,12 +112,12 @@ int views_commit(struct txn *txn, struct views *views, uint64_t index);
  * It takes long if much was written before, but holds up commits only for its last step.
  * STATUS_VIEWS_DAMAGED: the flush has failed, and the views must not be used any more. After any
  * other failure they stay busy: views_hurry() was called meanwhile, or the stamp has no room. */
-int views_calm(struct views *views);
+int views_make_flushed(struct views *views);
 
 /* The next commit makes the views busy. It does not wait for the disk. */
 void views_hurry(struct views *views);
 
-bool views_are_calm(const struct views *views);
+bool views_are_flushed(const struct views *views);
 
 /* Less than VIEWS_LITTLE_ROOM is left on the disk or in the map. For the thread that writes. */
 bool views_have_little_room(struct views *views);

@@ -122,8 +122,8 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
 bool rounds_step(struct report_rounds *rounds, const struct journal_reader *reader, bool is_night)
 {
     const struct views *views = &reader->journal->views;
-    rounds->is_calm = views_are_calm(views) && !atomic_load(&views->is_under_load);
-    if ((!rounds->is_calm && !is_night) ||
+    rounds->is_flushed = views_are_flushed(views) && !atomic_load(&views->is_under_load);
+    if ((!rounds->is_flushed && !is_night) ||
         (!rounds->is_filling && !take_next(rounds, reader, is_night))) {
         return false;
     }
@@ -136,6 +136,6 @@ bool rounds_step(struct report_rounds *rounds, const struct journal_reader *read
 uint64_t rounds_pause_ms(const struct report_rounds *rounds, uint64_t took_ms)
 {
     const uint64_t percent =
-        rounds->is_first_done || !rounds->is_calm ? ROUNDS_NIGHT_PERCENT : ROUNDS_FIRST_PERCENT;
+        rounds->is_first_done || !rounds->is_flushed ? ROUNDS_NIGHT_PERCENT : ROUNDS_FIRST_PERCENT;
     return took_ms * (100 - percent) / percent;
 }

@@ -23,7 +23,7 @@ struct report_rounds {
     uint64_t disk_budget;
     bool is_first_done;
     uint64_t school; /* The last one that was taken. */
-    bool is_filling, has_discarded, is_calm;
+    bool is_filling, has_discarded, is_flushed;
     uint64_t failed_school; /* The last one whose fill has failed. The caller may clear it. */
 };
 

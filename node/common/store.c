@@ -248,7 +248,8 @@ static int open_views(struct store *store, size_t map_size, struct error *err)
     /* The power often fails twice. So the first write must not take the clean flag away, and a
      * rebuild has the flag from its beginning. */
     struct views *views = &store->journal.views;
-    if ((views->may_be_clean || store->applied == 0) && views_calm(views) == STATUS_VIEWS_DAMAGED) {
+    if ((views->may_be_clean || store->applied == 0) &&
+        views_make_flushed(views) == STATUS_VIEWS_DAMAGED) {
         journal_close(&store->journal, true);
         return error_set(err, STATUS_IO,
             "cannot flush the views in %s. Check the disk: the next start rebuilds them", path);

@@ -358,7 +358,7 @@ static int create_group(struct daemon *d, struct error *err)
         .log = &store->log,
         .journal = &store->journal,
         .applied = store->applied,
-        .are_views_flushed = views_are_calm(&store->journal.views),
+        .are_views_flushed = views_are_flushed(&store->journal.views),
         .term = store->state.term,
         .vote = store->state.vote,
         .loss = store->state.loss,

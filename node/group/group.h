@@ -67,7 +67,7 @@ struct group_options {
     struct log *log;
     struct journal *journal;
     uint64_t applied;       /* The index that journal_open() gave. */
-    bool are_views_flushed; /* As views_are_calm() says. */
+    bool are_views_flushed; /* As views_are_flushed() says. */
     uint64_t term, vote;
     unsigned loss; /* With in_doubt and members as in struct driver_world. */
     bool is_uncertain;

@@ -155,7 +155,7 @@ static void write_views(FILE *out, const struct journal *journal)
 {
     gauge(out, "views_calm",
         "1 if the views would survive a power cut; 0 on a leader under a heavy load",
-        views_are_calm(&journal->views));
+        views_are_flushed(&journal->views));
     gauge(out, "views_unchecked_parts", "parts of the views that were not checked since the start",
         (double)scan_count_unchecked(journal));
 }

@@ -63,7 +63,7 @@ static void begin_piece(struct apply_piece *piece, uint64_t from)
 
 static bool takes_large_pieces(struct journal *journal)
 {
-    return views_are_calm(&journal->views) && !views_have_little_room(&journal->views);
+    return views_are_flushed(&journal->views) && !views_have_little_room(&journal->views);
 }
 
 /* Whether the piece may take one more record. *until_ms is 0 until it outgrows the usual room. */

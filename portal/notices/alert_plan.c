@@ -140,7 +140,7 @@ static unsigned place_for_news(const struct alert_plan *plan)
 static struct due change_due(const struct alert_plan *plan)
 {
     const struct alert_record *told = &plan->record;
-    const int64_t calm_ms = ALERT_CALM_WAITS * plan->wait_ms;
+    const int64_t settled_ms = ALERT_SETTLED_WAITS * plan->wait_ms;
     const int64_t quiet_ms = ALERT_QUIET_WAITS * plan->wait_ms;
     const int64_t quiet_end_ms = told->sent_ms + quiet_ms;
     if (plan->result.level > told->level) {
@@ -149,12 +149,12 @@ static struct due change_due(const struct alert_plan *plan)
     }
     if (plan->result.level == CHECK_LEVEL_OK) {
         const int64_t good_ms = later(plan->good_since_ms, told->sent_ms) +
-            (told->relapses >= ALERT_RELAPSES_MAX ? quiet_ms : calm_ms);
+            (told->relapses >= ALERT_RELAPSES_MAX ? quiet_ms : settled_ms);
         const int64_t untold_ms = later(later(plan->untold_ms, quiet_end_ms), good_ms);
         return (struct due){
             ALERT_CHANGE, told->level > CHECK_LEVEL_OK ? good_ms : untold_ms, place_for_news(plan)};
     }
-    const int64_t from_ms = earlier(plan->untold_ms, plan->repaired_since_ms + calm_ms);
+    const int64_t from_ms = earlier(plan->untold_ms, plan->repaired_since_ms + settled_ms);
     const int64_t addition_ms =
         told->additions < ALERT_ADDITIONS_MAX ? plan->unnamed_since_ms + plan->wait_ms : NEVER;
     return (struct due){ALERT_CHANGE, earlier(addition_ms, later(from_ms, quiet_end_ms)),
@@ -208,7 +208,7 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
 static void note_sent(struct alert_plan *plan, enum alert_step step, int64_t now_ms)
 {
     struct alert_record record = plan->record;
-    const bool was_calm = now_ms - record.sent_ms >= ALERT_QUIET_WAITS * plan->wait_ms;
+    const bool was_settled = now_ms - record.sent_ms >= ALERT_QUIET_WAITS * plan->wait_ms;
     const bool is_ok = plan->sending.level == CHECK_LEVEL_OK;
     record.number++;
     record.sender = plan->sender;
@@ -220,12 +220,12 @@ static void note_sent(struct alert_plan *plan, enum alert_step step, int64_t now
         record.signs++;
         record.sign_ms = now_ms;
     } else if (record.level == CHECK_LEVEL_OK && !is_ok) {
-        record.relapses = was_calm ? 1 : record.relapses + 1;
+        record.relapses = was_settled ? 1 : record.relapses + 1;
     } else if (is_ok && record.relapses >= ALERT_RELAPSES_MAX) {
         record.relapses = 0;
     }
     if (step != ALERT_SIGN) {
-        const bool begins_anew = was_calm || step == ALERT_FIRST;
+        const bool begins_anew = was_settled || step == ALERT_FIRST;
         const bool is_addition = !is_ok && plan->sending.level <= record.level;
         record.additions = begins_anew ? 0 : record.additions + is_addition;
         record.earlier_faults = alert_faults_join(&record.faults, &record.earlier_faults);

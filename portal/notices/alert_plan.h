@@ -10,7 +10,7 @@
 /* In multiples of [alerts] wait. With its default, they are 30 minutes, 1 and 6 hours, and a week.
  */
 enum {
-    ALERT_CALM_WAITS = 15,
+    ALERT_SETTLED_WAITS = 15,
     ALERT_TRY_WAITS = 30,
     ALERT_QUIET_WAITS = 180,
     ALERT_SIGN_WAITS = 5040

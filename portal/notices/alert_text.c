@@ -95,7 +95,7 @@ static void add_advice(
         say(text, language, PHRASE_MAIL_CUT_OFF);
     }
     say(text, language, flaps ? PHRASE_MAIL_OK_LATER : PHRASE_MAIL_OK_AFTER,
-        detail_duration(ALERT_CALM_WAITS * plan->wait_ms));
+        detail_duration(ALERT_SETTLED_WAITS * plan->wait_ms));
 }
 
 void alert_text_write(struct alert_text *text, const struct alert_plan *plan, enum alert_step step,

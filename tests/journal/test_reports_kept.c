@@ -398,7 +398,7 @@ static unsigned take_steps(
 static unsigned go_round(
     struct rules_fixture *f, struct report_rounds *rounds, uint32_t day, int64_t ms, unsigned most)
 {
-    assert_int_equal(views_calm(&f->journal.views), STATUS_OK);
+    assert_int_equal(views_make_flushed(&f->journal.views), STATUS_OK);
     return take_steps(f, rounds, day, ms, most);
 }
 
@@ -608,13 +608,13 @@ static void a_renewal_that_fails_does_not_leave_the_old_tables(void **state)
     expect_renewed(f);
 }
 
-static void a_node_that_is_never_calm_renews_slowly_at_night(void **state)
+static void a_node_that_is_never_flushed_renews_slowly_at_night(void **state)
 {
     struct rules_fixture *f = *state;
     struct report_rounds rounds = {0};
     rules_hold_lesson(f, LESSON, MONDAY, 1);
     fill_and_sign(f);
-    assert_false(views_are_calm(&f->journal.views));
+    assert_false(views_are_flushed(&f->journal.views));
     assert_int_equal(take_steps(f, &rounds, TUESDAY, AT(0, 59), 9), 0);
     assert_int_equal(take_steps(f, &rounds, TUESDAY, AT(1, 1), 1), 1);
     assert_int_equal(rounds_pause_ms(&rounds, 100), 900);
@@ -725,7 +725,7 @@ int main(void)
         TEST(old_tables_answer_until_the_new_ones_are_complete),
         TEST(a_renewal_that_was_cut_off_begins_again),
         TEST(a_renewal_that_fails_does_not_leave_the_old_tables),
-        TEST(a_node_that_is_never_calm_renews_slowly_at_night),
+        TEST(a_node_that_is_never_flushed_renews_slowly_at_night),
         TEST(a_wrong_clock_costs_one_renewal),
         TEST(a_round_waits_for_the_end_of_a_heavy_load),
         TEST(a_start_does_not_repeat_a_fill_that_has_crashed),

@@ -96,7 +96,7 @@ static void flushed_views_take_large_pieces_unless_they_have_little_room(void **
     }
     assert_int_equal(run(f), STATUS_OK);
     assert_in_range(f->piece.count, 1, APPLY_PIECE_RECORDS);
-    assert_int_equal(views_calm(views), STATUS_OK);
+    assert_int_equal(views_make_flushed(views), STATUS_OK);
     views->env.options.map_size = VIEWS_LITTLE_ROOM;
     assert_int_equal(run(f), STATUS_OK);
     assert_in_range(f->piece.count, 1, APPLY_PIECE_RECORDS);
@@ -105,7 +105,7 @@ static void flushed_views_take_large_pieces_unless_they_have_little_room(void **
     assert_int_equal(run(f), STATUS_OK);
     views->env.options.map_size = map_size;
     assert_true(is_disk_full || f->piece.count > APPLY_PIECE_RECORDS);
-    assert_true(views_are_calm(views));
+    assert_true(views_are_flushed(views));
 }
 
 /* A crash has left one of the records from first to last in doubt. Returns the number of commits

@@ -86,7 +86,7 @@ static void write_acts(struct sim *sim)
 {
     const uint64_t before = erasure.newest_act;
     unsigned erased = 0;
-    erasure.is_calm = false;
+    erasure.is_flushed = false;
     for (unsigned i = 0; i < WRITES_MAX && erased < 2; i++) {
         sim_await_progress(sim);
         erased = 0;
@@ -94,7 +94,7 @@ static void write_acts(struct sim *sim)
             erased += erasure.erased_at[name] > before;
         }
     }
-    erasure.is_calm = true;
+    erasure.is_flushed = true;
     sim_await_progress(sim);
 }
 

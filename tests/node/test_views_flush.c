@@ -33,12 +33,12 @@ static void flush(void)
     assert_int_equal(uv_run(&f.loop, UV_RUN_DEFAULT), 0);
 }
 
-static void flushed_views_are_calm(void **state)
+static void a_flush_marks_the_views_as_flushed(void **state)
 {
     (void)state;
-    assert_false(views_are_calm(&f.solo.journal.views));
+    assert_false(views_are_flushed(&f.solo.journal.views));
     flush();
-    assert_true(views_are_calm(&f.solo.journal.views));
+    assert_true(views_are_flushed(&f.solo.journal.views));
 }
 
 static int fail_flush(void *arg, enum env_op op)
@@ -52,14 +52,14 @@ static void a_flush_that_fails_is_damage(void **state)
     (void)state;
     f.solo.journal.views.env.options.fault = fail_flush;
     flush();
-    assert_false(views_are_calm(&f.solo.journal.views));
+    assert_false(views_are_flushed(&f.solo.journal.views));
     assert_true(journal_is_damaged(&f.solo.journal));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST_WITH_FIXTURE(flushed_views_are_calm),
+        TEST_WITH_FIXTURE(a_flush_marks_the_views_as_flushed),
         TEST_WITH_FIXTURE(a_flush_that_fails_is_damage),
     };
     return cmocka_run_group_tests_name("node/views_flush", tests, NULL, NULL);

@@ -122,7 +122,7 @@ static void a_printout_that_is_registered_is_finished(void **state)
     assert_true(document.is_written);
 }
 
-static void a_calm_portal_answers_a_connection_that_is_half_closed(void **state)
+static void an_idle_portal_answers_a_connection_that_is_half_closed(void **state)
 {
     (void)state;
     document.has_left = true;
@@ -136,7 +136,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_printout_is_not_made_on_the_loop),
         TEST_WITH_FIXTURE(in_a_crowd_nothing_is_read_for_a_browser_that_has_left),
         TEST_WITH_FIXTURE(a_printout_that_is_registered_is_finished),
-        TEST_WITH_FIXTURE(a_calm_portal_answers_a_connection_that_is_half_closed),
+        TEST_WITH_FIXTURE(an_idle_portal_answers_a_connection_that_is_half_closed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,7 +8,7 @@
 
 #include <signal.h>
 
-enum { LATE_MS = 20000, HANDSHAKE_MS = 500, FLOW_CONTROL_ERROR = 3, ENHANCE_YOUR_CALM = 11 };
+enum { LATE_MS = 20000, HANDSHAKE_MS = 500, FLOW_CONTROL_ERROR = 3, TOO_MUCH_LOAD = 11 };
 
 struct fixture {
     uv_loop_t loop;
@@ -198,7 +198,7 @@ static void who_has_calls_broken_off_may_not_do_so_without_end(void **state)
         calls++;
     }
     assert_true(hear(&f->wild, GOAWAY, &frame));
-    assert_int_equal(error_of(&frame, AFTER_LAST_STREAM), ENHANCE_YOUR_CALM);
+    assert_int_equal(error_of(&frame, AFTER_LAST_STREAM), TOO_MUCH_LOAD);
 }
 
 /* RFC 9113 §8.1: whoever is answered before the end need not go on, and the stream is not kept. */

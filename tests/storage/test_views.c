@@ -171,21 +171,21 @@ static void the_clean_flag_is_gone_before_the_first_write_commits(void **state)
     assert_int_equal(open_views(f, first_boot), 0);
 }
 
-static void calm_views_are_trusted_under_another_boot_and_busy_ones_are_not(void **state)
+static void flushed_views_are_trusted_under_another_boot_and_busy_ones_are_not(void **state)
 {
     struct fixture *f = *state;
     (void)open_views(f, first_boot);
     write_index(f, 7);
-    assert_false(views_are_calm(&f->views));
-    assert_int_equal(views_calm(&f->views), STATUS_OK);
+    assert_false(views_are_flushed(&f->views));
+    assert_int_equal(views_make_flushed(&f->views), STATUS_OK);
     write_index(f, 8);
-    assert_true(views_are_calm(&f->views));
+    assert_true(views_are_flushed(&f->views));
     env_close(&f->views.env); /* Like a process that is killed. */
     assert_int_equal(open_views(f, second_boot), 8);
-    assert_int_equal(views_calm(&f->views), STATUS_OK);
+    assert_int_equal(views_make_flushed(&f->views), STATUS_OK);
     views_hurry(&f->views);
     write_index(f, 9);
-    assert_false(views_are_calm(&f->views));
+    assert_false(views_are_flushed(&f->views));
     env_close(&f->views.env);
     assert_int_equal(open_views(f, first_boot), 0);
 }
@@ -199,7 +199,7 @@ static void views_are_dropped_after_a_flush_that_has_failed(void **state)
         write_index(f, 7);
         let_fail(f, ENV_OP_SYNC);
         if (!at_close) {
-            assert_int_equal(views_calm(&f->views), STATUS_VIEWS_DAMAGED);
+            assert_int_equal(views_make_flushed(&f->views), STATUS_VIEWS_DAMAGED);
             f->views.env.options.fault = NULL;
         }
         views_close(&f->views, false);
@@ -212,11 +212,11 @@ static void no_stamp_comes_back_to_views_that_are_distrusted(void **state)
     struct fixture *f = *state;
     (void)open_views(f, first_boot);
     write_index(f, 7);
-    assert_int_equal(views_calm(&f->views), STATUS_OK);
+    assert_int_equal(views_make_flushed(&f->views), STATUS_OK);
     views_distrust(&f->views);
     views_hurry(&f->views);
     write_index(f, 8);
-    assert_int_not_equal(views_calm(&f->views), STATUS_OK);
+    assert_int_not_equal(views_make_flushed(&f->views), STATUS_OK);
     views_close(&f->views, false);
     assert_int_equal(open_views(f, first_boot), 0);
 }
@@ -227,11 +227,11 @@ static void views_are_written_although_the_stamp_cannot_change(void **state)
     struct fixture *f = *state;
     (void)open_views(f, first_boot);
     assert_int_equal(mkdir(tmpdir_path(&f->dir, "views/1/stamp.new"), 0700), 0);
-    assert_int_equal(views_calm(&f->views), STATUS_IO);
+    assert_int_equal(views_make_flushed(&f->views), STATUS_IO);
     write_index(f, 7);
-    assert_false(views_are_calm(&f->views) || f->views.flushes);
+    assert_false(views_are_flushed(&f->views) || f->views.flushes);
     assert_int_equal(rmdir(tmpdir_path(&f->dir, "views/1/stamp.new")), 0);
-    assert_int_equal(views_calm(&f->views), STATUS_OK);
+    assert_int_equal(views_make_flushed(&f->views), STATUS_OK);
     assert_int_equal(mkdir(tmpdir_path(&f->dir, "views/1/stamp.new"), 0700), 0);
     views_hurry(&f->views);
     write_index(f, 8);
@@ -486,7 +486,7 @@ int main(void)
         TEST_WITH_FIXTURE(views_closed_cleanly_are_trusted_under_another_boot),
         TEST_WITH_FIXTURE(the_clean_flag_is_gone_with_the_first_write),
         TEST_WITH_FIXTURE(the_clean_flag_is_gone_before_the_first_write_commits),
-        TEST_WITH_FIXTURE(calm_views_are_trusted_under_another_boot_and_busy_ones_are_not),
+        TEST_WITH_FIXTURE(flushed_views_are_trusted_under_another_boot_and_busy_ones_are_not),
         TEST_WITH_FIXTURE(views_are_dropped_after_a_flush_that_has_failed),
         TEST_WITH_FIXTURE(no_stamp_comes_back_to_views_that_are_distrusted),
         TEST_WITH_FIXTURE(views_are_written_although_the_stamp_cannot_change),

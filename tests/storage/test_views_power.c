@@ -255,14 +255,14 @@ static void start(void)
 
 /* The flush that fails is not the step at which the process ends: only the scans would find that.
  */
-static void become_calm(void)
+static void become_flushed(void)
 {
     const unsigned steps = w.steps;
     const bool fails = random_below(&w.random, FAILS_ONCE_IN) == 0;
     w.disk.flush_fails = fails;
     w.steps = fails ? 0 : steps;
     w.promised = fails ? 0 : w.promised;
-    assert_int_equal(views_calm(&w.views), fails ? STATUS_VIEWS_DAMAGED : STATUS_OK);
+    assert_int_equal(views_make_flushed(&w.views), fails ? STATUS_VIEWS_DAMAGED : STATUS_OK);
     if (fails) {
         w.steps = 1;
         step();
@@ -271,20 +271,20 @@ static void become_calm(void)
 
 static void run_until_the_end(void)
 {
-    bool wants_calm = false;
+    bool wants_full_flush = false;
     w.steps = 1 + random_below(&w.random, STEPS_MAX);
     w.promised = 0;
     while (!w.has_ended) {
         if (random_below(&w.random, SWITCH_ONCE_IN) == 0) {
-            wants_calm = !wants_calm;
+            wants_full_flush = !wants_full_flush;
             w.promised = 0;
-            wants_calm ? become_calm() : views_hurry(&w.views);
+            wants_full_flush ? become_flushed() : views_hurry(&w.views);
         }
         if (!w.has_ended) {
             assert_int_equal(apply(++w.committed), STATUS_OK);
         }
         /* Without the map LMDB flushes the meta page by O_DSYNC, which this disk does not see. */
-        if (!w.has_ended && wants_calm) {
+        if (!w.has_ended && wants_full_flush) {
             w.promised = w.committed - !w.views.env.reserve.is_mapped;
         }
         step();

@@ -100,7 +100,7 @@ static uint64_t pick(struct sim_erasure *e, enum sim_deed deed)
 
 static struct sim_erasure_entry invent(struct sim_erasure *e)
 {
-    const unsigned dice = e->is_calm ? 0 : random_below(&e->random, PERCENT);
+    const unsigned dice = e->is_flushed ? 0 : random_below(&e->random, PERCENT);
     const uint64_t names = pick(e, SIM_NAMES);
     const uint64_t block = pick(e, SIM_BLOCK);
     if (dice >= 70 && block != 0) {
@@ -415,7 +415,7 @@ static void check_log(const struct sim_erasure *e, struct sim_node *node)
 static void on_check(void *arg, struct sim *sim)
 {
     struct sim_erasure *e = arg;
-    e->is_calm = true;
+    e->is_flushed = true;
     sim_await_progress(sim);
     for (unsigned i = 0; i < sim->options.nodes && sim->violation[0] == '\0'; i++) {
         struct sim_node *node = &sim->nodes[i];
@@ -479,6 +479,6 @@ void sim_erasure_reset(struct sim_erasure *e, uint64_t seed)
     e->random.state = seed ^ 0x6572617365U;
     e->entry_count = SIM_SCHOOL_SET_UP;
     e->newest_act = e->validated = 0;
-    e->is_calm = false;
+    e->is_flushed = false;
     e->writer = (struct sim_school_writer){0};
 }

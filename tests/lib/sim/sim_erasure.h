@@ -42,7 +42,7 @@ struct sim_erasure {
     uint64_t newest_act;
     uint8_t digests[2 * SIM_ERASURE_ENTRIES_MAX][SHA256_SIZE];
     uint64_t validated; /* So many digests are known. */
-    bool is_calm;       /* Clients only register persons. */
+    bool is_flushed;    /* Clients only register persons. */
     struct sim_school_writer writer;
     struct school_draft draft;
     struct {
