@@ -5,8 +5,8 @@
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/entries.h"
 #include "journal/facts/epochs.h"
-#include "journal/facts/order_entries.h"
 #include "journal/facts/row_prefetch.h"
+#include "journal/facts/setting_entries.h"
 #include "journal/rules/lessons.h"
 #include "journal/rules/means.h"
 #include "journal/rules/validator.h"
@@ -318,12 +318,13 @@ static bool carry_out(struct application *a, const struct entry *entry, struct v
     return a->txn->status == STATUS_OK && verdict->outcome == VERDICT_ACCEPTED;
 }
 
-static void note_orders(struct application *a, const Zhurnal__V1__Draft *draft)
+static void note_signed_settings(struct application *a, const Zhurnal__V1__Draft *draft)
 {
-    for (size_t i = 0; draft->school == 0 && i < draft->n_events && !a->journal->has_orders; i++) {
+    for (size_t i = 0; draft->school == 0 && i < draft->n_events && !a->journal->has_settings;
+         i++) {
         if (draft->events[i]->kind_case == ZHURNAL__V1__EVENT__KIND_ORDER_RECORDED) {
-            order_entries_add(a->txn, a->journal->state, a->record->index);
-            a->journal->has_orders = true;
+            setting_entries_add(a->txn, a->journal->state, a->record->index);
+            a->journal->has_settings = true;
         }
     }
 }
@@ -352,7 +353,7 @@ static void validate(struct application *a, const struct entry *entry, struct ve
     txn_fail(a->txn, decide(&state, entry->slice, draft, entry->principal, a->arena, verdict));
     if (verdict->outcome == VERDICT_ACCEPTED && carry_out(a, entry, verdict)) {
         turn(a, draft->events[0]);
-        note_orders(a, draft);
+        note_signed_settings(a, draft);
         return;
     }
     (void)refuse_too_much(a->txn, a->arena, verdict);
@@ -467,7 +468,7 @@ int journal_apply(struct txn *txn, struct journal *journal, const struct record 
     assert(arena->limit == JOURNAL_ARENA_LIMIT && arena->used == 0);
 
     *verdict = (struct verdict){0};
-    journal->has_orders = false;
+    journal->has_settings = false;
     struct application a = {
         .txn = txn, .journal = journal, .record = record, .arena = arena, .state = journal->now};
     if (txn->status != STATUS_OK) {

@@ -64,7 +64,7 @@ struct journal {
     /* For the apply thread: after the last record of the transaction that it has open. */
     struct journal_progress now;
     uint8_t entry_id[ENTRY_ID_SIZE]; /* Of the last command; zeros if it does not decode. */
-    bool has_orders; /* The last record is an accepted entry with an OrderRecorded. */
+    bool has_settings; /* The last record is an accepted entry with an OrderRecorded. */
     /* The same: rows of `facts` as they were after the record at rows_index, read or packed. */
     struct facts rows;
     struct arena rows_arena;

@@ -90,11 +90,11 @@ static int erase(void *arg, struct record *record, struct error *err)
     int status =
         coverage_of_record(&eraser->views, scrub->journal, record, &eraser->arena, &eraser->parts);
     if (status == STATUS_OK && eraser->parts.most == COVERAGE_ERASED) {
-        const struct erased_order order = {.payload = record->payload,
+        const struct erased_plan plan = {.payload = record->payload,
             .is_erased = record->kind == RECORD_ERASED,
             .covers = is_covered,
             .context = eraser};
-        status = erased_make(&order, &eraser->payload, &count);
+        status = erased_make(&plan, &eraser->payload, &count);
     }
     if (status != STATUS_OK) {
         return error_set(err, status,
@@ -123,11 +123,11 @@ static void tell_progress(void *arg, uint64_t done, uint64_t total)
 int scrub_copy(struct scrub *scrub, struct error *err)
 {
     struct eraser eraser = {.scrub = scrub};
-    const struct log_scrub order = {
+    const struct log_scrub plan = {
         .scrubbed = scrub->act, .change = erase, .progress = tell_progress, .arg = &eraser};
     arena_init(&eraser.arena, JOURNAL_ARENA_LIMIT);
     txn_begin_read(&eraser.views, &scrub->journal->views.env);
-    int status = log_scrub_copy(scrub->log, &order, err);
+    int status = log_scrub_copy(scrub->log, &plan, err);
     txn_abort(&eraser.views);
     arena_reset(&eraser.arena);
     buffer_deinit(&eraser.payload);
@@ -160,11 +160,11 @@ static bool has_text(
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
     parts.count = coverage_try(views, &trial, record, &arena, &parts.at);
     if (parts.count > 0) {
-        const struct erased_order order = {.payload = record->payload,
+        const struct erased_plan plan = {.payload = record->payload,
             .is_erased = record->kind == RECORD_ERASED,
             .covers = was_covered,
             .context = &parts};
-        txn_fail(views, erased_make(&order, &payload, &count));
+        txn_fail(views, erased_make(&plan, &payload, &count));
     }
     buffer_deinit(&payload);
     arena_reset(&arena);

@@ -19,7 +19,7 @@ static bool can_read(
 }
 
 /* The orders may hold a longer certificate of the portal's key, and one for its school. */
-static void check_with_orders(
+static void check_with_signed_settings(
     const struct portal_config *config, struct config_file *file, int line)
 {
     struct error err;
@@ -40,7 +40,7 @@ static void check_with_orders(
         config_fault(file, line,
             "%s is not the certificate of a front end: issue one by zhurnalctl portal add",
             config->certificate);
-    } else if (orders_revoked(trust_orders(trust), &chosen.identity)) {
+    } else if (signed_settings_revoked(trust_settings(trust), &chosen.identity)) {
         config_fault(file, line, "%s is revoked: add the portal again by zhurnalctl portal add",
             config->certificate);
     } else {
@@ -51,14 +51,15 @@ static void check_with_orders(
 }
 
 /* The portal replaces the file, and keeps others beside it. */
-static void check_orders_place(const struct portal_config *config, struct config_file *file)
+static void check_signed_settings_place(
+    const struct portal_config *config, struct config_file *file)
 {
     char directory[CONFIG_TEXT_SIZE];
-    char *slash = strrchr(memcpy(directory, config->orders, sizeof directory), '/');
+    char *slash = strrchr(memcpy(directory, config->settings, sizeof directory), '/');
     if (slash != NULL) {
         slash[slash == directory] = '\0';
     }
-    if (config->orders[0] != '\0') {
+    if (config->settings[0] != '\0') {
         config_check_directory(
             file, config_line(file, "cluster", "orders"), slash != NULL ? directory : ".");
     }
@@ -84,7 +85,7 @@ static void check_cluster(const struct portal_config *config, struct config_file
         bool is_key = strstr(err.text, TLS_WRONG_KEY) != NULL;
         config_fault(file, is_key ? config_line(file, "cluster", "key") : line, "%s", err.text);
     } else {
-        check_with_orders(config, file, line);
+        check_with_signed_settings(config, file, line);
     }
     tls_context_destroy(context);
 }
@@ -129,7 +130,7 @@ void portal_check(const struct portal_config *config, struct config_file *file)
         }
     }
     check_cluster(config, file);
-    check_orders_place(config, file);
+    check_signed_settings_place(config, file);
     check_https(config, file);
     check_example(file, "smtp", config->smtp);
     check_example(file, "sender", config->sender);

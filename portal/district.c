@@ -6,8 +6,8 @@
 #include "portal/notices/mailbox.h"
 #include "rpc/client.h"
 #include "rpc/cluster_health/health_result.h"
-#include "rpc/orders/exchange.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/exchange.h"
+#include "rpc/signed_settings/settings_file.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdio.h>
@@ -29,7 +29,7 @@ struct visited {
     bool needs_attention;
     struct alert_heard alerts;
     bool has_complained; /* The log has the failure of its last exchange. */
-    struct order_exchange exchange;
+    struct settings_exchange exchange;
     Zhurnal__V1__PortalReport report;
     struct mailbox_report mailbox;
     uint64_t mailbox_number; /* Of the last such report that it has answered. 0: none. */
@@ -247,7 +247,8 @@ static void call(struct visited *visited, const struct rpc_stream_options *given
     visited->is_busy = channel != NULL && rpc_unary_start(channel, &options, request) != NULL;
 }
 
-static void on_orders(struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes raw)
+static void on_signed_settings(
+    struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes raw)
 {
     struct visited *visited = rpc_stream_user(stream);
     const Zhurnal__V1__ExchangeOrdersResponse *response = (const void *)message;
@@ -263,7 +264,7 @@ static void on_orders(struct rpc_stream *stream, const ProtobufCMessage *message
         mailbox_hear(visited->district->config->mailbox, response->mailboxes[i], wall_clock_ms());
     }
     visited->mailbox_number = visited->mailbox.message.number;
-    (void)order_exchange_take(&visited->exchange, response, &visited->err);
+    (void)settings_exchange_take(&visited->exchange, response, &visited->err);
 }
 
 static void exchange(struct visited *visited);
@@ -288,14 +289,14 @@ static void on_exchanged(struct rpc_stream *stream, const struct rpc_result *res
         alert_heard_take(&visited->alerts, visited->node, NULL, 0);
     }
     visited->has_complained = has_failed;
-    visited->district->said.has_orders |= result->answered;
+    visited->district->said.has_settings |= result->answered;
     end_visit(visited);
 }
 
 static void exchange(struct visited *visited)
 {
     static const struct rpc_stream_options options = {
-        .on_message = on_orders, .on_status = on_exchanged};
+        .on_message = on_signed_settings, .on_status = on_exchanged};
     const struct district_events *events = &visited->district->events;
     zhurnal__v1__portal_report__init(&visited->report);
     events->report(events->arg, &visited->report);
@@ -303,7 +304,7 @@ static void exchange(struct visited *visited)
         mailbox_report(visited->district->config->mailbox, &visited->mailbox, wall_clock_ms());
     visited->exchange.request.portal = &visited->report;
     visited->exchange.request.alerts = events->report_alerts(events->arg);
-    order_exchange_tell(&visited->exchange, visited->district->config->configured);
+    settings_exchange_tell(&visited->exchange, visited->district->config->configured);
     visited->err.status = STATUS_OK;
     call(visited, &options, &visited->exchange.request.base);
 }
@@ -353,7 +354,7 @@ static void on_standing_end(struct rpc_stream *stream, const struct rpc_result *
     const struct rpc_channel *channel = channel_of(visited->district, visited->address);
     if (result->code == GRPC_OK) {
         visited->reach = NODES_FRESH;
-        order_exchange_begin(&visited->exchange, trust_orders(visited->district->trust));
+        settings_exchange_begin(&visited->exchange, trust_settings(visited->district->trust));
         exchange(visited);
         return;
     }
@@ -414,7 +415,7 @@ static void on_time(uv_timer_t *timer)
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
     struct district *district = timer->data;
     char why[NODES_WHY_SIZE];
-    if (district->asked_ms != 0 && district->said.has_orders &&
+    if (district->asked_ms != 0 && district->said.has_settings &&
         !mailbox_has_news(district->config->mailbox, wall_clock_ms()) &&
         district_reach(district, why) == NODES_FRESH &&
         uv_now(timer->loop) - district->asked_ms + RETRY_MS / 2 < round_ms(district)) {
@@ -478,8 +479,8 @@ struct district *district_create(const struct portal_config *config, struct trus
     district->config = config;
     district->trust = trust;
     district->contacts = contacts;
-    if (config->orders[0] != '\0') {
-        (void)snprintf(district->path, sizeof district->path, "%s.members", config->orders);
+    if (config->settings[0] != '\0') {
+        (void)snprintf(district->path, sizeof district->path, "%s.members", config->settings);
     }
     load_further(district);
     return district;

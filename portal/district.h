@@ -24,7 +24,7 @@ struct district_events {
 /* What the nodes have said. */
 struct district_said {
     struct node_addresses addresses; /* Those of the configuration, and the further members. */
-    bool has_orders;                 /* An exchange has ended, or the node knows no orders. */
+    bool has_settings;               /* An exchange has ended, or the node knows no orders. */
     bool needs_attention;
     struct alert_heard alerts;
     uint32_t level;

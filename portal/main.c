@@ -11,8 +11,8 @@
 #include "portal/notices/courier.h"
 #include "portal/site.h"
 #include "proto/credentials/card_entry.h"
-#include "rpc/orders/orders_file.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -209,14 +209,15 @@ static int hand_over(struct portal_config *config, const char *address, struct e
 /* By the file of orders, as the running portal has saved it. */
 static int add_cluster_mail(struct portal_config *config, struct error *err)
 {
-    struct orders *orders;
-    if (config->orders[0] == '\0' || settings_overridden(config->configured, SETTING_MAIL)) {
+    struct signed_settings *settings;
+    if (config->settings[0] == '\0' || settings_overridden(config->configured, SETTING_MAIL)) {
         return STATUS_OK;
     }
-    int status = orders_create_for(&orders, config->authority, err);
-    status = status == STATUS_OK ? orders_load(orders, config->orders, NULL, err) : status;
-    status = status == STATUS_OK ? cluster_mail_take(config, orders, 0, err) : status;
-    orders_destroy(orders);
+    int status = signed_settings_create_for(&settings, config->authority, err);
+    status =
+        status == STATUS_OK ? signed_settings_load(settings, config->settings, NULL, err) : status;
+    status = status == STATUS_OK ? cluster_mail_take(config, settings, 0, err) : status;
+    signed_settings_destroy(settings);
     return status;
 }
 

@@ -204,12 +204,13 @@ void probe_note_browser(struct probe *probe, const char *host, uint64_t epoch)
 /* ---- rounds ---- */
 
 /* A revoked portal may still run at the address, but it can serve nobody. */
-static const char *failure_of(const struct probe_attempt *attempt, const struct orders *orders)
+static const char *failure_of(
+    const struct probe_attempt *attempt, const struct signed_settings *settings)
 {
     if (attempt->failure[0] != '\0') {
         return attempt->failure;
     }
-    if (orders_revocation(orders, IDENTITY_FRONTEND, attempt->witness.name) != NULL) {
+    if (signed_settings_revocation(settings, IDENTITY_FRONTEND, attempt->witness.name) != NULL) {
         return "a revoked portal answers";
     }
     return attempt->sub_name[0] != '\0' && strcmp(attempt->sub_name, attempt->witness.sub_name) != 0
@@ -252,7 +253,7 @@ static bool take(struct probe *probe, struct target *target, const char *failure
 }
 
 /* A reload may have changed the targets meanwhile, and then the next round is due already. */
-static bool end_round(struct probe *probe, const struct orders *orders, uint64_t now_ms)
+static bool end_round(struct probe *probe, const struct signed_settings *settings, uint64_t now_ms)
 {
     bool has_changed = false, is_uncertain = false;
     (void)uv_thread_join(&probe->thread);
@@ -261,7 +262,7 @@ static bool end_round(struct probe *probe, const struct orders *orders, uint64_t
         const struct probe_attempt *attempt = &probe->round.attempts[i];
         struct target *target = find(&probe->targets, probe->round.address, attempt->sub_name);
         if (target != NULL && attempt->is_made) {
-            has_changed |= take(probe, target, failure_of(attempt, orders), attempt);
+            has_changed |= take(probe, target, failure_of(attempt, settings), attempt);
             is_uncertain |= target->failures > 0 && target->failures < FAILURES_MIN;
         }
     }
@@ -296,11 +297,12 @@ static void begin_round(struct probe *probe, uint64_t now_ms)
     probe->is_running = uv_thread_create(&probe->thread, run, probe) == 0;
 }
 
-bool probe_tick(struct probe *probe, const struct orders *orders, uint64_t epoch, uint64_t now_ms)
+bool probe_tick(
+    struct probe *probe, const struct signed_settings *settings, uint64_t epoch, uint64_t now_ms)
 {
     bool has_changed = false;
     if (probe->is_running) {
-        has_changed = atomic_load(&probe->is_done) && end_round(probe, orders, now_ms);
+        has_changed = atomic_load(&probe->is_done) && end_round(probe, settings, now_ms);
     } else if (probe->has_key && probe->targets.count > 0 &&
         (now_ms >= probe->due_ms || epoch != probe->epoch)) {
         probe->epoch = epoch;
@@ -341,8 +343,8 @@ void probe_configure(struct probe *probe, const struct portal_config *config, co
     memcpy(probe->own.sub_name, config->own_sub_name, sizeof probe->own.sub_name);
     probe->has_key = keys_read(config->key, probe->key, NULL) == STATUS_OK;
     probe->due_ms = 0;
-    if (is_first && config->orders[0] != '\0') {
-        (void)snprintf(probe->path, sizeof probe->path, "%s.reached", config->orders);
+    if (is_first && config->settings[0] != '\0') {
+        (void)snprintf(probe->path, sizeof probe->path, "%s.reached", config->settings);
         load(probe);
     }
 }

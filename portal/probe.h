@@ -6,7 +6,7 @@
 
 #include "portal/common/config.h"
 #include "portal/probe_fetch.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 
 #include <stdio.h>
 
@@ -23,7 +23,8 @@ void probe_configure(struct probe *probe, const struct portal_config *config, co
 
 /* Call it several times a second. Returns true if the report has changed. epoch is the cluster's,
  * or 0 while it is not known. */
-bool probe_tick(struct probe *probe, const struct orders *orders, uint64_t epoch, uint64_t now_ms);
+bool probe_tick(
+    struct probe *probe, const struct signed_settings *settings, uint64_t epoch, uint64_t now_ms);
 /* A browser has asked for this host, as the header Host has it. It does no I/O. */
 void probe_note_browser(struct probe *probe, const char *host, uint64_t epoch);
 

@@ -14,7 +14,7 @@
 #include "portal/portal.h"
 #include "portal/routes.h"
 #include "portal/site_routes.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <inttypes.h>
@@ -97,7 +97,7 @@ int site_open_school(struct site *site, uint64_t school, struct portal **portal,
         : error_set(err, STATUS_INVALID,
               "%s has no certificate of this portal for school %" PRIu64
               ": check the number, or run zhurnalctl school add",
-              site->config.orders, school);
+              site->config.settings, school);
 }
 
 /* A school that fails is logged, and does not keep the others from being served. */
@@ -155,12 +155,12 @@ static void reload_school(struct site *site, struct site_school *school)
 static void take_mail(struct site *site)
 {
     struct error err;
-    const struct orders *orders = trust_orders(site->shared.trust);
-    site->mail = settings_held(orders, SETTING_MAIL);
+    const struct signed_settings *settings = trust_settings(site->shared.trust);
+    site->mail = settings_held(settings, SETTING_MAIL);
     site->mail_epoch = district_said(site->district)->epoch;
-    site->is_mail_confirmed = settings_confirmed(orders, SETTINGS_PREFIX_MAIL, site->mail_epoch);
+    site->is_mail_confirmed = settings_confirmed(settings, SETTINGS_PREFIX_MAIL, site->mail_epoch);
     site->is_mail_unusable =
-        cluster_mail_take(&site->config, orders, site->mail_epoch, &err) != STATUS_OK;
+        cluster_mail_take(&site->config, settings, site->mail_epoch, &err) != STATUS_OK;
     mailbox_configure(site->mailbox, &site->config, wall_clock_ms());
     if (site->is_mail_unusable) {
         (void)fprintf(stderr, "zhurnal-portal: %s\n", err.text);
@@ -175,13 +175,13 @@ static void take_mail(struct site *site)
 static void follow_mail(struct site *site)
 {
     struct site_school *school;
-    const struct orders *orders = trust_orders(site->shared.trust);
+    const struct signed_settings *settings = trust_settings(site->shared.trust);
     const uint64_t epoch = district_said(site->district)->epoch;
-    if (site->mail == settings_held(orders, SETTING_MAIL) &&
+    if (site->mail == settings_held(settings, SETTING_MAIL) &&
         (site->mail == NULL ||
             (site->mail_epoch == epoch &&
                 site->is_mail_confirmed ==
-                    settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch)))) {
+                    settings_confirmed(settings, SETTINGS_PREFIX_MAIL, epoch)))) {
         return;
     }
     take_mail(site);
@@ -196,7 +196,7 @@ static void renew(struct site *site)
     struct error err;
     struct site_school *school;
     int64_t ends_s = site->certificate.not_after_s;
-    site->orders_version = orders_version(trust_orders(site->shared.trust));
+    site->signed_settings_version = signed_settings_version(trust_settings(site->shared.trust));
     site->renewed_ms = uv_now(&site->loop);
     if (district_renew(site->district, &site->certificate, &err) != STATUS_OK) {
         (void)fprintf(stderr, "zhurnal-portal: %s\n", err.text);
@@ -219,7 +219,7 @@ static void on_answered(void *arg)
     struct site *site = arg;
     struct error err;
     const struct district_said *said = district_said(site->district);
-    site->shared.has_orders = said->has_orders;
+    site->shared.has_settings = said->has_settings;
     site->shared.level = said->level;
     struct site_school *school;
     TAILQ_FOREACH (school, &site->schools, link) {
@@ -232,7 +232,8 @@ static void on_answered(void *arg)
     }
     site->cannot_save = cannot_save;
     follow_mail(site);
-    if (site->orders_version != orders_version(trust_orders(site->shared.trust)) ||
+    if (site->signed_settings_version !=
+            signed_settings_version(trust_settings(site->shared.trust)) ||
         memcmp(&site->addresses, &said->addresses, sizeof site->addresses) != 0 ||
         uv_now(&site->loop) - site->renewed_ms >= RENEW_EVERY_MS) {
         renew(site);
@@ -414,7 +415,7 @@ static void on_look_time(uv_timer_t *timer)
         has_own_fault || health_is_of_cluster(site->fault);
     site->admission.queue.round_trip_ms = nodes_round_trip_ms(district_nodes(site->district));
     list_if_due(site);
-    const bool has_probed = probe_tick(site->probe, trust_orders(site->shared.trust),
+    const bool has_probed = probe_tick(site->probe, trust_settings(site->shared.trust),
         district_said(site->district)->epoch, uv_now(&site->loop));
     if (alerts_turn(site->alerts, &district_said(site->district)->alerts) || has_probed) {
         district_hurry(site->district);
@@ -441,7 +442,7 @@ static const char *needs_restart(const struct portal_config *a, const struct por
     if (!is_same_address(&a->metrics, &b->metrics)) {
         return "listen under [metrics]";
     }
-    if (strcmp(a->orders, b->orders) != 0) {
+    if (strcmp(a->settings, b->settings) != 0) {
         return "orders under [cluster]";
     }
     return (a->https_key[0] == '\0') != (b->https_key[0] == '\0') ? "the use of [https]" : NULL;

@@ -42,11 +42,11 @@ struct site {
     uv_timer_t timer;
     uint64_t started_ms, listed_ms, fault_since_ms;
     /* What the schools' contacts were last made from. */
-    size_t orders_version;
+    size_t signed_settings_version;
     struct node_addresses addresses;
     uint64_t renewed_ms;
     /* What the mail of the configuration was last made from, and whether that has failed. */
-    const struct order *mail;
+    const struct signed_setting *mail;
     uint64_t mail_epoch;
     bool is_mail_confirmed, is_mail_unusable;
     char push_refusal[SITE_REFUSAL_SIZE]; /* Nodes take no longer text. */

@@ -246,7 +246,7 @@ static void take_list(
 static void take_without_school(const struct site *site, struct http_request *request)
 {
     const char *path = request->path;
-    if (strncmp(path, PREFIX, strlen(PREFIX)) == 0 && !site->shared.has_orders) {
+    if (strncmp(path, PREFIX, strlen(PREFIX)) == 0 && !site->shared.has_settings) {
         answer_plain(
             request, GRPC_UNAVAILABLE, "Журнал сейчас недоступен. Повторите чуть позже.\n");
     } else if (strncmp(path, PREFIX, strlen(PREFIX)) == 0) {

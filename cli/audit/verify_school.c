@@ -12,7 +12,7 @@
 #include <time.h>
 
 struct job {
-    const struct verify_school *order;
+    const struct verify_school *wanted;
     struct evidence_list trees; /* What each endpoint has signed, in their order. */
     struct evidence_list kept;  /* The caller's evidence about this school. It is borrowed. */
     struct against signed_trees, against_kept;
@@ -31,8 +31,8 @@ static int no_memory(void)
 
 static int log_is_wrong(const struct job *job, struct wrong_record wrong)
 {
-    job->order->observer->wrong = wrong;
-    job->order->observer->is_log_wrong = true;
+    job->wanted->observer->wrong = wrong;
+    job->wanted->observer->is_log_wrong = true;
     return EXIT_REFUSED;
 }
 
@@ -41,7 +41,7 @@ static int log_is_wrong(const struct job *job, struct wrong_record wrong)
 static int take_proof(
     const struct job *job, const Zhurnal__V1__GetProofResponse *answer, struct evidence *tree)
 {
-    int code = log_keys_open(job->order->keys, answer, job->order->school, &tree->checkpoint);
+    int code = log_keys_open(job->wanted->keys, answer, job->wanted->school, &tree->checkpoint);
     buffer_clear(&tree->note);
     buffer_clear(&tree->recoveries);
     int status = buffer_append(&tree->note, answer->checkpoint, strlen(answer->checkpoint));
@@ -61,11 +61,11 @@ static int fetch_leaves(const struct job *job, unsigned endpoint, struct evidenc
 {
     Zhurnal__V1__GetProofRequest request = ZHURNAL__V1__GET_PROOF_REQUEST__INIT;
     int code = EXIT_OK;
-    request.school = job->order->school;
+    request.school = job->wanted->school;
     do {
         struct rpc_answer answer;
         request.leaves_from = tree->leaves.size / SHA256_SIZE + 1;
-        if (session_call_at(job->order->session, endpoint, &request.base, 0, &answer) != GRPC_OK) {
+        if (session_call_at(job->wanted->session, endpoint, &request.base, 0, &answer) != GRPC_OK) {
             say("%s cannot be verified", tree->file);
             code = say_failure(answer.code, answer.sentence);
         } else {
@@ -82,7 +82,7 @@ static int fetch_tree(struct job *job, unsigned endpoint)
     uint8_t root[SHA256_SIZE];
     struct error err;
     struct evidence empty = {
-        .kind = EVIDENCE_LEAVES, .file = job->order->session->context->endpoints[endpoint]};
+        .kind = EVIDENCE_LEAVES, .file = job->wanted->session->context->endpoints[endpoint]};
     if (evidence_add(&job->trees, &empty, &err) != STATUS_OK) {
         return say_error(&err);
     }
@@ -163,7 +163,7 @@ static int compare_with_trees(const struct job *job, unsigned endpoint)
         if (result->differs) {
             say("%s: entry %" PRIu64 " of school %" PRIu64 ", at index %" PRIu64
                 ", is not the one that %s has signed",
-                name, result->school_index, job->order->school, result->index,
+                name, result->school_index, job->wanted->school, result->index,
                 i == endpoint ? "this node" : result->evidence->file);
             say("%s has: %s", name, result->entry != NULL ? result->entry : "an entry");
             const char *other = i != endpoint ? result->evidence->file : NULL;
@@ -180,7 +180,7 @@ static int compare_with_trees(const struct job *job, unsigned endpoint)
 
 static int read_entries(struct job *job, unsigned endpoint)
 {
-    uint64_t school = job->order->school;
+    uint64_t school = job->wanted->school;
     Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
     const struct records_taker taker = {.take = take_entry, .note = note_erased, .arg = job};
     struct error err = {0};
@@ -192,7 +192,7 @@ static int read_entries(struct job *job, unsigned endpoint)
         : no_memory();
     if (code == EXIT_OK && request.limit > 0) {
         progress_begin(&job->progress, "verifying", request.limit);
-        code = records_read(job->order->session, endpoint, &request, &taker, &err);
+        code = records_read(job->wanted->session, endpoint, &request, &taker, &err);
         progress_end(&job->progress);
     }
     if (err.status != STATUS_OK) {
@@ -201,7 +201,7 @@ static int read_entries(struct job *job, unsigned endpoint)
         code = err.status == STATUS_CORRUPT ? log_is_wrong(job, wrong) : code;
     }
     if (code == EXIT_OK) {
-        session_warn_of_crash(job->order->session, endpoint);
+        session_warn_of_crash(job->wanted->session, endpoint);
         (void)against_end(&job->signed_trees);
         code = compare_with_trees(job, endpoint);
     }
@@ -213,18 +213,18 @@ static int read_entries(struct job *job, unsigned endpoint)
 
 static int choose_evidence(struct job *job, const struct evidence *tree)
 {
-    const struct evidence_list *all = job->order->evidence;
+    const struct evidence_list *all = job->wanted->evidence;
     job->kept.pieces = calloc(all->count + 1, sizeof *job->kept.pieces);
     if (job->kept.pieces == NULL) {
         return no_memory();
     }
     for (size_t i = 0; i < all->count; i++) {
-        if (all->pieces[i].checkpoint.school == job->order->school) {
+        if (all->pieces[i].checkpoint.school == job->wanted->school) {
             job->kept.pieces[job->kept.count++] = all->pieces[i];
         }
     }
     int status = against_open(&job->against_kept, &job->kept, FOUNDING_GROUP);
-    job->against_kept.keeps_leaves = job->order->observer->take != NULL;
+    job->against_kept.keeps_leaves = job->wanted->observer->take != NULL;
     if (status == STATUS_OK) {
         status = against_know_recoveries(&job->against_kept, &tree->checkpoint, &tree->recoveries);
     }
@@ -233,7 +233,7 @@ static int choose_evidence(struct job *job, const struct evidence *tree)
 
 static int compare_all(struct job *job)
 {
-    const struct context *context = job->order->session->context;
+    const struct context *context = job->wanted->session->context;
     const struct evidence *longest = &job->trees.pieces[0];
     for (size_t i = 1; i < job->trees.count; i++) {
         const struct evidence *tree = &job->trees.pieces[i];
@@ -241,7 +241,7 @@ static int compare_all(struct job *job)
     }
     int code = choose_evidence(job, longest);
     if (code == EXIT_OK && longest->checkpoint.size == 0 && job->kept.count == 0) {
-        say("the journal has no entry of school %" PRIu64, job->order->school);
+        say("the journal has no entry of school %" PRIu64, job->wanted->school);
         return EXIT_REFUSED;
     }
     for (unsigned i = 0; code == EXIT_OK && i < job->trees.count; i++) {
@@ -258,23 +258,23 @@ static int compare_all(struct job *job)
         .trees = &job->trees,
         .tree = longest,
         .against = &job->against_kept,
-        .schools = job->order->schools,
+        .schools = job->wanted->schools,
         .erased = job->most_erased,
-        .by = job->order->by,
+        .by = job->wanted->by,
         .now_s = time(NULL)};
     memcpy(report.cluster, longest->checkpoint.cluster, UUID_SIZE);
     const bool is_same = against_end(&job->against_kept) == WITNESS_SAME;
-    against_show_differences(&job->against_kept, job->order->keys);
+    against_show_differences(&job->against_kept, job->wanted->keys);
     const bool has_passed =
-        verify_report_deliver(&report, is_same, context->json, job->order->observer);
+        verify_report_deliver(&report, is_same, context->json, job->wanted->observer);
     return is_same && has_passed ? EXIT_OK : EXIT_REFUSED;
 }
 
-int verify_school(const struct verify_school *order)
+int verify_school(const struct verify_school *wanted)
 {
-    struct job job = {.order = order};
+    struct job job = {.wanted = wanted};
     int code = EXIT_OK;
-    for (unsigned i = 0; code == EXIT_OK && i < order->session->context->endpoint_count; i++) {
+    for (unsigned i = 0; code == EXIT_OK && i < wanted->session->context->endpoint_count; i++) {
         code = fetch_tree(&job, i);
     }
     if (code == EXIT_OK && job.trees.count > 0) {

@@ -20,6 +20,6 @@ struct verify_school {
 
 /* Reads from every endpoint, and prints the report. Returns an exit code, after it has said what is
  * wrong. */
-int verify_school(const struct verify_school *order);
+int verify_school(const struct verify_school *wanted);
 
 #endif

@@ -2,8 +2,8 @@
 
 #include "base/time_text.h"
 #include "cli/common/say.h"
-#include "rpc/orders/orders_file.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -126,36 +126,39 @@ static void warn_of_expiry(
 }
 
 /* Each order costs the check of a signature, so a command takes only those that concern it. */
-static bool is_needed(void *arg, const struct order *order)
+static bool is_needed(void *arg, const struct signed_setting *item)
 {
     const struct certificate *own = arg;
-    return order->kind == ORDER_AUTHORITY ||
-        (order->kind == ORDER_SETTING && strcmp(order->key, settings[SETTING_LANGUAGE].key) == 0) ||
-        (order->kind == ORDER_REVOCATION && order->certificate.identity.kind == IDENTITY_NODE) ||
-        (order->kind == ORDER_CERTIFICATE && order->certificate.not_after_s > own->not_after_s &&
-            certificate_can_replace(&order->certificate, own));
+    return item->kind == SIGNED_AUTHORITY ||
+        (item->kind == SIGNED_VALUE &&
+            strcmp(item->key, setting_table[SETTING_LANGUAGE].key) == 0) ||
+        (item->kind == SIGNED_REVOCATION && item->certificate.identity.kind == IDENTITY_NODE) ||
+        (item->kind == SIGNED_CERTIFICATE && item->certificate.not_after_s > own->not_after_s &&
+            certificate_can_replace(&item->certificate, own));
 }
 
 /* Faults of the certificates themselves are named when they are loaded. */
-static int load_orders(
-    const struct context *context, const struct tls_files *files, struct orders **orders)
+static int load_signed_settings(
+    const struct context *context, const struct tls_files *files, struct signed_settings **settings)
 {
     char path[CLI_PATH_SIZE];
     struct certificate own;
-    struct orders_loading loading = {.wants = is_needed, .arg = &own};
+    struct settings_loading loading = {.wants = is_needed, .arg = &own};
     struct error err;
-    if ((context->orders == NULL && context->tls == NULL) ||
+    if ((context->settings == NULL && context->tls == NULL) ||
         certificate_describe(files->certificate, &own, NULL) != STATUS_OK ||
-        orders_create_for(orders, files->authority, NULL) != STATUS_OK) {
+        signed_settings_create_for(settings, files->authority, NULL) != STATUS_OK) {
         return EXIT_OK;
     }
-    (void)snprintf(path, sizeof path, "%s/" ORDERS_FILE, context->tls != NULL ? context->tls : "");
-    const char *file = context->orders != NULL ? context->orders : path;
-    return orders_load(*orders, file, &loading, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
+    (void)snprintf(
+        path, sizeof path, "%s/" SIGNED_SETTINGS_FILE, context->tls != NULL ? context->tls : "");
+    const char *file = context->settings != NULL ? context->settings : path;
+    return signed_settings_load(*settings, file, &loading, &err) == STATUS_OK ? EXIT_OK
+                                                                              : say_error(&err);
 }
 
 int credentials_load(const struct context *context, struct tls_context **tls,
-    struct orders **orders, char warning[CREDENTIALS_WARNING_SIZE])
+    struct signed_settings **settings, char warning[CREDENTIALS_WARNING_SIZE])
 {
     static char ca[CLI_PATH_SIZE], cert[CLI_PATH_SIZE], key[CLI_PATH_SIZE];
     char name[NAME_SIZE] = "";
@@ -183,12 +186,12 @@ int credentials_load(const struct context *context, struct tls_context **tls,
         return EXIT_WRONG_USE;
     }
     const struct tls_files files = {.authority = ca, .certificate = cert, .key = key};
-    if (load_orders(context, &files, orders) != EXIT_OK) {
+    if (load_signed_settings(context, &files, settings) != EXIT_OK) {
         return EXIT_REFUSED;
     }
-    struct orders_choice choice;
-    int status = orders_tls_load(tls, TLS_CLIENT, &files, *orders, &choice, &err);
-    orders_choice_deinit(&choice);
+    struct settings_choice choice;
+    int status = settings_tls_load(tls, TLS_CLIENT, &files, *settings, &choice, &err);
+    settings_choice_deinit(&choice);
     if (status != STATUS_OK) {
         say("%s: name another certificate by --as NAME, or by --ca, --cert and --key; zhurnalctl "
             "cert issues them",

@@ -3,7 +3,7 @@
 #define CLI_CLIENT_CREDENTIALS_H
 
 #include "cli/common/command.h"
-#include "rpc/orders/orders_tls.h"
+#include "rpc/signed_settings/settings_tls.h"
 
 enum { CREDENTIALS_WARNING_SIZE = CLI_PATH_SIZE + 128 };
 
@@ -11,6 +11,6 @@ enum { CREDENTIALS_WARNING_SIZE = CLI_PATH_SIZE + 128 };
  * exit code after it has said why. If the certificate ends soon, it says so, and sets warning.
  * *orders has what a caller needs of the file `orders`; destroy it in every case. */
 int credentials_load(const struct context *context, struct tls_context **tls,
-    struct orders **orders, char warning[CREDENTIALS_WARNING_SIZE]);
+    struct signed_settings **settings, char warning[CREDENTIALS_WARNING_SIZE]);
 
 #endif

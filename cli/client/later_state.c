@@ -106,9 +106,9 @@ static int64_t signed_ms(const struct certificate *certificate)
 }
 
 /* The short certificate of a node is for a read-only restore. */
-static void note_certificate(struct later_state *later, const struct order *order)
+static void note_certificate(struct later_state *later, const struct signed_setting *item)
 {
-    const struct certificate *certificate = &order->certificate;
+    const struct certificate *certificate = &item->certificate;
     const struct identity *identity = &certificate->identity;
     struct later_sign sign = {.kind = LATER_SCHOOL, .time_ms = signed_ms(certificate)};
     char name[ENDPOINT_SIZE];
@@ -119,7 +119,7 @@ static void note_certificate(struct later_state *later, const struct order *orde
     }
     if (identity->kind == IDENTITY_NODE &&
         certificate_life_is_long(certificate->not_after_s - certificate->not_before_s) &&
-        certificate_host(order_der(order), 0, name, sizeof name)) {
+        certificate_host(signed_setting_der(item), 0, name, sizeof name)) {
         sign.kind = LATER_MACHINE;
         sign.id = identity->node;
         note(later, sign, name);
@@ -127,40 +127,40 @@ static void note_certificate(struct later_state *later, const struct order *orde
 }
 
 /* A certificate tells only its second. */
-static bool is_signed_later(const struct later_state *later, const struct order *order)
+static bool is_signed_later(const struct later_state *later, const struct signed_setting *item)
 {
     const bool counts_from_entry =
-        later->knows_schools && order->certificate.identity.kind != IDENTITY_NODE;
-    return signed_ms(&order->certificate) + MS_IN_S >
+        later->knows_schools && item->certificate.identity.kind != IDENTITY_NODE;
+    return signed_ms(&item->certificate) + MS_IN_S >
         (counts_from_entry ? later->newest_ms : later->made_ms);
 }
 
 /* Revocations are no evidence: people sign them after a loss, too. */
-void later_state_read_orders(
-    struct later_state *later, const struct orders *orders, bool with_settings)
+void later_state_read_signed_settings(
+    struct later_state *later, const struct signed_settings *settings, bool with_settings)
 {
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
         const struct later_sign setting = {
-            .kind = LATER_SETTING, .id = order->number, .time_ms = (int64_t)order->number};
-        if (order->kind == ORDER_CERTIFICATE && is_signed_later(later, order)) {
-            note_certificate(later, order);
-        } else if (order->kind == ORDER_SETTING && with_settings &&
+            .kind = LATER_SETTING, .id = item->number, .time_ms = (int64_t)item->number};
+        if (item->kind == SIGNED_CERTIFICATE && is_signed_later(later, item)) {
+            note_certificate(later, item);
+        } else if (item->kind == SIGNED_VALUE && with_settings &&
             setting.time_ms > later->made_ms) {
-            note(later, setting, order->key);
+            note(later, setting, item->key);
         }
     }
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        if (order->kind == ORDER_CERTIFICATE && !is_signed_later(later, order)) {
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        if (item->kind == SIGNED_CERTIFICATE && !is_signed_later(later, item)) {
             later_state_has(later, LATER_MACHINE, identity->node);
             for (size_t k = 0; k < identity->school_count; k++) {
                 later_state_has(later, LATER_SCHOOL, identity->schools[k]);
             }
         }
     }
-    const Zhurnal__V1__Lineage *lineage = orders_lineage(orders);
+    const Zhurnal__V1__Lineage *lineage = signed_settings_lineage(settings);
     if (with_settings && lineage != NULL && lineage->epoch > later->epoch) {
         const int64_t began_ms = (int64_t)(lineage->epoch >> MEMBERS_EPOCH_RANDOM_BITS);
         note(later, (struct later_sign){.kind = LATER_EPOCH, .time_ms = began_ms}, "");
@@ -201,8 +201,8 @@ static void look_at_file(struct later_state *later, const char *path)
 
 static int files_first(const FTSENT **a, const FTSENT **b)
 {
-    const int order = ((*a)->fts_info == FTS_D) - ((*b)->fts_info == FTS_D);
-    return order != 0 ? order : strcmp((*a)->fts_name, (*b)->fts_name);
+    const int item = ((*a)->fts_info == FTS_D) - ((*b)->fts_info == FTS_D);
+    return item != 0 ? item : strcmp((*a)->fts_name, (*b)->fts_name);
 }
 
 void later_state_search(struct later_state *later, const char *path)

@@ -2,7 +2,7 @@
  * backup, restored data, or the log of one node. The evidence is only shown, so none is verified.
  *
  *     struct later_state later = {.what = "this backup", ...};
- *     later_state_read_orders(), later_state_search(), later_state_ask_members()
+ *     later_state_read_signed_settings(), later_state_search(), later_state_ask_members()
  *     if (later_state_confirm(&later, context)) { go on, and then later_state_print() again }
  *     later_state_close(&later);
  *
@@ -12,7 +12,7 @@
 
 #include "base/uuid.h"
 #include "cli/common/command.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 
 #include <jansson.h>
 
@@ -43,8 +43,8 @@ struct later_state {
 
 /* Notes the schools and machines that got their first certificate later. with_settings: also the
  * later settings and epochs. */
-void later_state_read_orders(
-    struct later_state *later, const struct orders *orders, bool with_settings);
+void later_state_read_signed_settings(
+    struct later_state *later, const struct signed_settings *settings, bool with_settings);
 /* The state has this school, node, or setting with this number. So that is no evidence, whatever
  * the clocks say. */
 void later_state_has(struct later_state *later, enum later_kind kind, uint64_t id);

@@ -1,6 +1,6 @@
 #include "cli/client/present_nodes.h"
 
-#include "cli/client/district_orders.h"
+#include "cli/client/district_settings.h"
 #include "cli/client/leader.h"
 #include "cli/common/options.h"
 
@@ -45,7 +45,7 @@ static void keep_answering(struct context *context, struct leader_search *cluste
     }
 }
 
-void present_nodes_find(struct context *context, bool fetches_orders)
+void present_nodes_find(struct context *context, bool fetches_signed_settings)
 {
     struct leader_search cluster;
     if (!are_from_directory(context) || leader_open(&cluster, context) != EXIT_OK) {
@@ -53,8 +53,8 @@ void present_nodes_find(struct context *context, bool fetches_orders)
     }
     const Zhurnal__V1__MemberStatus *leader =
         leader_look(&cluster) ? leader_member(&cluster, cluster.status->node) : NULL;
-    if (leader != NULL && fetches_orders) {
-        district_orders_fetch(&cluster.session, cluster.leader, cluster.status->epoch);
+    if (leader != NULL && fetches_signed_settings) {
+        district_settings_fetch(&cluster.session, cluster.leader, cluster.status->epoch);
     }
     /* Through a tunnel, the addresses of the members are of no use. */
     if (leader != NULL && strcmp(leader->address, cluster.context.endpoints[cluster.leader]) == 0) {

@@ -8,8 +8,8 @@
 /* If the endpoints are those of the district's directory, and lead to a leader, this adds its
  * members, and drops the other endpoints that are silent.
  *
- * fetches_orders: the directory also gets the leader's orders. After a restore, only they can name
- * a machine that is newer than the backup. */
-void present_nodes_find(struct context *context, bool fetches_orders);
+ * fetches_signed_settings: the directory also gets the leader's orders. After a restore, only they
+ * can name a machine that is newer than the backup. */
+void present_nodes_find(struct context *context, bool fetches_signed_settings);
 
 #endif

@@ -19,10 +19,11 @@ bool revoked_nodes_only_look(void)
     return way_back.is_open && way_back.use != WAY_BACK_TO_STAY;
 }
 
-static bool has_revoked_in_epoch(const struct orders *orders)
+static bool has_revoked_in_epoch(const struct signed_settings *settings)
 {
-    for (size_t i = 0; orders != NULL && i < orders_count(orders); i++) {
-        if (orders_at(orders, i)->epoch != 0 && !orders_ignore(orders, orders_at(orders, i))) {
+    for (size_t i = 0; settings != NULL && i < signed_settings_count(settings); i++) {
+        if (signed_settings_at(settings, i)->epoch != 0 &&
+            !signed_settings_ignore(settings, signed_settings_at(settings, i))) {
             return true;
         }
     }
@@ -45,22 +46,22 @@ static void look_for_way_back(const struct context *context, uint64_t epoch)
 void revoked_nodes_prepare(const struct cli_session *session)
 {
     if (way_back.use != WAY_BACK_NONE && session->context->own_endpoints &&
-        has_revoked_in_epoch(session->orders) &&
-        way_back.asked_epoch != orders_lineage(session->orders)->epoch) {
-        look_for_way_back(session->context, orders_lineage(session->orders)->epoch);
+        has_revoked_in_epoch(session->settings) &&
+        way_back.asked_epoch != signed_settings_lineage(session->settings)->epoch) {
+        look_for_way_back(session->context, signed_settings_lineage(session->settings)->epoch);
     }
 }
 
 bool revoked_nodes_refuse(const struct cli_session *session, const struct identity *server)
 {
-    const struct order *order = session->orders != NULL
-        ? orders_revocation(session->orders, server->kind, server->name)
+    const struct signed_setting *item = session->settings != NULL
+        ? signed_settings_revocation(session->settings, server->kind, server->name)
         : NULL;
-    if (order == NULL || order->epoch == 0) {
-        return order != NULL;
+    if (item == NULL || item->epoch == 0) {
+        return item != NULL;
     }
-    const bool is_admitted =
-        way_back.is_open && way_back.asked_epoch == orders_lineage(session->orders)->epoch;
+    const bool is_admitted = way_back.is_open &&
+        way_back.asked_epoch == signed_settings_lineage(session->settings)->epoch;
     if (!way_back.is_explained) {
         way_back.is_explained = true;
         say("setup has marked node %s as lost after a restore or a recovery. %s", server->name,

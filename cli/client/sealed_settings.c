@@ -1,6 +1,6 @@
 #include "cli/client/sealed_settings.h"
 
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <stdio.h>
 #include <unistd.h>
@@ -36,10 +36,10 @@ bool sealed_settings_is_address(const char *address)
     return is_valid;
 }
 
-static int set_admin(const struct orders_signer *signer, const uint8_t key[KEYS_KEY_SIZE],
+static int set_admin(const struct settings_signer *signer, const uint8_t key[KEYS_KEY_SIZE],
     const char *address, bool again, struct error *err)
 {
-    const struct order *held = settings_held(signer->orders, SETTING_ADMIN);
+    const struct signed_setting *held = settings_held(signer->settings, SETTING_ADMIN);
     char old[MAIL_SETTING_VALUE_SIZE] = "";
     char ascii[MAIL_SETTING_VALUE_SIZE];
     uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE];
@@ -54,8 +54,8 @@ static int set_admin(const struct orders_signer *signer, const uint8_t key[KEYS_
     }
     int status = mail_setting_seal_admin(address, key, sealed, err);
     if (status == STATUS_OK) {
-        status = orders_set(
-            signer, settings[SETTING_ADMIN].key, "", bytes_of(sealed, sizeof sealed), err);
+        status = signed_settings_set(
+            signer, setting_table[SETTING_ADMIN].key, "", bytes_of(sealed, sizeof sealed), err);
     }
     if (status == STATUS_OK) {
         say("each address gets a first e-mail within minutes, if a mail server is set (zhurnalctl "
@@ -66,7 +66,7 @@ static int set_admin(const struct orders_signer *signer, const uint8_t key[KEYS_
 }
 
 int sealed_settings_set_admin(
-    const struct orders_signer *signer, const char *directory, const char *address, bool again)
+    const struct settings_signer *signer, const char *directory, const char *address, bool again)
 {
     uint8_t key[KEYS_KEY_SIZE];
     struct error err;
@@ -79,28 +79,29 @@ int sealed_settings_set_admin(
 }
 
 /* One of mail and addresses is NULL. The other one chooses the setting. */
-static bool open_held(
-    const struct orders *orders, const char *directory, struct mail_setting *mail, char *addresses)
+static bool open_held(const struct signed_settings *settings, const char *directory,
+    struct mail_setting *mail, char *addresses)
 {
-    const struct order *order = settings_held(orders, mail != NULL ? SETTING_MAIL : SETTING_ADMIN);
+    const struct signed_setting *item =
+        settings_held(settings, mail != NULL ? SETTING_MAIL : SETTING_ADMIN);
     char path[CLI_PATH_SIZE];
     uint8_t key[KEYS_KEY_SIZE];
-    const bool opens = order != NULL && directory != NULL &&
+    const bool opens = item != NULL && directory != NULL &&
         keys_read_any_mode(key_path(directory, path), key, NULL) == STATUS_OK &&
-        (mail != NULL ? mail_setting_open(mail, key, order->sealed, NULL)
-                      : mail_setting_open_admin(addresses, key, order->sealed, NULL)) == STATUS_OK;
+        (mail != NULL ? mail_setting_open(mail, key, item->sealed, NULL)
+                      : mail_setting_open_admin(addresses, key, item->sealed, NULL)) == STATUS_OK;
     explicit_bzero(key, sizeof key);
     return opens;
 }
 
-bool sealed_settings_admin(
-    const struct orders *orders, const char *directory, char addresses[MAIL_SETTING_VALUE_SIZE])
+bool sealed_settings_admin(const struct signed_settings *settings, const char *directory,
+    char addresses[MAIL_SETTING_VALUE_SIZE])
 {
-    return open_held(orders, directory, NULL, addresses);
+    return open_held(settings, directory, NULL, addresses);
 }
 
 bool sealed_settings_mail(
-    const struct orders *orders, const char *directory, struct mail_setting *mail)
+    const struct signed_settings *settings, const char *directory, struct mail_setting *mail)
 {
-    return open_held(orders, directory, mail, NULL);
+    return open_held(settings, directory, mail, NULL);
 }

@@ -4,7 +4,7 @@
 #ifndef CLI_CLIENT_SEALED_SETTINGS_H
 #define CLI_CLIENT_SEALED_SETTINGS_H
 
-#include "cli/client/district_orders.h"
+#include "cli/client/district_settings.h"
 #include "proto/credentials/mail_setting.h"
 
 /* Wipe the key after use. */
@@ -15,14 +15,14 @@ bool sealed_settings_is_address(const char *address);
 
 /* Signs the setting `admin`, which leads to a first e-mail. again: also if it has this address. */
 int sealed_settings_set_admin(
-    const struct orders_signer *signer, const char *directory, const char *address, bool again);
+    const struct settings_signer *signer, const char *directory, const char *address, bool again);
 
 /* Opens the setting `mail`, and says nothing. False: it is not set, or the directory lacks the key.
  * Wipe *mail after use. */
 bool sealed_settings_mail(
-    const struct orders *orders, const char *directory, struct mail_setting *mail);
+    const struct signed_settings *settings, const char *directory, struct mail_setting *mail);
 /* The same for the setting `admin`. */
-bool sealed_settings_admin(
-    const struct orders *orders, const char *directory, char addresses[MAIL_SETTING_VALUE_SIZE]);
+bool sealed_settings_admin(const struct signed_settings *settings, const char *directory,
+    char addresses[MAIL_SETTING_VALUE_SIZE]);
 
 #endif

@@ -70,14 +70,14 @@ int session_open(struct cli_session *session, const struct context *context)
         return EXIT_WRONG_USE;
     }
     advise_on_caller(context);
-    int code = credentials_load(context, &session->tls, &session->orders, session->warning);
+    int code = credentials_load(context, &session->tls, &session->settings, session->warning);
     if (code == EXIT_OK && uv_loop_init(&session->loop) != 0) {
         tls_context_destroy(session->tls);
         say("out of memory");
         code = EXIT_REFUSED;
     }
     if (code != EXIT_OK) {
-        orders_destroy(session->orders);
+        signed_settings_destroy(session->settings);
     } else {
         revoked_nodes_prepare(session);
     }
@@ -103,7 +103,7 @@ void session_close(struct cli_session *session)
     uv_run(&session->loop, UV_RUN_DEFAULT);
     (void)uv_loop_close(&session->loop);
     tls_context_destroy(session->tls);
-    orders_destroy(session->orders);
+    signed_settings_destroy(session->settings);
 }
 
 static bool is_revoked(struct rpc_channel *channel, const struct identity *server)

@@ -19,7 +19,8 @@ struct cli_session {
     const struct context *context;
     uv_loop_t loop;
     struct tls_context *tls;
-    struct orders *orders; /* Only the revoked nodes, and longer certificates. NULL: none. */
+    struct signed_settings
+        *settings; /* Only the revoked nodes, and longer certificates. NULL: none. */
     char warning[CREDENTIALS_WARNING_SIZE]; /* The caller's certificate ends soon. Empty: not. */
     struct rpc_channel *channels[ENDPOINTS_MAX]; /* NULL: not needed so far. */
     unsigned current;                            /* The endpoint that answered last. */

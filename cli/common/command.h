@@ -32,7 +32,7 @@ struct context {
      */
     const char *usual;
     bool json;
-    const char *orders; /* The file of orders. NULL: that in the directory of --tls. */
+    const char *settings; /* The file of orders. NULL: that in the directory of --tls. */
     uint64_t timeout_s;
 };
 

@@ -1,17 +1,17 @@
 /* zhurnalctl backup recipient: an order that names the key for which backups are encrypted. */
-#include "cli/client/order_round.h"
+#include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
 #include "cli/repair/backup.h"
 
 #include <assert.h>
 #include <unistd.h>
 
-enum { KEY_TEXT_SIZE = 2 * ORDER_RECIPIENT_SIZE + 1 };
-static_assert((int)ORDER_RECIPIENT_SIZE == (int)BACKUP_CIPHER_KEY_SIZE, "an order holds the key");
+enum { KEY_TEXT_SIZE = 2 * SIGNED_RECIPIENT_SIZE + 1 };
+static_assert((int)SIGNED_RECIPIENT_SIZE == (int)BACKUP_CIPHER_KEY_SIZE, "an order holds the key");
 
 /* The private key of the directory looks like a public one. As a recipient it would be published,
  * and nobody could read the backups. */
-static int check_against_directory(const char *directory, const uint8_t key[ORDER_RECIPIENT_SIZE])
+static int check_against_directory(const char *directory, const uint8_t key[SIGNED_RECIPIENT_SIZE])
 {
     char path[CLI_PATH_SIZE];
     uint8_t private_key[BACKUP_CIPHER_KEY_SIZE];
@@ -29,10 +29,10 @@ static int check_against_directory(const char *directory, const uint8_t key[ORDE
 }
 
 static int read_key(
-    const struct context *context, const char *text, uint8_t key[ORDER_RECIPIENT_SIZE])
+    const struct context *context, const char *text, uint8_t key[SIGNED_RECIPIENT_SIZE])
 {
     struct error err;
-    if (hex_decode(text, key, ORDER_RECIPIENT_SIZE)) {
+    if (hex_decode(text, key, SIGNED_RECIPIENT_SIZE)) {
         if (!backup_cipher_is_recipient(key)) {
             say("this recipient is not a valid public key: make one by zhurnalctl backup key FILE");
             return EXIT_WRONG_USE;
@@ -54,12 +54,12 @@ static bool is_key(ProtobufCBinaryData field, struct bytes key)
     return bytes_equal(bytes_of(field.data, field.len), key);
 }
 
-static void print_recipient(const struct order_round *round)
+static void print_recipient(const struct settings_round *round)
 {
     char text[KEY_TEXT_SIZE];
-    const struct order *recipient = orders_recipient(round->district.orders);
+    const struct signed_setting *recipient = signed_settings_recipient(round->district.settings);
     const char *key =
-        recipient != NULL ? hex_encode(recipient->recipient, ORDER_RECIPIENT_SIZE, text) : NULL;
+        recipient != NULL ? hex_encode(recipient->recipient, SIGNED_RECIPIENT_SIZE, text) : NULL;
     if (round->context.json) {
         (void)json_out_print(json_pack("{ss ss?}", "order", "recipient", "key", key));
     } else if (key != NULL) {
@@ -72,7 +72,7 @@ static void print_recipient(const struct order_round *round)
         /* The answer may be older than the order, so it is also compared with the node's orders. */
         if (status != NULL && status->orders != NULL && status->backup_recipient.len > 0 &&
             !is_key(
-                status->backup_recipient, bytes_of(recipient->recipient, ORDER_RECIPIENT_SIZE)) &&
+                status->backup_recipient, bytes_of(recipient->recipient, SIGNED_RECIPIENT_SIZE)) &&
             !is_key(status->backup_recipient,
                 bytes_of(status->orders->recipient.data, status->orders->recipient.len))) {
             say("the configuration of %s names another recipient, which takes precedence. Remove "
@@ -83,22 +83,22 @@ static void print_recipient(const struct order_round *round)
 }
 
 static int set_recipient(
-    struct order_round *round, const char *why, const uint8_t key[ORDER_RECIPIENT_SIZE])
+    struct settings_round *round, const char *why, const uint8_t key[SIGNED_RECIPIENT_SIZE])
 {
     struct error err;
-    const struct order *present = orders_recipient(round->district.orders);
-    if (present != NULL && memcmp(present->recipient, key, ORDER_RECIPIENT_SIZE) == 0 &&
+    const struct signed_setting *present = signed_settings_recipient(round->district.settings);
+    if (present != NULL && memcmp(present->recipient, key, SIGNED_RECIPIENT_SIZE) == 0 &&
         why != NULL && strcmp(why, present->why) != 0) {
         say("this is the recipient already, and that setting keeps its original --why");
     }
-    if (orders_set_recipient(district_orders_signer(&round->district, why), key, &err) !=
+    if (signed_settings_set_recipient(district_settings_signer(&round->district, why), key, &err) !=
         STATUS_OK) {
         return say_error(&err);
     }
-    int code = order_round_spread(round);
+    int code = settings_round_spread(round);
     if (round->district.reached > 0) {
         print_recipient(round);
-        order_round_print(round);
+        settings_round_print(round);
     }
     return code;
 }
@@ -106,18 +106,18 @@ static int set_recipient(
 int backup_recipient(
     const struct context *context, const struct backup_options *options, const char *text)
 {
-    static struct order_round round;
-    uint8_t key[ORDER_RECIPIENT_SIZE];
+    static struct settings_round round;
+    uint8_t key[SIGNED_RECIPIENT_SIZE];
     int code = text != NULL ? read_key(context, text, key) : EXIT_OK;
     if (code != EXIT_OK) {
         return code;
     }
-    code = order_round_open(&round, context, text != NULL);
+    code = settings_round_open(&round, context, text != NULL);
     if (code == EXIT_OK && text != NULL) {
         code = set_recipient(&round, options->why, key);
     } else if (code == EXIT_OK) {
         print_recipient(&round);
     }
-    order_round_close(&round);
+    settings_round_close(&round);
     return code;
 }

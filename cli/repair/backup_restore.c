@@ -11,7 +11,7 @@
 #include "base/hex.h"
 #include "base/time_text.h"
 #include "base/wall_clock.h"
-#include "cli/client/district_orders.h"
+#include "cli/client/district_settings.h"
 #include "cli/client/later_state.h"
 #include "cli/common/fingerprint.h"
 #include "cli/common/json_out.h"
@@ -25,8 +25,8 @@
 #include "journal/entry/entry.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/wire.h"
-#include "rpc/orders/orders_file.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
+#include "rpc/signed_settings/settings_file.h"
 #include "storage/backup.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
@@ -49,11 +49,11 @@
  * was revoked after the point that is restored. */
 
 /* Zeroed at first. */
-struct restored_orders {
+struct restored_settings {
     /* Without ca.pem of this cluster, district.orders trusts the first authority in the backup, and
      * is NULL until there is one. It then serves only for printing: the node gets every order, and
      * checks them itself. */
-    struct district_orders district;
+    struct district_settings district;
     bool has_directory;
     struct buffer unchecked; /* As the lines of a file. */
     uint8_t cluster[UUID_SIZE];
@@ -81,9 +81,9 @@ static int no_memory(struct error *err)
 /* ---- the orders of --tls ---- */
 
 /* Reads the directory, if it is that of the backup's cluster. Returns an exit code. Call
- * restored_orders_close() in every case. */
-static int restored_orders_open(
-    struct restored_orders *restored, const struct context *context, const struct backup_head *head)
+ * restored_settings_close() in every case. */
+static int restored_settings_open(struct restored_settings *restored, const struct context *context,
+    const struct backup_head *head)
 {
     char path[CLI_PATH_SIZE];
     struct certificate authority;
@@ -106,19 +106,19 @@ static int restored_orders_open(
     restored->is_new = directory_join(path, context->tls, FINGERPRINT_FILE) == STATUS_OK &&
         access(path, F_OK) == 0;
     memcpy(restored->key_sha256, authority.key_sha256, SHA256_SIZE);
-    return district_orders_open(&restored->district, &of_directory, false);
+    return district_settings_open(&restored->district, &of_directory, false);
 }
 
-static void restored_orders_close(struct restored_orders *restored)
+static void restored_settings_close(struct restored_settings *restored)
 {
-    district_orders_close(&restored->district);
+    district_settings_close(&restored->district);
     buffer_deinit(&restored->unchecked);
 }
 
 /* ---- the orders of the backup ---- */
 
 static int keep_unchecked(
-    struct restored_orders *restored, const struct order *order, struct error *err)
+    struct restored_settings *restored, const struct signed_setting *item, struct error *err)
 {
     struct buffer pem = {0};
     if (restored->unchecked.size > UNCHECKED_MAX) {
@@ -126,17 +126,17 @@ static int keep_unchecked(
             "the backup has too many signed settings to accept them unverified: give --tls with "
             "the cluster's ca.pem");
     }
-    int status = orders_append_text(order, &restored->unchecked);
-    if (order->kind == ORDER_TAKEOVER && !restored->has_directory) {
+    int status = signed_settings_append_text(item, &restored->unchecked);
+    if (item->kind == SIGNED_TAKEOVER && !restored->has_directory) {
         /* The certificate of the new authority is recorded after its statements. */
-        district_orders_close(&restored->district);
+        district_settings_close(&restored->district);
     }
-    if (status == STATUS_OK && restored->district.orders == NULL &&
-        order->kind == ORDER_AUTHORITY &&
-        memcmp(order->certificate.identity.cluster, restored->cluster, UUID_SIZE) == 0) {
-        status = certificate_to_pem(order_der(order), &pem, NULL);
+    if (status == STATUS_OK && restored->district.settings == NULL &&
+        item->kind == SIGNED_AUTHORITY &&
+        memcmp(item->certificate.identity.cluster, restored->cluster, UUID_SIZE) == 0) {
+        status = certificate_to_pem(signed_setting_der(item), &pem, NULL);
         status = status == STATUS_OK
-            ? orders_create(&restored->district.orders, buffer_bytes(&pem), NULL)
+            ? signed_settings_create(&restored->district.settings, buffer_bytes(&pem), NULL)
             : status;
     }
     buffer_deinit(&pem);
@@ -145,43 +145,43 @@ static int keep_unchecked(
 
 /* The directory cannot check what its successor has signed. So that counts on the word of a member,
  * and only until the directory's own orders go on: a stolen member must not end an authority. */
-static int take_checked(
-    struct restored_orders *restored, const struct order *order, bool by_node, struct error *err)
+static int take_checked(struct restored_settings *restored, const struct signed_setting *item,
+    bool by_node, struct error *err)
 {
-    struct orders *orders = restored->district.orders;
-    int status = orders_add(orders, &order->message, err);
+    struct signed_settings *settings = restored->district.settings;
+    int status = signed_settings_add(settings, &item->message, err);
     if (status == STATUS_OK && by_node) {
         restored->has_signed = true;
         restored->replaced_ms = 0;
         buffer_deinit(&restored->unchecked);
-    } else if (by_node && order_replaces(order, restored->key_sha256)) {
-        restored->replaced_ms = order->number > 0 ? (int64_t)order->number : 1;
+    } else if (by_node && signed_setting_replaces(item, restored->key_sha256)) {
+        restored->replaced_ms = item->number > 0 ? (int64_t)item->number : 1;
     }
     if (status == STATUS_INVALID && by_node && !restored->has_signed) {
-        return keep_unchecked(restored, order, err);
+        return keep_unchecked(restored, item, err);
     }
     return status;
 }
 
 /* Forged orders are passed over. */
-static int take_order(
-    struct restored_orders *restored, struct bytes encoded, bool by_node, struct error *err)
+static int take_signed_setting(
+    struct restored_settings *restored, struct bytes encoded, bool by_node, struct error *err)
 {
-    struct order *order;
-    int status = order_decode(&order, encoded, err);
-    if (order != NULL) {
-        later_state_has(restored->later, LATER_SETTING, order->number);
-        status = restored->has_directory ? take_checked(restored, order, by_node, err)
-                                         : keep_unchecked(restored, order, err);
-        free(order);
+    struct signed_setting *item;
+    int status = signed_setting_decode(&item, encoded, err);
+    if (item != NULL) {
+        later_state_has(restored->later, LATER_SETTING, item->number);
+        status = restored->has_directory ? take_checked(restored, item, by_node, err)
+                                         : keep_unchecked(restored, item, err);
+        free(item);
     }
     return status == STATUS_INVALID || status == STATUS_FULL ? STATUS_OK : status;
 }
 
-/* Give it every record of the backup, and then call restored_orders_end().
+/* Give it every record of the backup, and then call restored_settings_end().
  * Only the signature counts, so the verdict of the entry is not needed. */
-static int restored_orders_take(
-    struct restored_orders *restored, const struct record *record, struct error *err)
+static int restored_settings_take(
+    struct restored_settings *restored, const struct record *record, struct error *err)
 {
     struct bytes draft;
     struct entry entry;
@@ -197,10 +197,10 @@ static int restored_orders_take(
          i++) {
         const Zhurnal__V1__Event *event = entry.draft->events[i];
         if (event->kind_case == ZHURNAL__V1__EVENT__KIND_ORDER_RECORDED) {
-            const ProtobufCBinaryData order = event->order_recorded->order;
+            const ProtobufCBinaryData item = event->order_recorded->order;
             const bool by_node =
                 entry.principal != NULL && (int)entry.principal->kind == IDENTITY_NODE;
-            status = take_order(restored, bytes_of(order.data, order.len), by_node, err);
+            status = take_signed_setting(restored, bytes_of(item.data, item.len), by_node, err);
         }
     }
     arena_reset(&arena);
@@ -209,15 +209,16 @@ static int restored_orders_take(
 
 /* A restore takes all revocations. One that names its epoch would be ignored if its machine had the
  * id of the restored node. */
-static int check_id(const struct orders *orders, uint64_t node, struct error *err)
+static int check_id(const struct signed_settings *settings, uint64_t node, struct error *err)
 {
     char id[HEX_ID_SIZE];
-    if (orders_any_revocation(orders, IDENTITY_NODE, hex_id(node, id)) != NULL) {
+    if (signed_settings_any_revocation(settings, IDENTITY_NODE, hex_id(node, id)) != NULL) {
         return error_set(err, STATUS_DENIED,
             "node %s is revoked, and portals would refuse it: give --node a new id", id);
     }
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        if (orders_at(orders, i)->epoch != 0 && orders_at(orders, i)->machine == node) {
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        if (signed_settings_at(settings, i)->epoch != 0 &&
+            signed_settings_at(settings, i)->machine == node) {
             return error_set(err, STATUS_DENIED,
                 "a portal of node %s is revoked, and would be admitted again: give --node a new id",
                 id);
@@ -227,10 +228,11 @@ static int check_id(const struct orders *orders, uint64_t node, struct error *er
 }
 
 /* Fails if this node's id is revoked, or the directory's authority was replaced. */
-static int restored_orders_end(struct restored_orders *restored, uint64_t node, struct error *err)
+static int restored_settings_end(
+    struct restored_settings *restored, uint64_t node, struct error *err)
 {
-    struct orders *orders = restored->district.orders;
-    if (orders == NULL) {
+    struct signed_settings *settings = restored->district.settings;
+    if (settings == NULL) {
         return STATUS_OK;
     }
     if (restored->replaced_ms != 0) {
@@ -242,24 +244,25 @@ static int restored_orders_end(struct restored_orders *restored, uint64_t node, 
     }
     /* A successor may restore a backup from before its time. */
     restored->is_stranger = restored->has_directory && !restored->has_signed &&
-        orders_takeover(orders) == NULL && (restored->unchecked.size > 0 || restored->is_new);
-    if (orders_read_text(orders, buffer_bytes(&restored->unchecked), NULL, err) ==
+        signed_settings_takeover(settings) == NULL &&
+        (restored->unchecked.size > 0 || restored->is_new);
+    if (signed_settings_read_text(settings, buffer_bytes(&restored->unchecked), NULL, err) ==
         STATUS_NO_MEMORY) {
         return STATUS_NO_MEMORY;
     }
-    return check_id(orders, node, err);
+    return check_id(settings, node, err);
 }
 
 /* Writes the file `orders` of the data directory. */
-static int restored_orders_write(
-    const struct restored_orders *restored, const char *data, struct error *err)
+static int restored_settings_write(
+    const struct restored_settings *restored, const char *data, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
-    if (directory_join(path, data, ORDERS_FILE) != STATUS_OK) {
+    if (directory_join(path, data, SIGNED_SETTINGS_FILE) != STATUS_OK) {
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", data);
     }
     if (restored->has_directory && !restored->is_stranger) {
-        return orders_save(restored->district.orders, path, err);
+        return signed_settings_save(restored->district.settings, path, err);
     }
     return restored->unchecked.size > 0
         ? file_replace(path, buffer_bytes(&restored->unchecked), FILE_OF_DIRECTORY_OWNER, err)
@@ -268,26 +271,27 @@ static int restored_orders_write(
 
 /* ---- printing the orders ---- */
 
-static bool is_listed(const struct orders *orders, const struct order *order, bool revoked)
+static bool is_listed(
+    const struct signed_settings *settings, const struct signed_setting *item, bool revoked)
 {
-    const struct identity *identity = &order->certificate.identity;
+    const struct identity *identity = &item->certificate.identity;
     if (revoked) {
-        return order == orders_any_revocation(orders, identity->kind, identity->name);
+        return item == signed_settings_any_revocation(settings, identity->kind, identity->name);
     }
-    return order->kind == ORDER_CERTIFICATE && identity->kind != IDENTITY_NODE &&
-        order->certificate.not_after_s > (int64_t)time(NULL) &&
-        orders_any_revocation(orders, identity->kind, identity->name) == NULL;
+    return item->kind == SIGNED_CERTIFICATE && identity->kind != IDENTITY_NODE &&
+        item->certificate.not_after_s > (int64_t)time(NULL) &&
+        signed_settings_any_revocation(settings, identity->kind, identity->name) == NULL;
 }
 
 /* Sets next to the name that sorts first behind `after`. Returns false if there is none. */
 static bool find_next(
-    const struct orders *orders, bool revoked, const char *after, char next[CALLER_SIZE])
+    const struct signed_settings *settings, bool revoked, const char *after, char next[CALLER_SIZE])
 {
     next[0] = '\0';
-    for (size_t i = 0; orders != NULL && i < orders_count(orders); i++) {
+    for (size_t i = 0; settings != NULL && i < signed_settings_count(settings); i++) {
         char caller[CALLER_SIZE];
-        const struct identity *identity = &orders_at(orders, i)->certificate.identity;
-        if (!is_listed(orders, orders_at(orders, i), revoked)) {
+        const struct identity *identity = &signed_settings_at(settings, i)->certificate.identity;
+        if (!is_listed(settings, signed_settings_at(settings, i), revoked)) {
             continue;
         }
         (void)snprintf(
@@ -300,12 +304,12 @@ static bool find_next(
 }
 
 /* Those who are admitted, or those who are revoked. The caller frees the list. NULL: no memory. */
-static json_t *restored_orders_json(const struct restored_orders *restored, bool revoked)
+static json_t *restored_settings_json(const struct restored_settings *restored, bool revoked)
 {
     char last[CALLER_SIZE] = "";
     char next[CALLER_SIZE];
     json_t *names = json_array();
-    while (find_next(restored->district.orders, revoked, last, next)) {
+    while (find_next(restored->district.settings, revoked, last, next)) {
         if (json_array_append_new(names, json_out_text(next)) != 0) {
             json_decref(names);
             return NULL;
@@ -316,12 +320,12 @@ static json_t *restored_orders_json(const struct restored_orders *restored, bool
 }
 
 /* head is printed before the first name. Returns how many there are. */
-static unsigned print_names(const struct orders *orders, bool revoked, const char *head)
+static unsigned print_names(const struct signed_settings *settings, bool revoked, const char *head)
 {
     char last[CALLER_SIZE] = "";
     char next[CALLER_SIZE];
     unsigned count = 0;
-    for (; find_next(orders, revoked, last, next); count++) {
+    for (; find_next(settings, revoked, last, next); count++) {
         printf("%s    %s\n", count == 0 ? head : "", next);
         memcpy(last, next, sizeof last);
     }
@@ -329,7 +333,7 @@ static unsigned print_names(const struct orders *orders, bool revoked, const cha
 }
 
 /* If the directory's authority is not that of the backup, says how it becomes that. */
-static void restored_orders_advise(const struct restored_orders *restored, FILE *out)
+static void restored_settings_advise(const struct restored_settings *restored, FILE *out)
 {
     char id[2 * UUID_SIZE + 1];
     char fingerprint[FINGERPRINT_TEXT_SIZE];
@@ -348,11 +352,11 @@ static void restored_orders_advise(const struct restored_orders *restored, FILE 
 }
 
 /* Prints whom the node will admit and refuse. */
-static void restored_orders_print(const struct restored_orders *restored)
+static void restored_settings_print(const struct restored_settings *restored)
 {
-    const struct orders *orders = restored->district.orders;
-    unsigned admitted = print_names(orders, false, "It will admit these callers:\n");
-    if (print_names(orders, true, "These are revoked:\n") == 0) {
+    const struct signed_settings *settings = restored->district.settings;
+    unsigned admitted = print_names(settings, false, "It will admit these callers:\n");
+    if (print_names(settings, true, "These are revoked:\n") == 0) {
         (void)puts("Nobody is revoked.");
     }
     printf("It %s certificate of the CA. If one is stolen: zhurnalctl cert revoke\n",
@@ -376,7 +380,7 @@ static struct {
     uint64_t compare_at;
     bool is_by_time;
     struct backup_until by_time;
-    struct restored_orders orders;
+    struct restored_settings settings;
     struct backup_files files;
     char views[CLI_PATH_SIZE];
     struct founding_site site;
@@ -410,9 +414,9 @@ static void begin_evidence(const struct backup_head *head)
         .newest_ms = head->newest_ms,
         .made_ms = head->made_at_ms};
     memcpy(restore.later.cluster, head->cluster, UUID_SIZE);
-    restore.orders.later = &restore.later;
-    if (restore.orders.has_directory) {
-        later_state_read_orders(&restore.later, restore.orders.district.orders, true);
+    restore.settings.later = &restore.later;
+    if (restore.settings.has_directory) {
+        later_state_read_signed_settings(&restore.later, restore.settings.district.settings, true);
         later_state_has(&restore.later, LATER_MACHINE, restore.options->node);
     }
 }
@@ -453,7 +457,7 @@ static int confirm_loss(const struct backup_head *head, struct error *err)
     for (size_t i = 0; i < restore.paths.count; i++) {
         later_state_search(&restore.later, restore.paths.at[i]);
     }
-    if (restore.orders.has_directory || context->cert != NULL) {
+    if (restore.settings.has_directory || context->cert != NULL) {
         later_state_ask_members(&restore.later, context);
     }
     return later_state_confirm(&restore.later, context)
@@ -474,7 +478,7 @@ static int look_at(void *arg, const struct record *records, size_t count, struct
         if (restore.later.count > 0) {
             disprove_by(&records[i]);
         }
-        status = restored_orders_take(&restore.orders, &records[i], err);
+        status = restored_settings_take(&restore.settings, &records[i], err);
     }
     return status;
 }
@@ -520,7 +524,7 @@ static int find_end(const struct backup_head *head, struct error *err)
         !options_number("until", until, 1, head->last_index, &restore.until)) {
         return error_set(err, STATUS_INVALID, "--until must be an index that the backup contains");
     }
-    if (restored_orders_open(&restore.orders, restore.context, head) != EXIT_OK) {
+    if (restored_settings_open(&restore.settings, restore.context, head) != EXIT_OK) {
         return error_set(err, STATUS_PRECONDITION,
             "nothing was restored. To restore without the signed settings of that directory, leave "
             "out --tls and give --backup-key FILE");
@@ -533,8 +537,9 @@ static int find_end(const struct backup_head *head, struct error *err)
         backup_until_end(&restore.by_time);
         status = choose_place(err);
     }
-    return status == STATUS_OK ? restored_orders_end(&restore.orders, restore.options->node, err)
-                               : status;
+    return status == STATUS_OK
+        ? restored_settings_end(&restore.settings, restore.options->node, err)
+        : status;
 }
 
 /* ---- the log ---- */
@@ -706,7 +711,7 @@ static int make_site(const struct backup_head *head, struct error *err)
     }
     status = validate_and_write(head, err);
     if (status == STATUS_OK) {
-        status = restored_orders_write(&restore.orders, options->data, err);
+        status = restored_settings_write(&restore.settings, options->data, err);
     }
     if (status == STATUS_OK) {
         status = mark_as_copy(options->look, err);
@@ -774,12 +779,12 @@ static void warn_of_erasures(const struct backup_head *head)
 /* A backup holds no configuration file, so this cannot tell which portals have that section. */
 static void warn_of_notices(void)
 {
-    const struct orders *orders = restore.orders.district.orders;
+    const struct signed_settings *settings = restore.settings.district.settings;
     FILE *out = restore.context->json ? stderr : stdout;
     if (restore.options->look) {
         return;
     }
-    if (orders != NULL && settings_held(orders, SETTING_MAIL) != NULL) {
+    if (settings != NULL && settings_held(settings, SETTING_MAIL) != NULL) {
         (void)fputs(
             "Notifications that use the mail setting wait for zhurnalctl set mail --confirm.\n",
             out);
@@ -792,10 +797,10 @@ static void warn_of_notices(void)
 /* A revocation ends a name, so it cannot end only one of two keys with the same id. */
 static void warn_of_used_id(void)
 {
-    const struct orders *orders = restore.orders.district.orders;
+    const struct signed_settings *settings = restore.settings.district.settings;
     char id[HEX_ID_SIZE];
-    if (!restore.options->look && orders != NULL &&
-        orders_certify(orders, IDENTITY_NODE, hex_id(restore.options->node, id))) {
+    if (!restore.options->look && settings != NULL &&
+        signed_settings_certify(settings, IDENTITY_NODE, hex_id(restore.options->node, id))) {
         (void)fprintf(restore.context->json ? stderr : stdout,
             "Warning: node %" PRIx64
             " has a certificate already, and that key stays valid. If it is on\n"
@@ -814,15 +819,16 @@ static int report(const struct backup_head *head)
         warn_of_erasures(head);
         warn_of_notices();
         warn_of_used_id();
-        restored_orders_advise(&restore.orders, stderr);
+        restored_settings_advise(&restore.settings, stderr);
         return json_out_print(json_pack("{ss sI sI so sI sb sI so so so sI sI so}", "node", id,
             "records", (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
             json_out_decimal(restore.alone.epoch), "certain_index",
             (json_int_t)restore.alone.certain_index, "look_only", restore.options->look, "links",
             (json_int_t)restore.chain.count, "files", backup_files_json(&restore.files), "admits",
-            restored_orders_json(&restore.orders, false), "revoked",
-            restored_orders_json(&restore.orders, true), "made_at_ms", (json_int_t)head->made_at_ms,
-            "newest_ms", (json_int_t)head->newest_ms, "later", later_state_json(&restore.later)));
+            restored_settings_json(&restore.settings, false), "revoked",
+            restored_settings_json(&restore.settings, true), "made_at_ms",
+            (json_int_t)head->made_at_ms, "newest_ms", (json_int_t)head->newest_ms, "later",
+            later_state_json(&restore.later)));
     }
     printf("%s: node %s has %" PRIu64 " records, and is the only member of its cluster.\n", data,
         id, restore.until);
@@ -831,7 +837,7 @@ static int report(const struct backup_head *head)
         printf("%" PRIu64 " later records of the backup are left out.\n", left_out);
     }
     backup_files_print(&restore.files);
-    restored_orders_print(&restore.orders);
+    restored_settings_print(&restore.settings);
     warn_of_erasures(head);
     warn_of_notices();
     warn_of_used_id();
@@ -851,7 +857,7 @@ static int report(const struct backup_head *head)
          "a copy of the district's directory, which you delete afterwards.\n"
          "Only if you configure the machines manually, without join and setup: start this\n"
          "node, and add the others with zhurnalctl member add.");
-    restored_orders_advise(&restore.orders, stdout);
+    restored_settings_advise(&restore.settings, stdout);
     return EXIT_OK;
 }
 
@@ -869,14 +875,14 @@ static int restore_chain(void)
     status = status == STATUS_OK ? make_directory(head, &err) : status;
     int code = status == STATUS_OK ? report(head) : backup_say_failure(&restore.chain, &err);
     /* The directory may be an old copy. If it cannot be written, the node gives the orders back. */
-    if (status == STATUS_OK && restore.orders.has_directory) {
-        (void)district_orders_save(&restore.orders.district);
+    if (status == STATUS_OK && restore.settings.has_directory) {
+        (void)district_settings_save(&restore.settings.district);
     }
     if (status == STATUS_OK) {
         later_state_print(&restore.later, restore.context);
     }
     later_state_close(&restore.later);
-    restored_orders_close(&restore.orders);
+    restored_settings_close(&restore.settings);
     free(restore.files.list.at);
     free(restore.content.schools);
     return code;

@@ -5,7 +5,7 @@
 #include "base/file.h"
 #include "base/time_text.h"
 #include "base/time_units.h"
-#include "cli/client/order_round.h"
+#include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
 #include "cli/common/options.h"
 #include "cli/common/table.h"
@@ -14,7 +14,7 @@
 #include "cli/watch/own_node.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/cluster_health/health_copies.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <time.h>
@@ -23,17 +23,17 @@
 #define HOME "/var/lib/zhurnal-copy"
 
 static const char *out;
-static struct order_round orders_round;
+static struct settings_round signed_round;
 
 static void find_copies(struct health_copies *copies)
 {
     static struct health health;
     struct health_node nodes[ENDPOINTS_MAX];
-    const unsigned count = orders_round.context.endpoint_count;
-    order_round_ask_again(&orders_round);
+    const unsigned count = signed_round.context.endpoint_count;
+    settings_round_ask_again(&signed_round);
     for (unsigned i = 0; i < count; i++) {
-        nodes[i] = (struct health_node){.endpoint = orders_round.context.endpoints[i],
-            .status = orders_round.status[i],
+        nodes[i] = (struct health_node){.endpoint = signed_round.context.endpoints[i],
+            .status = signed_round.status[i],
             .error = ""};
     }
     health_check(&health, nodes, count, 0, 0); /* It finds the nodes from before a recovery. */
@@ -45,7 +45,7 @@ static void find_copies(struct health_copies *copies)
 /* Paths of what is written. */
 struct copy_paths {
     char authority[DIRECTORY_PATH_SIZE], certificate[DIRECTORY_PATH_SIZE];
-    char key[DIRECTORY_PATH_SIZE], orders[DIRECTORY_PATH_SIZE];
+    char key[DIRECTORY_PATH_SIZE], settings[DIRECTORY_PATH_SIZE];
 };
 
 /* Whether an earlier call has issued this certificate into the directory. */
@@ -56,36 +56,37 @@ static bool is_issued(const struct copy_paths *paths, const char *name)
     const bool is = certificate_describe(paths->certificate, &there, NULL) == STATUS_OK &&
         identity_is_copy(&there.identity) && strcmp(there.identity.name, name) == 0 &&
         file_read(paths->certificate, 2 * (size_t)IDENTITY_DER_MAX, &pem, NULL) == STATUS_OK &&
-        orders_add_pem(orders_round.district.orders, buffer_bytes(&pem), NULL) == STATUS_OK;
+        signed_settings_add_pem(signed_round.district.settings, buffer_bytes(&pem), NULL) ==
+            STATUS_OK;
     buffer_deinit(&pem);
     return is;
 }
 
-static unsigned count_copies(const struct orders *orders)
+static unsigned count_copies(const struct signed_settings *settings)
 {
     unsigned count = 0;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        count += order->kind == ORDER_CERTIFICATE &&
-            identity_is_copy(&order->certificate.identity) &&
-            !orders_revoked(orders, &order->certificate.identity);
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        count += item->kind == SIGNED_CERTIFICATE &&
+            identity_is_copy(&item->certificate.identity) &&
+            !signed_settings_revoked(settings, &item->certificate.identity);
     }
     return count;
 }
 
 static int issue(const struct copy_paths *paths, const char *name, struct error *err)
 {
-    struct district_orders *district = &orders_round.district;
+    struct district_settings *district = &signed_round.district;
     const struct certificate_request request = {
         .kind = IDENTITY_WITNESS, .name = name, .days = AUTHORITY_DAYS};
     struct issued issued;
     /* Of two machines with one name, the reports of one would hide the other. */
-    if (orders_certify(district->orders, IDENTITY_WITNESS, name)) {
+    if (signed_settings_certify(district->settings, IDENTITY_WITNESS, name)) {
         return error_set(err, STATUS_EXISTS,
             "there is a copy of this name: choose another name. If that copy is gone, or was never "
             "set up, remove it with zhurnalctl copy retire");
     }
-    if (count_copies(district->orders) >= COPIES_MAX) {
+    if (count_copies(district->settings) >= COPIES_MAX) {
         return error_set(
             err, STATUS_FULL, "a cluster has at most %d copies: retire one", COPIES_MAX);
     }
@@ -97,7 +98,8 @@ static int issue(const struct copy_paths *paths, const char *name, struct error 
     status =
         status == STATUS_OK ? issued_save(&issued, paths->certificate, paths->key, err) : status;
     if (status == STATUS_OK) {
-        status = orders_add_pem(district->orders, buffer_bytes(&issued.certificate), err);
+        status =
+            signed_settings_add_pem(district->settings, buffer_bytes(&issued.certificate), err);
     }
     issued_deinit(&issued);
     return status;
@@ -106,15 +108,15 @@ static int issue(const struct copy_paths *paths, const char *name, struct error 
 static int equip(const char *name, struct error *err)
 {
     static struct copy_paths paths;
-    const struct district_orders *district = &orders_round.district;
-    if (orders_revocation(district->orders, IDENTITY_WITNESS, name) != NULL) {
+    const struct district_settings *district = &signed_round.district;
+    if (signed_settings_revocation(district->settings, IDENTITY_WITNESS, name) != NULL) {
         return error_set(
             err, STATUS_EXISTS, "this name is permanently retired: choose another one");
     }
     if (directory_join(paths.authority, out, "ca.pem") != STATUS_OK ||
         directory_join(paths.certificate, out, COPY_CERTIFICATE) != STATUS_OK ||
         directory_join(paths.key, out, "copy.key") != STATUS_OK ||
-        directory_join(paths.orders, out, ORDERS_FILE) != STATUS_OK) {
+        directory_join(paths.settings, out, SIGNED_SETTINGS_FILE) != STATUS_OK) {
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %.60s", out);
     }
     int status = is_issued(&paths, name) ? STATUS_OK : issue(&paths, name, err);
@@ -122,30 +124,31 @@ static int equip(const char *name, struct error *err)
         status = file_replace_if_changed(
             paths.authority, authority_certificate(district->authority), FILE_PRIVATE, err);
     }
-    return status == STATUS_OK ? orders_save(district->orders, paths.orders, err) : status;
+    return status == STATUS_OK ? signed_settings_save(district->settings, paths.settings, err)
+                               : status;
 }
 
 static int add(const char *name, const char *short_name)
 {
-    struct district_orders *district = &orders_round.district;
+    struct district_settings *district = &signed_round.district;
     struct error err;
     out = out != NULL ? out : short_name;
-    if (orders_round.context.endpoint_count == 0) {
+    if (signed_round.context.endpoint_count == 0) {
         say("which nodes does the copy call? give --endpoint HOST:PORT");
         return EXIT_WRONG_USE;
     }
-    int code = equip(name, &err) == STATUS_OK ? options_save_endpoints(out, &orders_round.context)
+    int code = equip(name, &err) == STATUS_OK ? options_save_endpoints(out, &signed_round.context)
                                               : say_error(&err);
     if (code != EXIT_OK) {
         return code;
     }
     /* A node that does not answer learns of the certificate when the copy calls. */
-    code = orders_round.is_online ? district_orders_exchange(district, &orders_round.session)
-                                  : district_orders_save(district);
+    code = signed_round.is_online ? district_settings_exchange(district, &signed_round.session)
+                                  : district_settings_save(district);
     if (code != EXIT_OK) {
         return code;
     }
-    if (orders_round.context.json) {
+    if (signed_round.context.json) {
         return json_out_print(
             json_pack("{ss so}", "copy", short_name, "directory", json_out_text(out)));
     }
@@ -190,12 +193,12 @@ static void warn_before_retiring(const struct health_copies *copies, const char 
 
 static int retire(const char *name, const char *short_name)
 {
-    struct district_orders *district = &orders_round.district;
+    struct district_settings *district = &signed_round.district;
     struct health_copies copies = {0};
     struct error err;
-    bool is_known = orders_certify(district->orders, IDENTITY_WITNESS, name) ||
-        orders_revocation(district->orders, IDENTITY_WITNESS, name) != NULL;
-    if (orders_round.is_online) {
+    bool is_known = signed_settings_certify(district->settings, IDENTITY_WITNESS, name) ||
+        signed_settings_revocation(district->settings, IDENTITY_WITNESS, name) != NULL;
+    if (signed_round.is_online) {
         find_copies(&copies);
     }
     for (unsigned i = 0; i < copies.count; i++) {
@@ -206,15 +209,15 @@ static int retire(const char *name, const char *short_name)
         return EXIT_REFUSED;
     }
     warn_before_retiring(&copies, short_name);
-    if (slip_guard_revoking(&orders_round, IDENTITY_WITNESS, name, NULL, false) != EXIT_OK) {
+    if (slip_guard_revoking(&signed_round, IDENTITY_WITNESS, name, NULL, false) != EXIT_OK) {
         return EXIT_REFUSED;
     }
-    if (orders_revoke(district_orders_signer(district, "the copy is retired"), IDENTITY_WITNESS,
-            name, &err) != STATUS_OK) {
+    if (signed_settings_revoke(district_settings_signer(district, "the copy is retired"),
+            IDENTITY_WITNESS, name, &err) != STATUS_OK) {
         return say_error(&err);
     }
-    const int code = order_round_spread(&orders_round);
-    if (district->reached > 0 && !orders_round.context.json) {
+    const int code = settings_round_spread(&signed_round);
+    if (district->reached > 0 && !signed_round.context.json) {
         printf("The copy %s is retired. It gets no backups, and no erasure waits for it.\n"
                "Its disk still has the journal, with texts that are erased later. Run there\n\n"
                "    systemctl disable --now zhurnal-copy.timer\n\n"
@@ -223,7 +226,7 @@ static int retire(const char *name, const char *short_name)
             short_name);
     }
     if (district->reached > 0) {
-        order_round_print(&orders_round);
+        settings_round_print(&signed_round);
     }
     return code;
 }
@@ -284,22 +287,22 @@ static int list(void)
 {
     struct health_copies copies;
     int code = EXIT_OK;
-    bool is_told = orders_round.district.reached > 0;
-    for (unsigned i = 0; i < orders_round.context.endpoint_count; i++) {
+    bool is_told = signed_round.district.reached > 0;
+    for (unsigned i = 0; i < signed_round.context.endpoint_count; i++) {
         is_told =
-            is_told || (orders_round.status[i] != NULL && orders_round.status[i]->orders != NULL);
+            is_told || (signed_round.status[i] != NULL && signed_round.status[i]->orders != NULL);
     }
     if (!is_told) {
         say("no node answers: give --tls DIR with an operator's certificate, and --endpoint");
         return EXIT_UNREACHABLE;
     }
     find_copies(&copies);
-    if (!orders_round.context.json && copies.count == 0) {
+    if (!signed_round.context.json && copies.count == 0) {
         puts("There is no off-site copy: zhurnalctl copy add");
-    } else if (!orders_round.context.json) {
+    } else if (!signed_round.context.json) {
         code = print_table(&copies);
     }
-    for (unsigned i = 0; orders_round.context.json && code == EXIT_OK && i < copies.count; i++) {
+    for (unsigned i = 0; signed_round.context.json && code == EXIT_OK && i < copies.count; i++) {
         code = print_json(&copies.at[i]);
     }
     return code;
@@ -332,11 +335,11 @@ static int run(const struct context *context, int argc, char **argv)
     if (is_list && !own_node_take(&own)) {
         return EXIT_REFUSED;
     }
-    int code = order_round_open(&orders_round, &own, !is_list);
+    int code = settings_round_open(&signed_round, &own, !is_list);
     if (code == EXIT_OK) {
         code = is_list ? list() : is_add ? add(name, argv[1]) : retire(name, argv[1]);
     }
-    order_round_close(&orders_round);
+    settings_round_close(&signed_round);
     return code;
 }
 

@@ -14,7 +14,7 @@ int copy_pull(const struct context *context, const char *home);
 struct copy_run {
     /* Set by the caller. */
     const char *directory; /* Of the backups. */
-    const struct orders *orders;
+    const struct signed_settings *settings;
     struct cli_session *session;
     unsigned endpoint;
     const Zhurnal__V1__StatusResponse *node; /* From before the run. */

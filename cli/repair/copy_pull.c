@@ -1,6 +1,6 @@
 /* zhurnalctl copy pull: finds the members, runs with the best of them, and reports to all. */
 #include "base/directory.h"
-#include "cli/client/order_round.h"
+#include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
 #include "cli/common/options.h"
 #include "cli/common/owner.h"
@@ -23,22 +23,22 @@ static struct {
     const node_status *status[ENDPOINTS_MAX]; /* NULL: it gives no backup. */
     unsigned reported;                        /* So many nodes have taken the last report. */
     char directory[DIRECTORY_PATH_SIZE];
-    struct orders *orders;
+    struct signed_settings *settings;
     struct copy_run run;
 } own;
 
 /* ---- the members ---- */
 
 /* The session of the run begins afterwards, so that it refuses a node that was just revoked. */
-static int learn_orders(void)
+static int learn_signed_settings(void)
 {
-    static struct order_round round;
-    const int code = order_round_open(&round, &own.context, false);
+    static struct settings_round round;
+    const int code = settings_round_open(&round, &own.context, false);
     const bool is_online = round.is_online;
     own.context = round.context;
-    own.run.orders = own.orders = round.district.orders;
-    round.district.orders = NULL;
-    order_round_close(&round);
+    own.run.settings = own.settings = round.district.settings;
+    round.district.settings = NULL;
+    settings_round_close(&round);
     if (code != EXIT_OK) {
         (void)copy_run_fail(&own.run, code);
     }
@@ -215,7 +215,7 @@ static int connect_and_pull(const char *home)
             home);
         return EXIT_REFUSED;
     }
-    int code = learn_orders();
+    int code = learn_signed_settings();
     code = code == EXIT_OK ? session_open(&own.session, &own.context) : code;
     if (code != EXIT_OK) {
         return code;
@@ -276,7 +276,7 @@ int copy_pull(const struct context *context, const char *home)
     int code = EXIT_REFUSED;
     if (flock(lock, LOCK_EX | LOCK_NB) == 0) {
         code = connect_and_pull(home);
-        orders_destroy(own.orders);
+        signed_settings_destroy(own.settings);
     } else if (errno == EWOULDBLOCK) {
         say("another run is using %s: wait until it has ended", home);
     } else {

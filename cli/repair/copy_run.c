@@ -9,7 +9,7 @@
 #include "cli/repair/backup.h"
 #include "cli/repair/copy.h"
 #include "proto/codec/name_text.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 #include "storage/chain/backup_catalogue.h"
 #include "storage/chain/backup_retention.h"
 #include "storage/files/backup_copies.h"
@@ -200,12 +200,12 @@ static bool has_former_key(const struct copy_run *run, const struct backup_head 
 {
     const struct bytes key = bytes_of(head->recipient, BACKUP_CIPHER_KEY_SIZE);
     const ProtobufCBinaryData present = run->node->backup_recipient;
-    bool is_former = orders_takeover(run->orders) != NULL && head->sealed &&
+    bool is_former = signed_settings_takeover(run->settings) != NULL && head->sealed &&
         !bytes_equal(key, bytes_of(present.data, present.len));
-    for (size_t i = 0; is_former && i < orders_count(run->orders); i++) {
-        const struct order *order = orders_at(run->orders, i);
-        is_former = order->kind != ORDER_RECIPIENT ||
-            !bytes_equal(key, bytes_of(order->recipient, ORDER_RECIPIENT_SIZE));
+    for (size_t i = 0; is_former && i < signed_settings_count(run->settings); i++) {
+        const struct signed_setting *item = signed_settings_at(run->settings, i);
+        is_former = item->kind != SIGNED_RECIPIENT ||
+            !bytes_equal(key, bytes_of(item->recipient, SIGNED_RECIPIENT_SIZE));
     }
     return is_former;
 }

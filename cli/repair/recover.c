@@ -15,7 +15,7 @@
 #include "cli/watch/own_node.h"
 #include "journal/entry/entry.h"
 #include "rpc/cluster_health/machine_name.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <inttypes.h>
@@ -109,10 +109,10 @@ static int look(struct found *found, struct error *err)
 }
 
 /* The recovered cluster ignores a revocation of its member from an epoch that it never had. */
-static bool note_revocation(void *arg, const struct order *order)
+static bool note_revocation(void *arg, const struct signed_setting *item)
 {
-    const struct identity *revoked = &order->certificate.identity;
-    *(bool *)arg |= order->kind == ORDER_REVOCATION && order->epoch == 0 &&
+    const struct identity *revoked = &item->certificate.identity;
+    *(bool *)arg |= item->kind == SIGNED_REVOCATION && item->epoch == 0 &&
         revoked->kind == IDENTITY_NODE && revoked->node == recover.node.state.identity.node;
     return false;
 }
@@ -122,9 +122,9 @@ static bool is_revoked_in(const char *directory)
 {
     char path[DIRECTORY_PATH_SIZE];
     bool is_revoked = false;
-    struct orders_loading loading = {.wants = note_revocation, .arg = &is_revoked};
-    if (directory != NULL && directory_join(path, directory, ORDERS_FILE) == STATUS_OK) {
-        (void)orders_load(NULL, path, &loading, NULL);
+    struct settings_loading loading = {.wants = note_revocation, .arg = &is_revoked};
+    if (directory != NULL && directory_join(path, directory, SIGNED_SETTINGS_FILE) == STATUS_OK) {
+        (void)signed_settings_load(NULL, path, &loading, NULL);
     }
     return is_revoked;
 }

@@ -48,7 +48,7 @@ int district_enter(
             context->tls, strerrordesc_np(errno));
         return EXIT_REFUSED;
     }
-    /* This file is never replaced. The directory's own lock is that of orders_save(). */
+    /* This file is never replaced. The directory's own lock is that of signed_settings_save(). */
     district->lock = open(district_path(district, "ca.key", path), O_RDONLY | O_CLOEXEC);
     if (district->lock >= 0 && flock(district->lock, LOCK_EX | LOCK_NB) != 0 &&
         errno == EWOULDBLOCK) {
@@ -63,7 +63,7 @@ int district_enter(
     }
     return may_be_new && !district_has(district, "ca.pem")
         ? EXIT_OK
-        : district_orders_open(&district->orders, &district->context, true);
+        : district_settings_open(&district->settings, &district->context, true);
 }
 
 static void disconnect(struct district_directory *district)
@@ -77,7 +77,7 @@ static void disconnect(struct district_directory *district)
 void district_leave(struct district_directory *district)
 {
     disconnect(district);
-    district_orders_close(&district->orders);
+    district_settings_close(&district->settings);
     if (district->lock >= 0) {
         (void)close(district->lock);
     }
@@ -93,7 +93,8 @@ int district_save(struct district_directory *district)
             &err) != STATUS_OK) {
         return say_error(&err);
     }
-    return district->orders.orders != NULL ? district_orders_save(&district->orders) : EXIT_OK;
+    return district->settings.settings != NULL ? district_settings_save(&district->settings)
+                                               : EXIT_OK;
 }
 
 /* ---- the cluster ---- */
@@ -188,11 +189,11 @@ int district_share(struct district_directory *district)
     if (code != EXIT_OK) {
         return code;
     }
-    code = district_orders_exchange(&district->orders, &session);
+    code = district_settings_exchange(&district->settings, &session);
     session_close(&session);
-    if (code == EXIT_OK && district->orders.reached == 0) {
+    if (code == EXIT_OK && district->settings.reached == 0) {
         say("%s did not accept the signed settings: %s", members.endpoints[0],
-            district->orders.why_not[0].text);
+            district->settings.why_not[0].text);
         return EXIT_REFUSED;
     }
     return code;
@@ -220,8 +221,8 @@ void district_advise(struct district_directory *district)
             say("%s", health.notices[i].text);
         }
     }
-    const Zhurnal__V1__OrdersStatus *orders = district->cluster.status->orders;
-    if (orders != NULL && orders->mail_waits) {
+    const Zhurnal__V1__OrdersStatus *settings = district->cluster.status->orders;
+    if (settings != NULL && settings->mail_waits) {
         char line[FINDING_LINE_SIZE];
         say("%s", finding_text(FINDING_OF(FINDING_MAIL_WAITS), LANGUAGE_ENGLISH, line));
     }

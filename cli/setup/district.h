@@ -5,7 +5,7 @@
 #ifndef CLI_SETUP_DISTRICT_H
 #define CLI_SETUP_DISTRICT_H
 
-#include "cli/client/district_orders.h"
+#include "cli/client/district_settings.h"
 #include "cli/client/leader.h"
 #include "cli/setup/inventory.h"
 #include "rpc/certs/district_name.h"
@@ -16,7 +16,7 @@ struct district_directory {
     int lock;               /* -1: the directory has no authority yet. */
     bool has_inventory;
     struct inventory inventory;
-    struct district_orders orders; /* .orders NULL: the directory has no authority yet. */
+    struct district_settings settings; /* .orders NULL: the directory has no authority yet. */
     struct leader_search cluster;
     bool is_connected;
 };

@@ -43,7 +43,7 @@ int district_make(struct district_directory *district)
 {
     struct error err;
     const struct context context = district->context;
-    if (district->orders.orders != NULL) {
+    if (district->settings.settings != NULL) {
         return EXIT_OK;
     }
     bool is_begun = district->inventory.may_found && district->inventory.machine_count == 0;
@@ -76,9 +76,10 @@ static int sign(struct district_directory *district, const struct certificate_re
     struct certificate_request lasting = *request;
     lasting.days = AUTHORITY_DAYS;
     int status = authority_certify(
-        district->orders.authority, &lasting, public_key, (int64_t)time(NULL), pem, err);
-    return status == STATUS_OK ? orders_add_pem(district->orders.orders, buffer_bytes(pem), err)
-                               : status;
+        district->settings.authority, &lasting, public_key, (int64_t)time(NULL), pem, err);
+    return status == STATUS_OK
+        ? signed_settings_add_pem(district->settings.settings, buffer_bytes(pem), err)
+        : status;
 }
 
 int district_certify(struct district_directory *district, const struct certificate_request *request,
@@ -111,8 +112,8 @@ static int issue_caller(struct district_directory *district, const char *file,
         .kind = kind, .name = name, .schools = &school, .school_count = school != 0 ? 1 : 0};
     struct key_pair pair;
     struct buffer pem = {0};
-    for (unsigned next = 2; orders_revocation(district->orders.orders, kind, name) != NULL;
-         next++) {
+    for (unsigned next = 2;
+         signed_settings_revocation(district->settings.settings, kind, name) != NULL; next++) {
         (void)snprintf(name, sizeof name, DISTRICT_NAME "-%u", next);
     }
     int status = key_pair_make(&pair, err);
@@ -136,8 +137,9 @@ int district_make_caller(
     (void)snprintf(path, sizeof path, "%s/%s.pem", district->context.tls, name);
     int status = pem_file_read(path, &pem, &err);
     status = status == STATUS_OK ? certificate_parse(buffer_bytes(&pem), &own, &err) : status;
-    if (status == STATUS_OK && !orders_revoked(district->orders.orders, &own.identity)) {
-        status = orders_add_pem(district->orders.orders, buffer_bytes(&pem), &err);
+    if (status == STATUS_OK &&
+        !signed_settings_revoked(district->settings.settings, &own.identity)) {
+        status = signed_settings_add_pem(district->settings.settings, buffer_bytes(&pem), &err);
     } else if (status == STATUS_OK || status == STATUS_NOT_FOUND) {
         status = issue_caller(district, name, kind, school, &err);
     }
@@ -148,10 +150,10 @@ int district_make_caller(
 uint64_t district_next_school(const struct district_directory *district, uint64_t after)
 {
     uint64_t next = 0;
-    for (size_t i = 0; i < orders_count(district->orders.orders); i++) {
-        const struct order *order = orders_at(district->orders.orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        if (order->kind == ORDER_CERTIFICATE && identity->school_count == 1 &&
+    for (size_t i = 0; i < signed_settings_count(district->settings.settings); i++) {
+        const struct signed_setting *item = signed_settings_at(district->settings.settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        if (item->kind == SIGNED_CERTIFICATE && identity->school_count == 1 &&
             district_is_own_name(identity->name) && identity->schools[0] > after &&
             (next == 0 || identity->schools[0] < next)) {
             next = identity->schools[0];
@@ -194,8 +196,8 @@ static int make_log_key(const struct district_directory *district)
         return EXIT_OK;
     }
     log_key_remove(district->context.tls);
-    return exit_code_of(
-        log_key_create(district->context.tls, authority_cluster(district->orders.authority), &err),
+    return exit_code_of(log_key_create(district->context.tls,
+                            authority_cluster(district->settings.authority), &err),
         &err);
 }
 
@@ -247,7 +249,8 @@ int district_encrypt(struct district_directory *district, bool may_create)
     uint8_t public_key[BACKUP_CIPHER_KEY_SIZE];
     struct error err;
     bool has_key = district_has(district, "backup.key");
-    if (orders_recipient(district->orders.orders) != NULL || (!has_key && !may_create)) {
+    if (signed_settings_recipient(district->settings.settings) != NULL ||
+        (!has_key && !may_create)) {
         return EXIT_OK;
     }
     if (!has_key && make_secret(district, "backup.key") != EXIT_OK) {
@@ -255,8 +258,8 @@ int district_encrypt(struct district_directory *district, bool may_create)
     }
     int status = read_recipient(district, public_key, &err);
     if (status == STATUS_OK) {
-        status = orders_set_recipient(
-            district_orders_signer(&district->orders, "zhurnalctl setup"), public_key, &err);
+        status = signed_settings_set_recipient(
+            district_settings_signer(&district->settings, "zhurnalctl setup"), public_key, &err);
     }
     return exit_code_of(status, &err);
 }

@@ -13,18 +13,19 @@ bool district_has_portal(
     const struct district_directory *district, const struct paired_machine *machine)
 {
     return machine->portal[0] != '\0' &&
-        orders_revocation(district->orders.orders, IDENTITY_FRONTEND, machine->portal) == NULL;
+        signed_settings_revocation(
+            district->settings.settings, IDENTITY_FRONTEND, machine->portal) == NULL;
 }
 
 bool district_has_ended(
     const struct district_directory *district, const struct paired_machine *machine)
 {
     char id[HEX_ID_SIZE];
-    if (district->orders.orders == NULL) {
+    if (district->settings.settings == NULL) {
         return false;
     }
-    return machine->node != 0 ? orders_revocation(district->orders.orders, IDENTITY_NODE,
-                                    hex_id(machine->node, id)) != NULL
+    return machine->node != 0 ? signed_settings_revocation(district->settings.settings,
+                                    IDENTITY_NODE, hex_id(machine->node, id)) != NULL
                               : !district_has_portal(district, machine);
 }
 
@@ -58,10 +59,10 @@ static struct paired_machine *find_noted(struct inventory *inventory, const char
 }
 
 /* The leader lists the paired portals that are not revoked. */
-static bool is_paired(const Zhurnal__V1__OrdersStatus *orders, const char *name)
+static bool is_paired(const Zhurnal__V1__OrdersStatus *settings, const char *name)
 {
-    for (size_t i = 0; orders != NULL && i < orders->n_portals; i++) {
-        const Zhurnal__V1__Principal *principal = orders->portals[i]->principal;
+    for (size_t i = 0; settings != NULL && i < settings->n_portals; i++) {
+        const Zhurnal__V1__Principal *principal = settings->portals[i]->principal;
         if (principal != NULL && strcmp(principal->name, name) == 0) {
             return true;
         }
@@ -109,7 +110,7 @@ static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *
 {
     const Zhurnal__V1__Principal *principal = caller->principal;
     struct paired_machine portal = {
-        .state = MACHINE_PAIRED, .beside = orders_node_of_portal(principal->name)};
+        .state = MACHINE_PAIRED, .beside = signed_settings_node_of_portal(principal->name)};
     uint8_t hash[SHA256_SIZE];
     if (portal.beside == 0 || !identity_name_is_valid(principal->name) ||
         !read_site(caller->configured->keys, portal.site)) {
@@ -131,14 +132,14 @@ static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *
 void district_learn_portals(struct district_directory *district)
 {
     const Zhurnal__V1__StatusResponse *status = district->cluster.status;
-    const struct orders *orders = district->orders.orders;
+    const struct signed_settings *settings = district->settings.settings;
     struct inventory *inventory = &district->inventory;
     for (size_t i = 0; i < status->n_callers; i++) {
         const Zhurnal__V1__CallerStatus *caller = status->callers[i];
         const char *name = caller->principal != NULL ? caller->principal->name : "";
         if (caller->principal == NULL || caller->portal == NULL || caller->configured == NULL ||
             !is_paired(status->orders, name) ||
-            orders_revocation(orders, IDENTITY_FRONTEND, name) != NULL) {
+            signed_settings_revocation(settings, IDENTITY_FRONTEND, name) != NULL) {
             continue;
         }
         if (find_noted(inventory, name) == NULL) {

@@ -25,10 +25,10 @@ static void add(struct former_members *set, uint64_t node)
 }
 
 /* 0: the order is no certificate of a node. */
-static uint64_t node_of(const struct order *order)
+static uint64_t node_of(const struct signed_setting *item)
 {
-    const struct identity *identity = &order->certificate.identity;
-    return order->kind == ORDER_CERTIFICATE && identity->kind == IDENTITY_NODE ? identity->node : 0;
+    const struct identity *identity = &item->certificate.identity;
+    return item->kind == SIGNED_CERTIFICATE && identity->kind == IDENTITY_NODE ? identity->node : 0;
 }
 
 bool former_search_pairs(const struct former_search *search, uint64_t node)
@@ -53,15 +53,15 @@ static bool is_former(const struct former_search *search, uint64_t node)
 bool former_member_is_trusted(const struct district_directory *district, uint64_t node)
 {
     char id[HEX_ID_SIZE];
-    const struct orders *orders = district->orders.orders;
-    return orders_certify(orders, IDENTITY_NODE, hex_id(node, id)) &&
-        orders_revocation(orders, IDENTITY_NODE, id) == NULL;
+    const struct signed_settings *settings = district->settings.settings;
+    return signed_settings_certify(settings, IDENTITY_NODE, hex_id(node, id)) &&
+        signed_settings_revocation(settings, IDENTITY_NODE, id) == NULL;
 }
 
 bool former_portal_is_stranger(const struct district_directory *district, const char *name)
 {
     const Zhurnal__V1__StatusResponse *status = district->cluster.status;
-    const uint64_t node = orders_node_of_portal(name);
+    const uint64_t node = signed_settings_node_of_portal(name);
     if (status == NULL || node == 0) {
         return false;
     }
@@ -76,40 +76,45 @@ bool former_portal_is_stranger(const struct district_directory *district, const 
 }
 
 /* Those of the former authority come second. NULL: there are no more. */
-static const struct order *order_at(const struct former_search *search, size_t i)
+static const struct signed_setting *item_at(const struct former_search *search, size_t i)
 {
-    const struct orders *own = search->district->orders.orders, *former = search->former_orders;
-    const size_t count = own != NULL ? orders_count(own) : 0;
+    const struct signed_settings *own = search->district->settings.settings,
+                                 *former = search->former_signed_settings;
+    const size_t count = own != NULL ? signed_settings_count(own) : 0;
     if (i < count) {
-        return orders_at(own, i);
+        return signed_settings_at(own, i);
     }
-    return former != NULL && i - count < orders_count(former) ? orders_at(former, i - count) : NULL;
+    return former != NULL && i - count < signed_settings_count(former)
+        ? signed_settings_at(former, i - count)
+        : NULL;
 }
 
 /* Before a new authority reaches the cluster, only the former one knows the members. */
-static bool is_trusted(const struct former_search *search, const struct order *order)
+static bool is_trusted(const struct former_search *search, const struct signed_setting *item)
 {
-    return former_member_is_trusted(search->district, node_of(order)) ||
-        (search->former_orders != NULL && !search->district->is_connected &&
-            !orders_revoked(search->former_orders, &order->certificate.identity) &&
-            !orders_revoked(search->district->orders.orders, &order->certificate.identity));
+    return former_member_is_trusted(search->district, node_of(item)) ||
+        (search->former_signed_settings != NULL && !search->district->is_connected &&
+            !signed_settings_revoked(search->former_signed_settings, &item->certificate.identity) &&
+            !signed_settings_revoked(
+                search->district->settings.settings, &item->certificate.identity));
 }
 
 void former_members_trusted(const struct former_search *search, struct former_members *found)
 {
-    const struct order *order;
-    for (size_t i = 0; (order = order_at(search, i)) != NULL; i++) {
-        if (is_former(search, node_of(order)) && is_trusted(search, order)) {
-            add(found, node_of(order));
+    const struct signed_setting *item;
+    for (size_t i = 0; (item = item_at(search, i)) != NULL; i++) {
+        if (is_former(search, node_of(item)) && is_trusted(search, item)) {
+            add(found, node_of(item));
         }
     }
 }
 
-bool former_member_had_portal(const struct orders *orders, uint64_t node)
+bool former_member_had_portal(const struct signed_settings *settings, uint64_t node)
 {
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct identity *identity = &orders_at(orders, i)->certificate.identity;
-        if (identity->kind == IDENTITY_FRONTEND && orders_node_of_portal(identity->name) == node) {
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct identity *identity = &signed_settings_at(settings, i)->certificate.identity;
+        if (identity->kind == IDENTITY_FRONTEND &&
+            signed_settings_node_of_portal(identity->name) == node) {
             return true;
         }
     }
@@ -129,10 +134,10 @@ static bool is_noted_at(const struct inventory *inventory, uint64_t node, const 
     return false;
 }
 
-bool former_member_is_certified_at(const struct order *order, const char *host)
+bool former_member_is_certified_at(const struct signed_setting *item, const char *host)
 {
     char named[ENDPOINT_SIZE];
-    for (unsigned i = 0; certificate_host(order_der(order), i, named, sizeof named); i++) {
+    for (unsigned i = 0; certificate_host(signed_setting_der(item), i, named, sizeof named); i++) {
         if (strcasecmp(named, host) == 0) {
             return true;
         }
@@ -143,18 +148,18 @@ bool former_member_is_certified_at(const struct order *order, const char *host)
 /* Only the inventory has ports. It lacks the machines that another copy of the directory has
  * paired, and the new address of a member that has moved. */
 static enum fit fit_of(
-    const struct inventory *inventory, const struct order *order, const char *name)
+    const struct inventory *inventory, const struct signed_setting *item, const char *name)
 {
-    const uint64_t node = node_of(order);
+    const uint64_t node = node_of(item);
     char host[ENDPOINT_SIZE];
     int port;
     uint64_t id;
     if ((hex_parse_id(name, &id) && id == node) || is_noted_at(inventory, node, name) ||
-        former_member_is_certified_at(order, name)) {
+        former_member_is_certified_at(item, name)) {
         return FITS;
     }
     return endpoint_split(name, host, sizeof host, &port) && !is_noted_at(inventory, node, host) &&
-            former_member_is_certified_at(order, host)
+            former_member_is_certified_at(item, host)
         ? FITS_WITHOUT_PORT
         : FITS_NOT;
 }
@@ -162,17 +167,17 @@ static enum fit fit_of(
 bool former_member_may_be(
     const struct district_directory *district, uint64_t node, const char *name)
 {
-    const struct orders *orders = district->orders.orders;
+    const struct signed_settings *settings = district->settings.settings;
     char host[ENDPOINT_SIZE];
     int port;
     const char *plain = endpoint_split(name, host, sizeof host, &port) ? host : name;
     bool is_known = false;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        if (node_of(order) == node && fit_of(&district->inventory, order, plain) == FITS) {
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        if (node_of(item) == node && fit_of(&district->inventory, item, plain) == FITS) {
             return true;
         }
-        is_known = is_known || node_of(order) == node;
+        is_known = is_known || node_of(item) == node;
     }
     return !is_known;
 }
@@ -181,12 +186,12 @@ bool former_member_may_be(
 static bool add_fitting(const struct former_search *search, const char *name, enum fit fit,
     struct former_members *found)
 {
-    const struct order *order;
+    const struct signed_setting *item;
     bool has_any = false;
-    for (size_t i = 0; (order = order_at(search, i)) != NULL; i++) {
-        if (is_former(search, node_of(order)) &&
-            fit_of(&search->district->inventory, order, name) == fit) {
-            add(found, node_of(order));
+    for (size_t i = 0; (item = item_at(search, i)) != NULL; i++) {
+        if (is_former(search, node_of(item)) &&
+            fit_of(&search->district->inventory, item, name) == fit) {
+            add(found, node_of(item));
             has_any = true;
         }
     }
@@ -219,15 +224,16 @@ const char *former_member_address(
     const struct former_search *search, uint64_t node, char out[ENDPOINT_SIZE])
 {
     const struct district_directory *district = search->district;
-    const struct order *order;
+    const struct signed_setting *item;
     for (size_t i = district->inventory.machine_count; i-- > 0;) {
         if (district->inventory.machines[i].node == node) {
             (void)snprintf(out, ENDPOINT_SIZE, "%s", district->inventory.machines[i].address);
             return out;
         }
     }
-    for (size_t i = 0; (order = order_at(search, i)) != NULL; i++) {
-        if (node_of(order) == node && certificate_host(order_der(order), 0, out, ENDPOINT_SIZE)) {
+    for (size_t i = 0; (item = item_at(search, i)) != NULL; i++) {
+        if (node_of(item) == node &&
+            certificate_host(signed_setting_der(item), 0, out, ENDPOINT_SIZE)) {
             return out;
         }
     }

@@ -9,7 +9,7 @@
 
 /* A set of ids. */
 struct former_members {
-    uint64_t nodes[2 * ORDERS_CERTIFICATES_MAX];
+    uint64_t nodes[2 * SIGNED_SETTINGS_CERTIFICATES_MAX];
     size_t count;
 };
 
@@ -17,8 +17,9 @@ struct former_members {
  * machines. */
 struct former_search {
     struct district_directory *district;
-    const struct orders *former_orders; /* Those of the former authority. NULL: there is none. */
-    struct newcomer *machines;          /* Those that the command pairs. */
+    const struct signed_settings
+        *former_signed_settings; /* Those of the former authority. NULL: there is none. */
+    struct newcomer *machines;   /* Those that the command pairs. */
     size_t count;
 };
 
@@ -38,7 +39,7 @@ bool former_member_may_be(
     const struct district_directory *district, uint64_t node, const char *name);
 
 /* Whether this certificate names the host. */
-bool former_member_is_certified_at(const struct order *order, const char *host);
+bool former_member_is_certified_at(const struct signed_setting *item, const char *host);
 
 /* Adds those that are not revoked. */
 void former_members_trusted(const struct former_search *search, struct former_members *found);
@@ -47,7 +48,7 @@ void former_members_trusted(const struct former_search *search, struct former_me
 bool former_member_is_trusted(const struct district_directory *district, uint64_t node);
 
 /* Whether pairing has put a portal on the machine of this node. */
-bool former_member_had_portal(const struct orders *orders, uint64_t node);
+bool former_member_had_portal(const struct signed_settings *settings, uint64_t node);
 
 /* For each command that revokes a portal, and cannot name its records. */
 #define FORMER_PORTAL_ADVICE                                                                     \

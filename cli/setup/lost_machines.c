@@ -217,8 +217,8 @@ int lost_machines_name_epoch(
     const bool is_followed = restored != NULL
         ? restored->knows_epoch_revocations
         : status->orders != NULL && status->orders->lineage != NULL;
-    district->orders.epoch = is_followed && epoch != MEMBERS_FIRST_EPOCH ? epoch : 0;
-    if (restored == NULL || district->orders.epoch == 0) {
+    district->settings.epoch = is_followed && epoch != MEMBERS_FIRST_EPOCH ? epoch : 0;
+    if (restored == NULL || district->settings.epoch == 0) {
         return EXIT_OK;
     }
     uint64_t node = restored->node;
@@ -226,7 +226,7 @@ int lost_machines_name_epoch(
     alone.epoch = epoch;
     alone.members = &node;
     alone.n_members = 1;
-    if (orders_hear_lineage(district->orders.orders, &alone) != STATUS_OK) {
+    if (signed_settings_hear_lineage(district->settings.settings, &alone) != STATUS_OK) {
         say("out of memory");
         return EXIT_REFUSED;
     }
@@ -268,13 +268,13 @@ int lost_machines_revoke(struct lost_machines *lost)
             char name[MACHINE_NAME_SIZE];
             say("%s is no longer a member. Its node and its portal are revoked",
                 former_member_name(&lost->search, node, name));
-            had_portal = had_portal || former_member_had_portal(district->orders.orders, node);
+            had_portal = had_portal || former_member_had_portal(district->settings.settings, node);
         }
     }
     for (size_t i = 0; i < lost->search.count; i++) {
         had_portal = had_portal ||
             (lost->replaces[i] != 0 &&
-                former_member_had_portal(district->orders.orders, lost->replaces[i]));
+                former_member_had_portal(district->settings.settings, lost->replaces[i]));
     }
     if (code == EXIT_OK && had_portal) {
         say("unless this is a rehearsal, " FORMER_PORTAL_ADVICE);
@@ -316,10 +316,10 @@ static void print_revoking(const struct context *context, const char *machine)
 static void advise_on_former(const struct former_search *search)
 {
     const struct district_directory *district = search->district;
-    const Zhurnal__V1__OrdersStatus *orders = district->cluster.status->orders;
+    const Zhurnal__V1__OrdersStatus *settings = district->cluster.status->orders;
     char address[ENDPOINT_SIZE];
-    for (size_t i = 0; orders != NULL && i < orders->n_removed; i++) {
-        const Zhurnal__V1__Principal *principal = orders->removed[i]->principal;
+    for (size_t i = 0; settings != NULL && i < settings->n_removed; i++) {
+        const Zhurnal__V1__Principal *principal = settings->removed[i]->principal;
         uint64_t node;
         if (principal != NULL && hex_parse_id(principal->name, &node) &&
             former_member_is_trusted(district, node)) {
@@ -335,13 +335,13 @@ static void advise_on_former(const struct former_search *search)
     }
 }
 
-static bool has_several_keys(const struct orders *orders, uint64_t node)
+static bool has_several_keys(const struct signed_settings *settings, uint64_t node)
 {
     const uint8_t *key = NULL;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct certificate *certificate = &orders_at(orders, i)->certificate;
-        if (orders_at(orders, i)->kind != ORDER_CERTIFICATE || certificate->identity.node != node ||
-            certificate->not_after_s <= (int64_t)time(NULL)) {
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct certificate *certificate = &signed_settings_at(settings, i)->certificate;
+        if (signed_settings_at(settings, i)->kind != SIGNED_CERTIFICATE ||
+            certificate->identity.node != node || certificate->not_after_s <= (int64_t)time(NULL)) {
             continue;
         }
         if (key != NULL && memcmp(key, certificate->key_sha256, SHA256_SIZE) != 0) {
@@ -361,8 +361,8 @@ void lost_machines_advise(const struct lost_machines *lost)
     advise_on_former(&lost->search);
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
-        if (district->orders.epoch != 0 &&
-            has_several_keys(district->orders.orders, member->node)) {
+        if (district->settings.epoch != 0 &&
+            has_several_keys(district->settings.settings, member->node)) {
             say("an earlier key of node %s stays valid, because it was issued for the same id. If "
                 "that key is on a lost machine, revoke both keys: zhurnalctl member replace %s "
                 "--with HOST=CODE",

@@ -1,7 +1,7 @@
 /* The certificate of a node that has moved. Our programs check only a node's id, but the gRPC
  * libraries of front ends check the host. */
 #include "base/endpoint.h"
-#include "cli/client/district_orders.h"
+#include "cli/client/district_settings.h"
 #include "cli/setup/member.h"
 
 #include <stdio.h>
@@ -9,32 +9,32 @@
 
 /* The best certificate of one of the node's keys. The node may be off, so nobody knows which key it
  * has, and each gets the host. */
-static bool is_usable(
-    const struct orders *orders, const struct order *order, uint64_t node, int64_t now_s)
+static bool is_usable(const struct signed_settings *settings, const struct signed_setting *item,
+    uint64_t node, int64_t now_s)
 {
-    const struct certificate *certificate = &order->certificate;
-    return order->kind == ORDER_CERTIFICATE && certificate->identity.kind == IDENTITY_NODE &&
+    const struct certificate *certificate = &item->certificate;
+    return item->kind == SIGNED_CERTIFICATE && certificate->identity.kind == IDENTITY_NODE &&
         certificate->identity.node == node && certificate->not_after_s > now_s &&
-        orders_longest(orders, certificate, now_s) == NULL;
+        signed_settings_longest(settings, certificate, now_s) == NULL;
 }
 
 /* STATUS_NOT_FOUND: the orders have no certificate of the node. */
 static int add_host(
-    struct district_orders *district, uint64_t node, const char *host, struct error *err)
+    struct district_settings *district, uint64_t node, const char *host, struct error *err)
 {
     const int64_t now_s = (int64_t)time(NULL);
     int status = STATUS_NOT_FOUND;
-    for (size_t i = 0; i < orders_count(district->orders); i++) {
-        const struct order *order = orders_at(district->orders, i);
-        if (!is_usable(district->orders, order, node, now_s)) {
+    for (size_t i = 0; i < signed_settings_count(district->settings); i++) {
+        const struct signed_setting *item = signed_settings_at(district->settings, i);
+        if (!is_usable(district->settings, item, node, now_s)) {
             continue;
         }
         /* The set grows meanwhile. That moves orders only to later places, so none is missed. */
         struct buffer pem = {0};
-        status =
-            authority_certify_host(district->authority, order_der(order), host, now_s, &pem, err);
+        status = authority_certify_host(
+            district->authority, signed_setting_der(item), host, now_s, &pem, err);
         if (status == STATUS_OK) {
-            status = orders_add_pem(district->orders, buffer_bytes(&pem), err);
+            status = signed_settings_add_pem(district->settings, buffer_bytes(&pem), err);
         }
         buffer_deinit(&pem);
         if (status != STATUS_OK && status != STATUS_EXISTS) {
@@ -44,12 +44,12 @@ static int add_host(
     return status == STATUS_EXISTS ? STATUS_OK : status;
 }
 
-static int sign_and_spread(struct district_orders *district, struct leader_search *cluster,
+static int sign_and_spread(struct district_settings *district, struct leader_search *cluster,
     uint64_t node, const char *host)
 {
     char name[MACHINE_NAME_SIZE];
     struct error err;
-    int code = district_orders_exchange(district, &cluster->session);
+    int code = district_settings_exchange(district, &cluster->session);
     if (code != EXIT_OK) {
         return code;
     }
@@ -60,7 +60,7 @@ static int sign_and_spread(struct district_orders *district, struct leader_searc
             leader_name(cluster, node, name), host);
         return EXIT_OK;
     }
-    code = status == STATUS_OK ? district_orders_exchange(district, &cluster->session)
+    code = status == STATUS_OK ? district_settings_exchange(district, &cluster->session)
                                : say_error(&err);
     if (code == EXIT_OK && district->reached == 0) {
         say("no node has received the new certificate: repeat this command");
@@ -75,7 +75,7 @@ static int sign_and_spread(struct district_orders *district, struct leader_searc
 
 int member_certify_address(struct leader_search *cluster, uint64_t node, const char *address)
 {
-    static struct district_orders district;
+    static struct district_settings district;
     char host[ENDPOINT_SIZE] = "";
     int port;
     (void)endpoint_split(address, host, sizeof host, &port);
@@ -85,8 +85,8 @@ int member_certify_address(struct leader_search *cluster, uint64_t node, const c
             host);
         return EXIT_OK;
     }
-    int code = district_orders_open(&district, &cluster->context, true);
+    int code = district_settings_open(&district, &cluster->context, true);
     code = code == EXIT_OK ? sign_and_spread(&district, cluster, node, host) : code;
-    district_orders_close(&district);
+    district_settings_close(&district);
     return code;
 }

@@ -108,8 +108,9 @@ static const char *inherit_portal(
         const struct paired_machine *old = &district->inventory.machines[i];
         const bool is_its_own = machine_node(old) == plan->replaces;
         if (old->site[0] != '\0' && (is_its_own || old->replaces == plan->replaces)) {
-            plan->site =
-                orders_removal(district->orders.orders, old->portal) == NULL ? old->site : NULL;
+            plan->site = signed_settings_removal(district->settings.settings, old->portal) == NULL
+                ? old->site
+                : NULL;
             plan->school = plan->site != NULL ? old->school : 0;
             name = is_its_own ? old->portal : name;
         }
@@ -218,8 +219,8 @@ int member_pair(const struct context *context, const char *replaced, const char 
         say("the members change one at a time: name one machine");
         code = EXIT_WRONG_USE;
     }
-    if (code == EXIT_OK && strlen(why) > ORDER_WHY_MAX) {
-        say("--why can have at most %d bytes", ORDER_WHY_MAX);
+    if (code == EXIT_OK && strlen(why) > SIGNED_SETTING_WHY_MAX) {
+        say("--why can have at most %d bytes", SIGNED_SETTING_WHY_MAX);
         code = EXIT_WRONG_USE;
     }
     if (code == EXIT_OK) {
@@ -245,7 +246,7 @@ static int revoke_node(struct district_directory *district, uint64_t node, const
 {
     char name[HEX_ID_SIZE];
     struct error err;
-    return orders_revoke(district_orders_signer(&district->orders, why), IDENTITY_NODE,
+    return signed_settings_revoke(district_settings_signer(&district->settings, why), IDENTITY_NODE,
                hex_id(node, name), &err) == STATUS_OK
         ? EXIT_OK
         : say_error(&err);
@@ -263,15 +264,16 @@ void member_settle(struct leader_search *cluster, uint64_t gone, bool with_porta
     }
     int code = district_enter(&district, context, false);
     /* An old copy of the directory may lack the certificate of the machine's portal. */
-    code = code == EXIT_OK ? district_orders_exchange(&district.orders, &cluster->session) : code;
+    code =
+        code == EXIT_OK ? district_settings_exchange(&district.settings, &cluster->session) : code;
     if (code == EXIT_OK) {
         code = with_portal ? district_revoke_machine(&district, gone, why)
                            : revoke_node(&district, gone, why);
     }
     if (code != EXIT_OK ||
-        district_orders_exchange(&district.orders, &cluster->session) != EXIT_OK) {
+        district_settings_exchange(&district.settings, &cluster->session) != EXIT_OK) {
         say("%" PRIx64 " is not revoked yet: zhurnalctl cert revoke node %" PRIx64, gone, gone);
-    } else if (with_portal && former_member_had_portal(district.orders.orders, gone)) {
+    } else if (with_portal && former_member_had_portal(district.settings.settings, gone)) {
         say(FORMER_PORTAL_ADVICE);
     }
     district_leave(&district);

@@ -290,7 +290,7 @@ static int call(struct newcomer *newcomer, struct error *err)
 static bool is_of_district(
     const struct district_directory *district, const Zhurnal__Pairing__V1__Offer *offer)
 {
-    const struct authority *authority = district->orders.authority;
+    const struct authority *authority = district->settings.authority;
     return authority != NULL &&
         bytes_equal(bytes_of(offer->cluster.data, offer->cluster.len),
             bytes_of(authority_cluster(authority), UUID_SIZE));

@@ -11,8 +11,8 @@ int district_revoke_portals(struct district_directory *district, uint64_t node, 
         const struct paired_machine *machine = &district->inventory.machines[i];
         if (district_has_portal(district, machine) &&
             (machine->node == node || machine->beside == node) &&
-            orders_revoke_portal(district_orders_signer(&district->orders, why), machine->portal,
-                node, &err) != STATUS_OK) {
+            signed_settings_revoke_portal(district_settings_signer(&district->settings, why),
+                machine->portal, node, &err) != STATUS_OK) {
             return say_error(&err);
         }
     }
@@ -24,8 +24,8 @@ int district_revoke_machine(struct district_directory *district, uint64_t node, 
     struct error err;
     int code = district_revoke_portals(district, node, why);
     if (code == EXIT_OK &&
-        orders_revoke_machine(district_orders_signer(&district->orders, why), node, &err) !=
-            STATUS_OK) {
+        signed_settings_revoke_machine(
+            district_settings_signer(&district->settings, why), node, &err) != STATUS_OK) {
         code = say_error(&err);
     }
     return code;

@@ -6,7 +6,7 @@
 #include "cli/setup/old_copy.h"
 #include "cli/setup/pairing/sub_name.h"
 #include "proto/codec/guard.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -41,8 +41,9 @@ static ProtobufCBinaryData field_of(const struct buffer *buffer)
 
 static bool is_taken(const struct district_directory *district, const char *name)
 {
-    for (size_t i = 0; i < orders_count(district->orders.orders); i++) {
-        if (strcmp(orders_at(district->orders.orders, i)->certificate.identity.name, name) == 0) {
+    for (size_t i = 0; i < signed_settings_count(district->settings.settings); i++) {
+        if (strcmp(signed_settings_at(district->settings.settings, i)->certificate.identity.name,
+                name) == 0) {
             return true;
         }
     }
@@ -67,7 +68,7 @@ static void name_portal(const struct district_directory *district, struct paired
     char digits[HEX_ID_SIZE];
     unsigned earlier = 0;
     do {
-        const uint64_t id = orders_portal_id(machine_node(record), earlier++);
+        const uint64_t id = signed_settings_portal_id(machine_node(record), earlier++);
         (void)snprintf(record->portal, sizeof record->portal, "%s-%s",
             record->school != 0 ? "school" : "portal",
             hex_id(id != 0 ? id : new_id(district), digits));
@@ -239,7 +240,7 @@ static int add_log_keys(struct letter *letter, const struct district_directory *
     const char *dir = district->context.tls;
     struct log_keys *key = &letter->log_keys;
     struct error err;
-    int status = log_key_read(dir, authority_cluster(district->orders.authority), key, &err);
+    int status = log_key_read(dir, authority_cluster(district->settings.authority), key, &err);
     if (status == STATUS_OK && letter->message.node != NULL) {
         letter->node.log_key = note_signer_text(&key->signer, letter->log_key);
     } else if (status == STATUS_NOT_FOUND) {
@@ -260,25 +261,25 @@ static int add_log_keys(struct letter *letter, const struct district_directory *
 static int send_letter(struct letter *letter, const struct district_directory *district,
     struct newcomer *newcomer, struct error *err)
 {
-    const struct orders *orders = district->orders.orders;
+    const struct signed_settings *settings = district->settings.settings;
     size_t count = 0;
     Zhurnal__V1__Order **list =
-        (Zhurnal__V1__Order **)calloc(orders_count(orders) + 1, sizeof(void *));
+        (Zhurnal__V1__Order **)calloc(signed_settings_count(settings) + 1, sizeof(void *));
     if (list == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
     /* The machine may have an older version. It gets the rest by its first exchange. */
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        if (orders_includes(orders_at(orders, i), false)) {
-            list[count++] = (Zhurnal__V1__Order *)&orders_at(orders, i)->message;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        if (signed_settings_includes(signed_settings_at(settings, i), false)) {
+            list[count++] = (Zhurnal__V1__Order *)&signed_settings_at(settings, i)->message;
         }
     }
     int status = certificate_to_der(
-        authority_certificate(district->orders.authority), &letter->authority, err);
+        authority_certificate(district->settings.authority), &letter->authority, err);
     letter->message.authority = field_of(&letter->authority);
     letter->message.orders = list;
     letter->message.n_orders = count;
-    letter->message.lineage = (Zhurnal__V1__Lineage *)orders_lineage(orders);
+    letter->message.lineage = (Zhurnal__V1__Lineage *)signed_settings_lineage(settings);
     if (status == STATUS_OK) {
         status = pairing_wire_send_message(&newcomer->wire, &letter->message.base, err);
     }
@@ -350,7 +351,8 @@ static int deliver(
 /* An older join knows no settings, and a cluster may have the key only in its files. */
 static bool has_slow_links(const struct district_directory *district)
 {
-    const struct order *set = orders_setting(district->orders.orders, settings[SETTING_LINKS].key);
+    const struct signed_setting *set =
+        signed_settings_value(district->settings.settings, setting_table[SETTING_LINKS].key);
     return set != NULL ? strcmp(set->value, links_timers(true)->name) == 0
                        : district->is_connected && district->cluster.status->slow_links;
 }
@@ -417,9 +419,9 @@ static int retire_portal(struct district_directory *district, struct paired_mach
     if (!is_there && node != new->node &&former_member_is_trusted(district, node)) {
         return EXIT_OK;
     }
-    if (orders_revoke_portal(
-            district_orders_signer(&district->orders, "its machine was paired anew"), old->portal,
-            node, &err) != STATUS_OK) {
+    if (signed_settings_revoke_portal(
+            district_settings_signer(&district->settings, "its machine was paired anew"),
+            old->portal, node, &err) != STATUS_OK) {
         return say_error(&err);
     }
     return EXIT_OK;

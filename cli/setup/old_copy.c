@@ -70,7 +70,8 @@ static bool may_portal_have_key(const struct district_directory *district, uint6
     for (size_t i = 0; i < served.count; i++) {
         const struct served_portal *portal = &served.portals[i];
         if (served_next_school(portal, school - 1) == school &&
-            orders_revocation(district->orders.orders, IDENTITY_FRONTEND, portal->name) == NULL &&
+            signed_settings_revocation(
+                district->settings.settings, IDENTITY_FRONTEND, portal->name) == NULL &&
             !former_portal_is_stranger(district, portal->name) &&
             !reports_wrong_key(portal->report, school)) {
             return true;

@@ -1,7 +1,7 @@
 /* zhurnalctl portal: pairs, lists and removes the machines that serve browsers. */
 #include "base/duration.h"
-#include "cli/client/order_round.h"
 #include "cli/client/session.h"
+#include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
@@ -9,7 +9,7 @@
 #include "cli/setup/shared_name.h"
 #include "cli/setup/slip_guard.h"
 #include "rpc/cluster_health/served.h"
-#include "rpc/orders/orders_sign.h"
+#include "rpc/signed_settings/settings_sign.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -28,7 +28,7 @@ struct shown {
     char text[HEALTH_LINE_SIZE];
 };
 
-static struct order_round asked;
+static struct settings_round asked;
 static struct served served;
 static struct inventory paired;
 
@@ -49,16 +49,16 @@ static int compare(const void *left, const void *right)
                                                       : strcmp(a->name, b->name);
 }
 
-/* Call order_round_close() in every case. */
+/* Call settings_round_close() in every case. */
 static int ask(const struct context *context, bool must_sign)
 {
     bool is_told = false;
-    int code = order_round_open(&asked, context, must_sign);
+    int code = settings_round_open(&asked, context, must_sign);
     if (code != EXIT_OK) {
         return code;
     }
     if (asked.is_online) {
-        order_round_ask_again(&asked); /* The directory may have brought them orders. */
+        settings_round_ask_again(&asked); /* The directory may have brought them orders. */
     }
     for (unsigned i = 0; i < asked.context.endpoint_count; i++) {
         is_told = is_told || (asked.status[i] != NULL && asked.status[i]->orders != NULL);
@@ -68,7 +68,7 @@ static int ask(const struct context *context, bool must_sign)
             "operator");
         return EXIT_UNREACHABLE;
     }
-    order_round_find_portals(&asked, &served);
+    settings_round_find_portals(&asked, &served);
     qsort(served.portals, served.count, sizeof *served.portals, compare);
     return EXIT_OK;
 }
@@ -126,8 +126,8 @@ static int print_json(const struct served_portal *portal)
         json_pack("{so so so so so so so ss so}", "portal", json_out_text(portal->name), "schools",
             schools, "address", text_or_null(report->address), "subName",
             text_or_null(report->sub_name), "ip", text_or_null(served_ip(&served, portal)), "node",
-            order_round_node_of(&asked, portal) != 0
-                ? json_out_node(order_round_node_of(&asked, portal))
+            settings_round_node_of(&asked, portal) != 0
+                ? json_out_node(settings_round_node_of(&asked, portal))
                 : json_null(),
             "version", text_or_null(report->version), "state", state_of(portal), "reportedMs",
             portal->report != NULL ? json_integer(portal->reported_ms) : json_null()));
@@ -136,13 +136,13 @@ static int print_json(const struct served_portal *portal)
 static void add_row(struct cli_table *table, const struct served_portal *portal)
 {
     const Zhurnal__V1__PortalReport *report = report_of(portal);
-    const uint64_t id = order_round_node_of(&asked, portal);
+    const uint64_t id = settings_round_node_of(&asked, portal);
     uint64_t schools[SCHOOLS_MAX];
     char listed[TEXT_SCHOOLS_SIZE], node[MACHINE_NAME_SIZE], since[DURATION_SIZE];
     table_add(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s%s", portal->name,
         text_schools(schools, list_schools(portal, schools), listed),
         shown_of(report->address).text, shown_of(report->sub_name).text,
-        machine_name_of_node(order_round_group_of(&asked, id), id, node),
+        machine_name_of_node(settings_round_group_of(&asked, id), id, node),
         shown_of(report->version).text, state_of(portal),
         portal->report != NULL ? duration_text(served.now_ms - portal->reported_ms, since) : "-",
         portal->report != NULL ? " ago" : "");
@@ -195,7 +195,7 @@ static int portal_list(const struct context *context)
         printf("Former portals that only -o json shows: %zu.\n", hidden);
     }
     table_deinit(&table);
-    order_round_close(&asked);
+    settings_round_close(&asked);
     return code;
 }
 
@@ -254,7 +254,7 @@ static void find_records(const struct served_portal *portal, struct records *rec
     bool has_heir = false;
     *records = (struct records){
         .ip = shown_of(served_ip(&served, portal)), .is_known = report->address[0] != '\0'};
-    (void)order_round_name_portal(&asked, portal, records->machine);
+    (void)settings_round_name_portal(&asked, portal, records->machine);
     served_host(report->address, records->name);
     served_host(report->sub_name, records->sub_name);
     for (size_t i = 0; records->is_known && i < served.count; i++) {
@@ -300,7 +300,7 @@ static void print_steps(const char *name, const struct records *records)
 
 static int remove_known(const char *name, const char *why, bool anyway)
 {
-    const bool is_repeated = orders_removal(asked.district.orders, name) != NULL;
+    const bool is_repeated = signed_settings_removal(asked.district.settings, name) != NULL;
     struct records records = {0};
     struct error err;
     bool is_known = is_repeated;
@@ -324,11 +324,11 @@ static int remove_known(const char *name, const char *why, bool anyway)
     if (slip_guard_revoking(&asked, IDENTITY_FRONTEND, name, why, anyway) != EXIT_OK) {
         return EXIT_REFUSED;
     }
-    if (orders_remove_portal(district_orders_signer(&asked.district, why), name, &err) !=
+    if (signed_settings_remove_portal(district_settings_signer(&asked.district, why), name, &err) !=
         STATUS_OK) {
         return say_error(&err);
     }
-    int code = order_round_spread(&asked);
+    int code = settings_round_spread(&asked);
     if (asked.district.reached == 0) {
         return code;
     }
@@ -339,7 +339,7 @@ static int remove_known(const char *name, const char *why, bool anyway)
     } else {
         print_steps(records.machine[0] != '\0' ? records.machine : name, &records);
     }
-    order_round_print(&asked);
+    settings_round_print(&asked);
     if (records.waiting_notices > 0) {
         say("at its last report %" PRIu64
             " notifications were waiting there. No other portal sends them",
@@ -351,8 +351,8 @@ static int remove_known(const char *name, const char *why, bool anyway)
 /* Whether the text is the host or the address of the portal's machine, or its sub-name. */
 static bool is_at(const struct served_portal *portal, const char *text)
 {
-    const uint64_t node = order_round_node_of(&asked, portal);
-    const Zhurnal__V1__GroupStatus *group = order_round_group_of(&asked, node);
+    const uint64_t node = settings_round_node_of(&asked, portal);
+    const Zhurnal__V1__GroupStatus *group = settings_round_group_of(&asked, node);
     char host[HEALTH_LINE_SIZE];
     bool is =
         text[0] != '\0' && strcasecmp(served_host(report_of(portal)->sub_name, host), text) == 0;
@@ -377,7 +377,7 @@ static int find_name(const char *text, char name[HEALTH_LINE_SIZE])
     const struct served_portal *found = NULL;
     struct error err;
     (void)snprintf(name, HEALTH_LINE_SIZE, "%s", text);
-    if (orders_certify(asked.district.orders, IDENTITY_FRONTEND, text)) {
+    if (signed_settings_certify(asked.district.settings, IDENTITY_FRONTEND, text)) {
         return EXIT_OK;
     }
     (void)snprintf(path, sizeof path, "%s/" INVENTORY_FILE, asked.context.tls);
@@ -405,7 +405,7 @@ static int portal_remove(
     int code = ask(context, true);
     code = code == EXIT_OK ? find_name(name, found) : code;
     code = code == EXIT_OK ? remove_known(found, why, anyway) : code;
-    order_round_close(&asked);
+    settings_round_close(&asked);
     return code;
 }
 

@@ -287,18 +287,19 @@ static int record_school(void)
 
 /* ---- the portals ---- */
 
-static bool is_portal(const struct orders *orders, const struct order *order)
+static bool is_portal(const struct signed_settings *settings, const struct signed_setting *item)
 {
-    const struct identity *identity = &order->certificate.identity;
-    return order->kind == ORDER_CERTIFICATE && identity->kind == IDENTITY_FRONTEND &&
+    const struct identity *identity = &item->certificate.identity;
+    return item->kind == SIGNED_CERTIFICATE && identity->kind == IDENTITY_FRONTEND &&
         strncmp(identity->name, "portal-", strlen("portal-")) == 0 &&
-        !orders_revoked(orders, identity);
+        !signed_settings_revoked(settings, identity);
 }
 
-static bool serves(const struct orders *orders, const struct certificate *portal, uint64_t school)
+static bool serves(
+    const struct signed_settings *settings, const struct certificate *portal, uint64_t school)
 {
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct certificate *other = &orders_at(orders, i)->certificate;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct certificate *other = &signed_settings_at(settings, i)->certificate;
         if (identity_serves(&other->identity, school) &&
             memcmp(other->key_sha256, portal->key_sha256, SHA256_SIZE) == 0) {
             return true;
@@ -309,15 +310,15 @@ static bool serves(const struct orders *orders, const struct certificate *portal
 
 /* A portal of all schools is known by its certificate without a school. NULL: none lacks this one.
  */
-static const struct order *next_portal_without(uint64_t school)
+static const struct signed_setting *next_portal_without(uint64_t school)
 {
-    const struct orders *orders = adding.district.orders.orders;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        if (is_portal(orders, order) && order->certificate.identity.school_count == 0 &&
-            !former_portal_is_stranger(&adding.district, order->certificate.identity.name) &&
-            !serves(orders, &order->certificate, school)) {
-            return order;
+    const struct signed_settings *settings = adding.district.settings.settings;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        if (is_portal(settings, item) && item->certificate.identity.school_count == 0 &&
+            !former_portal_is_stranger(&adding.district, item->certificate.identity.name) &&
+            !serves(settings, &item->certificate, school)) {
+            return item;
         }
     }
     return NULL;
@@ -327,7 +328,7 @@ static int certify_portals(void)
 {
     const uint64_t school = adding.school.id;
     char name[DISTRICT_FILE_NAME_SIZE];
-    const struct order *portal;
+    const struct signed_setting *portal;
     int code = EXIT_OK;
     while (code == EXIT_OK && (portal = next_portal_without(school)) != NULL) {
         struct buffer key = {0};
@@ -337,7 +338,7 @@ static int certify_portals(void)
                 "zhurnalctl join on each, and then zhurnalctl portal add");
             break;
         }
-        code = key_pair_public_of(order_der(portal), &key, &err) == STATUS_OK
+        code = key_pair_public_of(signed_setting_der(portal), &key, &err) == STATUS_OK
             ? newcomer_certify_portal(
                   &adding.district, portal->certificate.identity.name, buffer_bytes(&key), school)
             : say_error(&err);

@@ -2,14 +2,14 @@
 #include "base/file.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
-#include "cli/client/order_round.h"
 #include "cli/client/sealed_settings.h"
+#include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"
 #include "proto/credentials/channel_setting.h"
 #include "rpc/cluster_health/health.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <stdio.h>
 
@@ -23,7 +23,7 @@ static struct {
     char addresses[2 * ADDRESSES_MAX * MAIL_SETTING_VALUE_SIZE];
     uint8_t sealed[MAIL_SETTING_SEALED_SIZE];
     bool is_on_by_default[SETTING_COUNT];
-    struct order_round round;
+    struct settings_round round;
 } set;
 
 /* ---- the command line ---- */
@@ -44,7 +44,7 @@ static int read_operands(int argc, char **argv)
 {
     const int ways = (argc > 1) + (set.from != NULL) + set.unset + set.confirm;
     set.id = argc > 0 ? 0 : SETTING_COUNT;
-    while (set.id < SETTING_COUNT && strcmp(settings[set.id].key, argv[0]) != 0) {
+    while (set.id < SETTING_COUNT && strcmp(setting_table[set.id].key, argv[0]) != 0) {
         set.id++;
     }
     set.value = argc > 1 ? argv[1] : "";
@@ -62,8 +62,8 @@ static int read_operands(int argc, char **argv)
     } else if (argc > 1 && set.id == SETTING_ADMIN) {
         set.value = join_addresses(argc - 1, argv + 1);
         return sealed_settings_is_address(set.value) ? EXIT_OK : EXIT_WRONG_USE;
-    } else if (argc > 1 && !settings[set.id].is_valid(set.value)) {
-        say("%s needs %s", argv[0], settings[set.id].needs);
+    } else if (argc > 1 && !setting_table[set.id].is_valid(set.value)) {
+        say("%s needs %s", argv[0], setting_table[set.id].needs);
     } else {
         return EXIT_OK;
     }
@@ -74,9 +74,9 @@ static int read_operands(int argc, char **argv)
 static int check_replacement(
     const struct mail_setting *mail, const uint8_t key[KEYS_KEY_SIZE], struct error *err)
 {
-    const struct order *order = settings_held(set.round.district.orders, SETTING_MAIL);
+    const struct signed_setting *item = settings_held(set.round.district.settings, SETTING_MAIL);
     struct mail_setting old = {0};
-    int status = order != NULL ? mail_setting_open(&old, key, order->sealed, NULL) : STATUS_OK;
+    int status = item != NULL ? mail_setting_open(&old, key, item->sealed, NULL) : STATUS_OK;
     const char *lost = channel_setting_is_on(old.smtp) && mail->smtp[0] == '\0' ? "smtp"
         : channel_setting_is_on(old.sms) && mail->sms[0] == '\0'                ? "sms"
         : channel_setting_is_on(old.app) && mail->app[0] == '\0'                ? "app"
@@ -151,7 +151,7 @@ static void say_where_they_do_not_hold(void)
     static struct health health;
     struct health_node nodes[ENDPOINTS_MAX];
     const struct context *context = &set.round.context;
-    order_round_ask_again(&set.round);
+    settings_round_ask_again(&set.round);
     for (unsigned i = 0; i < context->endpoint_count; i++) {
         nodes[i] =
             (struct health_node){.endpoint = context->endpoints[i], .status = set.round.status[i]};
@@ -170,9 +170,9 @@ static void say_where_they_do_not_hold(void)
 
 static bool waits(enum setting_id id, uint64_t epoch)
 {
-    const struct orders *orders = set.round.district.orders;
-    return id == SETTING_MAIL && settings_held(orders, id) != NULL &&
-        !settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch);
+    const struct signed_settings *settings = set.round.district.settings;
+    return id == SETTING_MAIL && settings_held(settings, id) != NULL &&
+        !settings_confirmed(settings, SETTINGS_PREFIX_MAIL, epoch);
 }
 
 /* The keys of `mail` that name a server. NULL: this directory cannot open the setting. */
@@ -180,7 +180,7 @@ static json_t *channels_of(enum setting_id id)
 {
     struct mail_setting mail;
     if (id != SETTING_MAIL ||
-        !sealed_settings_mail(set.round.district.orders, set.round.context.tls, &mail)) {
+        !sealed_settings_mail(set.round.district.settings, set.round.context.tls, &mail)) {
         return NULL;
     }
     json_t *channels = json_pack("[s* s* s* s*]", channel_setting_is_on(mail.smtp) ? "smtp" : NULL,
@@ -197,7 +197,7 @@ static json_t *addresses_of(enum setting_id id)
     char addresses[MAIL_SETTING_VALUE_SIZE];
     char *rest = NULL;
     if (id != SETTING_ADMIN ||
-        !sealed_settings_admin(set.round.district.orders, set.round.context.tls, addresses)) {
+        !sealed_settings_admin(set.round.district.settings, set.round.context.tls, addresses)) {
         return NULL;
     }
     json_t *list = json_array();
@@ -210,12 +210,12 @@ static json_t *addresses_of(enum setting_id id)
 
 static int print_json(enum setting_id id, uint64_t epoch)
 {
-    const struct order *order = settings_held(set.round.district.orders, id);
+    const struct signed_setting *item = settings_held(set.round.district.settings, id);
     return json_out_print(
-        json_pack("{ss sb so sb sI so so? so*}", "key", settings[id].key, "set", order != NULL,
-            "value", json_out_text(order != NULL && !settings_is_sealed(id) ? order->value : NULL),
-            "waits", waits(id, epoch), "number", (json_int_t)(order != NULL ? order->number : 0),
-            "why", json_out_text(order != NULL ? order->why : ""), "channels", channels_of(id),
+        json_pack("{ss sb so sb sI so so? so*}", "key", setting_table[id].key, "set", item != NULL,
+            "value", json_out_text(item != NULL && !settings_is_sealed(id) ? item->value : NULL),
+            "waits", waits(id, epoch), "number", (json_int_t)(item != NULL ? item->number : 0),
+            "why", json_out_text(item != NULL ? item->why : ""), "channels", channels_of(id),
             "addresses", addresses_of(id)));
 }
 
@@ -235,17 +235,17 @@ static const char *sealed_text(enum setting_id id, uint64_t epoch, char text[SHO
 
 static void add_row(struct cli_table *table, enum setting_id id, uint64_t epoch)
 {
-    const struct order *order = settings_held(set.round.district.orders, id);
+    const struct signed_setting *item = settings_held(set.round.district.settings, id);
     char date[CERT_DATE_SIZE];
     char sealed[SHOWN_SIZE];
-    if (order == NULL) {
-        table_add(table, "%s\t%s", settings[id].key,
+    if (item == NULL) {
+        table_add(table, "%s\t%s", setting_table[id].key,
             set.is_on_by_default[id] ? "on (by default)" : "(not set)");
         return;
     }
-    table_add(table, "%s\t%s\t%s\t%s", order->key,
-        settings_is_sealed(id) ? sealed_text(id, epoch, sealed) : order->value,
-        cert_date((int64_t)(order->number / MS_IN_S), date), order->why);
+    table_add(table, "%s\t%s\t%s\t%s", item->key,
+        settings_is_sealed(id) ? sealed_text(id, epoch, sealed) : item->value,
+        cert_date((int64_t)(item->number / MS_IN_S), date), item->why);
 }
 
 /* Shows the setting of the command line, or all of them. */
@@ -276,37 +276,38 @@ static int show(uint64_t epoch)
 /* A node that has not answered may have a later order, so then nothing counts as holding. */
 static bool holds_already(void)
 {
-    const struct order *order = settings_held(set.round.district.orders, set.id);
-    return set.from == NULL && set.round.district.reached == order_round_count_nodes(&set.round) &&
-        (order == NULL ? set.unset : !set.unset && strcmp(order->value, set.value) == 0);
+    const struct signed_setting *item = settings_held(set.round.district.settings, set.id);
+    return set.from == NULL &&
+        set.round.district.reached == settings_round_count_nodes(&set.round) &&
+        (item == NULL ? set.unset : !set.unset && strcmp(item->value, set.value) == 0);
 }
 
 static int change(uint64_t epoch)
 {
     struct error err;
-    const struct orders_signer *signer = district_orders_signer(&set.round.district, set.why);
+    const struct settings_signer *signer = district_settings_signer(&set.round.district, set.why);
     uint64_t node;
     if (set.id == SETTING_PREFER && !set.unset &&
-        !(hex_parse_id(set.value, &node) && order_round_has_member(&set.round, node))) {
+        !(hex_parse_id(set.value, &node) && settings_round_has_member(&set.round, node))) {
         say("%s is not a member: zhurnalctl member list shows their ids", set.value);
         return EXIT_REFUSED;
     }
-    if (set.confirm && settings_held(signer->orders, SETTING_MAIL) == NULL) {
+    if (set.confirm && settings_held(signer->settings, SETTING_MAIL) == NULL) {
         say("mail is not set, so there is nothing to confirm: zhurnalctl set mail --from FILE");
         return EXIT_REFUSED;
     }
     if (set.id == SETTING_ADMIN && !set.unset) {
         int code = sealed_settings_set_admin(signer, set.round.context.tls, set.value, true);
-        return code == EXIT_OK ? order_round_spread(&set.round) : code;
+        return code == EXIT_OK ? settings_round_spread(&set.round) : code;
     }
     int status = set.confirm || holds_already()
         ? STATUS_OK
-        : orders_set(signer, settings[set.id].key, set.value,
+        : signed_settings_set(signer, setting_table[set.id].key, set.value,
               bytes_of(set.sealed, set.from != NULL ? sizeof set.sealed : 0), &err);
     if (status == STATUS_OK && set.id == SETTING_MAIL && !set.unset) {
-        status = orders_confirm(signer, SETTINGS_PREFIX_MAIL, epoch, &err);
+        status = signed_settings_confirm(signer, SETTINGS_PREFIX_MAIL, epoch, &err);
     }
-    return status == STATUS_OK ? order_round_spread(&set.round) : say_error(&err);
+    return status == STATUS_OK ? settings_round_spread(&set.round) : say_error(&err);
 }
 
 static int carry_out(void)
@@ -325,7 +326,7 @@ static int carry_out(void)
     int code = changes ? change(epoch) : EXIT_OK;
     code = code == EXIT_OK ? show(epoch) : code;
     if (code == EXIT_OK && changes) {
-        order_round_print(&set.round);
+        settings_round_print(&set.round);
     }
     if (code == EXIT_OK) {
         say_where_they_do_not_hold();
@@ -339,12 +340,12 @@ static int run(const struct context *context, int argc, char **argv)
     if (code != EXIT_OK) {
         return code;
     }
-    code = order_round_open(&set.round, context, set.id != SETTING_COUNT);
+    code = settings_round_open(&set.round, context, set.id != SETTING_COUNT);
     if (code == EXIT_OK && set.from != NULL) {
         code = read_mail(context->tls);
     }
     code = code == EXIT_OK ? carry_out() : code;
-    order_round_close(&set.round);
+    settings_round_close(&set.round);
     return code;
 }
 

@@ -12,7 +12,7 @@
 #include "cli/setup/shared_name.h"
 #include "cli/setup/slip_guard.h"
 #include "cli/setup/takeover.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 #include "storage/members.h"
 
 #include <jansson.h>
@@ -84,7 +84,8 @@ static int read_machines(const char *const *words, size_t count)
         code = newcomer_parse(machine, words, count, &used);
         code = code == EXIT_OK ? check_unique(machine) : code;
     }
-    if (code == EXIT_OK && setup.links != NULL && !settings[SETTING_LINKS].is_valid(setup.links)) {
+    if (code == EXIT_OK && setup.links != NULL &&
+        !setting_table[SETTING_LINKS].is_valid(setup.links)) {
         say("--links takes slow or fast");
         return EXIT_WRONG_USE;
     }
@@ -152,7 +153,7 @@ static int guard(void)
 {
     struct newcomer_plan plans[NEWCOMERS_MAX] = {0};
     setup.lost.search = (struct former_search){.district = &setup.district,
-        .former_orders = setup.takeover.former,
+        .former_signed_settings = setup.takeover.former,
         .machines = setup.machines,
         .count = setup.count};
     int code = lost_machines_plan(&setup.lost);
@@ -171,23 +172,23 @@ static int guard(void)
  * has those of the cluster. */
 static int set_links(void)
 {
-    struct district_orders *orders = &setup.district.orders;
-    const struct order *held = settings_held(orders->orders, SETTING_LINKS);
+    struct district_settings *settings = &setup.district.settings;
+    const struct signed_setting *held = settings_held(settings->settings, SETTING_LINKS);
     struct error err;
     if (setup.links == NULL || (held != NULL && strcmp(held->value, setup.links) == 0)) {
         return EXIT_OK;
     }
-    int status = orders_set(district_orders_signer(orders, "zhurnalctl setup"),
-        settings[SETTING_LINKS].key, setup.links, bytes_of(NULL, 0), &err);
+    int status = signed_settings_set(district_settings_signer(settings, "zhurnalctl setup"),
+        setting_table[SETTING_LINKS].key, setup.links, bytes_of(NULL, 0), &err);
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
 /* From then on `check` warns of what is not proven: see require_address in `set --help`. */
 static int sign_requirements(uint64_t epoch)
 {
-    struct district_orders *orders = &setup.district.orders;
+    struct district_settings *settings = &setup.district.settings;
     struct error err;
-    int status = orders_confirm(district_orders_signer(orders, "zhurnalctl setup"),
+    int status = signed_settings_confirm(district_settings_signer(settings, "zhurnalctl setup"),
         SETTINGS_PREFIX_REQUIREMENTS, epoch, &err);
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
@@ -337,7 +338,7 @@ static int confirm_restored(const struct newcomer *restored)
         setup.later.newest_ms = content->newest_ms;
         setup.later.knows_schools = true;
     }
-    later_state_read_orders(&setup.later, setup.district.orders.orders, false);
+    later_state_read_signed_settings(&setup.later, setup.district.settings.settings, false);
     for (size_t i = 0; content != NULL && i < content->n_schools; i++) {
         later_state_has(&setup.later, LATER_SCHOOL, content->schools[i]);
     }
@@ -461,8 +462,8 @@ static void report_json(unsigned voters, bool is_encrypted, const char *site)
             nodes, json_pack("{ssss}", "node", id, "address", group->members[i]->address));
     }
     json_t *all = json_pack("{sssosisbso*}", "cluster",
-        hex_encode(authority_cluster(setup.district.orders.authority), UUID_SIZE, cluster), "nodes",
-        nodes, "voters", (int)voters, "encrypted", is_encrypted, "portal",
+        hex_encode(authority_cluster(setup.district.settings.authority), UUID_SIZE, cluster),
+        "nodes", nodes, "voters", (int)voters, "encrypted", is_encrypted, "portal",
         site != NULL ? json_sprintf("https://%s/", site) : NULL);
     (void)json_object_set_new(all, "records", shared_name_records(&setup.district, NULL));
     if (setup.takeover.heads != NULL) {
@@ -476,7 +477,7 @@ static void report(void)
     const struct district_directory *district = &setup.district;
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);
     const struct paired_machine *portal = district_portal(district, 0);
-    bool is_encrypted = orders_recipient(district->orders.orders) != NULL ||
+    bool is_encrypted = signed_settings_recipient(district->settings.settings) != NULL ||
         district->cluster.status->backup_encrypted;
     unsigned voters = 0;
     unsigned absent = 0;
@@ -519,12 +520,12 @@ static void report(void)
 /* The lowest school above `after` that a certificate names. 0: there is none. */
 static uint64_t next_certified_school(uint64_t after)
 {
-    const struct orders *orders = setup.district.orders.orders;
+    const struct signed_settings *settings = setup.district.settings.settings;
     uint64_t next = 0;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        for (size_t k = 0; order->kind == ORDER_CERTIFICATE && k < identity->school_count; k++) {
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        for (size_t k = 0; item->kind == SIGNED_CERTIFICATE && k < identity->school_count; k++) {
             const uint64_t school = identity->schools[k];
             next = school > after && (next == 0 || school < next) ? school : next;
         }
@@ -569,7 +570,7 @@ static void warn_of_lost_schools(void)
 static int set_up(void)
 {
     struct district_directory *district = &setup.district;
-    bool is_new = district->orders.orders == NULL || district->inventory.may_found;
+    bool is_new = district->settings.settings == NULL || district->inventory.may_found;
     if (is_new && setup.count == 0) {
         say("which machines? Run zhurnalctl join on each, and name them as HOST=CODE");
         return EXIT_WRONG_USE;
@@ -603,9 +604,9 @@ static int set_up(void)
     code = code == EXIT_OK ? takeover_end(&setup.takeover) : code;
     code = code == EXIT_OK ? lost_machines_revoke(&setup.lost) : code;
     if (code == EXIT_OK && setup.admin != NULL) {
-        code =
-            sealed_settings_set_admin(district_orders_signer(&district->orders, "zhurnalctl setup"),
-                district->context.tls, setup.admin, false);
+        code = sealed_settings_set_admin(
+            district_settings_signer(&district->settings, "zhurnalctl setup"),
+            district->context.tls, setup.admin, false);
     }
     code = code == EXIT_OK ? district_share(district) : code;
     if (code == EXIT_OK) {

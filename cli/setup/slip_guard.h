@@ -11,7 +11,7 @@
 #ifndef CLI_SETUP_SLIP_GUARD_H
 #define CLI_SETUP_SLIP_GUARD_H
 
-#include "cli/client/order_round.h"
+#include "cli/client/settings_round.h"
 #include "cli/setup/newcomer.h"
 
 /* ---- slip_guard_pairing.c ---- */
@@ -29,8 +29,8 @@ int slip_guard_address(const struct newcomer *machine, const char *home);
 
 /* For a command that revokes this name. why may be NULL. anyway: --anyway has named whoever else
  * ends with it, except the caller himself. */
-int slip_guard_revoking(const struct order_round *round, enum identity_kind kind, const char *name,
-    const char *why, bool anyway);
+int slip_guard_revoking(const struct settings_round *round, enum identity_kind kind,
+    const char *name, const char *why, bool anyway);
 
 /* ---- slip_guard_sense.c ---- */
 
@@ -48,6 +48,6 @@ int slip_guard_replacing(
     struct leader_search *cluster, uint64_t node, uint64_t successor, enum slip_answer answer);
 
 int slip_guard_ending_portal(
-    const struct order_round *round, const char *name, enum slip_answer answer);
+    const struct settings_round *round, const char *name, enum slip_answer answer);
 
 #endif

@@ -51,13 +51,13 @@ int slip_guard_address(const struct newcomer *machine, const char *home)
 
 /* A restore may use the id of an old node again, but it begins an epoch after all its pairings. */
 static bool is_certified_in_epoch(
-    const struct orders *orders, const Zhurnal__Pairing__V1__Offer *offer)
+    const struct signed_settings *settings, const Zhurnal__Pairing__V1__Offer *offer)
 {
     const int64_t epoch_s = (int64_t)(offer->epoch >> MEMBERS_EPOCH_RANDOM_BITS) / MS_IN_S;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct certificate *certificate = &order->certificate;
-        if (order->kind == ORDER_CERTIFICATE && certificate->identity.node == offer->node &&
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct certificate *certificate = &item->certificate;
+        if (item->kind == SIGNED_CERTIFICATE && certificate->identity.node == offer->node &&
             certificate->not_before_s + CERTIFICATE_EARLY_S > epoch_s) {
             return true;
         }
@@ -80,7 +80,7 @@ static const char *find_home(const struct pairing *p)
         const struct paired_machine *each = &district->inventory.machines[i];
         noted = each->node == offer->node ? each : noted;
     }
-    const bool has_settled = is_certified_in_epoch(district->orders.orders, offer) &&
+    const bool has_settled = is_certified_in_epoch(district->settings.settings, offer) &&
         (noted == NULL || noted->state == MACHINE_MEMBER);
     if (!offer->has_fellows && !has_settled) {
         return NULL;

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-static int check_not_own(const struct order_round *round, const struct identity *named)
+static int check_not_own(const struct settings_round *round, const struct identity *named)
 {
     const struct identity *own = round->is_online ? tls_context_identity(round->session.tls) : NULL;
     if (own == NULL || own->kind != named->kind || strcmp(own->name, named->name) != 0) {
@@ -19,16 +19,17 @@ static int check_not_own(const struct order_round *round, const struct identity 
 
 /* The portals of several schools may have one name, with a key each. Only those in use count,
  * because a script that revokes a stolen key must not be stopped by idle ones. */
-static int check_one_holder(const struct order_round *round, const struct identity *named)
+static int check_one_holder(const struct settings_round *round, const struct identity *named)
 {
-    const struct orders *orders = round->district.orders;
+    const struct signed_settings *settings = round->district.settings;
     const struct certificate *first = NULL;
-    for (size_t i = 0; named->kind == IDENTITY_FRONTEND && i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct certificate *certificate = &order->certificate;
-        if (order->kind != ORDER_CERTIFICATE || certificate->identity.kind != named->kind ||
+    for (size_t i = 0; named->kind == IDENTITY_FRONTEND && i < signed_settings_count(settings);
+         i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct certificate *certificate = &item->certificate;
+        if (item->kind != SIGNED_CERTIFICATE || certificate->identity.kind != named->kind ||
             strcmp(certificate->identity.name, named->name) != 0 ||
-            !cert_use_of(round, order).is_shown) {
+            !cert_use_of(round, item).is_shown) {
             continue;
         }
         first = first != NULL ? first : certificate;
@@ -45,11 +46,11 @@ static int check_one_holder(const struct order_round *round, const struct identi
 }
 
 /* Once it is revoked, this tool cannot call it any more, even if it leads. */
-static int check_no_member(const struct order_round *round, const struct identity *named)
+static int check_no_member(const struct settings_round *round, const struct identity *named)
 {
     uint64_t node;
     if (named->kind == IDENTITY_NODE && hex_parse_id(named->name, &node) &&
-        order_round_has_member(round, node)) {
+        settings_round_has_member(round, node)) {
         say("this node is still a member. Replace or remove it first: zhurnalctl member replace "
             "and member remove also revoke it. Nothing was revoked");
         return EXIT_REFUSED;
@@ -57,10 +58,11 @@ static int check_no_member(const struct order_round *round, const struct identit
     return EXIT_OK;
 }
 
-int slip_guard_revoking(const struct order_round *round, enum identity_kind kind, const char *name,
-    const char *why, bool anyway)
+int slip_guard_revoking(const struct settings_round *round, enum identity_kind kind,
+    const char *name, const char *why, bool anyway)
 {
-    const struct order *before = orders_revocation(round->district.orders, kind, name);
+    const struct signed_setting *before =
+        signed_settings_revocation(round->district.settings, kind, name);
     struct identity named = {.kind = kind};
     (void)snprintf(named.name, sizeof named.name, "%s", name);
     int code = check_not_own(round, &named);

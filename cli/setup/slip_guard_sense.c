@@ -1,7 +1,7 @@
 /* Whether it makes sense to end what the command names: a slip of one letter names a machine that
  * works, while the one that was meant is failing. */
 #include "base/wall_clock.h"
-#include "cli/client/order_round.h"
+#include "cli/client/settings_round.h"
 #include "cli/setup/member.h"
 #include "cli/setup/slip_guard.h"
 
@@ -67,7 +67,7 @@ static uint64_t find_silent_portal(
     bool has_working = false;
     for (size_t i = 0; i < served->count; i++) {
         const struct served_portal *portal = &served->portals[i];
-        const uint64_t id = orders_node_of_portal(portal->name);
+        const uint64_t id = signed_settings_node_of_portal(portal->name);
         if (id == node) {
             has_working = has_working || portal->state == SERVED_REPORTS;
         } else if (portal->state == SERVED_SILENT && leader_member(cluster, id) != NULL) {
@@ -134,12 +134,12 @@ static const char *fault_of_portal(const struct served *served, const struct ser
 }
 
 int slip_guard_ending_portal(
-    const struct order_round *round, const char *name, enum slip_answer answer)
+    const struct settings_round *round, const char *name, enum slip_answer answer)
 {
     static struct served served;
     char own[MACHINE_NAME_SIZE], other[MACHINE_NAME_SIZE];
     const struct served_portal *named = NULL, *failing = NULL;
-    order_round_find_portals(round, &served);
+    settings_round_find_portals(round, &served);
     for (size_t i = 0; i < served.count; i++) {
         const struct served_portal *portal = &served.portals[i];
         const bool works = fault_of_portal(&served, portal) == NULL;
@@ -154,7 +154,7 @@ int slip_guard_ending_portal(
     }
     return answer == SLIP_ANYWAY || named == NULL || failing == NULL
         ? EXIT_OK
-        : object(order_round_name_portal(round, named, own),
-              order_round_name_portal(round, failing, other), fault_of_portal(&served, failing),
+        : object(settings_round_name_portal(round, named, own),
+              settings_round_name_portal(round, failing, other), fault_of_portal(&served, failing),
               answer);
 }

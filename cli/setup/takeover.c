@@ -26,7 +26,7 @@ static int check_fingerprint(const struct takeover *t, const struct newcomer *ma
     const bool is_wrong = has_fingerprint(machine)
         ? !bytes_equal(bytes_of(offer->new_authority.data, offer->new_authority.len),
               bytes_of(t->authority.key_sha256, FINGERPRINT_SIZE))
-        : is_in_use && orders_takeover(t->district->orders.orders) == NULL;
+        : is_in_use && signed_settings_takeover(t->district->settings.settings) == NULL;
     if (is_wrong) {
         say("%s is not waiting for this CA. End join there, and run: zhurnalctl join "
             "--new-authority %s",
@@ -43,7 +43,7 @@ static int ask(struct takeover *t, size_t i)
     struct buffer answer = {0};
     struct error err;
     int status = holdings_ask(
-        &asking, t->district->orders.authority, buffer_bytes(&machine->public_key), &err);
+        &asking, t->district->settings.authority, buffer_bytes(&machine->public_key), &err);
     if (status == STATUS_OK) {
         status = pairing_wire_send_message(&machine->wire, &asking.message.base, &err);
     }
@@ -82,7 +82,8 @@ static bool is_won(const struct takeover *t, uint64_t node)
             return true;
         }
     }
-    return orders_certify(t->district->orders.orders, IDENTITY_NODE, hex_id(node, name));
+    return signed_settings_certify(
+        t->district->settings.settings, IDENTITY_NODE, hex_id(node, name));
 }
 
 static int check_majority(const struct takeover *t, const Zhurnal__Pairing__V1__Holdings *holdings)
@@ -144,7 +145,8 @@ static int check_cluster(const struct takeover *t)
         has_data = has_data || takeover_has_data(&t->machines[i]);
         code = takeover_has_data(&t->machines[i]) ? check_majority(t, t->holdings[i]) : EXIT_OK;
     }
-    if (code == EXIT_OK && !has_data && orders_takeover(t->district->orders.orders) == NULL) {
+    if (code == EXIT_OK && !has_data &&
+        signed_settings_takeover(t->district->settings.settings) == NULL) {
         char text[FINGERPRINT_TEXT_SIZE];
         say("none of the given machines holds the journal. On the members, or where the restored "
             "data is, run: zhurnalctl join --new-authority %s",
@@ -158,8 +160,9 @@ static int check_cluster(const struct takeover *t)
 
 static int check_options(const struct takeover *t, bool is_new, bool is_asked)
 {
-    const struct orders *orders = t->district->orders.orders;
-    const struct order *signed_before = orders != NULL ? orders_takeover(orders) : NULL;
+    const struct signed_settings *settings = t->district->settings.settings;
+    const struct signed_setting *signed_before =
+        settings != NULL ? signed_settings_takeover(settings) : NULL;
     if (!is_new && signed_before == NULL && (is_asked || t->has_new_portal_key)) {
         say("%s is not a new CA. --new-authority, --stolen and --new-portal-key need the directory "
             "of zhurnalctl cert init --cluster ID",
@@ -180,7 +183,8 @@ int takeover_begin(struct takeover *t, struct district_directory *district,
     struct newcomer *machines, size_t count)
 {
     struct error err;
-    const bool is_new = district->orders.orders != NULL && district_has(district, FINGERPRINT_FILE);
+    const bool is_new =
+        district->settings.settings != NULL && district_has(district, FINGERPRINT_FILE);
     bool is_asked = false;
     t->district = district;
     t->machines = machines;
@@ -191,11 +195,11 @@ int takeover_begin(struct takeover *t, struct district_directory *district,
         is_asked = is_asked || has_fingerprint(&machines[i]);
     }
     int code = check_options(t, is_new, is_asked);
-    if (code != EXIT_OK || district->orders.orders == NULL) {
+    if (code != EXIT_OK || district->settings.settings == NULL) {
         return code;
     }
-    if (certificate_parse(authority_certificate(district->orders.authority), &t->authority, &err) !=
-        STATUS_OK) {
+    if (certificate_parse(authority_certificate(district->settings.authority), &t->authority,
+            &err) != STATUS_OK) {
         return say_error(&err);
     }
     if (!is_new && !is_asked) {
@@ -237,7 +241,8 @@ void takeover_plan(
         plan->has_node = !machine->has_only_portal;
         plan->site = holdings->portal->name;
         plan->school = holdings->school;
-    } else if (machine->offer == NULL && orders_takeover(t->district->orders.orders) != NULL) {
+    } else if (machine->offer == NULL &&
+        signed_settings_takeover(t->district->settings.settings) != NULL) {
         plan->has_node = machine->record->node != 0;
     }
 }
@@ -254,7 +259,7 @@ void takeover_close(struct takeover *t)
             explicit_bzero(portal->key.data, portal->key.len);
         }
     }
-    orders_destroy(t->former);
+    signed_settings_destroy(t->former);
     json_decref(t->heads);
     arena_reset(&t->arena);
 }

@@ -27,9 +27,9 @@ struct takeover {
     size_t count;
     /* NULL: the machine does not wait with --new-authority. */
     const Zhurnal__Pairing__V1__Holdings *holdings[NEWCOMERS_MAX];
-    struct certificate authority; /* The new one. */
-    struct orders *former;        /* NULL: they are not known. */
-    json_t *heads;                /* Their new codes, for -o json. NULL: there are none. */
+    struct certificate authority;   /* The new one. */
+    struct signed_settings *former; /* NULL: they are not known. */
+    json_t *heads;                  /* Their new codes, for -o json. NULL: there are none. */
     struct arena arena;
 };
 

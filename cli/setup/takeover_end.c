@@ -6,7 +6,7 @@
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
 #include "rpc/certs/copy_identity.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -32,9 +32,9 @@ static void print_line(const struct takeover *t, struct buffer *line)
 bool takeover_is_absent(const struct takeover *t, const Zhurnal__V1__MemberStatus *member)
 {
     char name[HEX_ID_SIZE];
-    const struct orders *orders = t->district->orders.orders;
-    return orders_takeover(orders) != NULL &&
-        !orders_certify(orders, IDENTITY_NODE, hex_id(member->node, name));
+    const struct signed_settings *settings = t->district->settings.settings;
+    return signed_settings_takeover(settings) != NULL &&
+        !signed_settings_certify(settings, IDENTITY_NODE, hex_id(member->node, name));
 }
 
 /* The command has not named them, so it does not remove them: they can still follow. */
@@ -138,10 +138,10 @@ static void show_settings(const struct takeover *t)
     const char *head =
         "These settings are not copied. Run zhurnalctl set for each that you had set:\n";
     for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
-        const struct order *former = settings_held(t->former, id);
+        const struct signed_setting *former = settings_held(t->former, id);
         struct buffer line = {0};
         if (former != NULL &&
-            orders_setting(t->district->orders.orders, settings[id].key) == NULL) {
+            signed_settings_value(t->district->settings.settings, setting_table[id].key) == NULL) {
             (void)fputs(head, out_of(t));
             head = "";
             text_buffer_add(&line, "    %s %s", former->key,
@@ -152,26 +152,27 @@ static void show_settings(const struct takeover *t)
 }
 
 /* Nodes are named as members, and the directory has its own callers again. */
-static bool is_shut_out(const struct takeover *t, const struct order *order)
+static bool is_shut_out(const struct takeover *t, const struct signed_setting *item)
 {
-    const struct identity *identity = &order->certificate.identity;
+    const struct identity *identity = &item->certificate.identity;
     for (size_t i = 0; i < t->district->inventory.machine_count; i++) {
         if (identity->kind == IDENTITY_FRONTEND &&
             strcmp(t->district->inventory.machines[i].old_portal, identity->name) == 0) {
             return false;
         }
     }
-    return order->kind == ORDER_CERTIFICATE && identity->kind != IDENTITY_NODE &&
-        order->certificate.not_after_s > (int64_t)time(NULL) &&
-        orders_any_revocation(t->former, identity->kind, identity->name) == NULL &&
-        !orders_certify(t->district->orders.orders, identity->kind, identity->name);
+    return item->kind == SIGNED_CERTIFICATE && identity->kind != IDENTITY_NODE &&
+        item->certificate.not_after_s > (int64_t)time(NULL) &&
+        signed_settings_any_revocation(t->former, identity->kind, identity->name) == NULL &&
+        !signed_settings_certify(t->district->settings.settings, identity->kind, identity->name);
 }
 
 static bool is_shown_before(const struct takeover *t, size_t position)
 {
-    const struct identity *identity = &orders_at(t->former, position)->certificate.identity;
+    const struct identity *identity =
+        &signed_settings_at(t->former, position)->certificate.identity;
     for (size_t i = 0; i < position; i++) {
-        const struct order *other = orders_at(t->former, i);
+        const struct signed_setting *other = signed_settings_at(t->former, i);
         if (other->certificate.identity.kind == identity->kind &&
             strcmp(other->certificate.identity.name, identity->name) == 0 &&
             is_shut_out(t, other)) {
@@ -186,9 +187,9 @@ static void show_callers(const struct takeover *t)
     const char *head =
         "These callers are locked out. Give those that are yours a new certificate, by\n"
         "zhurnalctl cert issue, or a portal by join --new-authority and setup:\n";
-    for (size_t i = 0; i < orders_count(t->former); i++) {
-        const struct identity *identity = &orders_at(t->former, i)->certificate.identity;
-        if (is_shut_out(t, orders_at(t->former, i)) && !is_shown_before(t, i)) {
+    for (size_t i = 0; i < signed_settings_count(t->former); i++) {
+        const struct identity *identity = &signed_settings_at(t->former, i)->certificate.identity;
+        if (is_shut_out(t, signed_settings_at(t->former, i)) && !is_shown_before(t, i)) {
             const char *copy = copy_name_of(identity->kind, identity->name);
             if (copy != NULL) {
                 (void)fprintf(out_of(t), "%s    the copy %s: use zhurnalctl copy add %s instead\n",
@@ -208,8 +209,8 @@ static void show_callers(const struct takeover *t)
 /* Another copy of the directory may have added a school since, whose passwords must hold. */
 static bool is_former_school(const struct takeover *t, uint64_t id)
 {
-    for (size_t i = 0; t->former != NULL && i < orders_count(t->former); i++) {
-        if (identity_serves(&orders_at(t->former, i)->certificate.identity, id)) {
+    for (size_t i = 0; t->former != NULL && i < signed_settings_count(t->former); i++) {
+        if (identity_serves(&signed_settings_at(t->former, i)->certificate.identity, id)) {
             return true;
         }
     }
@@ -219,7 +220,7 @@ static bool is_former_school(const struct takeover *t, uint64_t id)
 int takeover_end(struct takeover *t)
 {
     struct district_directory *district = t->district;
-    const struct order *takeover = orders_takeover(district->orders.orders);
+    const struct signed_setting *takeover = signed_settings_takeover(district->settings.settings);
     if (takeover == NULL || !district_has(district, TAKEOVER_FORMER)) {
         return EXIT_OK;
     }

@@ -5,13 +5,13 @@
 #include "cli/common/set_aside.h"
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-#define FORMER_AUTHORITY TAKEOVER_FORMER "/ca.pem"
-#define FORMER_ORDERS    TAKEOVER_FORMER "/" ORDERS_FILE
+#define FORMER_AUTHORITY       TAKEOVER_FORMER "/ca.pem"
+#define FORMER_SIGNED_SETTINGS TAKEOVER_FORMER "/" SIGNED_SETTINGS_FILE
 
 static int exit_code_of(int status, const struct error *err)
 {
@@ -32,11 +32,11 @@ int takeover_read_former(struct takeover *t)
     if (!district_has(t->district, FORMER_AUTHORITY)) {
         return EXIT_OK;
     }
-    int status =
-        orders_create_for(&t->former, district_path(t->district, FORMER_AUTHORITY, path), &err);
+    int status = signed_settings_create_for(
+        &t->former, district_path(t->district, FORMER_AUTHORITY, path), &err);
     if (status == STATUS_OK) {
-        status =
-            orders_load(t->former, district_path(t->district, FORMER_ORDERS, path), NULL, &err);
+        status = signed_settings_load(
+            t->former, district_path(t->district, FORMER_SIGNED_SETTINGS, path), NULL, &err);
     }
     return exit_code_of(status, &err);
 }
@@ -65,11 +65,13 @@ int takeover_keep_former(struct takeover *t)
     /* A thief may have filled the set, and that must not stop its replacement. */
     for (size_t i = 0; i < t->count && (status == STATUS_OK || status == STATUS_FULL); i++) {
         if (t->holdings[i] != NULL) {
-            status = orders_read_text(t->former, of_field(t->holdings[i]->orders), NULL, &err);
+            status =
+                signed_settings_read_text(t->former, of_field(t->holdings[i]->orders), NULL, &err);
         }
     }
     if (status == STATUS_OK || status == STATUS_FULL) {
-        status = orders_save(t->former, district_path(t->district, FORMER_ORDERS, path), &err);
+        status = signed_settings_save(
+            t->former, district_path(t->district, FORMER_SIGNED_SETTINGS, path), &err);
     }
     return exit_code_of(status, &err);
 }
@@ -92,8 +94,8 @@ static bool is_named_portal(const struct takeover *t, const char *name)
 static uint64_t next_school(const struct takeover *t, uint64_t after)
 {
     uint64_t next = 0;
-    for (size_t i = 0; t->former != NULL && i < orders_count(t->former); i++) {
-        const struct identity *identity = &orders_at(t->former, i)->certificate.identity;
+    for (size_t i = 0; t->former != NULL && i < signed_settings_count(t->former); i++) {
+        const struct identity *identity = &signed_settings_at(t->former, i)->certificate.identity;
         const bool counts = identity->kind == IDENTITY_FRONTEND &&
             (district_is_own_name(identity->name) || is_named_portal(t, identity->name));
         for (size_t k = 0; counts && k < identity->school_count; k++) {
@@ -236,9 +238,9 @@ static int take_log_keys(const struct takeover *t, bool makes_key)
 
 static int sign_takeovers(const struct takeover *t)
 {
-    struct district_orders *orders = &t->district->orders;
-    const struct order *before = orders_takeover(orders->orders);
-    const struct orders_signer *signer = district_orders_signer(orders, "zhurnalctl setup");
+    struct district_settings *settings = &t->district->settings;
+    const struct signed_setting *before = signed_settings_takeover(settings->settings);
+    const struct settings_signer *signer = district_settings_signer(settings, "zhurnalctl setup");
     Zhurnal__V1__Takeover takeover = ZHURNAL__V1__TAKEOVER__INIT;
     struct certificate former;
     struct error err;
@@ -251,19 +253,20 @@ static int sign_takeovers(const struct takeover *t)
                 certificate_parse_der(of_field(t->holdings[i]->former_authority), &former, &err);
             takeover.former_key_sha256 =
                 (ProtobufCBinaryData){.data = former.key_sha256, .len = SHA256_SIZE};
-            status = status == STATUS_OK ? orders_take_over(signer, &takeover, &err) : status;
+            status =
+                status == STATUS_OK ? signed_settings_take_over(signer, &takeover, &err) : status;
         }
     }
     takeover.former_key_sha256 = (ProtobufCBinaryData){0};
     return exit_code_of(
-        status == STATUS_OK ? orders_take_over(signer, &takeover, &err) : status, &err);
+        status == STATUS_OK ? signed_settings_take_over(signer, &takeover, &err) : status, &err);
 }
 
 /* The administrator may have copied the former backup.key here, for a restore. */
 static int name_recipient(const struct takeover *t)
 {
     struct error err;
-    if (orders_recipient(t->district->orders.orders) != NULL) {
+    if (signed_settings_recipient(t->district->settings.settings) != NULL) {
         return EXIT_OK;
     }
     if (district_has(t->district, "backup.key")) {
@@ -278,7 +281,7 @@ static int name_recipient(const struct takeover *t)
 int takeover_fill_directory(struct takeover *t)
 {
     struct district_directory *district = t->district;
-    const struct order *before = orders_takeover(district->orders.orders);
+    const struct signed_setting *before = signed_settings_takeover(district->settings.settings);
     char path[CLI_PATH_SIZE];
     struct error err;
     int code = EXIT_OK;

@@ -2,7 +2,7 @@
 
 #include "base/config/ini.h"
 #include "base/endpoint.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -12,7 +12,7 @@
 /* What this needs of a node's configuration, with the defaults of node/common/config.c. */
 static struct {
     char authority[CLI_PATH_SIZE], certificate[CLI_PATH_SIZE], key[CLI_PATH_SIZE];
-    char orders[CLI_PATH_SIZE], data[CLI_PATH_SIZE];
+    char settings[CLI_PATH_SIZE], data[CLI_PATH_SIZE];
     char endpoint[ENDPOINT_SIZE];
 } own;
 
@@ -52,7 +52,7 @@ static int load(const char *config, struct error *err)
             own.certificate, ini_value(&ini, "tls", "certificate", NULL), data, "tls/node.pem");
         set_path(own.key, ini_value(&ini, "tls", "key", NULL), data, "tls/node.key");
         (void)snprintf(own.data, sizeof own.data, "%s", data);
-        set_path(own.orders, NULL, data, ORDERS_FILE);
+        set_path(own.settings, NULL, data, SIGNED_SETTINGS_FILE);
         set_endpoint(ini_value(&ini, "node", "listen", NULL));
     } else if (status == STATUS_OK) {
         status = error_set(err, STATUS_INVALID, "it does not set data under [node]");
@@ -77,7 +77,7 @@ bool own_node_read(struct context *context, const char *config)
     context->ca = own.authority;
     context->cert = own.certificate;
     context->key = own.key;
-    context->orders = own.orders;
+    context->settings = own.settings;
     if (context->endpoint_count == 0) {
         memcpy(context->endpoints[context->endpoint_count++], own.endpoint, sizeof own.endpoint);
     }

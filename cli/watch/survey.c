@@ -5,7 +5,7 @@
 #include "base/time_units.h"
 #include "cli/common/text.h"
 #include "cli/watch/own_node.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <time.h>
 
@@ -93,8 +93,9 @@ static void find_members(struct survey *survey)
 /* If no node answers, the directory of --tls may still know the setting. */
 static enum language find_language(const struct survey *survey)
 {
-    const struct orders *orders = survey->session.orders;
-    const struct order *known = orders != NULL ? settings_held(orders, SETTING_LANGUAGE) : NULL;
+    const struct signed_settings *settings = survey->session.settings;
+    const struct signed_setting *known =
+        settings != NULL ? settings_held(settings, SETTING_LANGUAGE) : NULL;
     if (survey->context.json) {
         return LANGUAGE_ENGLISH;
     }

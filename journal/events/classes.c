@@ -391,9 +391,9 @@ static bool has_final_mark(struct validation *j, const struct fact *page)
         return has_final_mark_of(j, page, page->page.owner);
     }
     const bool is_group = page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
-    const struct fact_list orders =
+    const struct fact_list settings =
         facts_with_history(j->facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
-    FOR_EACH_FACT_WITH_HISTORY (fact, orders) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, settings) {
         if (people_entered(fact) == page->page.owner &&
             has_final_mark_of(j, page, fact->move.pupil)) {
             return true;

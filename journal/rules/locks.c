@@ -192,9 +192,9 @@ static bool is_signed_on(const struct result *r, const struct fact *page)
 static const struct fact *find_signed_page(const struct result *r)
 {
     /* Orders that were voided count too. The last owner of pages is the pupil himself. */
-    const struct fact_list orders = facts_with_history(r->facts, ROW_PUPIL, r->pupil, 0);
-    for (size_t i = 0; i <= orders.count; i++) {
-        const uint64_t owner = i < orders.count ? people_entered(&orders.at[i]) : r->pupil;
+    const struct fact_list settings = facts_with_history(r->facts, ROW_PUPIL, r->pupil, 0);
+    for (size_t i = 0; i <= settings.count; i++) {
+        const uint64_t owner = i < settings.count ? people_entered(&settings.at[i]) : r->pupil;
         const struct fact_list pages = owner != 0
             ? facts_with_history(r->facts, ROW_PAGES_OF, owner, 0)
             : (struct fact_list){0};

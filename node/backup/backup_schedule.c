@@ -39,14 +39,15 @@ static bool is_up_to_date(const struct backup_schedule *schedule)
         status.applied.index + BEHIND_MAX >= status.driver.commit_index;
 }
 
-static void list_own_keys(const struct orders *orders, struct backup_moment *moment)
+static void list_own_keys(const struct signed_settings *settings, struct backup_moment *moment)
 {
-    const size_t count = orders_takeover(orders) != NULL ? orders_count(orders) : 0;
+    const size_t count =
+        signed_settings_takeover(settings) != NULL ? signed_settings_count(settings) : 0;
     for (size_t i = 0; i < count && moment->own_key_count < BACKUP_OWN_KEYS_MAX; i++) {
-        const struct order *order = orders_at(orders, i);
-        if (order->kind == ORDER_RECIPIENT) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        if (item->kind == SIGNED_RECIPIENT) {
             memcpy(
-                moment->own_keys[moment->own_key_count++], order->recipient, ORDER_RECIPIENT_SIZE);
+                moment->own_keys[moment->own_key_count++], item->recipient, SIGNED_RECIPIENT_SIZE);
         }
     }
 }
@@ -67,7 +68,7 @@ static struct backup_moment moment_of(const struct backup_schedule *schedule)
             moment.others.nodes[i] = members[i].node;
         }
     }
-    list_own_keys(service->order_store->orders, &moment);
+    list_own_keys(service->settings_store->settings, &moment);
     moment.is_up_to_date = is_voter && is_up_to_date(schedule);
     return moment;
 }

@@ -209,14 +209,14 @@ static int check_limits(void *context, struct rpc_call *call, const ProtobufCMes
 static void on_caller(void *context, struct bytes certificate, bool present)
 {
     struct daemon *d = context;
-    order_store_note_caller(&d->order_store, certificate, present);
+    settings_store_note_caller(&d->settings_store, certificate, present);
 }
 
 static void on_expired(void *context, const char *peer, const struct identity *identity)
 {
     struct daemon *d = context;
     d->metrics.refused_connections++;
-    order_store_note_expired(&d->order_store, identity);
+    settings_store_note_expired(&d->settings_store, identity);
     log_warn("connection refused: peer=%s kind=%s name=%s reason=\"" TLS_PEER_EXPIRED "\"", peer,
         identity_kind_text(identity->kind), identity->name);
 }
@@ -280,7 +280,7 @@ static int create_server(struct daemon *d, struct error *err)
         .backup_failure = d->backups.failure.text,
         .started_ms = uv_now(&d->loop),
         .backup_every_ms = makes_backups(d) ? d->config->backup.every_ms : 0,
-        .order_store = &d->order_store,
+        .settings_store = &d->settings_store,
         .is_look_only = d->is_look_only,
         .certificate = d->service.certificate,
         .authority = d->service.authority};
@@ -298,7 +298,7 @@ static int create_server(struct daemon *d, struct error *err)
         service_witness_register(&d->service, d->server) != STATUS_OK ||
         get_act_register(&d->service, d->server) != STATUS_OK ||
         reflection_register(d->server) != STATUS_OK ||
-        service_orders_register(&d->service, d->server) != STATUS_OK ||
+        service_signed_settings_register(&d->service, d->server) != STATUS_OK ||
         service_cluster_register(&d->service, d->server) != STATUS_OK;
     int status = failed ? error_set(err, STATUS_NO_MEMORY, "out of memory for the server")
                         : files_create(&d->service, d->server, &d->backups, err);
@@ -364,7 +364,7 @@ static int create_group(struct daemon *d, struct error *err)
         .loss = store->state.loss,
         .is_uncertain = store->state.is_uncertain,
         .members = bytes_of(store->members.payload, store->members.size),
-        .orders = d->order_store.orders,
+        .settings = d->settings_store.settings,
         .trusted = &d->time_file.time,
         .validates_late = d->has_crashed,
         .is_look_only = d->is_look_only};
@@ -432,7 +432,7 @@ static int open_certificates(struct daemon *d, struct error *err)
     char path[DIRECTORY_PATH_SIZE];
     d->is_look_only = directory_join(path, d->store.path, FOUNDING_LOOK_FILE) == STATUS_OK &&
         access(path, F_OK) == 0;
-    int status = order_store_open(&d->order_store, d->store.path, d->config->authority, err);
+    int status = settings_store_open(&d->settings_store, d->store.path, d->config->authority, err);
     return status == STATUS_OK ? daemon_load_certificates(d, err) : status;
 }
 
@@ -466,7 +466,7 @@ static int start(struct daemon *d, struct error *err)
                  "data from the other members");
     }
     memory_start(&d->memory, &d->pool, d->server);
-    daemon_follow_orders(d, uv_now(&d->loop));
+    daemon_follow_signed_settings(d, uv_now(&d->loop));
     daemon_warn_of_refusals(d);
     signing_load(&d->service);
     erasure_progress_init(&d->erasure_progress, &d->service);
@@ -545,7 +545,7 @@ int daemon_run(struct node_config *config)
         run_loop(d);
     }
     daemon_free_certificates(&d->certificates);
-    order_store_close(&d->order_store);
+    settings_store_close(&d->settings_store);
     schools_check_deinit(&d->schools_check);
     statements_close(&d->service.statements);
     totals_service_close(&d->service);

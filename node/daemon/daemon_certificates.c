@@ -43,12 +43,14 @@ static int check_certificate(const struct node_config *config, const struct stat
 }
 
 int daemon_read_certificates(const struct node_config *config, const struct state_identity *own,
-    const struct orders *orders, struct daemon_certificates *certificates, struct error *err)
+    const struct signed_settings *settings, struct daemon_certificates *certificates,
+    struct error *err)
 {
     const struct tls_files files = {
         .authority = config->authority, .certificate = config->certificate, .key = config->key};
-    struct orders_choice *choice = &certificates->choice;
-    int status = orders_tls_load(&certificates->server, TLS_SERVER, &files, orders, choice, err);
+    struct settings_choice *choice = &certificates->choice;
+    int status =
+        settings_tls_load(&certificates->server, TLS_SERVER, &files, settings, choice, err);
     if (status == STATUS_OK) {
         status = tls_context_load_key(&certificates->client, TLS_CLIENT, &files,
             buffer_bytes(&choice->authority), buffer_bytes(&choice->certificate), err);
@@ -65,10 +67,10 @@ static void use(struct daemon *d)
     d->service.certificate = certificates->choice.of_certificate;
     d->service.authority = certificates->choice.of_authority;
     /* The node works also if the orders have no room for them. */
-    (void)orders_add_pem(
-        d->order_store.orders, buffer_bytes(&certificates->choice.certificate), NULL);
-    (void)orders_add_pem(
-        d->order_store.orders, buffer_bytes(&certificates->choice.authority), NULL);
+    (void)signed_settings_add_pem(
+        d->settings_store.settings, buffer_bytes(&certificates->choice.certificate), NULL);
+    (void)signed_settings_add_pem(
+        d->settings_store.settings, buffer_bytes(&certificates->choice.authority), NULL);
     if (d->group != NULL) {
         group_set_identity(d->group, tls_context_identity(certificates->server));
         files_set_identity(d->service.files, tls_context_identity(certificates->server));
@@ -100,7 +102,7 @@ int daemon_load_certificates(struct daemon *d, struct error *err)
     int status = daemon_check_key(d->config->key, err);
     if (status == STATUS_OK) {
         status = daemon_read_certificates(
-            d->config, &d->store.state.identity, d->order_store.orders, &loaded, err);
+            d->config, &d->store.state.identity, d->settings_store.settings, &loaded, err);
     }
     if (status == STATUS_OK) {
         status = check_dates(d, loaded.choice.of_certificate.not_after_s, err);
@@ -120,7 +122,7 @@ void daemon_free_certificates(struct daemon_certificates *certificates)
 {
     tls_context_destroy(certificates->server);
     tls_context_destroy(certificates->client);
-    orders_choice_deinit(&certificates->choice);
+    settings_choice_deinit(&certificates->choice);
 }
 
 void daemon_warn_of_expiry(struct daemon *d, uint64_t now_ms)

@@ -1,7 +1,7 @@
 /* zhurnald --check: looks at the files that the configuration names. It takes no lock, writes
  * nothing and opens no port, so the node may be running. */
 #include "node/daemon/daemon_private.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -67,21 +67,21 @@ static void check_tls(
     }
     struct daemon_certificates certificates = {0};
     int line = config_line(file, "tls", "certificate");
-    struct orders *orders = NULL;
+    struct signed_settings *settings = NULL;
     char path[DIRECTORY_PATH_SIZE];
     /* The orders may have a longer certificate. A fault of the authority's file is named below. */
-    if (orders_create_for(&orders, config->authority, NULL) == STATUS_OK &&
-        directory_join(path, config->data, ORDERS_FILE) == STATUS_OK) {
-        (void)orders_load(orders, path, NULL, NULL);
+    if (signed_settings_create_for(&settings, config->authority, NULL) == STATUS_OK &&
+        directory_join(path, config->data, SIGNED_SETTINGS_FILE) == STATUS_OK) {
+        (void)signed_settings_load(settings, path, NULL, NULL);
     }
-    if (daemon_read_certificates(config, own, orders, &certificates, &err) != STATUS_OK) {
+    if (daemon_read_certificates(config, own, settings, &certificates, &err) != STATUS_OK) {
         bool is_key = strstr(err.text, TLS_WRONG_KEY) != NULL;
         config_fault(file, is_key ? config_line(file, "tls", "key") : line, "%s", err.text);
     } else {
         config_check_expiry(
             file, line, config->certificate, certificates.choice.of_certificate.not_after_s);
     }
-    orders_destroy(orders);
+    signed_settings_destroy(settings);
     daemon_free_certificates(&certificates);
 }
 

@@ -26,7 +26,7 @@
 #include "node/upkeep/views_check.h"
 #include "node/upkeep/views_flush.h"
 #include "rpc/health_service.h"
-#include "rpc/orders/orders_tls.h"
+#include "rpc/signed_settings/settings_tls.h"
 
 enum {
     DAEMON_ADDRESS_SIZE = 256,
@@ -63,8 +63,8 @@ struct daemon_logged {
 
 struct daemon_certificates {
     struct tls_context *server, *client;
-    struct orders_choice choice; /* The files, or longer certificates from the orders. */
-    uint64_t look_ms;            /* When to check their expiry again. */
+    struct settings_choice choice; /* The files, or longer certificates from the orders. */
+    uint64_t look_ms;              /* When to check their expiry again. */
 };
 
 enum daemon_stage {
@@ -90,12 +90,13 @@ struct daemon {
     struct group *group;
     struct pool pool;
     struct service service;
-    struct order_store order_store;
+    struct settings_store settings_store;
     struct patrol patrol;
     struct crash_check crash_check;
-    size_t orders_followed; /* The orders_version() when daemon_follow_orders() last acted. */
-    bool has_read_epochs;   /* The lineage of the orders has all earlier epochs. */
-    uint64_t orders_look_ms;
+    size_t signed_settings_followed; /* The signed_settings_version() when
+                                        daemon_follow_signed_settings() last acted. */
+    bool has_read_epochs;            /* The lineage of the orders has all earlier epochs. */
+    uint64_t settings_poll_ms;
     bool is_look_only;
     bool has_crashed; /* Before this start, while it applied an entry. */
     struct metrics metrics;
@@ -145,19 +146,20 @@ int daemon_check_key(const char *path, struct error *err);
  * must belong to the node `own`, unless that is NULL. Free the certificates also after a failure.
  */
 int daemon_read_certificates(const struct node_config *config, const struct state_identity *own,
-    const struct orders *orders, struct daemon_certificates *certificates, struct error *err);
+    const struct signed_settings *settings, struct daemon_certificates *certificates,
+    struct error *err);
 /* Reads the certificate, at the start or after its renewal. On failure the old one stays in use. */
 int daemon_load_certificates(struct daemon *daemon, struct error *err);
 void daemon_free_certificates(struct daemon_certificates *certificates);
 /* Logs once a day that the certificate has expired or will within 30 days. */
 void daemon_warn_of_expiry(struct daemon *daemon, uint64_t now_ms);
 
-/* daemon_orders.c */
+/* daemon_signed_settings.c */
 /* Why this caller is refused, as the end of a sentence. NULL: he is not. */
 const char *daemon_refusal(const struct daemon *daemon, const struct identity *identity);
 /* Call it first in each turn of the loop. So the connections of a revoked caller end before the
  * group applies what was recorded after the revocation. */
-void daemon_follow_orders(struct daemon *daemon, uint64_t now_ms);
+void daemon_follow_signed_settings(struct daemon *daemon, uint64_t now_ms);
 /* Puts the cluster's settings into the configuration, where its file is silent. Before the group is
  * made it takes all of them, and later those that need no restart. */
 void daemon_follow_settings(struct daemon *daemon);

@@ -1,7 +1,7 @@
 /* The settings of the cluster, as a node takes them up. */
 #include "base/links.h"
 #include "node/daemon/daemon_private.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -10,12 +10,13 @@
  * has a value of a later version. */
 static bool take(const struct daemon *d, enum setting_id id, struct node_config *wanted)
 {
-    const struct order *order = orders_setting(d->order_store.orders, settings[id].key);
-    if (order == NULL || settings_overridden(d->config->configured, id)) {
+    const struct signed_setting *item =
+        signed_settings_value(d->settings_store.settings, setting_table[id].key);
+    if (item == NULL || settings_overridden(d->config->configured, id)) {
         return false;
     }
     const struct ini_line line = {
-        .section = settings[id].section, .name = order->key, .value = order->value};
+        .section = setting_table[id].section, .name = item->key, .value = item->value};
     (void)config_set(node_config_keys, &line, wanted, NULL);
     return true;
 }
@@ -62,9 +63,10 @@ void daemon_follow_settings(struct daemon *d)
 void daemon_preview_settings(struct daemon *d)
 {
     /* The start reports a failure later. */
-    if (orders_create_for(&d->order_store.orders, d->config->authority, NULL) == STATUS_OK) {
-        order_store_import(&d->order_store, d->config->authority);
+    if (signed_settings_create_for(&d->settings_store.settings, d->config->authority, NULL) ==
+        STATUS_OK) {
+        settings_store_import(&d->settings_store, d->config->authority);
         daemon_follow_settings(d);
     }
-    order_store_close(&d->order_store);
+    settings_store_close(&d->settings_store);
 }

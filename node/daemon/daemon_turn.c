@@ -394,7 +394,7 @@ static void look_at_disk(struct daemon *d)
 void daemon_on_turn(uv_prepare_t *prepare)
 {
     struct daemon *d = prepare->data;
-    daemon_follow_orders(d, uv_now(&d->loop));
+    daemon_follow_signed_settings(d, uv_now(&d->loop));
     bool turned = d->woken;
     daemon_check_views(d);
     bool more = append_go_on(&d->service);

@@ -26,7 +26,7 @@ static int read_state(struct group *group)
 
 static void free_group(struct group *g)
 {
-    free((void *)g->order_log.recorded);
+    free((void *)g->settings_log.recorded);
     free(g);
 }
 
@@ -52,7 +52,7 @@ int group_create(struct group **group, const struct group_options *options,
     clock_start(&g->clock, options->driver.node);
     int status = read_state(g);
     if (status == STATUS_OK) {
-        status = group_take_orders(g);
+        status = group_take_signed_settings(g);
     }
     if (status != STATUS_OK) {
         free_group(g);
@@ -200,7 +200,8 @@ static struct driver_member find_fitter(const struct group *g)
 /* Callers refuse a revoked node, so nobody could ask it to remove itself. */
 static bool is_revoked(const struct group *g)
 {
-    return g->options.orders != NULL && orders_revoked(g->options.orders, &g->order_log.self);
+    return g->options.settings != NULL &&
+        signed_settings_revoked(g->options.settings, &g->settings_log.self);
 }
 
 static bool cannot_record(const struct group *g)
@@ -315,7 +316,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
         g->hooks.fatal(g->world.arg, STATUS_INTERNAL, "a committed entry cannot be applied");
         return;
     }
-    if (piece->has_orders && group_take_orders(g) != STATUS_OK) {
+    if (piece->has_settings && group_take_signed_settings(g) != STATUS_OK) {
         g->hooks.fatal(
             g->world.arg, STATUS_INTERNAL, "the signed settings in an entry cannot be applied");
         return;
@@ -435,7 +436,7 @@ void group_turn(struct group *g)
     follow_leadership(g);
     group_follow_time(g);
     group_release(g);
-    group_record_orders(g);
+    group_record_signed_settings(g);
     group_send_queued(g);
     follow_leadership(g);
     ask_for_commit(g);

@@ -21,7 +21,7 @@
 #include "node/consensus/driver.h"
 #include "node/group/clock.h"
 #include "node/threads/apply.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 
 struct group;
 struct trusted_time;
@@ -75,7 +75,7 @@ struct group_options {
     uint64_t behind_max; /* 0: GROUP_BEHIND_MAX. For tests. */
     /* Borrowed. The group adds the orders that it applies, and records those that others add. It
      * takes no write of a revoked caller. NULL: it does none of that. */
-    struct orders *orders;
+    struct signed_settings *settings;
     /* Borrowed. The group shows it the agreed time. NULL: that time counts as sure at once. */
     struct trusted_time *trusted;
     /* Entries are judged only when they are committed. One that crashes the node earlier may not
@@ -166,7 +166,7 @@ void group_note_commit(struct group *group);
 void group_set_identity(struct group *group, const struct identity *self);
 /* A leader records statements at once. After this call it does so with the
  * certificates too that it has now. */
-void group_hurry_orders(struct group *group);
+void group_hurry_signed_settings(struct group *group);
 /* How many revocations, recipients and settings are not in the log, as far as it is applied. */
 size_t group_unrecorded_statements(const struct group *group);
 

@@ -29,8 +29,8 @@ struct early {
 };
 
 /* Which orders the log has, and the recording of the others. */
-struct order_log {
-    const struct order **recorded; /* Of options.orders, sorted by id. */
+struct settings_log {
+    const struct signed_setting **recorded; /* Of options.orders, sorted by id. */
     size_t count;
     size_t room;
     uint64_t taken_index; /* The orders up to this entry are taken. */
@@ -100,7 +100,7 @@ struct group {
     struct flushing flushing;
     struct gathering gathering;
     struct early early;
-    struct order_log order_log;
+    struct settings_log settings_log;
     int parked;
     uint64_t retry_ms;   /* When apply is tried again after it has parked. */
     uint64_t pass_on_ms; /* Leadership is not handed over again before this time. */
@@ -160,10 +160,10 @@ void group_settle_early(struct group *group);
 uint64_t group_early_deadline(const struct group *group);
 void group_end_early(struct group *group);
 
-/* orders.c */
+/* signed_settings.c */
 /* Takes the orders of the entries that were applied since the last call. */
-int group_take_orders(struct group *group);
-void group_record_orders(struct group *group);
+int group_take_signed_settings(struct group *group);
+void group_record_signed_settings(struct group *group);
 
 /* compare.c */
 void group_compare(struct group *group, uint64_t from, const Zhurnal__Peer__V1__Frame *frame);

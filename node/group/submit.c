@@ -403,11 +403,11 @@ static bool turn_away(const struct call *call)
  * be older than it. Returns true if it has answered. */
 static bool refuse_revoked(const struct call *call)
 {
-    const struct orders *orders = call->group->options.orders;
+    const struct signed_settings *settings = call->group->options.settings;
     const Zhurnal__V1__Principal *principal = call->request->principal;
     enum identity_kind kind = (enum identity_kind)principal->kind;
-    if (orders == NULL || kind == IDENTITY_NODE ||
-        orders_revocation(orders, kind, principal->name) == NULL) {
+    if (settings == NULL || kind == IDENTITY_NODE ||
+        signed_settings_revocation(settings, kind, principal->name) == NULL) {
         return false;
     }
     answer_error(call, STATUS_UNAUTHENTICATED, "your certificate is revoked; nothing was recorded");

@@ -97,7 +97,7 @@ static void on_report(struct rpc_call *call, const ProtobufCMessage *message, st
     (void)encoded;
     const int status = identity_is_copy(caller)
         ? callers_note_copy(
-              &service->order_store->callers, caller, request->report, wall_clock_ms(), &err)
+              &service->settings_store->callers, caller, request->report, wall_clock_ms(), &err)
         : error_set(&err, STATUS_DENIED,
               "only an off-site backup copy, added by zhurnalctl copy add, may send this report");
     if (status == STATUS_OK) {

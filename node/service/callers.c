@@ -44,8 +44,8 @@ void callers_describe(
     status->begins_ms = certificate->not_before_s * MS_IN_S;
     status->ends_ms = certificate->not_after_s * MS_IN_S;
     /* The cast is safe: the message is only encoded. */
-    status->order =
-        (ProtobufCBinaryData){.data = (uint8_t *)certificate->signed_sha256, .len = ORDER_ID_SIZE};
+    status->order = (ProtobufCBinaryData){
+        .data = (uint8_t *)certificate->signed_sha256, .len = SIGNED_SETTING_ID_SIZE};
 }
 
 static bool is_hash(ProtobufCBinaryData field, const uint8_t hash[SHA256_SIZE])
@@ -60,12 +60,12 @@ static bool is_frontend(const caller_status *caller)
 
 /* The position of the certificate, or callers->count. order may be NULL. */
 static size_t find(
-    const struct callers *callers, const struct identity *identity, const uint8_t *order)
+    const struct callers *callers, const struct identity *identity, const uint8_t *item)
 {
     size_t at = 0;
     while (at < callers->count &&
         !is_hash(callers->list[at]->principal->certificate_sha256, identity->certificate_sha256) &&
-        (order == NULL || !is_hash(callers->list[at]->order, order))) {
+        (item == NULL || !is_hash(callers->list[at]->order, item))) {
         at++;
     }
     return at;
@@ -406,7 +406,8 @@ void callers_decode(struct callers *callers, struct bytes encoded)
         caller_status caller = *file->callers[i];
         caller.connected = false;
         if (caller.principal != NULL && is_kept(&caller) &&
-            identity_name_is_valid(caller.principal->name) && caller.order.len == ORDER_ID_SIZE) {
+            identity_name_is_valid(caller.principal->name) &&
+            caller.order.len == SIGNED_SETTING_ID_SIZE) {
             (void)add(callers, &caller);
         }
     }

@@ -3,7 +3,7 @@
 #include "base/wall_clock.h"
 #include "journal/reads/shared/night.h"
 #include "node/common/backup_findings.h"
-#include "node/service/cluster_orders.h"
+#include "node/service/cluster_signed_settings.h"
 #include "node/service/epoch.h"
 #include "storage/crash_note.h"
 #include <zhurnal/v1/cluster.pb-c.h>
@@ -132,7 +132,7 @@ static void fill_certificates(const struct service *service, Zhurnal__V1__Status
     out->certificate_order.len = SHA256_SIZE;
 }
 
-enum { RESYNC_SIZE = 512, ORDERS_ARENA = 8 << 20 };
+enum { RESYNC_SIZE = 512, SIGNED_SETTINGS_ARENA = 8 << 20 };
 
 /* The memory that the answer points to. */
 struct answer {
@@ -331,9 +331,10 @@ static int encode_status(
     response.disk_full = answer.status.full;
     response.n_groups = 1;
     response.groups = answer.groups;
-    arena_init(&arena, ORDERS_ARENA);
+    arena_init(&arena, SIGNED_SETTINGS_ARENA);
     uint8_t *room = !whole ||
-            (cluster_fill_orders(service, &arena, &response) && fill_crashes(&arena, &response))
+            (cluster_fill_signed_settings(service, &arena, &response) &&
+                fill_crashes(&arena, &response))
         ? buffer_reserve(out, zhurnal__v1__status_response__get_packed_size(&response))
         : NULL;
     if (room != NULL) {

@@ -121,13 +121,13 @@ static int list_parts(struct bytes payload, const struct coverage_parts *covered
 static int withhold(const struct record *record, struct coverage_parts *covered,
     struct arena *arena, Zhurnal__V1__ReplayResponse *response)
 {
-    const struct erased_order order = {.payload = record->payload,
+    const struct erased_plan plan = {.payload = record->payload,
         .is_erased = record->kind == RECORD_ERASED,
         .covers = is_covered,
         .context = covered};
     struct buffer made = {0};
     size_t count;
-    int status = erased_make(&order, &made, &count);
+    int status = erased_make(&plan, &made, &count);
     if (status == STATUS_OK && count > 0) {
         response->entry.data = (uint8_t *)arena_copy(arena, made.bytes, made.size);
         response->entry.len = made.size;

@@ -251,7 +251,7 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
         own->answer.err = &own->read.err;
         /* Without memory for them the receipt has no cosignatures, and is a receipt still. */
         if (request->with_cosignatures &&
-            statements_copy_cosignatures(&service->statements, service->order_store->orders,
+            statements_copy_cosignatures(&service->statements, service->settings_store->settings,
                 request->school, &own->read.arena, &own->cosignatures) != STATUS_OK) {
             own->cosignatures.count = 0;
         }

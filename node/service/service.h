@@ -7,7 +7,7 @@
  *     LogService       log.c       Replay
  *     ClusterService   cluster.c   Status
  *                      member.c    ChangeMember
- *                      exchange_orders.c   ExchangeOrders
+ *                      exchange_signed_settings.c   ExchangeOrders
  *                      signing.c   SetLogKey
  *     ReportService    report.c    ListReports, RunReport, ExportPerson
  *                      totals_service.c   GetTotals
@@ -32,14 +32,14 @@
 #include "node/group/group.h"
 #include "node/peers/peers.h"
 #include "node/service/failures.h"
-#include "node/service/order_store.h"
 #include "node/service/rate_limit.h"
+#include "node/service/settings_store.h"
 #include "node/service/signing.h"
 #include "node/service/statements.h"
 #include "node/service/write_queue.h"
 #include "node/threads/pool.h"
-#include "rpc/orders/alert_board.h"
 #include "rpc/server.h"
+#include "rpc/signed_settings/alert_board.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <assert.h>
@@ -104,7 +104,7 @@ struct service {
     struct peers *peers; /* NULL when the node stops. */
     const struct node_config *config;
     uint64_t started_ms; /* The time of uv_now() at the start. */
-    struct order_store *order_store;
+    struct settings_store *settings_store;
     struct certificate certificate, authority; /* Those that the node uses. */
     bool is_look_only;                         /* See struct group_options. */
     uint64_t portal_asked_ms; /* The time of uv_now() when a portal last reported. 0: never. */
@@ -157,7 +157,7 @@ int service_watch_register(struct service *service, struct rpc_server *server);
 int service_log_register(struct service *service, struct rpc_server *server);
 int service_cluster_register(struct service *service, struct rpc_server *server);
 int service_member_register(struct service *service, struct rpc_server *server);
-int service_orders_register(struct service *service, struct rpc_server *server);
+int service_signed_settings_register(struct service *service, struct rpc_server *server);
 int service_report_register(struct service *service, struct rpc_server *server);
 int service_views_register(struct service *service, struct rpc_server *server);
 int service_backup_register(struct service *service, struct rpc_server *server);

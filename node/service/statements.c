@@ -6,7 +6,7 @@
 #include "node/common/logline.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_files.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
 #include <assert.h>
@@ -63,7 +63,7 @@ static bool has_note(const struct statement_note *note)
 
 /* ---- places ---- */
 
-static int find_place(struct statements *statements, const struct orders *orders,
+static int find_place(struct statements *statements, const struct signed_settings *settings,
     const struct statement *statement, struct statement_place **found, struct error *err)
 {
     unsigned of_witness = 0;
@@ -79,8 +79,8 @@ static int find_place(struct statements *statements, const struct orders *orders
             return STATUS_OK;
         }
         of_witness += same_witness;
-        of_school += same_school && orders != NULL &&
-            orders_revocation(orders, IDENTITY_WITNESS, name) == NULL;
+        of_school += same_school && settings != NULL &&
+            signed_settings_revocation(settings, IDENTITY_WITNESS, name) == NULL;
     }
     if (of_witness >= STATEMENTS_OF_WITNESS_MAX) {
         return error_set(err, STATUS_FULL, "a witness may report on at most %d schools",
@@ -131,10 +131,10 @@ static int merge(struct statement *statement, const struct statement *old, struc
     return STATUS_OK;
 }
 
-int statement_begin(struct statements *statements, const struct orders *orders,
+int statement_begin(struct statements *statements, const struct signed_settings *settings,
     struct statement *statement, struct statement_place **place, struct error *err)
 {
-    int status = find_place(statements, orders, statement, place, err);
+    int status = find_place(statements, settings, statement, place, err);
     if (status != STATUS_OK) {
         return status;
     }
@@ -216,8 +216,9 @@ static int copy_cosignature(
     return copy->line.data != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-int statements_copy_cosignatures(const struct statements *statements, const struct orders *orders,
-    uint64_t school, struct arena *arena, struct cosignatures *found)
+int statements_copy_cosignatures(const struct statements *statements,
+    const struct signed_settings *settings, uint64_t school, struct arena *arena,
+    struct cosignatures *found)
 {
     int status = STATUS_OK;
     const struct statement_place *place;
@@ -227,8 +228,9 @@ int statements_copy_cosignatures(const struct statements *statements, const stru
         const struct statement *statement = &place->statement;
         if (status == STATUS_OK && found->count < STATEMENTS_OF_SCHOOL_MAX &&
             statement->school == school && has_note(&statement->cosigned) &&
-            (orders == NULL ||
-                orders_revocation(orders, IDENTITY_WITNESS, statement->key.name) == NULL)) {
+            (settings == NULL ||
+                signed_settings_revocation(settings, IDENTITY_WITNESS, statement->key.name) ==
+                    NULL)) {
             status = copy_cosignature(statement, arena, &found->items[found->count++]);
         }
     }

@@ -13,7 +13,7 @@
 #include "base/arena.h"
 #include "base/directory.h"
 #include "proto/proof/alarm.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 
 #include <sys/queue.h>
 
@@ -62,7 +62,7 @@ int statement_read(const struct statements *statements, const char *key, const c
 /* Takes the place of a statement from statement_read(), and completes the statement with what the
  * place has. The caller then saves it, and calls statement_end(). Returns STATUS_PRECONDITION if
  * the place has a newer one, STATUS_FULL beyond the limits, STATUS_BUSY or STATUS_NO_MEMORY. */
-int statement_begin(struct statements *statements, const struct orders *orders,
+int statement_begin(struct statements *statements, const struct signed_settings *settings,
     struct statement *statement, struct statement_place **place, struct error *err);
 /* Writes and flushes its file. Any thread. */
 int statement_save(const char *folder, const struct statement *statement, struct error *err);
@@ -84,7 +84,8 @@ struct cosignatures {
 
 /* The newest cosignature of each witness of the school that is not revoked. The lines are copied
  * into the arena, so another thread may read them. Returns STATUS_OK or STATUS_NO_MEMORY. */
-int statements_copy_cosignatures(const struct statements *statements, const struct orders *orders,
-    uint64_t school, struct arena *arena, struct cosignatures *found);
+int statements_copy_cosignatures(const struct statements *statements,
+    const struct signed_settings *settings, uint64_t school, struct arena *arena,
+    struct cosignatures *found);
 
 #endif

@@ -86,8 +86,8 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     if (putting == NULL ||
         check(service, rpc_call_identity(call), (const void *)message, &putting->statement, &err) !=
             STATUS_OK ||
-        statement_begin(&service->statements, service->order_store->orders, &putting->statement,
-            &putting->place, &err) != STATUS_OK) {
+        statement_begin(&service->statements, service->settings_store->settings,
+            &putting->statement, &putting->place, &err) != STATUS_OK) {
         free(putting);
         rpc_call_fail(call, &err);
         return;

@@ -44,7 +44,7 @@ static int apply_record(
     int status = journal_apply(&validated->txn, validated->journal, record, arena, &verdict);
     if (status == STATUS_OK) {
         piece->upto = record->index;
-        piece->has_orders = validated->journal->has_orders;
+        piece->has_settings = validated->journal->has_settings;
         if (record->index % DIGESTS_STEP == 0) {
             digests_add(&piece->digests, record->index, validated->journal->now.digest);
         }
@@ -92,7 +92,7 @@ void apply_validate(struct apply_validated *validated, struct journal *journal,
     piece->results = arena_alloc(&piece->arena, count * sizeof *piece->results);
     piece->status = piece->results == NULL ? STATUS_NO_MEMORY : STATUS_OK;
     arena_init(&arena, JOURNAL_ARENA_LIMIT);
-    for (size_t i = 0; i < count && piece->status == STATUS_OK && !piece->has_orders &&
+    for (size_t i = 0; i < count && piece->status == STATUS_OK && !piece->has_settings &&
          has_room(validated, &until_ms);
          i++) {
         if (i + 1 < count) {
@@ -123,7 +123,7 @@ int apply_settle(struct apply_validated *validated, bool committed)
     if (!keeps) {
         piece->upto = validated->from - 1;
         piece->count = 0;
-        piece->has_orders = false;
+        piece->has_settings = false;
         piece->digests.count = 0;
     }
     return piece->status;

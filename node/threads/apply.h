@@ -51,7 +51,7 @@ struct apply_piece {
     /* A failure is final, unless apply_parks(). */
     int status;
     bool log_failed;    /* status is about the log: it cannot be read at upto + 1. */
-    bool has_orders;    /* Its last entry has an OrderRecorded. */
+    bool has_settings;  /* Its last entry has an OrderRecorded. */
     uint64_t commit_ms; /* So long the commit of the views took. */
     struct apply_result *results;
     size_t count;

@@ -124,13 +124,13 @@ static void ask_status(struct patrol_visit *visit)
 
 static void exchange(struct patrol_visit *visit);
 
-static void on_orders(
+static void on_signed_settings(
     struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes encoded)
 {
     (void)encoded;
     struct patrol_visit *visit = rpc_stream_user(stream);
     visit->is_taken =
-        order_exchange_take(&visit->exchange, (const void *)message, NULL) == STATUS_OK;
+        settings_exchange_take(&visit->exchange, (const void *)message, NULL) == STATUS_OK;
 }
 
 /* After a failure the next round tries again. */
@@ -148,9 +148,9 @@ static void on_exchange_end(struct rpc_stream *stream, const struct rpc_result *
 static void exchange(struct patrol_visit *visit)
 {
     const struct rpc_stream_options options = {
-        .on_message = on_orders, .on_status = on_exchange_end};
+        .on_message = on_signed_settings, .on_status = on_exchange_end};
     visit->is_taken = false;
-    order_exchange_tell(&visit->exchange, visit->patrol->service->config->configured);
+    settings_exchange_tell(&visit->exchange, visit->patrol->service->config->configured);
     call(visit, options, &visit->exchange.request.base);
 }
 
@@ -169,7 +169,7 @@ static void begin_round(struct patrol *patrol)
         (void)snprintf(visit->address, sizeof visit->address, "%s", members[i].address);
         bool is_self = visit->node == service->store->state.identity.node;
         if (!is_self) {
-            order_exchange_begin(&visit->exchange, service->order_store->orders);
+            settings_exchange_begin(&visit->exchange, service->settings_store->settings);
             visit->exchange.keeps_lineage = true;
             exchange(visit);
         }
@@ -185,7 +185,7 @@ static void begin_round(struct patrol *patrol)
 void patrol_turn(struct patrol *patrol, uint64_t now_ms)
 {
     struct service *service = patrol->service;
-    size_t count = orders_count(service->order_store->orders);
+    size_t count = signed_settings_count(service->settings_store->settings);
     /* A revocation must not wait for the rare rounds of slow links. */
     unsigned every_ms = links_timers(service->config->slow_links && !patrol->has_missed)->patrol_ms;
     bool is_due = patrol->began_ms == 0 || now_ms >= patrol->began_ms + every_ms;

@@ -12,14 +12,14 @@
 #define NODE_UPKEEP_PATROL_H
 
 #include "node/service/service.h"
-#include "rpc/orders/exchange.h"
+#include "rpc/signed_settings/exchange.h"
 
 /* The calls to one member. Private. */
 struct patrol_visit {
     struct patrol *patrol;
     uint64_t node;
     char address[FOUNDING_ADDRESS_SIZE];
-    struct order_exchange exchange;
+    struct settings_exchange exchange;
     bool is_taken;        /* The last answer of the exchange was good. */
     struct buffer status; /* Its encoded answer to Status. Empty: there is none. */
 };

@@ -22,7 +22,7 @@ enum {
 struct portal_shared {
     struct trust *trust;
     struct portal_admission *admission;
-    bool has_orders;      /* A node has given its orders since the start, or has none to give. */
+    bool has_settings;    /* A node has given its orders since the start, or has none to give. */
     bool needs_attention; /* `zhurnalctl check` would not say OK. */
     uint32_t level;       /* The cluster's feature level. 0: not known yet. */
     /* The memory of files of homework on their way to a node, and from one (attachments.h). */

@@ -286,11 +286,11 @@ struct genuine *genuine_open(struct portal *portal)
     }
     genuine->portal = portal;
     genuine->due_ms = uv_now(portal->loop) + FIRST_LOOK_MS;
-    genuine->is_lasting = portal->config.orders[0] != '\0';
+    genuine->is_lasting = portal->config.settings[0] != '\0';
     STAILQ_INIT(&genuine->waiting);
     STAILQ_INIT(&genuine->served);
     if (genuine->is_lasting) {
-        (void)snprintf(genuine->directory, DIRECTORY_SIZE, "%s.seen/%s", portal->config.orders,
+        (void)snprintf(genuine->directory, DIRECTORY_SIZE, "%s.seen/%s", portal->config.settings,
             hex_encode(portal->certificate.identity.cluster, UUID_SIZE, cluster));
     }
     return genuine;

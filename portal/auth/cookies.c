@@ -252,7 +252,7 @@ static enum grpc_code read_ticket(
     }
     const struct bytes issuer = issuer_of(portal, session);
     if (issuer.size == 0) {
-        return portal->shared->has_orders ? GRPC_UNAUTHENTICATED : GRPC_UNAVAILABLE;
+        return portal->shared->has_settings ? GRPC_UNAUTHENTICATED : GRPC_UNAVAILABLE;
     }
     ticket_hash(session, hash);
     return signer_verify(issuer, hash, bytes_of(signature.bytes, signature.size))

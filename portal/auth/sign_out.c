@@ -236,9 +236,9 @@ struct sign_outs *sign_out_open(struct portal *portal)
         return NULL;
     }
     sign_outs->portal = portal;
-    if (portal->config.orders[0] != '\0') {
+    if (portal->config.settings[0] != '\0') {
         (void)snprintf(sign_outs->path, sizeof sign_outs->path, "%s.ended-%" PRIu64,
-            portal->config.orders, portal->config.school);
+            portal->config.settings, portal->config.school);
     }
     load(sign_outs);
     (void)uv_timer_init(portal->loop, &sign_outs->timer);

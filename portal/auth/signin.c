@@ -97,7 +97,7 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
  */
 static void add_takeover(const struct portal_shared *shared, json_t *object)
 {
-    const struct order *takeover = orders_takeover(trust_orders(shared->trust));
+    const struct signed_setting *takeover = signed_settings_takeover(trust_settings(shared->trust));
     if (takeover != NULL &&
         takeover->number / MS_IN_DAY + TAKEOVER_SHOWN_DAYS >=
             (uint64_t)wall_clock_ms() / MS_IN_DAY) {

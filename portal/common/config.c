@@ -115,7 +115,7 @@ const struct config_key portal_config_keys[] = {
     {"cluster", "authority", CONFIG_PATH, FIELD(authority), .is_required = true},
     {"cluster", "certificate", CONFIG_PATH, FIELD(certificate), .is_required = true},
     {"cluster", "key", CONFIG_PATH, FIELD(certificate_key), .is_required = true},
-    {"cluster", "orders", CONFIG_PATH, FIELD(orders)},
+    {"cluster", "orders", CONFIG_PATH, FIELD(settings)},
     {"cluster", "old_data", CONFIG_DURATION, FIELD(old_data_ms), .low = 0, .otherwise = "72 h"},
 
     {"proxy", "address_header", CONFIG_TEXT, FIELD(address_header)},
@@ -196,9 +196,9 @@ static void check_schools(struct portal_config *config, struct config_file *file
 {
     /* systemd names the directory of the unit, so a configuration without the key works too. */
     const char *state = secure_getenv("STATE_DIRECTORY");
-    if (config->orders[0] == '\0' && state != NULL && state[0] == '/' && config->school != 0) {
-        (void)snprintf(
-            config->orders, sizeof config->orders, "%.*s/orders", (int)strcspn(state, ":"), state);
+    if (config->settings[0] == '\0' && state != NULL && state[0] == '/' && config->school != 0) {
+        (void)snprintf(config->settings, sizeof config->settings, "%.*s/orders",
+            (int)strcspn(state, ":"), state);
     }
     if (file->is_read && config_line(file, "portal", "school") == 0 &&
         config_line(file, "cluster", "orders") == 0) {

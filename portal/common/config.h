@@ -85,7 +85,7 @@ struct portal_config {
     char authority[CONFIG_TEXT_SIZE], certificate[CONFIG_TEXT_SIZE],
         certificate_key[CONFIG_TEXT_SIZE];
     /* The file of orders. The portal keeps its other files beside it. Empty: it keeps none. */
-    char orders[CONFIG_TEXT_SIZE];
+    char settings[CONFIG_TEXT_SIZE];
     char configured[CONFIG_KEYS_SIZE]; /* What the file sets: see config_keys.h. */
 };
 

@@ -3,8 +3,8 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/orders/orders_file.h"
-#include "rpc/orders/orders_tls.h"
+#include "rpc/signed_settings/settings_file.h"
+#include "rpc/signed_settings/settings_tls.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,9 +21,9 @@ struct own {
 
 struct trust {
     struct own own;
-    struct orders *orders;
+    struct signed_settings *settings;
     char path[CONFIG_TEXT_SIZE]; /* Of the orders. Empty: they are kept in memory alone. */
-    size_t saved;                /* The orders_version() that the file has. */
+    size_t saved;                /* The signed_settings_version() that the file has. */
     char refused[REFUSED_MAX][IDENTITY_NAME_SIZE]; /* Front ends. */
     size_t refused_count;
 };
@@ -73,12 +73,12 @@ static int read_own(struct own *own, const struct portal_config *config, struct 
     return status == STATUS_OK ? signer_create(&own->signer, buffer_bytes(&own->key), err) : status;
 }
 
-static int load_orders(struct trust *trust, struct error *err)
+static int load_signed_settings(struct trust *trust, struct error *err)
 {
-    struct orders_loading loading = {0};
-    int status = orders_create(&trust->orders, buffer_bytes(&trust->own.authority), err);
+    struct settings_loading loading = {0};
+    int status = signed_settings_create(&trust->settings, buffer_bytes(&trust->own.authority), err);
     if (status == STATUS_OK && trust->path[0] != '\0') {
-        status = orders_load(trust->orders, trust->path, &loading, err);
+        status = signed_settings_load(trust->settings, trust->path, &loading, err);
     }
     if (status != STATUS_OK) {
         return status;
@@ -89,8 +89,8 @@ static int load_orders(struct trust *trust, struct error *err)
             "ignored, and the missing signed settings are fetched from the nodes\n",
             loading.bad_lines, trust->path);
     }
-    trust->saved = orders_version(trust->orders);
-    return orders_add_pem(trust->orders, buffer_bytes(&trust->own.certificate), err);
+    trust->saved = signed_settings_version(trust->settings);
+    return signed_settings_add_pem(trust->settings, buffer_bytes(&trust->own.certificate), err);
 }
 
 int trust_open(struct trust **trust, const struct portal_config *config, struct error *err)
@@ -100,10 +100,10 @@ int trust_open(struct trust **trust, const struct portal_config *config, struct 
     if (made == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    memcpy(made->path, config->orders, sizeof made->path);
+    memcpy(made->path, config->settings, sizeof made->path);
     int status = read_own(&made->own, config, err);
     if (status == STATUS_OK) {
-        status = load_orders(made, err);
+        status = load_signed_settings(made, err);
     }
     if (status == STATUS_OK) {
         *trust = made;
@@ -118,7 +118,7 @@ int trust_reload(struct trust *trust, const struct portal_config *config, struct
     struct own own = {0};
     int status = read_own(&own, config, err);
     if (status == STATUS_OK) {
-        status = orders_add_pem(trust->orders, buffer_bytes(&own.certificate), err);
+        status = signed_settings_add_pem(trust->settings, buffer_bytes(&own.certificate), err);
         if (status != STATUS_OK) {
             status = error_wrap(err, status, "%s belongs to another CA, and that needs a restart",
                 config->certificate);
@@ -137,23 +137,23 @@ void trust_close(struct trust *trust)
 {
     if (trust != NULL) {
         release(&trust->own);
-        orders_destroy(trust->orders);
+        signed_settings_destroy(trust->settings);
         free(trust);
     }
 }
 
-struct orders *trust_orders(struct trust *trust)
+struct signed_settings *trust_settings(struct trust *trust)
 {
-    return trust->orders;
+    return trust->settings;
 }
 
 int trust_save(struct trust *trust, struct error *err)
 {
-    if (trust->path[0] == '\0' || trust->saved == orders_version(trust->orders)) {
+    if (trust->path[0] == '\0' || trust->saved == signed_settings_version(trust->settings)) {
         return STATUS_OK;
     }
-    int status = orders_save(trust->orders, trust->path, err);
-    trust->saved = status == STATUS_OK ? orders_version(trust->orders) : trust->saved;
+    int status = signed_settings_save(trust->settings, trust->path, err);
+    trust->saved = status == STATUS_OK ? signed_settings_version(trust->settings) : trust->saved;
     return status;
 }
 
@@ -185,30 +185,30 @@ void trust_forget_refused(struct trust *trust)
 }
 
 /* Whether the order is the certificate of a front end with this key, which is not revoked. */
-static bool is_of_key(
-    const struct trust *trust, const struct order *order, const uint8_t *key, size_t key_size)
+static bool is_of_key(const struct trust *trust, const struct signed_setting *item,
+    const uint8_t *key, size_t key_size)
 {
-    const struct certificate *certificate = &order->certificate;
-    return order->kind == ORDER_CERTIFICATE && certificate->identity.kind == IDENTITY_FRONTEND &&
+    const struct certificate *certificate = &item->certificate;
+    return item->kind == SIGNED_CERTIFICATE && certificate->identity.kind == IDENTITY_FRONTEND &&
         memcmp(certificate->key_sha256, key, key_size) == 0 &&
-        !orders_revoked(trust->orders, &certificate->identity);
+        !signed_settings_revoked(trust->settings, &certificate->identity);
 }
 
 /* ---- the own certificates ---- */
 
-static bool is_own(const struct trust *trust, const struct order *order)
+static bool is_own(const struct trust *trust, const struct signed_setting *item)
 {
-    return is_of_key(trust, order, trust->own.described.key_sha256, SHA256_SIZE);
+    return is_of_key(trust, item, trust->own.described.key_sha256, SHA256_SIZE);
 }
 
 /* The least school above `after`. 0: there is none. */
 static uint64_t next_school(const struct trust *trust, uint64_t after)
 {
     uint64_t least = 0;
-    for (size_t i = 0; i < orders_count(trust->orders); i++) {
-        const struct order *order = orders_at(trust->orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        size_t count = is_own(trust, order) ? identity->school_count : 0;
+    for (size_t i = 0; i < signed_settings_count(trust->settings); i++) {
+        const struct signed_setting *item = signed_settings_at(trust->settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        size_t count = is_own(trust, item) ? identity->school_count : 0;
         for (size_t s = 0; s < count; s++) {
             if (identity->schools[s] > after && (least == 0 || identity->schools[s] < least)) {
                 least = identity->schools[s];
@@ -246,17 +246,17 @@ static bool is_better(const struct certificate *a, const struct certificate *b)
 }
 
 /* NULL: the portal's own certificate is the one to use. */
-static const struct order *find_for_school(const struct trust *trust, uint64_t school)
+static const struct signed_setting *find_for_school(const struct trust *trust, uint64_t school)
 {
-    const struct order *best = NULL;
+    const struct signed_setting *best = NULL;
     if (school == 0 || identity_serves(&trust->own.described.identity, school)) {
         return NULL;
     }
-    for (size_t i = 0; i < orders_count(trust->orders); i++) {
-        const struct order *order = orders_at(trust->orders, i);
-        if (is_own(trust, order) && identity_serves(&order->certificate.identity, school) &&
-            (best == NULL || is_better(&order->certificate, &best->certificate))) {
-            best = order;
+    for (size_t i = 0; i < signed_settings_count(trust->settings); i++) {
+        const struct signed_setting *item = signed_settings_at(trust->settings, i);
+        if (is_own(trust, item) && identity_serves(&item->certificate.identity, school) &&
+            (best == NULL || is_better(&item->certificate, &best->certificate))) {
+            best = item;
         }
     }
     return best;
@@ -264,11 +264,11 @@ static const struct order *find_for_school(const struct trust *trust, uint64_t s
 
 static bool list_revoked_nodes(const struct trust *trust, struct buffer *ids)
 {
-    for (size_t i = 0; i < orders_count(trust->orders); i++) {
-        const struct order *order = orders_at(trust->orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        if (order->kind == ORDER_REVOCATION && identity->kind == IDENTITY_NODE &&
-            !orders_ignore(trust->orders, order) &&
+    for (size_t i = 0; i < signed_settings_count(trust->settings); i++) {
+        const struct signed_setting *item = signed_settings_at(trust->settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        if (item->kind == SIGNED_REVOCATION && identity->kind == IDENTITY_NODE &&
+            !signed_settings_ignore(trust->settings, item) &&
             buffer_append(ids, &identity->node, sizeof identity->node) != STATUS_OK) {
             return false;
         }
@@ -280,19 +280,19 @@ int trust_set_contacts(const struct trust *trust, uint64_t school,
     const struct node_addresses *addresses, struct contacts *contacts, struct certificate *chosen,
     struct error *err)
 {
-    const struct order *of_school = find_for_school(trust, school);
+    const struct signed_setting *of_school = find_for_school(trust, school);
     struct buffer pem = {0}, revoked = {0};
-    struct orders_choice choice = {0};
+    struct settings_choice choice = {0};
     struct tls_credentials credentials = {.authority = buffer_bytes(&trust->own.authority),
         .certificate = buffer_bytes(&trust->own.certificate),
         .key = buffer_bytes(&trust->own.key)};
     int status = STATUS_OK;
     if (of_school != NULL) {
-        status = certificate_to_pem(order_der(of_school), &pem, err);
+        status = certificate_to_pem(signed_setting_der(of_school), &pem, err);
         credentials.certificate = buffer_bytes(&pem);
     }
     if (status == STATUS_OK) {
-        status = orders_choose(trust->orders, &credentials, now_s(), &choice, err);
+        status = signed_settings_choose(trust->settings, &credentials, now_s(), &choice, err);
     }
     if (status == STATUS_OK) {
         credentials.authority = buffer_bytes(&choice.authority);
@@ -303,7 +303,7 @@ int trust_set_contacts(const struct trust *trust, uint64_t school,
             status = error_set(err, STATUS_NO_MEMORY, "out of memory");
         }
     }
-    orders_choice_deinit(&choice);
+    settings_choice_deinit(&choice);
     buffer_deinit(&pem);
     buffer_deinit(&revoked);
     return status;
@@ -327,14 +327,14 @@ size_t trust_sign(
 struct bytes trust_issuer(
     const struct trust *trust, const uint8_t issuer[TRUST_ISSUER_SIZE], uint64_t school)
 {
-    for (size_t i = 0; i < orders_count(trust->orders); i++) {
-        const struct order *order = orders_at(trust->orders, i);
-        const struct certificate *certificate = &order->certificate;
-        if (is_of_key(trust, order, issuer, TRUST_ISSUER_SIZE) &&
+    for (size_t i = 0; i < signed_settings_count(trust->settings); i++) {
+        const struct signed_setting *item = signed_settings_at(trust->settings, i);
+        const struct certificate *certificate = &item->certificate;
+        if (is_of_key(trust, item, issuer, TRUST_ISSUER_SIZE) &&
             identity_serves(&certificate->identity, school) &&
             !is_refused(trust, certificate->identity.name) &&
-            (now_s() <= certificate->not_after_s || is_own(trust, order))) {
-            return order_der(order);
+            (now_s() <= certificate->not_after_s || is_own(trust, item))) {
+            return signed_setting_der(item);
         }
     }
     return bytes_of(NULL, 0);

@@ -1,5 +1,6 @@
-/* The portal's certificate and key, and the orders of the cluster's authority (rpc/orders/). They
- * say which schools the portal serves, with which certificates, and whose cookies it takes.
+/* The portal's certificate and key, and the orders of the cluster's authority
+ * (rpc/signed_settings/). They say which schools the portal serves, with which certificates, and
+ * whose cookies it takes.
  *
  * Threads: the loop's. */
 #ifndef PORTAL_COMMON_TRUST_H
@@ -7,7 +8,7 @@
 
 #include "portal/common/contacts.h"
 #include "rpc/certs/signer.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 
 enum { TRUST_ISSUER_SIZE = 16 }; /* A portal is named by the start of its public key's SHA-256. */
 
@@ -21,7 +22,7 @@ int trust_reload(struct trust *trust, const struct portal_config *config, struct
 void trust_close(struct trust *trust);
 
 /* For exchanges. Valid until trust_close(). */
-struct orders *trust_orders(struct trust *trust);
+struct signed_settings *trust_settings(struct trust *trust);
 /* Writes the file of orders if there is one and the set has grown. */
 int trust_save(struct trust *trust, struct error *err);
 /* The callers that a node's configuration refuses, as Status names them: "frontend school77". Each

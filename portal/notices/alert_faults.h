@@ -3,7 +3,7 @@
 #ifndef PORTAL_NOTICES_ALERT_FAULTS_H
 #define PORTAL_NOTICES_ALERT_FAULTS_H
 
-#include "rpc/orders/alert_record.h"
+#include "rpc/signed_settings/alert_record.h"
 
 struct alert_faults alert_faults_of(const char *lines);
 

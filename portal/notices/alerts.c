@@ -7,7 +7,7 @@
 #include "base/uuid.h"
 #include "portal/notices/alert_text.h"
 #include "proto/codec/guard.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -37,7 +37,7 @@ struct alerts {
     struct alert_plan plan;
     bool has_news;
 
-    const struct order *setting;           /* That was last opened, */
+    const struct signed_setting *setting;  /* That was last opened, */
     int64_t opened_ms;                     /* and when. */
     char address[MAIL_SETTING_VALUE_SIZE]; /* All, with spaces between. Empty: there is none. */
 
@@ -95,7 +95,8 @@ static void follow_setting(struct alerts *alerts, int64_t now_ms)
 {
     uint8_t key[KEYS_KEY_SIZE];
     struct error err;
-    const struct order *setting = settings_held(trust_orders(alerts->trust), SETTING_ADMIN);
+    const struct signed_setting *setting =
+        settings_held(trust_settings(alerts->trust), SETTING_ADMIN);
     const bool is_new = setting != alerts->setting;
     if (!is_new && (alerts->address[0] != '\0' || now_ms - alerts->opened_ms < OPEN_AGAIN_MS)) {
         return;
@@ -121,7 +122,7 @@ static void follow_setting(struct alerts *alerts, int64_t now_ms)
 static bool can_send(const struct alerts *alerts)
 {
     return alerts->address[0] != '\0' && courier_has(alerts->config, COURIER_EMAIL) &&
-        !orders_revoked(trust_orders(alerts->trust), &alerts->own->identity);
+        !signed_settings_revoked(trust_settings(alerts->trust), &alerts->own->identity);
 }
 
 const char *alerts_failure(const struct alerts *alerts)
@@ -229,7 +230,8 @@ static void hand_over(struct alerts *alerts, enum alert_step step)
     const struct portal_config *config = alerts->config;
     char host[HOST_NAME_MAX + 1] = "";
     (void)gethostname(host, sizeof host - 1);
-    const struct order *language = settings_held(trust_orders(alerts->trust), SETTING_LANGUAGE);
+    const struct signed_setting *language =
+        settings_held(trust_settings(alerts->trust), SETTING_LANGUAGE);
     const struct alert_origin origin = {.address = config->address,
         .certificate = alerts->own->identity.name,
         .machine = config->own_sub_name[0] != '\0' ? config->own_sub_name : host,
@@ -299,7 +301,7 @@ struct alerts *alerts_create(uv_loop_t *loop, const struct portal_config *config
     alerts->config = config;
     alerts->trust = trust;
     alerts->own = own;
-    (void)snprintf(alerts->path, sizeof alerts->path, "%s.alerts", config->orders);
+    (void)snprintf(alerts->path, sizeof alerts->path, "%s.alerts", config->settings);
     load(alerts, now_ms);
     memcpy(&alerts->plan.sender, trust_own_issuer(trust), sizeof alerts->plan.sender);
     alert_plan_start(&alerts->plan, &alerts->saved, now_ms);

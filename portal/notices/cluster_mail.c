@@ -2,7 +2,7 @@
 
 #include "base/directory.h"
 #include "portal/notices/courier.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 #include <stdio.h>
 
@@ -49,11 +49,11 @@ static int complete(struct portal_config *config, struct error *err)
         .path = "the setting mail",
         .messages = stderr,
         .keys = portal_config_keys};
-    if (config->spool[0] == '\0' && config->orders[0] == '\0') {
+    if (config->spool[0] == '\0' && config->settings[0] == '\0') {
         return error_set(err, STATUS_INVALID, "set spool under [notices]");
     }
     if (config->spool[0] == '\0') {
-        put(config->spool, sizeof config->spool, directory_parent(config->orders, parent));
+        put(config->spool, sizeof config->spool, directory_parent(config->settings, parent));
     }
     courier_check(config, &file);
     return file.faults == 0
@@ -61,23 +61,23 @@ static int complete(struct portal_config *config, struct error *err)
         : error_set(err, STATUS_INVALID, "correct its URL by zhurnalctl set mail");
 }
 
-int cluster_mail_take(
-    struct portal_config *config, const struct orders *orders, uint64_t epoch, struct error *err)
+int cluster_mail_take(struct portal_config *config, const struct signed_settings *settings,
+    uint64_t epoch, struct error *err)
 {
     static const struct mail_setting none;
     if (settings_overridden(config->configured, SETTING_MAIL)) {
         return STATUS_OK;
     }
-    const struct order *order = settings_held(orders, SETTING_MAIL);
-    int status = order != NULL ? open_and_put(config, order->sealed, err) : STATUS_OK;
-    if (order != NULL && status == STATUS_OK) {
+    const struct signed_setting *item = settings_held(settings, SETTING_MAIL);
+    int status = item != NULL ? open_and_put(config, item->sealed, err) : STATUS_OK;
+    if (item != NULL && status == STATUS_OK) {
         status = complete(config, err);
     }
-    if (order == NULL || status != STATUS_OK) {
+    if (item == NULL || status != STATUS_OK) {
         put_all(config, &none);
     }
     config->needs_confirmation = true;
-    config->confirmed_epoch = settings_confirmed(orders, SETTINGS_PREFIX_MAIL, epoch) ? epoch : 0;
+    config->confirmed_epoch = settings_confirmed(settings, SETTINGS_PREFIX_MAIL, epoch) ? epoch : 0;
     return status == STATUS_OK || (status == STATUS_DENIED && config->school != 0)
         ? STATUS_OK
         : error_wrap(err, status, "the cluster's setting mail cannot be used");

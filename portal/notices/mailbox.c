@@ -48,7 +48,7 @@ struct usage {
 struct mailbox {
     uv_mutex_t mutex;
     uint64_t limit; /* 0: there is none. */
-    uint64_t settings;
+    uint64_t fingerprint;
     char path[CONFIG_TEXT_SIZE + sizeof ".mailbox"];
     bool cannot_save;
     struct usage usage;
@@ -234,7 +234,7 @@ static void write_report(struct mailbox *m, struct mailbox_report *room, int64_t
     report->number = u->own.number;
     report->newest_period = report->n_counts > 0 ? u->own.newest_period : 0;
     report->blocked_until_ms = u->blocked_until_ms;
-    report->blocked_settings = u->blocked_until_ms != 0 ? m->settings : 0;
+    report->blocked_settings = u->blocked_until_ms != 0 ? m->fingerprint : 0;
     report->is_full = u->full_ms != 0;
 }
 
@@ -266,7 +266,7 @@ static void read_report(struct mailbox *m, const Zhurnal__V1__MailboxReport *rep
     for (size_t i = 0; i < report->n_counts && i < MAILBOX_PERIODS; i++) {
         tally->counts[i] = report->counts[i];
     }
-    if (report->blocked_settings == m->settings && is_block(report->blocked_until_ms, now_ms) &&
+    if (report->blocked_settings == m->fingerprint && is_block(report->blocked_until_ms, now_ms) &&
         report->blocked_until_ms > m->usage.blocked_until_ms) {
         set_block(&m->usage, report->blocked_until_ms, now_ms);
     }
@@ -401,21 +401,21 @@ void mailbox_configure(struct mailbox *m, struct portal_config *config, int64_t 
     const uint64_t id = channel_setting_is_on(config->smtp)
         ? name_texts(key, (const char *[]){config->sender, NULL})
         : 0;
-    const uint64_t settings =
+    const uint64_t fingerprint =
         name_texts(key, (const char *[]){config->smtp, config->login, config->password, NULL});
     sodium_memzero(key, sizeof key);
     config->mailbox = m;
     uv_mutex_lock(&m->mutex);
-    const bool has_orders = config->orders[0] != '\0';
-    (void)snprintf(m->path, sizeof m->path, "%s%s", has_orders ? config->orders : config->spool,
-        has_orders ? ".mailbox" : "/mailbox");
-    if (settings != m->settings && m->usage.blocked_until_ms != 0) {
+    const bool has_settings = config->settings[0] != '\0';
+    (void)snprintf(m->path, sizeof m->path, "%s%s", has_settings ? config->settings : config->spool,
+        has_settings ? ".mailbox" : "/mailbox");
+    if (fingerprint != m->fingerprint && m->usage.blocked_until_ms != 0) {
         m->usage.blocked_until_ms = 0;
         note_news(&m->usage);
     }
     m->usage.is_confirmed &= m->limit == config->daily_limit;
     m->limit = config->daily_limit;
-    m->settings = settings;
+    m->fingerprint = fingerprint;
     if (id != m->usage.id) {
         m->usage = (struct usage){.id = id, .own.portal = random_id()};
         load(m, now_ms);

@@ -95,9 +95,9 @@ void weekly_note_sent(int file, uint64_t person)
 int weekly_open(const struct portal_config *config)
 {
     char path[PATH_MAX];
-    if (config->orders[0] == '\0') {
+    if (config->settings[0] == '\0') {
         return memfd_create("mailed", MFD_CLOEXEC);
     }
-    (void)snprintf(path, sizeof path, "%s.mailed-%" PRIu64, config->orders, config->school);
+    (void)snprintf(path, sizeof path, "%s.mailed-%" PRIu64, config->settings, config->school);
     return open(path, O_RDWR | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
 }

@@ -47,15 +47,15 @@ bool erased_are_same(struct bytes a, bool a_is_erased, struct bytes b, bool b_is
 }
 
 /* Counts the covered parts that still have their text. */
-static int count_covered(const struct erased_order *order, size_t *count)
+static int count_covered(const struct erased_plan *plan, size_t *count)
 {
-    struct wire_reader reader = wire_reader_of(order->payload);
+    struct wire_reader reader = wire_reader_of(plan->payload);
     struct wire_field field;
     size_t part = 0;
     *count = 0;
     while (wire_next(&reader, &field)) {
         if (field.number != FIELD_SEALED || field.type != WIRE_BYTES ||
-            !order->covers(order->context, ++part)) {
+            !plan->covers(plan->context, ++part)) {
             continue;
         }
         const enum tree_part form = tree_leaf_part(field.whole);
@@ -70,23 +70,23 @@ static int count_covered(const struct erased_order *order, size_t *count)
 
 static bool keeps(void *context, size_t part)
 {
-    const struct erased_order *order = context;
-    return !order->covers(order->context, part);
+    const struct erased_plan *plan = context;
+    return !plan->covers(plan->context, part);
 }
 
-int erased_make(const struct erased_order *order, struct buffer *out, size_t *count)
+int erased_make(const struct erased_plan *plan, struct buffer *out, size_t *count)
 {
-    int status = count_covered(order, count);
+    int status = count_covered(plan, count);
     if (status != STATUS_OK || *count == 0) {
         return status;
     }
     uint8_t first_hash[SHA256_SIZE];
-    if (!find_first_hash(order->payload, order->is_erased, first_hash)) {
+    if (!find_first_hash(plan->payload, plan->is_erased, first_hash)) {
         return STATUS_MALFORMED;
     }
     const size_t start = out->size;
-    struct erased_order context = *order;
-    status = tree_leaf_erase(order->payload, keeps, &context, out);
+    struct erased_plan context = *plan;
+    status = tree_leaf_erase(plan->payload, keeps, &context, out);
     if (status == STATUS_OK) {
         status = buffer_append(out, trailer_head, sizeof trailer_head);
     }
@@ -97,6 +97,6 @@ int erased_make(const struct erased_order *order, struct buffer *out, size_t *co
         return status;
     }
     const struct bytes made = bytes_of(buffer_bytes(out).data + start, out->size - start);
-    assert(erased_are_same(order->payload, order->is_erased, made, true));
+    assert(erased_are_same(plan->payload, plan->is_erased, made, true));
     return STATUS_OK;
 }

@@ -22,7 +22,7 @@ const uint8_t *erased_first_hash(struct bytes payload);
  * each: they give the same leaves. is_erased: the record has the kind "erased". */
 bool erased_are_same(struct bytes a, bool a_is_erased, struct bytes b, bool b_is_erased);
 
-struct erased_order {
+struct erased_plan {
     struct bytes payload;
     bool is_erased; /* The record has the kind "erased" already. */
     /* True if this part shall go. Parts count from 1. */
@@ -36,6 +36,6 @@ struct erased_order {
  * STATUS_MALFORMED: a covered part cannot be erased without changing a leaf, because the part or
  * the payload is not in the form that nodes write. STATUS_NO_MEMORY. After a failure out may hold a
  * piece of the payload. */
-int erased_make(const struct erased_order *order, struct buffer *out, size_t *count);
+int erased_make(const struct erased_plan *plan, struct buffer *out, size_t *count);
 
 #endif

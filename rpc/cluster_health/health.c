@@ -461,7 +461,7 @@ void health_check(struct health *health, struct health_node *nodes, unsigned cou
             health_check_clocks(health, &view, group);
         }
         check_members(health, &view, name, group);
-        health_check_orders(health, &view, name, &nodes[i]);
+        health_check_signed_settings(health, &view, name, &nodes[i]);
         for (unsigned j = 0; j < i; j++) {
             compare(health, &view, &nodes[j], &nodes[i]);
         }

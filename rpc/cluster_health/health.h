@@ -5,7 +5,7 @@
 
 #include "rpc/certs/identity.h"
 #include "rpc/cluster_health/findings.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdbool.h>
@@ -98,6 +98,6 @@ struct health_callers health_count_callers(const Zhurnal__V1__StatusResponse *st
 
 /* Whether this is one of the SETTING_REQUIRE_* that is on while it is not set. orders may be NULL.
  */
-bool health_requires_by_default(const Zhurnal__V1__OrdersStatus *orders, enum setting_id id);
+bool health_requires_by_default(const Zhurnal__V1__OrdersStatus *settings, enum setting_id id);
 
 #endif

@@ -185,9 +185,10 @@ static bool is_frontend(const caller_status *caller)
 static bool is_paired(const struct health_view *view, const caller_status *caller)
 {
     for (unsigned i = 0; i < view->count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        for (size_t j = 0; orders != NULL && j < orders->n_portals; j++) {
-            if (orders->portals[j]->principal != NULL && is_same_name(orders->portals[j], caller)) {
+        const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
+        for (size_t j = 0; settings != NULL && j < settings->n_portals; j++) {
+            if (settings->portals[j]->principal != NULL &&
+                is_same_name(settings->portals[j], caller)) {
                 return true;
             }
         }
@@ -273,11 +274,11 @@ static void check_portal(
     }
 }
 
-static void check_expected(
-    struct health *health, const struct health_view *view, const Zhurnal__V1__OrdersStatus *orders)
+static void check_expected(struct health *health, const struct health_view *view,
+    const Zhurnal__V1__OrdersStatus *settings)
 {
-    for (size_t i = 0; orders != NULL && i < orders->n_portals; i++) {
-        const struct sighting portal = {.caller = orders->portals[i]};
+    for (size_t i = 0; settings != NULL && i < settings->n_portals; i++) {
+        const struct sighting portal = {.caller = settings->portals[i]};
         if (portal.caller->principal != NULL &&
             portal.caller->begins_ms < view->now_ms - FIRST_REPORT_MS &&
             !has_reported(view, &portal, 0) && !is_refused(view, portal.caller) &&
@@ -310,24 +311,24 @@ bool health_next_portal(const struct health_view *view, struct health_portal *po
 
 /* ---- the list of served.h ---- */
 
-bool health_is_just_certified(const Zhurnal__V1__PortalOrders *orders, int64_t now_ms)
+bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t now_ms)
 {
-    return orders != NULL && orders->newest_begins_ms >= now_ms - FIRST_REPORT_MS;
+    return settings != NULL && settings->newest_begins_ms >= now_ms - FIRST_REPORT_MS;
 }
 
 /* Orders only grow, so the node that knows the most is right. NULL: none knows the name. */
-static const Zhurnal__V1__PortalOrders *orders_about(
+static const Zhurnal__V1__PortalOrders *signed_settings_about(
     const struct health_view *view, const char *name)
 {
     const Zhurnal__V1__PortalOrders *best = NULL;
     uint32_t most = 0;
     for (unsigned i = 0; i < view->count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        for (size_t k = 0; orders != NULL && k < orders->n_portal_orders; k++) {
-            if (strcmp(orders->portal_orders[k]->name, name) == 0 &&
-                (best == NULL || orders->count > most)) {
-                best = orders->portal_orders[k];
-                most = orders->count;
+        const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
+        for (size_t k = 0; settings != NULL && k < settings->n_portal_orders; k++) {
+            if (strcmp(settings->portal_orders[k]->name, name) == 0 &&
+                (best == NULL || settings->count > most)) {
+                best = settings->portal_orders[k];
+                most = settings->count;
             }
         }
     }
@@ -339,7 +340,8 @@ static const Zhurnal__V1__PortalOrders *orders_about(
 static bool can_tell_removal(const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
-        if (orders_of(&view->nodes[i]) != NULL && orders_of(&view->nodes[i])->configured != NULL) {
+        if (signed_settings_of(&view->nodes[i]) != NULL &&
+            signed_settings_of(&view->nodes[i])->configured != NULL) {
             return true;
         }
     }
@@ -350,8 +352,8 @@ static bool can_tell_removal(const struct health_view *view)
 static void add_portal(
     const struct health_view *view, struct served *served, struct served_portal portal)
 {
-    if (portal.orders != NULL && portal.orders->ended_number != 0) {
-        portal.state = portal.orders->removed ? SERVED_REMOVED : SERVED_REVOKED;
+    if (portal.settings != NULL && portal.settings->ended_number != 0) {
+        portal.state = portal.settings->removed ? SERVED_REMOVED : SERVED_REVOKED;
     } else if (portal.state == SERVED_SILENT && !can_tell_silence(view)) {
         portal.state = SERVED_AWAITED;
     }
@@ -368,11 +370,11 @@ static void add_reporting(
         .state = silent_ms <= SILENT_MS ? SERVED_REPORTS : SERVED_SILENT,
         .report = seen->report,
         .reported_ms = seen->reported_ms,
-        .orders = orders_about(view, seen->caller->principal->name)};
+        .settings = signed_settings_about(view, seen->caller->principal->name)};
     const bool is_current = !has_reported(view, seen, seen->reported_ms) ||
         (silent_ms <= SILENT_MS && seen->last_ms == view->now_ms);
     const bool is_kept = silent_ms < FORGOTTEN_DAYS * (int64_t)MS_IN_DAY ||
-        is_paired(view, seen->caller) || (portal.orders != NULL && portal.orders->paired);
+        is_paired(view, seen->caller) || (portal.settings != NULL && portal.settings->paired);
     if (is_refused(view, seen->caller)) {
         portal.state = SERVED_REVOKED;
     }
@@ -384,7 +386,7 @@ static void add_reporting(
 /* Nodes that were restored have no reports, but the orders name each portal that was paired. */
 static void add_paired(const struct health_view *view, struct served *served, const char *name)
 {
-    const Zhurnal__V1__PortalOrders *orders = orders_about(view, name);
+    const Zhurnal__V1__PortalOrders *settings = signed_settings_about(view, name);
     for (size_t i = 0; i < served->count; i++) {
         if (strcmp(served->portals[i].name, name) == 0) {
             return;
@@ -393,8 +395,8 @@ static void add_paired(const struct health_view *view, struct served *served, co
     add_portal(view, served,
         (struct served_portal){.name = name,
             .state =
-                health_is_just_certified(orders, view->now_ms) ? SERVED_AWAITED : SERVED_SILENT,
-            .orders = orders});
+                health_is_just_certified(settings, view->now_ms) ? SERVED_AWAITED : SERVED_SILENT,
+            .settings = settings});
 }
 
 void health_list_portals(const struct health_view *view, struct served *served)
@@ -408,15 +410,15 @@ void health_list_portals(const struct health_view *view, struct served *served)
         }
     }
     for (unsigned i = 0; i < view->count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        for (size_t k = 0; orders != NULL && k < orders->n_portal_orders; k++) {
-            if (orders->portal_orders[k]->paired) {
-                add_paired(view, served, orders->portal_orders[k]->name);
+        const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
+        for (size_t k = 0; settings != NULL && k < settings->n_portal_orders; k++) {
+            if (settings->portal_orders[k]->paired) {
+                add_paired(view, served, settings->portal_orders[k]->name);
             }
         }
-        for (size_t k = 0; orders != NULL && k < orders->n_portals; k++) { /* Of older nodes. */
-            if (orders->portals[k]->principal != NULL) {
-                add_paired(view, served, orders->portals[k]->principal->name);
+        for (size_t k = 0; settings != NULL && k < settings->n_portals; k++) { /* Of older nodes. */
+            if (settings->portals[k]->principal != NULL) {
+                add_paired(view, served, settings->portals[k]->principal->name);
             }
         }
     }
@@ -466,12 +468,12 @@ static void check_end(
 }
 
 /* A certificate that has ended long ago, and whose holder does not call, was given up. */
-static void check_ending(
-    struct health *health, const struct health_view *view, const Zhurnal__V1__OrdersStatus *orders)
+static void check_ending(struct health *health, const struct health_view *view,
+    const Zhurnal__V1__OrdersStatus *settings)
 {
     const int64_t forgotten_ms = view->now_ms - FORGOTTEN_DAYS * (int64_t)MS_IN_DAY;
-    for (size_t i = 0; orders != NULL && i < orders->n_ending; i++) {
-        const caller_status *caller = orders->ending[i];
+    for (size_t i = 0; settings != NULL && i < settings->n_ending; i++) {
+        const caller_status *caller = settings->ending[i];
         if (is_of_known_kind(caller) && caller->ends_ms > forgotten_ms) {
             check_end(health, view, caller);
         }
@@ -493,10 +495,10 @@ void health_check_callers(struct health *health, const struct health_view *view)
         }
     }
     for (unsigned i = 0; i < view->count; i++) {
-        check_ending(health, view, orders_of(&view->nodes[i]));
+        check_ending(health, view, signed_settings_of(&view->nodes[i]));
     }
     for (unsigned i = 0; i < view->count && can_tell_silence(view); i++) {
-        check_expected(health, view, orders_of(&view->nodes[i]));
+        check_expected(health, view, signed_settings_of(&view->nodes[i]));
     }
 }
 

@@ -20,9 +20,9 @@ static bool is_retired(const struct health_node *nodes, unsigned count, const ch
     (void)snprintf(caller, sizeof caller, "%s " COPY_PREFIX "%.63s",
         identity_kind_text(IDENTITY_WITNESS), name);
     for (unsigned i = 0; i < count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&nodes[i]);
-        for (size_t k = 0; orders != NULL && k < orders->n_revoked; k++) {
-            if (strcmp(orders->revoked[k], caller) == 0) {
+        const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&nodes[i]);
+        for (size_t k = 0; settings != NULL && k < settings->n_revoked; k++) {
+            if (strcmp(settings->revoked[k], caller) == 0) {
                 return true;
             }
         }
@@ -72,15 +72,15 @@ void health_find_copies(
 {
     *copies = (struct health_copies){0};
     for (unsigned i = 0; i < count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&nodes[i]);
-        for (size_t k = 0; orders != NULL && k < orders->n_copies; k++) {
-            const Zhurnal__V1__Principal *who = orders->copies[k]->principal;
+        const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&nodes[i]);
+        for (size_t k = 0; settings != NULL && k < settings->n_copies; k++) {
+            const Zhurnal__V1__Principal *who = settings->copies[k]->principal;
             const char *name =
                 who != NULL ? copy_name_of((enum identity_kind)who->kind, who->name) : NULL;
             struct health_copy *copy =
                 name != NULL && !is_retired(nodes, count, name) ? find_or_add(copies, name) : NULL;
             if (copy != NULL) {
-                take(copy, orders->copies[k], nodes[i].status);
+                take(copy, settings->copies[k], nodes[i].status);
             }
         }
     }
@@ -121,9 +121,9 @@ static bool warns_of_lost_entries(const struct health_view *view, const struct h
 {
     bool is_required = health_requires(view, SETTING_REQUIRE_COPY);
     for (unsigned i = 0; i < view->count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        is_required |= orders != NULL &&
-            (orders->created_with_requirements || orders->restored_with_requirements);
+        const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
+        is_required |= settings != NULL &&
+            (settings->created_with_requirements || settings->restored_with_requirements);
     }
     return is_required && strstr(copy->report->left, LOST_ENTRIES) != NULL;
 }
@@ -197,8 +197,8 @@ void health_notice_no_copy(struct health_notice *notice, const struct health_vie
     }
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < view->count && copies.count == 0; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        if (orders != NULL && view->nodes[i].status->backup_encrypted &&
+        const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
+        if (settings != NULL && view->nodes[i].status->backup_encrypted &&
             !view->nodes[i].status->look_only) {
             notice_add(notice, FINDING_NO_COPY);
         }

@@ -3,7 +3,7 @@
 #include "base/node_name.h"
 #include "rpc/cluster_health/health_private.h"
 #include "rpc/cluster_health/machine_name.h"
-#include "rpc/orders/orders_sign.h"
+#include "rpc/signed_settings/settings_sign.h"
 
 /* Empty: no node knows it. A node that is cut off may not know a new member, and one that is alone
  * may not know its own address. */
@@ -82,8 +82,9 @@ static const char *portal_address(const struct health_view *view, const char *na
     const char *address = "";
     if (dash != NULL && strlen(dash + 1) == HEX_ID_SIZE - 1 && hex_parse_id(dash + 1, &id)) {
         address = address_of(view->nodes, view->count, id);
-        address = address[0] != '\0' ? address
-                                     : address_of(view->nodes, view->count, orders_portal_node(id));
+        address = address[0] != '\0'
+            ? address
+            : address_of(view->nodes, view->count, signed_settings_portal_node(id));
     }
     for (struct health_portal portal = {0};
          address[0] == '\0' && health_next_portal(view, &portal);) {

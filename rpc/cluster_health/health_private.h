@@ -4,7 +4,7 @@
 
 #include "base/bytes.h"
 #include "rpc/cluster_health/health.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
 
 typedef Zhurnal__V1__StatusResponse node_status;
 typedef Zhurnal__V1__GroupStatus group_status;
@@ -17,7 +17,7 @@ static inline const group_status *group_of(const struct health_node *node)
 }
 
 /* NULL also if the node's version knows no orders, or if a front end has asked. */
-static inline const Zhurnal__V1__OrdersStatus *orders_of(const struct health_node *node)
+static inline const Zhurnal__V1__OrdersStatus *signed_settings_of(const struct health_node *node)
 {
     return group_of(node) != NULL ? node->status->orders : NULL;
 }
@@ -116,7 +116,7 @@ struct served;
 /* Fills all but the probes. */
 void health_list_portals(const struct health_view *view, struct served *served);
 /* Whether a portal may not have taken up its newest certificate yet. orders may be NULL. */
-bool health_is_just_certified(const Zhurnal__V1__PortalOrders *orders, int64_t now_ms);
+bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t now_ms);
 
 /* health_crashes.c */
 void health_check_crashes(struct health *health, const struct health_view *view);
@@ -157,14 +157,14 @@ void health_require_copy(struct health *health, const struct health_view *view);
 void health_notice_no_copy(struct health_notice *notice, const struct health_view *view);
 void health_notice_left_in_copies(struct health_notice *notice, const struct health_view *view);
 
-/* health_orders.c */
+/* health_signed_settings.c */
 /* caller is like "operator duty". The node refuses him by its configuration or by an order. */
 bool health_refuses(const node_status *status, const char *caller);
 /* Whose key was stolen must find no node that still trusts it, such as a new one. */
 void health_compare_refusals(struct health *health, const struct health_view *view,
     const node_status *strict, const node_status *status);
-void health_check_orders(struct health *health, const struct health_view *view, struct detail name,
-    const struct health_node *node);
+void health_check_signed_settings(struct health *health, const struct health_view *view,
+    struct detail name, const struct health_node *node);
 void health_notice_unknown_refusals(struct health_notice *notice, const struct health_view *view);
 void health_notice_unsigned_refusals(struct health_notice *notice, const struct health_view *view);
 void health_notice_ignored(struct health_notice *notice, const struct health_view *view);

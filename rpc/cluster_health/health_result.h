@@ -3,7 +3,7 @@
 #define RPC_CLUSTER_HEALTH_HEALTH_RESULT_H
 
 #include "rpc/cluster_health/health.h"
-#include "rpc/orders/check_result.h"
+#include "rpc/signed_settings/check_result.h"
 
 /* Adds one line, in both languages. */
 void health_result_add(

@@ -9,10 +9,10 @@ enum { FIRST_REPORTS_MS = 60000 }; /* A node that has run for so long has heard 
 static bool is_set_to(const struct health_view *view, enum setting_id id, const char *value)
 {
     for (unsigned i = 0; i < view->count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        for (size_t k = 0; orders != NULL && k < orders->n_settings; k++) {
-            if (strcmp(orders->settings[k]->key, settings[id].key) == 0 &&
-                (value == NULL || strcmp(orders->settings[k]->value, value) == 0)) {
+        const Zhurnal__V1__OrdersStatus *reported = signed_settings_of(&view->nodes[i]);
+        for (size_t k = 0; reported != NULL && k < reported->n_settings; k++) {
+            if (strcmp(reported->settings[k]->key, setting_table[id].key) == 0 &&
+                (value == NULL || strcmp(reported->settings[k]->value, value) == 0)) {
                 return true;
             }
         }
@@ -30,14 +30,14 @@ bool health_is_switched_off(const struct health_view *view, enum setting_id id)
     return is_set_to(view, id, "off");
 }
 
-bool health_requires_by_default(const Zhurnal__V1__OrdersStatus *orders, enum setting_id id)
+bool health_requires_by_default(const Zhurnal__V1__OrdersStatus *reported, enum setting_id id)
 {
-    if (orders == NULL) {
+    if (reported == NULL) {
         return false;
     }
     return id == SETTING_REQUIRE_ADDRESS
-        ? orders->created_with_requirements || orders->restored_with_requirements
-        : orders->created_with_requirements &&
+        ? reported->created_with_requirements || reported->restored_with_requirements
+        : reported->created_with_requirements &&
             (id == SETTING_REQUIRE_COPY || id == SETTING_REQUIRE_ALERTS);
 }
 
@@ -45,7 +45,7 @@ bool health_requires(const struct health_view *view, enum setting_id id)
 {
     bool is_on = is_set_to(view, id, "on");
     for (unsigned i = 0; i < view->count; i++) {
-        is_on |= health_requires_by_default(orders_of(&view->nodes[i]), id);
+        is_on |= health_requires_by_default(signed_settings_of(&view->nodes[i]), id);
     }
     return is_on && !health_is_switched_off(view, id);
 }
@@ -56,15 +56,15 @@ enum language health_language(const struct health_node *nodes, unsigned count)
     const char *value = "";
     uint32_t most = 0;
     for (unsigned i = 0; i < count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&nodes[i]);
-        if (orders == NULL || orders->count < most) {
+        const Zhurnal__V1__OrdersStatus *reported = signed_settings_of(&nodes[i]);
+        if (reported == NULL || reported->count < most) {
             continue;
         }
-        value = orders->count > most ? "" : value;
-        most = orders->count;
-        for (size_t k = 0; k < orders->n_settings; k++) {
-            if (strcmp(orders->settings[k]->key, settings[SETTING_LANGUAGE].key) == 0) {
-                value = orders->settings[k]->value;
+        value = reported->count > most ? "" : value;
+        most = reported->count;
+        for (size_t k = 0; k < reported->n_settings; k++) {
+            if (strcmp(reported->settings[k]->key, setting_table[SETTING_LANGUAGE].key) == 0) {
+                value = reported->settings[k]->value;
             }
         }
     }
@@ -74,13 +74,14 @@ enum language health_language(const struct health_node *nodes, unsigned count)
 /* NULL: the node does not answer, or its version knows no settings. */
 static const Zhurnal__V1__Configured *configured_of(const struct health_node *node)
 {
-    return orders_of(node) != NULL ? orders_of(node)->configured : NULL;
+    return signed_settings_of(node) != NULL ? signed_settings_of(node)->configured : NULL;
 }
 
 void health_check_settings(struct health *health, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
-        if (orders_of(&view->nodes[i]) != NULL && orders_of(&view->nodes[i])->mail_waits) {
+        if (signed_settings_of(&view->nodes[i]) != NULL &&
+            signed_settings_of(&view->nodes[i])->mail_waits) {
             warning(health, FINDING_MAIL_WAITS);
         }
     }
@@ -94,7 +95,7 @@ static void list_overridden(struct health_notice *notice, const struct health_vi
             notice_add(notice, FINDING_OVERRIDDEN_SETTINGS,
                 detail_phrase(PHRASE_FILE_HAS,
                     detail_plain(id == SETTING_MAIL ? "portal.conf" : "zhurnald.conf"), host,
-                    detail_plain(id == SETTING_MAIL ? "[notices]" : settings[id].key)));
+                    detail_plain(id == SETTING_MAIL ? "[notices]" : setting_table[id].key)));
         }
     }
 }
@@ -123,7 +124,9 @@ void health_notice_pending(struct health_notice *notice, const struct health_vie
         const struct health_node *node = &view->nodes[i];
         const bool is_older = group_of(node) != NULL && configured_of(node) == NULL;
         all_know = all_know && !is_older;
-        if (is_older ? is_for_nodes : orders_of(node) != NULL && orders_of(node)->needs_restart) {
+        if (is_older
+                ? is_for_nodes
+                : signed_settings_of(node) != NULL && signed_settings_of(node)->needs_restart) {
             notice_add(notice, FINDING_PENDING_SETTINGS,
                 detail_phrase(is_older ? PHRASE_UPGRADE : PHRASE_RESTART,
                     health_host(view, node->status->node)));
@@ -141,8 +144,8 @@ void health_notice_pending(struct health_notice *notice, const struct health_vie
 bool health_has_alert_sender(const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        if (orders != NULL && orders->alerts != NULL && orders->alerts->senders > 0) {
+        const Zhurnal__V1__OrdersStatus *reported = signed_settings_of(&view->nodes[i]);
+        if (reported != NULL && reported->alerts != NULL && reported->alerts->senders > 0) {
             return true;
         }
     }
@@ -154,7 +157,7 @@ static bool lacks_alert_sender(const struct health_view *view)
 {
     bool has_heard_all = false;
     for (unsigned i = 0; i < view->count; i++) {
-        has_heard_all |= orders_of(&view->nodes[i]) != NULL &&
+        has_heard_all |= signed_settings_of(&view->nodes[i]) != NULL &&
             view->nodes[i].status->uptime_ms >= FIRST_REPORTS_MS;
     }
     struct served served;
@@ -190,8 +193,8 @@ void health_notice_no_alerts(struct health_notice *notice, const struct health_v
     struct health_portal portal = {0};
     bool is_known = false;
     for (unsigned i = 0; i < view->count; i++) {
-        const Zhurnal__V1__OrdersStatus *orders = orders_of(&view->nodes[i]);
-        is_known = is_known || (orders != NULL && orders->alerts != NULL);
+        const Zhurnal__V1__OrdersStatus *reported = signed_settings_of(&view->nodes[i]);
+        is_known = is_known || (reported != NULL && reported->alerts != NULL);
     }
     const bool has_address = is_set(view, SETTING_ADMIN);
     if (!is_known || health_requires(view, SETTING_REQUIRE_ALERTS) ||

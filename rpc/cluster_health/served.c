@@ -144,8 +144,8 @@ uint64_t served_next_school(const struct served_portal *portal, uint64_t after)
     for (size_t i = 0; portal->report != NULL && i < portal->report->n_schools; i++) {
         least = lower_of(least, portal->report->schools[i]->school, after);
     }
-    for (size_t i = 0; portal->orders != NULL && i < portal->orders->n_schools; i++) {
-        least = lower_of(least, portal->orders->schools[i], after);
+    for (size_t i = 0; portal->settings != NULL && i < portal->settings->n_schools; i++) {
+        least = lower_of(least, portal->settings->schools[i], after);
     }
     return least;
 }
@@ -160,7 +160,7 @@ bool served_works(const struct served *served, const struct served_portal *porta
         return portal->state == SERVED_AWAITED;
     }
     return at != NULL ? at->fault == ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNSPECIFIED
-                      : health_is_just_certified(portal->orders, served->now_ms);
+                      : health_is_just_certified(portal->settings, served->now_ms);
 }
 
 /* When all its portals have ended, the last of them tells whether that was meant. A school that the
@@ -183,7 +183,7 @@ static bool is_out(const struct served *served, uint64_t school)
         if (served_works(served, portal, school)) {
             return false;
         }
-        const uint64_t number = portal->orders != NULL ? portal->orders->ended_number : 0;
+        const uint64_t number = portal->settings != NULL ? portal->settings->ended_number : 0;
         has_portal = has_portal || !served_has_ended(portal);
         if (served_has_ended(portal) && number >= last_number) {
             last_number = number;

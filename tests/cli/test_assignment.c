@@ -4,7 +4,7 @@
 #include "cli/setup/pairing/pairing_code.h"
 #include "cli/setup/time_zone.h"
 #include "proto/proof/checkpoint.h"
-#include "rpc/orders/orders_sign.h"
+#include "rpc/signed_settings/settings_sign.h"
 #include "tests/lib/pairing_fixture.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -124,20 +124,22 @@ static void certificates_are_for_this_machine(void **state)
 
 static void a_revoked_name_is_refused(void **state)
 {
-    struct orders_signer signer = {.authority = f.authority, .now_ms = 1};
+    struct settings_signer signer = {.authority = f.authority, .now_ms = 1};
     (void)state;
-    assert_int_equal(orders_create(&signer.orders, authority_certificate(f.authority), NULL), 0);
-    assert_int_equal(orders_revoke(&signer, IDENTITY_FRONTEND, "portal-1", NULL), STATUS_OK);
-    Zhurnal__V1__Order order = orders_at(signer.orders, 0)->message;
-    Zhurnal__V1__Order *list = &order;
+    assert_int_equal(
+        signed_settings_create(&signer.settings, authority_certificate(f.authority), NULL), 0);
+    assert_int_equal(
+        signed_settings_revoke(&signer, IDENTITY_FRONTEND, "portal-1", NULL), STATUS_OK);
+    Zhurnal__V1__Order item = signed_settings_at(signer.settings, 0)->message;
+    Zhurnal__V1__Order *list = &item;
     f.message.orders = &list;
     f.message.n_orders = 1;
     assert_read("is revoked");
     f.message.portal = NULL;
     assert_read(NULL);
-    order.signature.len--;
+    item.signature.len--;
     assert_read("");
-    orders_destroy(signer.orders);
+    signed_settings_destroy(signer.settings);
 }
 
 static void a_journal_stays_with_its_cluster_and_its_id(void **state)

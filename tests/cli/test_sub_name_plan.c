@@ -57,7 +57,8 @@ static void expect_records(const char *other_member, const char *first, const ch
     district.inventory.machines[0] = (struct paired_machine){
         .address = "127.0.0.2:7400", .portal = "portal", .site = "journal.example", .letter = 'a'};
     assert_int_equal(
-        orders_create(&district.orders.orders, authority_certificate(authority), NULL), STATUS_OK);
+        signed_settings_create(&district.settings.settings, authority_certificate(authority), NULL),
+        STATUS_OK);
     json_t *records = shared_name_records(&district, NULL);
     assert_int_equal(json_array_size(records), second != NULL ? 2 : 1);
     for (size_t i = 0; i < json_array_size(records); i++) {
@@ -65,7 +66,7 @@ static void expect_records(const char *other_member, const char *first, const ch
             i == 0 ? first : second);
     }
     json_decref(records);
-    orders_destroy(district.orders.orders);
+    signed_settings_destroy(district.settings.settings);
     authority_destroy(authority);
 }
 

@@ -160,11 +160,11 @@ static bool is_chosen(void *seed, size_t part)
 
 static bool erase_texts(struct record *record, uint64_t seed)
 {
-    const struct erased_order order = {
+    const struct erased_plan plan = {
         record->payload, record->kind == RECORD_ERASED, is_chosen, &seed};
     struct buffer made = {0};
     size_t erased = 0;
-    must(record_is_entry(record->kind) ? erased_make(&order, &made, &erased) : STATUS_OK);
+    must(record_is_entry(record->kind) ? erased_make(&plan, &made, &erased) : STATUS_OK);
     if (erased > 0) {
         free((void *)record->payload.data);
         record->payload = buffer_bytes(&made);

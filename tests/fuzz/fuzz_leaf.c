@@ -31,9 +31,9 @@ static void make_record(struct bytes payload, bool is_erased, uint8_t covered)
 {
     struct buffer out = {0};
     size_t count;
-    const struct erased_order order = {
+    const struct erased_plan plan = {
         .payload = payload, .is_erased = is_erased, .covers = keeps, .context = &covered};
-    if (erased_make(&order, &out, &count) == STATUS_OK && count > 0) {
+    if (erased_make(&plan, &out, &count) == STATUS_OK && count > 0) {
         expect_same_leaf(payload, buffer_bytes(&out));
         expect(erased_are_same(payload, is_erased, buffer_bytes(&out), true));
     }

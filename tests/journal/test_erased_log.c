@@ -16,7 +16,7 @@
 static struct record erase(
     struct record record, bool (*covers)(void *, size_t), void *context, struct buffer *room)
 {
-    const struct erased_order order = {
+    const struct erased_plan order = {
         record.payload, record.kind == RECORD_ERASED, covers, context};
     size_t count = 0;
     buffer_clear(room);

@@ -419,7 +419,7 @@ static void copy_scrubbed(struct rules_fixture *f, struct rules_fixture *copy)
         arena_reset(&f->arena);
         assert_true(log_read(&log, i, &record));
         assert_int_equal(coverage_of_record(&txn, &f->journal, &record, &f->arena, &parts), 0);
-        const struct erased_order order = {
+        const struct erased_plan order = {
             .payload = record.payload, .covers = is_erased, .context = &parts};
         assert_int_equal(erased_make(&order, &out, &count), STATUS_OK);
         const struct bytes kept = count > 0 ? buffer_bytes(&out) : record.payload;

@@ -66,7 +66,7 @@ struct school {
     bool is_old;
     int classes[IDS], merged_into[IDS];
     bool is_dismissed[IDS], is_banned[COUNT(links)];
-    struct rules_event orders[IDS]; /* The person's merge or dismissal. */
+    struct rules_event settings[IDS]; /* The person's merge or dismissal. */
     uint32_t order_days[IDS];
     struct letter letters[STEPS];
     size_t count;
@@ -481,12 +481,12 @@ static void merge(struct school *s)
 {
     const int dropped = once_in(s, 2) ? FATHER_AGAIN : VERA_AGAIN;
     if (s->merged_into[dropped] != 0) {
-        assert_int_equal(story_void(s->f, HEAD, s->order_days[dropped], s->orders[dropped]), 0);
+        assert_int_equal(story_void(s->f, HEAD, s->order_days[dropped], s->settings[dropped]), 0);
         s->merged_into[dropped] = 0;
     } else {
         s->merged_into[dropped] = dropped == VERA_AGAIN ? VERA : FATHER;
         s->order_days[dropped] = s->day;
-        s->orders[dropped] = STORY(s->f, HEAD, s->day, STORY_MERGE, kept(s, dropped), dropped);
+        s->settings[dropped] = STORY(s->f, HEAD, s->day, STORY_MERGE, kept(s, dropped), dropped);
     }
 }
 
@@ -494,10 +494,10 @@ static void dismiss(struct school *s)
 {
     const int person = once_in(s, 2) ? TEACHER : CLASS_TEACHER;
     if (s->is_dismissed[person]) {
-        assert_int_equal(story_void(s->f, HEAD, s->order_days[person], s->orders[person]), 0);
+        assert_int_equal(story_void(s->f, HEAD, s->order_days[person], s->settings[person]), 0);
     } else {
         s->order_days[person] = s->day;
-        s->orders[person] = STORY(s->f, HEAD, s->day,
+        s->settings[person] = STORY(s->f, HEAD, s->day,
             "{'staff_dismissed': {'person': %d, 'last_day': %u}}", person, s->day);
         next_day(s);
     }
@@ -506,8 +506,8 @@ static void dismiss(struct school *s)
 
 static void give_order(struct school *s)
 {
-    static void (*const orders[])(struct school *) = {move, ban, merge, dismiss};
-    PICK(s, orders)(s);
+    static void (*const settings[])(struct school *) = {move, ban, merge, dismiss};
+    PICK(s, settings)(s);
     check_lists(s);
 }
 

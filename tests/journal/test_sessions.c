@@ -351,7 +351,7 @@ static void the_session_is_hashed_outlives_an_erasure_and_needs_level_11(void **
     struct buffer erased = {0};
     size_t count;
     assert_int_equal(
-        erased_make(&(struct erased_order){.payload = his, .covers = covers_all}, &erased, &count),
+        erased_make(&(struct erased_plan){.payload = his, .covers = covers_all}, &erased, &count),
         STATUS_OK);
     assert_int_equal(entry_session(buffer_bytes(&erased)), HIS);
     assert_true(erased_are_same(his, false, buffer_bytes(&erased), true));

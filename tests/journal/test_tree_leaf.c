@@ -131,7 +131,7 @@ static bool is_in_mask(void *context, size_t part)
 static int erase(struct payload *payload, bool is_erased, unsigned mask, size_t *count)
 {
     struct buffer out = {0};
-    const struct erased_order order = {
+    const struct erased_plan order = {
         .payload = all_of(payload), .is_erased = is_erased, .covers = is_in_mask, .context = &mask};
     const int status = erased_make(&order, &out, count);
     if (status == STATUS_OK && *count > 0) {

@@ -206,7 +206,7 @@ struct fixture {
     struct pool pool;
     struct store store;
     struct log_differs log_differs;
-    struct order_store order_store;
+    struct settings_store settings_store;
     struct service service;
     int port;
     bool stopped, closed, parted;
@@ -285,7 +285,7 @@ static void open_server(struct fixture *f)
         .group = f->solo.group,
         .peers = f->peers,
         .config = &config,
-        .order_store = &f->order_store,
+        .settings_store = &f->settings_store,
         .backup_recipient = recipient};
     assert_int_equal(service_journal_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_log_register(&f->service, f->server), STATUS_OK);
@@ -294,7 +294,7 @@ static void open_server(struct fixture *f)
     assert_int_equal(totals_service_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_backup_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_cluster_register(&f->service, f->server), STATUS_OK);
-    assert_int_equal(service_orders_register(&f->service, f->server), STATUS_OK);
+    assert_int_equal(service_signed_settings_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_member_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_proof_register(&f->service, f->server), STATUS_OK);
     assert_int_equal(service_signing_register(&f->service, f->server), STATUS_OK);
@@ -322,8 +322,8 @@ static int set_up(void **state)
     f->store.state.identity =
         (struct state_identity){.epoch = 1, .node = SOLO_NODE, .group = f->solo.log.group};
     memset(f->store.state.identity.cluster, CLUSTER, UUID_SIZE);
-    assert_int_equal(
-        orders_create(&f->order_store.orders, authority_certificate(f->authority), NULL),
+    assert_int_equal(signed_settings_create(
+                         &f->settings_store.settings, authority_certificate(f->authority), NULL),
         STATUS_OK);
     open_server(f);
     *state = f;
@@ -350,7 +350,7 @@ static int tear_down(void **state)
     assert_int_equal(uv_loop_close(&f->loop), 0);
     tls_context_destroy(f->server_tls);
     tls_context_destroy(f->peers_tls);
-    order_store_close(&f->order_store);
+    settings_store_close(&f->settings_store);
     authority_destroy(f->authority);
     authority_destroy(f->foreign);
     solo_close(&f->solo);

@@ -34,7 +34,7 @@ static int set_up(void **state)
     assert_non_null(f->daemon);
     f->daemon->config = &f->config;
     assert_int_equal(
-        order_store_open(&f->daemon->order_store, f->dir.path, f->config.authority, NULL),
+        settings_store_open(&f->daemon->settings_store, f->dir.path, f->config.authority, NULL),
         STATUS_OK);
     f->daemon->store.state.identity.node = NODE;
     memset(f->daemon->store.state.identity.cluster, CLUSTER, UUID_SIZE);
@@ -46,7 +46,7 @@ static int tear_down(void **state)
 {
     struct fixture *f = *state;
     daemon_free_certificates(&f->daemon->certificates);
-    order_store_close(&f->daemon->order_store);
+    settings_store_close(&f->daemon->settings_store);
     authority_destroy(f->authority);
     tmpdir_remove(&f->dir);
     free(f->daemon);

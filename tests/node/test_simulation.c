@@ -9,7 +9,7 @@
 #include "tests/lib/environment.h"
 #include "tests/lib/sim/sim_group.h"
 #include "tests/lib/sim/sim_journal.h"
-#include "tests/lib/sim/sim_orders.h"
+#include "tests/lib/sim/sim_settings.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 
@@ -158,24 +158,24 @@ static void live_with_groups(struct lives *lives, const char *directory)
 }
 
 /* Each life checks some signatures, so there are a fifth as many. */
-static void live_with_orders(struct lives *lives, const char *directory)
+static void live_with_signed_settings(struct lives *lives, const char *directory)
 {
     enum { SHARE = 5 };
     static struct sim sim;
     static struct sim_group groups;
-    static struct sim_orders orders;
+    static struct sim_settings settings;
     double began_s = now_s();
     sim_open(&sim, directory);
     sim_group_open(&groups, directory);
-    sim_orders_open(&orders);
-    groups.orders = &orders;
+    sim_settings_open(&settings);
+    groups.settings = &settings;
     uint64_t last = lives->from + (lives->to - lives->from) / SHARE;
     for (uint64_t seed = lives->from; seed <= last && lives->violations < VIOLATIONS_SHOWN;
          seed++) {
         const struct sim_options options = sim_chaos(seed, lives->nodes);
         lives->seed = seed;
         sim_group_reset(&groups, seed);
-        sim_orders_reset(&orders, seed);
+        sim_settings_reset(&settings, seed);
         if (!sim_live(&sim, &options, &groups.app, STEPS)) {
             printf(
                 "SIM_SEED=%" PRIu64 " nodes=%u, orders: %s\n", seed, lives->nodes, sim.violation);
@@ -185,8 +185,8 @@ static void live_with_orders(struct lives *lives, const char *directory)
     report(&sim, lives, now_s() - began_s);
     printf("%" PRIu64 " revocations recorded; the thief wrote %" PRIu64
            " times before, and was refused %" PRIu64 " times\n",
-        orders.recorded, orders.thief_wrote, orders.thief_refused);
-    sim_orders_close(&orders);
+        settings.recorded, settings.thief_wrote, settings.thief_refused);
+    sim_settings_close(&settings);
     sim_group_close(&groups);
     sim_close(&sim);
 }
@@ -284,7 +284,7 @@ static void clients_of_five_nodes_are_answered_once_and_truly(void **state)
 static void a_revoked_thief_reads_and_writes_nothing_behind_his_revocation(void **state)
 {
     (void)state;
-    assert_int_equal(violations_of(3, live_with_orders), 0);
+    assert_int_equal(violations_of(3, live_with_signed_settings), 0);
 }
 
 int main(void)

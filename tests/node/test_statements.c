@@ -1,7 +1,7 @@
 /* What a node keeps for witnesses. tests/process/test_witness.py tests the call itself. */
 #include "node/service/statements.h"
 #include "proto/proof/witness_files.h"
-#include "rpc/orders/orders_sign.h"
+#include "rpc/signed_settings/settings_sign.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -15,7 +15,7 @@ enum { CLUSTER = 0xc1, SCHOOL = 77, TIME = 1790000000 };
 struct fixture {
     struct tmpdir dir;
     struct authority *authority;
-    struct orders *orders;
+    struct signed_settings *settings;
     uint8_t cluster[UUID_SIZE];
     struct note_signer log_signer;
     struct statements statements;
@@ -32,7 +32,7 @@ static int set_up(void **state)
     tmpdir_make(&f->dir);
     f->authority = certificates_authority(CLUSTER);
     assert_int_equal(
-        orders_create(&f->orders, authority_certificate(f->authority), NULL), STATUS_OK);
+        signed_settings_create(&f->settings, authority_certificate(f->authority), NULL), STATUS_OK);
     memset(f->cluster, CLUSTER, UUID_SIZE);
     assert_int_equal(note_signer_make(&f->log_signer, "log", NOTE_KEY_LOG, NULL), STATUS_OK);
     statements_open(&f->statements, f->dir.path, f->cluster);
@@ -44,7 +44,7 @@ static int tear_down(void **state)
     struct fixture *f = *state;
     zhurnal__v1__get_proof_response__free_unpacked(f->served, NULL);
     statements_close(&f->statements);
-    orders_destroy(f->orders);
+    signed_settings_destroy(f->settings);
     authority_destroy(f->authority);
     tmpdir_remove(&f->dir);
     free(f);
@@ -78,11 +78,11 @@ static int put(struct fixture *f, const struct note_signer *witness, uint64_t sc
         (const char *)note.bytes, &statement, NULL);
     buffer_deinit(&note);
     if (status == STATUS_OK) {
-        status = statement_begin(&f->statements, f->orders, &statement, &place, NULL);
+        status = statement_begin(&f->statements, f->settings, &statement, &place, NULL);
     }
     if (status == STATUS_OK) {
         assert_int_equal(
-            statement_begin(&f->statements, f->orders, &statement, &place, NULL), STATUS_BUSY);
+            statement_begin(&f->statements, f->settings, &statement, &place, NULL), STATUS_BUSY);
         assert_true(!f->saves || statement_save(f->statements.folder, &statement, NULL) == 0);
         statement_end(place, &statement);
     }
@@ -177,9 +177,9 @@ static void a_school_has_only_so_many_witnesses(void **state)
             i < STATEMENTS_OF_SCHOOL_MAX ? STATUS_OK : STATUS_FULL);
     }
     assert_int_equal(serve(f, SCHOOL), STATEMENTS_OF_SCHOOL_MAX);
-    const struct orders_signer signer = {
-        .orders = f->orders, .authority = f->authority, .now_ms = (int64_t)TIME * 1000};
-    assert_int_equal(orders_revoke(&signer, IDENTITY_WITNESS, "w0", NULL), STATUS_OK);
+    const struct settings_signer signer = {
+        .settings = f->settings, .authority = f->authority, .now_ms = (int64_t)TIME * 1000};
+    assert_int_equal(signed_settings_revoke(&signer, IDENTITY_WITNESS, "w0", NULL), STATUS_OK);
     const struct note_signer next = witness_named("next");
     assert_int_equal(put(f, &next, SCHOOL, TIME, false), STATUS_OK);
 }

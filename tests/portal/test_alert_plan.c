@@ -5,7 +5,7 @@
 #include "portal/notices/alert_faults.h"
 #include "portal/notices/alert_text.h"
 #include "rpc/cluster_health/health_result.h"
-#include "rpc/orders/alert_board.h"
+#include "rpc/signed_settings/alert_board.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -48,7 +48,7 @@ static struct {
     unsigned count;
 } world;
 
-static struct orders *orders;
+static struct signed_settings *settings;
 
 static void expect_at(bool holds, int line)
 {
@@ -125,7 +125,7 @@ static void exchange(unsigned portal)
     for (unsigned i = 0; i < MACHINES; i++) {
         if (reaches(portal, i)) {
             alert_board_exchange(
-                &world.at[i].board, orders, name, &report, clock_of(&world.at[i]), &answer);
+                &world.at[i].board, settings, name, &report, clock_of(&world.at[i]), &answer);
             alert_heard_take(&one, i + 1, &response, clock_of(machine));
             alert_heard_join(&machine->heard, &one);
         }
@@ -567,9 +567,10 @@ int main(void)
         cmocka_unit_test(any_lines_leave_room_for_the_advice_and_the_sender),
     };
     struct authority *authority = certificates_authority(1);
-    int failed = orders_create(&orders, authority_certificate(authority), NULL) != STATUS_OK ||
+    int failed =
+        signed_settings_create(&settings, authority_certificate(authority), NULL) != STATUS_OK ||
         cmocka_run_group_tests(tests, NULL, NULL);
-    orders_destroy(orders);
+    signed_settings_destroy(settings);
     authority_destroy(authority);
     return failed;
 }

@@ -37,7 +37,7 @@ static int set_up(void **state)
     for (unsigned i = 0; i < PORTALS; i++) {
         struct sender *s = &senders[i];
         memset(s, 0, sizeof *s);
-        (void)snprintf(s->config.orders, sizeof s->config.orders, "%s/%u", directory, i);
+        (void)snprintf(s->config.settings, sizeof s->config.settings, "%s/%u", directory, i);
         (void)snprintf(s->config.smtp, sizeof s->config.smtp, "smtps://mail.example");
         (void)snprintf(s->config.sender, sizeof s->config.sender, "journal@school.example");
         s->config.daily_limit = LIMIT;
@@ -52,7 +52,7 @@ static int tear_down(void **state)
     (void)state;
     for (unsigned i = 0; i < PORTALS; i++) {
         mailbox_destroy(senders[i].mailbox);
-        (void)snprintf(path, sizeof path, "%s.mailbox", senders[i].config.orders);
+        (void)snprintf(path, sizeof path, "%s.mailbox", senders[i].config.settings);
         (void)file_remove(path, NULL);
     }
     return rmdir(directory);

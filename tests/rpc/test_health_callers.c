@@ -23,7 +23,7 @@ struct caller {
 /* Two healthy nodes, a1 and a2. */
 static struct cluster {
     Zhurnal__V1__StatusResponse status[NODES];
-    Zhurnal__V1__OrdersStatus orders[NODES];
+    Zhurnal__V1__OrdersStatus settings[NODES];
     Zhurnal__V1__GroupStatus group, *groups;
     Zhurnal__V1__MemberStatus member[NODES], *members[NODES];
     Zhurnal__V1__CallerStatus *lists[NODES][CALLERS];
@@ -43,13 +43,13 @@ static int set_up(void **state)
     c.group.members = c.members;
     for (unsigned i = 0; i < NODES; i++) {
         zhurnal__v1__member_status__init(&c.member[i]);
-        zhurnal__v1__orders_status__init(&c.orders[i]);
+        zhurnal__v1__orders_status__init(&c.settings[i]);
         zhurnal__v1__status_response__init(&c.status[i]);
         c.member[i].node = c.status[i].node = 0xa1 + i;
         c.members[i] = &c.member[i];
         c.status[i].n_groups = 1;
         c.status[i].groups = &c.groups;
-        c.status[i].orders = &c.orders[i];
+        c.status[i].orders = &c.settings[i];
         c.status[i].callers = c.lists[i];
         c.status[i].uptime_ms = DAY_MS;
         c.status[i].machine_clock_ms = NOW_MS;
@@ -205,8 +205,8 @@ static void a_silent_portal_is_named_until_it_is_revoked(void **state)
     (void)reporting(seen_at(0, certificate("portal", SCHOOL + 1, 700), 0));
     assert_out_because("school 77 has", "the portal portal (school 77) has not reported for 5 min");
     for (unsigned i = 0; i < NODES; i++) {
-        c.orders[i].revoked = list;
-        c.orders[i].n_revoked = 1;
+        c.settings[i].revoked = list;
+        c.settings[i].n_revoked = 1;
     }
     assert_well();
 }
@@ -243,8 +243,8 @@ static void a_paired_portal_must_report(void **state)
 {
     (void)state;
     Zhurnal__V1__CallerStatus *expected = &certificate("portal-00000000000000a1", 0, 700)->status;
-    c.orders[0].portals = &expected;
-    c.orders[0].n_portals = 1;
+    c.settings[0].portals = &expected;
+    c.settings[0].n_portals = 1;
     assert_line("portal-00000000000000a1 has not reported", HEALTH_PROBLEM);
     (void)reporting(seen_at(1, certificate("portal-00000000000000a1", SCHOOL, 700), 0));
     assert_well();
@@ -264,8 +264,8 @@ static void a_paired_portal_is_called_by_its_host(void **state)
     for (size_t i = 0; i < sizeof NAMES / sizeof *NAMES; i++) {
         c.caller_count = 0;
         Zhurnal__V1__CallerStatus *expected = &certificate(NAMES[i][0], 0, 700)->status;
-        c.orders[0].portals = &expected;
-        c.orders[0].n_portals = 1;
+        c.settings[0].portals = &expected;
+        c.settings[0].n_portals = 1;
         assert_line(NAMES[i][1], HEALTH_PROBLEM);
     }
 }
@@ -310,8 +310,8 @@ static void a_node_that_lacks_a_revocation_is_named(void **state)
     static char revoked[] = "operator duty";
     static char *list[] = {revoked};
     (void)state;
-    c.orders[0].revoked = list;
-    c.orders[0].n_revoked = 1;
+    c.settings[0].revoked = list;
+    c.settings[0].n_revoked = 1;
     assert_line("a2 does not know that operator duty is revoked", HEALTH_PROBLEM);
     c.status[1].orders = NULL;
     assert_line("upgrade it", HEALTH_PROBLEM);
@@ -324,8 +324,8 @@ static void a_removed_node_is_a_warning_only_with_a_long_certificate(void **stat
 {
     (void)state;
     Zhurnal__V1__CallerStatus *removed = &certificate("00000000000000a3", 0, 700)->status;
-    c.orders[0].removed = &removed;
-    c.orders[0].n_removed = 1;
+    c.settings[0].removed = &removed;
+    c.settings[0].n_removed = 1;
     assert_only_notice("removed-node");
     removed->ends_ms += 10000 * DAY_MS;
     assert_line("cert revoke node 00000000000000a3", HEALTH_WARNING);
@@ -350,14 +350,14 @@ static void an_unencrypted_backup_is_a_notice_where_the_configuration_names_the_
     c.status[0].backup_recipient = (ProtobufCBinaryData){.data = key, .len = sizeof key};
     c.status[0].clear_backups = 1;
     assert_only_notice("clear-backups");
-    c.orders[0].recipient = c.status[0].backup_recipient;
+    c.settings[0].recipient = c.status[0].backup_recipient;
     assert_line("not encrypted", HEALTH_WARNING);
 }
 
 static void orders_that_the_level_keeps_out_of_the_log_are_a_notice(void **state)
 {
     (void)state;
-    c.orders[0].unrecorded = 1;
+    c.settings[0].unrecorded = 1;
     c.group.level = 9;
     assert_only_notice("unrecorded-orders");
 }
@@ -371,15 +371,15 @@ static void older_programs_and_files_are_named_only_where_a_setting_suffers(void
     (void)state;
     struct caller *portal = reporting(seen_at(0, certificate("portal", SCHOOL, 700), 0));
     file.keys = (char *)"[node] prefer_after = 1 s\n[notices] spool = /a\n";
-    c.orders[0].configured = &file;
+    c.settings[0].configured = &file;
     assert_well();
     assert_int_equal(c.health.notice_count, 0);
     setting.key = (char *)"prefer";
-    c.orders[0].settings = &list;
-    c.orders[0].n_settings = 1;
+    c.settings[0].settings = &list;
+    c.settings[0].n_settings = 1;
     assert_only_notice("pending-settings");
     assert_non_null(strstr(c.health.notices[0].text, ": upgrade a2"));
-    c.orders[1].configured = &file;
+    c.settings[1].configured = &file;
     setting.key = (char *)"mail";
     assert_only_notice("pending-settings");
     assert_non_null(strstr(c.health.notices[0].text, ": upgrade the portal portal"));

@@ -172,7 +172,7 @@ static void clear_backups_and_disks_are_only_notices(void **state)
 
 static struct {
     Zhurnal__V1__Principal principal;
-    Zhurnal__V1__OrdersStatus orders[NODES];
+    Zhurnal__V1__OrdersStatus settings[NODES];
     Zhurnal__V1__CallerStatus seen[NODES], *list[NODES];
     Zhurnal__V1__CopyReport report[NODES];
 } town;
@@ -184,12 +184,12 @@ static void add_copy(void)
     town.principal.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_WITNESS;
     town.principal.name = (char *)"backup-copy.town";
     for (unsigned i = 0; i < NODES; i++) {
-        zhurnal__v1__orders_status__init(c.status[i].orders = &town.orders[i]);
+        zhurnal__v1__orders_status__init(c.status[i].orders = &town.settings[i]);
         zhurnal__v1__caller_status__init(town.list[i] = &town.seen[i]);
         zhurnal__v1__copy_report__init(town.seen[i].copy = &town.report[i]);
         c.status[i].machine_clock_ms = NOW_MS;
-        town.orders[i].copies = &town.list[i];
-        town.orders[i].n_copies = 1;
+        town.settings[i].copies = &town.list[i];
+        town.settings[i].n_copies = 1;
         town.seen[i].principal = &town.principal;
         town.seen[i].begins_ms = NOW_MS - 100 * DAY_MS;
         town.seen[i].ends_ms = NOW_MS + 10000 * DAY_MS;
@@ -225,12 +225,12 @@ static void a_silent_copy_counts_until_one_node_knows_that_it_is_retired(void **
     static char *revoked[] = {(char *)"witness backup-copy.town"};
     (void)state;
     add_copy();
-    town.orders[0].n_copies = town.orders[1].n_copies = 0;
+    town.settings[0].n_copies = town.settings[1].n_copies = 0;
     town.seen[2].copy = NULL;
     assert_false(is_complete(ACT));
     assert_int_equal(c.progress.copy_obstacles[0], OBSTACLE(SILENT));
-    town.orders[0].revoked = revoked;
-    town.orders[0].n_revoked = 1;
+    town.settings[0].revoked = revoked;
+    town.settings[0].n_revoked = 1;
     assert_true(is_complete(ACT));
 }
 
@@ -269,12 +269,12 @@ static void lost_entries_in_a_copy_are_a_warning_but_not_by_the_upgrade_alone(vo
     town.report[0].left = (char *)"7.backup has entries that the log lacks: delete its chain";
     assert_int_equal(count_warnings("copy"), 0);
     const unsigned notices = c.health.notice_count;
-    town.orders[1].restored_with_requirements = true;
+    town.settings[1].restored_with_requirements = true;
     assert_int_equal(count_warnings(WORDS), 1);
     assert_int_equal(count_warnings("delete"), 0);
     assert_int_equal(c.health.notice_count, notices - 1);
-    town.orders[1].restored_with_requirements = false;
-    town.orders[1].created_with_requirements = true;
+    town.settings[1].restored_with_requirements = false;
+    town.settings[1].created_with_requirements = true;
     assert_int_equal(count_warnings(WORDS), 1);
     town.report[0].left = (char *)"7.backup was saved or renamed by hand";
     assert_int_equal(count_warnings("copy"), 0);

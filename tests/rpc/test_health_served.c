@@ -23,14 +23,14 @@ struct portal {
     Zhurnal__V1__PortalReport report;
     Zhurnal__V1__PortalSchool school[2], *schools[2];
     Zhurnal__V1__PortalProbe probe[PORTALS + 1], *probes[PORTALS + 1];
-    Zhurnal__V1__PortalOrders orders;
+    Zhurnal__V1__PortalOrders settings;
     char name[SIZE], caller[SIZE], sub_name[SIZE], ip[SIZE];
 };
 
 /* Three nodes, and three paired portals that serve the schools 77 and 78 under one name. */
 static struct cluster {
     Zhurnal__V1__StatusResponse status[NODES];
-    Zhurnal__V1__OrdersStatus orders;
+    Zhurnal__V1__OrdersStatus settings;
     Zhurnal__V1__Configured configured;
     Zhurnal__V1__GroupStatus group, *groups;
     Zhurnal__V1__MemberStatus member[NODES], *members[NODES];
@@ -49,12 +49,12 @@ static void make_portal(unsigned i)
     *p = (struct portal){.status = ZHURNAL__V1__CALLER_STATUS__INIT,
         .principal = ZHURNAL__V1__PRINCIPAL__INIT,
         .report = ZHURNAL__V1__PORTAL_REPORT__INIT,
-        .orders = ZHURNAL__V1__PORTAL_ORDERS__INIT};
+        .settings = ZHURNAL__V1__PORTAL_ORDERS__INIT};
     (void)snprintf(p->name, SIZE, "portal-%c", 'a' + i);
     (void)snprintf(p->sub_name, SIZE, "%c.journal.example:8443", 'a' + i);
     (void)snprintf(p->ip, SIZE, "192.0.2.%u", i + 1);
     p->principal.kind = ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FRONTEND;
-    p->principal.name = p->orders.name = p->name;
+    p->principal.name = p->settings.name = p->name;
     p->principal.certificate_sha256 =
         (ProtobufCBinaryData){.data = (uint8_t *)p->name, .len = SIZE};
     p->status.principal = &p->principal;
@@ -75,11 +75,11 @@ static void make_portal(unsigned i)
         p->probe[k].ip = k != NAME && k != i ? c.portal[k].ip : (char *)"127.0.0.1";
         p->probe[k].result = WORKS;
     }
-    p->orders.paired = true;
-    p->orders.schools = c.schools;
-    p->orders.n_schools = 2;
+    p->settings.paired = true;
+    p->settings.schools = c.schools;
+    p->settings.n_schools = 2;
     c.callers[i] = &p->status;
-    c.portal_orders[i] = &p->orders;
+    c.portal_orders[i] = &p->settings;
 }
 
 static int set_up(void **state)
@@ -87,7 +87,7 @@ static int set_up(void **state)
     (void)state;
     c = (struct cluster){.group = ZHURNAL__V1__GROUP_STATUS__INIT,
         .groups = &c.group,
-        .orders = ZHURNAL__V1__ORDERS_STATUS__INIT,
+        .settings = ZHURNAL__V1__ORDERS_STATUS__INIT,
         .configured = ZHURNAL__V1__CONFIGURED__INIT};
     for (unsigned i = 0; i < SCHOOLS; i++) {
         c.schools[i] = 77 + i;
@@ -96,10 +96,10 @@ static int set_up(void **state)
     c.group.level = 10;
     c.group.n_members = NODES;
     c.group.members = c.members;
-    c.orders.revoked = c.revoked;
-    c.orders.configured = &c.configured;
-    c.orders.portal_orders = c.portal_orders;
-    c.orders.n_portal_orders = PORTALS;
+    c.settings.revoked = c.revoked;
+    c.settings.configured = &c.configured;
+    c.settings.portal_orders = c.portal_orders;
+    c.settings.n_portal_orders = PORTALS;
     for (unsigned i = 0; i < NODES; i++) {
         make_portal(i);
         zhurnal__v1__member_status__init(c.members[i] = &c.member[i]);
@@ -107,7 +107,7 @@ static int set_up(void **state)
         c.member[i].node = c.status[i].node = 0xa1 + i;
         c.status[i].n_groups = 1;
         c.status[i].groups = &c.groups;
-        c.status[i].orders = &c.orders;
+        c.status[i].orders = &c.settings;
         c.status[i].callers = c.callers;
         c.status[i].n_callers = PORTALS;
         c.status[i].uptime_ms = DAY_MS;
@@ -151,10 +151,10 @@ static void silence(unsigned i)
 
 static void end(unsigned i, uint64_t number, bool removed)
 {
-    c.portal[i].orders.ended_number = number;
-    c.portal[i].orders.removed = removed;
+    c.portal[i].settings.ended_number = number;
+    c.portal[i].settings.removed = removed;
     (void)snprintf(c.portal[i].caller, SIZE, "frontend portal-%c", 'a' + i);
-    c.revoked[c.orders.n_revoked++] = c.portal[i].caller;
+    c.revoked[c.settings.n_revoked++] = c.portal[i].caller;
 }
 
 static void all_find(unsigned target, Zhurnal__V1__ProbeResult result)
@@ -225,14 +225,14 @@ static void a_node_alone_says_it_too(void **state)
 static void a_restart_or_a_new_certificate_is_no_outage(void **state)
 {
     (void)state;
-    c.orders.n_portal_orders = 1;
-    c.portal[A].orders.n_schools = 3;
+    c.settings.n_portal_orders = 1;
+    c.portal[A].settings.n_schools = 3;
     assert_true(says("school 79 has no working address"));
-    c.portal[A].orders.newest_begins_ms = NOW_MS - 61 * MINUTE_MS;
+    c.portal[A].settings.newest_begins_ms = NOW_MS - 61 * MINUTE_MS;
     assert_true(is_well());
     forget_reports();
     assert_true(is_well());
-    c.portal[A].orders.newest_begins_ms = NOW_MS - DAY_MS;
+    c.portal[A].settings.newest_begins_ms = NOW_MS - DAY_MS;
     assert_true(says("schools 77, 78, 79 have no working address"));
     c.status[1].uptime_ms = MINUTE_MS / 2;
     assert_true(is_well());
@@ -326,8 +326,8 @@ static void set_to(const char *key, const char *value)
     static Zhurnal__V1__Setting setting = ZHURNAL__V1__SETTING__INIT, *list = &setting;
     setting.key = (char *)key;
     setting.value = (char *)value;
-    c.orders.settings = &list;
-    c.orders.n_settings = 1;
+    c.settings.settings = &list;
+    c.settings.n_settings = 1;
 }
 
 static void set_epoch(uint64_t epoch)
@@ -343,17 +343,17 @@ static void an_upgrade_alone_requires_nothing(void **state)
     (void)state;
     all_find(NAME, NEVER);
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-        c.orders.n_settings = 0;
-        c.orders.created_with_requirements = c.orders.restored_with_requirements = false;
+        c.settings.n_settings = 0;
+        c.settings.created_with_requirements = c.settings.restored_with_requirements = false;
         assert_false(advises(keys[i]));
-        c.orders.restored_with_requirements = true;
+        c.settings.restored_with_requirements = true;
         assert_int_equal(advises(keys[i]), i == 0);
-        c.orders.created_with_requirements = true;
+        c.settings.created_with_requirements = true;
         assert_true(advises(keys[i]));
         set_to(keys[i], "off");
         assert_false(advises(keys[i]));
         set_to(keys[i], "on");
-        c.orders.created_with_requirements = c.orders.restored_with_requirements = false;
+        c.settings.created_with_requirements = c.settings.restored_with_requirements = false;
         assert_true(advises(keys[i]));
     }
 }
@@ -364,13 +364,13 @@ static void a_browser_proves_an_address_until_a_restore(void **state)
     set_epoch(1);
     all_find(NAME, NEVER);
     all_find(B, NEVER);
-    c.orders.created_with_requirements = true;
+    c.settings.created_with_requirements = true;
     assert_true(advises("https://journal.example:8443/ (), https://b.journal.example:8443/ ()"));
     c.portal[C].probe[NAME].browser_epoch = 1;
     assert_true(advises("this address yet: https://b.journal"));
     c.portal[B].probe[B].browser_epoch = 1;
     assert_false(advises("require_address"));
-    c.orders.created_with_requirements = false;
+    c.settings.created_with_requirements = false;
     assert_true(is_well());
     assert_int_equal(c.health.notice_count, 0);
     set_epoch(2);
@@ -381,7 +381,7 @@ static void a_portal_that_has_just_started_keeps_its_proof(void **state)
 {
     (void)state;
     set_epoch(1);
-    c.orders.created_with_requirements = true;
+    c.settings.created_with_requirements = true;
     all_find(NAME, ZHURNAL__V1__PROBE_RESULT__PROBE_RESULT_UNSPECIFIED);
     assert_true(advises("require_address"));
     c.portal[A].probe[NAME].probed_epoch = 1;
@@ -404,7 +404,7 @@ static void a_school_that_does_not_exist_misses_nothing(void **state)
 static void many_schools_fit_into_the_line(void **state)
 {
     (void)state;
-    c.portal[A].orders.n_schools = SCHOOLS;
+    c.portal[A].settings.n_schools = SCHOOLS;
     assert_true(says(" more have no working address: zhurnalctl portal list"));
     assert_non_null(strstr(health_line(&c.health, 0), "NAME --anyway"));
 }
@@ -518,7 +518,7 @@ static void a_school_that_a_restore_has_lost_is_to_be_added(void **state)
 {
     (void)state;
     (void)read_school(A, 1);
-    c.portal[B].orders.n_schools = c.portal[C].orders.n_schools = 1;
+    c.portal[B].settings.n_schools = c.portal[C].settings.n_schools = 1;
     c.portal[B].report.n_schools = c.portal[C].report.n_schools = 1;
     end(A, 1, false);
     assert_true(says("lacks school 78") && says("school add") && c.health.line_count == 1);

@@ -157,10 +157,10 @@ static void assert_scrubbed(struct fixture *f)
 }
 
 static void assert_fails(
-    struct fixture *f, const struct log_scrub *order, int status, const char *words)
+    struct fixture *f, const struct log_scrub *plan, int status, const char *words)
 {
     struct error err;
-    assert_int_equal(log_scrub_copy(&f->log, order, &err), status);
+    assert_int_equal(log_scrub_copy(&f->log, plan, &err), status);
     assert_non_null(strstr(err.text, words));
     assert_int_equal(log_scrubbed(&f->log), 0);
     assert_false(exists(f, LOG_SCRUB_FOLDER));
@@ -224,9 +224,9 @@ static void a_long_log_is_copied_in_pieces(void **state)
         assert_int_equal(
             write_log(f, &(struct log_write){.records = &record, .count = 1}), STATUS_OK);
     }
-    const struct log_scrub order = {
+    const struct log_scrub plan = {
         .scrubbed = SCRUBBED, .change = erase, .progress = note_progress, .arg = told};
-    assert_int_equal(log_scrub_copy(&f->log, &order, NULL), STATUS_OK);
+    assert_int_equal(log_scrub_copy(&f->log, &plan, NULL), STATUS_OK);
     assert_true(told[0] > 1);
     assert_int_equal(told[1], MANY);
 }

@@ -11,7 +11,7 @@
 #include "rpc/certs/authority.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -137,20 +137,20 @@ static int save(const struct authority *authority, const struct issued *issued,
 }
 
 /* The other orders name the callers of other schools. */
-static int hand_on_orders_of_nodes(const struct orders *orders, const char *path, struct error *err)
+static int hand_on_signed_settings_of_nodes(
+    const struct signed_settings *settings, const char *path, struct error *err)
 {
     struct buffer text = {0};
     int status = STATUS_OK;
-    for (size_t i = 0; i < orders_count(orders) && status == STATUS_OK; i++) {
-        const struct order *order = orders_at(orders, i);
-        if (order->kind == ORDER_AUTHORITY ||
-            (order->kind == ORDER_REVOCATION &&
-                order->certificate.identity.kind == IDENTITY_NODE)) {
-            status = error_set(err, orders_append_text(order, &text), "out of memory");
+    for (size_t i = 0; i < signed_settings_count(settings) && status == STATUS_OK; i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        if (item->kind == SIGNED_AUTHORITY ||
+            (item->kind == SIGNED_REVOCATION && item->certificate.identity.kind == IDENTITY_NODE)) {
+            status = error_set(err, signed_settings_append_text(item, &text), "out of memory");
         }
     }
     if (status == STATUS_OK && text.size > 0) {
-        status = error_set(err, orders_append_lineage(orders, &text), "out of memory");
+        status = error_set(err, signed_settings_append_lineage(settings, &text), "out of memory");
     }
     if (status == STATUS_OK && text.size > 0 && access(path, F_OK) != 0) {
         status = file_replace(path, buffer_bytes(&text), FILE_OF_DIRECTORY_OWNER, err);
@@ -161,33 +161,36 @@ static int hand_on_orders_of_nodes(const struct orders *orders, const char *path
 
 /* The new holder must know who is revoked, and a new node for whom to encrypt. Without revocations
  * and a recipient there is nothing to tell. */
-static int hand_on_orders(struct orders *orders, const char *out, struct error *err)
+static int hand_on_signed_settings(
+    struct signed_settings *settings, const char *out, struct error *err)
 {
     char path[CLI_PATH_SIZE];
     bool has_statements = false;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        has_statements = has_statements || order_der(orders_at(orders, i)).size == 0;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        has_statements =
+            has_statements || signed_setting_der(signed_settings_at(settings, i)).size == 0;
     }
-    (void)snprintf(path, sizeof path, "%s/" ORDERS_FILE, out);
+    (void)snprintf(path, sizeof path, "%s/" SIGNED_SETTINGS_FILE, out);
     if (issue.request.limits != NULL ||
         (issue.request.kind == IDENTITY_AUDITOR && issue.request.school_count > 0)) {
-        return hand_on_orders_of_nodes(orders, path, err);
+        return hand_on_signed_settings_of_nodes(settings, path, err);
     }
-    return has_statements ? orders_save(orders, path, err) : STATUS_OK;
+    return has_statements ? signed_settings_save(settings, path, err) : STATUS_OK;
 }
 
 /* The certificate is good also if it cannot be noted: the first node that sees it does that. */
-static void note(struct district_orders *district, const struct issued *issued, const char *out)
+static void note(struct district_settings *district, const struct issued *issued, const char *out)
 {
     struct error err;
-    if (orders_add_pem(district->orders, buffer_bytes(&issued->certificate), &err) != STATUS_OK ||
-        hand_on_orders(district->orders, out, &err) != STATUS_OK) {
+    if (signed_settings_add_pem(district->settings, buffer_bytes(&issued->certificate), &err) !=
+            STATUS_OK ||
+        hand_on_signed_settings(district->settings, out, &err) != STATUS_OK) {
         (void)say_error(&err);
     }
-    (void)district_orders_save(district);
+    (void)district_settings_save(district);
 }
 
-static int sign(struct district_orders *district, const char *from, const char *out)
+static int sign(struct district_settings *district, const char *from, const char *out)
 {
     const struct authority *authority = district->authority;
     struct files files = {0};
@@ -196,7 +199,7 @@ static int sign(struct district_orders *district, const char *from, const char *
     if (!name_files(out, &files)) {
         return EXIT_WRONG_USE;
     }
-    if (cert_limits_keep(&issue.request, district->orders) != EXIT_OK) {
+    if (cert_limits_keep(&issue.request, district->settings) != EXIT_OK) {
         return EXIT_REFUSED;
     }
     int status = authority_issue(authority, &issue.request, (int64_t)time(NULL), &issued, &err);
@@ -226,12 +229,12 @@ static int sign(struct district_orders *district, const char *from, const char *
     return EXIT_OK;
 }
 
-static bool is_revoked(const struct orders *orders)
+static bool is_revoked(const struct signed_settings *settings)
 {
     char id[HEX_ID_SIZE];
     enum identity_kind kind = issue.request.kind;
     const char *name = kind == IDENTITY_NODE ? hex_id(issue.request.node, id) : issue.request.name;
-    if (orders_revocation(orders, kind, name) == NULL) {
+    if (signed_settings_revocation(settings, kind, name) == NULL) {
         return false;
     }
     say("%s %s is revoked permanently, and a new certificate would be refused too: choose another "
@@ -260,7 +263,7 @@ static int hand_on_endpoints(const struct context *context, const char *out)
 
 static int issue_one(const struct context *context)
 {
-    static struct district_orders district;
+    static struct district_settings district;
     struct authority *authority;
     struct error err;
     if (issue.request.kind == 0) {
@@ -289,15 +292,15 @@ static int issue_one(const struct context *context)
         return EXIT_REFUSED;
     }
     authority_destroy(authority);
-    int code = district_orders_open(&district, context, true);
+    int code = district_settings_open(&district, context, true);
     if (code == EXIT_OK) {
         /* `member replace` revokes a node by itself. A script of an earlier release may issue its
          * certificate again, and so gets only the sentence. */
-        code = is_revoked(district.orders) && issue.request.kind != IDENTITY_NODE
+        code = is_revoked(district.settings) && issue.request.kind != IDENTITY_NODE
             ? EXIT_REFUSED
             : sign(&district, context->tls, issue.out != NULL ? issue.out : context->tls);
     }
-    district_orders_close(&district);
+    district_settings_close(&district);
     bool equips_caller = issue.request.kind != IDENTITY_NODE && issue.out != NULL &&
         strcmp(issue.out, context->tls) != 0;
     return code == EXIT_OK && equips_caller ? hand_on_endpoints(context, issue.out) : code;

@@ -2,7 +2,7 @@
 #ifndef CLI_SETUP_CERT_CERT_H
 #define CLI_SETUP_CERT_CERT_H
 
-#include "cli/client/order_round.h"
+#include "cli/client/settings_round.h"
 #include "cli/common/text.h"
 
 enum { CERT_DATE_SIZE = 16 };
@@ -30,7 +30,8 @@ struct cert_use {
     bool is_reported; /* A portal that fetches orders has used it. */
     int64_t last_ms;  /* When a node last had a connection with it. 0: never. */
 };
-struct cert_use cert_use_of(const struct order_round *round, const struct order *certificate);
+struct cert_use cert_use_of(
+    const struct settings_round *round, const struct signed_setting *certificate);
 
 /* "2026-12-17". Returns date. */
 const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE]);

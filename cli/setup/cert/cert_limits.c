@@ -149,12 +149,13 @@ static bool has_same_schools(
     return is_same;
 }
 
-int cert_limits_keep(struct certificate_request *request, const struct orders *orders)
+int cert_limits_keep(struct certificate_request *request, const struct signed_settings *settings)
 {
-    for (size_t i = 0; request->kind == IDENTITY_FRONTEND && i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct identity *known = &order->certificate.identity;
-        if (order->kind != ORDER_CERTIFICATE || known->kind != IDENTITY_FRONTEND ||
+    for (size_t i = 0; request->kind == IDENTITY_FRONTEND && i < signed_settings_count(settings);
+         i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct identity *known = &item->certificate.identity;
+        if (item->kind != SIGNED_CERTIFICATE || known->kind != IDENTITY_FRONTEND ||
             strcmp(known->name, request->name) != 0) {
             continue;
         }

@@ -4,7 +4,7 @@
 #define CLI_SETUP_CERT_CERT_LIMITS_H
 
 #include "rpc/certs/authority.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 
 #include <jansson.h>
 
@@ -22,7 +22,7 @@ int cert_limits_of_options(struct certificate_request *request);
  * request without limits gets those of its name, borrowed from the orders, and one with other
  * limits is refused. So is one with other schools, if the name is limited. Returns the exit code.
  */
-int cert_limits_keep(struct certificate_request *request, const struct orders *orders);
+int cert_limits_keep(struct certificate_request *request, const struct signed_settings *settings);
 
 /* A line such as "frontend sms is limited to the roles guardian; the calls GetDiary". */
 void cert_limits_print(FILE *out, const char *name, const struct identity_limits *limits);

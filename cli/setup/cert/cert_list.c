@@ -23,12 +23,13 @@ const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE])
     return date;
 }
 
-static bool is_order(ProtobufCBinaryData id, const struct order *order)
+static bool is_item(ProtobufCBinaryData id, const struct signed_setting *item)
 {
-    return bytes_equal(bytes_of(id.data, id.len), bytes_of(order->id, ORDER_ID_SIZE));
+    return bytes_equal(bytes_of(id.data, id.len), bytes_of(item->id, SIGNED_SETTING_ID_SIZE));
 }
 
-struct cert_use cert_use_of(const struct order_round *round, const struct order *certificate)
+struct cert_use cert_use_of(
+    const struct settings_round *round, const struct signed_setting *certificate)
 {
     struct cert_use use = {0};
     for (unsigned i = 0; i < ENDPOINTS_MAX; i++) {
@@ -36,10 +37,10 @@ struct cert_use cert_use_of(const struct order_round *round, const struct order 
         if (status == NULL || status->look_only) {
             continue;
         }
-        use.is_shown = use.is_shown || is_order(status->certificate_order, certificate);
+        use.is_shown = use.is_shown || is_item(status->certificate_order, certificate);
         for (size_t j = 0; j < status->n_callers; j++) {
             const Zhurnal__V1__CallerStatus *caller = status->callers[j];
-            if (is_order(caller->order, certificate)) {
+            if (is_item(caller->order, certificate)) {
                 use.is_shown = use.is_shown || caller->connected;
                 use.is_reported = use.is_reported || caller->portal != NULL;
                 use.last_ms = caller->last_ms > use.last_ms ? caller->last_ms : use.last_ms;
@@ -50,26 +51,27 @@ struct cert_use cert_use_of(const struct order_round *round, const struct order 
 }
 
 /* Programs read these words, so they never change. */
-static const char *state_of(const struct order_round *round, const struct order *order)
+static const char *state_of(const struct settings_round *round, const struct signed_setting *item)
 {
-    const struct orders *orders = round->district.orders;
+    const struct signed_settings *settings = round->district.settings;
     int64_t now_s = (int64_t)time(NULL);
-    if (order->kind == ORDER_CERTIFICATE && orders_revoked(orders, &order->certificate.identity)) {
+    if (item->kind == SIGNED_CERTIFICATE &&
+        signed_settings_revoked(settings, &item->certificate.identity)) {
         return "revoked";
     }
-    if (cert_use_of(round, order).is_shown && order->certificate.not_after_s > now_s) {
+    if (cert_use_of(round, item).is_shown && item->certificate.not_after_s > now_s) {
         return "in use";
     }
-    if (orders_longest(orders, &order->certificate, now_s) != NULL) {
+    if (signed_settings_longest(settings, &item->certificate, now_s) != NULL) {
         return "renewed";
     }
-    return order->certificate.not_after_s > now_s ? "valid" : "expired";
+    return item->certificate.not_after_s > now_s ? "valid" : "expired";
 }
 
-static const char *kind_of(const struct order *order)
+static const char *kind_of(const struct signed_setting *item)
 {
-    return order->kind == ORDER_AUTHORITY ? "authority"
-                                          : identity_kind_text(order->certificate.identity.kind);
+    return item->kind == SIGNED_AUTHORITY ? "authority"
+                                          : identity_kind_text(item->certificate.identity.kind);
 }
 
 static int compare_numbers(uint64_t a, uint64_t b)
@@ -78,10 +80,10 @@ static int compare_numbers(uint64_t a, uint64_t b)
 }
 
 /* The authority first, then the certificates by name, then the statements by their time. */
-static int compare_orders(const void *first, const void *second)
+static int compare_signed_settings(const void *first, const void *second)
 {
-    const struct order *a = *(const struct order *const *)first;
-    const struct order *b = *(const struct order *const *)second;
+    const struct signed_setting *a = *(const struct signed_setting *const *)first;
+    const struct signed_setting *b = *(const struct signed_setting *const *)second;
     const struct certificate *x = &a->certificate;
     const struct certificate *y = &b->certificate;
     const int steps[] = {compare_numbers(a->number, b->number),
@@ -99,9 +101,10 @@ static int compare_orders(const void *first, const void *second)
 
 /* ---- for programs ---- */
 
-static json_t *certificate_to_json(const struct order_round *round, const struct order *order)
+static json_t *certificate_to_json(
+    const struct settings_round *round, const struct signed_setting *item)
 {
-    const struct certificate *certificate = &order->certificate;
+    const struct certificate *certificate = &item->certificate;
     char key[2 * SHA256_SIZE + 1];
     json_t *schools = json_array();
     for (size_t i = 0; i < certificate->identity.school_count; i++) {
@@ -109,49 +112,52 @@ static json_t *certificate_to_json(const struct order_round *round, const struct
             schools, json_integer((json_int_t)certificate->identity.schools[i]));
     }
     return json_pack("{ss ss ss so ss sI sI ss sI so}", "order", "certificate", "kind",
-        kind_of(order), "name", certificate->identity.name, "schools", schools, "key",
+        kind_of(item), "name", certificate->identity.name, "schools", schools, "key",
         hex_encode(certificate->key_sha256, SHA256_SIZE, key), "begins_ms",
         (json_int_t)certificate->not_before_s * MS_IN_S, "ends_ms",
-        (json_int_t)certificate->not_after_s * MS_IN_S, "state", state_of(round, order), "seen_ms",
-        (json_int_t)cert_use_of(round, order).last_ms, "limits",
+        (json_int_t)certificate->not_after_s * MS_IN_S, "state", state_of(round, item), "seen_ms",
+        (json_int_t)cert_use_of(round, item).last_ms, "limits",
         cert_limits_to_json(&certificate->identity));
 }
 
-static json_t *order_to_json(const struct order_round *round, const struct order *order)
+static json_t *signed_setting_to_json(
+    const struct settings_round *round, const struct signed_setting *item)
 {
-    char key[2 * ORDER_RECIPIENT_SIZE + 1];
-    switch (order->kind) {
-    case ORDER_CERTIFICATE:
-    case ORDER_AUTHORITY:
-        return certificate_to_json(round, order);
-    case ORDER_REVOCATION:
-        return json_pack("{ss ss ss sI so sb}", "order", "revocation", "kind", kind_of(order),
-            "name", order->certificate.identity.name, "number", (json_int_t)order->number, "why",
-            json_out_text(order->why), "holds", !orders_ignore(round->district.orders, order));
-    case ORDER_RECIPIENT:
+    char key[2 * SIGNED_RECIPIENT_SIZE + 1];
+    switch (item->kind) {
+    case SIGNED_CERTIFICATE:
+    case SIGNED_AUTHORITY:
+        return certificate_to_json(round, item);
+    case SIGNED_REVOCATION:
+        return json_pack("{ss ss ss sI so sb}", "order", "revocation", "kind", kind_of(item),
+            "name", item->certificate.identity.name, "number", (json_int_t)item->number, "why",
+            json_out_text(item->why), "holds",
+            !signed_settings_ignore(round->district.settings, item));
+    case SIGNED_RECIPIENT:
         return json_pack("{ss ss sI so sb}", "order", "recipient", "key",
-            hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key), "number",
-            (json_int_t)order->number, "why", json_out_text(order->why), "holds",
-            order == orders_recipient(round->district.orders));
-    case ORDER_SETTING:
-        return json_pack("{ss ss sI so sb}", "order", "setting", "key", order->key, "number",
-            (json_int_t)order->number, "why", json_out_text(order->why), "holds",
-            order == orders_setting(round->district.orders, order->key));
-    case ORDER_TAKEOVER:
+            hex_encode(item->recipient, SIGNED_RECIPIENT_SIZE, key), "number",
+            (json_int_t)item->number, "why", json_out_text(item->why), "holds",
+            item == signed_settings_recipient(round->district.settings));
+    case SIGNED_VALUE:
+        return json_pack("{ss ss sI so sb}", "order", "setting", "key", item->key, "number",
+            (json_int_t)item->number, "why", json_out_text(item->why), "holds",
+            item == signed_settings_value(round->district.settings, item->key));
+    case SIGNED_TAKEOVER:
         return json_pack("{ss ss sI sb sb}", "order", "takeover", "former_key",
-            hex_encode(order->former_key_sha256, SHA256_SIZE, key), "number",
-            (json_int_t)order->number, "stolen", order->is_stolen, "new_portal_key",
-            order->has_new_portal_key);
-    case ORDER_UNKNOWN:
+            hex_encode(item->former_key_sha256, SHA256_SIZE, key), "number",
+            (json_int_t)item->number, "stolen", item->is_stolen, "new_portal_key",
+            item->has_new_portal_key);
+    case SIGNED_UNKNOWN:
         break;
     }
-    return json_pack("{ss sI}", "order", "unknown", "number", (json_int_t)order->number);
+    return json_pack("{ss sI}", "order", "unknown", "number", (json_int_t)item->number);
 }
 
-static int print_json(const struct order_round *round, const struct order **sorted, size_t count)
+static int print_json(
+    const struct settings_round *round, const struct signed_setting **sorted, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        if (json_out_print(order_to_json(round, sorted[i])) != EXIT_OK) {
+        if (json_out_print(signed_setting_to_json(round, sorted[i])) != EXIT_OK) {
             return EXIT_REFUSED;
         }
     }
@@ -161,7 +167,8 @@ static int print_json(const struct order_round *round, const struct order **sort
 /* ---- for people ---- */
 
 /* A portal has a certificate for each school. They share a row. */
-static bool share_row(const struct order_round *round, const struct order *a, const struct order *b)
+static bool share_row(const struct settings_round *round, const struct signed_setting *a,
+    const struct signed_setting *b)
 {
     const struct certificate *x = &a->certificate;
     const struct certificate *y = &b->certificate;
@@ -172,8 +179,8 @@ static bool share_row(const struct order_round *round, const struct order *a, co
 }
 
 /* Returns how many certificates the row stands for. */
-static size_t add_row(struct cli_table *table, const struct order_round *round,
-    const struct order **sorted, size_t count)
+static size_t add_row(struct cli_table *table, const struct settings_round *round,
+    const struct signed_setting **sorted, size_t count)
 {
     const struct certificate *certificate = &sorted[0]->certificate;
     uint64_t schools[ROW_SCHOOLS_MAX];
@@ -203,84 +210,88 @@ static size_t add_row(struct cli_table *table, const struct order_round *round,
     return taken;
 }
 
-static void print_statement(const struct orders *orders, const struct order *order)
+static void print_statement(
+    const struct signed_settings *settings, const struct signed_setting *item)
 {
-    const struct identity *identity = &order->certificate.identity;
+    const struct identity *identity = &item->certificate.identity;
     char date[CERT_DATE_SIZE];
-    char key[2 * ORDER_RECIPIENT_SIZE + 1];
-    (void)cert_date((int64_t)(order->number / MS_IN_S), date);
-    if (order == orders_revocation(orders, identity->kind, identity->name)) {
-        printf("%s %s is revoked since %s", kind_of(order), identity->name, date);
-    } else if (orders_ignore(orders, order)) {
+    char key[2 * SIGNED_RECIPIENT_SIZE + 1];
+    (void)cert_date((int64_t)(item->number / MS_IN_S), date);
+    if (item == signed_settings_revocation(settings, identity->kind, identity->name)) {
+        printf("%s %s is revoked since %s", kind_of(item), identity->name, date);
+    } else if (signed_settings_ignore(settings, item)) {
         printf("This cluster ignores a revocation of %s %s from another epoch, of %s\n",
-            kind_of(order), identity->name, date);
+            kind_of(item), identity->name, date);
         return; /* Its reason is not true here. */
-    } else if (order == orders_recipient(orders)) {
+    } else if (item == signed_settings_recipient(settings)) {
         printf("The recipient of backups since %s is %s", date,
-            hex_encode(order->recipient, ORDER_RECIPIENT_SIZE, key));
-    } else if (order == orders_takeover(orders)) {
-        printf("This CA has replaced a %s one on %s", order->is_stolen ? "stolen" : "lost", date);
+            hex_encode(item->recipient, SIGNED_RECIPIENT_SIZE, key));
+    } else if (item == signed_settings_takeover(settings)) {
+        printf("This CA has replaced a %s one on %s", item->is_stolen ? "stolen" : "lost", date);
     } else {
         return;
     }
-    (void)fputs(order->why[0] != '\0' ? ": " : "", stdout);
-    text_write(order->why, strlen(order->why), stdout);
+    (void)fputs(item->why[0] != '\0' ? ": " : "", stdout);
+    text_write(item->why, strlen(item->why), stdout);
     (void)putchar('\n');
 }
 
 /* The certificates of a name stand together, and share a line. */
-static void print_limits(const struct orders *orders, const struct order **sorted, size_t count)
+static void print_limits(
+    const struct signed_settings *settings, const struct signed_setting **sorted, size_t count)
 {
     const struct identity *last = NULL;
     for (size_t i = 0; i < count; i++) {
         const struct identity *identity = &sorted[i]->certificate.identity;
         const bool is_told = last != NULL && strcmp(last->name, identity->name) == 0 &&
             identity_limits_equal(&last->limits, &identity->limits);
-        if (identity_is_limited(identity) && !is_told && !orders_revoked(orders, identity)) {
+        if (identity_is_limited(identity) && !is_told &&
+            !signed_settings_revoked(settings, identity)) {
             cert_limits_print(stdout, identity->name, &identity->limits);
             last = identity;
         }
     }
 }
 
-static int print_table(const struct order_round *round, const struct order **sorted, size_t count)
+static int print_table(
+    const struct settings_round *round, const struct signed_setting **sorted, size_t count)
 {
     struct cli_table table;
     size_t at = 0;
     table_init(&table, "kind\tname\tschools\tkey\tuntil\tstate\tlast seen");
-    while (at < count && order_der(sorted[at]).size > 0) {
+    while (at < count && signed_setting_der(sorted[at]).size > 0) {
         at += add_row(&table, round, sorted + at, count - at);
     }
     int status = table_write(&table, stdout);
     table_deinit(&table);
-    print_limits(round->district.orders, sorted, at);
+    print_limits(round->district.settings, sorted, at);
     for (; at < count; at++) {
-        print_statement(round->district.orders, sorted[at]);
+        print_statement(round->district.settings, sorted[at]);
     }
     return status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
 }
 
-static int print_orders(const struct order_round *round)
+static int print_signed_settings(const struct settings_round *round)
 {
-    size_t count = orders_count(round->district.orders);
-    const struct order **sorted = calloc(count + 1, sizeof(const struct order *));
+    size_t count = signed_settings_count(round->district.settings);
+    const struct signed_setting **sorted = calloc(count + 1, sizeof(const struct signed_setting *));
     if (sorted == NULL) {
         say("out of memory");
         return EXIT_REFUSED;
     }
     for (size_t i = 0; i < count; i++) {
-        sorted[i] = orders_at(round->district.orders, i);
+        sorted[i] = signed_settings_at(round->district.settings, i);
     }
-    qsort((void *)sorted, count, sizeof(const struct order *), compare_orders);
+    qsort((void *)sorted, count, sizeof(const struct signed_setting *), compare_signed_settings);
     int code = (round->context.json ? print_json : print_table)(round, sorted, count);
     free((void *)sorted);
     return code;
 }
 
 /* The list is printed in any case, but a script must learn that it may be old. */
-static int say_who_is_missing(const struct order_round *round)
+static int say_who_is_missing(const struct settings_round *round)
 {
-    const struct district_orders *district = &round->district;
+    const struct district_settings *district = &round->district;
     for (unsigned i = 0; round->is_online && i < round->context.endpoint_count; i++) {
         if (!district->has_all[i]) {
             say("%s did not send the signed settings: %s", round->context.endpoints[i],
@@ -295,15 +306,15 @@ static int say_who_is_missing(const struct order_round *round)
 
 int cert_list(const struct context *context)
 {
-    static struct order_round round;
+    static struct settings_round round;
     revoked_nodes_allow(WAY_BACK_TO_LOOK);
-    int code = order_round_open(&round, context, false);
+    int code = settings_round_open(&round, context, false);
     if (code == EXIT_OK) {
-        code = print_orders(&round);
+        code = print_signed_settings(&round);
     }
     if (code == EXIT_OK) {
         code = say_who_is_missing(&round);
     }
-    order_round_close(&round);
+    settings_round_close(&round);
     return code;
 }

@@ -57,7 +57,7 @@ void cert_hand_on_log_key(
 
 /* It must not move. */
 struct giving {
-    struct order_round round;
+    struct settings_round round;
     const char *dir;
     uint8_t cluster[UUID_SIZE];
     struct log_keys key;
@@ -133,8 +133,8 @@ static int find_key(struct giving *giving, bool is_new)
 {
     struct certificate authority;
     struct error err;
-    if (certificate_parse(orders_authority_pem(giving->round.district.orders), &authority, &err) !=
-        STATUS_OK) {
+    if (certificate_parse(signed_settings_authority_pem(giving->round.district.settings),
+            &authority, &err) != STATUS_OK) {
         return say_error(&err);
     }
     memcpy(giving->cluster, authority.identity.cluster, UUID_SIZE);
@@ -156,7 +156,7 @@ static int find_key(struct giving *giving, bool is_new)
 static void give(
     struct giving *giving, unsigned endpoint, const Zhurnal__V1__SetLogKeyRequest *request)
 {
-    struct order_round *round = &giving->round;
+    struct settings_round *round = &giving->round;
     const Zhurnal__V1__StatusResponse *status = round->status[endpoint];
     const char *address = round->context.endpoints[endpoint];
     const char *result = "not reached";
@@ -225,7 +225,7 @@ static void print(struct giving *giving, unsigned nodes)
 
 static int finish(struct giving *giving)
 {
-    unsigned nodes = order_round_count_nodes(&giving->round);
+    unsigned nodes = settings_round_count_nodes(&giving->round);
     print(giving, nodes);
     if (giving->reached == 0 && giving->refused == 0) {
         say("no node has the key from this run. Run zhurnalctl cert log-key again, without --new, "
@@ -245,7 +245,7 @@ int cert_log_key(const struct context *context, bool is_new)
 {
     static struct giving giving;
     table_init(&giving.table, "endpoint\tnode\tresult");
-    int code = order_round_open(&giving.round, context, false);
+    int code = settings_round_open(&giving.round, context, false);
     if (code == EXIT_OK) {
         giving.dir = context->tls;
         code = find_key(&giving, is_new);
@@ -254,6 +254,6 @@ int cert_log_key(const struct context *context, bool is_new)
     code = code == EXIT_OK ? finish(&giving) : code;
     log_key_wipe(&giving.key);
     table_deinit(&giving.table);
-    order_round_close(&giving.round);
+    settings_round_close(&giving.round);
     return code;
 }

@@ -7,7 +7,7 @@
 #include "cli/setup/cert/cert.h"
 #include "rpc/certs/district_name.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -19,7 +19,7 @@ enum {
 };
 
 struct renewal {
-    struct order_round round;
+    struct settings_round round;
     int64_t now_s;
     int64_t ends_s; /* Of the authority. */
     struct cli_table table;
@@ -46,7 +46,7 @@ static void add_row(struct renewal *renewal, const char *kind, const struct iden
 
 static int renew_authority(struct renewal *renewal, struct error *err)
 {
-    struct district_orders *district = &renewal->round.district;
+    struct district_settings *district = &renewal->round.district;
     struct certificate own;
     char path[CLI_PATH_SIZE];
     int status = certificate_parse(authority_certificate(district->authority), &own, err);
@@ -60,9 +60,10 @@ static int renew_authority(struct renewal *renewal, struct error *err)
         status = certificate_parse(pem, &own, err);
     }
     if (status == STATUS_OK) {
-        status = orders_add_pem(district->orders, pem, err);
+        status = signed_settings_add_pem(district->settings, pem, err);
     }
-    if (status == STATUS_OK && !bytes_equal(pem, orders_authority_pem(district->orders))) {
+    if (status == STATUS_OK &&
+        !bytes_equal(pem, signed_settings_authority_pem(district->settings))) {
         (void)snprintf(path, sizeof path, "%s/ca.pem", renewal->round.context.tls);
         status = file_replace(path, pem, FILE_OF_DIRECTORY_OWNER, err);
     }
@@ -95,11 +96,12 @@ static bool is_for_same_job(const struct certificate *first, const struct certif
 }
 
 /* When the key was first certified. A renewal does not make it any newer. */
-static int64_t first_certified_s(const struct orders *orders, const struct certificate *of)
+static int64_t first_certified_s(
+    const struct signed_settings *settings, const struct certificate *of)
 {
     int64_t first_s = of->not_before_s;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct certificate *other = &orders_at(orders, i)->certificate;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct certificate *other = &signed_settings_at(settings, i)->certificate;
         if (has_key_of(other, of) && other->not_before_s < first_s) {
             first_s = other->not_before_s;
         }
@@ -109,13 +111,14 @@ static int64_t first_certified_s(const struct orders *orders, const struct certi
 
 /* A newer key for the same job means that this one was given up. Whoever shows it may have found it
  * on an old disk. */
-static bool has_newest_key(const struct orders *orders, const struct certificate *shown)
+static bool has_newest_key(const struct signed_settings *settings, const struct certificate *shown)
 {
-    int64_t since_s = first_certified_s(orders, shown);
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct certificate *other = &orders_at(orders, i)->certificate;
-        if (orders_at(orders, i)->kind == ORDER_CERTIFICATE && !has_key_of(other, shown) &&
-            is_for_same_job(shown, other) && first_certified_s(orders, other) > since_s) {
+    int64_t since_s = first_certified_s(settings, shown);
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct certificate *other = &signed_settings_at(settings, i)->certificate;
+        if (signed_settings_at(settings, i)->kind == SIGNED_CERTIFICATE &&
+            !has_key_of(other, shown) && is_for_same_job(shown, other) &&
+            first_certified_s(settings, other) > since_s) {
             return false;
         }
     }
@@ -123,25 +126,27 @@ static bool has_newest_key(const struct orders *orders, const struct certificate
 }
 
 /* A portal reports with one certificate, and fetches all that are for its key. */
-static bool fetches_orders(const struct order_round *round, const struct certificate *shown)
+static bool fetches_signed_settings(
+    const struct settings_round *round, const struct certificate *shown)
 {
-    const struct orders *orders = round->district.orders;
+    const struct signed_settings *settings = round->district.settings;
     bool fetches = shown->identity.kind == IDENTITY_NODE;
-    for (size_t i = 0; i < orders_count(orders) && !fetches; i++) {
-        const struct order *order = orders_at(orders, i);
-        fetches = has_key_of(&order->certificate, shown) && cert_use_of(round, order).is_reported;
+    for (size_t i = 0; i < signed_settings_count(settings) && !fetches; i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        fetches = has_key_of(&item->certificate, shown) && cert_use_of(round, item).is_reported;
     }
     return fetches;
 }
 
-static int certify_again(struct renewal *renewal, const struct order *shown, struct error *err)
+static int certify_again(
+    struct renewal *renewal, const struct signed_setting *shown, struct error *err)
 {
-    struct district_orders *district = &renewal->round.district;
+    struct district_settings *district = &renewal->round.district;
     struct buffer pem = {0};
-    int status =
-        authority_certify_again(district->authority, order_der(shown), renewal->now_s, &pem, err);
+    int status = authority_certify_again(
+        district->authority, signed_setting_der(shown), renewal->now_s, &pem, err);
     if (status == STATUS_OK) {
-        status = orders_add_pem(district->orders, buffer_bytes(&pem), err);
+        status = signed_settings_add_pem(district->settings, buffer_bytes(&pem), err);
     }
     buffer_deinit(&pem);
     return status;
@@ -149,22 +154,23 @@ static int certify_again(struct renewal *renewal, const struct order *shown, str
 
 /* Only a certificate that its holder shows now is renewed. The orders may lack a newer key, after a
  * restore with an old copy of the directory. */
-static int renew_one(struct renewal *renewal, const struct order *order, struct error *err)
+static int renew_one(struct renewal *renewal, const struct signed_setting *item, struct error *err)
 {
-    const struct orders *orders = renewal->round.district.orders;
-    const struct certificate *certificate = &order->certificate;
+    const struct signed_settings *settings = renewal->round.district.settings;
+    const struct certificate *certificate = &item->certificate;
     const struct identity *identity = &certificate->identity;
     const char *kind = identity_kind_text(identity->kind);
-    const struct cert_use use = cert_use_of(&renewal->round, order);
-    const struct order *longest = orders_longest(orders, certificate, renewal->now_s);
-    int64_t ends_s = (longest != NULL ? longest : order)->certificate.not_after_s;
-    bool fetches = use.is_shown && fetches_orders(&renewal->round, certificate);
-    const char *why_not = !use.is_shown        ? "not renewed: no node hears it now"
-        : !has_newest_key(orders, certificate) ? "not renewed: a newer key has this name"
+    const struct cert_use use = cert_use_of(&renewal->round, item);
+    const struct signed_setting *longest =
+        signed_settings_longest(settings, certificate, renewal->now_s);
+    int64_t ends_s = (longest != NULL ? longest : item)->certificate.not_after_s;
+    bool fetches = use.is_shown && fetches_signed_settings(&renewal->round, certificate);
+    const char *why_not = !use.is_shown          ? "not renewed: no node hears it now"
+        : !has_newest_key(settings, certificate) ? "not renewed: a newer key has this name"
         : !fetches ? "not renewed: it fetches no orders. Upgrade it, or use cert issue"
                    : NULL;
     /* A key that was given up, or a front end that calls now and then, is nothing to report. */
-    bool is_expected = use.is_reported && longest == NULL && has_newest_key(orders, certificate);
+    bool is_expected = use.is_reported && longest == NULL && has_newest_key(settings, certificate);
     if (!use.is_shown && (!is_expected || ends_s >= renewal->ends_s)) {
         return STATUS_OK;
     }
@@ -173,7 +179,7 @@ static int renew_one(struct renewal *renewal, const struct order *order, struct 
     } else if (why_not != NULL) {
         add_row(renewal, kind, identity, ends_s, why_not);
         renewal->left_out++;
-    } else if (certify_again(renewal, order, err) == STATUS_OK) {
+    } else if (certify_again(renewal, item, err) == STATUS_OK) {
         add_row(renewal, kind, identity, renewal->ends_s, "renewed");
     } else {
         return err->status;
@@ -183,8 +189,10 @@ static int renew_one(struct renewal *renewal, const struct order *order, struct 
 
 static int compare_names(const void *first, const void *second)
 {
-    const struct identity *a = &(*(const struct order *const *)first)->certificate.identity;
-    const struct identity *b = &(*(const struct order *const *)second)->certificate.identity;
+    const struct identity *a =
+        &(*(const struct signed_setting *const *)first)->certificate.identity;
+    const struct identity *b =
+        &(*(const struct signed_setting *const *)second)->certificate.identity;
     int by_name = a->kind != b->kind ? (int)a->kind - (int)b->kind : strcmp(a->name, b->name);
     return by_name != 0 ? by_name
                         : (a->schools[0] > b->schools[0]) - (a->schools[0] < b->schools[0]);
@@ -193,12 +201,13 @@ static int compare_names(const void *first, const void *second)
 /* A witness may not fetch orders, so only a new directory can bring it a longer certificate. */
 static void name_witnesses(struct renewal *renewal)
 {
-    const struct orders *orders = renewal->round.district.orders;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct certificate *certificate = &orders_at(orders, i)->certificate;
+    const struct signed_settings *settings = renewal->round.district.settings;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct certificate *certificate = &signed_settings_at(settings, i)->certificate;
         const struct identity *identity = &certificate->identity;
-        if (orders_at(orders, i)->kind == ORDER_CERTIFICATE && identity->kind == IDENTITY_WITNESS &&
-            !orders_revoked(orders, identity) && has_newest_key(orders, certificate)) {
+        if (signed_settings_at(settings, i)->kind == SIGNED_CERTIFICATE &&
+            identity->kind == IDENTITY_WITNESS && !signed_settings_revoked(settings, identity) &&
+            has_newest_key(settings, certificate)) {
             add_row(renewal, identity_kind_text(identity->kind), identity, certificate->not_after_s,
                 "kept: only cert issue renews a witness");
         }
@@ -207,22 +216,23 @@ static void name_witnesses(struct renewal *renewal)
 
 static int renew_machines(struct renewal *renewal, struct error *err)
 {
-    const struct orders *orders = renewal->round.district.orders;
+    const struct signed_settings *settings = renewal->round.district.settings;
     size_t count = 0;
     /* The set grows meanwhile, so the certificates are listed first. */
-    const struct order **list = calloc(orders_count(orders) + 1, sizeof(const struct order *));
+    const struct signed_setting **list =
+        calloc(signed_settings_count(settings) + 1, sizeof(const struct signed_setting *));
     if (list == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        if (order->kind == ORDER_CERTIFICATE && !orders_revoked(orders, identity) &&
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        if (item->kind == SIGNED_CERTIFICATE && !signed_settings_revoked(settings, identity) &&
             (identity->kind == IDENTITY_NODE || identity->kind == IDENTITY_FRONTEND)) {
-            list[count++] = order;
+            list[count++] = item;
         }
     }
-    qsort((void *)list, count, sizeof(const struct order *), compare_names);
+    qsort((void *)list, count, sizeof(const struct signed_setting *), compare_names);
     int status = STATUS_OK;
     for (size_t i = 0; i < count && status == STATUS_OK; i++) {
         status = renew_one(renewal, list[i], err);
@@ -256,31 +266,31 @@ static bool is_in_directory(const char *directory, const struct certificate *cer
 
 /* Their keys lie beside ca.key, so nobody has to show them. That of a spare copy is known by its
  * long life, and must be neither ended nor replaced. */
-static bool is_of_district(const struct renewal *renewal, const struct order *order)
+static bool is_of_district(const struct renewal *renewal, const struct signed_setting *item)
 {
-    const struct orders *orders = renewal->round.district.orders;
-    const struct certificate *certificate = &order->certificate;
-    if (order->kind != ORDER_CERTIFICATE || !district_is_own_name(certificate->identity.name) ||
-        orders_revoked(orders, &certificate->identity)) {
+    const struct signed_settings *settings = renewal->round.district.settings;
+    const struct certificate *certificate = &item->certificate;
+    if (item->kind != SIGNED_CERTIFICATE || !district_is_own_name(certificate->identity.name) ||
+        signed_settings_revoked(settings, &certificate->identity)) {
         return false;
     }
     return is_in_directory(renewal->round.context.tls, certificate) ||
         (certificate_life_is_long(certificate->not_after_s - certificate->not_before_s) &&
-            certificate->not_after_s > renewal->now_s && has_newest_key(orders, certificate));
+            certificate->not_after_s > renewal->now_s && has_newest_key(settings, certificate));
 }
 
 /* The set grows meanwhile. That moves orders only to later places, so none is missed. */
 static int renew_district(struct renewal *renewal, struct error *err)
 {
-    const struct orders *orders = renewal->round.district.orders;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        if (!is_of_district(renewal, order) || order->certificate.not_after_s >= renewal->ends_s ||
-            orders_longest(orders, &order->certificate, renewal->now_s) != NULL) {
+    const struct signed_settings *settings = renewal->round.district.settings;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        if (!is_of_district(renewal, item) || item->certificate.not_after_s >= renewal->ends_s ||
+            signed_settings_longest(settings, &item->certificate, renewal->now_s) != NULL) {
             continue;
         }
-        int status = certify_again(renewal, order, err);
+        int status = certify_again(renewal, item, err);
         if (status != STATUS_OK) {
             return status;
         }
@@ -293,7 +303,7 @@ static int renew_district(struct renewal *renewal, struct error *err)
 
 static int renew(struct renewal *renewal)
 {
-    struct order_round *round = &renewal->round;
+    struct settings_round *round = &renewal->round;
     struct error err;
     int status = renew_authority(renewal, &err);
     if (status == STATUS_OK) {
@@ -303,7 +313,7 @@ static int renew(struct renewal *renewal)
         status = renew_machines(renewal, &err);
     }
     if (status != STATUS_OK) {
-        (void)district_orders_save(&round->district);
+        (void)district_settings_save(&round->district);
         return say_error(&err);
     }
     name_witnesses(renewal);
@@ -313,7 +323,8 @@ static int renew(struct renewal *renewal)
     if (round->district.reached == 0) {
         say("only the CA and its directory are renewed, because no node reports which certificates "
             "are in use: run this again with --endpoint and an operator's certificate");
-        return district_orders_save(&round->district) == EXIT_OK ? EXIT_UNREACHABLE : EXIT_REFUSED;
+        return district_settings_save(&round->district) == EXIT_OK ? EXIT_UNREACHABLE
+                                                                   : EXIT_REFUSED;
     }
     for (unsigned i = 0; i < round->context.endpoint_count; i++) {
         if (round->status[i] == NULL || round->status[i]->certificate_order.len == 0) {
@@ -322,22 +333,22 @@ static int renew(struct renewal *renewal)
             renewal->left_out++;
         }
     }
-    int code = order_round_spread(round);
-    order_round_print(round);
+    int code = settings_round_spread(round);
+    settings_round_print(round);
     return code == EXIT_OK && renewal->left_out > 0 ? EXIT_REFUSED : code;
 }
 
 int cert_renew(const struct context *context)
 {
     static struct renewal renewal;
-    struct order_round *round = &renewal.round;
+    struct settings_round *round = &renewal.round;
     renewal.now_s = (int64_t)time(NULL);
     table_init(&renewal.table, "kind\tname\tschools\tuntil\tresult");
-    int code = order_round_open(round, context, true);
+    int code = settings_round_open(round, context, true);
     if (code == EXIT_OK) {
         code = renew(&renewal);
     }
     table_deinit(&renewal.table);
-    order_round_close(round);
+    settings_round_close(round);
     return code;
 }

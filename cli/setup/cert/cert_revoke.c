@@ -32,18 +32,18 @@ static int read_name(const struct cert_revoking *revoking, struct identity *iden
 }
 
 /* Finds the node whose certificate names this host. */
-static int find_node(const struct order_round *round, const char *host, struct identity *named)
+static int find_node(const struct settings_round *round, const char *host, struct identity *named)
 {
-    const struct orders *orders = round->district.orders;
+    const struct signed_settings *settings = round->district.settings;
     uint64_t found[2] = {0}; /* A revoked one, so that the command can be repeated; any other. */
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct order *order = orders_at(orders, i);
-        const struct identity *identity = &order->certificate.identity;
-        if (order->kind != ORDER_CERTIFICATE || identity->kind != IDENTITY_NODE ||
-            !former_member_is_certified_at(order, host)) {
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct signed_setting *item = signed_settings_at(settings, i);
+        const struct identity *identity = &item->certificate.identity;
+        if (item->kind != SIGNED_CERTIFICATE || identity->kind != IDENTITY_NODE ||
+            !former_member_is_certified_at(item, host)) {
             continue;
         }
-        const bool is_trusted = !orders_revoked(orders, identity);
+        const bool is_trusted = !signed_settings_revoked(settings, identity);
         if (is_trusted && found[1] != 0 && found[1] != identity->node) {
             say("several nodes have the host '%s': name one by its id, as zhurnalctl cert list "
                 "shows it",
@@ -63,12 +63,12 @@ static int find_node(const struct order_round *round, const char *host, struct i
     return EXIT_OK;
 }
 
-static void warn_of_slip(const struct order_round *round, const struct identity *named)
+static void warn_of_slip(const struct settings_round *round, const struct identity *named)
 {
     static struct leader_search cluster;
     if (named->kind == IDENTITY_FRONTEND) {
         (void)slip_guard_ending_portal(round, named->name, SLIP_WARNS);
-    } else if (named->kind == IDENTITY_NODE && order_round_has_member(round, named->node) &&
+    } else if (named->kind == IDENTITY_NODE && settings_round_has_member(round, named->node) &&
         leader_open(&cluster, &round->context) == EXIT_OK) {
         (void)leader_look(&cluster);
         (void)slip_guard_ending_node(&cluster, named->node, SLIP_WARNS);
@@ -77,13 +77,14 @@ static void warn_of_slip(const struct order_round *round, const struct identity 
 }
 
 /* A wrong name would leave the stolen certificate in force, and look like a success. */
-static int check_known(const struct orders *orders, const struct identity *named)
+static int check_known(const struct signed_settings *settings, const struct identity *named)
 {
-    if (orders_certify(orders, named->kind, named->name) || orders_revoked(orders, named)) {
+    if (signed_settings_certify(settings, named->kind, named->name) ||
+        signed_settings_revoked(settings, named)) {
         return EXIT_OK;
     }
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct identity *known = &orders_at(orders, i)->certificate.identity;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct identity *known = &signed_settings_at(settings, i)->certificate.identity;
         if (strcasecmp(known->name, named->name) == 0) {
             say("no certificate of %s %s is known, but one of %s %s. Nothing was revoked",
                 identity_kind_text(named->kind), named->name, identity_kind_text(known->kind),
@@ -106,12 +107,13 @@ static bool is_meant(const struct identity *revoked, const struct identity *name
             strcmp(dash + 1, named->name) == 0);
 }
 
-static void print_revoked(const struct order_round *round, const struct identity *named)
+static void print_revoked(const struct settings_round *round, const struct identity *named)
 {
-    const struct orders *orders = round->district.orders;
-    for (size_t i = 0; i < orders_count(orders); i++) {
-        const struct identity *revoked = &orders_at(orders, i)->certificate.identity;
-        if (orders_at(orders, i) != orders_revocation(orders, revoked->kind, revoked->name) ||
+    const struct signed_settings *settings = round->district.settings;
+    for (size_t i = 0; i < signed_settings_count(settings); i++) {
+        const struct identity *revoked = &signed_settings_at(settings, i)->certificate.identity;
+        if (signed_settings_at(settings, i) !=
+                signed_settings_revocation(settings, revoked->kind, revoked->name) ||
             !is_meant(revoked, named)) {
             continue;
         }
@@ -125,12 +127,12 @@ static void print_revoked(const struct order_round *round, const struct identity
     }
 }
 
-static void advise_on_dns(const struct order_round *round, const struct identity *named)
+static void advise_on_dns(const struct settings_round *round, const struct identity *named)
 {
     static struct served served;
     bool is_portal = named->kind == IDENTITY_NODE &&
-        former_member_had_portal(round->district.orders, named->node);
-    order_round_find_portals(round, &served);
+        former_member_had_portal(round->district.settings, named->node);
+    settings_round_find_portals(round, &served);
     for (size_t i = 0; named->kind == IDENTITY_FRONTEND && i < served.count; i++) {
         is_portal = is_portal || strcmp(served.portals[i].name, named->name) == 0;
     }
@@ -139,32 +141,33 @@ static void advise_on_dns(const struct order_round *round, const struct identity
     }
 }
 
-static int sign_and_spread(
-    struct order_round *round, const struct cert_revoking *revoking, const struct identity *named)
+static int sign_and_spread(struct settings_round *round, const struct cert_revoking *revoking,
+    const struct identity *named)
 {
     struct error err;
     warn_of_slip(round, named);
-    int code = revoking->anyway ? EXIT_OK : check_known(round->district.orders, named);
+    int code = revoking->anyway ? EXIT_OK : check_known(round->district.settings, named);
     code = code == EXIT_OK
         ? slip_guard_revoking(round, named->kind, named->name, revoking->why, revoking->anyway)
         : code;
     if (code != EXIT_OK) {
         return code;
     }
-    const struct orders_signer *signer = district_orders_signer(&round->district, revoking->why);
+    const struct settings_signer *signer =
+        district_settings_signer(&round->district, revoking->why);
     int status = named->kind == IDENTITY_NODE
-        ? orders_revoke_machine(signer, named->node, &err)
-        : orders_revoke(signer, named->kind, named->name, &err);
+        ? signed_settings_revoke_machine(signer, named->node, &err)
+        : signed_settings_revoke(signer, named->kind, named->name, &err);
     if (status != STATUS_OK) {
         return say_error(&err);
     }
-    code = order_round_spread(round);
+    code = settings_round_spread(round);
     if (round->district.reached > 0) {
         print_revoked(round, named);
-        order_round_print(round);
+        settings_round_print(round);
         advise_on_dns(round, named);
     }
-    if (named->kind == IDENTITY_NODE && order_round_has_member(round, named->node)) {
+    if (named->kind == IDENTITY_NODE && settings_round_has_member(round, named->node)) {
         say("the node is still a member, and gets the whole journal until you remove it: "
             "zhurnalctl "
             "member replace, or member remove");
@@ -174,19 +177,19 @@ static int sign_and_spread(
 
 int cert_revoke(const struct context *context, const struct cert_revoking *revoking)
 {
-    static struct order_round round;
+    static struct settings_round round;
     struct identity named = {0};
     int code = read_name(revoking, &named);
     if (code != EXIT_OK) {
         return code;
     }
-    code = order_round_open(&round, context, true);
+    code = settings_round_open(&round, context, true);
     if (code == EXIT_OK && named.name[0] == '\0') {
         code = find_node(&round, revoking->name, &named);
     }
     if (code == EXIT_OK) {
         code = sign_and_spread(&round, revoking, &named);
     }
-    order_round_close(&round);
+    settings_round_close(&round);
     return code;
 }

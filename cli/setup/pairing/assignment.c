@@ -43,7 +43,7 @@ static int read_authority(
     }
     status = certificate_to_pem(der, &pem, err);
     if (status == STATUS_OK) {
-        status = orders_create(&assignment->orders, buffer_bytes(&pem), err);
+        status = signed_settings_create(&assignment->settings, buffer_bytes(&pem), err);
     }
     buffer_deinit(&pem);
     return status;
@@ -62,11 +62,11 @@ static int read_lists(struct assignment *assignment, struct error *err)
             return error_set(err, STATUS_INVALID, "the address of a node is not HOST:PORT");
         }
     }
-    if (orders_hear_lineage(assignment->orders, message->lineage) != STATUS_OK) {
+    if (signed_settings_hear_lineage(assignment->settings, message->lineage) != STATUS_OK) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
     for (size_t i = 0; i < message->n_orders && status == STATUS_OK; i++) {
-        status = orders_add(assignment->orders, message->orders[i], err);
+        status = signed_settings_add(assignment->settings, message->orders[i], err);
     }
     return status;
 }
@@ -77,7 +77,7 @@ static int read_certificate(struct assignment *assignment, struct bytes der,
 {
     struct certificate certificate;
     uint8_t key_sha256[SHA256_SIZE];
-    int status = orders_add_der(assignment->orders, der, err);
+    int status = signed_settings_add_der(assignment->settings, der, err);
     if (status == STATUS_OK) {
         status = certificate_parse_der(der, &certificate, err);
     }
@@ -91,7 +91,7 @@ static int read_certificate(struct assignment *assignment, struct bytes der,
         return error_set(err, STATUS_INVALID, "the certificate of the %s is not for this machine",
             identity_kind_text(kind));
     }
-    return orders_revoked(assignment->orders, identity)
+    return signed_settings_revoked(assignment->settings, identity)
         ? error_set(
               err, STATUS_DENIED, "%s %s is revoked", identity_kind_text(kind), identity->name)
         : STATUS_OK;
@@ -223,8 +223,8 @@ int assignment_read(struct assignment *assignment, struct bytes encoded,
 
 void assignment_deinit(struct assignment *assignment)
 {
-    orders_destroy(assignment->orders);
-    assignment->orders = NULL;
+    signed_settings_destroy(assignment->settings);
+    assignment->settings = NULL;
     log_key_wipe(&assignment->log_keys);
     arena_reset(&assignment->arena);
 }

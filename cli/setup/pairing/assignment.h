@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "rpc/certs/log_key.h"
-#include "rpc/orders/orders.h"
+#include "rpc/signed_settings/signed_settings.h"
 #include <zhurnal/pairing/v1/pairing.pb-c.h>
 
 /* In a data directory: the message Restored, which join offers. */
@@ -21,7 +21,8 @@ enum {
 /* It points into itself, so do not move it. */
 struct assignment {
     const Zhurnal__Pairing__V1__Assignment *message;
-    struct orders *orders; /* Verified. They have the authority, and both certificates. */
+    struct signed_settings
+        *settings; /* Verified. They have the authority, and both certificates. */
     uint8_t cluster[UUID_SIZE];
     uint64_t node;   /* 0: the message has no node. */
     uint64_t school; /* The only school of the portal. 0: it serves all, or there is none. */

@@ -4,7 +4,7 @@
 #include "base/file.h"
 #include "cli/common/set_aside.h"
 #include "proto/credentials/keys.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 #include "storage/files/blob.h"
 #include "storage/founding.h"
 
@@ -84,7 +84,7 @@ int join_authority_prepare(
     const struct place of_portal[] = {{"cluster", "authority", portal->keys, "/ca.pem"},
         {"cluster", "certificate", portal->keys, "/frontend.pem"},
         {"cluster", "key", portal->keys, "/frontend.key"},
-        {"cluster", "orders", portal->state, "/" ORDERS_FILE},
+        {"cluster", "orders", portal->state, "/" SIGNED_SETTINGS_FILE},
         {"portal", "key", portal->keys, "/portal.key"}, {0}};
     char site[ASSIGNMENT_NAME_SIZE];
     uint64_t school;
@@ -118,7 +118,8 @@ int join_authority_admit(const struct join_machine *machine,
     const bool is_whole = (offer->node == 0 || message->node != NULL) &&
         (!machine->portal.keeps_config || message->portal != NULL);
     if ((offer->node != 0 || machine->portal.keeps_config) &&
-        (!is_whole || !machine->has_handed_back || orders_recipient(assignment->orders) == NULL)) {
+        (!is_whole || !machine->has_handed_back ||
+            signed_settings_recipient(assignment->settings) == NULL)) {
         return error_set(
             err, STATUS_DENIED, "only zhurnalctl setup can move a machine to a new CA");
     }
@@ -169,7 +170,7 @@ static bool replace_school_key(void *arg, const char *name)
 static int leave_portal(
     const struct join_machine *machine, const struct assignment *assignment, struct error *err)
 {
-    const struct order *takeover = orders_takeover(assignment->orders);
+    const struct signed_setting *takeover = signed_settings_takeover(assignment->settings);
     struct rekeying rekeying = {.directory = machine->portal.keys,
         .district_key = assignment->message->portal->key.data,
         .err = err};
@@ -192,8 +193,8 @@ static int leave_node(
     /* `check` would wait for the portals of the former authority. */
     (void)snprintf(path, sizeof path, "%s/callers", machine->node.state);
     status = status == STATUS_OK ? file_remove(path, err) : status;
-    (void)snprintf(path, sizeof path, "%s/" ORDERS_FILE, machine->node.state);
-    return status == STATUS_OK ? orders_save(assignment->orders, path, err) : status;
+    (void)snprintf(path, sizeof path, "%s/" SIGNED_SETTINGS_FILE, machine->node.state);
+    return status == STATUS_OK ? signed_settings_save(assignment->settings, path, err) : status;
 }
 
 int join_authority_leave(

@@ -5,8 +5,8 @@
 #include "cli/setup/pairing/pairing_wire.h"
 #include "journal/rules/decide.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/orders/orders_file.h"
-#include "rpc/orders/settings.h"
+#include "rpc/signed_settings/settings.h"
+#include "rpc/signed_settings/settings_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 
@@ -114,12 +114,12 @@ static void put_config(struct writing *w, struct buffer *text, bool keeps_keys)
     buffer_wipe(text);
 }
 
-static void put_orders(struct writing *w, const char *directory)
+static void put_signed_settings(struct writing *w, const char *directory)
 {
     char path[CLI_PATH_SIZE];
-    (void)snprintf(path, sizeof path, "%s/" ORDERS_FILE, directory);
+    (void)snprintf(path, sizeof path, "%s/" SIGNED_SETTINGS_FILE, directory);
     if (w->status == STATUS_OK) {
-        w->status = orders_save(w->assignment->orders, path, w->err);
+        w->status = signed_settings_save(w->assignment->settings, path, w->err);
     }
 }
 
@@ -161,7 +161,7 @@ static void put_credentials(struct writing *w, const char *kind, ProtobufCBinary
     if (w->status == STATUS_OK) {
         w->status = certificate_to_pem(bytes_of(certificate.data, certificate.len), &pem, w->err);
     }
-    put_key_file(w, "ca.pem", orders_authority_pem(w->assignment->orders));
+    put_key_file(w, "ca.pem", signed_settings_authority_pem(w->assignment->settings));
     (void)snprintf(name, sizeof name, "%s.key", kind);
     put_key_file(w, name, buffer_bytes(&w->program->key.key));
     (void)snprintf(name, sizeof name, "%s.pem", kind);
@@ -212,7 +212,7 @@ static void add_node_config(const struct writing *w, struct buffer *text)
     }
     /* The line would win over the cluster's setting for good. */
     if (message->node->slow_links &&
-        orders_setting(w->assignment->orders, settings[SETTING_LINKS].key) == NULL) {
+        signed_settings_value(w->assignment->settings, setting_table[SETTING_LINKS].key) == NULL) {
         text_buffer_add(text, "links = slow\n");
     }
     bool is_new = !message->node->founds && !founding_stands(machine->node.state);
@@ -255,7 +255,7 @@ int join_write_node(
     struct buffer config = {0};
     put_credentials(&w, "node", assignment->message->node->certificate);
     put_log_signer(&w);
-    put_orders(&w, node->keys);
+    put_signed_settings(&w, node->keys);
     make_directory(&w, machine->backups);
     add_node_config(&w, &config);
     put_config(&w, &config, false);
@@ -295,7 +295,7 @@ static void add_portal_config(const struct writing *w, struct buffer *text)
     }
     text_buffer_add(text,
         "authority = %s/ca.pem\ncertificate = %s/frontend.pem\nkey = %s/frontend.key\n"
-        "orders = %s/" ORDERS_FILE "\n\n[proxy]\naddress_header = X-Forwarded-For\n",
+        "orders = %s/" SIGNED_SETTINGS_FILE "\n\n[proxy]\naddress_header = X-Forwarded-For\n",
         keys, keys, keys, machine->portal.state);
 }
 
@@ -309,7 +309,7 @@ int join_write_portal(
     struct buffer config = {0};
     put_credentials(&w, "frontend", given->certificate);
     put_vault_key(&w, "portal.key", given->key.data);
-    put_orders(&w, portal->state);
+    put_signed_settings(&w, portal->state);
     add_portal_config(&w, &config);
     for (size_t i = 0; i < given->n_school_keys; i++) {
         char name[NAME_SIZE];

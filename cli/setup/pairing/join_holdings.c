@@ -4,7 +4,7 @@
 #include "cli/setup/pairing/pairing_wire.h"
 #include "proto/credentials/keys.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 #include "storage/disk/lock.h"
 #include "storage/files/blob.h"
 #include "storage/founding.h"
@@ -13,14 +13,14 @@
 #include <stdio.h>
 #include <unistd.h>
 
-enum { ORDERS_TEXT_MAX = PAIRING_MESSAGE_MAX / 2 };
+enum { SIGNED_SETTINGS_TEXT_MAX = PAIRING_MESSAGE_MAX / 2 };
 
 /* The message, and all that it points to. */
 struct gathering {
     struct join_machine *machine;
     struct certificate authority; /* The new one. */
     Zhurnal__Pairing__V1__Holdings message;
-    struct buffer former, orders;
+    struct buffer former, settings;
     struct note_keys log_keys;
     char log_key_texts[NOTE_KEYS_MAX][NOTE_KEY_TEXT_SIZE], *log_key_list[NOTE_KEYS_MAX];
     Zhurnal__Peer__V1__Membership *membership;
@@ -47,10 +47,10 @@ struct search {
     bool is_found;
 };
 
-static bool see_takeover(void *arg, const struct order *unchecked)
+static bool see_takeover(void *arg, const struct signed_setting *unchecked)
 {
     struct search *search = arg;
-    search->is_found = search->is_found || order_replaces(unchecked, search->key_sha256);
+    search->is_found = search->is_found || signed_setting_replaces(unchecked, search->key_sha256);
     return false;
 }
 
@@ -58,8 +58,9 @@ bool join_is_replaced(const struct join_machine *machine, const struct certifica
 {
     char path[CLI_PATH_SIZE];
     struct search search = {.key_sha256 = authority->key_sha256};
-    struct orders_loading loading = {.wants = see_takeover, .arg = &search};
-    (void)orders_load(NULL, place(machine->node.state, ORDERS_FILE, path), &loading, NULL);
+    struct settings_loading loading = {.wants = see_takeover, .arg = &search};
+    (void)signed_settings_load(
+        NULL, place(machine->node.state, SIGNED_SETTINGS_FILE, path), &loading, NULL);
     return search.is_found;
 }
 
@@ -71,26 +72,27 @@ static bool is_former(const struct gathering *g, const struct certificate *other
 }
 
 /* Restored data has no ca.pem. Its orders stand as in the log, so the last authority counts. */
-static bool see_authority(void *arg, const struct order *unchecked)
+static bool see_authority(void *arg, const struct signed_setting *unchecked)
 {
     struct gathering *g = arg;
-    if (unchecked->kind == ORDER_AUTHORITY && is_former(g, &unchecked->certificate)) {
+    if (unchecked->kind == SIGNED_AUTHORITY && is_former(g, &unchecked->certificate)) {
         buffer_clear(&g->former);
-        (void)buffer_append(&g->former, order_der(unchecked).data, order_der(unchecked).size);
+        (void)buffer_append(
+            &g->former, signed_setting_der(unchecked).data, signed_setting_der(unchecked).size);
     }
     return false;
 }
 
-static int add_orders(struct gathering *g, const struct join_program *program)
+static int add_signed_settings(struct gathering *g, const struct join_program *program)
 {
     char path[CLI_PATH_SIZE];
     struct certificate own;
     struct buffer pem = {0};
-    struct orders_loading loading = {.wants = see_authority, .arg = g};
-    int status =
-        file_read(place(program->state, ORDERS_FILE, path), ORDERS_TEXT_MAX, &g->orders, g->err);
+    struct settings_loading loading = {.wants = see_authority, .arg = g};
+    int status = file_read(place(program->state, SIGNED_SETTINGS_FILE, path),
+        SIGNED_SETTINGS_TEXT_MAX, &g->settings, g->err);
     if (status == STATUS_OK || status == STATUS_NOT_FOUND) {
-        status = orders_read_text(NULL, buffer_bytes(&g->orders), &loading, g->err);
+        status = signed_settings_read_text(NULL, buffer_bytes(&g->settings), &loading, g->err);
     }
     if (status == STATUS_OK && g->former.size == 0 &&
         pem_file_read(place(program->keys, "ca.pem", path), &pem, NULL) == STATUS_OK &&
@@ -98,7 +100,7 @@ static int add_orders(struct gathering *g, const struct join_program *program)
         status = certificate_to_der(buffer_bytes(&pem), &g->former, g->err);
     }
     buffer_deinit(&pem);
-    g->message.orders = (ProtobufCBinaryData){.data = g->orders.bytes, .len = g->orders.size};
+    g->message.orders = (ProtobufCBinaryData){.data = g->settings.bytes, .len = g->settings.size};
     g->message.former_authority =
         (ProtobufCBinaryData){.data = g->former.bytes, .len = g->former.size};
     return status;
@@ -244,7 +246,7 @@ static int gather(struct gathering *g, const Zhurnal__Pairing__V1__Offer *offer)
             "this CA was replaced, and cannot be used again. Make a new one by zhurnalctl cert "
             "init --cluster");
     }
-    int status = add_orders(g, offer->node != 0 ? &machine->node : &machine->portal);
+    int status = add_signed_settings(g, offer->node != 0 ? &machine->node : &machine->portal);
     if (status == STATUS_OK) {
         status = add_log_keys(g, g->message.was_node ? &machine->node : &machine->portal);
     }
@@ -270,7 +272,7 @@ int join_holdings(struct join_machine *machine, const Zhurnal__Pairing__V1__Offe
     machine->has_handed_back = machine->has_handed_back || status == STATUS_OK;
     zhurnal__peer__v1__membership__free_unpacked(g.membership, NULL);
     buffer_deinit(&g.former);
-    buffer_deinit(&g.orders);
+    buffer_deinit(&g.settings);
     explicit_bzero(&g, sizeof g);
     return status;
 }

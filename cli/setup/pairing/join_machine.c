@@ -5,7 +5,7 @@
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/join_door.h"
 #include "cli/setup/pairing/pairing_wire.h"
-#include "rpc/orders/orders_file.h"
+#include "rpc/signed_settings/settings_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 #include "storage/members_file.h"
@@ -283,7 +283,8 @@ static bool has_authority(const struct join_program *program, const struct assig
     struct certificate given;
     return directory_join(path, program->keys, "ca.pem") == STATUS_OK &&
         certificate_describe(path, &own, NULL) == STATUS_OK &&
-        certificate_parse(orders_authority_pem(assignment->orders), &given, NULL) == STATUS_OK &&
+        certificate_parse(signed_settings_authority_pem(assignment->settings), &given, NULL) ==
+        STATUS_OK &&
         memcmp(own.key_sha256, given.key_sha256, SHA256_SIZE) == 0;
 }
 
@@ -291,14 +292,17 @@ static bool has_authority(const struct join_program *program, const struct assig
 static bool has_signed_data(const struct join_machine *machine, const struct assignment *assignment)
 {
     char path[DIRECTORY_PATH_SIZE];
-    struct orders *orders = NULL;
+    struct signed_settings *settings = NULL;
     struct certificate given;
-    bool has = directory_join(path, machine->node.state, ORDERS_FILE) == STATUS_OK &&
-        certificate_parse(orders_authority_pem(assignment->orders), &given, NULL) == STATUS_OK &&
+    bool has = directory_join(path, machine->node.state, SIGNED_SETTINGS_FILE) == STATUS_OK &&
+        certificate_parse(signed_settings_authority_pem(assignment->settings), &given, NULL) ==
+            STATUS_OK &&
         !join_is_replaced(machine, &given) &&
-        orders_create(&orders, orders_authority_pem(assignment->orders), NULL) == STATUS_OK &&
-        orders_load(orders, path, NULL, NULL) == STATUS_OK && orders_count(orders) > 0;
-    orders_destroy(orders);
+        signed_settings_create(
+            &settings, signed_settings_authority_pem(assignment->settings), NULL) == STATUS_OK &&
+        signed_settings_load(settings, path, NULL, NULL) == STATUS_OK &&
+        signed_settings_count(settings) > 0;
+    signed_settings_destroy(settings);
     return has;
 }
 

@@ -2,8 +2,8 @@
 
 #include "base/integer.h"
 #include "tests/lib/ledger.h"
-#include "tests/lib/sim/sim_orders.h"
 #include "tests/lib/sim/sim_school.h"
+#include "tests/lib/sim/sim_settings.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -226,14 +226,14 @@ static void report(struct sim_node *node, struct apply_piece *piece)
     sim_views_applied(&member_of(node)->disk, node);
     if (piece->status == STATUS_OK && piece->upto >= member_of(node)->apply_from) {
         for (size_t i = 0; i < piece->count; i++) {
-            if (!sim_orders_is_entry(piece->results[i].entry_id)) {
+            if (!sim_settings_is_entry(piece->results[i].entry_id)) {
                 check_effect(node, &piece->results[i]);
             }
             check_stamp(node, &piece->results[i]);
         }
         check_validated(node, piece);
-        if (member_of(node)->groups->orders != NULL) {
-            sim_orders_applied(member_of(node)->groups->orders, node, piece);
+        if (member_of(node)->groups->settings != NULL) {
+            sim_settings_applied(member_of(node)->groups->settings, node, piece);
         }
     }
     member_of(node)->apply_from = 0;
@@ -301,7 +301,7 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
         .is_uncertain = world->is_uncertain,
         .members = world->members,
         .behind_max = g->behind_max,
-        .orders = g->orders != NULL ? sim_orders_start(g->orders, node) : NULL};
+        .settings = g->settings != NULL ? sim_settings_start(g->settings, node) : NULL};
     struct driver_hooks hooks = *world->hooks;
     hooks.wall_clock_ms = on_wall_clock;
     const struct group_world group_world = {.hooks = &hooks,
@@ -322,8 +322,8 @@ static int on_create(void *arg, struct sim_node *node, const struct driver_optio
     int status = group_create(&m->group, &group, &group_world, err);
     node->driver = status == STATUS_OK ? group_driver(m->group) : NULL;
     node->pending_count = 0;
-    if (status == STATUS_OK && g->orders != NULL) {
-        sim_orders_started(g->orders, node, m->group);
+    if (status == STATUS_OK && g->settings != NULL) {
+        sim_settings_started(g->settings, node, m->group);
     }
     if (status == STATUS_OK && node->full && !node->hung) {
         group_set_full(m->group, STATUS_FULL);
@@ -481,8 +481,8 @@ static void on_answer(void *arg, const struct group_answer *answer)
         g->count.not_recorded++;
         break;
     case STATUS_UNAUTHENTICATED:
-        assert(g->orders != NULL);
-        g->orders->thief_refused++;
+        assert(g->settings != NULL);
+        g->settings->thief_refused++;
         break;
     case STATUS_PRECONDITION: /* No majority of the clocks agrees. */
         if (is_reset(call->number)) {
@@ -525,7 +525,7 @@ static bool on_write(void *arg, struct sim_node *node)
 {
     struct sim_group *g = arg;
     if (g->call_count == SIM_CALLS_MAX ||
-        (g->orders != NULL && sim_orders_hold_up(g->orders, node))) {
+        (g->settings != NULL && sim_settings_hold_up(g->settings, node))) {
         return false;
     }
     uint64_t number = next_of_set_up(g, node);
@@ -548,8 +548,8 @@ static bool on_write(void *arg, struct sim_node *node)
     const Zhurnal__V1__Principal *sender =
         is_reset(number) ? &ledger_operator : sim_school_sender(number);
     const struct group_request request = {.raw = request_of(g, number, call->mark),
-        .principal = g->orders != NULL && number >= SIM_SCHOOL_SET_UP
-            ? sim_orders_write(g->orders, node, sender)
+        .principal = g->settings != NULL && number >= SIM_SCHOOL_SET_UP
+            ? sim_settings_write(g->settings, node, sender)
             : sender,
         .received_by = node->id,
         .answer = on_answer,
@@ -644,8 +644,8 @@ static void on_check(void *arg, struct sim *sim)
         }
     }
     check_epochs(sim, g, &reader);
-    if (g->orders != NULL) {
-        sim_orders_check_end(g->orders, sim, &reader);
+    if (g->settings != NULL) {
+        sim_settings_check_end(g->settings, sim, &reader);
     }
     (void)log_reader_close(&reader);
 }

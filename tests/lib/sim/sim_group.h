@@ -26,7 +26,7 @@
 enum { SIM_CALLS_MAX = 20000, SIM_READERS = 32 };
 
 struct sim_group;
-struct sim_orders;
+struct sim_settings;
 
 struct sim_call {
     struct sim_group *groups;
@@ -91,8 +91,8 @@ struct sim_group {
     struct sim_call *calls;
     size_t call_count;
     struct sim_reader readers[SIM_READERS];
-    struct sim_orders *orders; /* NULL: nobody is revoked. */
-    bool nobody_reads;         /* The test reads itself. */
+    struct sim_settings *settings; /* NULL: nobody is revoked. */
+    bool nobody_reads;             /* The test reads itself. */
     struct sim_client_entry *entries;
     uint64_t entry_count;
     uint8_t (

@@ -1,0 +1,54 @@
+/* The orders in the directory of --tls, for commands that sign or spread them.
+ *
+ *     session_open(&session, context);
+ *     district_settings_open(&district, context, true);
+ *     district_settings_exchange(&district, &session);     so that the signer knows all numbers
+ *     signed_settings_revoke(district_settings_signer(&district, why), ...);
+ *     district_settings_exchange(&district, &session);
+ *     district_settings_close(&district);
+ *
+ * Functions that return an exit code have said what is wrong. Threads: one. */
+#ifndef CLI_CLIENT_DISTRICT_SETTINGS_H
+#define CLI_CLIENT_DISTRICT_SETTINGS_H
+
+#include "cli/client/session.h"
+#include "rpc/signed_settings/settings_sign.h"
+
+struct district_settings {
+    struct signed_settings *settings;
+    struct authority *authority; /* NULL: the directory has no ca.key. */
+    uint64_t epoch;              /* For struct settings_signer. Only setup sets it. */
+    /* Of the last exchange: which endpoints have all orders, and how many these are. */
+    bool has_all[ENDPOINTS_MAX];
+    unsigned reached;
+    struct error why_not[ENDPOINTS_MAX]; /* Of each endpoint that has not. */
+
+    /* Private. */
+    char path[CLI_PATH_SIZE]; /* Empty: the orders are not kept. */
+    size_t saved, saved_version;
+    struct settings_signer signer;
+};
+
+/* Reads ca.pem and `orders`, and ca.key if it is there. must_sign: a directory without ca.key is an
+ * error. Call district_settings_close() in every case. */
+int district_settings_open(
+    struct district_settings *district, const struct context *context, bool must_sign);
+void district_settings_close(struct district_settings *district);
+
+/* For the functions of settings_sign.h, with the present time. Valid until the next call. */
+const struct settings_signer *district_settings_signer(
+    struct district_settings *district, const char *why);
+
+/* Writes the file if the set has grown. Only a directory that has ca.key or `orders` gets one. */
+int district_settings_save(struct district_settings *district);
+
+/* Saves, exchanges the orders with every endpoint that answers, and saves again. The exit code is
+ * that of saving. An endpoint that fails is no error: `reached` and `has_all` tell. */
+int district_settings_exchange(struct district_settings *district, struct cli_session *session);
+
+/* For commands that only look: adds the orders of a node, which is in this epoch, to the session's
+ * directory. Either of them may be a rehearsal's. So it gives the node nothing, and takes nothing
+ * from another epoch than the directory's. A failure is no error. */
+void district_settings_fetch(struct cli_session *session, unsigned endpoint, uint64_t epoch);
+
+#endif

@@ -1,0 +1,61 @@
+/* Brings the orders of a directory and of all members to one state, for the commands that list or
+ * sign orders. The operator names some endpoints; the other members are found by asking them.
+ *
+ * Functions that return an exit code have said what is wrong. Threads: one. */
+#ifndef CLI_CLIENT_SETTINGS_ROUND_H
+#define CLI_CLIENT_SETTINGS_ROUND_H
+
+#include "cli/client/district_settings.h"
+#include "cli/client/leader.h"
+#include "rpc/cluster_health/served.h"
+
+/* It must not move. */
+struct settings_round {
+    struct district_settings district;
+    struct context context; /* A copy, to which the addresses of members are added. */
+    bool is_online;         /* There are endpoints, and a certificate to call them with. */
+    struct cli_session session;
+    /* Each endpoint's answer to Status, of the last exchange. NULL: it gave none. */
+    const Zhurnal__V1__StatusResponse *status[ENDPOINTS_MAX];
+    struct rpc_answer answers[ENDPOINTS_MAX]; /* Private. */
+    unsigned asked;                           /* Private. */
+};
+
+/* Opens the directory and exchanges its orders. Nodes that cannot be called are no error, because
+ * the authority may be kept offline. Call settings_round_close() in every case. */
+int settings_round_open(
+    struct settings_round *round, const struct context *context, bool must_sign);
+void settings_round_close(struct settings_round *round);
+
+/* After signing: saves, exchanges again, and says which nodes lack the orders and what to do.
+ * Returns EXIT_UNREACHABLE if no node has them, and EXIT_REFUSED if a node is too old for them. */
+int settings_round_spread(struct settings_round *round);
+
+/* Asks all nodes for their status anew, to see what the orders have changed. */
+void settings_round_ask_again(struct settings_round *round);
+
+/* How many nodes the cluster has, as far as the answers tell. */
+unsigned settings_round_count_nodes(const struct settings_round *round);
+
+/* The members, as the first answer that has this node names them. NULL: it is no member. */
+const Zhurnal__V1__GroupStatus *settings_round_group_of(
+    const struct settings_round *round, uint64_t node);
+
+static inline bool settings_round_has_member(const struct settings_round *round, uint64_t node)
+{
+    return settings_round_group_of(round, node) != NULL;
+}
+
+/* The portals, as the answers tell of them. Valid until the nodes are asked again. */
+void settings_round_find_portals(const struct settings_round *round, struct served *served);
+/* The node on the portal's machine. 0: there is none. */
+uint64_t settings_round_node_of(
+    const struct settings_round *round, const struct served_portal *portal);
+/* The portal's name for people: its machine, if that is known. Returns out. */
+const char *settings_round_name_portal(const struct settings_round *round,
+    const struct served_portal *portal, char out[MACHINE_NAME_SIZE]);
+
+/* Prints how many nodes have the orders: as a sentence, or as the last line of JSON. */
+void settings_round_print(const struct settings_round *round);
+
+#endif

@@ -1,0 +1,65 @@
+/* Keeps a node's orders and callers, in the files `orders` and `callers` of its data directory.
+ *
+ * An order is in force as soon as it is in the set. The files are written on the pool, so a slow
+ * disk holds up nothing but the answer to whoever brought the order.
+ *
+ * Threads: the loop's. */
+#ifndef NODE_SERVICE_SETTINGS_STORE_H
+#define NODE_SERVICE_SETTINGS_STORE_H
+
+#include "base/directory.h"
+#include "node/service/callers.h"
+#include "node/threads/pool.h"
+#include "rpc/signed_settings/signed_settings.h"
+
+/* Waits until the set is saved as it is now, or until that has failed. The memory is the caller's.
+ */
+struct settings_store_wait {
+    void (*done)(struct settings_store_wait *wait);
+    size_t count; /* Private, like the next field. */
+    LIST_ENTRY(settings_store_wait) link;
+};
+
+/* It must not move. Zeroed at first. */
+struct settings_store {
+    struct signed_settings *settings;
+    struct callers callers;
+    struct error failure; /* Why `orders` cannot be written. Its text is empty if it can. */
+
+    /* Private. */
+    char signed_settings_path[DIRECTORY_PATH_SIZE], callers_path[DIRECTORY_PATH_SIZE];
+    size_t saved_count;
+    uint64_t retry_ms, callers_due_ms;
+    LIST_HEAD(, settings_store_wait) waiting;
+    bool is_saving;
+    struct pool_job job; /* The thread owns it and the fields below while is_saving. */
+    struct buffer signed_settings_text, callers_text;
+    size_t saving_count;
+    struct error result;
+};
+
+/* Reads both files, and the file `orders` beside the authority's certificate. It writes nothing.
+ * Call settings_store_close() in every case, when no job of the pool runs. */
+int settings_store_open(struct settings_store *settings_store, const char *data,
+    const char *authority, struct error *err);
+void settings_store_close(struct settings_store *settings_store);
+
+/* Reads the file `orders` beside the authority's certificate again. */
+void settings_store_import(struct settings_store *settings_store, const char *authority);
+
+/* For each turn of the loop: begins to save what has changed. */
+void settings_store_turn(struct settings_store *settings_store, struct pool *pool, uint64_t now_ms);
+
+/* Returns false if there is nothing to wait for; done is then never called. */
+bool settings_store_wait(struct settings_store *settings_store, struct settings_store_wait *wait);
+/* Only for one that still waits. */
+void settings_store_unwait(struct settings_store_wait *wait);
+
+/* A connection with this certificate, as DER, has begun or ended. It becomes an order. */
+void settings_store_note_caller(
+    struct settings_store *settings_store, struct bytes certificate, bool present);
+/* This certificate was refused, because it has expired. */
+void settings_store_note_expired(
+    struct settings_store *settings_store, const struct identity *identity);
+
+#endif
