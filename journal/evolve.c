@@ -10,7 +10,7 @@
 #include "journal/facts/people.h"
 #include "journal/facts/questions.h"
 #include "journal/files/file_rows.h"
-#include "journal/rules/loads.h"
+#include "journal/rules/import_turns.h"
 #include "journal/rules/validator.h"
 #include "proto/codec/wire.h"
 
@@ -112,7 +112,7 @@ static void write_other_rows(struct evolution *e)
 void evolve_end(struct evolution *e, struct bytes *places)
 {
     /* These allocate, so they are first: if they fail, nothing is written. */
-    loads_note_entry(e->facts, e->entry->draft, e->index);
+    import_turns_note_entry(e->facts, e->entry->draft, e->index);
     if (!verdicts_encode_places(e->places, e->place_count, e->arena, places)) {
         txn_fail(e->txn, e->arena->status);
     }

@@ -8,7 +8,7 @@
 #include "portal/api/closed_notice.h"
 #include "portal/api/download.h"
 #include "portal/api/genuine.h"
-#include "portal/api/loads.h"
+#include "portal/api/imports.h"
 #include "portal/api/print.h"
 #include "portal/api/proofs.h"
 #include "portal/api/question.h"
@@ -103,7 +103,7 @@ static const struct route {
     {"/api/export/report", "POST", .take = download_take_report, .users = FOR_READERS_TOO},
     {"/api/export/totals", "POST", .take = download_take_totals, .users = FOR_READERS_TOO},
     {"/api/export/person", "POST", .take = download_take_person, .users = FOR_FAMILIES_TOO},
-    {LOADS_PATH, "POST", .take = loads_take, .type = LOADS_TYPE},
+    {IMPORTS_PATH, "POST", .take = imports_take, .type = IMPORTS_TYPE},
     {ATTACHMENTS_PATH, "POST", .take = attachments_take_upload, .type = ATTACHMENTS_TYPE,
         .users = FOR_FAMILIES_TOO},
     {ATTACHMENTS_PATH, "GET", .take = attachments_take_fetch, .users = FOR_FAMILIES_TOO},
@@ -236,8 +236,8 @@ unsigned routes_admit_large(struct portal *portal, struct http_request *request)
     if (begins_with(request->path, ATTACHMENTS_PATH)) {
         return attachments_admit_large(portal, request, session);
     }
-    if (begins_with(request->path, LOADS_PATH)) {
-        request->body_max = LOADS_BODY_MAX;
+    if (begins_with(request->path, IMPORTS_PATH)) {
+        request->body_max = IMPORTS_BODY_MAX;
     }
     return calls_admit(portal, request, session, SHARE_OF_LARGE)
         ? 0

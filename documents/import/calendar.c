@@ -1,7 +1,7 @@
 /* Days without lessons, and the bells. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "documents/import/model/load_id.h"
+#include "documents/import/model/import_id.h"
 #include "documents/import/steps.h"
 
 #include <string.h>
@@ -86,7 +86,7 @@ static bool plan_day(struct lists *l, struct planned *item)
             other = at->thing;
         }
     }
-    const bool is_loaded = other != NULL && load_id_read(other->fact->ref).load != 0;
+    const bool is_loaded = other != NULL && import_id_read(other->fact->ref).import != 0;
     if (same != NULL ||
         (other != NULL && !is_loaded && is_for_all(held_event(other)->calendar_day_set))) {
         plan_stands(l, THING_YEAR);

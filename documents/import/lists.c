@@ -330,7 +330,7 @@ static void compare(struct lists *l, const void *unused)
             plan_founding(l);
         }
     }
-    l->plan->load = undo_load_to_go_on(l);
+    l->plan->import = undo_import_to_resume(l);
     finish(l);
 }
 
@@ -339,31 +339,31 @@ int lists_compare(struct lists *l)
     return guarded(l, compare, NULL);
 }
 
-static void take_back(struct lists *l, const void *load)
+static void take_back(struct lists *l, const void *import)
 {
-    l->plan->load = (uint64_t)l->options.now_ms;
+    l->plan->import = (uint64_t)l->options.now_ms;
     l->plan->takes_back = true;
-    undo_plan(l, *(const uint64_t *)load);
+    undo_plan(l, *(const uint64_t *)import);
     finish(l);
 }
 
-int lists_take_back(struct lists *l, uint64_t load)
+int lists_take_back(struct lists *l, uint64_t import)
 {
-    return guarded(l, take_back, &load);
+    return guarded(l, take_back, &import);
 }
 
-static void list_loads(struct lists *l, const void *unused)
+static void list_imports(struct lists *l, const void *unused)
 {
     (void)unused;
-    undo_list_loads(l);
+    undo_list_imports(l);
 }
 
-json_t *lists_loads(struct lists *l)
+json_t *lists_imports(struct lists *l)
 {
-    json_t *loads = guarded(l, list_loads, NULL) == STATUS_OK ? json_incref(l->json) : NULL;
+    json_t *imports = guarded(l, list_imports, NULL) == STATUS_OK ? json_incref(l->json) : NULL;
     json_decref(l->json);
     l->json = NULL;
-    return loads;
+    return imports;
 }
 
 /* ---- results ---- */
@@ -411,9 +411,9 @@ const char *lists_digest(const struct lists *l)
     return l->digest;
 }
 
-uint64_t lists_load_number(const struct lists *l)
+uint64_t lists_import_number(const struct lists *l)
 {
-    return l->plan->load;
+    return l->plan->import;
 }
 
 size_t lists_entry_count(const struct lists *l)

@@ -44,8 +44,8 @@ int lists_take_read(struct lists *lists, const Zhurnal__V1__GetRosterResponse *r
 
 /* Compares the files with the journal, and plans the entries. */
 int lists_compare(struct lists *lists);
-/* Plans the entries that take a load back. load: a number of lists_loads(); 0 is the newest. */
-int lists_take_back(struct lists *lists, uint64_t load);
+/* Plans the entries that take a load back. load: a number of lists_imports(); 0 is the newest. */
+int lists_take_back(struct lists *lists, uint64_t import);
 
 const struct lists_founding *lists_founding(const struct lists *lists);
 /* The zone with which the files would found their school. False: they name none. */
@@ -53,7 +53,7 @@ bool lists_zone(struct lists *lists, int32_t *utc_offset_minutes);
 
 /* These two return a new reference, or NULL if there is no memory. */
 json_t *lists_preview(const struct lists *lists);
-json_t *lists_loads(struct lists *lists);
+json_t *lists_imports(struct lists *lists);
 /* The same, for the screen of columns: see columns.h. Call it after lists_compare(). */
 json_t *lists_sheets(struct lists *lists);
 
@@ -64,7 +64,7 @@ const char *lists_digest(const struct lists *lists);
 
 /* The number by which this plan can be taken back once it is recorded. An earlier preview of the
  * same files has another one. */
-uint64_t lists_load_number(const struct lists *lists);
+uint64_t lists_import_number(const struct lists *lists);
 
 /* Append them in this order, and stop at the first that fails. What a list says of one pupil and
  * the parents stands in one entry. */

@@ -2,7 +2,7 @@
  * A name alone never decides. What is only near becomes a question. */
 #include "documents/import/match.h"
 
-#include "documents/import/model/load_id.h"
+#include "documents/import/model/import_id.h"
 
 #include <string.h>
 
@@ -456,8 +456,9 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
 static bool is_from_same_files(const struct lists *l, uint64_t id)
 {
     const held_fact *fact = holdings_find(l, EVENT_KIND(PERSON_REGISTERED), id, 0);
-    const struct load_id load = fact != NULL ? load_id_read(fact->fact->ref) : (struct load_id){0};
-    return load.load != 0 && load.input == l->input_mark;
+    const struct import_id import =
+        fact != NULL ? import_id_read(fact->fact->ref) : (struct import_id){0};
+    return import.import != 0 && import.input == l->input_mark;
 }
 
 /* A row without a date of birth is the pupil of that name in its own class, as long as this gives

@@ -133,7 +133,7 @@ json_t *lists_preview(const struct lists *l)
         "digest", l->digest, "events", (json_int_t)l->plan->count, "entries",
         (json_int_t)l->plan->entry_count, "fault_count",
         (json_int_t)l->sections[SECTION_FAULTS].count, "left_over", (json_int_t)l->left_over);
-    bool ok = preview != NULL && put_number(preview, "load", l->plan->load) &&
+    bool ok = preview != NULL && put_number(preview, "load", l->plan->import) &&
         put_number(preview, "index", l->holdings->index) && put_counts(preview, l) &&
         json_object_update(preview, l->json) == 0;
     for (unsigned section = 0; ok && section < SECTION_COUNT; section++) {

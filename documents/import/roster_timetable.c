@@ -39,16 +39,16 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
 }
 
 static struct timetable_page *page_of(
-    struct timetable_load *load, const struct roster_row *row, const struct list_class *named)
+    struct timetable_import *import, const struct roster_row *row, const struct list_class *named)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const uint32_t day = field_date(l, row, COLUMN_BEGIN_DATE);
     struct timetable_page *page =
-        lookup_first(&load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_ID, named->id, day));
+        lookup_first(&import->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_ID, named->id, day));
     if (page != NULL) {
         return page;
     }
-    page = timetable_add_page(load,
+    page = timetable_add_page(import,
         (struct timetable_page){.id = named->id,
             .name = named->name,
             .of_roster = named,
@@ -86,9 +86,9 @@ static void read_own_times(struct lists *l, const struct roster_row *row, struct
     }
 }
 
-static void read_row(struct timetable_load *load, const struct roster_row *row)
+static void read_row(struct timetable_import *import, const struct roster_row *row)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const struct roster_row *class = field_row(l, row, COLUMN_CLASS, ROSTER_CLASSES);
     const struct list_class *named = class != NULL ? class->thing : NULL;
     struct listed_hour hour = {.place = row->place, .room = row->fields[COLUMN_ROOM]};
@@ -110,14 +110,14 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
                 "Уроку нужна страница с предметом, а «%s» — класс"),
             row->fields[COLUMN_CLASS]);
     } else if (named != NULL && !named->is_missing) {
-        struct timetable_page *page = page_of(load, row, named);
+        struct timetable_page *page = page_of(import, row, named);
         if (page->listed->n_hours == HOURS_MAX) {
             job_fault(l, row->place, "%s",
                 SAY(l, "the page has more lessons than fit into a week",
                     "У страницы больше уроков, чем бывает в неделе"));
         } else if (!is_empty) {
             timetable_list_hour(l, page, row->place, &hour);
-            timetable_check_hour(load, &hour, named->year->week_days,
+            timetable_check_hour(import, &hour, named->year->week_days,
                 hour.to_minute != 0 || l->roster->tables[ROSTER_BELLS].count == 0 ||
                     bells_in_file(l, named->homeroom, hour.weekday, hour.slot) != NULL);
         }
@@ -126,16 +126,16 @@ static void read_row(struct timetable_load *load, const struct roster_row *row)
 
 void roster_plan_timetable(struct lists *l)
 {
-    struct timetable_load load = {.l = l, .bell_of = bells_in_file};
+    struct timetable_import import = {.l = l, .bell_of = bells_in_file};
     bool has_begun = false;
     ROSTER_EACH_TAKEN (row, l, ROSTER_TIMETABLE) {
-        read_row(&load, row);
+        read_row(&import, row);
     }
     for (const struct list_class *page = l->school->classes; page != NULL; page = page->next) {
         has_begun = has_begun || (!page->is_homeroom && holdings_is_taught(l, page->id));
     }
-    for (struct timetable_page *page = load.pages; page != NULL; page = page->next) {
+    for (struct timetable_page *page = import.pages; page != NULL; page = page->next) {
         compare_page(l, page, has_begun);
     }
-    timetable_plan_pages(&load);
+    timetable_plan_pages(&import);
 }

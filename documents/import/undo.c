@@ -2,7 +2,7 @@
 
 #include "documents/import/marks/marks.h"
 #include "documents/import/model/holdings.h"
-#include "documents/import/model/load_id.h"
+#include "documents/import/model/import_id.h"
 #include "documents/import/model/plan.h"
 #include "proto/codec/values.h"
 #include "proto/words/promotion.h"
@@ -181,7 +181,7 @@ enum { KINDS = sizeof kinds / sizeof *kinds };
 /* No load corrects a fact of these kinds, so one that is gone by a load was voided. */
 static uint64_t voided_by(const held_fact *fact)
 {
-    return held_is_in_force(fact) || fact->follows ? 0 : load_id_read(fact->gone_by).load;
+    return held_is_in_force(fact) || fact->follows ? 0 : import_id_read(fact->gone_by).import;
 }
 
 static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
@@ -195,10 +195,10 @@ static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
 }
 
 /* Whether the moves of this pupil that the load has voided still have their classes. */
-static bool undo_voids_can(struct lists *l, uint64_t load, uint64_t pupil)
+static bool undo_voids_can(struct lists *l, uint64_t import, uint64_t pupil)
 {
     LOOKUP_EACH (at, holdings_all(l, kinds[0], pupil, 0)) {
-        if (voided_by(at->thing) == load && !has_its_place(l, held_event(at->thing))) {
+        if (voided_by(at->thing) == import && !has_its_place(l, held_event(at->thing))) {
             return false;
         }
     }
@@ -232,11 +232,11 @@ static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
 }
 
 /* Plans them anew, and the groups that still exist. */
-static void undo_voids_plan(struct lists *l, uint64_t load, uint64_t pupil)
+static void undo_voids_plan(struct lists *l, uint64_t import, uint64_t pupil)
 {
     for (size_t i = 0; i < KINDS; i++) {
         LOOKUP_EACH (at, holdings_all(l, kinds[i], pupil, 0)) {
-            if (voided_by(at->thing) == load && has_its_place(l, held_event(at->thing))) {
+            if (voided_by(at->thing) == import && has_its_place(l, held_event(at->thing))) {
                 plan_anew(l, at->thing, pupil);
             }
         }
@@ -257,7 +257,7 @@ static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
  * that load, and then it is the newest. */
 static const held_fact *restored_as(struct lists *l, const held_fact *fact)
 {
-    const uint16_t undone = load_id_read(fact->fact->ref).input;
+    const uint16_t undone = import_id_read(fact->fact->ref).input;
     const struct lookup_key key = holdings_key(l, held_event(fact));
     const bool is_restored = key.kind == kinds[0] || key.kind == kinds[1] ||
         key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(PAGE_OPENED);
@@ -279,7 +279,7 @@ static const held_fact *restored_as(struct lists *l, const held_fact *fact)
 static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact)
 {
     const held_fact *origin = fact;
-    while (origin != NULL && load_id_read(origin->fact->ref).takes_back) {
+    while (origin != NULL && import_id_read(origin->fact->ref).takes_back) {
         origin = restored_as(l, origin);
     }
     return origin != NULL ? origin : fact;
@@ -287,99 +287,100 @@ static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact
 
 /* ---- loads ---- */
 
-struct load {
-    struct load_id id;
+struct import {
+    struct import_id id;
     uint64_t author, last_index;
     size_t events, persons, marks, timetables, decisions, teaching, members;
     struct undo_council council;
 };
 
-struct loads {
-    struct load **at; /* The newest first. */
+struct imports {
+    struct import **at; /* The newest first. */
     size_t count, room;
 };
 
-static uint64_t load_of(struct lists *l, const held_fact *fact)
+static uint64_t import_of(struct lists *l, const held_fact *fact)
 {
-    const struct load_id id = load_id_read(undo_voids_origin(l, fact)->fact->ref);
-    return held_is_in_force(fact) && !fact->follows && !id.takes_back ? id.load : 0;
+    const struct import_id id = import_id_read(undo_voids_origin(l, fact)->fact->ref);
+    return held_is_in_force(fact) && !fact->follows && !id.takes_back ? id.import : 0;
 }
 
 static int by_age(const void *left, const void *right)
 {
-    const struct load *a = *(struct load *const *)left;
-    const struct load *b = *(struct load *const *)right;
+    const struct import *a = *(struct import *const *)left;
+    const struct import *b = *(struct import *const *)right;
     return (a->last_index < b->last_index) - (a->last_index > b->last_index);
 }
 
-static struct loads find_loads(struct lists *l)
+static struct imports find_imports(struct lists *l)
 {
-    struct loads loads = {0};
+    struct imports imports = {0};
     struct lookup by_number = {0};
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
         const held_fact *fact = l->holdings->facts[i];
-        const struct lookup_key key = LOOKUP_KEY(0, load_of(l, fact), 0);
+        const struct lookup_key key = LOOKUP_KEY(0, import_of(l, fact), 0);
         if (key.a == 0) {
             continue;
         }
         fact = undo_voids_origin(l, fact);
-        struct load *load = lookup_first(&by_number, key);
-        if (load == NULL) {
-            load = job_array(l, 1, sizeof *load);
-            lookup_add(l, &by_number, key, load);
-            loads.at = job_grow(l, loads.at, loads.count, sizeof *loads.at, &loads.room);
-            loads.at[loads.count++] = load;
+        struct import *import = lookup_first(&by_number, key);
+        if (import == NULL) {
+            import = job_array(l, 1, sizeof *import);
+            lookup_add(l, &by_number, key, import);
+            imports.at = job_grow(l, imports.at, imports.count, sizeof *imports.at, &imports.room);
+            imports.at[imports.count++] = import;
         }
-        if (fact->index > load->last_index) {
-            load->id = load_id_read(fact->fact->ref);
-            load->id.is_last = load->id.is_last || holdings_was_finished(l, load->id.load);
-            load->author = fact->author;
-            load->last_index = fact->index;
+        if (fact->index > import->last_index) {
+            import->id = import_id_read(fact->fact->ref);
+            import->id.is_last = import->id.is_last || holdings_was_finished(l, import->id.import);
+            import->author = fact->author;
+            import->last_index = fact->index;
         }
-        load->events++;
+        import->events++;
         const int kind = (int)held_event(fact)->kind_case;
-        load->persons += kind == EVENT_KIND(PERSON_REGISTERED) ? 1 : 0;
-        load->marks += kind == EVENT_KIND(MARK_SET) || kind == EVENT_KIND(FINAL_MARK_SET) ? 1 : 0;
-        load->timetables += kind == EVENT_KIND(TIMETABLE_SET) ? 1 : 0;
-        load->decisions += kind == EVENT_KIND(YEAR_DECIDED) ? 1 : 0;
-        load->teaching +=
+        import->persons += kind == EVENT_KIND(PERSON_REGISTERED) ? 1 : 0;
+        import->marks += kind == EVENT_KIND(MARK_SET) || kind == EVENT_KIND(FINAL_MARK_SET) ? 1 : 0;
+        import->timetables += kind == EVENT_KIND(TIMETABLE_SET) ? 1 : 0;
+        import->decisions += kind == EVENT_KIND(YEAR_DECIDED) ? 1 : 0;
+        import->teaching +=
             kind == EVENT_KIND(TEACHING_ASSIGNED) || kind == EVENT_KIND(PAGE_OPENED) ? 1 : 0;
-        load->members += kind == EVENT_KIND(GROUP_JOINED) || kind == EVENT_KIND(GROUP_LEFT) ? 1 : 0;
-        undo_council_add(l, &load->council, fact);
+        import->members +=
+            kind == EVENT_KIND(GROUP_JOINED) || kind == EVENT_KIND(GROUP_LEFT) ? 1 : 0;
+        undo_council_add(l, &import->council, fact);
     }
-    if (loads.count > 1) {
-        qsort(loads.at, loads.count, sizeof *loads.at, by_age);
+    if (imports.count > 1) {
+        qsort(imports.at, imports.count, sizeof *imports.at, by_age);
     }
-    return loads;
+    return imports;
 }
 
-uint64_t undo_load_to_go_on(struct lists *l)
+uint64_t undo_import_to_resume(struct lists *l)
 {
-    const struct loads loads = find_loads(l);
-    for (size_t i = 0; i < loads.count; i++) {
-        if (!loads.at[i]->id.is_last && loads.at[i]->id.input == l->input_mark) {
-            return loads.at[i]->id.load;
+    const struct imports imports = find_imports(l);
+    for (size_t i = 0; i < imports.count; i++) {
+        if (!imports.at[i]->id.is_last && imports.at[i]->id.input == l->input_mark) {
+            return imports.at[i]->id.import;
         }
     }
     return (uint64_t)l->options.now_ms;
 }
 
-void undo_list_loads(struct lists *l)
+void undo_list_imports(struct lists *l)
 {
-    const struct loads loads = find_loads(l);
+    const struct imports imports = find_imports(l);
     l->json = json_array();
-    for (size_t i = 0; i < loads.count; i++) {
-        const struct load *load = loads.at[i];
-        const char *number = job_format(l, "%" PRIu64, load->id.load);
-        const char *author = holdings_person_name(l, load->author);
+    for (size_t i = 0; i < imports.count; i++) {
+        const struct import *import = imports.at[i];
+        const char *number = job_format(l, "%" PRIu64, import->id.import);
+        const char *author = holdings_person_name(l, import->author);
         if (json_array_append_new(l->json,
                 json_pack("{s:s, s:s, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:b, s:o*}", "load",
-                    number, "author", author, "events", (json_int_t)load->events, "persons",
-                    (json_int_t)load->persons, "marks", (json_int_t)load->marks, "timetables",
-                    (json_int_t)load->timetables, "decisions", (json_int_t)load->decisions,
-                    "teaching", (json_int_t)load->teaching, "members", (json_int_t)load->members,
-                    "finished", load->id.is_last, "council",
-                    undo_council_json(l, &load->council))) != 0) {
+                    number, "author", author, "events", (json_int_t)import->events, "persons",
+                    (json_int_t)import->persons, "marks", (json_int_t)import->marks, "timetables",
+                    (json_int_t)import->timetables, "decisions", (json_int_t)import->decisions,
+                    "teaching", (json_int_t)import->teaching, "members",
+                    (json_int_t)import->members, "finished", import->id.is_last, "council",
+                    undo_council_json(l, &import->council))) != 0) {
             longjmp(l->escape, 1);
         }
     }
@@ -479,22 +480,22 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
 /* A page that stays keeps what the load that opened it has given it. The final marks of that load
  * are taken back before the page. */
 static const char *why_page_stays(
-    struct lists *l, const struct undo *u, uint64_t page, uint64_t load)
+    struct lists *l, const struct undo *u, uint64_t page, uint64_t import)
 {
     uint64_t opened_by = 0; /* Its hours may have been corrected since. */
     HOLDINGS_EACH (at, l, PAGE_OPENED, page, 0) {
         const held_fact *fact = at->thing;
         opened_by =
-            held_event(fact)->replaces == NULL ? load_id_read(fact->fact->ref).load : opened_by;
+            held_event(fact)->replaces == NULL ? import_id_read(fact->fact->ref).import : opened_by;
     }
-    if (opened_by != load) {
+    if (opened_by != import) {
         return NULL;
     }
     if (holdings_is_taught(l, page)) {
         return SAY(l, "lessons were held", "уже есть уроки");
     }
     LOOKUP_EACH (at, lookup_all(&u->needs, LOOKUP_KEY(EVENT_KIND(FINAL_MARK_SET), page, 0))) {
-        if (load_of(l, at->thing) != load) {
+        if (import_of(l, at->thing) != import) {
             return SAY(l, "there are final marks", "уже есть итоговые отметки");
         }
     }
@@ -530,7 +531,7 @@ static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *
         has_later(l, u, holdings_all(l, EVENT_KIND(YEAR_DECIDED), key.a, 0), fact) ||
         (turns_year &&
             has_later(l, u, holdings_all(l, EVENT_KIND(GROUP_JOINED), key.a, 0), fact)) ||
-        !undo_voids_can(l, load_of(l, fact), key.a);
+        !undo_voids_can(l, import_of(l, fact), key.a);
 }
 
 /* Returns NULL if the journal lets the fact be taken back, and nothing later depends on it. */
@@ -571,7 +572,7 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
     }
     const bool is_of_page = key.kind == EVENT_KIND(PAGE_OPENED) ||
         key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(TIMETABLE_SET);
-    const char *why = is_of_page ? why_page_stays(l, u, key.a, load_of(l, fact)) : NULL;
+    const char *why = is_of_page ? why_page_stays(l, u, key.a, import_of(l, fact)) : NULL;
     if (why != NULL) {
         return why;
     }
@@ -733,10 +734,10 @@ static void restore_posts(struct lists *l, struct undo *u, const held_fact *succ
         if (e->kind_case != EVENT_KIND(TEACHING_ASSIGNED) || held_is_in_force(fact)) {
             continue;
         }
-        const struct load_id by = load_id_read(fact->gone_by);
+        const struct import_id by = import_id_read(fact->gone_by);
         const struct lookup_key key = holdings_key(l, e);
         const struct lookup_key mark = LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0);
-        if (by.load == load_of(l, successor) && !by.takes_back &&
+        if (by.import == import_of(l, successor) && !by.takes_back &&
             lookup_first(&u->marks, mark) == NULL &&
             !has_later(l, u, holdings_all(l, key.kind, key.a, key.b), fact) &&
             !has_later(l, u, holdings_all(l, EVENT_KIND(STAFF_DISMISSED), key.b, 0), fact)) {
@@ -795,7 +796,7 @@ static struct lookup_key key_of_pupil(struct lists *l, const held_fact *fact)
 
 /* A pupil's moves and decision go back in one entry, which also restores what they have replaced.
  * So do the groups. */
-static void take_back_all(struct lists *l, struct undo *u, uint64_t load)
+static void take_back_all(struct lists *l, struct undo *u, uint64_t import)
 {
     for (size_t i = 0; i < u->count; i++) {
         if (key_of_pupil(l, u->facts[i]).a != 0) {
@@ -814,7 +815,7 @@ static void take_back_all(struct lists *l, struct undo *u, uint64_t load)
                 take_back(l, u, at->thing);
             }
             if (l->plan->count == planned) {
-                undo_voids_plan(l, load, pupil);
+                undo_voids_plan(l, import, pupil);
             }
             plan_join(l, false);
         }
@@ -828,12 +829,12 @@ static int newest_first(const void *left, const void *right, void *l)
     return (int)held_is_after(b, a) - (int)held_is_after(a, b);
 }
 
-void undo_plan(struct lists *l, uint64_t load)
+void undo_plan(struct lists *l, uint64_t import)
 {
-    const struct loads loads = find_loads(l);
+    const struct imports imports = find_imports(l);
     struct undo u = {0};
-    load = load == 0 && loads.count > 0 ? loads.at[0]->id.load : load;
-    l->input_mark = (uint16_t)load; /* For restored_as(). */
+    import = import == 0 && imports.count > 0 ? imports.at[0]->id.import : import;
+    l->input_mark = (uint16_t)import; /* For restored_as(). */
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
         const held_fact *fact = l->holdings->facts[i];
         if (held_is_in_force(fact)) {
@@ -841,7 +842,7 @@ void undo_plan(struct lists *l, uint64_t load)
         } else {
             lookup_add(l, &u.replaced, holdings_key_of_ref(fact->fact->ref), fact);
         }
-        if (load != 0 && load_of(l, fact) == load) {
+        if (import != 0 && import_of(l, fact) == import) {
             u.facts = job_grow(l, u.facts, u.count, sizeof *u.facts, &u.room);
             u.facts[u.count++] = fact;
             const uint64_t index = undo_voids_origin(l, fact)->index;
@@ -858,9 +859,9 @@ void undo_plan(struct lists *l, uint64_t load)
     }
     qsort_r(u.facts, u.count, sizeof *u.facts, newest_first, l);
     marks_take_back(l, u.facts, u.count);
-    take_back_all(l, &u, load);
+    take_back_all(l, &u, import);
     /* A load records nothing that the journal has, so no trace shows what a later file repeated. */
-    if (l->plan->count > 0 && loads.count > 0 && load != loads.at[0]->id.load) {
+    if (l->plan->count > 0 && imports.count > 0 && import != imports.at[0]->id.import) {
         job_warn(l, NOWHERE, "%s",
             SAY(l,
                 "other imports followed this one, and what their files repeated is undone with it: "

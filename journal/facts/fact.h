@@ -57,13 +57,13 @@ enum fact_row_kind {
     ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
-    ROW_LAST_LOAD = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
-    ROW_DIGESTS = 35,   /* (hour): its newest DigestProgress alone. */
-    ROW_AUDITS = 36,    /* (): each AuditRecorded, and each page for the founder. */
-    ROW_CARDS = 37,     /* (person): its cards of codes. */
-    ROW_DRAWS = 38,     /* (person, index of the card): the sessions that have drawn its numbers. */
-    ROW_SESSIONS = 39,  /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
-    ROW_DISOWNED = 40,  /* (person): EntriesDisowned. */
+    ROW_LAST_IMPORT = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
+    ROW_DIGESTS = 35,     /* (hour): its newest DigestProgress alone. */
+    ROW_AUDITS = 36,      /* (): each AuditRecorded, and each page for the founder. */
+    ROW_CARDS = 37,       /* (person): its cards of codes. */
+    ROW_DRAWS = 38,    /* (person, index of the card): the sessions that have drawn its numbers. */
+    ROW_SESSIONS = 39, /* (person, accounts_day()): SessionBegun and SessionConfirmed. */
+    ROW_DISOWNED = 40, /* (person): EntriesDisowned. */
     ROW_DISOWNINGS = 41,   /* (accounts_period()): the same, of the whole school. */
     ROW_AUTHORED = 42,     /* It holds no facts: see journal/authored.h. */
     ROW_RESETS = 43,       /* It holds no facts: see clock_resets.h. */
@@ -502,7 +502,7 @@ static inline uint64_t fact_row_hash(const struct fact_row *row)
 static inline bool fact_row_is_single(enum fact_row_kind kind)
 {
     return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTICES ||
-        kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK || kind == ROW_LAST_LOAD ||
+        kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK || kind == ROW_LAST_IMPORT ||
         kind == ROW_DIGESTS || kind == ROW_DAYS_TOLD;
 }
 

@@ -246,7 +246,7 @@ static bool unpack(struct facts *facts, struct loaded_row *loaded, uint32_t coun
 /* A row that is found in `row_cache` stays packed. Persons and classes are put there only if their
  * beginning alone is asked for. Most other questions are about a pupil or a guardian, and do not
  * come again soon. */
-static void load(
+static void fill_row(
     struct facts *facts, struct loaded_row *loaded, struct arena *arena, bool only_beginning)
 {
     const struct fact_row *row = &loaded->row;
@@ -291,7 +291,7 @@ static bool note_use(struct facts *facts, struct loaded_row *loaded)
 }
 
 /* NULL: txn has failed. */
-static struct loaded_row *load_row(
+static struct loaded_row *read_stored_row(
     struct facts *facts, struct facts_rows *rows, const struct fact_row *row, bool only_beginning)
 {
     struct loaded_row *loaded = arena_take_as(rows->arena, sizeof *loaded, COST_ROW);
@@ -301,7 +301,7 @@ static struct loaded_row *load_row(
     }
     *loaded =
         (struct loaded_row){.row = *row, .turn = rows->arena == facts->arena ? facts->turn : 0};
-    load(facts, loaded, rows->arena, only_beginning);
+    fill_row(facts, loaded, rows->arena, only_beginning);
     if (facts->txn->status != STATUS_OK) {
         return NULL;
     }
@@ -324,7 +324,7 @@ static struct loaded_row *search_row(struct facts *facts, enum fact_row_kind kin
         loaded = loaded->next;
     }
     if (loaded == NULL) {
-        loaded = load_row(facts, rows, row, only_beginning);
+        loaded = read_stored_row(facts, rows, row, only_beginning);
     }
     if (loaded == NULL || !note_use(facts, loaded)) {
         return NULL;

@@ -10,8 +10,8 @@
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/quote.h"
 #include "journal/reads/shared/spans.h"
+#include "journal/rules/import_turns.h"
 #include "journal/rules/imports.h"
-#include "journal/rules/loads.h"
 #include "journal/rules/records.h"
 
 #include <inttypes.h>
@@ -522,11 +522,11 @@ static bool read_token(const char *token, size_t *number, uint64_t *from)
     return *end == '\0' && *number < COUNT(parts);
 }
 
-static bool add_last_load(struct roster_answer *a)
+static bool add_last_import(struct roster_answer *a)
 {
     uint8_t *id = arena_alloc(a->source->arena, ENTRY_ID_SIZE);
     if (id != NULL && a->out->level >= LEVEL_OF_SECOND_YEAR) {
-        loads_last_entry(&a->source->facts, id);
+        import_turns_last_entry(&a->source->facts, id);
         a->out->last_load = (ProtobufCBinaryData){.data = id, .len = ENTRY_ID_SIZE};
     }
     return id != NULL;
@@ -556,7 +556,7 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
         a.of_year = facts_with_history(&a.source->facts, ROW_NAMED_BY, a.only_year, 0);
     }
     a.kept_from = imports_kept_from(&a.source->facts);
-    bool ok = add_last_load(&a) &&
+    bool ok = add_last_import(&a) &&
         (asked->token[0] != '\0' ||
             (add_left_to_head(&a) && (!asked->with_records || add_records(&a))));
     for (; ok && number < COUNT(parts) && a.out->next_token[0] == '\0'; number++, from = 0) {

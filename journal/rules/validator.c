@@ -8,8 +8,8 @@
 #include "journal/facts/restate.h"
 #include "journal/rules/corrections.h"
 #include "journal/rules/deadlines.h"
+#include "journal/rules/import_turns.h"
 #include "journal/rules/imports.h"
-#include "journal/rules/loads.h"
 #include "journal/rules/rights.h"
 
 #include <assert.h>
@@ -72,7 +72,7 @@ bool validate_entry(struct validation *j)
     j->number = 0;
     j->today = deadlines_day_at(j->facts, j->entry->recorded_at_ms);
     return check_school(j) && rights_check_actor(j) && check_actor_is_kept(j) &&
-        loads_check_turn(j) && check_mix(j);
+        import_turns_check(j) && check_mix(j);
 }
 
 /* ---- one event ---- */

@@ -80,19 +80,19 @@ struct run {
 };
 
 static char preview[4 * TEXT_SIZE];
-static char load_names[TEXT_SIZE]; /* The steps of the loads that the last run has found. */
+static char import_names[TEXT_SIZE]; /* The steps of the loads that the last run has found. */
 
-static void note_loads(struct lists *l)
+static void note_imports(struct lists *l)
 {
-    json_t *loads = lists_loads(l);
-    load_names[0] = '\0';
-    for (size_t i = 0; i < json_array_size(loads); i++) {
-        const json_t *council = json_object_get(json_array_get(loads, i), "council");
+    json_t *imports = lists_imports(l);
+    import_names[0] = '\0';
+    for (size_t i = 0; i < json_array_size(imports); i++) {
+        const json_t *council = json_object_get(json_array_get(imports, i), "council");
         if (council != NULL) {
-            ADD(load_names, "%s;", json_string_value(json_object_get(council, "step")));
+            ADD(import_names, "%s;", json_string_value(json_object_get(council, "step")));
         }
     }
-    json_decref(loads);
+    json_decref(imports);
 }
 
 static void append(struct rules_fixture *f, const struct lists_entry *entry)
@@ -133,7 +133,7 @@ static int run(struct rules_fixture *f, struct run how)
             STATUS_OK);
     }
     if (how.table == NULL) {
-        note_loads(l);
+        note_imports(l);
     }
     assert_int_equal(how.table != NULL ? lists_compare(l) : lists_take_back(l, 0), STATUS_OK);
     json_t *json = lists_preview(l);
@@ -149,8 +149,8 @@ static int run(struct rules_fixture *f, struct run how)
     return count;
 }
 
-#define LOAD(f, rows) run(f, (struct run){.table = HEADER rows})
-#define UNDO(f)       run(f, (struct run){0})
+#define IMPORT(f, rows) run(f, (struct run){.table = HEADER rows})
+#define UNDO(f)         run(f, (struct run){0})
 
 /* ---- what the journal says ---- */
 
@@ -196,18 +196,19 @@ static void a_summer_leaves_nobody_behind(void **state)
     struct rules_fixture *f = *state;
     prepare(f);
     assert_true(
-        LOAD(
+        IMPORT(
             f, "41;PROMOTED;6Б\n42;CONDITIONAL\n43;KEPT\n44;PROMOTED\n45;PROMOTED\n46;ADMITTED\n") >
         0);
     assert_string_equal(places(f, ANNA), "PROMOTED waiting;");
     assert_string_equal(places(f, 46), "- undecided;");
     rules_wait_until(f, JUNE, AT(9, 0));
-    LOAD(f,
+    IMPORT(f,
         "46;GRADUATED\n47;GRADUATED\n48;GRADUATED\n49;EXAMS_IN_SEPTEMBER\n50;GRADUATED\n51;"
         "GRADUATED\n");
     assert_string_equal(places(f, 46), "GRADUATED undecided;");
     open_year(f, NEXT_YEAR);
-    LOAD(f, "41;;;;\n42;;;;\n43;;;;\n44;;;;\n45;;;;\n46;;10А\n47;;;COLLEGE;Педколледж\n48;;10 а\n");
+    IMPORT(
+        f, "41;;;;\n42;;;;\n43;;;;\n44;;;;\n45;;;;\n46;;10А\n47;;;COLLEGE;Педколледж\n48;;10 а\n");
     assert_string_equal(places(f, 0),
         "PROMOTED 5А;PROMOTED 5А;PROMOTED 6Б;CONDITIONAL 6А;KEPT 5А;GRADUATED 10А;"
         "GRADUATED left Педколледж;GRADUATED 10А;EXAMS_IN_SEPTEMBER exams;GRADUATED left "
@@ -217,7 +218,7 @@ static void a_summer_leaves_nobody_behind(void **state)
     rules_wait_until(f, 20280527, AT(9, 0));
     assert_int_equal(results_of(f, NEXT_YEAR, VERA)->pupils[0]->proposal, YEAR_DECISION(PROMOTED));
     open_year(f, THIRD_YEAR);
-    LOAD(f, "43;PROMOTED\n");
+    IMPORT(f, "43;PROMOTED\n");
     assert_string_equal(results_of(f, NEXT_YEAR, VERA)->pupils[0]->next_class_name, "6А");
     assert_int_equal(run(f, (struct run){.table = HEADER "43;KEPT;5А\n", .year = "2026/27"}), 0);
     assert_string_equal(places(f, VERA), "KEPT 5А;");
@@ -228,12 +229,12 @@ static void keeping_a_pupil_voids_the_move_until_lessons_begin(void **state)
     struct rules_fixture *f = *state;
     prepare(f);
     open_year(f, NEXT_YEAR);
-    LOAD(f, "41;PROMOTED\n42;CONDITIONAL\n");
+    IMPORT(f, "41;PROMOTED\n42;CONDITIONAL\n");
     STORY(f, DEPUTY, SEPTEMBER,
         "{'group_formed': {'group': %d, 'year': %d, 'name': '6А, 1'}}, {'group_joined': {'group': "
         "%d, 'pupil': 42}}",
         GROUP, NEXT_YEAR, GROUP);
-    LOAD(f, "42;KEPT\n");
+    IMPORT(f, "42;KEPT\n");
     assert_non_null(strstr(preview, "Группы нового года отменяются"));
     assert_string_equal(places(f, BORIS), "KEPT 5А;");
     assert_int_equal(movements(f, "Бакаев"), 1);
@@ -243,7 +244,7 @@ static void keeping_a_pupil_voids_the_move_until_lessons_begin(void **state)
 
     rules_wait_until(f, OCTOBER, AT(9, 0));
     teach(f, results_of(f, YEAR, BORIS)->pupils[0]->next_class_id, OCTOBER);
-    LOAD(f, "42;KEPT\n");
+    IMPORT(f, "42;KEPT\n");
     assert_int_equal(movements(f, "13.10.2027 | Бакаев | переведён | 6А | 5А"), 1);
 }
 
@@ -251,7 +252,7 @@ static void a_late_decision_moves_from_the_day_that_is_named(void **state)
 {
     struct rules_fixture *f = *state;
     prepare(f);
-    LOAD(f, "41;PROMOTED\n");
+    IMPORT(f, "41;PROMOTED\n");
     open_year(f, NEXT_YEAR);
     rules_wait_until(f, OCTOBER, AT(9, 0));
     struct run late = {
@@ -271,15 +272,15 @@ static void a_late_decision_moves_from_the_day_that_is_named(void **state)
     assert_non_null(strstr(preview, "20.09.2027 уже прошёл"));
 }
 
-static void loads_are_taken_back_one_after_the_other(void **state)
+static void imports_are_taken_back_one_after_the_other(void **state)
 {
     static const char *const before[] = {"GRADUATED left Лицей;", "GRADUATED 10А;", "- undecided;"};
     struct rules_fixture *f = *state;
     prepare(f);
     open_year(f, NEXT_YEAR);
-    LOAD(f, "46;GRADUATED;10А\n");
-    LOAD(f, "46;;;OTHER_SCHOOL;Лицей\n");
-    LOAD(f, "46;;10Б\n");
+    IMPORT(f, "46;GRADUATED;10А\n");
+    IMPORT(f, "46;;;OTHER_SCHOOL;Лицей\n");
+    IMPORT(f, "46;;10Б\n");
     for (size_t i = 0; i < 3; i++) {
         assert_int_equal(UNDO(f), 1);
         assert_string_equal(places(f, 46), before[i]);
@@ -287,7 +288,7 @@ static void loads_are_taken_back_one_after_the_other(void **state)
     assert_int_equal(UNDO(f), -1);
 }
 
-static void a_load_is_named_by_a_step_only_if_all_of_it_fits_there(void **state)
+static void an_import_is_named_by_a_step_only_if_all_of_it_fits_there(void **state)
 {
     static const char *const cases[][2] = {
         {HEADER "41;PROMOTED;6А\n42;KEPT;5А\n", "Итоги года;"},
@@ -306,7 +307,7 @@ static void a_load_is_named_by_a_step_only_if_all_of_it_fits_there(void **state)
         print_message("%s", cases[i][0]);
         assert_true(run(f, (struct run){.table = cases[i][0]}) > 0);
         assert_true(UNDO(f) > 0);
-        assert_string_equal(load_names, cases[i][1]);
+        assert_string_equal(import_names, cases[i][1]);
     }
 }
 
@@ -315,13 +316,13 @@ static void an_old_table_brings_nobody_back(void **state)
     struct rules_fixture *f = *state;
     prepare(f);
     open_year(f, NEXT_YEAR);
-    LOAD(f, "41;PROMOTED;6А\n");
+    IMPORT(f, "41;PROMOTED;6А\n");
     STORY(f, SECRETARY, JUNE, "{'pupil_left': {'pupil': 41, 'class_id': 110}}");
-    assert_int_equal(LOAD(f, "41;PROMOTED;6А\n"), 0);
-    assert_int_equal(LOAD(f, "41;;;;\n"), 0);
+    assert_int_equal(IMPORT(f, "41;PROMOTED;6А\n"), 0);
+    assert_int_equal(IMPORT(f, "41;;;;\n"), 0);
     /* Nor does a first decision, from a screen that was opened before the pupil left. */
     STORY(f, SECRETARY, JUNE, "{'pupil_left': {'pupil': 42, 'class_id': 110}}");
-    LOAD(f, "42;PROMOTED;6А\n");
+    IMPORT(f, "42;PROMOTED;6А\n");
     assert_string_equal(places(f, BORIS), "PROMOTED left ;");
 }
 
@@ -334,13 +335,13 @@ static void a_merged_pupil_is_kept_like_any_other(void **state)
     STORY(f, DEPUTY, SEPTEMBER,
         "{'class_formed': {'class_id': %d, 'year': %d, 'grade': 6, 'letter': 'А'}}", FIRST_CLASS,
         NEXT_YEAR);
-    LOAD(f, "41;PROMOTED\n");
+    IMPORT(f, "41;PROMOTED\n");
     for (int pupil = ANNA; pupil <= BORIS; pupil++) {
         STORY(f, DEPUTY, SEPTEMBER, STORY_PERSON "," STORY_ENROL, FREE_ID + pupil, FREE_ID + pupil,
             FIRST_CLASS);
         STORY(f, HEAD, MAY, STORY_MERGE, pupil, FREE_ID + pupil);
     }
-    LOAD(f, "41;KEPT\n42;KEPT\n");
+    IMPORT(f, "41;KEPT\n42;KEPT\n");
     assert_string_equal(places(f, ANNA), "KEPT 5А;");
     assert_string_equal(places(f, BORIS), "KEPT 5А;");
     UNDO(f);
@@ -370,7 +371,7 @@ static void level_10_moves_pupils_without_decisions(void **state)
     prepare(f);
     open_year(f, NEXT_YEAR);
     for (int entries = 2; entries >= 0; entries -= 2) {
-        assert_int_equal(LOAD(f, "41;PROMOTED\n46;GRADUATED;;COLLEGE;Лицей\n"), entries);
+        assert_int_equal(IMPORT(f, "41;PROMOTED\n46;GRADUATED;;COLLEGE;Лицей\n"), entries);
     }
     assert_non_null(strstr(preview, "уровень возможностей 11"));
     assert_string_equal(places(f, ANNA), "- 6А;");
@@ -430,7 +431,7 @@ static void add_row(struct summer *s, int i)
     }
 }
 
-static void load_any(struct summer *s)
+static void import_any(struct summer *s)
 {
     char before[TEXT_SIZE] = "";
     ADD(before, "%s", places(s->f, 0));
@@ -487,7 +488,7 @@ static void take_step(struct summer *s)
             (unsigned long long)(has_come ? row.next_class_id : row.class_id));
         s->has_others = true;
     } else {
-        load_any(s);
+        import_any(s);
     }
 }
 
@@ -660,8 +661,8 @@ int main(void)
         TEST(a_summer_leaves_nobody_behind),
         TEST(keeping_a_pupil_voids_the_move_until_lessons_begin),
         TEST(a_late_decision_moves_from_the_day_that_is_named),
-        TEST(loads_are_taken_back_one_after_the_other),
-        TEST(a_load_is_named_by_a_step_only_if_all_of_it_fits_there),
+        TEST(imports_are_taken_back_one_after_the_other),
+        TEST(an_import_is_named_by_a_step_only_if_all_of_it_fits_there),
         TEST(an_old_table_brings_nobody_back),
         TEST(a_merged_pupil_is_kept_like_any_other),
         TEST(a_faulty_table_records_nothing),

@@ -32,7 +32,7 @@ struct loaded {
     bool warns_of_level;
 };
 
-static struct loaded load(struct rules_fixture *f, const char *const tables[TABLES][2])
+static struct loaded import(struct rules_fixture *f, const char *const tables[TABLES][2])
 {
     struct lists *l = lists_new(&(struct lists_options){.school = LEDGER_SCHOOL,
         .person = DEPUTY,
@@ -82,20 +82,20 @@ static const Zhurnal__V1__PlannedLesson *read_club(struct rules_fixture *f)
     return day->lessons[0];
 }
 
-static void below_level_13_the_load_warns_and_a_later_one_adds_them(void **state)
+static void below_level_13_the_import_warns_and_a_later_one_adds_them(void **state)
 {
     struct rules_fixture *f = *state;
     rules_raise_level(f, 12);
-    assert_true(load(f, club).warns_of_level);
+    assert_true(import(f, club).warns_of_level);
     assert_int_equal(read_club(f)->page->subject_kind, 0);
-    assert_int_equal(load(f, club).entries, 0);
+    assert_int_equal(import(f, club).entries, 0);
 
     rules_raise_level(f, 13);
-    assert_false(load(f, club).warns_of_level);
+    assert_false(import(f, club).warns_of_level);
     assert_int_equal(
         read_club(f)->page->subject_kind, ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_CLUB);
     assert_int_equal(read_club(f)->from_minute, 15 * 60);
-    assert_int_equal(load(f, club).entries, 0);
+    assert_int_equal(import(f, club).entries, 0);
 }
 
 /* How many subjects the newest HalfYearMarksSet names. */
@@ -119,12 +119,12 @@ static void half_years_are_loaded_from_level_13_on(void **state)
 {
     struct rules_fixture *f = *state;
     rules_raise_level(f, 12);
-    assert_true(load(f, half_years).warns_of_level);
+    assert_true(import(f, half_years).warns_of_level);
     rules_raise_level(f, 13);
     assert_int_equal(count_half_years(f), 0);
-    assert_false(load(f, half_years).warns_of_level);
+    assert_false(import(f, half_years).warns_of_level);
     assert_int_equal(count_half_years(f), 2);
-    assert_int_equal(load(f, half_years).entries, 0);
+    assert_int_equal(import(f, half_years).entries, 0);
 }
 
 static void a_subject_with_a_final_mark_keeps_its_quarters(void **state)
@@ -133,15 +133,15 @@ static void a_subject_with_a_final_mark_keeps_its_quarters(void **state)
     STORY(f, SECRETARY, MONDAY,
         "{'marks_brought': {'pupil': 41, 'subject': 120, 'period': 101, "
         "'final_mark': {'mark_kind': 1, 'number': 4}}}");
-    (void)load(f, half_years);
+    (void)import(f, half_years);
     assert_int_equal(count_half_years(f), 1);
-    assert_int_equal(load(f, half_years).entries, 0);
+    assert_int_equal(import(f, half_years).entries, 0);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(below_level_13_the_load_warns_and_a_later_one_adds_them,
+        cmocka_unit_test_setup_teardown(below_level_13_the_import_warns_and_a_later_one_adds_them,
             rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             half_years_are_loaded_from_level_13_on, rules_set_up_at_level_4, rules_tear_down),

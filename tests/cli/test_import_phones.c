@@ -11,7 +11,7 @@
     "ФИО;Класс;Мать;Отец;Телефон\nРогов Лев;5А;" PARENTS "\nРогова Ада;5А;" PARENTS phone "\n"
 
 /* NULL takes the newest load back. Returns the number of entries. */
-static size_t load(struct rules_fixture *f, const char *table)
+static size_t import(struct rules_fixture *f, const char *table)
 {
     struct lists *l = lists_new(&(struct lists_options){.school = LEDGER_SCHOOL,
         .person = DEPUTY,
@@ -54,30 +54,30 @@ static const Zhurnal__V1__Person *mother(struct rules_fixture *f)
 static void a_new_number_is_taken_but_no_old_or_hidden_one(void **state)
 {
     struct rules_fixture *f = *state;
-    load(f, LIST("89001234567"));
+    import(f, LIST("89001234567"));
     assert_string_equal(mother(f)->phone, "+7 900 123-45-67");
-    assert_int_equal(load(f, LIST("+7 (900) 1234567")), 0);
-    assert_int_equal(load(f, LIST("")), 0);
-    load(f, LIST("89007654321"));
+    assert_int_equal(import(f, LIST("+7 (900) 1234567")), 0);
+    assert_int_equal(import(f, LIST("")), 0);
+    import(f, LIST("89007654321"));
     assert_string_equal(mother(f)->phone, "+7 900 765-43-21");
-    assert_int_equal(load(f, LIST("89001234567")), 0);
-    load(f, NULL);
+    assert_int_equal(import(f, LIST("89001234567")), 0);
+    import(f, NULL);
     assert_string_equal(mother(f)->phone, "+7 900 123-45-67");
     STORY(f, HEAD, SET_UP_DAY,
         "{'texts_blocked': {'person': '%" PRIu64 "', 'categories': [2], 'reason': 2}}",
         mother(f)->person);
-    assert_int_equal(load(f, LIST("89001234567")), 0);
+    assert_int_equal(import(f, LIST("89001234567")), 0);
 }
 
 static void below_level_12_the_list_loads_without_them(void **state)
 {
     struct rules_fixture *f = *state;
     rules_raise_level(f, 11);
-    load(f, LIST("89001234567"));
+    import(f, LIST("89001234567"));
     assert_string_equal(mother(f)->phone, "");
-    assert_int_equal(load(f, LIST("89001234567")), 0);
+    assert_int_equal(import(f, LIST("89001234567")), 0);
     rules_raise_level(f, 12);
-    load(f, LIST("89001234567"));
+    import(f, LIST("89001234567"));
     assert_string_equal(mother(f)->phone, "+7 900 123-45-67");
 }
 

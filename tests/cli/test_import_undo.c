@@ -2,7 +2,7 @@
  * fixture is recorded as an import, then the example of one event, and then the undo. Nothing here
  * names a kind of event, so a new kind is tried by itself. */
 #include "documents/import/lists.h"
-#include "documents/import/model/load_id.h"
+#include "documents/import/model/import_id.h"
 #include "journal/entry/kind.h"
 #include "proto/codec/encode.h"
 #include "tests/lib/event_examples.h"
@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-enum { LOAD = 1000, OWN_PAGE = 134 };
+enum { IMPORT = 1000, OWN_PAGE = 134 };
 
 /* An undo that keeps a thing for one reason would hide that it misses another. So each example is
  * tried in the school that has least. A period keeps its year, and the school of the examples has a
@@ -31,8 +31,8 @@ static struct bytes as_import(struct bytes encoded)
     const Zhurnal__V1__Event *first = request->draft->events[0];
     if (request->draft->actor != NULL && first->day == SET_UP_DAY &&
         first->kind_case != KIND(ROLE_GRANTED)) {
-        load_id_write(
-            &(struct load_id){.load = LOAD, .number = ++number}, request->draft->entry_id.data);
+        import_id_write(&(struct import_id){.import = IMPORT, .number = ++number},
+            request->draft->entry_id.data);
     }
     const size_t size = zhurnal__v1__append_request__pack(request, packed);
     zhurnal__v1__append_request__free_unpacked(request, NULL);
@@ -92,7 +92,7 @@ static struct undone undo(struct rules_fixture *f)
             views_read_as(f, 0, 0, VIEWS_CALL(get_roster, reads_get_roster), request);
         assert_int_equal(lists_take_read(l, roster), STATUS_OK);
     }
-    assert_int_equal(lists_take_back(l, LOAD), STATUS_OK);
+    assert_int_equal(lists_take_back(l, IMPORT), STATUS_OK);
     assert_true(lists_entry_count(l) > 0);
     json_t *preview = lists_preview(l);
     struct undone undone = {.kept = json_array_size(json_object_get(preview, "kept"))};

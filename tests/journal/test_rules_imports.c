@@ -96,7 +96,7 @@ static void the_office_changes_only_what_it_has_copied(void **state)
     assert_int_equal(story_void(f, HEAD, OLD_DAY, own), RULE_KEPT_HERE);
 }
 
-static void a_load_is_taken_back_by_voiding_its_lessons(void **state)
+static void an_import_is_taken_back_by_voiding_its_lessons(void **state)
 {
     struct rules_fixture *f = *state;
     assert_int_equal(story_void(f, DEPUTY, OLD_DAY, copy_lesson(f)), 0);
@@ -202,7 +202,7 @@ static void families_get_no_notice_of_old_marks(void **state)
 }
 
 /* The head or the teacher records something, in an entry that names the last one of a load. */
-static enum rule load_after(struct rules_fixture *f, uint64_t person, struct rules_event last)
+static enum rule import_after(struct rules_fixture *f, uint64_t person, struct rules_event last)
 {
     struct school_draft *draft = rules_begin(f, person,
         person == HEAD ? ZHURNAL__V1__ROLE__ROLE_HEAD : ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER,
@@ -226,26 +226,26 @@ static ProtobufCBinaryData last_load(struct rules_fixture *f)
     return roster->last_load;
 }
 
-static void loads_take_turns_from_level_11_on(void **state)
+static void imports_take_turns_from_level_11_on(void **state)
 {
     struct rules_fixture *f = *state;
     const struct rules_event none = {0};
     rules_raise_level(f, 10);
     rules_hold_lesson(f, LESSON, MONDAY, 1);
     assert_int_equal(last_load(f).len, 0);
-    assert_int_equal(load_after(f, HEAD, none), 0);
-    assert_int_equal(load_after(f, HEAD, none), 0);
+    assert_int_equal(import_after(f, HEAD, none), 0);
+    assert_int_equal(import_after(f, HEAD, none), 0);
     rules_raise_level(f, 11);
     assert_int_equal(last_load(f).len, ENTRY_ID_SIZE);
-    assert_int_equal(load_after(f, TEACHER, none), RULE_ROLE_MAY_NOT);
-    assert_int_equal(load_after(f, HEAD, none), 0);
+    assert_int_equal(import_after(f, TEACHER, none), RULE_ROLE_MAY_NOT);
+    assert_int_equal(import_after(f, HEAD, none), 0);
     const struct rules_event first = rules_event(f, 1);
-    assert_int_equal(load_after(f, HEAD, none), RULE_LOAD_OUTDATED);
+    assert_int_equal(import_after(f, HEAD, none), RULE_LOAD_OUTDATED);
     /* Neither a refused entry nor one of no load takes a turn. */
     STORY(f, HEAD, MONDAY, "{'person_registered': {'person': 900}}");
     assert_memory_equal(last_load(f).data, first.entry_id, ENTRY_ID_SIZE);
-    assert_int_equal(load_after(f, HEAD, first), 0);
-    assert_int_equal(load_after(f, HEAD, first), RULE_LOAD_OUTDATED);
+    assert_int_equal(import_after(f, HEAD, first), 0);
+    assert_int_equal(import_after(f, HEAD, first), RULE_LOAD_OUTDATED);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, rules_tear_down)
@@ -255,14 +255,14 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(old_marks_count_like_all_others_and_are_no_teachers),
         TEST(the_office_changes_only_what_it_has_copied),
-        TEST(a_load_is_taken_back_by_voiding_its_lessons),
+        TEST(an_import_is_taken_back_by_voiding_its_lessons),
         TEST(the_first_day_never_moves_over_a_teachers_lesson),
         TEST(a_sign_off_stops_imports_only_where_a_teacher_has_kept_the_page),
         TEST(the_final_mark_of_the_running_period_is_the_teachers_from_the_first_lesson_on),
         TEST(earlier_days_count_against_nobody),
         TEST(families_get_no_notice_of_old_marks),
         cmocka_unit_test_setup_teardown(
-            loads_take_turns_from_level_11_on, rules_set_up_at_level_4, rules_tear_down),
+            imports_take_turns_from_level_11_on, rules_set_up_at_level_4, rules_tear_down),
     };
     return cmocka_run_group_tests_name("journal/rules/imports", tests, NULL, NULL);
 }

@@ -489,7 +489,7 @@ static void without_the_heads_links_a_secretary_makes_herself_a_parent(void **st
     assert_int_equal(access_void(f, BY_THE_SECRETARY, rules_event(f, 1)), RULE_HEAD_LINKS);
 }
 
-static void the_roster_tells_a_load_what_is_left_to_the_head(void **state)
+static void the_roster_tells_an_import_what_is_left_to_the_head(void **state)
 {
     struct rules_fixture *f = *state;
     Zhurnal__V1__GetRosterRequest request = ZHURNAL__V1__GET_ROSTER_REQUEST__INIT;
@@ -531,7 +531,7 @@ int main(void)
         TEST(without_the_heads_renames_a_secretary_moves_results),
         TEST(a_corrected_registration_is_a_new_name_too),
         TEST(without_the_heads_links_a_secretary_makes_herself_a_parent),
-        TEST(the_roster_tells_a_load_what_is_left_to_the_head),
+        TEST(the_roster_tells_an_import_what_is_left_to_the_head),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -446,7 +446,7 @@ static int begin(struct import *import, bool founds)
     import->lists = lists_new(&(struct lists_options){.school = request->school,
         .founds = founds,
         .is_large = request->large,
-        .takes_back = request->undo || request->lists_loads,
+        .takes_back = request->undo || request->lists_imports,
         .now_ms = wall_clock_ms(),
         .answers = import->answers});
     if (import->lists == NULL) {
@@ -596,7 +596,7 @@ static int show_and_record(struct import *import, json_t *preview)
     return code;
 }
 
-static int load(struct import *import)
+static int former(struct import *import)
 {
     const struct import_request *request = &import->request;
     int code = begin(import, false);
@@ -604,19 +604,19 @@ static int load(struct import *import)
     code = code == EXIT_OK ? import_read_journal(&import->session, import->lists,
                                  import->head != 0 ? import->head : UINT64_MAX)
                            : code;
-    if (code == EXIT_OK && !request->lists_loads) {
-        code = import_status(request->undo ? lists_take_back(import->lists, request->load)
+    if (code == EXIT_OK && !request->lists_imports) {
+        code = import_status(request->undo ? lists_take_back(import->lists, request->former)
                                            : lists_compare(import->lists));
     }
     if (code != EXIT_OK) {
         return code;
     }
     json_t *value =
-        request->lists_loads ? lists_loads(import->lists) : lists_preview(import->lists);
-    code = value == NULL        ? import_status(STATUS_NO_MEMORY)
-        : !request->lists_loads ? show_and_record(import, value)
-        : import->context.json  ? import_show_json(value)
-                                : import_show_loads(value);
+        request->lists_imports ? lists_imports(import->lists) : lists_preview(import->lists);
+    code = value == NULL          ? import_status(STATUS_NO_MEMORY)
+        : !request->lists_imports ? show_and_record(import, value)
+        : import->context.json    ? import_show_json(value)
+                                  : import_show_former(value);
     json_decref(value);
     return code;
 }
@@ -638,7 +638,7 @@ static int with_session(struct import *import)
         say("name the school by --school ID");
         code = EXIT_WRONG_USE;
     } else {
-        code = request->found ? found(import) : load(import);
+        code = request->found ? found(import) : former(import);
     }
     session_close(&import->session);
     return code;
@@ -702,7 +702,7 @@ static bool take_answer(void *arg, const char *text)
 static int run(const struct context *context, int argc, char **argv)
 {
     struct error err;
-    if (given.found + given.undo + given.lists_loads > 1 || (given.lists_loads && argc > 0)) {
+    if (given.found + given.undo + given.lists_imports > 1 || (given.lists_imports && argc > 0)) {
         say("--found, --undo and --loads exclude each other, and --loads takes no file");
         return EXIT_WRONG_USE;
     }
@@ -711,16 +711,16 @@ static int run(const struct context *context, int argc, char **argv)
         return EXIT_WRONG_USE;
     }
     if (given.undo && argc > 0 &&
-        option_rows_number("undo", argv[0], 1, 0, &given.load, &err) != STATUS_OK) {
+        option_rows_number("undo", argv[0], 1, 0, &given.former, &err) != STATUS_OK) {
         say("--undo takes the number of an import, which 'zhurnalctl import --loads' shows");
         return EXIT_WRONG_USE;
     }
-    if (!given.undo && !given.lists_loads && argc == 0) {
+    if (!given.undo && !given.lists_imports && argc == 0) {
         say("name a JSON file, a table, a zip, or a directory of CSV files: see 'zhurnalctl import "
             "--help'");
         return EXIT_WRONG_USE;
     }
-    given.path = given.undo || given.lists_loads ? NULL : argv[0];
+    given.path = given.undo || given.lists_imports ? NULL : argv[0];
     return import_run(context, &given);
 }
 
@@ -733,7 +733,7 @@ static const struct option_row options[] = {
     {"markups", .text = &given.markups},
     {"save-markup", .text = &given.save_markup},
     {"large", .flag = &given.large},
-    {"loads", .flag = &given.lists_loads},
+    {"loads", .flag = &given.lists_imports},
     {"undo", .flag = &given.undo},
     {0},
 };

@@ -9,12 +9,12 @@
 enum { IMPORT_NAME_SIZE = 512 };
 
 struct import_request {
-    const char *path; /* NULL with undo and lists_loads. */
+    const char *path; /* NULL with undo and lists_imports. */
     uint64_t school;  /* 0: that of the file. */
     bool found, dry_run, large, all_notes;
-    bool undo, lists_loads;
-    uint64_t load; /* To take back. 0: the newest. */
-    bool quiet;    /* It prints nothing on standard output. */
+    bool undo, lists_imports;
+    uint64_t former; /* To take back. 0: the newest. */
+    bool quiet;      /* It prints nothing on standard output. */
     const char *const *answers;
     size_t answer_count;
     const char *markups;     /* The file of saved markups. Optional. */

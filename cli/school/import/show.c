@@ -376,17 +376,17 @@ int import_show_plan(const json_t *preview, bool takes_back)
     return code;
 }
 
-int import_show_loads(const json_t *loads)
+int import_show_former(const json_t *imports)
 {
     struct cli_table table;
     table_init(&table, "LOAD\tBEGUN (UTC)\tBY\t>NEW PERSONS\t>EVENTS\tSTATE");
-    for (size_t i = 0; i < json_array_size(loads); i++) {
-        const json_t *load = json_array_get(loads, i);
+    for (size_t i = 0; i < json_array_size(imports); i++) {
+        const json_t *import = json_array_get(imports, i);
         char time[TIME_TEXT_SIZE];
-        (void)time_text(strtoll(text_of(load, "load"), NULL, 10), TIME_AS_MINUTE, time);
-        table_add(&table, "%s\t%s\t%s\t%lld\t%lld\t%s", text_of(load, "load"), time,
-            text_of(load, "author"), number_of(load, "persons"), number_of(load, "events"),
-            json_is_true(json_object_get(load, "finished")) ? "finished" : "interrupted");
+        (void)time_text(strtoll(text_of(import, "load"), NULL, 10), TIME_AS_MINUTE, time);
+        table_add(&table, "%s\t%s\t%s\t%lld\t%lld\t%s", text_of(import, "load"), time,
+            text_of(import, "author"), number_of(import, "persons"), number_of(import, "events"),
+            json_is_true(json_object_get(import, "finished")) ? "finished" : "interrupted");
     }
     const int status = table_write(&table, stdout);
     table_deinit(&table);

@@ -13,7 +13,7 @@ void import_show_questions(const json_t *preview, bool takes_back, bool folds);
 int import_show_plan(const json_t *preview, bool takes_back);
 /* On standard error, after the others: why nothing is recorded. */
 void import_show_refusal(const json_t *preview, const char *path);
-int import_show_loads(const json_t *loads);
+int import_show_former(const json_t *imports);
 int import_show_json(const json_t *value);
 /* The markup of each sheet, and each table as it will be recorded, on standard output. */
 void import_show_tables(const json_t *preview);

@@ -215,7 +215,7 @@ void marks_plan(struct lists *l)
     }
     struct old_marks m = {.l = l};
     struct holdings *before = l->holdings;
-    l->holdings = school_after_load(&m);
+    l->holdings = school_after_import(&m);
     results_collect(&m);
     class_tables_collect(&m);
     job_take_notes(l);

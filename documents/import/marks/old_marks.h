@@ -142,7 +142,7 @@ void old_count_new(
 
 /* Files the journal's old marks in m->lookup. Returns holdings that have all other facts, and the
  * planned events as if they were recorded. */
-struct holdings *school_after_load(struct old_marks *m);
+struct holdings *school_after_import(struct old_marks *m);
 
 /* Files one such fact. Returns false for a fact of another kind. */
 bool school_file_old_fact(struct old_marks *m, const held_fact *fact);

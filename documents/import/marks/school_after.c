@@ -117,7 +117,7 @@ static void assume_persons(struct assumed *a)
     }
 }
 
-struct holdings *school_after_load(struct old_marks *m)
+struct holdings *school_after_import(struct old_marks *m)
 {
     struct lists *l = m->l;
     struct holdings *before = l->holdings;

@@ -1,5 +1,5 @@
 /* Cuts the plan into entries, each with its actor and its id. */
-#include "documents/import/model/load_id.h"
+#include "documents/import/model/import_id.h"
 #include "documents/import/model/plan.h"
 #include "documents/import/model/roster.h"
 
@@ -113,11 +113,11 @@ static Zhurnal__V1__Draft *draft_of(struct lists *l, const struct run *run, uint
     }
     draft->actor = actor_of(l, run->rank);
     draft->last_load = entry_before(l);
-    load_id_write(&(struct load_id){.load = l->plan->load,
-                      .input = l->input_mark,
-                      .number = number,
-                      .is_last = run->end == NULL,
-                      .takes_back = l->plan->takes_back},
+    import_id_write(&(struct import_id){.import = l->plan->import,
+                        .input = l->input_mark,
+                        .number = number,
+                        .is_last = run->end == NULL,
+                        .takes_back = l->plan->takes_back},
         id);
     return draft;
 }

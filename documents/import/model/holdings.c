@@ -1,7 +1,7 @@
 #include "documents/import/model/holdings.h"
 
 #include "base/civil_day.h"
-#include "documents/import/model/load_id.h"
+#include "documents/import/model/import_id.h"
 #include "documents/tables/person_name.h"
 #include "documents/tables/values.h"
 #include "proto/feature_levels.h"
@@ -154,9 +154,9 @@ static void take_fact(struct lists *l, const held_fact *fact)
         return;
     }
     const Zhurnal__V1__Event *event = held_event(fact);
-    const struct load_id load = load_id_read(fact->fact->ref);
-    if (load.is_last) {
-        (void)lookup_claim(l, &h->lookup, LOOKUP_KEY(FINISHED, load.load, 0), fact);
+    const struct import_id import = import_id_read(fact->fact->ref);
+    if (import.is_last) {
+        (void)lookup_claim(l, &h->lookup, LOOKUP_KEY(FINISHED, import.import, 0), fact);
     }
     if (event->kind_case == EVENT_KIND(ROLE_GRANTED)) {
         lookup_add(l, &h->lookup, LOOKUP_KEY(EVER_GRANTED, event->role_granted->person, 0), fact);
@@ -164,7 +164,7 @@ static void take_fact(struct lists *l, const held_fact *fact)
     if (event->kind_case == EVENT_KIND(PERSONS_MERGED) && held_is_in_force(fact)) {
         lookup_add(l, &h->lookup, LOOKUP_KEY(KEPT_AS, event->persons_merged->dropped, 0), fact);
     }
-    if (held_is_in_force(fact) || !load_id_read(fact->gone_by).takes_back) {
+    if (held_is_in_force(fact) || !import_id_read(fact->gone_by).takes_back) {
         h->facts = job_grow(l, h->facts, h->fact_count, sizeof *h->facts, &h->fact_room);
         h->facts[h->fact_count++] = fact;
     }
@@ -334,9 +334,9 @@ uint32_t holdings_shift(const struct lists *l, const Zhurnal__V1__ClassFormed *c
     return change != NULL ? held_event(change)->class_shift_set->shift : class->shift;
 }
 
-bool holdings_was_finished(const struct lists *l, uint64_t load)
+bool holdings_was_finished(const struct lists *l, uint64_t import)
 {
-    return holdings_all(l, FINISHED, load, 0) != NULL;
+    return holdings_all(l, FINISHED, import, 0) != NULL;
 }
 
 bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response)

@@ -123,7 +123,7 @@ const struct lookup_item *holdings_links_of(const struct lists *l, uint64_t guar
 /* One of the pupils to whom the person is or was linked, or 0. */
 uint64_t holdings_child_of(const struct lists *l, uint64_t guardian);
 /* Whether the last entry of this load was recorded, even if it was taken back since. */
-bool holdings_was_finished(const struct lists *l, uint64_t load);
+bool holdings_was_finished(const struct lists *l, uint64_t import);
 /* From level 10 on the cluster knows the removal of a person, bells of a shift, and days of a
  * grade. Level 11 adds the council's decisions and why a pupil leaves, and level 12 telephones. */
 bool holdings_is_of_level(const struct lists *l, uint32_t level);

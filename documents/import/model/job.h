@@ -72,7 +72,7 @@ struct lists {
     struct markups markups;              /* Its answers are those of `options`. */
     struct people_list people;           /* The rows of plain lists. */
     struct people_options people_options;
-    struct timetable_load *timetable; /* NULL unless the files are a timetable. */
+    struct timetable_import *timetable; /* NULL unless the files are a timetable. */
     struct lists_founding founding;
     bool is_unreadable;  /* The files have faults that hide what they say. */
     uint16_t input_mark; /* Tells this input from most others. */

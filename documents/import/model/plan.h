@@ -52,7 +52,7 @@ struct list_plan {
     size_t standing[THING_COUNT], added[THING_COUNT], withheld[THING_COUNT];
     bool is_joining, has_joined;
     uint64_t head, secretary; /* In whose names the command line records. */
-    uint64_t load;
+    uint64_t import;
     bool takes_back;
     struct lists_entry *entries;
     size_t entry_count, entry_room;

@@ -27,14 +27,15 @@ bool timetable_fits(struct lists *l)
 }
 
 /* The year is the one of that day, or else the next one. */
-static void find_day(struct timetable_load *load)
+static void find_day(struct timetable_import *import)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const char *answer = job_answer(l, "day");
-    load->day = l->today;
+    import->day = l->today;
     if (answer != NULL &&
-        (value_date(answer, &(struct value_dates){.near = l->today}, &load->day) != VALUE_DATE_OK ||
-            load->day < l->today)) {
+        (value_date(answer, &(struct value_dates){.near = l->today}, &import->day) !=
+                VALUE_DATE_OK ||
+            import->day < l->today)) {
         job_fault(l, NOWHERE,
             SAY(l, "a timetable cannot begin on %s: it never changes a day that is past",
                 "Расписание не может начаться %s: прошедшие дни загрузка не меняет"),
@@ -43,17 +44,17 @@ static void find_day(struct timetable_load *load)
     }
     IN_FORCE_EACH (at, l, SCHOOL_YEAR_OPENED, 0, 0) {
         const Zhurnal__V1__SchoolYearOpened *year = held_event(at->thing)->school_year_opened;
-        if (year->last_day >= load->day &&
-            (load->year == NULL || year->first_day < load->year->first_day)) {
-            load->year = year;
+        if (year->last_day >= import->day &&
+            (import->year == NULL || year->first_day < import->year->first_day)) {
+            import->year = year;
         }
     }
-    if (load->year == NULL) {
+    if (import->year == NULL) {
         job_fault(l, NOWHERE, "%s",
             SAY(l, "the journal has no school year for the timetable: open the year first",
                 "Учебный год ещё не открыт. Откройте его в разделе «Школа»"));
-    } else if (load->day < load->year->first_day) {
-        load->day = load->year->first_day;
+    } else if (import->day < import->year->first_day) {
+        import->day = import->year->first_day;
     }
 }
 
@@ -98,47 +99,47 @@ static const char *teachers_text(struct lists *l, const struct timetable_teacher
     return text;
 }
 
-static void plan_page(struct timetable_load *load, const struct timetable_page *page)
+static void plan_page(struct timetable_import *import, const struct timetable_page *page)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     (void)plan_open_page(l,
-        &(struct new_page){page->place, page->id, load->year->year, page->subject, page->class->id,
-            page->group, page->division, page->group_name, page->division_name,
+        &(struct new_page){page->place, page->id, import->year->year, page->subject,
+            page->class->id, page->group, page->division, page->group_name, page->division_name,
             page->two_week_hours});
-    load->new_groups += page->group != 0;
+    import->new_groups += page->group != 0;
 }
 
 /* A post that has not begun before the timetable's day cannot end on the day before. It is voided
  * instead. Returns such a post, unless a TeachingEnded refers to it. */
 static const held_fact *post_to_void(
-    const struct timetable_load *load, uint64_t page, uint64_t teacher)
+    const struct timetable_import *import, uint64_t page, uint64_t teacher)
 {
     const held_fact *last = NULL;
-    IN_FORCE_EACH (at, load->l, TEACHING_ASSIGNED, page, teacher) {
+    IN_FORCE_EACH (at, import->l, TEACHING_ASSIGNED, page, teacher) {
         last = at->thing;
     }
     const bool is_post =
         last != NULL && held_event(last)->kind_case == EVENT_KIND(TEACHING_ASSIGNED);
-    return is_post && held_event(last)->teaching_assigned->from_day >= load->day ? last : NULL;
+    return is_post && held_event(last)->teaching_assigned->from_day >= import->day ? last : NULL;
 }
 
-static bool can_end_posts(const struct timetable_load *load, const struct timetable_page *page)
+static bool can_end_posts(const struct timetable_import *import, const struct timetable_page *page)
 {
     bool can = true;
     for (size_t i = 0; i < page->teachers.count; i++) {
         const struct held_spans spans = holdings_spans(
-            load->l, EVENT_KIND(TEACHING_ASSIGNED), page->id, page->teachers.at[i]->id);
+            import->l, EVENT_KIND(TEACHING_ASSIGNED), page->id, page->teachers.at[i]->id);
         can = can && spans.count > 0 &&
-            (spans.at[spans.count - 1].from < load->day ||
-                post_to_void(load, page->id, page->teachers.at[i]->id) != NULL);
+            (spans.at[spans.count - 1].from < import->day ||
+                post_to_void(import, page->id, page->teachers.at[i]->id) != NULL);
     }
     return can;
 }
 
 static const char *ask_about_teachers(
-    const struct timetable_load *load, const struct timetable_page *page)
+    const struct timetable_import *import, const struct timetable_page *page)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const char *named = teachers_text(l, &page->named);
     struct job_note *note = job_note(l, SECTION_QUESTIONS, page->place,
         SAY(l, "the file has the teacher %s, and the journal %s",
@@ -146,7 +147,7 @@ static const char *ask_about_teachers(
         named, teachers_text(l, &page->teachers));
     note->name = page->name;
     job_choice(l, note, "journal", SAY(l, "as in the journal", "Оставить как в журнале"));
-    const bool can_change = can_end_posts(load, page);
+    const bool can_change = can_end_posts(import, page);
     if (can_change) {
         job_choice(l, note, "file", SAY(l, "as in the file", "Сменить учителя"));
     }
@@ -156,9 +157,9 @@ static const char *ask_about_teachers(
         can_change && job_answer_is(l, "teachers", "file") ? "file" : NULL);
 }
 
-static void end_posts(const struct timetable_load *load, struct timetable_page *page)
+static void end_posts(const struct timetable_import *import, struct timetable_page *page)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     size_t kept = 0;
     for (size_t i = 0; i < page->teachers.count; i++) {
         const struct timetable_teacher *teacher = page->teachers.at[i];
@@ -166,7 +167,7 @@ static void end_posts(const struct timetable_load *load, struct timetable_page *
             page->teachers.at[kept++] = teacher;
             continue;
         }
-        const held_fact *post = post_to_void(load, page->id, teacher->id);
+        const held_fact *post = post_to_void(import, page->id, teacher->id);
         struct planned *item;
         if (post != NULL) {
             item = plan_void(l, THING_PAGES, page->place, post);
@@ -176,20 +177,20 @@ static void end_posts(const struct timetable_load *load, struct timetable_page *
             item = PLAN_MAKE(l, PAGES, page->place, l->today, TEACHING_ENDED);
             item->event->teaching_ended->teacher = teacher->id;
             item->event->teaching_ended->page = page->id;
-            item->event->teaching_ended->last_day = holdings_day_after(load->day, -1);
+            item->event->teaching_ended->last_day = holdings_day_after(import->day, -1);
         }
         (void)plan_add(l, item);
     }
     page->teachers.count = kept;
 }
 
-static void drop_dismissed(const struct timetable_load *load, struct timetable_page *page)
+static void drop_dismissed(const struct timetable_import *import, struct timetable_page *page)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     size_t kept = 0;
     for (size_t i = 0; i < page->named.count; i++) {
         const struct timetable_teacher *teacher = page->named.at[i];
-        if (holdings_is_dismissed(l, teacher->id, load->day)) {
+        if (holdings_is_dismissed(l, teacher->id, import->day)) {
             job_note(l, SECTION_WARNINGS, page->place,
                 SAY(l, "%s is dismissed, and does not get the page",
                     "%s: сотрудник уволен. Назначьте учителя в разделе «Сотрудники»"),
@@ -203,21 +204,21 @@ static void drop_dismissed(const struct timetable_load *load, struct timetable_p
 }
 
 /* Returns the names of the teachers who are new on the page. */
-static const char *plan_teachers(const struct timetable_load *load, struct timetable_page *page)
+static const char *plan_teachers(const struct timetable_import *import, struct timetable_page *page)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const char *text = "";
     bool differs = false;
-    drop_dismissed(load, page);
+    drop_dismissed(import, page);
     for (size_t i = 0; i < page->named.count; i++) {
         differs |= page->named.at[i]->id != 0 &&
             !timetable_has_teacher(&page->teachers, page->named.at[i]);
     }
     if (page->teachers.count > 0) {
-        const char *answer = differs ? ask_about_teachers(load, page) : "";
+        const char *answer = differs ? ask_about_teachers(import, page) : "";
         page->is_asked = differs && answer[0] == '\0';
         if (strcmp(answer, "file") == 0) {
-            end_posts(load, page);
+            end_posts(import, page);
         } else if (strcmp(answer, "both") != 0) {
             return text;
         }
@@ -228,7 +229,7 @@ static const char *plan_teachers(const struct timetable_load *load, struct timet
             struct planned *item = PLAN_MAKE(l, PAGES, page->place, l->today, TEACHING_ASSIGNED);
             item->event->teaching_assigned->teacher = teacher->id;
             item->event->teaching_assigned->page = page->id;
-            item->event->teaching_assigned->from_day = load->day;
+            item->event->teaching_assigned->from_day = import->day;
             (void)plan_add(l, item);
             text = joined(l, text, teacher->name);
         }
@@ -272,9 +273,9 @@ static void name_page(
     }
 }
 
-static void plan_hours(struct timetable_load *load, struct timetable_page *page)
+static void plan_hours(struct timetable_import *import, struct timetable_page *page)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const char *gone = gets_hours(page) ? hours_text(l, page->held, page->listed) : "";
     const char *text = change_text(l, gone, hours_text(l, page->listed, page->held));
     const char *skip = job_key(l, "skip", NOWHERE, page->name);
@@ -283,17 +284,17 @@ static void plan_hours(struct timetable_load *load, struct timetable_page *page)
     const bool has_other_hours = text[0] != '\0' || (page->listed != NULL && page->held == NULL);
     plan_join(l, true);
     if (page->is_new && !is_skipped) {
-        plan_page(load, page);
+        plan_page(import, page);
     }
     if (has_other_hours && !is_skipped) {
         struct planned *item = PLAN_MAKE(
-            l, TIMETABLE, page->place, page->day != 0 ? page->day : load->day, TIMETABLE_SET);
+            l, TIMETABLE, page->place, page->day != 0 ? page->day : import->day, TIMETABLE_SET);
         item->event->timetable_set->page = page->id;
         page->result = item->event->timetable_set =
             page->listed != NULL ? page->listed : item->event->timetable_set;
         text = plan_add(l, item) ? text : "";
     }
-    const char *teachers = is_skipped ? "" : plan_teachers(load, page);
+    const char *teachers = is_skipped ? "" : plan_teachers(import, page);
     const char *hours = is_skipped ? "" : timetable_plan_load_hours(l, page);
     plan_join(l, false);
     text = hours[0] != '\0' ? joined(l, text, hours) : text;
@@ -320,30 +321,30 @@ static void plan_hours(struct timetable_load *load, struct timetable_page *page)
     }
 }
 
-void timetable_plan_pages(struct timetable_load *load)
+void timetable_plan_pages(struct timetable_import *import)
 {
-    for (struct timetable_page *page = load->pages; page != NULL; page = page->next) {
+    for (struct timetable_page *page = import->pages; page != NULL; page = page->next) {
         if (gets_hours(page) || page->is_in_load) {
-            plan_hours(load, page);
+            plan_hours(import, page);
         }
     }
     /* A warning for each group would hide all others. The new pages name them. */
-    if (load->new_groups > 0) {
-        job_warn(load->l, NOWHERE,
-            SAY(load->l, "new groups, which have no pupils yet: %zu",
+    if (import->new_groups > 0) {
+        job_warn(import->l, NOWHERE,
+            SAY(import->l, "new groups, which have no pupils yet: %zu",
                 "Новых групп: %zu. Отметьте их учеников: «Расписание», «Учебные группы». До этого "
                 "их уроков не будет в расписании класса"),
-            load->new_groups);
+            import->new_groups);
     }
-    timetable_warn_of_clashes(load);
+    timetable_warn_of_clashes(import);
 }
 
 /* The shift changes with the timetable, so that the days before keep their times and their pay. */
-static void plan_shift_change(const struct timetable_load *load, struct timetable_class *class,
+static void plan_shift_change(const struct timetable_import *import, struct timetable_class *class,
     unsigned shift, struct place place)
 {
-    struct lists *l = load->l;
-    struct planned *item = PLAN_MAKE(l, CLASSES, place, load->day, CLASS_SHIFT_SET);
+    struct lists *l = import->l;
+    struct planned *item = PLAN_MAKE(l, CLASSES, place, import->day, CLASS_SHIFT_SET);
     item->event->class_shift_set->class_id = class->id;
     item->event->class_shift_set->shift = shift;
     if (plan_add(l, item)) {
@@ -357,10 +358,10 @@ static void plan_shift_change(const struct timetable_load *load, struct timetabl
 
 /* A heading gives its shift to a whole table, or to nobody, although it may stand above one class.
  * So the result is shown for each class, and can be corrected. */
-static unsigned ask_shift(const struct timetable_load *load, struct timetable_class *class,
+static unsigned ask_shift(const struct timetable_import *import, struct timetable_class *class,
     unsigned proposed, struct place place)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     struct job_note *note = job_note(l, SECTION_QUESTIONS, place, "%s",
         SAY(l,
             "the file speaks of shifts, which may not be read for the right classes. In which "
@@ -381,14 +382,14 @@ static unsigned ask_shift(const struct timetable_load *load, struct timetable_cl
 
 /* A class that has lessons in both shifts stays in its own. */
 static void plan_shift(
-    const struct timetable_load *load, struct timetable_class *class, struct place place)
+    const struct timetable_import *import, struct timetable_class *class, struct place place)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const unsigned listed = class->listed_shifts == 1U << 2 ? 2 : class->listed_shifts == 1U << 1;
-    unsigned shift = listed != 0 && load->has_second_shift ? listed : class->shift;
+    unsigned shift = listed != 0 && import->has_second_shift ? listed : class->shift;
     const held_fact *held = holdings_find(l, EVENT_KIND(CLASS_FORMED), class->id, 0);
-    if (load->speaks_of_shifts && class->has_hours) {
-        shift = ask_shift(load, class, shift, place);
+    if (import->speaks_of_shifts && class->has_hours) {
+        shift = ask_shift(import, class, shift, place);
     }
     if (shift == class->shift) {
         return;
@@ -399,8 +400,8 @@ static void plan_shift(
     }
     if (holdings_is_of_level(l, LEVEL_OF_FAMILIES) &&
         (holdings_has_lessons(l, class->id) ||
-            holdings_shift_change(l, class->id, load->day) != NULL)) {
-        plan_shift_change(load, class, shift, place);
+            holdings_shift_change(l, class->id, import->day) != NULL)) {
+        plan_shift_change(import, class, shift, place);
         return;
     }
     struct planned *item = PLAN_MAKE(l, CLASSES, place, held_event(held)->day, CLASS_FORMED);
@@ -415,36 +416,37 @@ static void plan_shift(
     }
 }
 
-static void plan_shifts(struct timetable_load *load)
+static void plan_shifts(struct timetable_import *import)
 {
     bool has_chosen_second = false;
-    for (size_t i = 0; i < load->list.count; i++) {
-        struct listed_hour *hour = &load->list.at[i];
-        struct timetable_class *class = timetable_class_of(load, hour);
+    for (size_t i = 0; i < import->list.count; i++) {
+        struct listed_hour *hour = &import->list.at[i];
+        struct timetable_class *class = timetable_class_of(import, hour);
         if (!class->is_shift_planned && class->formed != NULL) {
             class->is_shift_planned = true;
-            plan_shift(load, class, hour->place);
+            plan_shift(import, class, hour->place);
         }
         hour->shift = class->chosen_shift != 0 ? class->chosen_shift : hour->shift;
         has_chosen_second |= class->chosen_shift == 2;
     }
-    load->has_second_shift |= has_chosen_second;
+    import->has_second_shift |= has_chosen_second;
 }
 
 static const struct listed_bell *bells_on(
-    const struct timetable_load *load, unsigned shift, unsigned weekday)
+    const struct timetable_import *import, unsigned shift, unsigned weekday)
 {
     static const struct listed_bell none[TIMETABLE_SLOTS_MAX + 1];
-    const struct listed_bell *own = load->list.bells[shift - 1][weekday];
-    return memcmp(own, none, sizeof none) != 0 ? own : load->list.bells[shift - 1][0];
+    const struct listed_bell *own = import->list.bells[shift - 1][weekday];
+    return memcmp(own, none, sizeof none) != 0 ? own : import->list.bells[shift - 1][0];
 }
 
 /* The bells of this weekday, for all that have the same. NULL if an earlier day has them. */
-static struct planned *make_bells(const struct timetable_load *load, unsigned shift, unsigned first)
+static struct planned *make_bells(
+    const struct timetable_import *import, unsigned shift, unsigned first)
 {
-    struct lists *l = load->l;
-    const struct listed_bell *bells = bells_on(load, shift, first);
-    struct planned *item = PLAN_MAKE(l, YEAR, NOWHERE, load->day, BELL_SCHEDULE_SET);
+    struct lists *l = import->l;
+    const struct listed_bell *bells = bells_on(import, shift, first);
+    struct planned *item = PLAN_MAKE(l, YEAR, NOWHERE, import->day, BELL_SCHEDULE_SET);
     Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
     set->shift = shift > 1 ? shift : 0;
     set->bells = job_array(l, TIMETABLE_SLOTS_MAX, sizeof *set->bells);
@@ -457,8 +459,8 @@ static struct planned *make_bells(const struct timetable_load *load, unsigned sh
             bell->to_minute = bells[slot].to_minute;
         }
     }
-    for (unsigned day = 1; day <= load->year->week_days && day <= DAYS_IN_WEEK; day++) {
-        if (memcmp(bells_on(load, shift, day), bells, sizeof load->list.bells[0][0]) == 0) {
+    for (unsigned day = 1; day <= import->year->week_days && day <= DAYS_IN_WEEK; day++) {
+        if (memcmp(bells_on(import, shift, day), bells, sizeof import->list.bells[0][0]) == 0) {
             set->weekdays[set->n_weekdays++] = day;
         }
     }
@@ -467,9 +469,9 @@ static struct planned *make_bells(const struct timetable_load *load, unsigned sh
 
 /* Takes the bells of the file if the journal has none for this shift. Those of the first are the
  * whole school's. Returns the last slot that has a bell. */
-static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
+static unsigned plan_bells(const struct timetable_import *import, unsigned shift)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     unsigned last = 0;
     IN_FORCE_EACH (at, l, BELL_SCHEDULE_SET, 0, 0) {
         const Zhurnal__V1__BellScheduleSet *held = held_event(at->thing)->bell_schedule_set;
@@ -478,10 +480,10 @@ static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
             last = slot > last ? slot : last;
         }
     }
-    const bool is_read = last == 0 && !load->list.bells_differ;
+    const bool is_read = last == 0 && !import->list.bells_differ;
     bool has_bells = false;
     for (unsigned day = 1; day <= DAYS_IN_WEEK; day++) {
-        struct planned *item = make_bells(load, shift, day);
+        struct planned *item = make_bells(import, shift, day);
         has_bells |= item != NULL;
         if (item != NULL && is_read && plan_add(l, item)) {
             const Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;
@@ -502,34 +504,34 @@ static unsigned plan_bells(const struct timetable_load *load, unsigned shift)
     return last;
 }
 
-void timetable_check_hour(
-    struct timetable_load *load, const struct listed_hour *hour, unsigned week_days, bool has_bell)
+void timetable_check_hour(struct timetable_import *import, const struct listed_hour *hour,
+    unsigned week_days, bool has_bell)
 {
-    struct lists *l = load->l;
-    if (hour->weekday > week_days && (load->odd_weekdays >> hour->weekday & 1) == 0) {
-        load->odd_weekdays |= 1U << hour->weekday;
+    struct lists *l = import->l;
+    if (hour->weekday > week_days && (import->odd_weekdays >> hour->weekday & 1) == 0) {
+        import->odd_weekdays |= 1U << hour->weekday;
         job_warn(l, hour->place,
             SAY(l, "the weekday %u is not a school day: the week has %u days",
                 "Есть уроки в выходной, %u-й день недели: учебных дней в ней %u"),
             hour->weekday, week_days);
     } else if (hour->weekday <= week_days && !has_bell &&
-        (load->odd_slots >> hour->slot & 1) == 0) {
-        load->odd_slots |= 1U << hour->slot;
+        (import->odd_slots >> hour->slot & 1) == 0) {
+        import->odd_slots |= 1U << hour->slot;
         job_warn(l, hour->place, SAY(l, "the slot %u has no bell", "У %u-го урока нет звонка"),
             hour->slot);
     }
 }
 
-static void plan_lessons(struct timetable_load *load)
+static void plan_lessons(struct timetable_import *import)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     if (l->options.founds) {
         return; /* The journal is not read, so only the file can be checked. */
     }
     if (!job_has_faults(l)) {
-        find_day(load);
+        find_day(import);
     }
-    if (job_has_faults(l) || (load->list.count == 0 && !load->list.has_bells)) {
+    if (job_has_faults(l) || (import->list.count == 0 && !import->list.has_bells)) {
         return;
     }
     if (!plan_may(l, RANK_DEPUTY)) {
@@ -538,39 +540,40 @@ static void plan_lessons(struct timetable_load *load)
                 "Это расписание. Его записывает завуч или директор"));
         return;
     }
-    timetable_learn_names(load);
-    for (size_t i = 0; i < load->list.count; i++) {
-        const struct listed_hour *hour = &load->list.at[i];
-        struct timetable_class *class = timetable_class_of(load, hour);
+    timetable_learn_names(import);
+    for (size_t i = 0; i < import->list.count; i++) {
+        const struct listed_hour *hour = &import->list.at[i];
+        struct timetable_class *class = timetable_class_of(import, hour);
         class->is_in_file = true;
         class->has_hours |= !hour->is_of_load;
         class->listed_shifts |= 1U << hour->shift & ~1U;
-        load->has_second_shift |= hour->shift == 2 && l->holdings->level >= LEVEL_OF_PROMISES;
+        import->has_second_shift |= hour->shift == 2 && l->holdings->level >= LEVEL_OF_PROMISES;
     }
     if (l->holdings->level >= LEVEL_OF_PROMISES) {
-        plan_shifts(load);
+        plan_shifts(import);
     }
-    timetable_learn_pages(load);
-    timetable_place_lessons(load);
-    const unsigned last_bell = plan_bells(load, 1);
-    const unsigned last_late_bell =
-        load->has_second_shift || (load->list.has_bells && l->holdings->level >= LEVEL_OF_PROMISES)
-        ? plan_bells(load, 2)
+    timetable_learn_pages(import);
+    timetable_place_lessons(import);
+    const unsigned last_bell = plan_bells(import, 1);
+    const unsigned last_late_bell = import->has_second_shift ||
+            (import->list.has_bells && l->holdings->level >= LEVEL_OF_PROMISES)
+        ? plan_bells(import, 2)
         : 0;
     const unsigned last = last_bell > last_late_bell ? last_bell : last_late_bell;
-    for (size_t i = 0; i < load->list.count; i++) {
-        const struct listed_hour *hour = &load->list.at[i];
-        timetable_check_hour(load, hour, load->year->week_days, last == 0 || hour->slot <= last);
+    for (size_t i = 0; i < import->list.count; i++) {
+        const struct listed_hour *hour = &import->list.at[i];
+        timetable_check_hour(
+            import, hour, import->year->week_days, last == 0 || hour->slot <= last);
     }
-    timetable_plan_pages(load);
+    timetable_plan_pages(import);
 }
 
 void timetable_plan(struct lists *l)
 {
-    struct timetable_load *load = job_array(l, 1, sizeof *load);
-    load->l = l;
-    l->timetable = load;
-    timetable_read_files(load);
-    plan_lessons(load);
-    timetable_show_lessons(load);
+    struct timetable_import *import = job_array(l, 1, sizeof *import);
+    import->l = l;
+    l->timetable = import;
+    timetable_read_files(import);
+    plan_lessons(import);
+    timetable_show_lessons(import);
 }

@@ -114,14 +114,14 @@ struct timetable_lesson {
     const struct timetable_lesson *joined;
 };
 
-/* The hours of timetable_load.list that one table has given. */
+/* The hours of timetable_import.list that one table has given. */
 struct timetable_part {
     struct shown_table *table;
     size_t first, end;
     bool is_of_teachers;
 };
 
-/* The kinds of keys in timetable_load.lookup. */
+/* The kinds of keys in timetable_import.lookup. */
 enum {
     TIMETABLE_CLASS_BY_NAME,
     TIMETABLE_CLASS_BY_ID,
@@ -146,7 +146,7 @@ enum {
     TIMETABLE_WEEK,              /* (class) */
 };
 
-struct timetable_load {
+struct timetable_import {
     struct lists *l;
     struct timetable_list list;
     struct timetable_lesson *lessons; /* One for each of its hours. NULL until they are placed. */
@@ -165,59 +165,61 @@ struct timetable_load {
 };
 
 /* Reads load->list, and adds its tables to the preview. */
-void timetable_read_files(struct timetable_load *load);
+void timetable_read_files(struct timetable_import *import);
 /* Fills those tables, and the results of their cells. Call it when all is planned. */
-void timetable_show_lessons(struct timetable_load *load);
+void timetable_show_lessons(struct timetable_import *import);
 /* «8:00–8:40», of minutes of the day. */
 const char *timetable_bell_text(struct lists *l, unsigned from, unsigned to);
 /* «пн вт: 1) 8:00–8:40, 2) 8:50–9:30» */
 const char *timetable_bells_text(struct lists *l, const Zhurnal__V1__BellScheduleSet *set);
 
 /* Lists the classes, subjects and people of the journal. */
-void timetable_learn_names(struct timetable_load *load);
+void timetable_learn_names(struct timetable_import *import);
 /* These three find what an hour names, and ask where that is in doubt. What the journal lacks is
  * planned. The teacher is NULL if the hour names none. */
 struct timetable_class *timetable_class_of(
-    struct timetable_load *load, const struct listed_hour *hour);
+    struct timetable_import *import, const struct listed_hour *hour);
 const struct timetable_subject *timetable_subject_of(
-    struct timetable_load *load, struct listed_hour *hour);
-const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load,
+    struct timetable_import *import, struct listed_hour *hour);
+const struct timetable_teacher *timetable_teacher_of(struct timetable_import *import,
     const struct listed_hour *hour, const struct timetable_subject *subject);
 
 /* Lists the pages of the year, with their hours and teachers. */
-void timetable_learn_pages(struct timetable_load *load);
+void timetable_learn_pages(struct timetable_import *import);
 /* Gives each page its hours and teachers of the file. Pages that the journal lacks are listed too.
  */
-void timetable_place_lessons(struct timetable_load *load);
+void timetable_place_lessons(struct timetable_import *import);
 /* The key of the lessons that a class or a page has on this weekday and in this slot. */
 struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct listed_hour *hour);
 /* The lesson of the files that the page has at the time of this hour, or NULL. */
-const struct timetable_lesson *timetable_lesson_on(const struct timetable_load *load,
+const struct timetable_lesson *timetable_lesson_on(const struct timetable_import *import,
     const struct timetable_page *page, const struct listed_hour *hour);
 /* Both are as in TimetableHour. */
 bool timetable_share_week(unsigned a, unsigned b);
 /* Warns of those that become one, or clash. There is one for each hour of load->list. */
-void timetable_check_lessons(struct timetable_load *load, const struct timetable_lesson *lessons);
+void timetable_check_lessons(
+    struct timetable_import *import, const struct timetable_lesson *lessons);
 
-struct timetable_page *timetable_add_page(struct timetable_load *load, struct timetable_page model);
+struct timetable_page *timetable_add_page(
+    struct timetable_import *import, struct timetable_page model);
 /* Lists the page among those of the class in its subject. */
-void timetable_give_page(
-    struct timetable_load *load, struct timetable_page *page, const struct timetable_class *class);
+void timetable_give_page(struct timetable_import *import, struct timetable_page *page,
+    const struct timetable_class *class);
 /* Gives the page the hours that this post of a teaching load has. */
 void timetable_take_load_hours(
     struct lists *l, struct timetable_page *page, const struct listed_hour *post);
 /* Corrects them in a page of the journal. Returns what the preview says of new hours, or "". */
 const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page);
 /* The first thing in load->lookup with the key (kind, a, 0), or NULL. */
-void *timetable_find(const struct timetable_load *load, uint32_t kind, uint64_t a);
+void *timetable_find(const struct timetable_import *import, uint32_t kind, uint64_t a);
 /* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */
 void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,
     const struct listed_hour *hour);
 /* Warns once of each weekday that is no school day, and of each lesson without a bell. */
-void timetable_check_hour(
-    struct timetable_load *load, const struct listed_hour *hour, unsigned week_days, bool has_bell);
+void timetable_check_hour(struct timetable_import *import, const struct listed_hour *hour,
+    unsigned week_days, bool has_bell);
 /* Plans the events of all pages that the files change, and warns of clashes. */
-void timetable_plan_pages(struct timetable_load *load);
+void timetable_plan_pages(struct timetable_import *import);
 
 /* The event of fact number `i`, or NULL unless it is in force and of this kind. */
 const Zhurnal__V1__Event *timetable_event_in_force(const struct lists *l, size_t i, uint32_t kind);
@@ -228,7 +230,7 @@ void timetable_add_teacher(
     struct lists *l, struct timetable_teachers *all, const struct timetable_teacher *one);
 
 /* Warns of a teacher, a room or a class in two places at once. */
-void timetable_warn_of_clashes(struct timetable_load *load);
+void timetable_warn_of_clashes(struct timetable_import *import);
 /* «пн, 3-й урок» */
 const char *timetable_time_text(struct lists *l, const Zhurnal__V1__TimetableHour *hour);
 

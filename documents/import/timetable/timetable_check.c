@@ -6,13 +6,13 @@
 
 /* One warning for each class, subject and text is enough. */
 static void warn_once(
-    struct timetable_load *load, const struct timetable_lesson *lesson, const char *text)
+    struct timetable_import *import, const struct timetable_lesson *lesson, const char *text)
 {
-    const char *name = job_format(load->l, "%s, %s", lesson->class->name, lesson->subject->name);
+    const char *name = job_format(import->l, "%s, %s", lesson->class->name, lesson->subject->name);
     const struct lookup_key key =
         LOOKUP_KEY(TIMETABLE_WARNED, lookup_text(name), lookup_text(text));
-    if (lookup_claim(load->l, &load->lookup, key, text) == NULL) {
-        job_note(load->l, SECTION_WARNINGS, lesson->hour->place, "%s", text)->name = name;
+    if (lookup_claim(import->l, &import->lookup, key, text) == NULL) {
+        job_note(import->l, SECTION_WARNINGS, lesson->hour->place, "%s", text)->name = name;
     }
 }
 
@@ -45,9 +45,9 @@ static bool has_own_hour(const struct timetable_lesson *lesson)
 
 /* An earlier lesson of the file for the same pupils and time, or NULL. */
 static const struct timetable_lesson *find_clash(
-    const struct timetable_load *load, const struct timetable_lesson *lesson)
+    const struct timetable_import *import, const struct timetable_lesson *lesson)
 {
-    const struct lookup_item *at = lookup_all(&load->lookup,
+    const struct lookup_item *at = lookup_all(&import->lookup,
         timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, lesson->hour));
     for (unsigned i = 0; at != NULL && at->thing != lesson && i < TIMETABLE_COMPARED_MAX;
          i++, at = at->next) {
@@ -67,11 +67,11 @@ static bool is_copy(const struct timetable_lesson *lesson, const struct timetabl
         (hour->room[0] == '\0' || strcmp(hour->room, of->hour->room) == 0);
 }
 
-static void check_lesson(struct timetable_load *load, const struct timetable_lesson *lesson)
+static void check_lesson(struct timetable_import *import, const struct timetable_lesson *lesson)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     if (lesson->joined != NULL && !is_copy(lesson, lesson->joined)) {
-        warn_once(load, lesson,
+        warn_once(import, lesson,
             job_format(l,
                 SAY(l,
                     "the file has %s twice, with another group, teacher or room. It is recorded "
@@ -81,9 +81,9 @@ static void check_lesson(struct timetable_load *load, const struct timetable_les
                 time_text(l, lesson->hour)));
     }
     /* A workbook may hold several versions of a timetable, which would become one. */
-    const struct timetable_lesson *other = has_own_hour(lesson) ? find_clash(load, lesson) : NULL;
+    const struct timetable_lesson *other = has_own_hour(lesson) ? find_clash(import, lesson) : NULL;
     if (other != NULL) {
-        warn_once(load, lesson,
+        warn_once(import, lesson,
             job_format(l,
                 SAY(l, "the same pupils have two lessons at once, %s: %s and %s",
                     "У одних и тех же учеников два урока сразу, %s: %s и %s"),
@@ -91,9 +91,10 @@ static void check_lesson(struct timetable_load *load, const struct timetable_les
     }
 }
 
-void timetable_check_lessons(struct timetable_load *load, const struct timetable_lesson *lessons)
+void timetable_check_lessons(
+    struct timetable_import *import, const struct timetable_lesson *lessons)
 {
-    for (size_t i = 0; i < load->list.count; i++) {
-        check_lesson(load, &lessons[i]);
+    for (size_t i = 0; i < import->list.count; i++) {
+        check_lesson(import, &lessons[i]);
     }
 }

@@ -10,7 +10,7 @@ enum { SLOT_BITS = 8, WEEKDAY_BITS = 3, SHIFT_BITS = 8 };
 
 struct bookings {
     struct lists *l;
-    const struct timetable_load *load;
+    const struct timetable_import *import;
     bool has_shifts; /* A shift has bells of its own, so its first lesson is at another time. */
     struct lookup lookup;
 };
@@ -100,29 +100,30 @@ static void warn(struct lists *l, uint32_t kind, const char *who,
 }
 
 /* The cell of a sheet that has given this lesson. Without one, its column is 0. */
-static struct place cell_of(const struct timetable_load *load, const struct timetable_booking *at)
+static struct place cell_of(
+    const struct timetable_import *import, const struct timetable_booking *at)
 {
-    const struct timetable_lesson *lesson = timetable_lesson_on(load, at->page,
+    const struct timetable_lesson *lesson = timetable_lesson_on(import, at->page,
         &(struct listed_hour){
             .weekday = at->hour->weekday, .slot = at->hour->slot, .week = at->hour->week});
     return lesson != NULL ? lesson->hour->place : NOWHERE;
 }
 
 /* A cell that is merged across classes is one joint lesson, with one teacher in one room. */
-static bool is_of_one_cell(const struct timetable_load *load, const struct timetable_booking *a,
+static bool is_of_one_cell(const struct timetable_import *import, const struct timetable_booking *a,
     const struct timetable_booking *b)
 {
-    const struct place one = cell_of(load, a);
-    const struct place other = cell_of(load, b);
+    const struct place one = cell_of(import, a);
+    const struct place other = cell_of(import, b);
     return one.column != 0 && one.column == other.column && one.row == other.row &&
         one.sheet == other.sheet && one.file == other.file;
 }
 
-static bool is_one_lesson(const struct timetable_load *load, uint32_t kind,
+static bool is_one_lesson(const struct timetable_import *import, uint32_t kind,
     const struct timetable_booking *a, const struct timetable_booking *b)
 {
     return are_sisters(a, b) ? share_teacher(a->page, b->page)
-                             : kind != OF_CLASS && is_of_one_cell(load, a, b);
+                             : kind != OF_CLASS && is_of_one_cell(import, a, b);
 }
 
 static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const char *who,
@@ -136,7 +137,7 @@ static void book(struct bookings *bookings, uint32_t kind, uint64_t id, const ch
         LOOKUP_KEY(kind, id, ((shift << WEEKDAY_BITS | hour->weekday) << SLOT_BITS) | hour->slot);
     const struct timetable_booking *other =
         timetable_find_clash(lookup_all(&bookings->lookup, key), &wanted);
-    if (other != NULL && !is_one_lesson(bookings->load, kind, other, &wanted)) {
+    if (other != NULL && !is_one_lesson(bookings->import, kind, other, &wanted)) {
         warn(bookings->l, kind, who, other, &wanted);
         return;
     }
@@ -151,7 +152,7 @@ static void book_hour(struct bookings *bookings, const struct timetable_page *pa
     const struct timetable_booking wanted = {.page = page,
         .place = page->listed != NULL ? &page->place : NULL,
         .hour = hour,
-        .bell = page->of_roster != NULL ? bookings->load->bell_of(bookings->l,
+        .bell = page->of_roster != NULL ? bookings->import->bell_of(bookings->l,
                                               page->of_roster->homeroom, hour->weekday, hour->slot)
                                         : NULL};
     for (size_t i = 0; i < page->teachers.count; i++) {
@@ -167,13 +168,14 @@ static void book_hour(struct bookings *bookings, const struct timetable_page *pa
     }
 }
 
-void timetable_warn_of_clashes(struct timetable_load *load)
+void timetable_warn_of_clashes(struct timetable_import *import)
 {
-    struct bookings bookings = {.l = load->l, .load = load, .has_shifts = load->has_second_shift};
-    IN_FORCE_EACH (at, load->l, BELL_SCHEDULE_SET, 0, 0) {
+    struct bookings bookings = {
+        .l = import->l, .import = import, .has_shifts = import->has_second_shift};
+    IN_FORCE_EACH (at, import->l, BELL_SCHEDULE_SET, 0, 0) {
         bookings.has_shifts |= held_event(at->thing)->bell_schedule_set->shift > 1;
     }
-    for (const struct timetable_page *page = load->pages; page != NULL; page = page->next) {
+    for (const struct timetable_page *page = import->pages; page != NULL; page = page->next) {
         for (size_t i = 0; page->result != NULL && i < page->result->n_hours; i++) {
             book_hour(&bookings, page, page->result->hours[i]);
         }

@@ -13,9 +13,9 @@ enum {
     UNKNOWN_SUBJECTS_MAX = 300, /* Each is compared with all others, and offers them as choices. */
 };
 
-static void keep(struct timetable_load *load, uint32_t kind, uint64_t a, const void *thing)
+static void keep(struct timetable_import *import, uint32_t kind, uint64_t a, const void *thing)
 {
-    lookup_add(load->l, &load->lookup, LOOKUP_KEY(kind, a, 0), thing);
+    lookup_add(import->l, &import->lookup, LOOKUP_KEY(kind, a, 0), thing);
 }
 
 static const char *id_text(struct lists *l, uint64_t id)
@@ -31,37 +31,38 @@ static const char *usual_answer(struct lists *l, const char *key)
 
 /* ---- what the journal has ---- */
 
-static void learn_class(struct timetable_load *load, const Zhurnal__V1__ClassFormed *formed)
+static void learn_class(struct timetable_import *import, const Zhurnal__V1__ClassFormed *formed)
 {
-    struct timetable_class *class = job_array(load->l, 1, sizeof *class);
-    const uint32_t shift = holdings_shift(load->l, formed, load->day);
+    struct timetable_class *class = job_array(import->l, 1, sizeof *class);
+    const uint32_t shift = holdings_shift(import->l, formed, import->day);
     *class = (struct timetable_class){.id = formed->class_id,
-        .name = holdings_class_name(load->l, formed->class_id),
-        .formed = job_copy(load->l, &formed->base),
+        .name = holdings_class_name(import->l, formed->class_id),
+        .formed = job_copy(import->l, &formed->base),
         .grade = formed->grade,
         .shift = shift > 0 ? shift : 1};
-    keep(load, TIMETABLE_CLASS_BY_ID, class->id, class);
-    keep(load, TIMETABLE_CLASS_BY_NAME, lookup_name(class->name), class);
-    load->had_classes = true;
+    keep(import, TIMETABLE_CLASS_BY_ID, class->id, class);
+    keep(import, TIMETABLE_CLASS_BY_NAME, lookup_name(class->name), class);
+    import->had_classes = true;
 }
 
 static struct timetable_subject *learn_subject(
-    struct timetable_load *load, uint64_t id, const char *name)
+    struct timetable_import *import, uint64_t id, const char *name)
 {
-    struct timetable_subject *subject = job_array(load->l, 1, sizeof *subject);
-    struct timetable_subject **place = &load->subjects; /* A question offers them in this order. */
+    struct timetable_subject *subject = job_array(import->l, 1, sizeof *subject);
+    struct timetable_subject **place =
+        &import->subjects; /* A question offers them in this order. */
     while (*place != NULL && strcmp((*place)->name, name) < 0) {
         place = &(*place)->next;
     }
     *subject = (struct timetable_subject){id, name, .next = *place};
     *place = subject;
-    keep(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(name), subject);
+    keep(import, TIMETABLE_SUBJECT_BY_NAME, lookup_name(name), subject);
     return subject;
 }
 
-static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person *person)
+static void learn_person(struct timetable_import *import, const Zhurnal__V1__Person *person)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     if (holdings_kept_id(l, person->person) != person->person ||
         holdings_stays(l, person->person).count > 0) {
         return;
@@ -69,35 +70,35 @@ static void learn_person(struct timetable_load *load, const Zhurnal__V1__Person 
     struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);
     *teacher = (struct timetable_teacher){.id = person->person,
         .name = holdings_person_name(l, person->person),
-        .is_staff = timetable_find(load, TIMETABLE_GUARDIAN, person->person) == NULL ||
+        .is_staff = timetable_find(import, TIMETABLE_GUARDIAN, person->person) == NULL ||
             holdings_had_role(l, person->person)};
-    keep(load, TIMETABLE_TEACHER_BY_ID, teacher->id, teacher);
-    keep(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(person->surname), teacher);
+    keep(import, TIMETABLE_TEACHER_BY_ID, teacher->id, teacher);
+    keep(import, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(person->surname), teacher);
 }
 
-void timetable_learn_names(struct timetable_load *load)
+void timetable_learn_names(struct timetable_import *import)
 {
-    const struct holdings *holdings = load->l->holdings;
+    const struct holdings *holdings = import->l->holdings;
     for (size_t i = 0; i < holdings->fact_count; i++) {
         const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);
         uint32_t kind = held_is_in_force(holdings->facts[i]) ? (uint32_t)event->kind_case : 0;
-        if (kind == EVENT_KIND(CLASS_FORMED) && event->class_formed->year == load->year->year) {
-            learn_class(load, event->class_formed);
+        if (kind == EVENT_KIND(CLASS_FORMED) && event->class_formed->year == import->year->year) {
+            learn_class(import, event->class_formed);
         } else if (kind == EVENT_KIND(SUBJECT_DEFINED)) {
             (void)learn_subject(
-                load, event->subject_defined->subject, event->subject_defined->name);
-            load->had_subjects = true;
+                import, event->subject_defined->subject, event->subject_defined->name);
+            import->had_subjects = true;
         } else if (kind == EVENT_KIND(GUARDIAN_LINKED)) {
-            keep(load, TIMETABLE_GUARDIAN, event->guardian_linked->guardian, event);
+            keep(import, TIMETABLE_GUARDIAN, event->guardian_linked->guardian, event);
         }
     }
     for (size_t i = 0; i < holdings->person_count; i++) {
-        learn_person(load, holdings->persons[i]);
+        learn_person(import, holdings->persons[i]);
     }
-    HOLDINGS_EACH (at, load->l, TEACHING_ASSIGNED, 0, 0) {
+    HOLDINGS_EACH (at, import->l, TEACHING_ASSIGNED, 0, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
         struct timetable_teacher *teacher = event->kind_case == EVENT_KIND(TEACHING_ASSIGNED)
-            ? timetable_find(load, TIMETABLE_TEACHER_BY_ID, event->teaching_assigned->teacher)
+            ? timetable_find(import, TIMETABLE_TEACHER_BY_ID, event->teaching_assigned->teacher)
             : NULL;
         if (teacher != NULL) {
             teacher->is_staff = true;
@@ -108,32 +109,32 @@ void timetable_learn_names(struct timetable_load *load)
 /* ---- classes ---- */
 
 struct timetable_class *timetable_class_of(
-    struct timetable_load *load, const struct listed_hour *hour)
+    struct timetable_import *import, const struct listed_hour *hour)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const struct class_title *title = &hour->class_title;
     const char *name = job_format(l, "%u%s", title->grade, title->letter);
     struct timetable_class *class =
-        timetable_find(load, TIMETABLE_CLASS_BY_NAME, lookup_name(name));
+        timetable_find(import, TIMETABLE_CLASS_BY_NAME, lookup_name(name));
     if (class != NULL) {
         return class;
     }
     class = job_array(l, 1, sizeof *class);
     *class = (struct timetable_class){.name = name, .grade = title->grade, .shift = 1};
-    keep(load, TIMETABLE_CLASS_BY_NAME, lookup_name(name), class);
+    keep(import, TIMETABLE_CLASS_BY_NAME, lookup_name(name), class);
     struct job_note *note = job_note(l, SECTION_QUESTIONS, hour->place, "%s",
         SAY(l, "the journal has no such class", "Такого класса в журнале нет"));
     note->name = name;
     job_choice(l, note, "new", SAY(l, "form it", "Записать новый класс"));
     job_choice(l, note, "skip", SAY(l, "leave its lessons out", "Пропустить его уроки"));
     const char *answer = job_ask(l, note, job_key(l, "class", NOWHERE, name),
-        load->had_classes ? usual_answer(l, "classes") : "new");
+        import->had_classes ? usual_answer(l, "classes") : "new");
     if (strcmp(answer, "new") == 0) {
-        uint32_t day = load->year->first_day < l->today ? load->year->first_day : l->today;
+        uint32_t day = import->year->first_day < l->today ? import->year->first_day : l->today;
         struct planned *item = PLAN_MAKE(l, CLASSES, hour->place, day, CLASS_FORMED);
         Zhurnal__V1__ClassFormed *formed = item->event->class_formed;
         formed->class_id = class->id = plan_new_id(l);
-        formed->year = load->year->year;
+        formed->year = import->year->year;
         formed->grade = title->grade;
         formed->letter = job_format(l, "%s", title->letter);
         formed->shift = 1;
@@ -189,14 +190,14 @@ static bool is_shortened(const char *shortened, const char *whole, bool is_of_fi
 
 /* The one subject of the journal that the text may mean, or NULL. */
 static const struct timetable_subject *likely_subject(
-    const struct timetable_load *load, const char *text)
+    const struct timetable_import *import, const char *text)
 {
     char folded[FOLD_SIZE];
     char name[FOLD_SIZE];
     const struct timetable_subject *found = NULL;
     size_t count = 0;
     (void)fold_name(text, folded);
-    for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
+    for (const struct timetable_subject *at = import->subjects; at != NULL; at = at->next) {
         bool fits = is_shortened(folded, fold_name(at->name, name), at->is_new) ||
             value_equals(text, at->name);
         for (size_t i = 0; i < sizeof SYNONYMS / sizeof *SYNONYMS; i++) {
@@ -209,21 +210,21 @@ static const struct timetable_subject *likely_subject(
 }
 
 /* In «Физкультура Алиев» only the list of the staff tells that the last word is a surname. */
-static void take_surname(const struct timetable_load *load, struct listed_hour *hour)
+static void take_surname(const struct timetable_import *import, struct listed_hour *hour)
 {
     const char *space = strrchr(hour->subject, ' ');
     if (space != NULL && hour->teacher[0] == '\0' &&
-        timetable_find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(hour->subject)) == NULL &&
-        timetable_find(load, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(space + 1)) != NULL) {
+        timetable_find(import, TIMETABLE_SUBJECT_BY_NAME, lookup_name(hour->subject)) == NULL &&
+        timetable_find(import, TIMETABLE_TEACHER_BY_SURNAME, lookup_name(space + 1)) != NULL) {
         hour->teacher = space + 1;
-        hour->subject = job_format(load->l, "%.*s", (int)(space - hour->subject), hour->subject);
+        hour->subject = job_format(import->l, "%.*s", (int)(space - hour->subject), hour->subject);
     }
 }
 
 static const struct timetable_subject *define_subject(
-    struct timetable_load *load, const struct listed_hour *hour)
+    struct timetable_import *import, const struct listed_hour *hour)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     struct planned *item = PLAN_MAKE(l, SUBJECTS, hour->place, l->today, SUBJECT_DEFINED);
     Zhurnal__V1__SubjectDefined *defined = item->event->subject_defined;
     defined->subject = plan_new_id(l);
@@ -231,31 +232,32 @@ static const struct timetable_subject *define_subject(
     defined->scale = ZHURNAL__V1__SCALE__SCALE_FIVE;
     defined->marked = defined->homework = true;
     (void)plan_add(l, item);
-    struct timetable_subject *subject = learn_subject(load, defined->subject, hour->subject);
+    struct timetable_subject *subject = learn_subject(import, defined->subject, hour->subject);
     subject->is_new = true;
     return subject;
 }
 
 const struct timetable_subject *timetable_subject_of(
-    struct timetable_load *load, struct listed_hour *hour)
+    struct timetable_import *import, struct listed_hour *hour)
 {
     static const struct timetable_subject none = {.name = ""};
-    struct lists *l = load->l;
-    take_surname(load, hour);
+    struct lists *l = import->l;
+    take_surname(import, hour);
     const uint64_t key = lookup_name(hour->subject);
-    const struct timetable_subject *subject = timetable_find(load, TIMETABLE_SUBJECT_BY_NAME, key);
+    const struct timetable_subject *subject =
+        timetable_find(import, TIMETABLE_SUBJECT_BY_NAME, key);
     if (subject != NULL) {
         return subject;
     }
-    if (++load->unknown_subjects > UNKNOWN_SUBJECTS_MAX) {
-        if (load->unknown_subjects == UNKNOWN_SUBJECTS_MAX + 1) {
+    if (++import->unknown_subjects > UNKNOWN_SUBJECTS_MAX) {
+        if (import->unknown_subjects == UNKNOWN_SUBJECTS_MAX + 1) {
             job_fault(l, hour->place, "%s",
                 SAY(l, "hundreds of subjects are unknown: check that the cells hold lessons",
                     "Сотен таких предметов нет в журнале. Проверьте, уроки ли стоят в клетках"));
         }
         return &none;
     }
-    const struct timetable_subject *likely = likely_subject(load, hour->subject);
+    const struct timetable_subject *likely = likely_subject(import, hour->subject);
     struct job_note *note = job_note(l, SECTION_QUESTIONS, hour->place, "%s",
         SAY(l, "the journal has no subject of this name",
             "Предмета с таким названием в журнале нет. Какой это предмет?"));
@@ -263,25 +265,25 @@ const struct timetable_subject *timetable_subject_of(
     job_choice(l, note, "new", SAY(l, "a new subject", "Новый предмет"));
     job_choice(l, note, "skip", SAY(l, "leave its lessons out", "Пропустить его уроки"));
     /* A new subject has another id in each run, so an answer names a subject by its name. */
-    for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
+    for (const struct timetable_subject *at = import->subjects; at != NULL; at = at->next) {
         if (l->options.is_russian || at == likely) {
             job_choice(l, note, at->name, at->name);
         }
     }
     const char *otherwise = likely != NULL ? likely->name
-        : load->had_subjects               ? usual_answer(l, "subjects")
+        : import->had_subjects             ? usual_answer(l, "subjects")
                                            : "new";
     note->input = l->options.is_russian ? NULL : "text";
     const char *answer = job_ask(l, note, job_key(l, "subject", NOWHERE, hour->subject), otherwise);
     if (strcmp(answer, "new") == 0) {
-        return define_subject(load, hour);
+        return define_subject(import, hour);
     }
-    subject = timetable_find(load, TIMETABLE_SUBJECT_BY_NAME, lookup_name(answer));
+    subject = timetable_find(import, TIMETABLE_SUBJECT_BY_NAME, lookup_name(answer));
     if (subject == NULL && !note->is_open && strcmp(answer, "skip") != 0) {
         job_fault(l, hour->place,
             SAY(l, "the journal has no subject %s", "Предмета «%s» в журнале нет"), answer);
     }
-    keep(load, TIMETABLE_SUBJECT_BY_NAME, key, subject != NULL ? subject : &none);
+    keep(import, TIMETABLE_SUBJECT_BY_NAME, key, subject != NULL ? subject : &none);
     return subject != NULL ? subject : &none;
 }
 
@@ -301,17 +303,17 @@ static bool part_fits(const char *part, const char *name)
 }
 
 /* The staff with this name; only if there is none, the guardians. */
-static size_t find_teachers(const struct timetable_load *load, const struct person_name *name,
+static size_t find_teachers(const struct timetable_import *import, const struct person_name *name,
     const struct timetable_teacher *found[CANDIDATES_MAX])
 {
     const struct lookup_key key =
         LOOKUP_KEY(TIMETABLE_TEACHER_BY_SURNAME, lookup_name(name->surname), 0);
     size_t count = 0;
     for (int is_staff = 1; is_staff >= 0 && count == 0; is_staff--) {
-        for (const struct lookup_item *at = lookup_all(&load->lookup, key);
+        for (const struct lookup_item *at = lookup_all(&import->lookup, key);
              at != NULL && count < CANDIDATES_MAX; at = at->next) {
             const struct timetable_teacher *teacher = at->thing;
-            const Zhurnal__V1__Person *person = holdings_person(load->l, teacher->id);
+            const Zhurnal__V1__Person *person = holdings_person(import->l, teacher->id);
             if (teacher->is_staff == is_staff && part_fits(name->given, person->given_name) &&
                 part_fits(name->patronymic, person->patronymic)) {
                 found[count++] = teacher;
@@ -349,27 +351,28 @@ struct staff_name {
     struct likeness name;
 };
 
-static void learn_staff_names(struct timetable_load *load)
+static void learn_staff_names(struct timetable_import *import)
 {
-    const struct holdings *holdings = load->l->holdings;
+    const struct holdings *holdings = import->l->holdings;
     for (size_t i = 0; i < holdings->person_count; i++) {
         const struct timetable_teacher *teacher =
-            timetable_find(load, TIMETABLE_TEACHER_BY_ID, holdings->persons[i]->person);
+            timetable_find(import, TIMETABLE_TEACHER_BY_ID, holdings->persons[i]->person);
         if (teacher != NULL && teacher->is_staff) {
-            struct staff_name *staff = job_array(load->l, 1, sizeof *staff);
-            *staff = (struct staff_name){teacher, likeness_of_held(load->l, holdings->persons[i])};
-            keep(load, TIMETABLE_STAFF, 0, staff);
+            struct staff_name *staff = job_array(import->l, 1, sizeof *staff);
+            *staff =
+                (struct staff_name){teacher, likeness_of_held(import->l, holdings->persons[i])};
+            keep(import, TIMETABLE_STAFF, 0, staff);
         }
     }
 }
 
-static void find_similar_teachers(struct timetable_load *load, struct uncertainty *uncertainty)
+static void find_similar_teachers(struct timetable_import *import, struct uncertainty *uncertainty)
 {
-    if (timetable_find(load, TIMETABLE_STAFF, 0) == NULL) {
-        learn_staff_names(load);
+    if (timetable_find(import, TIMETABLE_STAFF, 0) == NULL) {
+        learn_staff_names(import);
     }
-    const struct likeness name = likeness_of(load->l, uncertainty->name, 0);
-    LOOKUP_EACH (at, lookup_all(&load->lookup, LOOKUP_KEY(TIMETABLE_STAFF, 0, 0))) {
+    const struct likeness name = likeness_of(import->l, uncertainty->name, 0);
+    LOOKUP_EACH (at, lookup_all(&import->lookup, LOOKUP_KEY(TIMETABLE_STAFF, 0, 0))) {
         const struct staff_name *staff = at->thing;
         if (uncertainty->count < CANDIDATES_MAX && likeness_near_name(&name, &staff->name)) {
             uncertainty->found[uncertainty->count++] = staff->teacher;
@@ -419,10 +422,10 @@ static const struct timetable_teacher *ask_teacher(
     return teacher;
 }
 
-const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load,
+const struct timetable_teacher *timetable_teacher_of(struct timetable_import *import,
     const struct listed_hour *hour, const struct timetable_subject *subject)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     struct uncertainty uncertainty = {.place = hour->place, .subject = ""};
     enum person_name_result result = person_name_split(&l->arena, hour->teacher, &uncertainty.name);
     job_check_memory(l);
@@ -432,18 +435,19 @@ const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load
     uncertainty.text = person_name_text(&l->notes, &uncertainty.name);
     uncertainty.is_whole = result == PERSON_NAME_OK;
     const uint64_t text = lookup_name(uncertainty.text);
-    const struct timetable_teacher *teacher = timetable_find(load, TIMETABLE_TEACHER_BY_TEXT, text);
+    const struct timetable_teacher *teacher =
+        timetable_find(import, TIMETABLE_TEACHER_BY_TEXT, text);
     teacher = teacher != NULL
         ? teacher
-        : lookup_first(&load->lookup, LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, subject->id));
+        : lookup_first(&import->lookup, LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, subject->id));
     if (teacher != NULL) {
         return teacher;
     }
-    uncertainty.count = find_teachers(load, &uncertainty.name, uncertainty.found);
+    uncertainty.count = find_teachers(import, &uncertainty.name, uncertainty.found);
     const bool has_namesakes = uncertainty.count > 1;
     if (uncertainty.count == 0) {
         uncertainty.is_unknown = true;
-        find_similar_teachers(load, &uncertainty);
+        find_similar_teachers(import, &uncertainty);
         teacher = ask_teacher(l, &uncertainty);
     } else if (uncertainty.count == 1 && uncertainty.found[0]->is_staff) {
         teacher = uncertainty.found[0];
@@ -452,7 +456,7 @@ const struct timetable_teacher *timetable_teacher_of(struct timetable_load *load
         teacher = ask_teacher(l, &uncertainty);
     }
     /* Namesakes are told apart by their subjects. */
-    lookup_add(l, &load->lookup,
+    lookup_add(l, &import->lookup,
         LOOKUP_KEY(TIMETABLE_TEACHER_BY_TEXT, text, has_namesakes ? subject->id : 0), teacher);
     return teacher;
 }

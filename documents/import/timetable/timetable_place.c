@@ -6,23 +6,23 @@
 #include <string.h>
 
 static const struct lookup_item *pages_for(
-    const struct timetable_load *load, const struct timetable_lesson *lesson)
+    const struct timetable_import *import, const struct timetable_lesson *lesson)
 {
-    return lookup_all(&load->lookup,
+    return lookup_all(&import->lookup,
         LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, lesson->class->id, lesson->subject->id));
 }
 
 /* A new group joins the division of the class's other groups in the subject. A new division has the
  * id of its subject, so that all classes, loads and years share it. */
-static void form_group(
-    struct timetable_load *load, const struct timetable_lesson *lesson, struct timetable_page *page)
+static void form_group(struct timetable_import *import, const struct timetable_lesson *lesson,
+    struct timetable_page *page)
 {
-    page->group = plan_new_id(load->l);
+    page->group = plan_new_id(import->l);
     page->group_name = job_format(
-        load->l, "%s, %s, группа %s", lesson->class->name, lesson->subject->name, lesson->label);
+        import->l, "%s, %s, группа %s", lesson->class->name, lesson->subject->name, lesson->label);
     page->division = lesson->subject->id;
     page->division_name = lesson->subject->name;
-    LOOKUP_EACH (at, pages_for(load, lesson)) {
+    LOOKUP_EACH (at, pages_for(import, lesson)) {
         const struct timetable_page *other = at->thing;
         if (other->group != 0) {
             page->division = other->division;
@@ -32,22 +32,22 @@ static void form_group(
 }
 
 static struct timetable_page *open_page(
-    struct timetable_load *load, const struct timetable_lesson *lesson)
+    struct timetable_import *import, const struct timetable_lesson *lesson)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const char *owner = lesson->label[0] == '\0'
         ? lesson->class->name
         : job_format(l, "%s группа %s", lesson->class->name, lesson->label);
-    struct timetable_page *page = timetable_add_page(load,
+    struct timetable_page *page = timetable_add_page(import,
         (struct timetable_page){.id = plan_new_id(l),
             .subject = lesson->subject->id,
             .name = job_format(l, "%s, %s", owner, lesson->subject->name),
             .group_name = "",
             .is_new = true});
     if (lesson->label[0] != '\0') {
-        form_group(load, lesson, page);
+        form_group(import, lesson, page);
     }
-    timetable_give_page(load, page, lesson->class);
+    timetable_give_page(import, page, lesson->class);
     return page;
 }
 
@@ -75,10 +75,10 @@ struct candidates {
 };
 
 static struct candidates find_candidates(
-    const struct timetable_load *load, const struct timetable_lesson *lesson)
+    const struct timetable_import *import, const struct timetable_lesson *lesson)
 {
     struct candidates found = {0};
-    LOOKUP_EACH (at, pages_for(load, lesson)) {
+    LOOKUP_EACH (at, pages_for(import, lesson)) {
         struct timetable_page *page = at->thing;
         const char *rest = label_of(page);
         if (page->group == 0) {
@@ -102,20 +102,21 @@ static struct candidates find_candidates(
 
 /* Returns NULL while the question is open. */
 static struct timetable_page *ask_group(
-    struct timetable_load *load, const struct timetable_lesson *lesson)
+    struct timetable_import *import, const struct timetable_lesson *lesson)
 {
     static struct timetable_page unanswered;
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const char *name = job_format(l, SAY(l, "%s, %s, group %s", "%s, %s, группа %s"),
         lesson->class->name, lesson->subject->name, lesson->label);
-    struct timetable_page *page = timetable_find(load, TIMETABLE_PAGE_BY_LABEL, lookup_name(name));
+    struct timetable_page *page =
+        timetable_find(import, TIMETABLE_PAGE_BY_LABEL, lookup_name(name));
     if (page != NULL) {
         return page != &unanswered ? page : NULL;
     }
     struct job_note *note = job_note(l, SECTION_QUESTIONS, lesson->hour->place, "%s",
         SAY(l, "which group of the journal is this?", "Какая это группа в журнале?"));
     note->name = name;
-    LOOKUP_EACH (at, pages_for(load, lesson)) {
+    LOOKUP_EACH (at, pages_for(import, lesson)) {
         const struct timetable_page *other = at->thing;
         if (!other->is_new) {
             job_choice(l, note, job_format(l, "%" PRIu64, other->id), other->name);
@@ -124,18 +125,19 @@ static struct timetable_page *ask_group(
     job_choice(l, note, "new", SAY(l, "a new group", "Новая группа"));
     const char *answer = job_ask(l, note, job_key(l, "group", NOWHERE, name), NULL);
     page = strcmp(answer, "new") == 0
-        ? open_page(load, lesson)
-        : timetable_find(load, TIMETABLE_PAGE_BY_ID, strtoull(answer, NULL, 0));
-    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_LABEL, lookup_name(name), 0),
+        ? open_page(import, lesson)
+        : timetable_find(import, TIMETABLE_PAGE_BY_ID, strtoull(answer, NULL, 0));
+    lookup_add(l, &import->lookup, LOOKUP_KEY(TIMETABLE_PAGE_BY_LABEL, lookup_name(name), 0),
         page != NULL ? page : &unanswered);
     return page;
 }
 
-const struct timetable_lesson *timetable_lesson_on(const struct timetable_load *load,
+const struct timetable_lesson *timetable_lesson_on(const struct timetable_import *import,
     const struct timetable_page *page, const struct listed_hour *hour)
 {
     LOOKUP_EACH (at,
-        lookup_all(&load->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour))) {
+        lookup_all(
+            &import->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour))) {
         const struct timetable_lesson *other = at->thing;
         if (timetable_share_week(other->hour->week, hour->week)) {
             return other;
@@ -145,10 +147,10 @@ const struct timetable_lesson *timetable_lesson_on(const struct timetable_load *
 }
 
 /* The same, but only a lesson of another group with another teacher. */
-static const struct timetable_lesson *other_group_on(const struct timetable_load *load,
+static const struct timetable_lesson *other_group_on(const struct timetable_import *import,
     const struct timetable_page *page, const struct timetable_lesson *lesson)
 {
-    const struct timetable_lesson *other = timetable_lesson_on(load, page, lesson->hour);
+    const struct timetable_lesson *other = timetable_lesson_on(import, page, lesson->hour);
     return other != NULL && other->teacher != lesson->teacher &&
             strcmp(other->label, lesson->label) != 0
         ? other
@@ -157,11 +159,11 @@ static const struct timetable_lesson *other_group_on(const struct timetable_load
 
 /* The teacher tells more than a position within a cell, and the journal may number its groups
  * otherwise than the file. But one teacher may have both groups. */
-static bool follows_teacher(const struct timetable_load *load,
+static bool follows_teacher(const struct timetable_import *import,
     const struct timetable_lesson *lesson, const struct candidates *found)
 {
     const struct timetable_page *labelled = found->by_label;
-    if (found->by_teacher == NULL || other_group_on(load, found->by_teacher, lesson) != NULL) {
+    if (found->by_teacher == NULL || other_group_on(import, found->by_teacher, lesson) != NULL) {
         return false;
     }
     if (labelled == NULL || lesson->is_parallel) {
@@ -172,22 +174,23 @@ static bool follows_teacher(const struct timetable_load *load,
             timetable_has_teacher(&found->by_teacher->teachers, lesson->teacher);
 }
 
-static struct timetable_page *page_of_group(struct timetable_load *load,
+static struct timetable_page *page_of_group(struct timetable_import *import,
     const struct timetable_lesson *lesson, const struct candidates *found)
 {
-    if (follows_teacher(load, lesson, found)) {
+    if (follows_teacher(import, lesson, found)) {
         return found->by_teacher;
     }
     if (found->by_label != NULL) {
         /* A lesson that has followed its teacher to this page has left its own page free. */
-        const struct timetable_lesson *other = other_group_on(load, found->by_label, lesson);
-        struct timetable_page *left = other != NULL ? find_candidates(load, other).by_label : NULL;
+        const struct timetable_lesson *other = other_group_on(import, found->by_label, lesson);
+        struct timetable_page *left =
+            other != NULL ? find_candidates(import, other).by_label : NULL;
         return left != NULL ? left : found->by_label;
     }
     if (found->groups == 0 && found->of_class != NULL && !found->of_class->is_new) {
         return found->of_class;
     }
-    return found->unlabelled > 0 ? ask_group(load, lesson) : open_page(load, lesson);
+    return found->unlabelled > 0 ? ask_group(import, lesson) : open_page(import, lesson);
 }
 
 void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,
@@ -215,17 +218,18 @@ void timetable_list_hour(struct lists *l, struct timetable_page *page, struct pl
 
 /* A workbook may have a lesson twice: among those of its class, and of its teacher. */
 static void add_lesson(
-    struct timetable_load *load, struct timetable_page *page, struct timetable_lesson *lesson)
+    struct timetable_import *import, struct timetable_page *page, struct timetable_lesson *lesson)
 {
     const struct listed_hour *hour = lesson->hour;
-    struct timetable_placed *placed = job_array(load->l, 1, sizeof *placed);
-    lookup_add(load->l, &load->lookup, LOOKUP_KEY(TIMETABLE_PLACED, (uintptr_t)lesson, 0), placed);
+    struct timetable_placed *placed = job_array(import->l, 1, sizeof *placed);
+    lookup_add(
+        import->l, &import->lookup, LOOKUP_KEY(TIMETABLE_PLACED, (uintptr_t)lesson, 0), placed);
     placed->page = lesson->page = page;
     lesson->page_count++;
     if (hour->is_of_load) {
         page->place = page->is_in_load || page->listed != NULL ? page->place : hour->place;
         page->is_in_load = true;
-        timetable_take_load_hours(load->l, page, hour);
+        timetable_take_load_hours(import->l, page, hour);
         return;
     }
     for (size_t i = 0; page->listed != NULL && i < page->listed->n_hours; i++) {
@@ -234,57 +238,57 @@ static void add_lesson(
             timetable_share_week(other->week, hour->week)) {
             other->week = other->week == hour->week ? other->week : 0;
             placed->hour = other;
-            lesson->joined = timetable_lesson_on(load, page, hour);
+            lesson->joined = timetable_lesson_on(import, page, hour);
             return;
         }
     }
-    lookup_add(load->l, &load->lookup,
+    lookup_add(import->l, &import->lookup,
         timetable_time_key(TIMETABLE_LESSONS_OF_PAGE, page->id, hour), lesson);
-    timetable_list_hour(load->l, page, hour->place, hour);
+    timetable_list_hour(import->l, page, hour->place, hour);
     placed->hour = page->listed->hours[page->listed->n_hours - 1];
 }
 
 /* A teaching load often names the teachers of a divided class without their groups. The answer is
  * the name of a group, "all" or "none". */
 static const struct job_note *ask_post(
-    struct timetable_load *load, const struct timetable_lesson *lesson)
+    struct timetable_import *import, const struct timetable_lesson *lesson)
 {
-    struct lists *l = load->l;
+    struct lists *l = import->l;
     const char *name = job_format(l, "%s, %s", lesson->class->name, lesson->subject->name);
     const char *key =
         job_key(l, "post", NOWHERE, job_format(l, "%s|%s", name, lesson->teacher->name));
-    struct job_note *note = timetable_find(load, TIMETABLE_POST_ANSWER, lookup_text(key));
+    struct job_note *note = timetable_find(import, TIMETABLE_POST_ANSWER, lookup_text(key));
     if (note != NULL) {
         return note;
     }
     note = job_note(l, SECTION_QUESTIONS, lesson->hour->place,
         SAY(l, "which group does %s teach?", "Какую группу ведёт %s?"), lesson->teacher->name);
     note->name = name;
-    LOOKUP_EACH (at, pages_for(load, lesson)) {
+    LOOKUP_EACH (at, pages_for(import, lesson)) {
         const struct timetable_page *page = at->thing;
         job_choice(l, note, page->group_name, page->group_name);
     }
     job_choice(l, note, "all", SAY(l, "all groups", "Все группы"));
     job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
     (void)job_ask(l, note, key, "none");
-    lookup_add(l, &load->lookup, LOOKUP_KEY(TIMETABLE_POST_ANSWER, lookup_text(key), 0), note);
+    lookup_add(l, &import->lookup, LOOKUP_KEY(TIMETABLE_POST_ANSWER, lookup_text(key), 0), note);
     return note;
 }
 
 /* The file does not divide the class, but the journal does. */
-static void add_to_groups(
-    struct timetable_load *load, struct timetable_lesson *lesson, const struct candidates *found)
+static void add_to_groups(struct timetable_import *import, struct timetable_lesson *lesson,
+    const struct candidates *found)
 {
     const bool is_asked = lesson->hour->is_of_load && lesson->teacher != NULL &&
         lesson->teacher->id != 0 && found->taught == 0;
-    const struct job_note *note = is_asked ? ask_post(load, lesson) : NULL;
+    const struct job_note *note = is_asked ? ask_post(import, lesson) : NULL;
     const char *answer = note != NULL && !note->is_open ? note->answer : "none";
     lesson->is_asked = note != NULL && !note->is_answered;
-    LOOKUP_EACH (at, pages_for(load, lesson)) {
+    LOOKUP_EACH (at, pages_for(import, lesson)) {
         struct timetable_page *page = at->thing;
-        add_lesson(load, page, lesson);
+        add_lesson(import, page, lesson);
         if (strcmp(answer, "all") == 0 || strcmp(answer, page->group_name) == 0) {
-            timetable_add_teacher(load->l, &page->named, lesson->teacher);
+            timetable_add_teacher(import->l, &page->named, lesson->teacher);
         }
     }
 }
@@ -292,12 +296,12 @@ static void add_to_groups(
 /* The sheet of teachers may repeat that of classes without the groups. Returns the only page that
  * has this lesson already, in the same room, or NULL. */
 static struct timetable_page *page_of_original(
-    const struct timetable_load *load, const struct timetable_lesson *lesson)
+    const struct timetable_import *import, const struct timetable_lesson *lesson)
 {
     struct timetable_page *page = NULL;
     size_t count = 0;
-    LOOKUP_EACH (at, pages_for(load, lesson)) {
-        const struct timetable_lesson *other = timetable_lesson_on(load, at->thing, lesson->hour);
+    LOOKUP_EACH (at, pages_for(import, lesson)) {
+        const struct timetable_lesson *other = timetable_lesson_on(import, at->thing, lesson->hour);
         if (other != NULL && other->hour->room[0] != '\0' &&
             strcmp(other->hour->room, lesson->hour->room) == 0 && lesson->teacher != NULL &&
             (other->teacher == NULL || other->teacher == lesson->teacher)) {
@@ -310,18 +314,18 @@ static struct timetable_page *page_of_original(
 
 /* Returns false if the lesson must wait until the file has formed all groups. */
 static bool place_lesson(
-    struct timetable_load *load, struct timetable_lesson *lesson, bool may_wait)
+    struct timetable_import *import, struct timetable_lesson *lesson, bool may_wait)
 {
-    const struct candidates found = find_candidates(load, lesson);
+    const struct candidates found = find_candidates(import, lesson);
     struct timetable_page *original =
-        lesson->label[0] == '\0' ? page_of_original(load, lesson) : NULL;
+        lesson->label[0] == '\0' ? page_of_original(import, lesson) : NULL;
     struct timetable_page *page = found.of_class;
     if (lesson->label[0] != '\0') {
-        page = page_of_group(load, lesson, &found);
+        page = page_of_group(import, lesson, &found);
     } else if (original != NULL) {
         page = original;
     } else if (page == NULL && found.groups == 0) {
-        page = open_page(load, lesson);
+        page = open_page(import, lesson);
     } else if (found.by_teacher != NULL && (page == NULL || !is_taught_by(page, lesson->teacher))) {
         page = found.by_teacher;
     } else if (page == NULL && found.groups == 1 && !found.of_group->is_new) {
@@ -329,43 +333,44 @@ static bool place_lesson(
     } else if (page == NULL && may_wait) {
         return false;
     } else if (page == NULL && found.groups == 1) {
-        page = open_page(load, lesson); /* One group is not the whole class. */
+        page = open_page(import, lesson); /* One group is not the whole class. */
     } else if (page == NULL) {
-        add_to_groups(load, lesson, &found);
+        add_to_groups(import, lesson, &found);
     }
     if (page != NULL) {
-        add_lesson(load, page, lesson);
-        timetable_add_teacher(load->l, &page->named, lesson->teacher);
+        add_lesson(import, page, lesson);
+        timetable_add_teacher(import->l, &page->named, lesson->teacher);
     }
     return true;
 }
 
 /* Returns false if an answer leaves out its class or its subject, or is still missing. */
 static bool name_lesson(
-    struct timetable_load *load, struct listed_hour *hour, struct timetable_lesson *lesson)
+    struct timetable_import *import, struct listed_hour *hour, struct timetable_lesson *lesson)
 {
-    *lesson = (struct timetable_lesson){.hour = hour, .class = timetable_class_of(load, hour)};
-    lesson->subject = lesson->class->id != 0 ? timetable_subject_of(load, hour) : NULL;
+    *lesson = (struct timetable_lesson){.hour = hour, .class = timetable_class_of(import, hour)};
+    lesson->subject = lesson->class->id != 0 ? timetable_subject_of(import, hour) : NULL;
     if (lesson->subject == NULL || lesson->subject->id == 0) {
         return false;
     }
     const char *digits = strpbrk(hour->group, "0123456789");
     lesson->label = digits == NULL || hour->has_own_group
         ? hour->group
-        : job_format(load->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
-    lesson->teacher = timetable_teacher_of(load, hour, lesson->subject);
-    lookup_add(load->l, &load->lookup,
+        : job_format(import->l, "%.*s", (int)strspn(digits, "0123456789"), digits);
+    lesson->teacher = timetable_teacher_of(import, hour, lesson->subject);
+    lookup_add(import->l, &import->lookup,
         timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, hour), lesson);
     return true;
 }
 
 /* Whether another teacher has the same class and subject at that time, in another room, and the
  * file names no groups. A timetable of teachers writes groups so. */
-static bool is_parallel(const struct timetable_load *load, const struct timetable_lesson *lesson)
+static bool is_parallel(
+    const struct timetable_import *import, const struct timetable_lesson *lesson)
 {
     const struct listed_hour *hour = lesson->hour;
     const struct lookup_item *at = lookup_all(
-        &load->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, hour));
+        &import->lookup, timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, hour));
     bool is = false;
     for (unsigned i = 0; at != NULL && i < TIMETABLE_COMPARED_MAX; i++, at = at->next) {
         const struct timetable_lesson *other = at->thing;
@@ -382,21 +387,21 @@ static bool is_parallel(const struct timetable_load *load, const struct timetabl
 }
 
 /* Such teachers number the groups, in the order in which the file has them. */
-static void label_by_teacher(struct timetable_load *load, struct timetable_lesson *lesson)
+static void label_by_teacher(struct timetable_import *import, struct timetable_lesson *lesson)
 {
     const struct lookup_key key =
         LOOKUP_KEY(TIMETABLE_PARALLEL_TEACHERS, lesson->class->id, lesson->subject->id);
-    struct timetable_teachers *all = lookup_first(&load->lookup, key);
+    struct timetable_teachers *all = lookup_first(&import->lookup, key);
     if (all == NULL) {
-        all = job_array(load->l, 1, sizeof *all);
-        lookup_add(load->l, &load->lookup, key, all);
+        all = job_array(import->l, 1, sizeof *all);
+        lookup_add(import->l, &import->lookup, key, all);
     }
-    timetable_add_teacher(load->l, all, lesson->teacher);
+    timetable_add_teacher(import->l, all, lesson->teacher);
     size_t number = 1;
     while (all->at[number - 1] != lesson->teacher) {
         number++;
     }
-    lesson->label = job_format(load->l, "%zu", number);
+    lesson->label = job_format(import->l, "%zu", number);
     lesson->is_parallel = true;
 }
 
@@ -414,12 +419,12 @@ static bool has_same_times(const Zhurnal__V1__TimetableSet *a, const Zhurnal__V1
 }
 
 /* Whether the class learns the subject of `page` only in new groups, at the times of `first`. */
-static bool runs_beside(const struct timetable_load *load, const struct timetable_page *page,
+static bool runs_beside(const struct timetable_import *import, const struct timetable_page *page,
     const struct timetable_page *first)
 {
     LOOKUP_EACH (at,
-        lookup_all(
-            &load->lookup, LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, page->class->id, page->subject))) {
+        lookup_all(&import->lookup,
+            LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, page->class->id, page->subject))) {
         const struct timetable_page *own = at->thing;
         if (!own->is_new || own->group == 0 || own->listed == NULL ||
             !has_same_times(own->listed, first->listed) ||
@@ -432,68 +437,68 @@ static bool runs_beside(const struct timetable_load *load, const struct timetabl
 
 /* Nobody can be in two groups that always have their lessons at once, as English and German may.
  * So they are one division, which classes with the same subjects share. */
-static void join_divisions(struct timetable_load *load, const struct timetable_lesson *lesson)
+static void join_divisions(struct timetable_import *import, const struct timetable_lesson *lesson)
 {
     const struct timetable_page *first = lesson->page;
     if (first->division != first->subject || first->listed == NULL ||
-        !runs_beside(load, first, first)) {
+        !runs_beside(import, first, first)) {
         return;
     }
     struct timetable_page *pages[TIMETABLE_COMPARED_MAX];
     size_t count = 0;
     const char *name = first->division_name;
-    const struct lookup_item *at = lookup_all(&load->lookup,
+    const struct lookup_item *at = lookup_all(&import->lookup,
         timetable_time_key(TIMETABLE_LESSONS_OF_CLASS, lesson->class->id, lesson->hour));
     for (unsigned i = 0; at != NULL && i < TIMETABLE_COMPARED_MAX; i++, at = at->next) {
         const struct timetable_lesson *other = at->thing;
-        if (other->page == NULL || !runs_beside(load, other->page, first)) {
+        if (other->page == NULL || !runs_beside(import, other->page, first)) {
             continue;
         }
         bool is_named = other->page->subject == first->subject;
         for (size_t k = 0; k < count; k++) {
             is_named |= pages[k]->subject == other->page->subject;
         }
-        name = is_named ? name : job_format(load->l, "%s / %s", name, other->subject->name);
-        pages[count++] = timetable_find(load, TIMETABLE_PAGE_BY_ID, other->page->id);
+        name = is_named ? name : job_format(import->l, "%s / %s", name, other->subject->name);
+        pages[count++] = timetable_find(import, TIMETABLE_PAGE_BY_ID, other->page->id);
     }
     if (name == first->division_name) {
         return;
     }
-    const struct timetable_page *known = load->pages;
+    const struct timetable_page *known = import->pages;
     while (known != NULL && (known->division == 0 || strcmp(known->division_name, name) != 0)) {
         known = known->next;
     }
-    const uint64_t division = known != NULL ? known->division : plan_new_id(load->l);
+    const uint64_t division = known != NULL ? known->division : plan_new_id(import->l);
     for (size_t i = 0; i < count; i++) {
         pages[i]->division = division;
         pages[i]->division_name = name;
     }
 }
 
-void timetable_place_lessons(struct timetable_load *load)
+void timetable_place_lessons(struct timetable_import *import)
 {
-    const size_t count = load->list.count;
-    struct timetable_lesson *lessons = job_array(load->l, count, sizeof *lessons);
-    bool *waits = job_array(load->l, count, sizeof *waits);
+    const size_t count = import->list.count;
+    struct timetable_lesson *lessons = job_array(import->l, count, sizeof *lessons);
+    bool *waits = job_array(import->l, count, sizeof *waits);
     for (size_t i = 0; i < count; i++) {
-        waits[i] = name_lesson(load, &load->list.at[i], &lessons[i]);
+        waits[i] = name_lesson(import, &import->list.at[i], &lessons[i]);
     }
     for (size_t i = 0; i < count; i++) {
-        if (waits[i] && is_parallel(load, &lessons[i])) {
-            label_by_teacher(load, &lessons[i]);
+        if (waits[i] && is_parallel(import, &lessons[i])) {
+            label_by_teacher(import, &lessons[i]);
         }
-        waits[i] = waits[i] && !place_lesson(load, &lessons[i], true);
+        waits[i] = waits[i] && !place_lesson(import, &lessons[i], true);
     }
     for (size_t i = 0; i < count; i++) {
         if (waits[i]) {
-            (void)place_lesson(load, &lessons[i], false);
+            (void)place_lesson(import, &lessons[i], false);
         }
     }
     for (size_t i = 0; i < count; i++) {
         if (lessons[i].page != NULL) {
-            join_divisions(load, &lessons[i]);
+            join_divisions(import, &lessons[i]);
         }
     }
-    load->lessons = lessons;
-    timetable_check_lessons(load, lessons);
+    import->lessons = lessons;
+    timetable_check_lessons(import, lessons);
 }

@@ -138,11 +138,11 @@ static struct shown_cell *put_hour(
 
 /* Without load->lessons nothing was matched, because of faults or of the person's role. */
 static void show_lesson(
-    const struct timetable_load *load, struct shown_table *table, size_t i, bool names_place)
+    const struct timetable_import *import, struct shown_table *table, size_t i, bool names_place)
 {
-    struct lists *l = load->l;
-    const struct timetable_lesson *lesson = load->lessons != NULL ? &load->lessons[i] : NULL;
-    struct listed_hour hour = load->list.at[i];
+    struct lists *l = import->l;
+    const struct timetable_lesson *lesson = import->lessons != NULL ? &import->lessons[i] : NULL;
+    struct listed_hour hour = import->list.at[i];
     const char *where;
     if (lesson != NULL && lesson->page_count > 0) {
         hour.subject = lesson->subject->name;
@@ -155,7 +155,7 @@ static void show_lesson(
         VALUE_WRONG;
     where = names_place || is_partly_read ? where : "";
     const struct lookup_key key = LOOKUP_KEY(TIMETABLE_PLACED, (uintptr_t)lesson, 0);
-    LOOKUP_EACH (at, lesson != NULL ? lookup_all(&load->lookup, key) : NULL) {
+    LOOKUP_EACH (at, lesson != NULL ? lookup_all(&import->lookup, key) : NULL) {
         const struct timetable_placed *placed = at->thing;
         if (!placed->page->is_skipped) {
             const char *text = text_on_page(l, lesson, placed);
@@ -186,26 +186,27 @@ static bool has_same_place(const struct listed_hour *a, const struct listed_hour
 }
 
 /* A result names its class and time, unless the position of its cell tells them. */
-static void show_part(struct timetable_load *load, const struct timetable_part *part)
+static void show_part(struct timetable_import *import, const struct timetable_part *part)
 {
     for (size_t i = part->first; i < part->end; i++) {
-        const struct listed_hour *hour = &load->list.at[i];
-        const struct listed_hour *first = lookup_first(&load->lookup, cell_key(part, hour));
+        const struct listed_hour *hour = &import->list.at[i];
+        const struct listed_hour *first = lookup_first(&import->lookup, cell_key(part, hour));
         if (first == NULL || !has_same_place(first, hour)) {
-            lookup_add(load->l, &load->lookup, cell_key(part, hour), hour);
+            lookup_add(import->l, &import->lookup, cell_key(part, hour), hour);
         }
     }
     for (size_t i = part->first; i < part->end; i++) {
-        const struct listed_hour *hour = &load->list.at[i];
-        const bool has_several = lookup_all(&load->lookup, cell_key(part, hour))->next != NULL;
-        show_lesson(load, part->table, i, has_several || part->is_of_teachers || hour->is_of_load);
+        const struct listed_hour *hour = &import->list.at[i];
+        const bool has_several = lookup_all(&import->lookup, cell_key(part, hour))->next != NULL;
+        show_lesson(
+            import, part->table, i, has_several || part->is_of_teachers || hour->is_of_load);
     }
 }
 
-void timetable_show_lessons(struct timetable_load *load)
+void timetable_show_lessons(struct timetable_import *import)
 {
-    LOOKUP_EACH (at, lookup_all(&load->lookup, LOOKUP_KEY(TIMETABLE_PARTS, 0, 0))) {
-        show_part(load, at->thing);
+    LOOKUP_EACH (at, lookup_all(&import->lookup, LOOKUP_KEY(TIMETABLE_PARTS, 0, 0))) {
+        show_part(import, at->thing);
     }
 }
 
@@ -234,20 +235,20 @@ static void describe_page(struct lists *l, json_t *lessons, const struct timetab
 
 void timetable_describe_weeks(struct lists *l)
 {
-    struct timetable_load *load = l->timetable;
+    struct timetable_import *import = l->timetable;
     (void)json_object_set_new(l->json, "weeks", json_array());
-    for (size_t i = 0; load != NULL && load->lessons != NULL && i < load->list.count; i++) {
-        const struct timetable_class *class = load->lessons[i].class;
+    for (size_t i = 0; import != NULL && import->lessons != NULL && i < import->list.count; i++) {
+        const struct timetable_class *class = import->lessons[i].class;
         if (class->id == 0 || !class->has_hours ||
-            lookup_claim(l, &load->lookup, LOOKUP_KEY(TIMETABLE_WEEK, class->id, 0), class) !=
+            lookup_claim(l, &import->lookup, LOOKUP_KEY(TIMETABLE_WEEK, class->id, 0), class) !=
                 NULL) {
             continue;
         }
         const json_t *week = shown_append(l, json_object_get(l->json, "weeks"),
             json_pack("{s:s, s:[]}", "class", class->name, "lessons"));
-        for (const struct timetable_subject *at = load->subjects; at != NULL; at = at->next) {
+        for (const struct timetable_subject *at = import->subjects; at != NULL; at = at->next) {
             const struct lookup_key key = LOOKUP_KEY(TIMETABLE_PAGES_OF_CLASS, class->id, at->id);
-            LOOKUP_EACH (page, lookup_all(&load->lookup, key)) {
+            LOOKUP_EACH (page, lookup_all(&import->lookup, key)) {
                 describe_page(l, json_object_get(week, "lessons"), page->thing, at);
             }
         }

@@ -11,7 +11,7 @@
 struct lesson_tables {
     struct lists *l;
     struct timetable_list *list;
-    struct timetable_load *load;
+    struct timetable_import *import;
     struct job_choice *weekdays;
     struct shown_table *last;
     bool is_of_teachers; /* Its lessons are theirs, so several may be of one class and time. */
@@ -83,7 +83,7 @@ static void finish_table(void *arg)
     const size_t count = t->list->count - t->first;
     struct timetable_part *part = job_array(t->l, 1, sizeof *part);
     *part = (struct timetable_part){t->last, t->first, t->list->count, t->is_of_teachers};
-    lookup_add(t->l, &t->load->lookup, LOOKUP_KEY(TIMETABLE_PARTS, 0, 0), part);
+    lookup_add(t->l, &t->import->lookup, LOOKUP_KEY(TIMETABLE_PARTS, 0, 0), part);
     for (size_t i = t->first; i < t->list->count; i++) {
         const struct listed_hour *hour = &t->list->at[i];
         (void)lookup_claim(t->l, &t->l->shown, key_of(t->l, hour, ""), t);
@@ -238,7 +238,7 @@ static bool settle_table(void *arg, struct timetable_table *table)
     }
     if (!table->is_load && table->bells == NULL && !t->last->is_left_out) {
         table->week = settle_week(t, table->found);
-        t->load->speaks_of_shifts |=
+        t->import->speaks_of_shifts |=
             table->found->is_first && speaks_of_shifts(table->found->sheet);
     }
     return is_settled;
@@ -256,15 +256,15 @@ static void ask_about_zero(struct lists *l, struct place place)
     (void)job_ask(l, note, "lesson-0", NULL);
 }
 
-void timetable_read_files(struct timetable_load *load)
+void timetable_read_files(struct timetable_import *import)
 {
-    struct lists *l = load->l;
-    struct lesson_tables t = {.l = l, .list = &load->list, .load = load};
+    struct lists *l = import->l;
+    struct lesson_tables t = {.l = l, .list = &import->list, .import = import};
     struct timetable_options options = {shown_finder_options(l), settle_table, finish_table, &t};
     const char *class = job_answer(l, "class");
     options.finder.skips_file_name =
         class != NULL && value_class(class, &options.finder.class_title);
-    load->list.counts_from_zero = l->xml == NULL && job_answer_is(l, "lesson-0", "first");
+    import->list.counts_from_zero = l->xml == NULL && job_answer_is(l, "lesson-0", "first");
     for (unsigned day = 1; day <= DAYS_IN_WEEK; day++) {
         shown_offer(l, &t.weekdays, job_format(l, "%u", day), words_of(WORDS_WEEKDAY, day)->screen);
     }
@@ -273,19 +273,19 @@ void timetable_read_files(struct timetable_load *load)
         t.has_odd_sheet |= title != NULL && timetable_weeks_in(title, false) == ODD_WEEK;
     }
     if (l->xml != NULL) {
-        timetable_asc_read(&load->list, l->xml->name, l->xml->content, &l->notes);
+        timetable_asc_read(&import->list, l->xml->name, l->xml->content, &l->notes);
     }
     for (size_t i = 0; i < l->book.count; i++) {
-        timetable_list_read(&load->list, &l->book.sheets[i], &options, &l->notes);
+        timetable_list_read(&import->list, &l->book.sheets[i], &options, &l->notes);
     }
     job_check_memory(l);
-    if (load->list.zero_place.row != 0) {
-        ask_about_zero(l, load->list.zero_place);
-    } else if (load->list.counts_from_zero && !t.is_waiting) {
+    if (import->list.zero_place.row != 0) {
+        ask_about_zero(l, import->list.zero_place);
+    } else if (import->list.counts_from_zero && !t.is_waiting) {
         job_fault(l, NOWHERE, "%s",
             SAY(l, "the answer lesson-0 does not fit: the file has no lesson 0",
                 "В файле больше нет нулевого урока. Выберите его снова"));
-    } else if (load->list.count == 0 && !load->list.has_bells && !t.is_waiting &&
+    } else if (import->list.count == 0 && !import->list.has_bells && !t.is_waiting &&
         l->open_count == 0 && !job_has_faults(l)) {
         job_fault(l, NOWHERE, "%s",
             SAY(l,

@@ -1,20 +1,20 @@
 /* The part of «Загрузить список» that takes time: reading the files, and comparing them with the
  * journal. Threads: one at a time, mostly one of libuv's pool. */
-#ifndef PORTAL_API_LOAD_WORK_H
-#define PORTAL_API_LOAD_WORK_H
+#ifndef PORTAL_API_IMPORT_WORK_H
+#define PORTAL_API_IMPORT_WORK_H
 
 #include "base/buffer.h"
 #include "documents/import/lists.h"
 
-enum load_task { LOAD_PREVIEW, LOAD_RECORD, LOAD_LIST, LOAD_TOPICS, LOAD_TASKS };
-enum { LOAD_FILES_MAX = 200 };
+enum import_task { IMPORT_PREVIEW, IMPORT_RECORD, IMPORT_LIST, IMPORT_TOPICS, IMPORT_TASKS };
+enum { IMPORT_FILES_MAX = 200 };
 
-struct load_work {
-    enum load_task task;
+struct import_work {
+    enum import_task task;
     struct lists_options options; /* The caller sets school, person and now_ms. */
     json_t *asked;                /* The first line of the body. */
     struct buffer content;        /* The rest of it. */
-    struct lists_file files[LOAD_FILES_MAX];
+    struct lists_file files[IMPORT_FILES_MAX];
     size_t file_count;
     uint64_t taken_back; /* The number of a load, or 0. */
     struct lists *lists;
@@ -27,9 +27,9 @@ struct load_work {
 };
 
 /* Copies what it needs of the body. STATUS_INVALID or STATUS_TOO_LARGE: err says what is wrong. */
-int load_work_read_body(struct load_work *work, struct bytes body, struct error *err);
+int import_work_read_body(struct import_work *work, struct bytes body, struct error *err);
 /* Does all that needs no further answer of the journal. */
-void load_work_step(struct load_work *work);
-void load_work_deinit(struct load_work *work);
+void import_work_step(struct import_work *work);
+void import_work_deinit(struct import_work *work);
 
 #endif

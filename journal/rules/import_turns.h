@@ -4,17 +4,17 @@
  * both find that the same people are new, and give them different ids. So each entry of a load
  * names the one before it, in Draft.last_load, and only one entry can follow that one. An entry
  * without this field is of no load. Threads: those of the facts' transaction. */
-#ifndef JOURNAL_RULES_LOADS_H
-#define JOURNAL_RULES_LOADS_H
+#ifndef JOURNAL_RULES_IMPORT_TURNS_H
+#define JOURNAL_RULES_IMPORT_TURNS_H
 
 #include "journal/rules/validator.h"
 
 /* The id of the school's last accepted entry of a load; zeros if there is none. */
-void loads_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE]);
+void import_turns_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE]);
 
 /* Refuses an entry of a load that is outdated, or that is not by the office. */
-bool loads_check_turn(struct validation *j);
+bool import_turns_check(struct validation *j);
 /* For each accepted entry, before facts_write(). */
-void loads_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index);
+void import_turns_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index);
 
 #endif

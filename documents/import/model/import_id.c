@@ -1,4 +1,4 @@
-#include "documents/import/model/load_id.h"
+#include "documents/import/model/import_id.h"
 
 #include "base/integer.h"
 
@@ -10,9 +10,9 @@ enum { FLAGS_AT = 6, MARK_AT = 7, INPUT_AT = 11, NUMBER_AT = 12, TIME_SHIFT = 16
 enum { VERSION = 0x70, IS_LAST = 1, TAKES_BACK = 2, NUMBER_MASK = 0xffffff };
 static const uint8_t mark[] = {0x4c, 0xaf, 0x61, 0x64};
 
-void load_id_write(const struct load_id *id, uint8_t out[UUID_SIZE])
+void import_id_write(const struct import_id *id, uint8_t out[UUID_SIZE])
 {
-    put_u64_be(out, id->load << TIME_SHIFT);
+    put_u64_be(out, id->import << TIME_SHIFT);
     out[FLAGS_AT] =
         (uint8_t)(VERSION | (id->is_last ? IS_LAST : 0) | (id->takes_back ? TAKES_BACK : 0));
     memcpy(out + MARK_AT, mark, sizeof mark);
@@ -21,14 +21,14 @@ void load_id_write(const struct load_id *id, uint8_t out[UUID_SIZE])
     out[INPUT_AT + 1] = (uint8_t)id->input;
 }
 
-struct load_id load_id_read(const Zhurnal__V1__EventRef *ref)
+struct import_id import_id_read(const Zhurnal__V1__EventRef *ref)
 {
     const uint8_t *id = ref->entry_id.data;
     if (ref->entry_id.len != UUID_SIZE || (id[FLAGS_AT] & ~(IS_LAST | TAKES_BACK)) != VERSION ||
         memcmp(id + MARK_AT, mark, sizeof mark) != 0) {
-        return (struct load_id){0};
+        return (struct import_id){0};
     }
-    return (struct load_id){.load = get_u64_be(id) >> TIME_SHIFT,
+    return (struct import_id){.import = get_u64_be(id) >> TIME_SHIFT,
         .input = (uint16_t)(id[INPUT_AT] << 8 | id[INPUT_AT + 1]),
         .number = (uint32_t)get_u64_be(id + UUID_SIZE - sizeof(uint64_t)) & NUMBER_MASK,
         .is_last = (id[FLAGS_AT] & IS_LAST) != 0,

@@ -1,17 +1,17 @@
-#include "journal/rules/loads.h"
+#include "journal/rules/import_turns.h"
 
 static_assert(sizeof(struct fact){0}.ids == ENTRY_ID_SIZE, "a fact holds an entry id");
 
-void loads_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE])
+void import_turns_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE])
 {
-    const struct fact_list list = facts_with_history(facts, ROW_LAST_LOAD, 0, 0);
+    const struct fact_list list = facts_with_history(facts, ROW_LAST_IMPORT, 0, 0);
     memset(id, 0, ENTRY_ID_SIZE);
     if (list.count > 0) {
         memcpy(id, list.at[0].ids, ENTRY_ID_SIZE);
     }
 }
 
-bool loads_check_turn(struct validation *j)
+bool import_turns_check(struct validation *j)
 {
     const Zhurnal__V1__Draft *draft = j->entry->draft;
     uint8_t last[ENTRY_ID_SIZE];
@@ -22,13 +22,13 @@ bool loads_check_turn(struct validation *j)
     if (draft->actor == NULL || (BY_OFFICE & 1U << draft->actor->role) == 0) {
         return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }
-    loads_last_entry(j->facts, last);
+    import_turns_last_entry(j->facts, last);
     return bytes_equal(bytes_of(draft->last_load.data, draft->last_load.len),
                bytes_of(last, sizeof last)) ||
         validator_refuse(j, RULE_LOAD_OUTDATED);
 }
 
-void loads_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index)
+void import_turns_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index)
 {
     struct fact_rows rows = {.school = facts->school};
     struct fact fact;
@@ -38,6 +38,6 @@ void loads_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint
     fact_clear(&fact);
     fact.index = index;
     memcpy(fact.ids, draft->entry_id.data, ENTRY_ID_SIZE);
-    fact_rows_add_one(&rows, ROW_LAST_LOAD);
+    fact_rows_add_one(&rows, ROW_LAST_IMPORT);
     (void)facts_add(facts, &fact, &rows, false); /* The row is never full. */
 }

@@ -1,4 +1,4 @@
-#include "portal/api/load_work.h"
+#include "portal/api/import_work.h"
 
 #include "base/civil_day.h"
 #include "documents/import/columns.h"
@@ -12,7 +12,7 @@
 
 enum { DECIMAL = 10, LINE_MAX_SIZE = 1 << 20, FILE_NAME_MAX = 1000 };
 
-static const char *asked_text(const struct load_work *work, const char *name)
+static const char *asked_text(const struct import_work *work, const char *name)
 {
     const char *text = json_string_value(json_object_get(work->asked, name));
     return text != NULL ? text : "";
@@ -20,12 +20,12 @@ static const char *asked_text(const struct load_work *work, const char *name)
 
 /* ---- the request ---- */
 
-static int read_files(struct load_work *work, struct error *err)
+static int read_files(struct import_work *work, struct error *err)
 {
     const json_t *files = json_object_get(work->asked, "files");
     struct bytes rest = buffer_bytes(&work->content);
-    if (json_array_size(files) > LOAD_FILES_MAX) {
-        return error_set(err, STATUS_INVALID, "send at most %d files at once", LOAD_FILES_MAX);
+    if (json_array_size(files) > IMPORT_FILES_MAX) {
+        return error_set(err, STATUS_INVALID, "send at most %d files at once", IMPORT_FILES_MAX);
     }
     for (size_t i = 0; i < json_array_size(files); i++) {
         const json_t *file = json_array_get(files, i);
@@ -39,15 +39,15 @@ static int read_files(struct load_work *work, struct error *err)
             (struct lists_file){name, bytes_of(rest.data, (size_t)size)};
         rest = size > 0 ? bytes_of(rest.data + size, rest.size - (size_t)size) : rest;
     }
-    bool needs_files = work->task != LOAD_LIST && work->taken_back == 0;
+    bool needs_files = work->task != IMPORT_LIST && work->taken_back == 0;
     if (rest.size > 0 || needs_files != (work->file_count > 0) ||
-        (work->task == LOAD_TOPICS && work->file_count != 1)) {
+        (work->task == IMPORT_TOPICS && work->file_count != 1)) {
         return error_set(err, STATUS_INVALID, "files must list what follows the first line");
     }
     return STATUS_OK;
 }
 
-int load_work_read_body(struct load_work *work, struct bytes body, struct error *err)
+int import_work_read_body(struct import_work *work, struct bytes body, struct error *err)
 {
     const uint8_t *end = body.size > 0 ? memchr(body.data, '\n', body.size) : NULL;
     size_t size = end != NULL ? (size_t)(end - body.data) : body.size;
@@ -65,11 +65,11 @@ int load_work_read_body(struct load_work *work, struct bytes body, struct error 
             "the first line must be a JSON object with a role, and answers must be an object");
     }
     work->taken_back =
-        work->task != LOAD_TOPICS ? strtoull(asked_text(work, "takeBack"), NULL, DECIMAL) : 0;
+        work->task != IMPORT_TOPICS ? strtoull(asked_text(work, "takeBack"), NULL, DECIMAL) : 0;
     work->options.role = (Zhurnal__V1__Role)role->value;
     work->options.answers = answers;
     work->options.is_russian = true;
-    work->options.takes_back = work->taken_back != 0 || work->task == LOAD_LIST;
+    work->options.takes_back = work->taken_back != 0 || work->task == IMPORT_LIST;
     if (rest > 0 && buffer_append(&work->content, end + 1, rest) != STATUS_OK) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
@@ -77,7 +77,7 @@ int load_work_read_body(struct load_work *work, struct bytes body, struct error 
 }
 
 /* Takes over the object, which may be NULL. */
-static int set_answer(struct load_work *work, json_t *object)
+static int set_answer(struct import_work *work, json_t *object)
 {
     work->answer = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
     json_decref(object);
@@ -148,7 +148,7 @@ static json_t *describe_grades(const struct topics_list *list)
     return array;
 }
 
-static int read_topics(struct load_work *work)
+static int read_topics(struct import_work *work)
 {
     struct arena arena;
     struct notes notes;
@@ -186,7 +186,7 @@ static int read_topics(struct load_work *work)
 
 /* ---- the lists of the office ---- */
 
-static int take_roster(struct load_work *work)
+static int take_roster(struct import_work *work)
 {
     struct arena arena;
     arena_init(&arena, guard_arena_limit(NODES_REPLY_MAX));
@@ -198,17 +198,17 @@ static int take_roster(struct load_work *work)
     return status;
 }
 
-static int compare(struct load_work *work)
+static int compare(struct import_work *work)
 {
-    if (work->task == LOAD_LIST) {
-        return set_answer(work, json_pack("{s:o}", "loads", lists_loads(work->lists)));
+    if (work->task == IMPORT_LIST) {
+        return set_answer(work, json_pack("{s:o}", "loads", lists_imports(work->lists)));
     }
     int status = work->taken_back != 0 ? lists_take_back(work->lists, work->taken_back)
                                        : lists_compare(work->lists);
     if (status != STATUS_OK) {
         return status;
     }
-    work->is_agreed = work->task == LOAD_RECORD && lists_is_ready(work->lists) &&
+    work->is_agreed = work->task == IMPORT_RECORD && lists_is_ready(work->lists) &&
         strcmp(lists_digest(work->lists), asked_text(work, "digest")) == 0;
     if (work->is_agreed) {
         return STATUS_OK;
@@ -222,9 +222,9 @@ static int compare(struct load_work *work)
     return set_answer(work, preview);
 }
 
-static int step(struct load_work *work)
+static int step(struct import_work *work)
 {
-    if (work->task == LOAD_TOPICS) {
+    if (work->task == IMPORT_TOPICS) {
         return read_topics(work);
     }
     int status = STATUS_OK;
@@ -239,12 +239,12 @@ static int step(struct load_work *work)
     return status == STATUS_OK && work->next_read == NULL ? compare(work) : status;
 }
 
-void load_work_step(struct load_work *work)
+void import_work_step(struct import_work *work)
 {
     work->status = step(work);
 }
 
-void load_work_deinit(struct load_work *work)
+void import_work_deinit(struct import_work *work)
 {
     if (work->lists != NULL) {
         lists_free(work->lists);
