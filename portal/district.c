@@ -3,7 +3,7 @@
 #include "base/file.h"
 #include "base/steady_clock.h"
 #include "base/wall_clock.h"
-#include "portal/notices/mailbox.h"
+#include "portal/notifications/mailbox.h"
 #include "rpc/client.h"
 #include "rpc/cluster_health/health_result.h"
 #include "rpc/signed_settings/exchange.h"

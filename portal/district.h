@@ -6,7 +6,7 @@
 
 #include "portal/common/nodes.h"
 #include "portal/common/trust.h"
-#include "portal/notices/alert_heard.h"
+#include "portal/notifications/alert_heard.h"
 
 enum { DISTRICT_EVERY_MS = 10000 };
 

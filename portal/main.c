@@ -7,8 +7,8 @@
 #include "portal/auth/accounts.h"
 #include "portal/auth/proxy.h"
 #include "portal/check.h"
-#include "portal/notices/cluster_mail.h"
-#include "portal/notices/courier.h"
+#include "portal/notifications/cluster_mail.h"
+#include "portal/notifications/courier.h"
 #include "portal/site.h"
 #include "proto/credentials/card_entry.h"
 #include "rpc/signed_settings/settings.h"
@@ -222,7 +222,7 @@ static int add_cluster_mail(struct portal_config *config, struct error *err)
 }
 
 /* Sends a test message at once, and says what the server answers. */
-static int send_notice(const struct invocation *asked)
+static int send_notification(const struct invocation *asked)
 {
     static struct portal_config config;
     struct error err = {0};
@@ -268,7 +268,7 @@ static const struct portal_command {
     {"init", "init FILE", 1, false, init},
     {"code", "code --config FILE [--school N] [--card] PERSON LOGIN", 2, true, issue_code},
     {"bind", "bind --config FILE [--school N] PERSON NAME", 2, true, bind_name},
-    {"notice", "notice --config FILE ADDRESS", 1, true, send_notice},
+    {"notice", "notice --config FILE ADDRESS", 1, true, send_notification},
 };
 
 static const struct portal_command *find(const char *name)

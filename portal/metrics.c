@@ -3,7 +3,7 @@
 #include "base/time_units.h"
 #include "base/version.h"
 #include "portal/api/answer.h"
-#include "portal/notices/courier.h"
+#include "portal/notifications/courier.h"
 #include "portal/site_routes.h"
 
 #include <inttypes.h>
@@ -152,10 +152,10 @@ static void write_schools(FILE *out, const struct site *site)
     }
 }
 
-static void write_notices(FILE *out, const struct site *site)
+static void write_notifications(FILE *out, const struct site *site)
 {
     Zhurnal__V1__PortalSchool sum;
-    site_routes_sum_notices(site, &sum);
+    site_routes_sum_notifications(site, &sum);
     begin(out, "notices_waiting", "gauge",
         "Notifications that the portal has queued and not yet sent.");
     (void)fprintf(out, "zhurnal_portal_notices_waiting %" PRIu32 "\n", sum.waiting_notices);
@@ -180,7 +180,7 @@ static void take_metrics(const struct site *site, struct http_request *request)
         write_overload(out, site);
         write_loop_cpu(out);
         write_schools(out, site);
-        write_notices(out, site);
+        write_notifications(out, site);
     }
     bool is_written = out != NULL && fclose(out) == 0;
     const struct http_answer answer = {

@@ -5,7 +5,7 @@
 #include "portal/api/genuine.h"
 #include "portal/api/listeners.h"
 #include "portal/auth/sign_out.h"
-#include "portal/notices/notices.h"
+#include "portal/notifications/notifications.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -34,7 +34,7 @@ int portal_read_keys(
 
 /* What the thread of notices reads. In a portal of all schools, each has a part of the spool and of
  * the address. */
-static void copy_for_notices(
+static void copy_for_notifications(
     struct portal_config *to, const struct portal_config *from, uint64_t school)
 {
     memcpy(to->smtp, from->smtp, sizeof to->smtp);
@@ -61,7 +61,7 @@ static void copy_for_notices(
     }
 }
 
-static int start_notices(struct portal *portal, struct error *err)
+static int start_notifications(struct portal *portal, struct error *err)
 {
     char parent[CONFIG_TEXT_SIZE];
     char *slash = strrchr(memcpy(parent, portal->config.spool, sizeof parent), '/');
@@ -69,7 +69,7 @@ static int start_notices(struct portal *portal, struct error *err)
         *slash = '\0';
         (void)directory_make_one(parent, NULL); /* The school's own directory reports a failure. */
     }
-    return notices_start(&portal->notices, &portal->config, &portal->keys, err);
+    return notifications_start(&portal->notifications, &portal->config, &portal->keys, err);
 }
 
 int portal_reload(struct portal *portal, const struct portal_config *config, struct error *err)
@@ -93,17 +93,17 @@ int portal_reload(struct portal *portal, const struct portal_config *config, str
         own->old_data_ms = config->old_data_ms;
         nodes_take_old_data(portal->cluster, own);
         memcpy(wanted, own, sizeof *wanted);
-        copy_for_notices(wanted, config, own->school);
+        copy_for_notifications(wanted, config, own->school);
     }
     /* To stop the notices may take seconds, so it is done only for a change. The two were copied
      * from each other, and so are equal also in their padding. */
     if (status == STATUS_OK &&
-        (portal->notices == NULL || memcmp(&keys, &portal->keys, sizeof keys) != 0 ||
+        (portal->notifications == NULL || memcmp(&keys, &portal->keys, sizeof keys) != 0 ||
             !bytes_equal(bytes_of(wanted, sizeof *wanted), bytes_of(own, sizeof *own)))) {
-        notices_stop(portal->notices);
+        notifications_stop(portal->notifications);
         portal->keys = keys;
-        copy_for_notices(own, config, own->school);
-        status = start_notices(portal, err);
+        copy_for_notifications(own, config, own->school);
+        status = start_notifications(portal, err);
     }
     explicit_bzero(&keys, sizeof keys);
     free(wanted);
@@ -123,7 +123,7 @@ int portal_open(struct portal *portal, const struct portal_config *config, uint6
 {
     portal->config = *config;
     portal->config.school = school;
-    copy_for_notices(&portal->config, config, school);
+    copy_for_notifications(&portal->config, config, school);
     if (config->school == 0) {
         (void)snprintf(portal->prefix, sizeof portal->prefix, "/s/%" PRIu64, school);
     }
@@ -153,14 +153,14 @@ int portal_start(struct portal *portal, struct error *err)
     portal->listeners = portal->sign_outs != NULL
         ? listeners_open(portal->loop, portal->cluster, portal->config.school)
         : NULL;
-    return portal->listeners != NULL ? start_notices(portal, err)
+    return portal->listeners != NULL ? start_notifications(portal, err)
                                      : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
 void portal_close(struct portal *portal)
 {
-    notices_stop(portal->notices);
-    portal->notices = NULL;
+    notifications_stop(portal->notifications);
+    portal->notifications = NULL;
     sign_out_close(portal->sign_outs);
     genuine_close(portal->genuine);
     archiving_cancel(portal);

@@ -2,7 +2,7 @@
 
 #include "base/hex.h"
 #include "base/uuid.h"
-#include "portal/notices/courier_get.h"
+#include "portal/notifications/courier_get.h"
 
 #include <sodium.h>
 

@@ -5,7 +5,7 @@
 #include "portal/api/archiving.h"
 #include "portal/api/attachments.h"
 #include "portal/api/calls.h"
-#include "portal/api/closed_notice.h"
+#include "portal/api/closed_banner.h"
 #include "portal/api/download.h"
 #include "portal/api/genuine.h"
 #include "portal/api/imports.h"
@@ -170,12 +170,12 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
 /* The sub-names take calls only from a page of the main name. */
 static void take_file(const struct portal *portal, struct http_request *request)
 {
-    char origins[SUB_NAMES_ORIGINS_SIZE], notice[CLOSED_NOTICE_SIZE];
+    char origins[SUB_NAMES_ORIGINS_SIZE], notification[CLOSED_BANNER_SIZE];
     const struct portal_config *config = &portal->config;
     const bool is_main = sub_names_kind(config, http_header(request, "Host")) == NAME_MAIN;
     const struct files_additions additions = {
         .origins = is_main ? sub_names_origins(config, origins) : "",
-        .notice = closed_notice_for(portal, request, notice)};
+        .notification = closed_banner_for(portal, request, notification)};
     files_take(request, config->web, &additions);
 }
 

@@ -9,8 +9,8 @@
 #include "portal/api/send_code.h"
 #include "portal/https_texts.h"
 #include "portal/metrics.h"
-#include "portal/notices/cluster_mail.h"
-#include "portal/notices/notices.h"
+#include "portal/notifications/cluster_mail.h"
+#include "portal/notifications/notifications.h"
 #include "portal/portal.h"
 #include "portal/routes.h"
 #include "portal/site_routes.h"
@@ -223,7 +223,7 @@ static void on_answered(void *arg)
     site->shared.level = said->level;
     struct site_school *school;
     TAILQ_FOREACH (school, &site->schools, link) {
-        notices_set_other_sender(school->portal.notices,
+        notifications_set_other_sender(school->portal.notifications,
             district_has_other_sender(site->district, school->portal.config.school));
     }
     bool cannot_save = trust_save(site->shared.trust, &err) != STATUS_OK;
@@ -241,12 +241,12 @@ static void on_answered(void *arg)
 }
 
 /* All schools use the same push services, so the word of one is enough. */
-static void report_notices(
-    struct site *site, struct notices *notices, Zhurnal__V1__PortalSchool *one)
+static void report_notifications(
+    struct site *site, struct notifications *notifications, Zhurnal__V1__PortalSchool *one)
 {
-    struct notices_trouble trouble;
-    notices_report(notices, one);
-    notices_get_trouble(notices, &trouble);
+    struct notifications_trouble trouble;
+    notifications_report(notifications, one);
+    notifications_get_trouble(notifications, &trouble);
     one->has_overdue = trouble.waited_ms > MS_IN_DAY;
     if (strlen(trouble.push_refusal) > strlen(site->push_refusal)) {
         (void)snprintf(site->push_refusal, sizeof site->push_refusal, "%.*s", SITE_REFUSAL_SIZE - 1,
@@ -279,7 +279,7 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
         zhurnal__v1__portal_school__init(one);
         one->school = school->portal.config.school;
         one->fault = faults[school->health.fault];
-        report_notices(site, school->portal.notices, one);
+        report_notifications(site, school->portal.notifications, one);
         site->reports[report->n_schools++] = one;
     }
 }
@@ -402,7 +402,8 @@ static void on_look_time(uv_timer_t *timer)
             : FAULT_NOT_OPENED;
         fault = health_after_start(school->health.fault, fault, running_ms);
         set_fault(site, school, fault);
-        notices_set_registered(school->portal.notices, school->health.is_registered != HEALTH_NO);
+        notifications_set_registered(
+            school->portal.notifications, school->health.is_registered != HEALTH_NO);
         genuine_tick(school->portal.genuine);
         has_own_fault |= is_own_fault(fault);
         if (health_is_of_cluster(fault) && !health_is_of_cluster(of_cluster)) {

@@ -7,7 +7,7 @@
 #include "portal/admission/admit.h"
 #include "portal/district.h"
 #include "portal/health.h"
-#include "portal/notices/alerts.h"
+#include "portal/notifications/alerts.h"
 #include "portal/probe.h"
 #include "portal/request_times.h"
 

@@ -8,7 +8,7 @@
 #include "portal/common/sub_names.h"
 #include "portal/http/files.h"
 #include "portal/http/http.h"
-#include "portal/notices/notices.h"
+#include "portal/notifications/notifications.h"
 #include "portal/routes.h"
 
 #include <inttypes.h>
@@ -133,13 +133,13 @@ bool site_routes_is_healthy(const struct site *site)
     return is_healthy;
 }
 
-void site_routes_sum_notices(const struct site *site, Zhurnal__V1__PortalSchool *sum)
+void site_routes_sum_notifications(const struct site *site, Zhurnal__V1__PortalSchool *sum)
 {
     const struct site_school *school;
     zhurnal__v1__portal_school__init(sum);
     TAILQ_FOREACH (school, &site->schools, link) {
         Zhurnal__V1__PortalSchool one = ZHURNAL__V1__PORTAL_SCHOOL__INIT;
-        notices_report(school->portal.notices, &one);
+        notifications_report(school->portal.notifications, &one);
         sum->channels |= one.channels | one.lacking_channels;
         sum->stuck_channels |= one.stuck_channels | one.lacking_channels;
         sum->waiting_notices += one.waiting_notices;
@@ -154,7 +154,7 @@ void site_routes_sum_notices(const struct site *site, Zhurnal__V1__PortalSchool 
 static void write_stuck_channels(FILE *out, const struct site *site)
 {
     Zhurnal__V1__PortalSchool sum;
-    site_routes_sum_notices(site, &sum);
+    site_routes_sum_notifications(site, &sum);
     for (int channel = COURIER_EMAIL; channel < COURIER_CHANNELS; channel++) {
         if ((sum.stuck_channels >> channel & 1) != 0) {
             (void)fprintf(out, "notices by %s are stuck\n",

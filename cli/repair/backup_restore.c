@@ -777,7 +777,7 @@ static void warn_of_erasures(const struct backup_head *head)
 }
 
 /* A backup holds no configuration file, so this cannot tell which portals have that section. */
-static void warn_of_notices(void)
+static void warn_of_notifications(void)
 {
     const struct signed_settings *settings = restore.settings.district.settings;
     FILE *out = restore.context->json ? stderr : stdout;
@@ -817,7 +817,7 @@ static int report(const struct backup_head *head)
     (void)snprintf(id, sizeof id, "%" PRIx64, restore.options->node);
     if (restore.context->json) {
         warn_of_erasures(head);
-        warn_of_notices();
+        warn_of_notifications();
         warn_of_used_id();
         restored_settings_advise(&restore.settings, stderr);
         return json_out_print(json_pack("{ss sI sI so sI sb sI so so so sI sI so}", "node", id,
@@ -839,7 +839,7 @@ static int report(const struct backup_head *head)
     backup_files_print(&restore.files);
     restored_settings_print(&restore.settings);
     warn_of_erasures(head);
-    warn_of_notices();
+    warn_of_notifications();
     warn_of_used_id();
     if (restore.options->look) {
         printf("It is a read-only restore, and accepts no writes. Start it on a port of its own:\n"

@@ -214,11 +214,11 @@ void district_advise(struct district_directory *district)
             .endpoint = members.endpoints[i], .status = session_status(&session, i, &answers[i])};
     }
     health.now_ms = wall_clock_ms();
-    health_notice(&health, nodes, members.endpoint_count);
+    health_hint(&health, nodes, members.endpoint_count);
     (void)fflush(stdout);
-    for (unsigned i = 0; i < health.notice_count; i++) {
-        if (health.notices[i].is_of_links || health.notices[i].is_of_settings) {
-            say("%s", health.notices[i].text);
+    for (unsigned i = 0; i < health.hint_count; i++) {
+        if (health.hints[i].is_of_links || health.hints[i].is_of_settings) {
+            say("%s", health.hints[i].text);
         }
     }
     const Zhurnal__V1__OrdersStatus *settings = district->cluster.status->orders;

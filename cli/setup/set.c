@@ -157,11 +157,11 @@ static void say_where_they_do_not_hold(void)
             (struct health_node){.endpoint = context->endpoints[i], .status = set.round.status[i]};
     }
     health.now_ms = wall_clock_ms();
-    health_notice(&health, nodes, context->endpoint_count);
+    health_hint(&health, nodes, context->endpoint_count);
     (void)fflush(stdout);
-    for (unsigned i = 0; i < health.notice_count; i++) {
-        if (health.notices[i].is_of_settings) {
-            say("%s", health.notices[i].text);
+    for (unsigned i = 0; i < health.hint_count; i++) {
+        if (health.hints[i].is_of_settings) {
+            say("%s", health.hints[i].text);
         }
     }
 }

@@ -122,9 +122,9 @@ static int show_table(const struct survey *survey)
     int status = table_write(&table, stdout);
     table_deinit(&table);
     summarize(survey, stdout);
-    for (unsigned i = 0; i < survey->health.notice_count; i++) {
-        survey_write(survey, finding_rows[PHRASE_NOTICE].cause[survey->language],
-            &survey->health.notices[i].finding, "\n", stdout);
+    for (unsigned i = 0; i < survey->health.hint_count; i++) {
+        survey_write(survey, finding_rows[PHRASE_HINT].cause[survey->language],
+            &survey->health.hints[i].finding, "\n", stdout);
     }
     struct finding times;
     if (health_screen_times(
@@ -148,19 +148,18 @@ static json_t *node_to_json(const struct health_node *node)
 }
 
 /* NULL: out of memory. */
-static json_t *notices_to_json(const struct health *health)
+static json_t *hints_to_json(const struct health *health)
 {
-    json_t *notices = json_array();
-    for (unsigned i = 0; i < health->notice_count; i++) {
-        const struct health_notice *notice = &health->notices[i];
-        json_t *one =
-            json_pack("{ss so}", "kind", notice->kind, "text", json_out_text(notice->text));
-        if (json_array_append_new(notices, one) != 0) {
-            json_decref(notices);
+    json_t *hints = json_array();
+    for (unsigned i = 0; i < health->hint_count; i++) {
+        const struct health_hint *hint = &health->hints[i];
+        json_t *one = json_pack("{ss so}", "kind", hint->kind, "text", json_out_text(hint->text));
+        if (json_array_append_new(hints, one) != 0) {
+            json_decref(hints);
             return NULL;
         }
     }
-    return notices;
+    return hints;
 }
 
 /* Programs count on one line for each endpoint, so each line has the notices of the whole cluster.
@@ -169,7 +168,7 @@ static int show_json(const struct survey *survey)
 {
     for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {
         json_t *line = node_to_json(&survey->nodes[i]);
-        if (json_object_set_new(line, "notices", notices_to_json(&survey->health)) != 0) {
+        if (json_object_set_new(line, "notices", hints_to_json(&survey->health)) != 0) {
             json_decref(line);
             line = NULL;
         }

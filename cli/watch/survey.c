@@ -74,7 +74,7 @@ static void ask(struct survey *survey, const struct survey_patience *patience)
         bool is_uncertain = first && survey->health.behind > 0;
         if (!is_uncertain && !is_pending(survey, patience, steady_clock_ms() - begun_ms)) {
             health_advise(&survey->health, survey->nodes, count);
-            health_notice(&survey->health, survey->nodes, count);
+            health_hint(&survey->health, survey->nodes, count);
             return;
         }
         forget_answers(survey);

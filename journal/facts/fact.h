@@ -44,9 +44,10 @@ enum fact_row_kind {
     ROW_ACCOUNT = 19,  /* (person): its passwords and codes. */
     ROW_LOGIN = 20,    /* (credential.login): who has or had this login. */
     /* The next three keep only their newest fact. */
-    ROW_SUBSCRIPTION = 21, /* (person, notices_place()); (person, notices_rest_key()). */
-    ROW_PRINTOUT = 22,     /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
-    ROW_NOTICES = 23,      /* (): the newest NoticeProgress. */
+    ROW_SUBSCRIPTION =
+        21,            /* (person, notifications_place()); (person, notifications_rest_key()). */
+    ROW_PRINTOUT = 22, /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
+    ROW_NOTIFICATIONS = 23,    /* (): the newest NoticeProgress. */
     ROW_HOMEWORK_PUPILS = 24,  /* It holds no facts: see homework.h. */
     ROW_ENDED_SESSIONS = 25,   /* (person, accounts_period() of the entry's time) */
     ROW_MERGES = 26,           /* (): which ids are one person (merges.h). */
@@ -413,7 +414,7 @@ struct fact {
             uint8_t hour;
             uint32_t changed_day;
             uint64_t first_index; /* The through_index of the school's first DaysProgress. */
-        } notices;
+        } notifications;
         /* PrintoutRequested, PrintoutEnded, and the PrintoutIssued of a diary that was asked for.
          * That of a page for the founder has no pupil. */
         struct {
@@ -501,7 +502,7 @@ static inline uint64_t fact_row_hash(const struct fact_row *row)
 /* Whether a row of this kind holds its newest fact alone. */
 static inline bool fact_row_is_single(enum fact_row_kind kind)
 {
-    return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTICES ||
+    return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTIFICATIONS ||
         kind == ROW_CALENDAR_ADDRESS || kind == ROW_NEWEST_BLOCK || kind == ROW_LAST_IMPORT ||
         kind == ROW_DIGESTS || kind == ROW_DAYS_TOLD;
 }

@@ -4,7 +4,7 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/messages.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/reads/object_list.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/recorded.h"
@@ -182,7 +182,7 @@ static void add_card(struct adding *a, const Zhurnal__V1__Person *card)
 
 static void add_asker_of_printout(struct adding *a, const Zhurnal__V1__Printout *printout)
 {
-    const struct fact *asked = notices_printout(&a->source->facts, printout->pupil);
+    const struct fact *asked = notifications_printout(&a->source->facts, printout->pupil);
     if (asked != NULL && has_text(printout->author_name)) {
         add_if_guardian(a, merges_kept(&a->source->facts, asked->author));
     }

@@ -1,7 +1,7 @@
 /* GetCredential and SampleCredentials: by which password or code a person may sign in. */
 #include "base/mail_address.h"
 #include "journal/facts/accounts.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
 #include "journal/reads/shared/contacts.h"
@@ -83,7 +83,7 @@ static bool add_holder(struct reading *reading, uint64_t person, const char *add
     char plain[MAIL_ADDRESS_SIZE];
     struct source *source = &reading->source;
     const struct fact *account = accounts_of_person(&source->facts, person);
-    const struct fact *fact = notices_subscription(
+    const struct fact *fact = notifications_subscription(
         &source->facts, person, ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL);
     const Zhurnal__V1__Event *event = fact != NULL ? source_event(source, fact) : NULL;
     if (account == NULL || event == NULL ||

@@ -4,7 +4,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/diary_changes.h"
 #include "journal/reads/diary_hours.h"
@@ -203,7 +203,7 @@ static int read_hours(struct diary *d)
 {
     const struct read_rights *access = &d->reading->access;
     const struct fact *address =
-        notices_calendar(access->facts, access->person, d->pupil, access->today);
+        notifications_calendar(access->facts, access->person, d->pupil, access->today);
     struct day_span days = d->days;
     days.to = d->reply->next_day != 0 ? pages_day_beside(d->reply->next_day, -1) : days.to;
     d->reply->level = source_level(d->source);

@@ -5,7 +5,7 @@
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/conflicts.h"
-#include "journal/reads/day_notices.h"
+#include "journal/reads/day_notifications.h"
 #include "journal/reads/shared/away.h"
 #include "journal/reads/shared/bells.h"
 #include "journal/reads/shared/lesson_gaps.h"
@@ -531,7 +531,7 @@ static bool answer(struct timetable *t, const Zhurnal__V1__GetTimetableRequest *
     if (asked->of_case == OF(CONFLICTS)) {
         return whole_school_put_classes(&t->school) &&
             conflicts_answer(t->reading, &t->school, t->reply) &&
-            day_notices_add_unreached(t->source, t->days, t->reply);
+            day_notifications_add_unreached(t->source, t->days, t->reply);
     }
     bool ok = true;
     for (size_t i = 0; ok && i < t->school.n_lessons; i++) {

@@ -7,11 +7,11 @@
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/handed_in.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/facts/people.h"
 #include "journal/reads/absence_sms.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/day_notices.h"
+#include "journal/reads/day_notifications.h"
 #include "journal/reads/diary_hours.h"
 #include "journal/reads/outlooks.h"
 #include "journal/reads/pending_days.h"
@@ -31,10 +31,10 @@
 enum {
     /* An answer ends after so many entries or notices, or so much memory. */
     ENTRIES_MAX = 500,
-    NOTICES_MAX = 200,
+    NOTIFICATIONS_MAX = 200,
     ARENA_MAX = 16 << 20,
     /* An entry with more notices is read in parts, each for some of the subscribers. */
-    NOTICES_OF_ENTRY_MAX = 2000,
+    NOTIFICATIONS_OF_ENTRY_MAX = 2000,
     /* If no digest could be sent for so long, the next one leaves out what was recorded earlier. */
     DIGEST_DAYS_MAX = 7,
 };
@@ -315,7 +315,8 @@ static bool put_fact(struct response *r, const struct fact *fact)
 
 /* The notice of the same event for the same subscriber; NULL: there is none. A guardian of two
  * pupils gets a message to their class once. */
-static Zhurnal__V1__Notice *find_notice(const struct response *r, const Zhurnal__V1__NoticeRef *ref)
+static Zhurnal__V1__Notice *find_notification(
+    const struct response *r, const Zhurnal__V1__NoticeRef *ref)
 {
     for (size_t i = r->first; i < r->reply->n_notices; i++) {
         const Zhurnal__V1__NoticeRef *other = r->reply->notices[i]->ref;
@@ -334,7 +335,7 @@ static bool knows_origin(const struct response *r, const struct fact *subscripti
 {
     const Zhurnal__V1__DigestProgress *digest = r->asked->digest;
     return digest != NULL
-        ? r->origin_index <= notices_digest_start(subscription, digest->from_index)
+        ? r->origin_index <= notifications_digest_start(subscription, digest->from_index)
         : r->origin_index < r->index;
 }
 
@@ -382,7 +383,7 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
                 (is_in_digest && misses_digest(r, subscription->subscription.digest_hour)));
     }
     return is_in_digest && subscription->subscription.digest_hour == digest->hour &&
-        notices_digest_start(subscription, digest->from_index) < r->index &&
+        notifications_digest_start(subscription, digest->from_index) < r->index &&
         !misses_digest(r, digest->hour);
 }
 
@@ -401,12 +402,12 @@ static bool has_room(struct response *r, uint64_t person)
     if (r->asked->parts != 0) {
         return (person * SPREAD >> 32) % r->asked->parts + 1 == r->asked->part;
     }
-    r->left_out += r->reply->n_notices - r->first >= NOTICES_OF_ENTRY_MAX;
+    r->left_out += r->reply->n_notices - r->first >= NOTIFICATIONS_OF_ENTRY_MAX;
     return r->left_out == 0;
 }
 
 /* Of subscribers_cb. */
-static bool add_notice(void *arg, const struct fact *subscription)
+static bool add_notification(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
     uint64_t page = 0;
@@ -427,21 +428,23 @@ static bool add_notice(void *arg, const struct fact *subscription)
     if (r->draft.topic == TOPIC(TIMETABLE) && !r->knows_start && !put_start(r)) {
         return false;
     }
-    Zhurnal__V1__Notice *notice = subscribers_notice(r->source, subscription, &r->draft);
-    if (notice == NULL) {
+    Zhurnal__V1__Notice *notification =
+        subscribers_notification(r->source, subscription, &r->draft);
+    if (notification == NULL) {
         return false;
     }
-    notice->corrected = !notice->taken_back && knows_origin(r, subscription);
-    notice->subject_name = is_of_day && (int)notice->absence == r->absence.attendance.code
+    notification->corrected = !notification->taken_back && knows_origin(r, subscription);
+    notification->subject_name =
+        is_of_day && (int)notification->absence == r->absence.attendance.code
         ? source_subject_name(r->source, subject_of(r, page))
-        : notice->subject_name;
+        : notification->subject_name;
     /* Of what went with a voided lesson, a pupil's mark is told in place of the rest. */
-    Zhurnal__V1__Notice *other = find_notice(r, notice->ref);
-    if (other != NULL && other->topic > notice->topic) {
-        *other = *notice;
+    Zhurnal__V1__Notice *other = find_notification(r, notification->ref);
+    if (other != NULL && other->topic > notification->topic) {
+        *other = *notification;
     }
-    return notice->subject_name != NULL &&
-        (other != NULL || SOURCE_ADD(r->source, r->reply, notices, notice));
+    return notification->subject_name != NULL &&
+        (other != NULL || SOURCE_ADD(r->source, r->reply, notices, notification));
 }
 
 /* ---- whom a fact concerns ---- */
@@ -476,7 +479,7 @@ static bool add_for_pupil(struct response *r, uint64_t pupil)
     r->knows_start = false;
     r->draft.given_name = source_text(r->source, name.given_name);
     return r->draft.given_name != NULL && (!r->is_reported || put_reporter(r, pupil)) &&
-        subscribers_of_pupil(r->reading, pupil, add_notice, r);
+        subscribers_of_pupil(r->reading, pupil, add_notification, r);
 }
 
 static bool add_for_page(struct response *r, const struct fact *fact)
@@ -518,7 +521,7 @@ static bool add_reader(void *arg, uint64_t person, uint64_t pupil, bool is_of_wo
     (void)pupil;
     r->draft.is_for_staff = is_of_work;
     return (r->asked->only != NULL && r->asked->only->person != person) ||
-        subscribers_person(r->reading, person, add_notice, r);
+        subscribers_person(r->reading, person, add_notification, r);
 }
 
 /* ---- what is news ---- */
@@ -590,10 +593,11 @@ static bool is_past(const struct response *r, const struct fact *fact)
 /* Whether the notices of changed days tell of this cancellation or move. */
 static bool is_left_to_days(const struct response *r, const struct fact *fact)
 {
-    const struct fact *claim = notices_days(&r->source->facts);
+    const struct fact *claim = notifications_days(&r->source->facts);
     return r->asked->with_days && r->asked->digest == NULL && claim != NULL &&
-        r->index > claim->notices.first_index &&
-        last_day_of(fact) < civil_day_of_number(entry_time_ms(r) / MS_IN_DAY + DAY_NOTICES_DAYS);
+        r->index > claim->notifications.first_index &&
+        last_day_of(fact) <
+        civil_day_of_number(entry_time_ms(r) / MS_IN_DAY + DAY_NOTIFICATIONS_DAYS);
 }
 
 /* False: there is nothing to tell. What was corrected since tells of itself. Families know what
@@ -639,7 +643,7 @@ static bool add_concerned(struct response *r, const struct fact *fact)
     case KIND(SUBSTITUTION_SET):
         return dismissals_is_gone(
                    &r->source->facts, fact->substitution.substitute, r->reading->access.today) ||
-            subscribers_person(r->reading, fact->substitution.substitute, add_notice, r);
+            subscribers_person(r->reading, fact->substitution.substitute, add_notification, r);
     case KIND(HOMEWORK_SET):
         return add_homework(r, fact);
     case KIND(LESSON_CANCELLED):
@@ -684,7 +688,7 @@ static int read_days(struct reading *reading, const Zhurnal__V1__ListNoticesRequ
             "min_index, so that the node has through_index");
     }
     const bool ok = asked->asks_pending_days ? pending_days_read(&reading->source, asked, reply)
-                                             : day_notices_read(reading, asked, reply);
+                                             : day_notifications_read(reading, asked, reply);
     return ok ? STATUS_OK : reading_no_memory(reading);
 }
 
@@ -700,7 +704,7 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
     reading->with_push = asked->with_push;
     out->school_time_ms = subscribers_school_time_ms(&source->facts, source->reader->now_ms);
     out->unsure_ms = source->reader->unsure_ms;
-    out->progress_index = notices_through(&source->facts);
+    out->progress_index = notifications_through(&source->facts);
     out->through_index = asked->after_index != 0 ? asked->after_index
         : digest != NULL                         ? subscribers_digests_start(&source->facts, digest)
                                                  : out->progress_index;
@@ -713,14 +717,14 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
     const size_t entries = asked->only != NULL || asked->parts != 0 ? 1 : ENTRIES_MAX;
     bool ok = !asked->with_due_digest || subscribers_put_due_digest(source, out);
     for (size_t i = 0; ok && i < entries && out->through_index < last &&
-         out->n_notices < NOTICES_MAX && source->arena->used < ARENA_MAX;
+         out->n_notices < NOTIFICATIONS_MAX && source->arena->used < ARENA_MAX;
          i++) {
         r.index = ++out->through_index;
         r.first = out->n_notices;
         ok = recorded_each(source, r.index, add_fact, &r);
     }
     if (r.left_out > 0) { /* Parts are half as large as they may be, because they are not even. */
-        out->parts = (uint32_t)(2 * r.left_out / NOTICES_OF_ENTRY_MAX + 3);
+        out->parts = (uint32_t)(2 * r.left_out / NOTIFICATIONS_OF_ENTRY_MAX + 3);
     }
     return ok ? STATUS_OK : reading_no_memory(reading);
 }

@@ -1,7 +1,7 @@
 /* ListPrintouts: the diaries that families want on paper. Whoever prints a diary sees who waits for
  * it; a family sees what it has asked for. */
 #include "journal/facts/merges.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "proto/words/collate.h"
@@ -27,7 +27,7 @@ static bool add(
     uint64_t pupil = asked->printout.pupil;
     const struct fact *enrolled = people_enrolment(&source->facts, pupil, reading->access.today);
     if (enrolled == NULL || !read_rights_to_person(&reading->access, READ_RIGHTS_DIARY, pupil) ||
-        notices_printout_has_ended(&source->facts, asked, reading->access.today)) {
+        notifications_printout_has_ended(&source->facts, asked, reading->access.today)) {
         return true;
     }
     Zhurnal__V1__Printout *printout = source_new(source, &zhurnal__v1__printout__descriptor);
@@ -38,7 +38,7 @@ static bool add(
     printout->name = source_person_name(source, pupil);
     printout->class_name = source_class_name(source, enrolled->move.to);
     printout->weekly = asked->printout.weekly;
-    printout->printed_to_day = notices_printed_to(&source->facts, pupil);
+    printout->printed_to_day = notifications_printed_to(&source->facts, pupil);
     const uint64_t author = merges_kept(&source->facts, asked->author);
     if (read_rights_to_person(&reading->access, READ_RIGHTS_ROSTER, author)) {
         printout->author_name = source_person_name(source, author);
@@ -68,7 +68,7 @@ int reads_list_printouts(struct reading *reading, const void *request, void *rep
     facts_walk_open(&walk, &reading->source.facts, ROW_PRINTOUT, 0, 0);
     while (ok && facts_walk_next(&walk, &row, &list)) {
         uint64_t pupil = merges_kept(&reading->source.facts, row.a);
-        const struct fact *asked = notices_printout(&reading->source.facts, pupil);
+        const struct fact *asked = notifications_printout(&reading->source.facts, pupil);
         ok = asked == NULL || is_listed(out, pupil) || add(reading, asked, out);
     }
     facts_walk_close(&walk);

@@ -4,7 +4,7 @@
 #include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/facts/people.h"
 #include "journal/reads/diary_hours.h"
 #include "journal/reads/diary_missed.h"
@@ -279,17 +279,18 @@ static bool ends_with(struct bytes text, const char *end)
 }
 
 static bool fill(
-    struct child *c, uint64_t class_id, Zhurnal__V1__Notice *notice, const unsigned topics)
+    struct child *c, uint64_t class_id, Zhurnal__V1__Notice *notification, const unsigned topics)
 {
     Zhurnal__V1__Outlook *outlook = source_new(c->source, &zhurnal__v1__outlook__descriptor);
     struct source_name name;
     if (outlook == NULL ||
-        !read_diary(c, (struct day_span){notice->day, notice->day}, HAS_TOPIC(topics, HOMEWORK))) {
+        !read_diary(c, (struct day_span){notification->day, notification->day},
+            HAS_TOPIC(topics, HOMEWORK))) {
         return false;
     }
     source_name_of(c->source, c->pupil, &name);
-    notice->outlook = outlook;
-    notice->given_name = source_text(c->source, name.given_name);
+    notification->outlook = outlook;
+    notification->given_name = source_text(c->source, name.given_name);
     outlook->is_boy = ends_with(name.patronymic, "ич");
     outlook->is_girl = ends_with(name.patronymic, "вна") || ends_with(name.patronymic, "чна");
     outlook->class_name = source_class_name(c->source, class_id);
@@ -298,8 +299,8 @@ static bool fill(
         outlook->lacks_reason = c->diary.missed_days[0]->absence_reason == 0 &&
             !(c->with_days && c->diary.missed_days[0]->reported);
     }
-    return notice->given_name != NULL && outlook->class_name != NULL &&
-        (!HAS_TOPIC(topics, HOMEWORK) || add_days(c, notice->day, outlook));
+    return notification->given_name != NULL && outlook->class_name != NULL &&
+        (!HAS_TOPIC(topics, HOMEWORK) || add_days(c, notification->day, outlook));
 }
 
 /* ---- the subscribers ---- */
@@ -324,9 +325,10 @@ static bool add_child(struct response *r, const struct fact *subscription, uint6
         return true;
     }
     r->draft.ref->pupil = pupil;
-    Zhurnal__V1__Notice *notice = subscribers_notice(r->source, subscription, &r->draft);
-    return SOURCE_ADD(r->source, r->reply, notices, notice) &&
-        fill(&c, enrolment->move.to, notice, subscription->subscription.digest_topics);
+    Zhurnal__V1__Notice *notification =
+        subscribers_notification(r->source, subscription, &r->draft);
+    return SOURCE_ADD(r->source, r->reply, notices, notification) &&
+        fill(&c, enrolment->move.to, notification, subscription->subscription.digest_topics);
 }
 
 static bool add_children(struct response *r, const struct fact *subscription)
@@ -344,7 +346,7 @@ static bool has_outlooks(
 {
     return subscription->subscription.digest_hour == digests->hour &&
         subscribers_gets_long_texts(subscription) &&
-        notices_digest_start(subscription, digests->from_index) <= digests->through_index;
+        notifications_digest_start(subscription, digests->from_index) <= digests->through_index;
 }
 
 bool outlooks_come_in_time(const struct fact *subscription, int64_t school_ms, uint32_t day)
@@ -368,7 +370,7 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
     Zhurnal__V1__ListNoticesResponse *reply)
 {
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
-    const uint64_t days_index = asked->with_days ? notices_days_through(&source->facts) : 0;
+    const uint64_t days_index = asked->with_days ? notifications_days_through(&source->facts) : 0;
     struct source diaries = {0};
     struct response r = {.source = source,
         .diaries = days_index != 0 ? &diaries : source,

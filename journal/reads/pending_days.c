@@ -4,7 +4,7 @@
 #include "base/sha256.h"
 #include "journal/entry/entry.h"
 #include "journal/facts/clock_resets.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/reads/day_differences.h"
 #include "journal/reads/shared/recorded.h"
 #include "journal/rules/event_table.h"
@@ -148,7 +148,7 @@ bool pending_days_read(struct source *source, const Zhurnal__V1__ListNoticesRequ
     if (reply->pending_days == NULL) {
         return false;
     }
-    reply->pending_days->progress_index = notices_days_through(&source->facts);
+    reply->pending_days->progress_index = notifications_days_through(&source->facts);
     return asked->changed_days != NULL
         ? hash_difference(source, asked->changed_days, reply->pending_days)
         : find_entries(source, asked->after_index, reply);

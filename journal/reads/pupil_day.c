@@ -10,7 +10,7 @@ static bool is_short_notice(struct bells *bells, const struct fact *set)
 {
     const uint32_t recorded = deadlines_day_at(&bells->source->facts, set->recorded_at_ms);
     const int64_t days_ahead = civil_day_number(set->day) - civil_day_number(recorded);
-    return days_ahead >= 0 && days_ahead < DAY_NOTICES_DAYS;
+    return days_ahead >= 0 && days_ahead < DAY_NOTIFICATIONS_DAYS;
 }
 
 void pupil_day_begin(Day *day, struct bells *bells, uint64_t pupil, uint32_t date)

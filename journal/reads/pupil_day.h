@@ -7,7 +7,9 @@
 
 #define DAY_STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 
-enum { DAY_NOTICES_DAYS = 14 }; /* Families are told when one of so many coming days changes. */
+enum {
+    DAY_NOTIFICATIONS_DAYS = 14
+}; /* Families are told when one of so many coming days changes. */
 
 /* A day without lessons, with what the calendar says of the pupil's class. */
 void pupil_day_begin(

@@ -10,7 +10,7 @@
 #include "journal/reads/shared/pages.h"
 
 /* One day more than notices tell of: pending_days.c says why. */
-enum { PUPIL_PLANS_DAYS = DAY_NOTICES_DAYS + 1 };
+enum { PUPIL_PLANS_DAYS = DAY_NOTIFICATIONS_DAYS + 1 };
 
 /* Do not move it. */
 struct pupil_plans {

@@ -239,20 +239,20 @@ static void of_changes(
 }
 
 /* The front end reads a notice for its subscriber, who gets it as mail. */
-static void of_notices(
+static void of_notifications(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
     const Zhurnal__V1__ListNoticesResponse *answer = reply;
     (void)request;
     for (size_t i = 0; i < answer->n_notices; i++) {
-        const Zhurnal__V1__Notice *notice = answer->notices[i];
-        const Zhurnal__V1__NoticeRef *ref = notice->ref;
+        const Zhurnal__V1__Notice *notification = answer->notices[i];
+        const Zhurnal__V1__NoticeRef *ref = notification->ref;
         struct read_object line = {.kind = READ_OBJECT_PERSON,
             .id = ref->pupil != 0 ? ref->pupil : ref->person,
             .reader = ref->person};
         objects = object_list_add_unbounded(source, objects, line);
-        if (notice->reporter != 0) {
-            line.id = notice->reporter;
+        if (notification->reporter != 0) {
+            line.id = notification->reporter;
             objects = object_list_add_unbounded(source, objects, line);
         }
     }
@@ -492,7 +492,7 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
         objects->count = 0;
         add_answer(&source, request, reply, objects);
         /* Each notice has a reader of its own, and a line about the school stands for everybody. */
-        if (reply != NULL && add_answer != of_notices && objects->count <= READ_OBJECTS_MAX) {
+        if (reply != NULL && add_answer != of_notifications && objects->count <= READ_OBJECTS_MAX) {
             answer_persons_add_adults(&source, reply, objects);
         }
         object_list_finish(objects, READ_OBJECT_NONE);

@@ -7,7 +7,7 @@
 #include "journal/facts/accounts.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/guardians.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/shared/contacts.h"
 #include "journal/rules/closing.h"
@@ -42,24 +42,24 @@ bool subscribers_is_named_by(const struct fact *subscription, const Zhurnal__V1_
         ref->device == subscription->subscription.device;
 }
 
-Zhurnal__V1__Notice *subscribers_notice(
+Zhurnal__V1__Notice *subscribers_notification(
     struct source *source, const struct fact *subscription, const Zhurnal__V1__Notice *draft)
 {
-    Zhurnal__V1__Notice *notice = source_new(source, &zhurnal__v1__notice__descriptor);
+    Zhurnal__V1__Notice *notification = source_new(source, &zhurnal__v1__notice__descriptor);
     Zhurnal__V1__NoticeRef *ref = source_new(source, &zhurnal__v1__notice_ref__descriptor);
     const Zhurnal__V1__SubscriptionSet *set = event_of(source, subscription);
-    if (notice == NULL || ref == NULL) {
+    if (notification == NULL || ref == NULL) {
         return NULL;
     }
     *ref = *draft->ref;
     ref->person = subscription->subscription.person;
     ref->channel = (Zhurnal__V1__NoticeChannel)subscription->subscription.channel;
     ref->device = subscription->subscription.device;
-    *notice = *draft;
-    notice->ref = ref;
-    notice->code = set->code;
-    notice->address = source_part(source, subscription, set->address_part);
-    return notice->address != NULL ? notice : NULL;
+    *notification = *draft;
+    notification->ref = ref;
+    notification->code = set->code;
+    notification->address = source_part(source, subscription, set->address_part);
+    return notification->address != NULL ? notification : NULL;
 }
 
 char *subscribers_shorten(struct source *source, const char *text)
@@ -100,9 +100,9 @@ static bool each_push(struct source *source, uint64_t person, subscribers_cb eac
     struct fact_row row;
     struct fact_list list;
     bool ok = true;
-    facts_walk_open(&walk, &source->facts, ROW_SUBSCRIPTION, person, notices_place(0, 1));
+    facts_walk_open(&walk, &source->facts, ROW_SUBSCRIPTION, person, notifications_place(0, 1));
     while (ok && facts_walk_next(&walk, &row, &list)) {
-        const struct fact *fact = notices_subscription(&source->facts, person, row.b);
+        const struct fact *fact = notifications_subscription(&source->facts, person, row.b);
         ok = fact == NULL || !is_signed_in(&source->facts, fact) ||
             contacts_is_hidden(source, fact) || each(arg, fact);
     }
@@ -115,7 +115,8 @@ bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb
     bool ok = true;
     for (uint32_t channel = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_EMAIL;
          ok && channel <= ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_APP; channel++) {
-        const struct fact *fact = notices_subscription(&reading->source.facts, person, channel);
+        const struct fact *fact =
+            notifications_subscription(&reading->source.facts, person, channel);
         ok = fact == NULL || contacts_is_hidden(&reading->source, fact) || each(arg, fact);
     }
     return ok && (!reading->with_push || each_push(&reading->source, person, each, arg));
@@ -172,7 +173,7 @@ static uint32_t due_day_of(struct facts *facts, const struct fact *subscription,
     const int64_t hour_ms = (int64_t)subscription->subscription.digest_hour * MS_IN_HOUR;
     const int64_t day_number = (school_ms - hour_ms) / MS_IN_DAY;
     const uint32_t day = civil_day_of_number(day_number);
-    const struct fact *taken = notices_digests(facts, subscription->subscription.digest_hour);
+    const struct fact *taken = notifications_digests(facts, subscription->subscription.digest_hour);
     const int64_t due_ms = day_number * MS_IN_DAY + hour_ms;
     const bool is_due =
         (taken == NULL || taken->day < day || was_taken_back_to_before(facts, taken, due_ms)) &&
@@ -200,11 +201,11 @@ bool subscribers_put_due_digest(struct source *source, Zhurnal__V1__ListNoticesR
     if (reply->due_digest_day == 0) {
         return true;
     }
-    const struct fact *taken = notices_digests(facts, hour);
+    const struct fact *taken = notifications_digests(facts, hour);
     reply->due_digest = source_new(source, &zhurnal__v1__digest_progress__descriptor);
     if (reply->due_digest != NULL) {
         reply->due_digest->hour = hour;
-        reply->due_digest->from_index = taken != NULL ? taken->notices.through_index : 0;
+        reply->due_digest->from_index = taken != NULL ? taken->notifications.through_index : 0;
         reply->due_digest->through_index = reply->index;
     }
     return reply->due_digest != NULL;
@@ -217,7 +218,7 @@ uint64_t subscribers_digests_start(struct facts *facts, const Zhurnal__V1__Diges
     uint64_t start = digests->through_index;
     facts_walk_open(&walk, facts, ROW_SUBSCRIPTION, 0, 0);
     while ((subscription = subscribers_next_with_digest(&walk)) != NULL) {
-        const uint64_t own = notices_digest_start(subscription, digests->from_index);
+        const uint64_t own = notifications_digest_start(subscription, digests->from_index);
         if (subscription->subscription.digest_hour == digests->hour && own < start) {
             start = own;
         }
@@ -258,7 +259,7 @@ static bool add(void *arg, const struct fact *fact)
         accounts_is_before_code(&r->source->facts, fact->subscription.person, fact->index);
     own->index = fact->index;
     own->rests_until_day =
-        notices_rests_until(&r->source->facts, fact, r->today, &own->refusal_code);
+        notifications_rests_until(&r->source->facts, fact, r->today, &own->refusal_code);
     return own->address != NULL;
 }
 
@@ -270,7 +271,7 @@ int reads_list_subscriptions(struct reading *reading, const void *request, void 
     struct response r = {
         .source = &reading->source, .today = reading->access.today, .reply = reply};
     r.reply->school_time_ms = subscribers_school_time_ms(facts, now_ms);
-    r.reply->days_progress_index = notices_days_through(facts);
+    r.reply->days_progress_index = notifications_days_through(facts);
     reading->with_push = asked->with_push;
     return subscribers_person(reading, asked->person, add, &r) ? STATUS_OK
                                                                : reading_no_memory(reading);

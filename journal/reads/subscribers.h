@@ -14,7 +14,7 @@ bool subscribers_gets_long_texts(const struct fact *subscription);
 bool subscribers_is_named_by(const struct fact *subscription, const Zhurnal__V1__NoticeRef *ref);
 
 /* A copy of the draft, addressed to this subscription. NULL: no memory. */
-Zhurnal__V1__Notice *subscribers_notice(
+Zhurnal__V1__Notice *subscribers_notification(
     struct source *source, const struct fact *subscription, const Zhurnal__V1__Notice *draft);
 /* As much of a homework's text as a subscriber is sent. NULL: no memory. */
 char *subscribers_shorten(struct source *source, const char *text);

@@ -3,7 +3,7 @@
 #include "base/steady_clock.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/protection.h"
-#include "journal/reads/overdue_notices.h"
+#include "journal/reads/overdue_notifications.h"
 #include "journal/rules/deadlines.h"
 #include "journal/scan.h"
 #include "node/service/read.h"
@@ -39,7 +39,7 @@ static struct checked_school as_before(const struct schools_check *check, uint64
 static void read_school(struct source *source, struct checked_school *school)
 {
     const uint64_t now_ms = steady_clock_ms();
-    const int64_t due_ms = overdue_notices_find(source, &school->settled_index);
+    const int64_t due_ms = overdue_notifications_find(source, &school->settled_index);
     if (due_ms == 0 || school->overdue_since_ms == 0) {
         school->overdue_since_ms = due_ms != 0 ? now_ms : 0;
     }

@@ -68,9 +68,9 @@ struct portal {
     struct person_limits person_limits;
     /* Apart, so that files never use up a teacher's marks, nor her downloads her uploads. */
     struct person_limits upload_limits, fetch_limits;
-    struct person_limits report_limits; /* Reports that wait keep no other call out. */
-    struct notices *notices;            /* NULL: the configuration names no server to send to. */
-    unsigned mail_codes;                /* Requests for a code by e-mail that are not finished. */
+    struct person_limits report_limits;  /* Reports that wait keep no other call out. */
+    struct notifications *notifications; /* NULL: the configuration names no server to send to. */
+    unsigned mail_codes;                 /* Requests for a code by e-mail that are not finished. */
     uint64_t sign_ins[SIGN_IN_RESULTS];
     /* The last password that was changed here: a node that lags would still take the old one. */
     uint64_t changed_index, changed_ms;

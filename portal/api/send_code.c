@@ -2,7 +2,7 @@
 
 #include "base/hex.h"
 #include "base/uuid.h"
-#include "portal/notices/courier_push.h"
+#include "portal/notifications/courier_push.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #define PORTAL_API_SEND_CODE_H
 
 #include "portal/api/context.h"
-#include "portal/notices/courier.h"
+#include "portal/notifications/courier.h"
 
 /* So many at a time: each may occupy the pool for a minute, and passwords need the pool too. */
 enum { SEND_CODE_MAX = 2 };

@@ -7,8 +7,8 @@
 #include "portal/auth/cookies.h"
 #include "portal/auth/signin.h"
 #include "portal/http/body.h"
-#include "portal/notices/courier.h"
-#include "portal/notices/push_address.h"
+#include "portal/notifications/courier.h"
+#include "portal/notifications/push_address.h"
 #include "proto/feature_levels.h"
 #include <zhurnal/v1/notice.pb-c.h>
 

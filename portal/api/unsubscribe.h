@@ -5,7 +5,7 @@
 #define PORTAL_API_UNSUBSCRIBE_H
 
 #include "portal/api/context.h"
-#include "portal/notices/unsubscribe_link.h"
+#include "portal/notifications/unsubscribe_link.h"
 
 void unsubscribe_take(struct portal *portal, struct http_request *request);
 

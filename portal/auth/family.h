@@ -5,7 +5,7 @@
 
 #include "portal/api/context.h"
 #include "portal/auth/accounts.h"
-#include "portal/notices/courier.h"
+#include "portal/notifications/courier.h"
 
 struct family_found {
     enum grpc_code code;     /* Otherwise than GRPC_OK: the journal has not answered. */

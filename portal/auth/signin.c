@@ -9,7 +9,7 @@
 #include "portal/auth/cookies.h"
 #include "portal/auth/device_token.h"
 #include "portal/auth/proxy.h"
-#include "portal/notices/courier.h"
+#include "portal/notifications/courier.h"
 #include "proto/feature_levels.h"
 
 #include <jansson.h>

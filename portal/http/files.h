@@ -9,7 +9,7 @@
 /* What the app's page gets. Each stands in it as it is, and may be "". */
 struct files_additions {
     const char *origins; /* Those that the app may call beside its own, with spaces between them. */
-    const char *notice;  /* HTML for the start of its body. */
+    const char *notification; /* HTML for the start of its body. */
 };
 
 /* directory "": from the program. A path that ends with / is answered by its index.html. That names

@@ -38,7 +38,7 @@ struct words_row {
     const char *name; /* The value without its prefix, "PASSED", or the number, "12". */
     const char *screen, *screen_short;
     const char *printout, *printout_short;
-    const char *notice;
+    const char *notification;
     const char *report, *report_short;
 };
 

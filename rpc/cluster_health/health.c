@@ -428,7 +428,7 @@ void health_check(struct health *health, struct health_node *nodes, unsigned cou
     health->now_ms = now_ms;
     health->leader = common_leader(nodes, count);
     health->leads = majority_leader(nodes, count);
-    health->answers = health->behind = health->line_count = health->notice_count = 0;
+    health->answers = health->behind = health->line_count = health->hint_count = 0;
     health->problems = health->leader == 0 && health->leads == 0;
     bool complete = health_all_members_answer(nodes, count);
     const group_status *leading = group_that_leads(health, nodes, count);

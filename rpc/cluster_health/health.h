@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_NOTICES_MAX = 40 };
+enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_HINTS_MAX = 40 };
 
 /* A `reads_failure` that begins so is a warning, and any other one is a notice. Nodes of other
  * versions send these words too, so they must not change. */
@@ -32,7 +32,7 @@ enum health_level {
 };
 
 /* Worth knowing, but no fault: it changes no exit code. */
-struct health_notice {
+struct health_hint {
     const char *kind;    /* For programs: "mixed-versions". */
     bool is_of_links;    /* It advises on the keys `links` and `prefer`. */
     bool is_of_settings; /* It says where a setting of the cluster does not hold. */
@@ -52,8 +52,8 @@ struct health {
     enum health_level levels[HEALTH_LINES_MAX]; /* Of each line. */
     unsigned line_count;
     struct finding no_leader; /* What to say if leader and leads are 0. */
-    struct health_notice notices[HEALTH_NOTICES_MAX];
-    unsigned notice_count;
+    struct health_hint hints[HEALTH_HINTS_MAX];
+    unsigned hint_count;
 };
 
 /* The highest index that a node knows to be committed. */
@@ -67,7 +67,7 @@ void health_check(struct health *health, struct health_node *nodes, unsigned cou
 void health_advise(struct health *health, const struct health_node *nodes, unsigned count);
 
 /* Finds the notices. Call it after health_check(). */
-void health_notice(struct health *health, const struct health_node *nodes, unsigned count);
+void health_hint(struct health *health, const struct health_node *nodes, unsigned count);
 
 /* The name of a node for people. The rule is in machine_name.h. */
 struct detail health_node_host(const struct health_node *nodes, unsigned count, uint64_t node);

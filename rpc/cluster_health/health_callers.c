@@ -502,14 +502,14 @@ void health_check_callers(struct health *health, const struct health_view *view)
     }
 }
 
-void health_notice_people(struct health_notice *notice, const struct health_view *view)
+void health_hint_people(struct health_hint *hint, const struct health_view *view)
 {
     for (struct caller_walk walk = {0}; walk_on(view, &walk);) {
         struct sighting seen = walk.at;
         const bool is_person = !is_frontend(seen.caller) && !is_witness(seen.caller->principal) &&
             !district_is_own_name(seen.caller->principal->name);
         if (is_person && join(view, &seen) && ends_soon(view, &seen)) {
-            notice_add(notice, FINDING_ENDING_CERTIFICATES,
+            hint_add(hint, FINDING_ENDING_CERTIFICATES,
                 detail_phrase(
                     PHRASE_UNTIL, who(view, seen.caller), detail_date(seen.caller->ends_ms)));
         }

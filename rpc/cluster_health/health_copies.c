@@ -189,7 +189,7 @@ void health_require_copy(struct health *health, const struct health_view *view)
 }
 
 /* Without a recipient a copy gets no backup, and another notice comes first. */
-void health_notice_no_copy(struct health_notice *notice, const struct health_view *view)
+void health_hint_no_copy(struct health_hint *hint, const struct health_view *view)
 {
     struct health_copies copies;
     if (health_requires(view, SETTING_REQUIRE_COPY)) {
@@ -200,19 +200,19 @@ void health_notice_no_copy(struct health_notice *notice, const struct health_vie
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         if (settings != NULL && view->nodes[i].status->backup_encrypted &&
             !view->nodes[i].status->look_only) {
-            notice_add(notice, FINDING_NO_COPY);
+            hint_add(hint, FINDING_NO_COPY);
         }
     }
 }
 
-void health_notice_left_in_copies(struct health_notice *notice, const struct health_view *view)
+void health_hint_left_in_copies(struct health_hint *hint, const struct health_view *view)
 {
     struct health_copies copies;
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < copies.count; i++) {
         if (copies.at[i].report != NULL && copies.at[i].report->left[0] != '\0' &&
             !warns_of_lost_entries(view, &copies.at[i])) {
-            notice_add(notice, FINDING_LEFT_IN_COPY,
+            hint_add(hint, FINDING_LEFT_IN_COPY,
                 detail_phrase(PHRASE_PAIR, detail_plain(copies.at[i].name),
                     detail_sent(copies.at[i].report->left)));
         }

@@ -55,20 +55,20 @@ static struct trip longest_trip(const struct health_view *view)
     return longest;
 }
 
-void health_notice_slow_links(struct health_notice *notice, const struct health_view *view)
+void health_hint_slow_links(struct health_hint *hint, const struct health_view *view)
 {
     const struct trip longest = longest_trip(view);
     if (longest.us / US_IN_MS >= SLOW_TRIP_MS && !is_any_slow(view, true)) {
-        notice_add(notice, FINDING_SLOW_LINKS, health_host(view, longest.from),
+        hint_add(hint, FINDING_SLOW_LINKS, health_host(view, longest.from),
             health_host(view, longest.to), detail_number(longest.us / US_IN_MS));
     }
 }
 
-void health_notice_mixed_links(struct health_notice *notice, const struct health_view *view)
+void health_hint_mixed_links(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count && is_any_slow(view, true); i++) {
         if (status_of(view, i) != NULL && !status_of(view, i)->slow_links) {
-            notice_add(notice, FINDING_MIXED_LINKS, health_host(view, status_of(view, i)->node));
+            hint_add(hint, FINDING_MIXED_LINKS, health_host(view, status_of(view, i)->node));
         }
     }
 }
@@ -100,7 +100,7 @@ static uint64_t commit_us(const node_status *status)
 }
 
 /* It does not depend on who leads now, because each election may choose another node. */
-void health_notice_far_voter(struct health_notice *notice, const struct health_view *view)
+void health_hint_far_voter(struct health_hint *hint, const struct health_view *view)
 {
     const node_status *near = NULL;
     const node_status *far = NULL;
@@ -117,7 +117,7 @@ void health_notice_far_voter(struct health_notice *notice, const struct health_v
     const uint64_t near_ms = near != NULL ? commit_us(near) / US_IN_MS : 0;
     const uint64_t far_ms = far != NULL ? commit_us(far) / US_IN_MS : 0;
     if (far_ms >= 2 * near_ms + SLOW_TRIP_MS) {
-        notice_add(notice, FINDING_FAR_VOTER, detail_number(far_ms), health_host(view, far->node),
+        hint_add(hint, FINDING_FAR_VOTER, detail_number(far_ms), health_host(view, far->node),
             detail_number(near_ms), health_host(view, near->node), id_of(near->node));
     }
 }
@@ -136,19 +136,19 @@ static bool is_any_member(const struct health_view *view, uint64_t node)
     return false;
 }
 
-void health_notice_unknown_prefer(struct health_notice *notice, const struct health_view *view)
+void health_hint_unknown_prefer(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         const node_status *status = status_of(view, i);
         if (status != NULL && status->prefer != 0 && !is_any_member(view, status->prefer)) {
-            notice_add(notice, FINDING_UNKNOWN_PREFER, health_host(view, status->node),
+            hint_add(hint, FINDING_UNKNOWN_PREFER, health_host(view, status->node),
                 id_of(status->prefer));
             return;
         }
     }
 }
 
-void health_notice_mixed_prefer(struct health_notice *notice, const struct health_view *view)
+void health_hint_mixed_prefer(struct health_hint *hint, const struct health_view *view)
 {
     const node_status *first = NULL;
     bool mixed = false;
@@ -160,7 +160,7 @@ void health_notice_mixed_prefer(struct health_notice *notice, const struct healt
     for (unsigned i = 0; i < view->count && mixed; i++) {
         const node_status *status = status_of(view, i);
         if (status != NULL) {
-            notice_add(notice, FINDING_MIXED_PREFER,
+            hint_add(hint, FINDING_MIXED_PREFER,
                 detail_phrase(PHRASE_HAS, health_host(view, status->node),
                     status->prefer != 0 ? health_host(view, status->prefer)
                                         : detail_phrase(PHRASE_NONE)));

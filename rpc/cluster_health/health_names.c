@@ -41,7 +41,7 @@ static bool share_a_name(const struct health_view *view)
 }
 
 /* Beside a shared name, a further portal under a name of its own is no risk. */
-void health_notice_one_portal(struct health_notice *notice, const struct health_view *view)
+void health_hint_one_portal(struct health_hint *hint, const struct health_view *view)
 {
     char name[ADDRESS_SIZE];
     if (share_a_name(view)) {
@@ -49,7 +49,7 @@ void health_notice_one_portal(struct health_notice *notice, const struct health_
     }
     for (struct health_portal portal = {0}; health_next_portal(view, &portal);) {
         if (name_of(&portal, name)) {
-            notice_add(notice, FINDING_ONE_PORTAL, detail_plain(name));
+            hint_add(hint, FINDING_ONE_PORTAL, detail_plain(name));
         }
     }
 }

@@ -188,7 +188,7 @@ static void check_version(struct health *health, const struct health_view *view,
     }
 }
 
-void health_notice_old_portals(struct health_notice *notice, const struct health_view *view)
+void health_hint_old_portals(struct health_hint *hint, const struct health_view *view)
 {
     for (struct health_portal portal = {0}; health_next_portal(view, &portal);) {
         bool is_old = false;
@@ -198,7 +198,7 @@ void health_notice_old_portals(struct health_notice *notice, const struct health
                     is_older(portal.report->version, view->nodes[i].status->version));
         }
         if (is_old) {
-            notice_add(notice, FINDING_OLD_PORTALS,
+            hint_add(hint, FINDING_OLD_PORTALS,
                 detail_phrase(PHRASE_HAS, health_portal_host(view, portal.name),
                     detail_plain(portal.report->version)));
         }

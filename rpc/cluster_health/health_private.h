@@ -59,8 +59,8 @@ void health_add(struct health *health, enum health_level level, const struct fin
 #define problem(health, ...)  health_add(health, HEALTH_PROBLEM, FINDING_OF(__VA_ARGS__))
 #define critical(health, ...) health_add(health, HEALTH_CRITICAL, FINDING_OF(__VA_ARGS__))
 /* A notice has one finding. Each further call only adds to its lists. */
-#define notice_add(notice, ...) health_notice_add(notice, FINDING_OF(__VA_ARGS__))
-void health_notice_add(struct health_notice *notice, const struct finding *finding);
+#define hint_add(hint, ...) health_hint_add(hint, FINDING_OF(__VA_ARGS__))
+void health_hint_add(struct health_hint *hint, const struct finding *finding);
 
 /* health_hosts.c */
 /* name is that in the portal's certificate. */
@@ -100,7 +100,7 @@ void health_check_erasure(
 
 /* health_callers.c */
 void health_check_callers(struct health *health, const struct health_view *view);
-void health_notice_people(struct health_notice *notice, const struct health_view *view);
+void health_hint_people(struct health_hint *hint, const struct health_view *view);
 
 /* Goes through the portals that are in use. Zeroed at first. */
 struct health_portal {
@@ -132,30 +132,30 @@ void health_check_overdue(struct health *health, const struct health_view *view)
 void health_check_report(struct health *health, const struct health_view *view, struct detail name,
     const Zhurnal__V1__PortalReport *report);
 uint64_t health_count_waiting(const Zhurnal__V1__PortalReport *report);
-void health_notice_old_portals(struct health_notice *notice, const struct health_view *view);
+void health_hint_old_portals(struct health_hint *hint, const struct health_view *view);
 
 /* served.c */
 void health_check_served(struct health *health, const struct health_view *view);
 void health_require_addresses(struct health *health, const struct health_view *view);
-void health_notice_unproven(struct health_notice *notice, const struct health_view *view);
+void health_hint_unproven(struct health_hint *hint, const struct health_view *view);
 
 /* health_settings.c */
 void health_check_settings(struct health *health, const struct health_view *view);
-void health_notice_overridden(struct health_notice *notice, const struct health_view *view);
+void health_hint_overridden(struct health_hint *hint, const struct health_view *view);
 bool health_has_alert_sender(const struct health_view *view);
 /* id is one of the SETTING_REQUIRE_*. What is required and not proven is a warning, and otherwise
  * only a notice. */
 bool health_requires(const struct health_view *view, enum setting_id id);
 bool health_is_switched_off(const struct health_view *view, enum setting_id id);
 void health_require_alerts(struct health *health, const struct health_view *view);
-void health_notice_no_alerts(struct health_notice *notice, const struct health_view *view);
-void health_notice_pending(struct health_notice *notice, const struct health_view *view);
+void health_hint_no_alerts(struct health_hint *hint, const struct health_view *view);
+void health_hint_pending(struct health_hint *hint, const struct health_view *view);
 
 /* health_copies.c */
 void health_check_copies(struct health *health, const struct health_view *view);
 void health_require_copy(struct health *health, const struct health_view *view);
-void health_notice_no_copy(struct health_notice *notice, const struct health_view *view);
-void health_notice_left_in_copies(struct health_notice *notice, const struct health_view *view);
+void health_hint_no_copy(struct health_hint *hint, const struct health_view *view);
+void health_hint_left_in_copies(struct health_hint *hint, const struct health_view *view);
 
 /* health_signed_settings.c */
 /* caller is like "operator duty". The node refuses him by its configuration or by an order. */
@@ -165,22 +165,22 @@ void health_compare_refusals(struct health *health, const struct health_view *vi
     const node_status *strict, const node_status *status);
 void health_check_signed_settings(struct health *health, const struct health_view *view,
     struct detail name, const struct health_node *node);
-void health_notice_unknown_refusals(struct health_notice *notice, const struct health_view *view);
-void health_notice_unsigned_refusals(struct health_notice *notice, const struct health_view *view);
-void health_notice_ignored(struct health_notice *notice, const struct health_view *view);
-void health_notice_recipients(struct health_notice *notice, const struct health_view *view);
-void health_notice_clear_backups(struct health_notice *notice, const struct health_view *view);
-void health_notice_unrecorded(struct health_notice *notice, const struct health_view *view);
-void health_notice_removed(struct health_notice *notice, const struct health_view *view);
+void health_hint_unknown_refusals(struct health_hint *hint, const struct health_view *view);
+void health_hint_unsigned_refusals(struct health_hint *hint, const struct health_view *view);
+void health_hint_ignored(struct health_hint *hint, const struct health_view *view);
+void health_hint_recipients(struct health_hint *hint, const struct health_view *view);
+void health_hint_clear_backups(struct health_hint *hint, const struct health_view *view);
+void health_hint_unrecorded(struct health_hint *hint, const struct health_view *view);
+void health_hint_removed(struct health_hint *hint, const struct health_view *view);
 
 /* health_links.c */
-void health_notice_slow_links(struct health_notice *notice, const struct health_view *view);
-void health_notice_mixed_links(struct health_notice *notice, const struct health_view *view);
-void health_notice_far_voter(struct health_notice *notice, const struct health_view *view);
-void health_notice_unknown_prefer(struct health_notice *notice, const struct health_view *view);
-void health_notice_mixed_prefer(struct health_notice *notice, const struct health_view *view);
+void health_hint_slow_links(struct health_hint *hint, const struct health_view *view);
+void health_hint_mixed_links(struct health_hint *hint, const struct health_view *view);
+void health_hint_far_voter(struct health_hint *hint, const struct health_view *view);
+void health_hint_unknown_prefer(struct health_hint *hint, const struct health_view *view);
+void health_hint_mixed_prefer(struct health_hint *hint, const struct health_view *view);
 
 /* health_names.c */
-void health_notice_one_portal(struct health_notice *notice, const struct health_view *view);
+void health_hint_one_portal(struct health_hint *hint, const struct health_view *view);
 
 #endif

@@ -87,12 +87,12 @@ void health_check_settings(struct health *health, const struct health_view *view
     }
 }
 
-static void list_overridden(struct health_notice *notice, const struct health_view *view,
+static void list_overridden(struct health_hint *hint, const struct health_view *view,
     struct detail host, const Zhurnal__V1__Configured *configured)
 {
     for (enum setting_id id = 0; configured != NULL && id < SETTING_COUNT; id++) {
         if (settings_overridden(configured->keys, id) && is_set(view, id)) {
-            notice_add(notice, FINDING_OVERRIDDEN_SETTINGS,
+            hint_add(hint, FINDING_OVERRIDDEN_SETTINGS,
                 detail_phrase(PHRASE_FILE_HAS,
                     detail_plain(id == SETTING_MAIL ? "portal.conf" : "zhurnald.conf"), host,
                     detail_plain(id == SETTING_MAIL ? "[notices]" : setting_table[id].key)));
@@ -100,20 +100,20 @@ static void list_overridden(struct health_notice *notice, const struct health_vi
     }
 }
 
-void health_notice_overridden(struct health_notice *notice, const struct health_view *view)
+void health_hint_overridden(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         if (configured_of(&view->nodes[i]) != NULL) {
-            list_overridden(notice, view, health_host(view, view->nodes[i].status->node),
+            list_overridden(hint, view, health_host(view, view->nodes[i].status->node),
                 configured_of(&view->nodes[i]));
         }
     }
     for (struct health_portal portal = {0}; health_next_portal(view, &portal);) {
-        list_overridden(notice, view, health_portal_host(view, portal.name), portal.configured);
+        list_overridden(hint, view, health_portal_host(view, portal.name), portal.configured);
     }
 }
 
-void health_notice_pending(struct health_notice *notice, const struct health_view *view)
+void health_hint_pending(struct health_hint *hint, const struct health_view *view)
 {
     bool is_for_nodes = false;
     bool all_know = true;
@@ -127,7 +127,7 @@ void health_notice_pending(struct health_notice *notice, const struct health_vie
         if (is_older
                 ? is_for_nodes
                 : signed_settings_of(node) != NULL && signed_settings_of(node)->needs_restart) {
-            notice_add(notice, FINDING_PENDING_SETTINGS,
+            hint_add(hint, FINDING_PENDING_SETTINGS,
                 detail_phrase(is_older ? PHRASE_UPGRADE : PHRASE_RESTART,
                     health_host(view, node->status->node)));
         }
@@ -135,7 +135,7 @@ void health_notice_pending(struct health_notice *notice, const struct health_vie
     /* An older node does not keep what a portal says of its file. */
     for (struct health_portal portal = {0}; all_know && health_next_portal(view, &portal);) {
         if (portal.configured == NULL && is_set(view, SETTING_MAIL)) {
-            notice_add(notice, FINDING_PENDING_SETTINGS,
+            hint_add(hint, FINDING_PENDING_SETTINGS,
                 detail_phrase(PHRASE_UPGRADE_PORTAL, health_portal_host(view, portal.name)));
         }
     }
@@ -188,7 +188,7 @@ void health_require_alerts(struct health *health, const struct health_view *view
     }
 }
 
-void health_notice_no_alerts(struct health_notice *notice, const struct health_view *view)
+void health_hint_no_alerts(struct health_hint *hint, const struct health_view *view)
 {
     struct health_portal portal = {0};
     bool is_known = false;
@@ -201,5 +201,5 @@ void health_notice_no_alerts(struct health_notice *notice, const struct health_v
         (has_address && health_has_alert_sender(view)) || !health_next_portal(view, &portal)) {
         return;
     }
-    notice_add(notice, has_address ? FINDING_NO_ALERT_SENDER : FINDING_NO_ADMIN);
+    hint_add(hint, has_address ? FINDING_NO_ALERT_SENDER : FINDING_NO_ADMIN);
 }

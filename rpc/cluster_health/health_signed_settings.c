@@ -129,43 +129,42 @@ static bool is_known_anywhere(const struct health_view *view, const char *caller
     return false;
 }
 
-void health_notice_unknown_refusals(struct health_notice *notice, const struct health_view *view)
+void health_hint_unknown_refusals(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         for (size_t j = 0; settings != NULL && j < settings->n_refuses_unknown; j++) {
             if (!is_known_anywhere(view, settings->refuses_unknown[j])) {
-                notice_add(
-                    notice, FINDING_UNKNOWN_REFUSAL, detail_plain(settings->refuses_unknown[j]));
+                hint_add(hint, FINDING_UNKNOWN_REFUSAL, detail_plain(settings->refuses_unknown[j]));
             }
         }
     }
 }
 
-void health_notice_unsigned_refusals(struct health_notice *notice, const struct health_view *view)
+void health_hint_unsigned_refusals(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         const node_status *status = view->nodes[i].status;
         for (size_t j = 0; signed_settings_of(&view->nodes[i]) != NULL && j < status->n_refuses;
              j++) {
             if (!has_revoked(status, status->refuses[j])) {
-                notice_add(notice, FINDING_UNSIGNED_REFUSAL, detail_plain(status->refuses[j]));
+                hint_add(hint, FINDING_UNSIGNED_REFUSAL, detail_plain(status->refuses[j]));
             }
         }
     }
 }
 
-void health_notice_ignored(struct health_notice *notice, const struct health_view *view)
+void health_hint_ignored(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         for (size_t j = 0; settings != NULL && j < settings->n_ignored; j++) {
-            notice_add(notice, FINDING_IGNORED_REVOCATION, detail_plain(settings->ignored[j]));
+            hint_add(hint, FINDING_IGNORED_REVOCATION, detail_plain(settings->ignored[j]));
         }
     }
 }
 
-void health_notice_recipients(struct health_notice *notice, const struct health_view *view)
+void health_hint_recipients(struct health_hint *hint, const struct health_view *view)
 {
     enum { SHOWN = 4 };
     ProtobufCBinaryData first = {0};
@@ -185,7 +184,7 @@ void health_notice_recipients(struct health_notice *notice, const struct health_
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         if (settings != NULL && status->backup_recipient.len >= SHOWN) {
             const bool is_signed = is_same_bytes(settings->recipient, status->backup_recipient);
-            notice_add(notice, FINDING_MIXED_RECIPIENTS,
+            hint_add(hint, FINDING_MIXED_RECIPIENTS,
                 detail_phrase(is_signed ? PHRASE_KEY_OF_SETTINGS : PHRASE_KEY_OF_FILE,
                     health_host(view, status->node),
                     detail_plain(hex_encode(status->backup_recipient.data, SHOWN, key))));
@@ -193,13 +192,13 @@ void health_notice_recipients(struct health_notice *notice, const struct health_
     }
 }
 
-void health_notice_clear_backups(struct health_notice *notice, const struct health_view *view)
+void health_hint_clear_backups(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         const node_status *status = view->nodes[i].status;
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         if (settings != NULL && status->clear_backups > 0 && settings->recipient.len == 0) {
-            notice_add(notice, FINDING_CLEAR_BACKUPS,
+            hint_add(hint, FINDING_CLEAR_BACKUPS,
                 detail_phrase(PHRASE_HAS, health_host(view, status->node),
                     detail_number(status->clear_backups)));
         }
@@ -207,25 +206,25 @@ void health_notice_clear_backups(struct health_notice *notice, const struct heal
 }
 
 /* At a level that knows orders, the leader records them within moments. */
-void health_notice_unrecorded(struct health_notice *notice, const struct health_view *view)
+void health_hint_unrecorded(struct health_hint *hint, const struct health_view *view)
 {
-    for (unsigned i = 0; i < view->count && notice->text[0] == '\0'; i++) {
+    for (unsigned i = 0; i < view->count && hint->text[0] == '\0'; i++) {
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         const group_status *group = group_of(&view->nodes[i]);
         if (settings != NULL && settings->unrecorded > 0 && !group->rebuilding &&
             group->pulling_to_index == 0 && group->level < LEVEL_OF_PROMISES) {
-            notice_add(notice, FINDING_UNRECORDED_SETTINGS, detail_number(LEVEL_OF_PROMISES));
+            hint_add(hint, FINDING_UNRECORDED_SETTINGS, detail_number(LEVEL_OF_PROMISES));
         }
     }
 }
 
-void health_notice_removed(struct health_notice *notice, const struct health_view *view)
+void health_hint_removed(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         for (size_t j = 0; settings != NULL && j < settings->n_removed; j++) {
             if (settings->removed[j]->principal != NULL && !is_long(settings->removed[j])) {
-                notice_add(notice, FINDING_REMOVED_NODES,
+                hint_add(hint, FINDING_REMOVED_NODES,
                     health_removed_host(view, settings->removed[j]),
                     detail_plain(settings->removed[j]->principal->name));
             }

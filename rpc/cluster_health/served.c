@@ -378,7 +378,7 @@ void health_require_addresses(struct health *health, const struct health_view *v
     }
 }
 
-void health_notice_unproven(struct health_notice *notice, const struct health_view *view)
+void health_hint_unproven(struct health_hint *hint, const struct health_view *view)
 {
     struct served served;
     find(&served, view);
@@ -392,7 +392,7 @@ void health_notice_unproven(struct health_notice *notice, const struct health_vi
         if (proof == PROOF_HOLDS || is_required(view, proof)) {
             continue;
         }
-        notice_add(notice, FINDING_UNPROVEN_ADDRESS,
+        hint_add(hint, FINDING_UNPROVEN_ADDRESS,
             detail_phrase(PHRASE_WITH_REASON,
                 detail_plain(
                     probe->sub_name[0] != '\0' ? probe->sub_name : portal->report->address),

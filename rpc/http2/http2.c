@@ -13,7 +13,7 @@ enum {
     DRAIN_TICK_MS = 20,
     /* The pause between the two GOAWAY frames: about one round trip, for requests that are on their
      * way. */
-    DRAIN_NOTICE_MS = 100,
+    DRAIN_WARNING_MS = 100,
     LINGER_MS = 1000,
 };
 
@@ -395,7 +395,7 @@ void http2_connection_drain(struct http2_connection *connection, unsigned grace_
     c->grace_ms = grace_ms;
     if (c->options.server) {
         c->drain = HTTP2_DRAIN_NOTICED;
-        c->drain_at_ms = now_ms(c) + DRAIN_NOTICE_MS;
+        c->drain_at_ms = now_ms(c) + DRAIN_WARNING_MS;
         (void)nghttp2_submit_shutdown_notice(c->session);
     } else {
         c->drain = HTTP2_DRAIN_FINAL;

@@ -1,6 +1,7 @@
-/* What a node passes on to the portals that send e-mails to the administrator (portal/notices/):
- * its verdict, their ranks, and the newest record of what was sent. It needs no leader. It is only
- * in memory, because each portal repeats its part with each exchange of orders.
+/* What a node passes on to the portals that send e-mails to the administrator
+ * (portal/notifications/): its verdict, their ranks, and the newest record of what was sent. It
+ * needs no leader. It is only in memory, because each portal repeats its part with each exchange of
+ * orders.
  *
  * now_ms is of a steady clock. Threads: the loop's. */
 #ifndef RPC_SIGNED_SETTINGS_ALERT_BOARD_H

@@ -80,7 +80,7 @@ static void subscribe_all(void)
     apply();
 }
 
-static size_t notices;
+static size_t notifications;
 
 static double list_ms(Zhurnal__V1__ChangedDaysQuery query, bool only_hashes)
 {
@@ -91,11 +91,11 @@ static double list_ms(Zhurnal__V1__ChangedDaysQuery query, bool only_hashes)
     request.asks_pending_days = only_hashes;
     for (int round = 0; round < ROUNDS; round++) { /* Other work only adds time. */
         const double begun = cpu_ms();
-        notices = 0;
+        notifications = 0;
         do {
             const Zhurnal__V1__ListNoticesResponse *reply = read_with(reads_list_notices, &request);
             (void)protobuf_c_message_pack(&reply->base, packed);
-            notices += reply->n_notices;
+            notifications += reply->n_notices;
             query.position = reply->next_position;
         } while (query.position != 0);
         const double used = cpu_ms() - begun;
@@ -115,7 +115,7 @@ static void measure(const char *name, const char *event)
     query.day = EVE;
     const double hashes_ms = list_ms(query, true);
     const double notices_ms = list_ms(query, false);
-    (void)printf("| %s | %zu | %.1f | %.1f |\n", name, notices, hashes_ms, notices_ms);
+    (void)printf("| %s | %zu | %.1f | %.1f |\n", name, notifications, hashes_ms, notices_ms);
 }
 
 int main(void)

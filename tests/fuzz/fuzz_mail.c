@@ -2,8 +2,8 @@
  * is accepted cannot end a command of SMTP or a header. Also the text of the setting `mail`, and
  * the address of a push. */
 #include "base/mail_address.h"
-#include "portal/notices/email.h"
-#include "portal/notices/push_address.h"
+#include "portal/notifications/email.h"
+#include "portal/notifications/push_address.h"
 #include "proto/credentials/mail_setting.h"
 #include "tests/fuzz/input.h"
 

@@ -359,7 +359,7 @@ static void compare_answers(struct life *life, enum thing thing)
 {
     Zhurnal__V1__GetPageRequest page = ZHURNAL__V1__GET_PAGE_REQUEST__INIT;
     Zhurnal__V1__GetDiaryRequest diary = ZHURNAL__V1__GET_DIARY_REQUEST__INIT;
-    Zhurnal__V1__ListNoticesRequest notices = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
+    Zhurnal__V1__ListNoticesRequest notifications = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     Zhurnal__V1__WatchChangesRequest changes = ZHURNAL__V1__WATCH_CHANGES_REQUEST__INIT;
     page.page = PAGE;
     compare(life, DEPUTY, VIEWS_CALL(get_page, reads_get_page), &page);
@@ -372,8 +372,8 @@ static void compare_answers(struct life *life, enum thing thing)
         compare(life, diary.pupil, VIEWS_CALL(watch_changes, newest_changes), &changes);
     }
     compare(life, DEPUTY, VIEWS_CALL(watch_changes, newest_changes), &changes);
-    notices.after_index = page.as_of_index;
-    compare(life, 0, VIEWS_CALL(list_notices, reads_list_notices), &notices);
+    notifications.after_index = page.as_of_index;
+    compare(life, 0, VIEWS_CALL(list_notices, reads_list_notices), &notifications);
     compare_history(life, DEPUTY, &life->first[thing]);
     bool is_for_staff = thing == ROLL || thing == OWN_HOMEWORK;
     compare_history(life, is_for_staff ? DEPUTY : GUARDIAN, &life->now[thing]);

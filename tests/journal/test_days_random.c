@@ -4,7 +4,7 @@
  *
  * The portals are the product's code without its thread: this test decides when they claim, send
  * and restart. ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
-#include "portal/notices/unsent_days.h"
+#include "portal/notifications/unsent_days.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/seeded/seeded.h"
 #include "tests/lib/story.h"
@@ -91,9 +91,9 @@ enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const Protobuf
         Zhurnal__V1__ListNoticesResponse *list =
             read_into(arena, VIEWS_CALL(list_notices, reads_list_notices), request);
         for (size_t i = 0; i < list->n_notices; i++) {
-            Zhurnal__V1__Notice *notice = list->notices[i];
-            prove(
-                notice->ref->person, notice->ref->channel, &notice->address, &notice->code, arena);
+            Zhurnal__V1__Notice *notification = list->notices[i];
+            prove(notification->ref->person, notification->ref->channel, &notification->address,
+                &notification->code, arena);
         }
         *reply = list;
     } else if (request->descriptor == &zhurnal__v1__list_subscriptions_request__descriptor) {
@@ -212,16 +212,16 @@ static void compare_with_diaries(void)
     }
 }
 
-static void hear(const Zhurnal__V1__Notice *notice)
+static void hear(const Zhurnal__V1__Notice *notification)
 {
-    const Zhurnal__V1__NoticeRef *ref = notice->ref;
+    const Zhurnal__V1__NoticeRef *ref = notification->ref;
     const enum reader reader = ref->channel == CHANNEL(SMS) ? BY_SMS
         : ref->person == ref->pupil                         ? BY_EMAIL
                                                             : BY_DIGEST;
-    for (size_t i = 0; i < notice->n_day_changes; i++) {
-        const unsigned day = seeded_day(notice->day_changes[i]->after->day);
+    for (size_t i = 0; i < notification->n_day_changes; i++) {
+        const unsigned day = seeded_day(notification->day_changes[i]->after->day);
         struct belief *told = &w.told[ref->pupil - SEEDED_PUPIL][reader][day];
-        const struct belief heard = belief_of(notice->day_changes[i]->after);
+        const struct belief heard = belief_of(notification->day_changes[i]->after);
         /* No digest comes before today's lessons. */
         const bool has_lessons =
             reader == BY_EMAIL || (reader == BY_DIGEST && day == w.s->draw.today);
@@ -245,7 +245,8 @@ static void read_batch(struct portal *portal, const struct spool_batch *spool)
     TAILQ_INSERT_TAIL(&portal->batches, batch, next);
     assert_true(unsent_read(&portal->unsent, batch));
     for (size_t i = 0; i < batch->count; i++) {
-        batch->items[i].key.channel = (enum courier_channel)batch->items[i].notice->ref->channel;
+        batch->items[i].key.channel =
+            (enum courier_channel)batch->items[i].notification->ref->channel;
     }
 }
 
@@ -314,14 +315,14 @@ static void send_message(struct portal *portal, struct item *due, bool is_noted)
     if (!summary_has_news(&message->summary)) {
         counts.dropped++;
     } else if (due->key.channel == COURIER_SMS) {
-        CHECK(notice_letters(summary_sms(&message->summary, "Школа 12", text)) <=
+        CHECK(notification_letters(summary_sms(&message->summary, "Школа 12", text)) <=
             SUMMARY_SMS_LETTERS);
     } else {
         CHECK(summary_text(&message->summary, text)[0] != '\0');
     }
     for (size_t i = 0; i < message->summary.count; i++) {
         struct item *item = message->items[i];
-        hear(message->notices[i]);
+        hear(message->notifications[i]);
         item->is_done = true;
         item->batch->open--;
         assert_true(!is_noted ||

@@ -1,5 +1,5 @@
 /* ListNotices: daily digests, changes of the timetable, comments, and what is no news. */
-#include "journal/reads/overdue_notices.h"
+#include "journal/reads/overdue_notifications.h"
 #include "tests/lib/clock_reset.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
@@ -44,14 +44,15 @@ static const char *describe(const Zhurnal__V1__ListNoticesResponse *reply)
     static char text[TEXT_SIZE];
     text[0] = '\0';
     for (size_t i = 0; i < reply->n_notices; i++) {
-        const Zhurnal__V1__Notice *notice = reply->notices[i];
+        const Zhurnal__V1__Notice *notification = reply->notices[i];
         char mark[TEXT_SIZE / 100] = "";
-        if (notice->mark != NULL) {
-            (void)snprintf(mark, sizeof mark, " %c", '0' + (int)notice->mark->number);
+        if (notification->mark != NULL) {
+            (void)snprintf(mark, sizeof mark, " %c", '0' + (int)notification->mark->number);
         }
         (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s%s%s%s; ",
-            notice->is_comment ? "comment" : topics[notice->topic], mark,
-            notice->corrected ? " corrected" : "", notice->taken_back ? " taken back" : "");
+            notification->is_comment ? "comment" : topics[notification->topic], mark,
+            notification->corrected ? " corrected" : "",
+            notification->taken_back ? " taken back" : "");
     }
     return text;
 }
@@ -270,23 +271,23 @@ static void a_cancelled_lesson_says_when_to_come(void **state)
     STORY(f, GUARDIAN, MONDAY, AT_ONCE);
     STORY(f, DEPUTY, NEXT_MONDAY,
         "{'lesson_moved': {'page': 130, 'slot': 3, 'to_day': 20261201, 'to_slot': 5}}");
-    const Zhurnal__V1__Notice *notice = list_after(f, f->ledger.last - 1, true)->notices[0];
-    assert_int_equal(notice->moved_to_slot, 5);
-    assert_int_equal(notice->last_day, 20261201);
-    assert_false(notice->changes_start);
+    const Zhurnal__V1__Notice *notification = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_int_equal(notification->moved_to_slot, 5);
+    assert_int_equal(notification->last_day, 20261201);
+    assert_false(notification->changes_start);
 
     const struct rules_event cancelled = STORY(f, DEPUTY, NEXT_MONDAY, CANCEL, 1);
-    notice = list_after(f, f->ledger.last - 1, true)->notices[0];
-    assert_int_equal(notice->ref->pupil, ANNA);
-    assert_int_equal(notice->slot, 1);
-    assert_true(notice->changes_start);
-    assert_int_equal(notice->first_slot, 2);
-    assert_int_equal(notice->first_minute, 530);
+    notification = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_int_equal(notification->ref->pupil, ANNA);
+    assert_int_equal(notification->slot, 1);
+    assert_true(notification->changes_start);
+    assert_int_equal(notification->first_slot, 2);
+    assert_int_equal(notification->first_minute, 530);
 
     assert_int_equal(story_void(f, DEPUTY, NEXT_MONDAY, cancelled), 0);
-    notice = list_after(f, f->ledger.last - 1, true)->notices[0];
-    assert_true(notice->taken_back);
-    assert_int_equal(notice->first_minute, 480);
+    notification = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_true(notification->taken_back);
+    assert_int_equal(notification->first_minute, 480);
 }
 
 /* Such an hour has a slot after the last bell, although it may begin the day. */
@@ -304,9 +305,9 @@ static void an_hour_with_its_own_times_begins_the_day_by_the_clock(void **state)
     assert_false(list_after(f, f->ledger.last - 1, true)->notices[0]->changes_start);
 
     STORY(f, DEPUTY, NEXT_MONDAY, "{'lesson_cancelled': {'page': 131, 'slot': 9}}");
-    const Zhurnal__V1__Notice *notice = list_after(f, f->ledger.last - 1, true)->notices[0];
-    assert_true(notice->changes_start);
-    assert_int_equal(notice->first_minute, 890);
+    const Zhurnal__V1__Notice *notification = list_after(f, f->ledger.last - 1, true)->notices[0];
+    assert_true(notification->changes_start);
+    assert_int_equal(notification->first_minute, 890);
 }
 
 static void an_old_front_end_gets_only_what_it_knows(void **state)
@@ -764,8 +765,8 @@ static bool is_overdue(struct rules_fixture *f, uint64_t *settled, uint32_t day,
         .views = &views, .journal = &f->journal, .log = &log, .now_ms = f->ledger.clock_ms};
     assert_true(journal_next_school(&views, &f->journal, &school));
     source_init(&source, &reader, school, 0, &arena);
-    const int64_t due_ms = overdue_notices_find(&source, settled);
-    assert_int_equal(overdue_notices_find(&source, &anew), due_ms);
+    const int64_t due_ms = overdue_notifications_find(&source, settled);
+    assert_int_equal(overdue_notifications_find(&source, &anew), due_ms);
     arena_reset(&arena);
     (void)log_reader_close(&log);
     txn_abort(&views);

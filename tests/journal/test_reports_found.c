@@ -647,7 +647,7 @@ static void readiness_is_validated_on_5_september(void **state)
         1);
 }
 
-static void fail_notice(struct rules_fixture *f, uint32_t code)
+static void fail_notification(struct rules_fixture *f, uint32_t code)
 {
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
     struct school_draft *draft = rules_begin(f, 0, ROLE(SYSTEM), MONDAY);
@@ -668,8 +668,8 @@ static void notices_that_failed_are_counted_by_person(void **state)
     struct report_call call = {.name = "notices", WHOLE_YEAR};
     assert_int_equal(report_count(report_run(f, &call), ""), 0);
     rules_wait_until(f, MONDAY, AT(9, 0));
-    fail_notice(f, 450);
-    fail_notice(f, 550);
+    fail_notification(f, 450);
+    fail_notification(f, 550);
     const char *rows = report_run(f, &call);
     assert_int_equal(report_count(rows, ""), 1);
     assert_int_equal(report_count(rows, "| Алиева | почта | 2 | 23.11.2026 09:00 | 550"), 1);

@@ -2,8 +2,8 @@
  * losses, partitions, restarts and clocks that jump. Each life follows from its seed. */
 #include "base/duration.h"
 #include "base/time_units.h"
-#include "portal/notices/alert_faults.h"
-#include "portal/notices/alert_text.h"
+#include "portal/notifications/alert_faults.h"
+#include "portal/notifications/alert_text.h"
 #include "rpc/cluster_health/health_result.h"
 #include "rpc/signed_settings/alert_board.h"
 #include "tests/lib/certificates.h"

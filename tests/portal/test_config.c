@@ -1,7 +1,7 @@
 /* What a configuration must say, and what would be unsafe. */
 #include "portal/common/config.h"
 #include "portal/common/sub_names.h"
-#include "portal/notices/courier.h"
+#include "portal/notifications/courier.h"
 #include "tests/lib/config_fixture.h"
 #include "tests/lib/test.h"
 
@@ -71,7 +71,7 @@ static void old_data_is_read_for_72_hours_or_as_long_as_it_says(void **state)
 
 static void what_is_missing_or_wrong_is_named(void **state)
 {
-#define NOTICES PORTAL("127.0.0.1:8080") CLUSTER "[notices]\n"
+#define NOTIFICATIONS PORTAL("127.0.0.1:8080") CLUSTER "[notices]\n"
     static const struct {
         const char *text, *line, *words;
     } cases[] = {
@@ -83,14 +83,15 @@ static void what_is_missing_or_wrong_is_named(void **state)
         {PORTAL("127.0.0.1:0") CLUSTER, ":4:", "an address and a port"},
         {PORTAL("127.0.0.1:8080") CLUSTER "node = a:1, b:2\n", ":11:", "one host"},
         {PORTAL("127.0.0.1:8080") CLUSTER "[https]\nkey = k\n", ":12:", "[https] needs both"},
-        {NOTICES "sms = http://sms.example/send\nspool = s\n", ":12:", "unencrypted"},
-        {NOTICES "sms = https://sms.example/send\n", ":12:", "set spool"},
-        {NOTICES "push = mailto:a@b.example\n", ":12:", "set spool"},
-        {NOTICES "push = on\nspool = s\n", ":12:", "mailto:"},
-        {NOTICES "push_hosts = https://push.example\n", ":12:", "host names"},
-        {NOTICES "smtp = smtp://mail.example\nspool = s\n", ":12:", "set sender"},
-        {NOTICES "smtp = smtp://mail.example\nsender = me\nspool = s\n", ":13:", "set sender"},
-        {NOTICES "smtp = https://mail.example\n", ":12:", "smtp:// or smtps://"},
+        {NOTIFICATIONS "sms = http://sms.example/send\nspool = s\n", ":12:", "unencrypted"},
+        {NOTIFICATIONS "sms = https://sms.example/send\n", ":12:", "set spool"},
+        {NOTIFICATIONS "push = mailto:a@b.example\n", ":12:", "set spool"},
+        {NOTIFICATIONS "push = on\nspool = s\n", ":12:", "mailto:"},
+        {NOTIFICATIONS "push_hosts = https://push.example\n", ":12:", "host names"},
+        {NOTIFICATIONS "smtp = smtp://mail.example\nspool = s\n", ":12:", "set sender"},
+        {NOTIFICATIONS "smtp = smtp://mail.example\nsender = me\nspool = s\n",
+            ":13:", "set sender"},
+        {NOTIFICATIONS "smtp = https://mail.example\n", ":12:", "smtp:// or smtps://"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
@@ -173,7 +174,7 @@ static void a_url_keeps_its_signs(void **state)
 {
     (void)state;
     assert_int_equal(
-        read_text(NOTICES "spool = s\nsms: https://u:p;w@sms.example/?a=b;c#d # ours\n"), 0);
+        read_text(NOTIFICATIONS "spool = s\nsms: https://u:p;w@sms.example/?a=b;c#d # ours\n"), 0);
     assert_string_equal(config.sms, "https://u:p;w@sms.example/?a=b;c#d");
 }
 

@@ -1,6 +1,6 @@
 /* When changed days are claimed. The portal looks four times a minute. */
 #include "base/time_units.h"
-#include "portal/notices/days_wait.h"
+#include "portal/notifications/days_wait.h"
 #include "tests/lib/test.h"
 
 enum { LOOK_S = 15, NEVER = 24 * 60 * 60, DAY = 20261123 };

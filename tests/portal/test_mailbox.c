@@ -1,8 +1,8 @@
 /* Three portals and one mailbox, by a made-up clock: its daily limit, and a provider's block. */
 #include "base/file.h"
 #include "base/time_units.h"
-#include "portal/notices/email.h"
-#include "portal/notices/mailbox.h"
+#include "portal/notifications/email.h"
+#include "portal/notifications/mailbox.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-enum { PORTALS = 3, LIMIT = 100, FOR_NOTICES = 90, STEPS = 2500 };
+enum { PORTALS = 3, LIMIT = 100, FOR_NOTIFICATIONS = 90, STEPS = 2500 };
 
 static struct sender {
     struct portal_config config;
@@ -89,17 +89,17 @@ static unsigned send_all(struct sender *s, enum mailbox_use use)
 static void notices_leave_room_for_codes_and_codes_for_alerts(void **state)
 {
     (void)state;
-    assert_int_equal(send_all(&senders[0], MAILBOX_NOTICE), FOR_NOTICES);
+    assert_int_equal(send_all(&senders[0], MAILBOX_NOTIFICATION), FOR_NOTIFICATIONS);
     assert_true(senders[0].at_node.message.is_full);
-    assert_int_equal(send_all(&senders[1], MAILBOX_NOTICE), 0);
+    assert_int_equal(send_all(&senders[1], MAILBOX_NOTIFICATION), 0);
     assert_int_equal(send_all(&senders[1], MAILBOX_CODE), 8);
     assert_int_equal(send_all(&senders[2], MAILBOX_ALERT), 2);
     mailbox_give_back(senders[2].mailbox, now_ms);
     assert_int_equal(send_all(&senders[2], MAILBOX_ALERT), 1);
     now_ms += MS_IN_DAY;
-    assert_int_equal(send_all(&senders[1], MAILBOX_NOTICE), 0);
+    assert_int_equal(send_all(&senders[1], MAILBOX_NOTIFICATION), 0);
     now_ms += MAILBOX_PERIOD_MS;
-    assert_int_equal(send_all(&senders[1], MAILBOX_NOTICE), FOR_NOTICES);
+    assert_int_equal(send_all(&senders[1], MAILBOX_NOTIFICATION), FOR_NOTIFICATIONS);
 }
 
 static void what_one_portal_has_not_used_goes_to_another(void **state)
@@ -107,11 +107,11 @@ static void what_one_portal_has_not_used_goes_to_another(void **state)
     (void)state;
     assert_int_equal(mailbox_ask(senders[0].mailbox, now_ms), MAILBOX_ASKING);
     exchange(&senders[0]);
-    assert_int_equal(mailbox_take(senders[0].mailbox, MAILBOX_NOTICE, now_ms), MAILBOX_OPEN);
+    assert_int_equal(mailbox_take(senders[0].mailbox, MAILBOX_NOTIFICATION, now_ms), MAILBOX_OPEN);
     now_ms += MS_IN_MINUTE;
     assert_true(mailbox_has_news(senders[0].mailbox, now_ms));
     exchange(&senders[0]);
-    assert_int_equal(send_all(&senders[1], MAILBOX_NOTICE), FOR_NOTICES - 1);
+    assert_int_equal(send_all(&senders[1], MAILBOX_NOTIFICATION), FOR_NOTIFICATIONS - 1);
 }
 
 /* The portals send, report and are killed in any order. */
@@ -129,12 +129,13 @@ static void no_24_hours_have_more_than_the_limit(void **state)
             start(s);
         } else if (step < 20) {
             exchange(s);
-        } else if (mailbox_take(s->mailbox, MAILBOX_NOTICE, now_ms) == MAILBOX_OPEN) {
-            assert_true(sent < FOR_NOTICES || now_ms - sent_ms[sent - FOR_NOTICES] > MS_IN_DAY);
+        } else if (mailbox_take(s->mailbox, MAILBOX_NOTIFICATION, now_ms) == MAILBOX_OPEN) {
+            assert_true(
+                sent < FOR_NOTIFICATIONS || now_ms - sent_ms[sent - FOR_NOTIFICATIONS] > MS_IN_DAY);
             sent_ms[sent++] = now_ms;
         }
     }
-    assert_true(sent > (size_t)2 * FOR_NOTICES);
+    assert_true(sent > (size_t)2 * FOR_NOTIFICATIONS);
 }
 
 static void all_portals_wait_out_a_block_also_after_a_restart(void **state)

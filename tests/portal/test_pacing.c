@@ -1,7 +1,7 @@
 /* When a message is tried again, by a made-up clock. */
 #include "base/time_units.h"
-#include "portal/notices/message.h"
-#include "portal/notices/pacing.h"
+#include "portal/notifications/message.h"
+#include "portal/notifications/pacing.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

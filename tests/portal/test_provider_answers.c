@@ -1,7 +1,7 @@
 /* What follows from each published answer of mail servers, providers of SMS and push services. A
  * mock on loopback gives it to the real couriers, and a made-up clock lets the days pass. */
 #include "base/time_units.h"
-#include "portal/notices/attempts.h"
+#include "portal/notifications/attempts.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
 

@@ -1,6 +1,6 @@
 /* Where pushes may go, and RFC 8291's example. Only a socket of this test is ever called. */
 #include "base/base64.h"
-#include "portal/notices/courier_push.h"
+#include "portal/notifications/courier_push.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

@@ -1,7 +1,7 @@
 /* Which notices make one message, and what it says by e-mail and by SMS. */
-#include "portal/notices/backlog.h"
-#include "portal/notices/digest.h"
-#include "portal/notices/message.h"
+#include "portal/notifications/backlog.h"
+#include "portal/notifications/digest.h"
+#include "portal/notifications/message.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 
@@ -10,24 +10,24 @@
 
 #define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
 
-enum { MONDAY = 20261012, TUESDAY = 20261013, NOTICES_MAX = 200 };
+enum { MONDAY = 20261012, TUESDAY = 20261013, NOTIFICATIONS_MAX = 200 };
 
 static const char SCHOOL[] = "МБОУ «СОШ № 38» г. Грозного";
 static char maya[] = "Майя", lev[] = "Лев", algebra[] = "Алгебра", task[] = "§ 14";
 static char text[SUMMARY_TEXT_SIZE];
 
 static struct {
-    Zhurnal__V1__Notice notice;
+    Zhurnal__V1__Notice notification;
     Zhurnal__V1__NoticeRef ref;
     Zhurnal__V1__Mark mark;
-} made[NOTICES_MAX];
-static const Zhurnal__V1__Notice *notices[NOTICES_MAX];
+} made[NOTIFICATIONS_MAX];
+static const Zhurnal__V1__Notice *notifications[NOTIFICATIONS_MAX];
 static struct summary summary;
 
 static int set_up(void **state)
 {
     (void)state;
-    summary = (struct summary){.notices = notices};
+    summary = (struct summary){.notifications = notifications};
     return 0;
 }
 
@@ -35,28 +35,28 @@ static int set_up(void **state)
 static Zhurnal__V1__Notice *add(char *name, Zhurnal__V1__NoticeTopic topic, uint32_t day)
 {
     const size_t i = summary.count++;
-    Zhurnal__V1__Notice *notice = &made[i].notice;
-    zhurnal__v1__notice__init(notice);
+    Zhurnal__V1__Notice *notification = &made[i].notification;
+    zhurnal__v1__notice__init(notification);
     made[i].ref = (Zhurnal__V1__NoticeRef){.pupil = (uintptr_t)name, .person = 1};
     made[i].mark.number = 4;
-    notice->ref = &made[i].ref;
-    notice->mark = &made[i].mark;
-    notice->given_name = name != NULL ? name : notice->given_name;
-    notice->subject_name = algebra;
-    notice->homework = task;
-    notice->topic = topic;
-    notice->day = day;
-    notice->slot = 1;
-    notices[i] = notice;
-    return notice;
+    notification->ref = &made[i].ref;
+    notification->mark = &made[i].mark;
+    notification->given_name = name != NULL ? name : notification->given_name;
+    notification->subject_name = algebra;
+    notification->homework = task;
+    notification->topic = topic;
+    notification->day = day;
+    notification->slot = 1;
+    notifications[i] = notification;
+    return notification;
 }
 
 static void cancel_first_lesson(void)
 {
-    Zhurnal__V1__Notice *notice = add(lev, TOPIC(TIMETABLE), TUESDAY);
-    notice->changes_start = true;
-    notice->first_slot = 2;
-    notice->first_minute = 530;
+    Zhurnal__V1__Notice *notification = add(lev, TOPIC(TIMETABLE), TUESDAY);
+    notification->changes_start = true;
+    notification->first_slot = 2;
+    notification->first_minute = 530;
 }
 
 /* ---- what it says ---- */
@@ -66,7 +66,7 @@ static void a_digest_has_all_children(void **state)
 {
     (void)state;
     add(maya, TOPIC(HOMEWORK), MONDAY)->due_day = TUESDAY;
-    made[0].notice.files = 1;
+    made[0].notification.files = 1;
     add(lev, TOPIC(MARK), 20261009)->corrected = true;
     add(maya, TOPIC(MARK), MONDAY);
     add(NULL, TOPIC(MESSAGE), MONDAY);
@@ -91,10 +91,10 @@ static void a_new_answer_is_not_called_a_message(void **state)
     add(NULL, TOPIC(MESSAGE), MONDAY)->is_new_answer = true;
     assert_string_equal(summary_subject(&summary, text), "Новый ответ вашей семьи");
     summary.digest_day = summary.today = MONDAY;
-    assert_string_equal(summary_text(&summary, text), NOTICE_NEW_ANSWER);
+    assert_string_equal(summary_text(&summary, text), NOTIFICATION_NEW_ANSWER);
     add(NULL, TOPIC(MESSAGE), MONDAY);
     assert_string_equal(summary_subject(&summary, text), "1 сообщение, 1 ответ семьи");
-    assert_string_equal(summary_text(&summary, text), "Вам 1 сообщение. " NOTICE_NEW_ANSWER);
+    assert_string_equal(summary_text(&summary, text), "Вам 1 сообщение. " NOTIFICATION_NEW_ANSWER);
 }
 
 static void a_digest_says_what_is_due_next(void **state)
@@ -108,8 +108,8 @@ static void a_digest_says_what_is_due_next(void **state)
     line.homework = task;
     outlook.days = days;
     outlook.n_days = 1;
-    Zhurnal__V1__Notice *notice = add(maya, TOPIC(UNSPECIFIED), MONDAY);
-    notice->outlook = &outlook;
+    Zhurnal__V1__Notice *notification = add(maya, TOPIC(UNSPECIFIED), MONDAY);
+    notification->outlook = &outlook;
     for (summary.today = MONDAY - 1; summary.today <= TUESDAY + 1; summary.today++) {
         assert_int_equal(
             digest_has_news(&summary), summary.today == MONDAY || summary.today == TUESDAY);
@@ -133,7 +133,7 @@ static void a_digest_says_what_is_due_next(void **state)
     outlook.is_girl = outlook.missed_whole_day = true;
     assert_string_equal(
         summary_subject(&summary, text), "Майя пропустила день. Завтра у неё контрольная");
-    notice->outlook = NULL;
+    notification->outlook = NULL;
 }
 
 static void a_digest_says_where_and_how_the_lessons_are_held(void **state)
@@ -151,8 +151,8 @@ static void a_digest_says_where_and_how_the_lessons_are_held(void **state)
     change.new_room = room;
     outlook.days = days;
     outlook.n_days = 1;
-    Zhurnal__V1__Notice *notice = add(maya, TOPIC(UNSPECIFIED), MONDAY);
-    notice->outlook = &outlook;
+    Zhurnal__V1__Notice *notification = add(maya, TOPIC(UNSPECIFIED), MONDAY);
+    notification->outlook = &outlook;
     summary.digest_day = summary.today = MONDAY;
     assert_true(digest_has_news(&summary));
     assert_string_equal(summary_text(&summary, text),
@@ -163,23 +163,23 @@ static void a_digest_says_where_and_how_the_lessons_are_held(void **state)
     assert_true(digest_has_news(&summary));
     assert_string_equal(summary_text(&summary, text),
         "МАЙЯ\r\nЗавтра, во вторник: уроки дистанционно, с 8:30. Ничего не задано.");
-    notice->outlook = NULL;
+    notification->outlook = NULL;
 }
 
 static void works_and_substitutions_have_their_words(void **state)
 {
-    Zhurnal__V1__Notice *notice = add(maya, TOPIC(HOMEWORK), MONDAY);
-    notice->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST;
-    notice->due_day = 20261020;
+    Zhurnal__V1__Notice *notification = add(maya, TOPIC(HOMEWORK), MONDAY);
+    notification->work_kind = ZHURNAL__V1__WORK_KIND__WORK_KIND_TEST;
+    notification->due_day = 20261020;
     assert_string_equal(
         summary_text(&summary, text), "Майя. Алгебра: контрольная будет 20 октября: § 14");
     assert_string_equal(digest_text(&summary, text),
         "МАЙЯ\r\n12 октября объявлено: алгебра: контрольная будет 20 октября: § 14.");
-    notice->corrected = true;
-    notice->former_due_day = TUESDAY;
+    notification->corrected = true;
+    notification->former_due_day = TUESDAY;
     assert_string_equal(summary_subject(&summary, text),
         "Майя. Алгебра: контрольная 13 октября переносится на 20 октября");
-    notice->taken_back = true;
+    notification->taken_back = true;
     assert_string_equal(
         summary_sms(&summary, "", text), "Майя: Алгебра, контрольная 20.10 отменяется");
     set_up(state);
@@ -302,17 +302,19 @@ static void any_sms_has_at_most_70_letters(void **state)
         random_text(&random, 590, homework);
         for (size_t left = seed % 2 != 0 ? 1 : 1 + random_below(&random, seed % 50 == 0 ? 200 : 20);
              left > 0; left--) {
-            Zhurnal__V1__Notice *notice = add(names[random_below(&random, 2)],
+            Zhurnal__V1__Notice *notification = add(names[random_below(&random, 2)],
                 (Zhurnal__V1__NoticeTopic)(1 + random_below(&random, 6)),
                 random_below(&random, 2) != 0 ? 20260928 : MONDAY);
-            notice->subject_name = subject;
-            notice->homework = homework;
-            notice->corrected = random_below(&random, 2) != 0;
-            notice->taken_back = random_below(&random, 4) == 0;
-            notice->is_comment = notice->topic == TOPIC(MESSAGE) && notice->corrected;
-            notice->changes_start = notice->topic == TOPIC(TIMETABLE) && notice->corrected;
-            notice->due_day = notice->moved_to_day = TUESDAY;
-            notice->first_slot = notice->files = random_below(&random, 3);
+            notification->subject_name = subject;
+            notification->homework = homework;
+            notification->corrected = random_below(&random, 2) != 0;
+            notification->taken_back = random_below(&random, 4) == 0;
+            notification->is_comment =
+                notification->topic == TOPIC(MESSAGE) && notification->corrected;
+            notification->changes_start =
+                notification->topic == TOPIC(TIMETABLE) && notification->corrected;
+            notification->due_day = notification->moved_to_day = TUESDAY;
+            notification->first_slot = notification->files = random_below(&random, 3);
         }
         assert_in_range(count_letters(summary_sms(&summary, SCHOOL, text)), 1, 70);
         assert_true(count_letters(summary_subject(&summary, text)) > 0);
@@ -326,11 +328,11 @@ static void any_sms_has_at_most_70_letters(void **state)
 static size_t gather(uint32_t digest_hour, int64_t now_ms)
 {
     static struct message message;
-    static struct batch batches[NOTICES_MAX];
-    static struct item items[NOTICES_MAX];
+    static struct batch batches[NOTIFICATIONS_MAX];
+    static struct item items[NOTIFICATIONS_MAX];
     struct batch_list list = TAILQ_HEAD_INITIALIZER(list);
     for (size_t i = 0; i < summary.count; i++) {
-        items[i] = (struct item){.notice = notices[i], .batch = &batches[i]};
+        items[i] = (struct item){.notification = notifications[i], .batch = &batches[i]};
         batches[i] =
             (struct batch){.spool.digest_hour = digest_hour, .items = &items[i], .count = 1};
         TAILQ_INSERT_TAIL(&list, &batches[i], next);
@@ -352,15 +354,15 @@ static void only_a_digest_or_a_backlog_goes_together(void **state)
     assert_int_equal(gather(0, MESSAGE_BACKLOG_AGE_MS), 1);
     assert_int_equal(gather(0, MESSAGE_BACKLOG_AGE_MS + 1), MESSAGE_BACKLOG_MIN);
     assert_int_equal(gather(18, 1), MESSAGE_BACKLOG_MIN + 1);
-    made[1].notice.day = 20261009;
+    made[1].notification.day = 20261009;
     assert_int_equal(gather(0, 1), MESSAGE_BACKLOG_MIN);
 }
 
 static void the_rest_of_a_backlog_is_waited_for_but_not_for_ever(void **state)
 {
     (void)state;
-    Zhurnal__V1__Notice *notice = add(maya, TOPIC(MARK), MONDAY);
-    const Zhurnal__V1__ListNoticesResponse reply = {.n_notices = 1, .notices = &notice};
+    Zhurnal__V1__Notice *notification = add(maya, TOPIC(MARK), MONDAY);
+    const Zhurnal__V1__ListNoticesResponse reply = {.n_notices = 1, .notices = &notification};
     struct backlog backlog = {0};
     uint64_t now = 1;
     assert_false(backlog_is_whole(&backlog, false, now, UINT64_MAX));

@@ -1,5 +1,5 @@
 /* Whether a notice that has waited is still sent, by the answers of new and of older nodes. */
-#include "portal/notices/unsent.h"
+#include "portal/notifications/unsent.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -14,17 +14,17 @@ static const void *list_in_parts(const Zhurnal__V1__ListNoticesRequest *asked, s
 {
     struct answer {
         Zhurnal__V1__ListNoticesResponse reply;
-        Zhurnal__V1__Notice notice, *notices[1];
+        Zhurnal__V1__Notice notification, *notifications[1];
         Zhurnal__V1__NoticeRef ref;
         char code[KEYS_ADDRESS_CODE_SIZE];
     } *a = arena_alloc(arena, sizeof *a);
     assert_int_equal(asked->after_index, INDEX - 1);
     *a = (struct answer){.reply = {.through_index = INDEX,
                              .n_notices = 1,
-                             .notices = a->notices,
+                             .notices = a->notifications,
                              .parts = asked->parts == 0 ? 3 : 0},
-        .notice = {.ref = &a->ref, .address = address, .code = a->code},
-        .notices = {&a->notice},
+        .notification = {.ref = &a->ref, .address = address, .code = a->code},
+        .notifications = {&a->notification},
         .ref = {.index = INDEX, .person = MOTHER + asked->part, .channel = 1}};
     keys_address_code(
         &keys, &(struct keys_owner){.school = 1, .person = a->ref.person}, 1, address, a->code);
@@ -69,14 +69,15 @@ static enum grpc_code check(uint64_t through_index, uint64_t person)
 {
     static const struct portal_config config = {.school = 1};
     static Zhurnal__V1__NoticeRef waiting = {.index = INDEX, .event = 1, .person = MOTHER}, found;
-    static Zhurnal__V1__Notice notice = {.ref = &found}, *notices[] = {&notice};
-    const struct item item = {.notice = &(Zhurnal__V1__Notice){.ref = &waiting, .address = address},
+    static Zhurnal__V1__Notice notification = {.ref = &found}, *notifications[] = {&notification};
+    const struct item item = {
+        .notification = &(Zhurnal__V1__Notice){.ref = &waiting, .address = address},
         .batch = &(struct batch){.spool.digest_hour = 18}};
     found = waiting;
     found.person = person;
     listed.through_index = through_index;
     listed.n_notices = person != 0;
-    listed.notices = notices;
+    listed.notices = notifications;
     return unsent_check(&(struct unsent){.config = &config}, &item);
 }
 
@@ -105,7 +106,7 @@ static void a_large_entry_is_read_in_all_its_parts(void **state)
     assert_true(unsent_read(&(struct unsent){.config = &config, .keys = &keys}, &batch));
     assert_int_equal(batch.count, 3);
     for (size_t i = 0; i < batch.count; i++) {
-        assert_int_equal(batch.items[i].notice->ref->person, MOTHER + 1 + i);
+        assert_int_equal(batch.items[i].notification->ref->person, MOTHER + 1 + i);
     }
     arena_reset(&batch.arena);
 }

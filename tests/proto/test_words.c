@@ -98,10 +98,10 @@ static void every_value_of_the_contract_has_its_row(void **state)
     } enums[] = {
         {WORDS_MARK_KIND, ZHURNAL__V1__MARK_KIND__MARK_KIND_PASSED,
             &zhurnal__v1__mark_kind__descriptor,
-            {COLUMN(screen), COLUMN(screen_short), COLUMN(printout_short), COLUMN(notice),
+            {COLUMN(screen), COLUMN(screen_short), COLUMN(printout_short), COLUMN(notification),
                 COLUMN(report_short)}},
         {WORDS_ATTENDANCE_CODE, 1, &zhurnal__v1__attendance_code__descriptor,
-            {COLUMN(screen), COLUMN(screen_short), COLUMN(printout_short), COLUMN(notice),
+            {COLUMN(screen), COLUMN(screen_short), COLUMN(printout_short), COLUMN(notification),
                 COLUMN(report), COLUMN(report_short)}},
         {WORDS_ABSENCE_REASON, 1, &zhurnal__v1__absence_reason__descriptor,
             {COLUMN(screen), COLUMN(screen_short)}},
@@ -136,7 +136,7 @@ static void every_month_and_weekday_has_its_row(void **state)
     for (uint32_t n = 1; n <= MONTHS; n++) {
         assert_filled(WORDS_MONTH, n, (size_t[]){COLUMN(screen), COLUMN(screen_short), 0});
         assert_filled(WORDS_MONTH_IN_DATE, n,
-            (size_t[]){COLUMN(screen), COLUMN(screen_short), COLUMN(notice), 0});
+            (size_t[]){COLUMN(screen), COLUMN(screen_short), COLUMN(notification), 0});
     }
     for (uint32_t n = 1; n <= WEEKDAYS; n++) {
         assert_filled(WORDS_WEEKDAY, n, (size_t[]){COLUMN(screen), COLUMN(screen_short), 0});

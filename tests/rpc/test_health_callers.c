@@ -109,7 +109,7 @@ static struct caller *reporting(struct caller *caller)
 static void assert_line(const char *words, enum health_level level)
 {
     health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
-    health_notice(&c.health, c.nodes, NODES);
+    health_hint(&c.health, c.nodes, NODES);
     if (c.health.line_count != (words != NULL) ||
         (words != NULL && strstr(health_line(&c.health, 0), words) == NULL)) {
         fail_msg("%u lines. The first: %s", c.health.line_count, health_line(&c.health, 0));
@@ -133,11 +133,11 @@ static void assert_well(void)
     assert_line(NULL, HEALTH_WARNING);
 }
 
-static void assert_only_notice(const char *kind)
+static void assert_only_hint(const char *kind)
 {
     assert_well();
-    assert_int_equal(c.health.notice_count, 1);
-    assert_string_equal(c.health.notices[0].kind, kind);
+    assert_int_equal(c.health.hint_count, 1);
+    assert_string_equal(c.health.hints[0].kind, kind);
 }
 
 /* ---- certificates ---- */
@@ -186,12 +186,12 @@ static void a_certificate_that_nobody_uses_is_no_warning(void **state)
     assert_line("frontend import (school 77) expired", HEALTH_CRITICAL);
 }
 
-static void that_of_a_person_is_a_notice(void **state)
+static void that_of_a_person_is_a_hint(void **state)
 {
     (void)state;
     seen_at(0, certificate("duty", 0, 20), DAY_MS)->principal.kind =
         ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR;
-    assert_only_notice("ending-certificates");
+    assert_only_hint("ending-certificates");
 }
 
 /* ---- portals ---- */
@@ -326,7 +326,7 @@ static void a_removed_node_is_a_warning_only_with_a_long_certificate(void **stat
     Zhurnal__V1__CallerStatus *removed = &certificate("00000000000000a3", 0, 700)->status;
     c.settings[0].removed = &removed;
     c.settings[0].n_removed = 1;
-    assert_only_notice("removed-node");
+    assert_only_hint("removed-node");
     removed->ends_ms += 10000 * DAY_MS;
     assert_line("cert revoke node 00000000000000a3", HEALTH_WARNING);
     assert_line("the node a3 was removed", HEALTH_WARNING);
@@ -343,23 +343,23 @@ static void a_removed_node_is_a_warning_only_with_a_long_certificate(void **stat
     }
 }
 
-static void an_unencrypted_backup_is_a_notice_where_the_configuration_names_the_key(void **state)
+static void an_unencrypted_backup_is_a_hint_where_the_configuration_names_the_key(void **state)
 {
     static uint8_t key[32];
     (void)state;
     c.status[0].backup_recipient = (ProtobufCBinaryData){.data = key, .len = sizeof key};
     c.status[0].clear_backups = 1;
-    assert_only_notice("clear-backups");
+    assert_only_hint("clear-backups");
     c.settings[0].recipient = c.status[0].backup_recipient;
     assert_line("not encrypted", HEALTH_WARNING);
 }
 
-static void orders_that_the_level_keeps_out_of_the_log_are_a_notice(void **state)
+static void orders_that_the_level_keeps_out_of_the_log_are_a_hint(void **state)
 {
     (void)state;
     c.settings[0].unrecorded = 1;
     c.group.level = 9;
-    assert_only_notice("unrecorded-orders");
+    assert_only_hint("unrecorded-orders");
 }
 
 /* ---- settings ---- */
@@ -373,21 +373,21 @@ static void older_programs_and_files_are_named_only_where_a_setting_suffers(void
     file.keys = (char *)"[node] prefer_after = 1 s\n[notices] spool = /a\n";
     c.settings[0].configured = &file;
     assert_well();
-    assert_int_equal(c.health.notice_count, 0);
+    assert_int_equal(c.health.hint_count, 0);
     setting.key = (char *)"prefer";
     c.settings[0].settings = &list;
     c.settings[0].n_settings = 1;
-    assert_only_notice("pending-settings");
-    assert_non_null(strstr(c.health.notices[0].text, ": upgrade a2"));
+    assert_only_hint("pending-settings");
+    assert_non_null(strstr(c.health.hints[0].text, ": upgrade a2"));
     c.settings[1].configured = &file;
     setting.key = (char *)"mail";
-    assert_only_notice("pending-settings");
-    assert_non_null(strstr(c.health.notices[0].text, ": upgrade the portal portal"));
+    assert_only_hint("pending-settings");
+    assert_non_null(strstr(c.health.hints[0].text, ": upgrade the portal portal"));
     portal->status.configured = &file;
     assert_well();
-    assert_int_equal(c.health.notice_count, 0);
+    assert_int_equal(c.health.hint_count, 0);
     file.keys = (char *)"[notices] netrc = /a\n";
-    assert_only_notice("overridden-settings");
+    assert_only_hint("overridden-settings");
 }
 
 int main(void)
@@ -397,7 +397,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_long_certificate_is_named_half_a_year_ahead),
         TEST_WITH_FIXTURE(only_the_certificate_that_was_shown_last_counts),
         TEST_WITH_FIXTURE(a_certificate_that_nobody_uses_is_no_warning),
-        TEST_WITH_FIXTURE(that_of_a_person_is_a_notice),
+        TEST_WITH_FIXTURE(that_of_a_person_is_a_hint),
         TEST_WITH_FIXTURE(a_silent_portal_is_named_until_it_is_revoked),
         TEST_WITH_FIXTURE(a_portal_that_reports_elsewhere_is_not_silent),
         TEST_WITH_FIXTURE(a_front_end_that_never_reports_is_not_silent),
@@ -408,8 +408,8 @@ int main(void)
         TEST_WITH_FIXTURE(a_stuck_channel_is_a_warning_and_a_silent_portal_has_its_notices_named),
         TEST_WITH_FIXTURE(a_node_that_lacks_a_revocation_is_named),
         TEST_WITH_FIXTURE(a_removed_node_is_a_warning_only_with_a_long_certificate),
-        TEST_WITH_FIXTURE(an_unencrypted_backup_is_a_notice_where_the_configuration_names_the_key),
-        TEST_WITH_FIXTURE(orders_that_the_level_keeps_out_of_the_log_are_a_notice),
+        TEST_WITH_FIXTURE(an_unencrypted_backup_is_a_hint_where_the_configuration_names_the_key),
+        TEST_WITH_FIXTURE(orders_that_the_level_keeps_out_of_the_log_are_a_hint),
         TEST_WITH_FIXTURE(older_programs_and_files_are_named_only_where_a_setting_suffers),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

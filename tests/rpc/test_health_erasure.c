@@ -127,7 +127,7 @@ static void a_copy_for_looking_completes_nothing(void **state)
 static void validate(void)
 {
     health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
-    health_notice(&c.health, c.nodes, NODES);
+    health_hint(&c.health, c.nodes, NODES);
     assert_int_equal(c.health.problems, 0);
 }
 
@@ -150,22 +150,22 @@ static void check_warns_when_an_open_act_is_20_days_old(void **state)
     assert_int_equal(c.health.line_count, 0);
 }
 
-static void clear_backups_and_disks_are_only_notices(void **state)
+static void clear_backups_and_disks_are_only_hints(void **state)
 {
     (void)state;
     validate();
-    assert_int_equal(c.health.notice_count, 0);
+    assert_int_equal(c.health.hint_count, 0);
     for (unsigned i = 0; i < NODES; i++) {
         c.status[i].backup_clear = true;
     }
     c.status[2].disk_clear = (char *)"no dm-crypt above sda2";
     validate();
     assert_int_equal(c.health.line_count, 0);
-    assert_int_equal(c.health.notice_count, 2);
-    assert_string_equal(c.health.notices[0].kind, "no-recipient");
-    assert_non_null(strstr(c.health.notices[0].text, ": a1, a2, a3"));
-    assert_string_equal(c.health.notices[1].kind, "clear-disk");
-    assert_non_null(strstr(c.health.notices[1].text, ": a3 (no dm-crypt above sda2)"));
+    assert_int_equal(c.health.hint_count, 2);
+    assert_string_equal(c.health.hints[0].kind, "no-recipient");
+    assert_non_null(strstr(c.health.hints[0].text, ": a1, a2, a3"));
+    assert_string_equal(c.health.hints[1].kind, "clear-disk");
+    assert_non_null(strstr(c.health.hints[1].text, ": a3 (no dm-crypt above sda2)"));
 }
 
 /* ---- a copy in another building ---- */
@@ -268,11 +268,11 @@ static void lost_entries_in_a_copy_are_a_warning_but_not_by_the_upgrade_alone(vo
     add_copy();
     town.report[0].left = (char *)"7.backup has entries that the log lacks: delete its chain";
     assert_int_equal(count_warnings("copy"), 0);
-    const unsigned notices = c.health.notice_count;
+    const unsigned hints = c.health.hint_count;
     town.settings[1].restored_with_requirements = true;
     assert_int_equal(count_warnings(WORDS), 1);
     assert_int_equal(count_warnings("delete"), 0);
-    assert_int_equal(c.health.notice_count, notices - 1);
+    assert_int_equal(c.health.hint_count, hints - 1);
     town.settings[1].restored_with_requirements = false;
     town.settings[1].created_with_requirements = true;
     assert_int_equal(count_warnings(WORDS), 1);
@@ -289,7 +289,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_node_of_an_older_epoch_does_not_speak_for_its_successor),
         TEST_WITH_FIXTURE(a_copy_for_looking_completes_nothing),
         TEST_WITH_FIXTURE(check_warns_when_an_open_act_is_20_days_old),
-        TEST_WITH_FIXTURE(clear_backups_and_disks_are_only_notices),
+        TEST_WITH_FIXTURE(clear_backups_and_disks_are_only_hints),
         TEST_WITH_FIXTURE(the_newest_report_of_a_copy_counts_by_the_clock_of_its_node),
         TEST_WITH_FIXTURE(a_report_about_another_epoch_completes_nothing),
         TEST_WITH_FIXTURE(a_silent_copy_counts_until_one_node_knows_that_it_is_retired),

@@ -38,13 +38,13 @@ static void build(unsigned count, const unsigned *line_ms)
 }
 
 /* Empty: there is no notice of this kind. */
-static const char *notice(const char *kind)
+static const char *hint(const char *kind)
 {
-    health_notice(&c.health, c.nodes, c.count);
-    for (unsigned i = 0; i < c.health.notice_count; i++) {
-        if (strcmp(c.health.notices[i].kind, kind) == 0) {
-            assert_true(c.health.notices[i].is_of_links);
-            return c.health.notices[i].text;
+    health_hint(&c.health, c.nodes, c.count);
+    for (unsigned i = 0; i < c.health.hint_count; i++) {
+        if (strcmp(c.health.hints[i].kind, kind) == 0) {
+            assert_true(c.health.hints[i].is_of_links);
+            return c.health.hints[i].text;
         }
     }
     return "";
@@ -54,34 +54,34 @@ static void the_links_of_a_town_need_no_setting(void **state)
 {
     (void)state;
     build(3, (unsigned[]){1, 14, 15});
-    assert_string_equal(notice("slow-links"), "");
-    assert_int_equal(c.health.notice_count, 0);
+    assert_string_equal(hint("slow-links"), "");
+    assert_int_equal(c.health.hint_count, 0);
 }
 
 static void a_long_round_trip_calls_for_slow_links_on_all_nodes(void **state)
 {
     (void)state;
     build(3, (unsigned[]){30, 40, 45});
-    assert_non_null(strstr(notice("slow-links"), "from a2 to a3 takes 85 ms"));
-    assert_int_equal(c.health.notice_count, 1);
+    assert_non_null(strstr(hint("slow-links"), "from a2 to a3 takes 85 ms"));
+    assert_int_equal(c.health.hint_count, 1);
     c.status[1].slow_links = true;
-    assert_non_null(strstr(notice("mixed-links"), "missing on a1, a3"));
-    assert_int_equal(c.health.notice_count, 1);
+    assert_non_null(strstr(hint("mixed-links"), "missing on a1, a3"));
+    assert_int_equal(c.health.hint_count, 1);
     c.status[0].slow_links = true;
     c.nodes[2].status = NULL;
-    assert_string_equal(notice("mixed-links"), "");
-    assert_int_equal(c.health.notice_count, 0);
+    assert_string_equal(hint("mixed-links"), "");
+    assert_int_equal(c.health.hint_count, 0);
 }
 
 static void a_far_voter_calls_for_a_preferred_leader(void **state)
 {
     (void)state;
     build(5, (unsigned[]){20, 250, 5, 10, 60});
-    assert_non_null(strstr(notice("far-voter"),
+    assert_non_null(strstr(hint("far-voter"),
         "waits 260 ms for a majority while a2 leads, but 25 ms while a3 leads. Run zhurnalctl set "
         "prefer a3"));
     c.status[4].prefer = FIRST;
-    assert_string_equal(notice("far-voter"), "");
+    assert_string_equal(hint("far-voter"), "");
 }
 
 static void a_member_that_cannot_lead_or_has_not_measured_calls_for_nothing(void **state)
@@ -89,15 +89,15 @@ static void a_member_that_cannot_lead_or_has_not_measured_calls_for_nothing(void
     (void)state;
     build(4, (unsigned[]){5, 5, 5, 250});
     c.member[3][0].round_trip_us = 0;
-    assert_string_equal(notice("far-voter"), "");
+    assert_string_equal(hint("far-voter"), "");
     build(4, (unsigned[]){5, 5, 5, 250});
-    assert_string_not_equal(notice("far-voter"), "");
+    assert_string_not_equal(hint("far-voter"), "");
     for (unsigned i = 0; i < c.count; i++) {
         c.member[i][3].voter = false;
     }
-    assert_string_equal(notice("far-voter"), "");
+    assert_string_equal(hint("far-voter"), "");
     build(1, (unsigned[]){250});
-    assert_string_equal(notice("far-voter"), "");
+    assert_string_equal(hint("far-voter"), "");
 }
 
 static void a_preferred_node_must_be_a_member_and_the_same_for_all(void **state)
@@ -105,15 +105,15 @@ static void a_preferred_node_must_be_a_member_and_the_same_for_all(void **state)
     (void)state;
     build(3, (unsigned[]){1, 1, 1});
     c.status[0].prefer = c.status[1].prefer = FIRST + 2;
-    assert_non_null(strstr(notice("mixed-prefer"), "a1 has a3, a2 has a3, a3 has none"));
+    assert_non_null(strstr(hint("mixed-prefer"), "a1 has a3, a2 has a3, a3 has none"));
     c.status[2].prefer = FIRST + 2;
     c.group[0].n_members = 2; /* This node is behind. */
-    assert_string_equal(notice("mixed-prefer"), "");
-    assert_int_equal(c.health.notice_count, 0);
+    assert_string_equal(hint("mixed-prefer"), "");
+    assert_int_equal(c.health.hint_count, 0);
     c.status[0].prefer = c.status[1].prefer = c.status[2].prefer = 0xb7;
     c.nodes[0].status = NULL;
-    assert_non_null(strstr(notice("unknown-prefer"), "a2 prefers b7, which is not a member"));
-    assert_int_equal(c.health.notice_count, 1);
+    assert_non_null(strstr(hint("unknown-prefer"), "a2 prefers b7, which is not a member"));
+    assert_int_equal(c.health.hint_count, 1);
 }
 
 int main(void)

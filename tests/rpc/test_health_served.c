@@ -140,7 +140,7 @@ static bool says(const char *words)
 static bool is_well(void)
 {
     health_check(&c.health, c.nodes, NODES, 0, NOW_MS);
-    health_notice(&c.health, c.nodes, NODES);
+    health_hint(&c.health, c.nodes, NODES);
     return c.health.line_count == 0;
 }
 
@@ -291,7 +291,7 @@ static void the_shared_name_fails_for_all_only_if_no_machine_explains_it(void **
     assert_false(says("no working"));
 }
 
-static void an_address_that_has_never_worked_is_a_notice(void **state)
+static void an_address_that_has_never_worked_is_a_hint(void **state)
 {
     (void)state;
     for (unsigned i = 0; i < PORTALS; i++) {
@@ -299,10 +299,10 @@ static void an_address_that_has_never_worked_is_a_notice(void **state)
     }
     all_find(NAME, NEVER);
     assert_true(is_well());
-    assert_int_equal(c.health.notice_count, 1);
-    assert_string_equal(c.health.notices[0].kind, "unproven-address");
+    assert_int_equal(c.health.hint_count, 1);
+    assert_string_equal(c.health.hints[0].kind, "unproven-address");
     assert_string_equal(
-        strstr(c.health.notices[0].text, "https"), "https://journal.example:8443/ ()");
+        strstr(c.health.hints[0].text, "https"), "https://journal.example:8443/ ()");
     c.portal[B].probe[NAME].result = FAILS;
     assert_true(says(OUT));
 }
@@ -372,7 +372,7 @@ static void a_browser_proves_an_address_until_a_restore(void **state)
     assert_false(advises("require_address"));
     c.settings.created_with_requirements = false;
     assert_true(is_well());
-    assert_int_equal(c.health.notice_count, 0);
+    assert_int_equal(c.health.hint_count, 0);
     set_epoch(2);
     assert_true(advises("https://journal.example:8443/ (), https://b.journal.example:8443/ ()"));
 }
@@ -495,7 +495,7 @@ static void each_bad_result_is_one_line_while_it_lasts(void **state)
     ONLY_WHILE(p->report.version, old, later, "does not support two-factor");
 }
 
-static void a_portal_that_is_older_than_the_nodes_is_a_notice(void **state)
+static void a_portal_that_is_older_than_the_nodes_is_a_hint(void **state)
 {
     (void)state;
     for (unsigned i = 0; i < NODES; i++) {
@@ -506,12 +506,12 @@ static void a_portal_that_is_older_than_the_nodes_is_a_notice(void **state)
     c.portal[A].report.version = (char *)"0.10.0";
     c.portal[C].report.version = (char *)"0.11.0";
     assert_true(is_well());
-    assert_int_equal(c.health.notice_count, 0);
+    assert_int_equal(c.health.hint_count, 0);
     c.portal[B].report.version = (char *)"0.9.0";
     assert_true(is_well());
-    assert_int_equal(c.health.notice_count, 1);
-    assert_string_equal(c.health.notices[0].kind, "old-portals");
-    assert_string_equal(strchr(c.health.notices[0].text, ':'), ": b.journal.example has 0.9.0");
+    assert_int_equal(c.health.hint_count, 1);
+    assert_string_equal(c.health.hints[0].kind, "old-portals");
+    assert_string_equal(strchr(c.health.hints[0].text, ':'), ": b.journal.example has 0.9.0");
 }
 
 static void a_school_that_a_restore_has_lost_is_to_be_added(void **state)
@@ -535,7 +535,7 @@ int main(void)
         TEST_WITH_FIXTURE(a_record_is_named_until_its_machine_is_replaced_or_removed),
         TEST_WITH_FIXTURE(the_word_of_the_other_machines_counts_first),
         TEST_WITH_FIXTURE(the_shared_name_fails_for_all_only_if_no_machine_explains_it),
-        TEST_WITH_FIXTURE(an_address_that_has_never_worked_is_a_notice),
+        TEST_WITH_FIXTURE(an_address_that_has_never_worked_is_a_hint),
         TEST_WITH_FIXTURE(an_upgrade_alone_requires_nothing),
         TEST_WITH_FIXTURE(a_browser_proves_an_address_until_a_restore),
         TEST_WITH_FIXTURE(a_portal_that_has_just_started_keeps_its_proof),
@@ -543,7 +543,7 @@ int main(void)
         TEST_WITH_FIXTURE(an_https_certificate_is_named_with_a_quarter_of_its_life_left),
         TEST_WITH_FIXTURE(a_crash_is_one_line),
         TEST_WITH_FIXTURE(each_bad_result_is_one_line_while_it_lasts),
-        TEST_WITH_FIXTURE(a_portal_that_is_older_than_the_nodes_is_a_notice),
+        TEST_WITH_FIXTURE(a_portal_that_is_older_than_the_nodes_is_a_hint),
         TEST_WITH_FIXTURE(a_school_that_a_restore_has_lost_is_to_be_added),
         TEST_WITH_FIXTURE(many_schools_fit_into_the_line),
     };

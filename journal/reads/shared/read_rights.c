@@ -4,7 +4,7 @@
 #include "journal/facts/days.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/messages.h"
-#include "journal/facts/notices.h"
+#include "journal/facts/notifications.h"
 #include "journal/facts/people.h"
 
 /* Roles by the generated names. */
@@ -350,7 +350,7 @@ static bool has_grant_to(
         const Zhurnal__V1__Grant *grant = access->grants[i];
         enum read_rights_scope scope = scope_of(access, grant, thing);
         may = scope == READ_RIGHTS_ASKED
-            ? is_for_school(grant) && notices_may_print(access->facts, person, access->today)
+            ? is_for_school(grant) && notifications_may_print(access->facts, person, access->today)
             : scope != READ_RIGHTS_NONE && is_own_person(access, grant, person);
     }
     return may;

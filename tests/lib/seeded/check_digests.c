@@ -1,5 +1,5 @@
 /* What the evening's digest says of the next school day: its outlook, and its text. */
-#include "portal/notices/digest.h"
+#include "portal/notifications/digest.h"
 #include "tests/lib/seeded/checks.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
@@ -171,11 +171,12 @@ void seeded_check_digests(const struct seeded *s, struct seeded_comparison *c)
     const Zhurnal__V1__ListNoticesResponse *reply = read_outlooks(s);
     const uint32_t today = seeded_date(s->draw.today);
     for (size_t i = 0; i < reply->n_notices; i++) {
-        const Zhurnal__V1__Notice *notice = reply->notices[i];
-        const unsigned pupil = (unsigned)notice->ref->pupil - SEEDED_PUPIL;
+        const Zhurnal__V1__Notice *notification = reply->notices[i];
+        const unsigned pupil = (unsigned)notification->ref->pupil - SEEDED_PUPIL;
         const struct school_day next = next_school_day(s, pupil);
         (void)digest_text(
-            &(struct summary){.notices = &notice, .count = 1, .digest_day = today, .today = today},
+            &(struct summary){
+                .notifications = &notification, .count = 1, .digest_day = today, .today = today},
             text);
         seeded_set_whose(c, "pupil", pupil);
         expect_start(c, text, next);

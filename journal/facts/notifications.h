@@ -1,0 +1,58 @@
+/* What stands about notices and printed diaries: subscriptions, how far their notices are sent, who
+ * asked for a diary on paper. Of each the newest event alone counts. Threads: those of the facts'
+ * transaction. */
+#ifndef JOURNAL_FACTS_NOTIFICATIONS_H
+#define JOURNAL_FACTS_NOTIFICATIONS_H
+
+#include "journal/facts/facts.h"
+
+enum { NOTIFICATIONS_DEVICES_MAX = 8 }; /* Of one person, that get pushes. */
+
+/* Tells the subscriptions of a person apart. The device is 0 for all but a push. */
+static inline uint64_t notifications_place(uint32_t channel, uint32_t device)
+{
+    enum { ABOVE_REST_KEYS = 40 };
+    return (uint64_t)(device < UINT8_MAX ? device : UINT8_MAX) << ABOVE_REST_KEYS | channel;
+}
+
+/* The person's SubscriptionSet in force; NULL: there is none. */
+const struct fact *notifications_subscription(struct facts *facts, uint64_t person, uint64_t place);
+
+enum { NOTIFICATIONS_REST_DAYS = 7 };
+/* The second id of the ROW_SUBSCRIPTION that holds the channel's AddressRested. */
+static inline uint64_t notifications_rest_key(uint8_t channel)
+{
+    return UINT32_MAX + UINT64_C(1) + channel;
+}
+/* The day on which the address of this SubscriptionSet gets notices again, and the answer for which
+ * it rests. 0: it does not rest today. */
+uint32_t notifications_rests_until(
+    struct facts *facts, const struct fact *subscription, uint32_t today, uint32_t *code);
+
+/* The CalendarAddressSet by which the person's address of this pupil's calendar holds today; NULL:
+ * none does. */
+const struct fact *notifications_calendar(
+    struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today);
+/* Up to this index deliverers have taken the notices over; 0: they have not begun. */
+uint64_t notifications_through(struct facts *facts);
+/* The newest DigestProgress of this hour; NULL: there is none. */
+const struct fact *notifications_digests(struct facts *facts, uint32_t hour);
+/* The newest DaysProgress, and its through_index. NULL and 0: there is none. */
+const struct fact *notifications_days(struct facts *facts);
+uint64_t notifications_days_through(struct facts *facts);
+/* The entry after which the subscription's next digest begins, if those of its hour are taken over
+ * up to through_index. So a subscriber who changes the hour misses nothing, and gets nothing twice.
+ */
+uint64_t notifications_digest_start(const struct fact *subscription, uint64_t through_index);
+/* The PrintoutRequested in force; NULL: nobody asks for this pupil's diary on paper. */
+const struct fact *notifications_printout(struct facts *facts, uint64_t pupil);
+/* Whether a guardian has asked, and has lost the right to the diary since. No rule asks this. */
+bool notifications_printout_has_ended(
+    struct facts *facts, const struct fact *asked, uint32_t today);
+/* The last day of the diaries that were printed for whoever asked; 0: there is none. */
+uint32_t notifications_printed_to(struct facts *facts, uint64_t pupil);
+/* Whether the family waits for it; or did, and it was printed less than a week ago: the paper may
+ * have jammed. */
+bool notifications_may_print(struct facts *facts, uint64_t pupil, uint32_t today);
+
+#endif

@@ -1,0 +1,19 @@
+/* The notices of changed days: ListNotices with changed_days. Each subscription gets one for each
+ * child, with the days that it is to hear of at once.
+ *
+ * Threads: the source's. Functions that return bool return false where there is no memory. */
+#ifndef JOURNAL_READS_DAY_NOTIFICATIONS_H
+#define JOURNAL_READS_DAY_NOTIFICATIONS_H
+
+#include "journal/reads/pupil_day.h"
+#include "journal/reads/shared/reading.h"
+
+/* The query is checked. */
+bool day_notifications_read(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
+    Zhurnal__V1__ListNoticesResponse *reply);
+
+/* Adds the newest FamiliesUnreached of each claim of these days, if it has any such family. */
+bool day_notifications_add_unreached(
+    struct source *source, struct day_span days, Zhurnal__V1__GetTimetableResponse *reply);
+
+#endif

@@ -1,0 +1,23 @@
+/* What the nodes have answered to a portal's AlertReport, and whose verdict counts. Pure. */
+#ifndef PORTAL_NOTIFICATIONS_ALERT_HEARD_H
+#define PORTAL_NOTIFICATIONS_ALERT_HEARD_H
+
+#include "rpc/signed_settings/alert_record.h"
+
+/* Of one node, or of all that answer. Zeroed: none answers. */
+struct alert_heard {
+    uint64_t node; /* Whose result it is. */
+    struct check_result result;
+    bool has_details; /* Otherwise the node is of an older version, or does not tell this portal. */
+    struct alert_record record;
+    unsigned rank, senders;
+};
+
+/* response NULL: the node answers, but the exchange has failed. */
+void alert_heard_take(struct alert_heard *heard, uint64_t node,
+    const Zhurnal__V1__ExchangeOrdersResponse *response, int64_t now_ms);
+
+/* Adds one node. Portals that reach the same nodes get the same result, in whatever order. */
+void alert_heard_join(struct alert_heard *all, const struct alert_heard *one);
+
+#endif

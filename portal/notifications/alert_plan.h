@@ -1,0 +1,70 @@
+/* Decides when this portal sends which e-mail to the administrator. README.md has the rules.
+ *
+ * Pure: now_ms is of a steady clock. Call alert_plan_see() and alert_plan_next() often. After a
+ * step other than ALERT_NONE, call alert_plan_done() before the next alert_plan_next(). */
+#ifndef PORTAL_NOTIFICATIONS_ALERT_PLAN_H
+#define PORTAL_NOTIFICATIONS_ALERT_PLAN_H
+
+#include "portal/notifications/alert_heard.h"
+
+/* In multiples of [alerts] wait. With its default, they are 30 minutes, 1 and 6 hours, and a week.
+ */
+enum {
+    ALERT_SETTLED_WAITS = 15,
+    ALERT_TRY_WAITS = 30,
+    ALERT_QUIET_WAITS = 180,
+    ALERT_SIGN_WAITS = 5040
+};
+enum {
+    ALERT_RELAPSES_MAX = 6,  /* Then OK needs ALERT_QUIET_WAITS without a fault. */
+    ALERT_ADDITIONS_MAX = 6, /* Then a new fault waits for ALERT_QUIET_WAITS without an e-mail. */
+    ALERT_UNTOLD_SIZE = 4000,
+};
+
+enum alert_step {
+    ALERT_NONE,
+    ALERT_TRY_SERVER, /* Only connect. */
+    ALERT_FIRST,      /* The address is new. */
+    ALERT_CHANGE,     /* The verdict has changed. */
+    ALERT_SIGN,       /* The sign of life. */
+};
+
+struct alert_plan {
+    /* The caller sets these, and may change them at any time. */
+    int64_t wait_ms;
+    uint64_t sender;
+    uint64_t address_order; /* 0: the portal has no address, or no mail server. */
+    bool has_new_server;    /* No step has used the present settings of the mail server. */
+
+    /* The caller may read these. */
+    struct alert_record record;
+    struct check_result result;
+    /* An e-mail or two tries in a row have failed. It ends when an e-mail is accepted, or when the
+     * server can be reached and none is due. */
+    bool is_failing;
+    char
+        untold[ALERT_UNTOLD_SIZE]; /* Lines that have lasted for the wait, and were in no e-mail. */
+    unsigned sign_place;           /* So many portals should send the sign of life before this. */
+
+    /* Private. Each `since` is far in the future while its condition is false. */
+    unsigned rank, senders;
+    bool has_failed;
+    bool awaits_result; /* Nodes answer, but have not checked the cluster yet. */
+    unsigned refusals;
+    uint64_t seen_address_order;
+    int64_t started_ms, seen_ms, not_before_ms, try_ms, untold_ms;
+    int64_t at_least_since_ms[CHECK_LEVELS], good_since_ms, new_since_ms, repaired_since_ms;
+    int64_t unnamed_since_ms;    /* A fault is in none of the e-mails that the record knows. */
+    struct alert_record sending; /* The level, faults and address of the step under way. */
+};
+
+/* saved is the record of the portal's file, or zeroed. It keeps the caller's three fields. */
+void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved, int64_t now_ms);
+
+void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, int64_t now_ms);
+enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms);
+/* is_accepted: by the mail server. */
+void alert_plan_done(
+    struct alert_plan *plan, enum alert_step step, bool is_accepted, int64_t now_ms);
+
+#endif

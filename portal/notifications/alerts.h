@@ -1,0 +1,32 @@
+/* Sends the e-mails to the administrator that alert_plan.h decides on, and keeps their record in a
+ * file beside the orders. The portal of one school sends none.
+ *
+ * Threads: the loop's. An e-mail is handed over on the pool. */
+#ifndef PORTAL_NOTIFICATIONS_ALERTS_H
+#define PORTAL_NOTIFICATIONS_ALERTS_H
+
+#include "portal/common/trust.h"
+#include "portal/notifications/alert_heard.h"
+
+#include <uv.h>
+
+struct alerts;
+
+/* All arguments are borrowed, and their contents may change. own is the portal's certificate. NULL:
+ * out of memory. */
+struct alerts *alerts_create(uv_loop_t *loop, const struct portal_config *config,
+    struct trust *trust, const struct certificate *own);
+/* Run the loop until it is empty, then free it. Both take NULL. */
+void alerts_close(struct alerts *alerts);
+void alerts_free(struct alerts *alerts);
+
+/* Call it several times a second. Returns whether the nodes should get a report soon. */
+bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard);
+
+/* Why it cannot send, although `admin` is set. Empty: it can. It quotes no whole address. */
+const char *alerts_failure(const struct alerts *alerts);
+
+/* Valid until the next call. NULL: this portal sends no alerts. */
+Zhurnal__V1__AlertReport *alerts_report(struct alerts *alerts);
+
+#endif

@@ -1,0 +1,45 @@
+/* The messages that are being handed over, on all channels. Each server has places of its own, so
+ * one that hangs at an address holds up neither its other addresses nor another server.
+ *
+ * Threads: that of the notices. An e-mail or an SMS gets a further one while it is under way,
+ * because libcurl blocks until a mail server has answered the text. */
+#ifndef PORTAL_NOTIFICATIONS_ATTEMPTS_H
+#define PORTAL_NOTIFICATIONS_ATTEMPTS_H
+
+#include "portal/notifications/pacing.h"
+
+enum {
+    /* An address that has failed may hang again. Such addresses leave the other places free. */
+    ATTEMPTS_AGAIN_MAX = 4,
+    /* The next e-mail or SMS waits so long for the one before it. So a server that works sees one
+     * connection, and a portal that is killed has cut off one message. */
+    ATTEMPTS_PATIENCE_MS = 1000,
+    /* The same for pushes, of which so many go together. */
+    ATTEMPTS_PUSHES_MAX = 8,
+    /* A server that hangs for everybody must not use up the portal's threads and connections. While
+     * all schools together have so many messages under way to it, each has only one place. */
+    ATTEMPTS_OF_ALL_MAX = 400,
+};
+
+struct attempts;
+
+/* config and stop are borrowed, as by courier_open(). NULL: out of memory. */
+struct attempts *attempts_open(const struct portal_config *config,
+    const uint8_t push_key[PUSH_SECRET_SIZE], const atomic_bool *stop);
+/* Cuts the pushes off, and waits for the others. Takes NULL. */
+void attempts_close(struct attempts *attempts);
+
+/* Two attempts at one address never overlap. is_again: its last one has failed. */
+bool attempts_have_room(const struct attempts *attempts, struct pacing_key key, bool is_again);
+/* There must be room. The message is copied. False: out of memory. */
+bool attempts_begin(
+    struct attempts *attempts, struct pacing_key key, const struct courier_message *message);
+/* Waits for the end of an attempt. False: none has ended within this time. */
+bool attempts_wait(
+    struct attempts *attempts, unsigned ms, struct pacing_key *key, struct courier_answer *answer);
+
+bool attempts_are_under_way(const struct attempts *attempts, bool with_pushes);
+/* How much of ATTEMPTS_PATIENCE_MS is left. Nothing waits here for a server that hangs already. */
+unsigned attempts_patience_ms(const struct attempts *attempts);
+
+#endif

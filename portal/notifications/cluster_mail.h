@@ -1,0 +1,16 @@
+/* The cluster's setting `mail`, for a portal whose file names no server. Threads: the orders'. */
+#ifndef PORTAL_NOTIFICATIONS_CLUSTER_MAIL_H
+#define PORTAL_NOTIFICATIONS_CLUSTER_MAIL_H
+
+#include "portal/common/config.h"
+#include "rpc/signed_settings/signed_settings.h"
+
+/* Puts the servers of the setting into config, in place of those of an earlier call. It changes
+ * nothing if the file wins. epoch is the cluster's, or 0 if that is not known.
+ *
+ * Fails with a sentence if this portal should send by the setting and cannot. config then has no
+ * server. The portal of one school is not meant to open the setting, so that is no failure. */
+int cluster_mail_take(struct portal_config *config, const struct signed_settings *settings,
+    uint64_t epoch, struct error *err);
+
+#endif

@@ -1,0 +1,109 @@
+/* Hands one message over: an e-mail to the school's mail server, by SMTP; an SMS or a message for
+ * an app to a provider, by an HTTP request that docs/operating/notices.md describes. An e-mail goes
+ * only if config->mailbox allows it.
+ *
+ * courier_send() blocks for up to a minute: call it on a thread of its own, or on the pool.
+ * Threads: one at a time. */
+#ifndef PORTAL_NOTIFICATIONS_COURIER_H
+#define PORTAL_NOTIFICATIONS_COURIER_H
+
+#include "base/mail_address.h"
+#include "portal/common/config.h"
+#include "portal/notifications/mailbox.h"
+
+#include <stdatomic.h>
+
+enum {
+    COURIER_ADDRESS_SIZE = MAIL_ADDRESS_SIZE,
+    COURIER_ID_SIZE = 33, /* 16 bytes in hex, with the NUL. */
+    COURIER_SENTENCE_SIZE = 400,
+    COURIER_PROVIDER_ID_SIZE = 64,
+    COURIER_SERVICE_SIZE = 160,
+    COURIER_CODE_SIZE = 24,
+    /* So many notices of a school may be under way to one server. That is more e-mails or SMS than
+     * can begin before the first one times out. */
+    COURIER_AT_ONCE_MAX = 64,
+};
+
+/* As in zhurnal.v1.NoticeChannel. */
+enum courier_channel {
+    COURIER_EMAIL = 1,
+    COURIER_SMS = 2,
+    COURIER_APP = 3,
+    COURIER_PUSH = 4, /* courier_push.h checks its addresses, and sends to them. */
+    COURIER_CHANNELS
+};
+
+struct courier_message {
+    enum courier_channel channel;
+    const char *address;
+    const char *subject; /* Of e-mails alone. It is cut after 300 bytes. */
+    const char *text;
+    /* Of e-mails alone: the name in From, and the link that ends the subscription. NULL or "":
+     * there is none. */
+    const char *sender_name, *unsubscribe;
+    enum mailbox_use use;
+    char id[COURIER_ID_SIZE]; /* The same each time that this message is sent. */
+    bool only_connects;       /* Of e-mails alone: it tries the server, and sends nothing. */
+};
+
+/* Whom an answer blames, on any channel. pacing.c alone says what follows from that. */
+enum courier_outcome {
+    COURIER_SENT,
+    COURIER_WRONG_ADDRESS, /* The address does not exist. */
+    COURIER_REFUSED,       /* The district's own gateway never takes this message. */
+    COURIER_ADDRESS_BUSY,  /* The address takes nothing now: a full mailbox. */
+    COURIER_DENIED,        /* It blames the address, as a server with wrong settings would too. */
+    COURIER_LATER,         /* Nothing was sent, and nobody is blamed. */
+    COURIER_UNCLEAR,       /* The SMS may have gone out. */
+    COURIER_FAILED,        /* The server fails, though perhaps only for some addresses. */
+    COURIER_DOWN,          /* No address can be the cause: no connection, a wrong password. */
+    COURIER_HELD,          /* The sender's mailbox is blocked or at its limit. */
+    COURIER_OUTCOMES
+};
+
+struct courier_answer {
+    enum courier_outcome outcome;
+    uint64_t wait_ms; /* The pause that the server asks for. */
+    unsigned code;    /* The server's last answer: 550. 0: there was none. */
+    char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
+    /* What went wrong, for whoever tests. May quote the address, so it is never logged. */
+    char sentence[COURIER_SENTENCE_SIZE];
+    const char *reason; /* Of a failure, for the log: it quotes nothing. Otherwise NULL. */
+    const char *russian;
+    /* Of a push that failed: "web.push.apple.com (answer 403: BadJwtToken)". It names no device. */
+    char service[COURIER_SERVICE_SIZE];
+};
+
+struct courier;
+
+/* Call once, before any thread begins. */
+void courier_library_init(void);
+
+/* Reports the settings of [notices] that cannot be used. */
+void courier_check(const struct portal_config *config, struct config_file *file);
+/* stop may be NULL. Once it is true, the message that is being handed over has five seconds left.
+ * NULL: out of memory. */
+struct courier *courier_open(const struct portal_config *config, const atomic_bool *stop);
+void courier_close(struct courier *courier);
+
+/* "e-mail", for the log and /health. */
+const char *courier_channel_name(enum courier_channel channel);
+/* Returns text, which is then " (answer 550)", or "" if the server has not answered. */
+const char *courier_code_text(const struct courier_answer *answer, char text[COURIER_CODE_SIZE]);
+/* Whether this portal can send there. */
+bool courier_has(const struct portal_config *config, enum courier_channel channel);
+/* Whether the district has switched the channel off, so that its notices need not wait. */
+bool courier_is_off(const struct portal_config *config, enum courier_channel channel);
+/* As quiet_hours.h reads them. "": the channel has none. */
+const char *courier_quiet_hours(const struct portal_config *config, enum courier_channel channel);
+/* Whether it looks like an address of the channel: parent@example.org, +79281234567. */
+bool courier_address_is_valid(enum courier_channel channel, const char *address);
+
+/* The header Retry-After of the answer that this handle of libcurl has got, but at most a day. */
+uint64_t courier_asked_wait_ms(void *curl);
+
+void courier_send(
+    struct courier *courier, const struct courier_message *message, struct courier_answer *answer);
+
+#endif

@@ -1,0 +1,31 @@
+/* GET requests, of whose answers only one header matters. It is a part of the courier because that
+ * alone uses libcurl. Threads: any, after courier_library_init(). */
+#ifndef PORTAL_NOTIFICATIONS_COURIER_GET_H
+#define PORTAL_NOTIFICATIONS_COURIER_GET_H
+
+#include <stdatomic.h>
+#include <stdint.h>
+
+enum { COURIER_GETS_MAX = 16, COURIER_HEADER_SIZE = 512, COURIER_IP_SIZE = 48 };
+
+struct courier_get {
+    /* HOST or HOST:PORT, to which it connects in the place of the URL's. The certificate must still
+     * be for the URL's host. Empty: no other place. */
+    const char *via;
+    char sent[COURIER_HEADER_SIZE]; /* The value of the header. */
+
+    const char *failure; /* A static text. NULL: a server has answered. */
+    long status;
+    char received[COURIER_HEADER_SIZE], ip[COURIER_IP_SIZE]; /* Empty: there is none. */
+    int64_t begins_ms, ends_ms; /* Of the server's certificate. 0: none is known. */
+};
+
+/* Makes all requests at once, without a proxy, and follows no redirection. Blocks for at most ten
+ * seconds, or until *stop is true. */
+void courier_get(const char *url, const char *header, struct courier_get *requests, unsigned count,
+    const atomic_bool *stop);
+
+/* For the courier's own files: lets a handle of libcurl trust the system's authorities. */
+void courier_find_authorities(void *curl);
+
+#endif

@@ -1,0 +1,19 @@
+/* The e-mail that has several notices: for each child what has happened, and from its outlook what
+ * is due next. A backlog has no outlooks, and reads the same otherwise. Pure; any thread. */
+#ifndef PORTAL_NOTIFICATIONS_DIGEST_H
+#define PORTAL_NOTIFICATIONS_DIGEST_H
+
+#include "portal/notifications/summary.h"
+
+/* False: nothing has happened, and nothing is due by tomorrow. So holidays bring no e-mails. */
+bool digest_has_news(const struct summary *summary);
+
+/* «Саид пропустил день. Завтра у него контрольная» Returns out. */
+const char *digest_subject(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
+/* What does not fit is left to the diary. Returns out. */
+const char *digest_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE]);
+/* A line for each homework and work. */
+void digest_add_tasks(
+    Zhurnal__V1__OutlookLine *const *lines, size_t count, struct summary_body *body);
+
+#endif

@@ -1,0 +1,35 @@
+/* The text of an e-mail (RFC 5322), as it goes to a mail server, and what the server means by a
+ * refusal. Pure; any thread. */
+#ifndef PORTAL_NOTIFICATIONS_EMAIL_H
+#define PORTAL_NOTIFICATIONS_EMAIL_H
+
+#include "portal/notifications/courier.h"
+
+#include <stddef.h>
+
+enum { EMAIL_SIZE = 49152, EMAIL_TEXT_MAX = 28000 };
+
+struct email {
+    char text[EMAIL_SIZE];
+    size_t size;
+    size_t sent; /* Of email_read(). */
+};
+
+/* Both addresses must be ASCII. The text of the message is cut after EMAIL_TEXT_MAX bytes. */
+void email_write(struct email *email, const char *sender, const struct courier_message *message);
+
+/* Gives the next bytes; 0: that was all. libcurl calls it: arg is the email, and room `one` times
+ * `count`. */
+size_t email_read(char *out, size_t one, size_t count, void *arg);
+
+/* Whether the last line of a refusal says for certain that the recipient does not exist, as
+ * "550 5.1.1 …" does. A server also answers RCPT with its refusals of this machine and of the
+ * sender, and those pass when an administrator mends its settings. */
+bool email_is_wrong_address(const char *reply);
+/* Whether its status code is about the recipient's address or mailbox (RFC 3463). */
+bool email_blames_address(const char *reply);
+/* If the line says that the provider has blocked the sender's mailbox: how long to leave it alone.
+ * Otherwise 0. */
+int64_t email_block_ms(const char *reply);
+
+#endif

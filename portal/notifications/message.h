@@ -1,0 +1,43 @@
+/* Which of the waiting notices go out together, in one message: those of a digest, of a backlog, or
+ * the changes of a timetable. Changed days share an e-mail, but each child has his own SMS and
+ * push. Every other notice is a message of its own.
+ *
+ * A message is gathered anew for each attempt. So whatever has piled up for an address meanwhile,
+ * in any batch, goes with it. Threads: that of the notices. */
+#ifndef PORTAL_NOTIFICATIONS_MESSAGE_H
+#define PORTAL_NOTIFICATIONS_MESSAGE_H
+
+#include "portal/notifications/summary.h"
+#include "portal/notifications/unsent.h"
+
+enum {
+    MESSAGE_NOTIFICATIONS_MAX = 1000, /* The others make a second message. */
+    /* So many notices are a backlog, if they are of several days or the oldest has waited long. */
+    MESSAGE_BACKLOG_MIN = 3,
+    MESSAGE_BACKLOG_AGE_MS = 30 * 60 * 1000,
+};
+
+/* Borrows from the batches, until one of its items is finished. It must not move. */
+struct message {
+    struct item *items[MESSAGE_NOTIFICATIONS_MAX]; /* Those of one batch stand together. */
+    const Zhurnal__V1__Notice *notifications[MESSAGE_NOTIFICATIONS_MAX];
+    struct summary summary; /* Its count is that of both lists. */
+    struct arena renewed;   /* Has the notices that were read anew. Reset it at the end. */
+};
+
+/* The message that goes to the address of the item that is due. If batches is NULL, it has only
+ * notices of the item's own batch. now_ms is since 1970 UTC. */
+void message_gather(
+    struct message *message, struct batch_list *batches, struct item *due, int64_t now_ms);
+
+/* The message that is under way to this address. */
+void message_find(struct message *message, struct batch_list *batches, struct pacing_key key);
+
+/* Counts an attempt in which the message may have gone out. True: that was the last one for some of
+ * its notices, and the message now has only these. */
+bool message_note_unclear(struct message *message);
+
+/* The id under which it goes out. It is the same each time that the same notices are sent. */
+void message_id(const struct message *message, char id[COURIER_ID_SIZE]);
+
+#endif

@@ -1,0 +1,64 @@
+/* What a notice says to a family, in Russian and without a surname. Pure; any thread. */
+#ifndef PORTAL_NOTIFICATIONS_NOTIFICATION_TEXT_H
+#define PORTAL_NOTIFICATIONS_NOTIFICATION_TEXT_H
+
+#include <zhurnal/v1/notice.pb-c.h>
+
+#include <stdbool.h>
+
+enum { NOTIFICATION_TEXT_SIZE = 1600, NOTIFICATION_DATE_SIZE = 32 };
+enum { NOTIFICATION_MONTH = 100 }; /* A day, as 20261123, has its month above so much. */
+
+#define NOTIFICATION_REMINDER   "Школа напоминает о своём сообщении. Оно в дневнике."
+#define NOTIFICATION_NEW_ANSWER "Записан новый ответ вашей семьи. Он в дневнике."
+
+/* «Марьям. Алгебра, 23 ноября: отметка 4» Returns out. */
+const char *notification_text(
+    const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE]);
+/* The subject of an e-mail: «Марьям. Алгебра: отметка 4» Returns out. */
+const char *notification_subject(
+    const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE]);
+/* What ends an e-mail: the link to the portal, who sends it, and the link that ends the
+ * subscription. Each may be "". Returns out. */
+const char *notification_footer(const char *portal, bool is_for_staff, const char *school,
+    const char *link, char out[NOTIFICATION_TEXT_SIZE]);
+
+/* ---- pieces, for summaries and SMS. Each adds to the text in out. ---- */
+
+/* What does not fit is left out, by whole letters. */
+__attribute__((format(printf, 2, 3))) void notification_add(
+    char out[NOTIFICATION_TEXT_SIZE], const char *format, ...);
+/* The first two change only the first letter. «ОБЖ» does not become small. */
+enum notification_case { NOTIFICATION_SMALL, NOTIFICATION_CAPITAL, NOTIFICATION_ALL_CAPITALS };
+void notification_add_as(
+    const char *text, enum notification_case letters, char out[NOTIFICATION_TEXT_SIZE]);
+/* Adds at most `room` letters. A text that is cut ends with «…». */
+void notification_add_cut(const char *text, size_t room, char out[NOTIFICATION_TEXT_SIZE]);
+/* «4» or «зачёт», behind `before`. */
+void notification_add_mark(
+    const char *before, const Zhurnal__V1__Mark *mark, char out[NOTIFICATION_TEXT_SIZE]);
+/* «контрольная работа (Дроби)» The title may be "". */
+void notification_add_work(
+    Zhurnal__V1__WorkKind kind, const char *title, char out[NOTIFICATION_TEXT_SIZE]);
+/* «Алгебра, 23 ноября: отметка 4», with the text of homework. It leaves out the day `known_day`. */
+void notification_add_line(
+    const Zhurnal__V1__Notice *notification, uint32_t known_day, char out[NOTIFICATION_TEXT_SIZE]);
+/* «отметка 4», without the text of homework. */
+void notification_add_fact(
+    const Zhurnal__V1__Notice *notification, bool is_short, char out[NOTIFICATION_TEXT_SIZE]);
+/* «, приходить к 8:50», if the notice changes when the pupil comes. */
+void notification_add_start(
+    const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE]);
+
+/* As an SMS counts them. */
+size_t notification_letters(const char *text);
+/* «с» or «со», before this number as an ordinal. */
+const char *notification_with(uint32_t number);
+/* «23 ноября», or if it is short «23.11». Returns out. */
+const char *notification_date(uint32_t day, bool is_short, char out[NOTIFICATION_DATE_SIZE]);
+/* The name of its subject. A substitution may be for all subjects of a colleague. */
+const char *notification_lesson(const Zhurnal__V1__Notice *notification);
+/* Whether it tells of a message. A comment has that topic too, but is about a pupil's lesson. */
+bool notification_is_letter(const Zhurnal__V1__Notice *notification);
+
+#endif

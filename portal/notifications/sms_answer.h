@@ -1,0 +1,23 @@
+/* What the answer of a provider of SMS, or of the district's own gateway, means. Pure; any thread.
+ */
+#ifndef PORTAL_NOTIFICATIONS_SMS_ANSWER_H
+#define PORTAL_NOTIFICATIONS_SMS_ANSWER_H
+
+#include "portal/notifications/courier.h"
+
+struct sms_answer {
+    bool was_asked;  /* The request has left this machine. */
+    bool is_whole;   /* The answer has arrived to its end. */
+    unsigned status; /* Of HTTP. 0: there was none. */
+    const char *body;
+};
+
+struct sms_meaning {
+    enum courier_outcome outcome;
+    const char *reason; /* Static. NULL with COURIER_SENT. */
+};
+
+/* A setting without a request is that of the district's own gateway, or of its app. */
+struct sms_meaning sms_answer_read(const struct sms_setting *sms, const struct sms_answer *answer);
+
+#endif

@@ -1,0 +1,120 @@
+/* The notices that are to be sent, as the journal has them: reading them, taking them over, and
+ * telling what has become of them. Calls block; portal/notifications/notifications.h is the thread
+ * that makes them. */
+#ifndef PORTAL_NOTIFICATIONS_UNSENT_H
+#define PORTAL_NOTIFICATIONS_UNSENT_H
+
+#include "portal/common/nodes_blocking.h"
+#include "portal/notifications/pacing.h"
+#include "portal/notifications/spool.h"
+#include "proto/credentials/keys.h"
+#include <zhurnal/v1/entry.pb-c.h>
+
+#include <sys/queue.h>
+
+enum { UNSENT_SCHOOL_NAME_SIZE = 800 };
+
+struct unsent {
+    struct nodes_blocking caller;
+    const struct portal_config *config;
+    const struct keys *keys;
+    uint64_t min_index;      /* Of our last NoticeProgress: a node that lags does not know it. */
+    uint64_t epoch;          /* Of all indexes that the notices keep in memory. 0: not known yet. */
+    int64_t school_ahead_ms; /* How far the school's clocks are ahead of the steady clock. */
+    int64_t unsure_ms;       /* So much of that may be a wrong jump (ListNoticesResponse). */
+    bool knows_time;         /* An older node does not tell that. */
+    int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
+    uint64_t days_index; /* The through_index of the newest DaysProgress that a node has named. */
+    char school_name[UNSENT_SCHOOL_NAME_SIZE]; /* "": not known. unsent_read() asks for it. */
+};
+
+struct item {
+    const Zhurnal__V1__Notice *notification; /* In the arena of its batch. */
+    struct batch *batch;
+    bool is_done, is_under_way;
+    bool has_failed; /* Its message has. `result` says that only of the message's first notice. */
+    bool has_checkpoint;      /* Its e-mail that is under way has one (weekly.h). */
+    unsigned unclear;         /* How often it may have gone out. */
+    struct spool_line result; /* With the notice's id from the beginning. */
+    struct pacing_key key;
+    uint64_t tried_ms; /* When it last failed. 0: never. */
+};
+
+/* Of a child who is to come at another time, or not at all. */
+struct family {
+    uint64_t number;
+    bool has_notification, is_reached;
+};
+
+struct batch {
+    TAILQ_ENTRY(batch) next;
+    struct spool_batch spool;
+    struct arena arena;
+    struct item *items;
+    size_t count, room, open;
+    uint64_t taken_ms;   /* When it was read, by the steady clock. */
+    uint64_t earlier_ms; /* How long it had waited in the spool before. */
+    /* The rest is of changed days. */
+    struct family *families;
+    size_t n_families, room_of_families;
+    uint32_t changed_day;
+    uint32_t reported_unreached; /* UINT32_MAX: an earlier start of the portal may have said any. */
+    uint64_t reported_ms;
+};
+TAILQ_HEAD(batch_list, batch);
+
+enum {
+    UNSENT_ARENA_LIMIT = 64 << 20,
+    UNSENT_BATCH_LIMIT = 512 << 20, /* The digests of a large school, after a week without any. */
+    UNSENT_PAUSE_MS = 1000,
+};
+
+/* True if the cluster was restored or recovered since the notices began, or since unsent_renew().
+ */
+bool unsent_is_outdated(struct unsent *unsent);
+void unsent_renew(struct unsent *unsent);
+
+/* What stands after this entry; 0: after the newest NoticeProgress. *reply is a
+ * ListNoticesResponse in the arena. It also names digests that are due. */
+enum grpc_code unsent_list(
+    struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply);
+
+/* Records the batch's NoticeProgress, DigestProgress or DaysProgress. is_again: an attempt before a
+ * restart may have done it. GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody
+ * knows, since the caller was stopped. */
+enum grpc_code unsent_take_over(
+    struct unsent *unsent, const struct spool_batch *spool, bool is_again);
+
+/* Fills in the items of a batch that was taken over, without those that the spool has as done.
+ * False: the caller was stopped, or the outbox is outdated. */
+bool unsent_read(struct unsent *unsent, struct batch *batch);
+
+/* Whether the notice is still to be sent: the subscription holds with this address, which does not
+ * rest, and the subscriber may read about the pupil, or the message. GRPC_NOT_FOUND: no. */
+enum grpc_code unsent_check(struct unsent *unsent, const struct item *item);
+
+/* Records an AddressRested, or a PushEnded for a device. False: the journal has not taken it, as it
+ * does below level 11. */
+bool unsent_rest_address(
+    struct unsent *unsent, const Zhurnal__V1__Notice *notification, unsigned code);
+
+/* Records failures, and ids that providers gave. False: the caller was stopped. */
+bool unsent_report(struct unsent *unsent, const struct batch *batch);
+
+/* For unsent_days.h: the calls that both files make. */
+enum grpc_code unsent_list_notifications(struct unsent *unsent,
+    Zhurnal__V1__ListNoticesRequest *request, struct arena *arena, const void **reply);
+enum grpc_code unsent_record_now(struct unsent *unsent, Zhurnal__V1__Event *event);
+Zhurnal__V1__DigestProgress unsent_digests_of(const struct spool_batch *spool);
+Zhurnal__V1__ChangedDaysQuery unsent_query_of(const struct spool_batch *spool);
+
+/* UTC's: nothing is judged by the day of these events. */
+uint32_t unsent_today(void);
+/* By the school's clocks. 0: the nodes have not told it. */
+uint32_t unsent_school_day(const struct unsent *unsent);
+/* The same in milliseconds since 1970. */
+int64_t unsent_school_time_ms(const struct unsent *unsent);
+/* Whether the notice is no news any more: the homework was due, or the lesson is over. */
+bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *notification);
+
+#endif
