@@ -115,7 +115,7 @@ static void sample_if_due(struct school_health *health, struct portal *portal)
 /* ---- the school ---- */
 
 /* A fault of the school's own comes first: it stays when the cluster is back. */
-enum portal_fault health_look(
+enum portal_fault health_poll(
     struct school_health *health, struct portal *portal, char why[NODES_WHY_SIZE])
 {
     enum portal_fault of_cluster = health_of_reach(nodes_reach(portal->cluster, why));

@@ -33,7 +33,7 @@ struct school_health {
 
 /* Call it several times a second. Returns the school's fault, which the caller stores. why is set
  * for faults of the cluster. */
-enum portal_fault health_look(
+enum portal_fault health_poll(
     struct school_health *health, struct portal *portal, char why[NODES_WHY_SIZE]);
 
 /* A portal opens hundreds of connections at its start, and some may time out behind the others. So

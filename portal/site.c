@@ -24,7 +24,7 @@
 #include <string.h>
 
 enum {
-    LOOK_EVERY_MS = 250,
+    POLL_EVERY_MS = 250,
     LIST_AGAIN_MS = 1000,
     /* A certificate in the orders may begin later than it comes, so the choice is made anew. */
     RENEW_EVERY_MS = 10 * 60 * 1000,
@@ -387,7 +387,7 @@ static void set_cluster_fault(struct site *site, enum portal_fault fault, const 
     site->fault = fault;
 }
 
-static void on_look_time(uv_timer_t *timer)
+static void on_poll_time(uv_timer_t *timer)
 {
     struct site *site = timer->data;
     struct site_school *school;
@@ -398,7 +398,7 @@ static void on_look_time(uv_timer_t *timer)
     bool has_own_fault = false;
     TAILQ_FOREACH (school, &site->schools, link) {
         enum portal_fault fault = school->is_open
-            ? health_look(&school->health, &school->portal, why_of_school)
+            ? health_poll(&school->health, &school->portal, why_of_school)
             : FAULT_NOT_OPENED;
         fault = health_after_start(school->health.fault, fault, running_ms);
         set_fault(site, school, fault);
@@ -662,7 +662,7 @@ int site_serve(struct site *site, const char *config_path, struct error *err)
     if (status == STATUS_OK) {
         uv_update_time(&site->loop);
         site->started_ms = uv_now(&site->loop);
-        (void)uv_timer_start(&site->timer, on_look_time, 0, LOOK_EVERY_MS);
+        (void)uv_timer_start(&site->timer, on_poll_time, 0, POLL_EVERY_MS);
         greet(&site->config);
         systemd_notify("READY=1");
         (void)uv_run(&site->loop, UV_RUN_DEFAULT);

@@ -179,7 +179,7 @@ static bool is_expected(const char *name, const char *also)
     /* `files` may be a disk of its own. The node removes the copies there that its log lacks.
      * The record of reads outlives any log. */
     static const char *const expected[] = {".", "..", "lock", "lost+found", "tls", "state.new",
-        "log", "orders", "files", "reads", FOUNDING_LOOK_FILE};
+        "log", "orders", "files", "reads", FOUNDING_READ_ONLY_FILE};
     for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
         if (strcmp(name, expected[i]) == 0) {
             return true;

@@ -27,7 +27,7 @@
 #include "storage/state.h"
 
 /* A data directory with this file is a copy for looking into an old state. */
-#define FOUNDING_LOOK_FILE "look-only"
+#define FOUNDING_READ_ONLY_FILE "look-only"
 
 enum {
     FOUNDING_MEMBERS_MAX = 9,

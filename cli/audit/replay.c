@@ -157,12 +157,12 @@ static void replay_count_deinit(struct replay_count *count)
 
 enum { SCHOOLS_MAX = 64, KINDS_MAX = 8, PAUSE_MS = 200 };
 /* A node refuses a call sooner than this. A call that lasted longer had reached its node. */
-enum { REACHED_MS = 5000, LOOK_MS = 200 };
+enum { REACHED_MS = 5000, POLL_MS = 200 };
 
 struct replay {
     struct cli_session session;
     struct rpc_stream *stream; /* NULL: there is no call. */
-    uv_timer_t look;           /* Runs while replay follows the log. */
+    uv_timer_t poll_timer;     /* Runs while replay follows the log. */
     bool json, ids, follow, summary;
     struct replay_count count;
     const char *raw_name;
@@ -426,13 +426,13 @@ static int replay_with(struct replay *replay, const struct context *context)
     }
     int code = session_open(&replay->session, context);
     if (code == EXIT_OK) {
-        (void)uv_timer_init(&replay->session.loop, &replay->look);
-        replay->look.data = replay;
+        (void)uv_timer_init(&replay->session.loop, &replay->poll_timer);
+        replay->poll_timer.data = replay;
         if (replay->follow && replay->raw == NULL) {
-            (void)uv_timer_start(&replay->look, look_for_reader, LOOK_MS, LOOK_MS);
+            (void)uv_timer_start(&replay->poll_timer, look_for_reader, POLL_MS, POLL_MS);
         }
         code = replay_all(replay);
-        uv_close((uv_handle_t *)&replay->look, NULL);
+        uv_close((uv_handle_t *)&replay->poll_timer, NULL);
         if (code == EXIT_OK && !is_over(replay)) {
             session_warn_of_crash(&replay->session, replay->session.current);
         }

@@ -147,7 +147,7 @@ static bool exchange_with(struct signed_settings *settings, struct cli_session *
     struct settings_exchange exchange;
     int status;
     settings_exchange_begin(&exchange, settings);
-    exchange.keeps_lineage = revoked_nodes_only_look();
+    exchange.keeps_lineage = revoked_nodes_only_read();
     exchange.only_takes = !gives;
     do {
         struct rpc_answer answer;

@@ -98,7 +98,7 @@ static bool ask_named_leader(struct leader_search *cluster)
     return endpoint < ENDPOINTS_MAX && ask(cluster, endpoint);
 }
 
-bool leader_look(struct leader_search *cluster)
+bool leader_view(struct leader_search *cluster)
 {
     forget(cluster);
     if (ask(cluster, cluster->leader) || ask_named_leader(cluster)) {

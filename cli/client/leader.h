@@ -17,7 +17,7 @@ struct leader_search {
     unsigned kept;
     bool answered;
     /* The leader's answer; without a leader that of any node. NULL: no node answers. Valid until
-     * the next call of leader_look(). */
+     * the next call of leader_view(). */
     const Zhurnal__V1__StatusResponse *status;
 };
 
@@ -26,12 +26,12 @@ int leader_open(struct leader_search *cluster, const struct context *context);
 void leader_close(struct leader_search *cluster);
 
 /* Looks for the leader, and gets its status. False: there is none now. */
-bool leader_look(struct leader_search *cluster);
+bool leader_view(struct leader_search *cluster);
 
 /* Says why no node answers, and returns the exit code. */
 int leader_say_silence(struct leader_search *cluster);
 
-/* The status that leader_look() got; NULL: none. */
+/* The status that leader_view() got; NULL: none. */
 const Zhurnal__V1__GroupStatus *leader_group(const struct leader_search *cluster);
 /* NULL: the node is no member. */
 const Zhurnal__V1__MemberStatus *leader_member(const struct leader_search *cluster, uint64_t node);

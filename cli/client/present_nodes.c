@@ -52,7 +52,7 @@ void present_nodes_find(struct context *context, bool fetches_signed_settings)
         return;
     }
     const Zhurnal__V1__MemberStatus *leader =
-        leader_look(&cluster) ? leader_member(&cluster, cluster.status->node) : NULL;
+        leader_view(&cluster) ? leader_member(&cluster, cluster.status->node) : NULL;
     if (leader != NULL && fetches_signed_settings) {
         district_settings_fetch(&cluster.session, cluster.leader, cluster.status->epoch);
     }

@@ -14,7 +14,7 @@ void revoked_nodes_allow(enum way_back_use use)
     way_back.use = use;
 }
 
-bool revoked_nodes_only_look(void)
+bool revoked_nodes_only_read(void)
 {
     return way_back.is_open && way_back.use != WAY_BACK_TO_STAY;
 }

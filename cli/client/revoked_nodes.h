@@ -11,10 +11,10 @@
 
 /* The node may be stolen after all. So only commands that send nothing secret may go back. Call it
  * before the command opens a session. */
-enum way_back_use { WAY_BACK_NONE, WAY_BACK_TO_LOOK, WAY_BACK_TO_STAY };
+enum way_back_use { WAY_BACK_NONE, WAY_BACK_TO_READ, WAY_BACK_TO_STAY };
 void revoked_nodes_allow(enum way_back_use use);
 /* Whether this command goes back only to look, and must not keep the lineage that it hears. */
-bool revoked_nodes_only_look(void);
+bool revoked_nodes_only_read(void);
 
 /* For a session that has just been opened. It may ask the nodes, by sessions of its own. */
 void revoked_nodes_prepare(const struct cli_session *session);

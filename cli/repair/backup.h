@@ -13,7 +13,7 @@
 
 /* The options of zhurnalctl backup. */
 struct backup_options {
-    bool clear, look;
+    bool clear, read_only;
     const char *key; /* The private key. NULL: backup.key in the directory of --tls. */
     const char *after, *data, *until, *address, *by, *why;
     uint64_t node;

@@ -39,7 +39,7 @@ static int verify_against(const struct context *context, int count, char **paths
 static int run(const struct context *context, int argc, char **argv)
 {
     const char *what = argc > 0 ? argv[0] : "";
-    if (given.look && strcmp(what, "restore") != 0) {
+    if (given.read_only && strcmp(what, "restore") != 0) {
         say("--look goes with backup restore");
         return EXIT_WRONG_USE;
     }
@@ -80,7 +80,7 @@ static int run(const struct context *context, int argc, char **argv)
 static const struct option_row options[] = {
     {"clear", .flag = &given.clear},
     {"after", .text = &given.after},
-    {"look", .flag = &given.look},
+    {"look", .flag = &given.read_only},
     {"backup-key", .text = &given.key},
     {"against", .take = take_evidence},
     {"data", .text = &given.data},

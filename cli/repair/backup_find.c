@@ -410,7 +410,7 @@ struct unreadable {
 
 /* Only its name can say that such a file is older than the last link. A link with a date in the
  * future was made under a wrong clock, so then the name says nothing. */
-static void say_unreadable(struct unreadable *look, const char *path)
+static void say_unreadable(struct unreadable *search, const char *path)
 {
     struct backup backup;
     struct error err;
@@ -421,22 +421,23 @@ static void say_unreadable(struct unreadable *look, const char *path)
     const int64_t made_ms = backup_name_time(backup_name_node(name_in(path)), name_in(path));
     if (err.status != STATUS_NOT_FOUND) { /* The node may have deleted an old one just now. */
         say("%s", err.text);
-        look->count++;
-        look->may_be_newer |= made_ms == 0 || look->last == NULL ||
-            made_ms >= look->last->head.made_at_ms || look->last->head.made_at_ms > wall_clock_ms();
+        search->count++;
+        search->may_be_newer |= made_ms == 0 || search->last == NULL ||
+            made_ms >= search->last->head.made_at_ms ||
+            search->last->head.made_at_ms > wall_clock_ms();
     }
 }
 
 static bool look_at_entry(void *arg, const char *name)
 {
-    struct unreadable *look = arg;
+    struct unreadable *search = arg;
     char path[DIRECTORY_PATH_SIZE];
     struct stat st;
     const char *dot = strrchr(name, '.');
     if (dot != NULL && strcmp(dot, ".backup") == 0 &&
-        directory_join(path, look->directory, name) == STATUS_OK && stat(path, &st) == 0 &&
+        directory_join(path, search->directory, name) == STATUS_OK && stat(path, &st) == 0 &&
         S_ISREG(st.st_mode)) {
-        say_unreadable(look, path);
+        say_unreadable(search, path);
     }
     return true;
 }
@@ -445,17 +446,17 @@ static bool look_at_entry(void *arg, const char *name)
 static bool may_hide_newer(
     struct backup_paths paths, const struct backup_link *last, size_t *unreadable)
 {
-    struct unreadable look = {.last = last};
+    struct unreadable search = {.last = last};
     for (size_t i = 0; i < paths.count; i++) {
-        look.directory = paths.at[i];
+        search.directory = paths.at[i];
         if (is_directory(paths.at[i])) {
-            (void)blob_each(paths.at[i], look_at_entry, &look);
+            (void)blob_each(paths.at[i], look_at_entry, &search);
         } else {
-            say_unreadable(&look, paths.at[i]);
+            say_unreadable(&search, paths.at[i]);
         }
     }
-    *unreadable = look.count;
-    return look.may_be_newer;
+    *unreadable = search.count;
+    return search.may_be_newer;
 }
 
 /* The first `named` links of the catalogue are those that the paths name. */

@@ -444,7 +444,7 @@ static bool is_loss_meant(const struct backup_head *head)
         restore.until == head->last_index && restore.by_time.time_ms > head->made_at_ms;
     const bool may_miss_time =
         restore.is_by_time && (ends_before_time || head->made_at_ms > wall_clock_ms());
-    return restore.options->look || (restore.options->until != NULL && !may_miss_time);
+    return restore.options->read_only || (restore.options->until != NULL && !may_miss_time);
 }
 
 static int confirm_loss(const struct backup_head *head, struct error *err)
@@ -473,7 +473,7 @@ static int look_at(void *arg, const struct record *records, size_t count, struct
     (void)arg;
     for (size_t i = 0; i < count && status == STATUS_OK; i++) {
         if (restore.is_by_time) {
-            backup_until_look(&restore.by_time, &records[i]);
+            backup_until_inspect(&restore.by_time, &records[i]);
         }
         if (restore.later.count > 0) {
             disprove_by(&records[i]);
@@ -657,7 +657,7 @@ static int mark_as_copy(bool is_copy, struct error *err)
     static const char TEXT[] =
         "This is a copy for looking into an old state. It takes no writes.\n";
     char path[DIRECTORY_PATH_SIZE];
-    if (directory_join(path, restore.options->data, FOUNDING_LOOK_FILE) != STATUS_OK) {
+    if (directory_join(path, restore.options->data, FOUNDING_READ_ONLY_FILE) != STATUS_OK) {
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", restore.options->data);
     }
     if (is_copy) {
@@ -714,7 +714,7 @@ static int make_site(const struct backup_head *head, struct error *err)
         status = restored_settings_write(&restore.settings, options->data, err);
     }
     if (status == STATUS_OK) {
-        status = mark_as_copy(options->look, err);
+        status = mark_as_copy(options->read_only, err);
     }
     if (status != STATUS_OK) {
         founding_abandon(&restore.site);
@@ -781,7 +781,7 @@ static void warn_of_notifications(void)
 {
     const struct signed_settings *settings = restore.settings.district.settings;
     FILE *out = restore.context->json ? stderr : stdout;
-    if (restore.options->look) {
+    if (restore.options->read_only) {
         return;
     }
     if (settings != NULL && settings_held(settings, SETTING_MAIL) != NULL) {
@@ -799,7 +799,7 @@ static void warn_of_used_id(void)
 {
     const struct signed_settings *settings = restore.settings.district.settings;
     char id[HEX_ID_SIZE];
-    if (!restore.options->look && settings != NULL &&
+    if (!restore.options->read_only && settings != NULL &&
         signed_settings_certify(settings, IDENTITY_NODE, hex_id(restore.options->node, id))) {
         (void)fprintf(restore.context->json ? stderr : stdout,
             "Warning: node %" PRIx64
@@ -823,9 +823,9 @@ static int report(const struct backup_head *head)
         return json_out_print(json_pack("{ss sI sI so sI sb sI so so so sI sI so}", "node", id,
             "records", (json_int_t)restore.until, "left_out", (json_int_t)left_out, "epoch",
             json_out_decimal(restore.alone.epoch), "certain_index",
-            (json_int_t)restore.alone.certain_index, "look_only", restore.options->look, "links",
-            (json_int_t)restore.chain.count, "files", backup_files_json(&restore.files), "admits",
-            restored_settings_json(&restore.settings, false), "revoked",
+            (json_int_t)restore.alone.certain_index, "look_only", restore.options->read_only,
+            "links", (json_int_t)restore.chain.count, "files", backup_files_json(&restore.files),
+            "admits", restored_settings_json(&restore.settings, false), "revoked",
             restored_settings_json(&restore.settings, true), "made_at_ms",
             (json_int_t)head->made_at_ms, "newest_ms", (json_int_t)head->newest_ms, "later",
             later_state_json(&restore.later)));
@@ -841,7 +841,7 @@ static int report(const struct backup_head *head)
     warn_of_erasures(head);
     warn_of_notifications();
     warn_of_used_id();
-    if (restore.options->look) {
+    if (restore.options->read_only) {
         printf("It is a read-only restore, and accepts no writes. Start it on a port of its own:\n"
                "    zhurnalctl --tls DIR cert issue --node %s --address 127.0.0.1 --days 30 --out "
                "%s/tls\n"

@@ -11,7 +11,7 @@ static void add_place(struct backup_until *until)
     }
 }
 
-void backup_until_look(struct backup_until *until, const struct record *record)
+void backup_until_inspect(struct backup_until *until, const struct record *record)
 {
     if (record_is_entry(record->kind)) {
         int64_t time_ms = entry_recorded_at(record->payload);

@@ -25,7 +25,7 @@ struct backup_until {
 };
 
 /* Looks at the next record. */
-void backup_until_look(struct backup_until *until, const struct record *record);
+void backup_until_inspect(struct backup_until *until, const struct record *record);
 /* After the last record. */
 void backup_until_end(struct backup_until *until);
 

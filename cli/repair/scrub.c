@@ -40,20 +40,20 @@ struct scene {
     int64_t next_turn_ms;
 };
 
-static void note(struct scene *scene, const struct scrub_look *look)
+static void note(struct scene *scene, const struct scrub_view *view)
 {
     const int64_t turn_ms = (int64_t)given.turn_s * MS_IN_S;
-    const Zhurnal__V1__StatusResponse *own = look->nodes[0].status;
+    const Zhurnal__V1__StatusResponse *own = view->nodes[0].status;
     scene->node = own->node;
     (void)machine_name_of_node(own->n_groups > 0 ? own->groups[0] : NULL, own->node, scene->name);
     scene->uptime_ms = own->uptime_ms;
     scene->is_night = own->is_night;
-    scene->act = scrub_turn_act(look);
+    scene->act = scrub_turn_act(view);
     scene->scrubbed = own->erasure != NULL ? own->erasure->log_index : 0;
     (void)error_set(
         &scene->failure, STATUS_OK, "%s", own->erasure != NULL ? own->erasure->scrub_failure : "");
-    scene->why.status = scrub_turn_check(look, turn_ms, &scene->why);
-    scene->next_turn_ms = scrub_turn_next(look, turn_ms, look->ended_ms);
+    scene->why.status = scrub_turn_check(view, turn_ms, &scene->why);
+    scene->next_turn_ms = scrub_turn_next(view, turn_ms, view->ended_ms);
 }
 
 /* Returns EXIT_OK, or an exit code after it has said what is wrong. */
@@ -70,7 +70,7 @@ static int look_around(struct scene *scene)
     scene->answers = own->status != NULL && own->status->n_groups > 0;
     if (scene->answers) {
         note(scene,
-            &(struct scrub_look){.nodes = survey.nodes,
+            &(struct scrub_view){.nodes = survey.nodes,
                 .count = survey.context.endpoint_count,
                 .health = &survey.health,
                 .began_ms = began_ms,

@@ -6,17 +6,17 @@
  * is left for the node to stop before the next member looks at it. */
 enum { DECISION_PARTS = 3, CLOCK_PARTS = 6 };
 
-static const Zhurnal__V1__GroupStatus *own_group(const struct scrub_look *look)
+static const Zhurnal__V1__GroupStatus *own_group(const struct scrub_view *view)
 {
-    return look->nodes[0].status->groups[0];
+    return view->nodes[0].status->groups[0];
 }
 
-uint64_t scrub_turn_act(const struct scrub_look *look)
+uint64_t scrub_turn_act(const struct scrub_view *view)
 {
     uint64_t act = 0;
-    for (unsigned i = 0; i < look->count; i++) {
-        const Zhurnal__V1__StatusResponse *status = look->nodes[i].status;
-        if (status != NULL && status->erasure != NULL && !look->nodes[i].is_old) {
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__StatusResponse *status = view->nodes[i].status;
+        if (status != NULL && status->erasure != NULL && !view->nodes[i].is_old) {
             /* A node that has just started names its scrubbed index before it has looked for acts.
              */
             act = status->erasure->act_index > act ? status->erasure->act_index : act;
@@ -28,36 +28,36 @@ uint64_t scrub_turn_act(const struct scrub_look *look)
 
 /* ---- turns ---- */
 
-static int64_t round_of(const struct scrub_look *look, int64_t turn_ms)
+static int64_t round_of(const struct scrub_view *view, int64_t turn_ms)
 {
-    const size_t members = own_group(look)->n_members;
+    const size_t members = own_group(view)->n_members;
     return turn_ms * (int64_t)(members > 0 ? members : 1);
 }
 
 /* When the own node's turn began last, at or before at_ms. */
-static int64_t last_turn(const struct scrub_look *look, int64_t turn_ms, int64_t at_ms)
+static int64_t last_turn(const struct scrub_view *view, int64_t turn_ms, int64_t at_ms)
 {
-    const Zhurnal__V1__GroupStatus *group = own_group(look);
+    const Zhurnal__V1__GroupStatus *group = own_group(view);
     int64_t offset_ms = 0;
     for (size_t i = 0; i < group->n_members; i++) {
-        offset_ms += group->members[i]->node < look->nodes[0].status->node ? turn_ms : 0;
+        offset_ms += group->members[i]->node < view->nodes[0].status->node ? turn_ms : 0;
     }
-    return at_ms - (at_ms - offset_ms) % round_of(look, turn_ms);
+    return at_ms - (at_ms - offset_ms) % round_of(view, turn_ms);
 }
 
-int64_t scrub_turn_next(const struct scrub_look *look, int64_t turn_ms, int64_t now_ms)
+int64_t scrub_turn_next(const struct scrub_view *view, int64_t turn_ms, int64_t now_ms)
 {
-    return last_turn(look, turn_ms, now_ms) + round_of(look, turn_ms);
+    return last_turn(view, turn_ms, now_ms) + round_of(view, turn_ms);
 }
 
 /* ---- who is well ---- */
 
-static const Zhurnal__V1__StatusResponse *answer_of(const struct scrub_look *look, uint64_t node)
+static const Zhurnal__V1__StatusResponse *answer_of(const struct scrub_view *view, uint64_t node)
 {
-    for (unsigned i = 0; i < look->count; i++) {
-        const Zhurnal__V1__StatusResponse *status = look->nodes[i].status;
+    for (unsigned i = 0; i < view->count; i++) {
+        const Zhurnal__V1__StatusResponse *status = view->nodes[i].status;
         if (status != NULL && status->node == node && status->n_groups > 0 &&
-            !look->nodes[i].is_old) {
+            !view->nodes[i].is_old) {
             return status;
         }
     }
@@ -67,7 +67,7 @@ static const Zhurnal__V1__StatusResponse *answer_of(const struct scrub_look *loo
 /* NULL: the member is well. Only what keeps it from carrying writes counts. A backup that fails, or
  * a certificate that expires next month, must not hold up an erasure. */
 static const char *trouble_of(
-    const struct scrub_look *look, const Zhurnal__V1__StatusResponse *status, int64_t turn_ms)
+    const struct scrub_view *view, const Zhurnal__V1__StatusResponse *status, int64_t turn_ms)
 {
     if (status == NULL) {
         return "does not answer";
@@ -83,40 +83,40 @@ static const char *trouble_of(
         return "lacks a part of its log";
     }
     if (group->rebuilding || group->pulling_to_index != 0 ||
-        group->applied_index < scrub_turn_act(look)) {
+        group->applied_index < scrub_turn_act(view)) {
         return "is catching up";
     }
-    if (group->membership_index != own_group(look)->membership_index) {
+    if (group->membership_index != own_group(view)->membership_index) {
         return "has a different list of members"; /* It would count the turns in another way. */
     }
-    if (look->count > 1 &&
-        (status->machine_clock_ms < look->began_ms - turn_ms / CLOCK_PARTS ||
-            status->machine_clock_ms > look->ended_ms + turn_ms / CLOCK_PARTS)) {
+    if (view->count > 1 &&
+        (status->machine_clock_ms < view->began_ms - turn_ms / CLOCK_PARTS ||
+            status->machine_clock_ms > view->ended_ms + turn_ms / CLOCK_PARTS)) {
         return "has a clock that differs from this machine's";
     }
     return NULL;
 }
 
-int scrub_turn_check(const struct scrub_look *look, int64_t turn_ms, struct error *err)
+int scrub_turn_check(const struct scrub_view *view, int64_t turn_ms, struct error *err)
 {
-    const Zhurnal__V1__GroupStatus *group = own_group(look);
+    const Zhurnal__V1__GroupStatus *group = own_group(view);
     char name[MACHINE_NAME_SIZE];
     for (size_t i = 0; i < group->n_members; i++) {
         const uint64_t node = group->members[i]->node;
-        const char *trouble = trouble_of(look, answer_of(look, node), turn_ms);
+        const char *trouble = trouble_of(view, answer_of(view, node), turn_ms);
         if (trouble != NULL) {
             return error_set(
                 err, STATUS_UNAVAILABLE, "%s %s", machine_name_of_node(group, node, name), trouble);
         }
     }
-    if (look->health->leader == 0 || group->n_members == 0) {
+    if (view->health->leader == 0 || group->n_members == 0) {
         return error_set(err, STATUS_UNAVAILABLE, "the members do not agree on a leader");
     }
-    if (look->health->behind > 0) {
+    if (view->health->behind > 0) {
         return error_set(err, STATUS_UNAVAILABLE, "a member lacks the newest entries");
     }
-    const int64_t turn_began_ms = last_turn(look, turn_ms, look->began_ms);
-    return group->n_members == 1 || look->ended_ms < turn_began_ms + turn_ms / DECISION_PARTS
+    const int64_t turn_began_ms = last_turn(view, turn_ms, view->began_ms);
+    return group->n_members == 1 || view->ended_ms < turn_began_ms + turn_ms / DECISION_PARTS
         ? STATUS_OK
         : error_set(err, STATUS_BUSY, "it is not the turn of this node");
 }

@@ -11,7 +11,7 @@
 #include "rpc/cluster_health/health.h"
 
 /* One round of answers to Status. */
-struct scrub_look {
+struct scrub_view {
     const struct health_node *nodes; /* The first is the own node. It has answered, with a group. */
     unsigned count;
     const struct health *health;
@@ -19,13 +19,13 @@ struct scrub_look {
 };
 
 /* The newest act of erasure that any member has applied. 0: there is none. */
-uint64_t scrub_turn_act(const struct scrub_look *look);
+uint64_t scrub_turn_act(const struct scrub_view *view);
 
 /* When the own node's next turn begins: after now_ms. */
-int64_t scrub_turn_next(const struct scrub_look *look, int64_t turn_ms, int64_t now_ms);
+int64_t scrub_turn_next(const struct scrub_view *view, int64_t turn_ms, int64_t now_ms);
 
 /* STATUS_OK: the own node may be restarted at once. STATUS_BUSY: all is well, but the look was not
  * within the first third of its turn. STATUS_UNAVAILABLE: err says which member is not well. */
-int scrub_turn_check(const struct scrub_look *look, int64_t turn_ms, struct error *err);
+int scrub_turn_check(const struct scrub_view *view, int64_t turn_ms, struct error *err);
 
 #endif

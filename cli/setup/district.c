@@ -151,7 +151,7 @@ int district_begin_at(struct district_directory *district, const char *address)
 int district_await_leader(struct district_directory *district)
 {
     const uint64_t until_ns = steady_clock_ns() + district->context.timeout_s * NS_IN_S;
-    while (!leader_look(&district->cluster)) {
+    while (!leader_view(&district->cluster)) {
         if (steady_clock_ns() > until_ns) {
             return leader_say_silence(&district->cluster);
         }

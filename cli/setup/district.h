@@ -49,7 +49,7 @@ void district_advise(struct district_directory *district);
 /* From now on only this node is called, until it names others. */
 int district_begin_at(struct district_directory *district, const char *address);
 
-/* Writes the members of the last leader_look() to DIR/endpoints, unless two have one address. */
+/* Writes the members of the last leader_view() to DIR/endpoints, unless two have one address. */
 int district_note_members(const struct leader_search *cluster, const char *dir);
 
 /* ---- district_portals.c ---- */

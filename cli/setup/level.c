@@ -98,7 +98,7 @@ static int raise_to(struct cli_session *session, uint32_t level)
 
 static int show_or_raise(struct leader_search *cluster, bool raise)
 {
-    (void)leader_look(cluster);
+    (void)leader_view(cluster);
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
     if (group == NULL) {
         return leader_say_silence(cluster);

@@ -47,7 +47,7 @@ static int run_change(Zhurnal__V1__ChangeMemberRequest *request)
 /* Takes an id, or else the host of a member. */
 static int take_member(const char *text, uint64_t *node)
 {
-    (void)leader_look(&member.cluster);
+    (void)leader_view(&member.cluster);
     return member.cluster.status != NULL || hex_parse_id(text, node)
         ? member_find(&member.cluster, text, node)
         : leader_say_silence(&member.cluster);
@@ -133,7 +133,7 @@ static int run_remove(const char *operand)
     code = member_await_files(&member.cluster, request.node);
     code = code == EXIT_OK ? run_change(&request) : code;
     if (code == EXIT_OK) {
-        (void)leader_look(&member.cluster);
+        (void)leader_view(&member.cluster);
         printf("%s is removed. ", name);
         member_print_all(&member.cluster);
         member_settle(&member.cluster, gone, false, member.why);
@@ -234,7 +234,7 @@ static int run(const struct context *context, int argc, char **argv)
             "add ID=HOST:PORT, replace ID --with ID=HOST:PORT, remove ID or move ID=HOST:PORT");
         return EXIT_WRONG_USE;
     }
-    revoked_nodes_allow(action->run == run_list ? WAY_BACK_TO_LOOK : WAY_BACK_NONE);
+    revoked_nodes_allow(action->run == run_list ? WAY_BACK_TO_READ : WAY_BACK_NONE);
     struct context own = *context;
     if (action->run == run_list && !own_node_take(&own)) {
         return EXIT_REFUSED;

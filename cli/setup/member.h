@@ -34,7 +34,7 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
 /* For a change that was recorded before: says that this --why is not. */
 void member_say_repeated(const char *why);
 
-/* text is an id, or the host or address of a member that leader_look() has found. Returns the exit
+/* text is an id, or the host or address of a member that leader_view() has found. Returns the exit
  * code. */
 int member_find(const struct leader_search *cluster, const char *text, uint64_t *node);
 

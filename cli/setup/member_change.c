@@ -43,7 +43,7 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
     for (bool again = false;; again = true) {
         struct rpc_answer answer = {.code = GRPC_UNAVAILABLE};
         bool late = steady_clock_ms() >= until_ms;
-        if (!leader_look(cluster)) {
+        if (!leader_view(cluster)) {
             if (late) {
                 int silent = leader_say_silence(cluster);
                 return outcome.is_unknown ? say_failure(GRPC_UNAVAILABLE, outcome.sentence)
@@ -58,7 +58,7 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
         enum grpc_code code =
             session_call_at(&cluster->session, cluster->leader, &request->base, 0, &answer);
         if ((code == GRPC_ALREADY_EXISTS || (outcome.is_unknown && is_validated(code))) &&
-            leader_look(cluster)) {
+            leader_view(cluster)) {
             if (is_done(cluster, request)) {
                 member_say_repeated(again ? "" : request->why);
                 rpc_answer_deinit(&answer);

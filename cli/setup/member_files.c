@@ -12,9 +12,9 @@
 
 enum { PAUSE_MS = 500 };
 /* A node notices a missing file a moment after it has applied the entry that names it. */
-enum { GOOD_LOOKS = 2 };
+enum { GOOD_POLLS = 2 };
 /* A member that misses one question may only be busy. */
-enum { SILENT_LOOKS_MAX = 3 };
+enum { SILENT_POLLS_MAX = 3 };
 
 struct leaving {
     struct leader_search *cluster;
@@ -91,7 +91,7 @@ static bool is_safe(struct census census)
 static bool is_alive(const struct leaving *l, const char *address)
 {
     bool itself = false;
-    for (unsigned i = 0; i < SILENT_LOOKS_MAX && !itself; i++) {
+    for (unsigned i = 0; i < SILENT_POLLS_MAX && !itself; i++) {
         struct rpc_answer answer;
         const Zhurnal__V1__StatusResponse *its = leader_ask(l->cluster, address, &answer);
         itself = its != NULL && its->node == l->node;
@@ -109,7 +109,7 @@ static int await_copies(const struct leaving *l)
     for (unsigned good = 0;; uv_sleep(PAUSE_MS)) {
         const struct census census = count_voters(l, false);
         good = is_safe(census) ? good + 1 : 0;
-        if (good == GOOD_LOOKS) {
+        if (good == GOOD_POLLS) {
             return EXIT_OK;
         }
         if (census.missing < fewest) {
@@ -135,7 +135,7 @@ static int await_files(
     struct leader_search *cluster, uint64_t node, bool is_replaced, uint64_t successor)
 {
     char name[MACHINE_NAME_SIZE];
-    for (uint64_t begun_ms = steady_clock_ms(); !leader_look(cluster); uv_sleep(PAUSE_MS)) {
+    for (uint64_t begun_ms = steady_clock_ms(); !leader_view(cluster); uv_sleep(PAUSE_MS)) {
         if (steady_clock_ms() - begun_ms >= cluster->context.timeout_s * MS_IN_S) {
             return leader_say_silence(cluster);
         }

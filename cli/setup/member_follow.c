@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 enum { PAUSE_MS = 500, HINT_MS = 3000, GOES_ON = -1 };
-enum { SILENT_LOOKS_MAX = 10 };
+enum { SILENT_POLLS_MAX = 10 };
 enum { EXPLAIN_FIRST_MS = 5000, EXPLAIN_AGAIN_MS = 30000 };
 enum { PATIENCE_MS = 10 * 60 * MS_IN_S }; /* Without any progress. */
 
@@ -93,7 +93,7 @@ static bool fetches_files(struct member_following *f, const Zhurnal__V1__MemberS
     bool fetches = files != NULL && leader_group(f->cluster)->level >= LEVEL_OF_PROMISES &&
         (!files->compared || files->missing > files->unfetched);
     f->fetches = fetches;
-    f->silent_looks = its != NULL ? 0 : f->silent_looks + 1;
+    f->silent_polls = its != NULL ? 0 : f->silent_polls + 1;
     if (fetches && files->missing != f->files_left) {
         f->files_left = files->missing;
         f->moved_ms = steady_clock_ms();
@@ -108,7 +108,7 @@ static bool fetches_files(struct member_following *f, const Zhurnal__V1__MemberS
             f->name, files->unfetched);
     }
     rpc_answer_deinit(&answer);
-    return fetches || (f->silent_looks > 0 && f->silent_looks < SILENT_LOOKS_MAX);
+    return fetches || (f->silent_polls > 0 && f->silent_polls < SILENT_POLLS_MAX);
 }
 
 /* Why the leader and the member do not talk. Empty: they do. */
@@ -230,7 +230,7 @@ static int follow(struct member_following *f)
     f->begun_ms = f->moved_ms = steady_clock_ms();
     f->explain_ms = f->begun_ms + EXPLAIN_FIRST_MS;
     while (steady_clock_ms() - f->moved_ms < PATIENCE_MS) {
-        const bool has_leader = leader_look(f->cluster);
+        const bool has_leader = leader_view(f->cluster);
         int code = has_leader ? look(f) : GOES_ON;
         if (code != GOES_ON) {
             return code;
@@ -250,7 +250,7 @@ int member_follow(struct leader_search *cluster, uint64_t node, uint64_t replace
     struct member_following f = {.cluster = cluster, .node = node, .replaced = replaced};
     /* The last look was before the change. The next may no longer show the replaced node. */
     f.replaced_name = leader_name(cluster, replaced, replaced_name);
-    (void)leader_look(cluster);
+    (void)leader_view(cluster);
     f.name = leader_name(cluster, node, name);
     return follow(&f);
 }

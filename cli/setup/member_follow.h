@@ -17,7 +17,7 @@ struct member_following {
     uint64_t first_bytes, seen_ms;
     uint64_t copied, total;
     double rate;           /* In MB/s. */
-    unsigned silent_looks; /* In a row, since it votes. It may only be busy. */
+    unsigned silent_polls; /* In a row, since it votes. It may only be busy. */
     uint32_t files_left;   /* So many files of homework it lacked at the last look. */
 };
 

@@ -110,7 +110,7 @@ int member_list(struct leader_search *cluster)
 {
     struct cli_table table;
     int code = EXIT_OK;
-    if (!leader_look(cluster) && leader_group(cluster) == NULL) {
+    if (!leader_view(cluster) && leader_group(cluster) == NULL) {
         return leader_say_silence(cluster);
     }
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);

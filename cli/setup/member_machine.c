@@ -256,7 +256,7 @@ void member_settle(struct leader_search *cluster, uint64_t gone, bool with_porta
 {
     static struct district_directory district;
     const struct context *context = &cluster->context;
-    if (member_has_file(context, ENDPOINTS_FILE) && leader_look(cluster)) {
+    if (member_has_file(context, ENDPOINTS_FILE) && leader_view(cluster)) {
         (void)district_note_members(cluster, context->tls);
     }
     if (gone == 0 || !member_has_file(context, "ca.key")) {

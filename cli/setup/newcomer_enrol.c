@@ -79,7 +79,7 @@ static int change(struct district_directory *district, Zhurnal__V1__MemberChange
     request.replaces = kind == ZHURNAL__V1__MEMBER_CHANGE__MEMBER_CHANGE_ADD ? record->replaces : 0;
     request.why = (char *)why;
     int code = member_change(&district->cluster, &request);
-    (void)leader_look(&district->cluster);
+    (void)leader_view(&district->cluster);
     return code;
 }
 

@@ -41,7 +41,7 @@ enum slip_answer {
     SLIP_ANYWAY,
 };
 
-/* Both come after leader_look(). successor is the node that replaces it, or 0 if that has no id
+/* Both come after leader_view(). successor is the node that replaces it, or 0 if that has no id
  * yet. A replacement also ends the portal on the node's machine. */
 int slip_guard_ending_node(struct leader_search *cluster, uint64_t node, enum slip_answer answer);
 int slip_guard_replacing(

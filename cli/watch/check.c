@@ -66,7 +66,7 @@ static int run(const struct context *context, int argc, char **argv)
     static struct survey survey;
     static const struct survey_patience patience;
     (void)argc, (void)argv;
-    revoked_nodes_allow(WAY_BACK_TO_LOOK);
+    revoked_nodes_allow(WAY_BACK_TO_READ);
     if (survey_take(&survey, context, config, &patience) != EXIT_OK) {
         return CHECK_UNKNOWN;
     }

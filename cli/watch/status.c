@@ -186,7 +186,7 @@ static int run(const struct context *context, int argc, char **argv)
 {
     static struct survey survey;
     (void)argc, (void)argv;
-    revoked_nodes_allow(WAY_BACK_TO_LOOK);
+    revoked_nodes_allow(WAY_BACK_TO_READ);
     int code = survey_take(&survey, context, config, &patience);
     if (code != EXIT_OK) {
         return code;

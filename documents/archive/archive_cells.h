@@ -25,7 +25,7 @@ struct archive_row {
 };
 
 /* What only the look of an HTML file depends on. */
-enum archive_look { ARCHIVE_LOOK_STYLE, ARCHIVE_LOOK_CAPTION, ARCHIVE_LOOKS };
+enum archive_design { ARCHIVE_DESIGN_STYLE, ARCHIVE_DESIGN_CAPTION, ARCHIVE_DESIGNS };
 
 /* Zeroed at first. */
 struct archive_cells {
@@ -33,7 +33,7 @@ struct archive_cells {
     struct buffer cells; /* struct archive_cell */
     struct buffer rows;  /* struct archive_row */
     bool has_failed;     /* Out of memory. */
-    uint8_t looks[ARCHIVE_LOOKS][SHA256_SIZE];
+    uint8_t designs[ARCHIVE_DESIGNS][SHA256_SIZE];
     /* The first thing in the file that no release writes, in words, or "". The rest is read too. */
     char fault[ARCHIVE_FAULT_SIZE];
     uint32_t fault_line;
@@ -43,7 +43,7 @@ void archive_cells_read_csv(struct bytes file, struct archive_cells *out);
 void archive_cells_read_html(struct bytes file, struct archive_cells *out);
 void archive_cells_deinit(struct archive_cells *cells);
 /* Whether a release has written this style or caption. */
-bool archive_look_is_released(const uint8_t hash[SHA256_SIZE]);
+bool archive_design_is_released(const uint8_t hash[SHA256_SIZE]);
 
 size_t archive_cells_row_count(const struct archive_cells *cells);
 const struct archive_row *archive_cells_row(const struct archive_cells *cells, size_t row);

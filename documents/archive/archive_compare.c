@@ -210,7 +210,7 @@ static void compare_rows(struct comparison *c)
 
 static void compare_markup(struct comparison *c)
 {
-    static const char *const names[ARCHIVE_LOOKS] = {"style", "caption of the QR code"};
+    static const char *const names[ARCHIVE_DESIGNS] = {"style", "caption of the QR code"};
     char digits[2 * SHA256_SIZE + 1];
     char text[TEXT_SIZE];
     if (c->shown.fault[0] != '\0') {
@@ -219,11 +219,12 @@ static void compare_markup(struct comparison *c)
                 .line = c->shown.fault_line,
                 .shown = c->shown.fault});
     }
-    for (size_t i = 0; i < ARCHIVE_LOOKS; i++) {
-        const uint8_t *look = c->shown.looks[i];
-        if (memcmp(look, c->truth.looks[i], SHA256_SIZE) != 0 && !archive_look_is_released(look)) {
+    for (size_t i = 0; i < ARCHIVE_DESIGNS; i++) {
+        const uint8_t *design = c->shown.designs[i];
+        if (memcmp(design, c->truth.designs[i], SHA256_SIZE) != 0 &&
+            !archive_design_is_released(design)) {
             (void)snprintf(text, sizeof text, "no release writes this %s (%s)", names[i],
-                hex_encode(look, SHA256_SIZE, digits));
+                hex_encode(design, SHA256_SIZE, digits));
             tell(c, (struct archive_difference){.kind = ARCHIVE_MARKUP_DIFFERS, .shown = text});
         }
     }

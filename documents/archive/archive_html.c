@@ -10,8 +10,8 @@
 #include <ctype.h>
 #include <stdio.h>
 
-/* The SHA-256 of each style and each caption of a QR code, as add_to_look() reads them. */
-static const char *const RELEASED_LOOKS[] = {
+/* The SHA-256 of each style and each caption of a QR code, as add_to_design() reads them. */
+static const char *const RELEASED_DESIGNS[] = {
     /* 0.3.0: the style of index.html, that of the papers, and their caption. */
     "7f578bb6b473870e231c152b77f7b194daa1c19fc30399e8335937323d6e5557",
     "cc36b802de8b5f9f6e86c75751ffcdc333d5c73beeaf96be9340d9a80b6ce54e",
@@ -89,16 +89,16 @@ struct page_reader {
     uint16_t covered[COLUMNS_MAX]; /* For so many rows more, by a cell above. */
     bool has_cell;                 /* The open block or cell is in `out`. */
     bool has_text, needs_space;
-    struct sha256 looks[ARCHIVE_LOOKS];
+    struct sha256 designs[ARCHIVE_DESIGNS];
 };
 
-bool archive_look_is_released(const uint8_t hash[SHA256_SIZE])
+bool archive_design_is_released(const uint8_t hash[SHA256_SIZE])
 {
     char digits[HASH_DIGITS + 1];
     bool is_known = false;
     (void)hex_encode(hash, SHA256_SIZE, digits);
-    for (size_t i = 0; i < sizeof RELEASED_LOOKS / sizeof *RELEASED_LOOKS; i++) {
-        is_known = is_known || strcmp(digits, RELEASED_LOOKS[i]) == 0;
+    for (size_t i = 0; i < sizeof RELEASED_DESIGNS / sizeof *RELEASED_DESIGNS; i++) {
+        is_known = is_known || strcmp(digits, RELEASED_DESIGNS[i]) == 0;
     }
     return is_known;
 }
@@ -116,20 +116,20 @@ static enum role open_role(const struct page_reader *r)
 /* ---- text ---- */
 
 /* A style has the hash of its paper's text in the footer. That is left out. */
-static void add_to_look(struct sha256 *look, struct bytes text)
+static void add_to_design(struct sha256 *design, struct bytes text)
 {
     size_t from = 0;
     size_t digits = 0;
     for (size_t i = 0; i < text.size; i++) {
         digits = isxdigit(text.data[i]) ? digits + 1 : 0;
         if (digits == HASH_DIGITS) {
-            sha256_update(look, text.data + from, i + 1 - HASH_DIGITS - from);
-            sha256_update(look, "<>", 2); /* No text has these. */
+            sha256_update(design, text.data + from, i + 1 - HASH_DIGITS - from);
+            sha256_update(design, "<>", 2); /* No text has these. */
             from = i + 1;
             digits = 0;
         }
     }
-    sha256_update(look, text.data + from, text.size - from);
+    sha256_update(design, text.data + from, text.size - from);
 }
 
 /* A block without text is no row, so its row begins with its first letter. */
@@ -166,7 +166,8 @@ static void take_text(struct page_reader *r, struct bytes text)
     static const char spaces[] = {' ', '\t', '\r', '\n'};
     const enum role role = open_role(r);
     if (role == STYLE || role == CAPTION) {
-        add_to_look(&r->looks[role == STYLE ? ARCHIVE_LOOK_STYLE : ARCHIVE_LOOK_CAPTION], text);
+        add_to_design(
+            &r->designs[role == STYLE ? ARCHIVE_DESIGN_STYLE : ARCHIVE_DESIGN_CAPTION], text);
     }
     const bool is_unseen = role == STYLE || role == CAPTION || is_in(r, "desc");
     while (text.size > 0) {
@@ -349,8 +350,8 @@ void archive_cells_read_html(struct bytes file, struct archive_cells *out)
 {
     struct page_reader r = {.out = out, .rest = file, .line = 1};
     struct bytes piece;
-    for (size_t i = 0; i < ARCHIVE_LOOKS; i++) {
-        sha256_init(&r.looks[i]);
+    for (size_t i = 0; i < ARCHIVE_DESIGNS; i++) {
+        sha256_init(&r.designs[i]);
     }
     while (!out->has_failed && proof_take_until(&r.rest, '<', &piece)) {
         take_text(&r, piece);
@@ -364,7 +365,7 @@ void archive_cells_read_html(struct bytes file, struct archive_cells *out)
     if (r.depth > 0) {
         archive_cells_note_fault(out, r.line, "it is truncated", bytes_of("", 0));
     }
-    for (size_t i = 0; i < ARCHIVE_LOOKS; i++) {
-        sha256_final(&r.looks[i], out->looks[i]);
+    for (size_t i = 0; i < ARCHIVE_DESIGNS; i++) {
+        sha256_final(&r.designs[i], out->designs[i]);
     }
 }

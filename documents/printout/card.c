@@ -37,7 +37,7 @@ static bool has_column(const struct work *w, size_t i, bool of_marks)
     return found;
 }
 
-static const char *look_of(const Zhurnal__V1__PeriodDefined *period)
+static const char *class_name_of(const Zhurnal__V1__PeriodDefined *period)
 {
     return period->period_kind == PERIOD(YEAR) ? "part whole" : "part";
 }
@@ -52,7 +52,7 @@ static void begin_table(struct html *html, const struct work *w, bool of_marks)
     for (size_t i = 0; i < w->card->n_periods; i++) {
         const Zhurnal__V1__PeriodDefined *period = w->card->periods[i]->period;
         if (has_column(w, i, of_marks)) {
-            html_put(html, "th", look_of(period), words_period(period, text));
+            html_put(html, "th", class_name_of(period), words_period(period, text));
         }
     }
     html_end(html, "tr");
@@ -81,7 +81,7 @@ static void write_subject(
         }
         const Zhurnal__V1__PeriodDefined *period = w->card->periods[i]->period;
         const Zhurnal__V1__Mark *mark = final_of(subject, period->period);
-        html_begin(html, "td", look_of(period));
+        html_begin(html, "td", class_name_of(period));
         write_mark(html, w, mark, (struct html_place){0, subject->subject, period->period});
         if (mark != NULL && is_course && period->period_kind == PERIOD(OVERALL)) {
             html_text(html, " ");
@@ -199,7 +199,7 @@ static void write_absences(struct html *html, const struct work *w, uint32_t las
             if (!has_column(w, i, false)) {
                 continue;
             }
-            html_begin(html, "td", look_of(in->period));
+            html_begin(html, "td", class_name_of(in->period));
             if (in->period->first_day <= last_day) {
                 html_format(html, "%" PRIu32, counts[row]);
             }

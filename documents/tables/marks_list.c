@@ -545,7 +545,7 @@ void marks_table_begin(
 }
 
 /* While a heading waits for its answer, nothing is known of the months. */
-void marks_table_look(struct marks_table *table)
+void marks_table_inspect(struct marks_table *table)
 {
     if (walk_ask(table->walk)) {
         (void)give_months(table);

@@ -79,7 +79,7 @@ void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
 void marks_table_begin(
     struct marks_table *table, struct walk *walk, const struct found_table *found);
 /* Only asks about headings, and finds what the header leaves open. */
-void marks_table_look(struct marks_table *table);
+void marks_table_inspect(struct marks_table *table);
 void marks_table_read(struct marks_table *table, struct notes *notes);
 
 #endif

@@ -16,7 +16,7 @@ enum { SUMMED_ENTRIES_MAX = 1000, SUMMED_CHANGES_MAX = 500, SUMMED_BYTES_MAX = 8
 /* An answer of ListChanges ends with the entry, and with the listener, that reaches one of these.
  */
 enum { LISTED_ENTRIES_MAX = 500, LISTED_FACTS_MAX = 4096, LISTED_BYTES_MAX = 8 << 20 };
-enum { HEARD_LOOKS_MAX = 200000, HEARD_CHANGES_MAX = 20000, HEARD_BYTES_MAX = 24 << 20 };
+enum { HEARD_CHECKS_MAX = 200000, HEARD_CHANGES_MAX = 20000, HEARD_BYTES_MAX = 24 << 20 };
 
 struct response {
     struct reading *reading;
@@ -357,7 +357,7 @@ int reads_list_changes(struct reading *reading, const void *request, void *reply
     bool has_room = true;
     while (ok && has_room && answer->listener_count < asked->n_listeners) {
         ok = l.count == 0 || tell_listener(&l, asked->listeners[answer->listener_count]);
-        has_room = ++answer->listener_count * l.count < HEARD_LOOKS_MAX &&
+        has_room = ++answer->listener_count * l.count < HEARD_CHECKS_MAX &&
             l.change_count < HEARD_CHANGES_MAX && reading->source.arena->used < HEARD_BYTES_MAX;
     }
     return status_of(reading, ok);

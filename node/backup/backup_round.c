@@ -487,7 +487,7 @@ void backup_round_begin(struct backup_round *round, const struct backup_moment *
 
     round->is_known &= memcmp(&moment->others, &round->moment.others, sizeof moment->others) == 0;
     round->moment = *moment;
-    round->stage = BACKUP_LOOK;
+    round->stage = BACKUP_POLL;
     round->waits_to_save = moment->saves;
     round->deletes = false;
     round->why_deleted = NULL;
@@ -498,7 +498,7 @@ void backup_round_begin(struct backup_round *round, const struct backup_moment *
 static int do_step(struct backup_round *round, struct error *err)
 {
     switch (round->stage) {
-    case BACKUP_LOOK:
+    case BACKUP_POLL:
         return look(round, err);
     case BACKUP_BEGIN:
         return begin(round, err);

@@ -21,7 +21,7 @@ enum { BACKUP_LEAVES = 1 << 30, BACKUP_OWN_KEYS_MAX = 32 };
 
 enum backup_stage {
     BACKUP_IDLE,
-    BACKUP_LOOK,
+    BACKUP_POLL,
     BACKUP_BEGIN,
     BACKUP_CHECK,
     BACKUP_WRITE,

@@ -107,7 +107,7 @@ static void on_timer(uv_timer_t *timer)
     if (schedule->round.stage == BACKUP_IDLE) {
         struct backup_moment moment = moment_of(schedule);
         moment.saves = may_save(schedule, &moment, now_ms);
-        if (!moment.saves && now_ms < schedule->look_ms &&
+        if (!moment.saves && now_ms < schedule->poll_ms &&
             moment.is_up_to_date <= schedule->round.moment.is_up_to_date) {
             (void)uv_timer_start(timer, on_timer, SETTLE_MS, 0);
             return;
@@ -160,7 +160,7 @@ static void end_save(struct backup_schedule *schedule, uint64_t now_ms)
         now_ms + (every_ms < BACKUP_RETRY_MS ? (uint64_t)every_ms : BACKUP_RETRY_MS);
 }
 
-static void end_look(struct backup_schedule *schedule)
+static void end_poll(struct backup_schedule *schedule)
 {
     const bool was_out_of_reach = schedule->is_out_of_reach;
     schedule->is_out_of_reach = schedule->err.status != STATUS_OK;
@@ -202,11 +202,11 @@ static void on_done(struct pool_job *job)
         if (round->moment.saves) {
             end_save(schedule, now_ms);
         } else {
-            end_look(schedule);
+            end_poll(schedule);
         }
         schedule->findings = round->findings;
         schedule->clear_count = round->clear_count;
-        schedule->look_ms = now_ms + BACKUP_WATCH_MS;
+        schedule->poll_ms = now_ms + BACKUP_WATCH_MS;
     }
     /* A step that has hung must not be followed by a pause of the same length. */
     (void)uv_timer_start(&schedule->timer, on_timer, pause_ms < MS_IN_S ? pause_ms : MS_IN_S, 0);

@@ -27,7 +27,7 @@ struct backup_schedule {
     bool is_out_of_reach; /* The last look at the directory has failed. */
     /* In uv_now(): when the step began, since when a backup could begin (0: it cannot), and the
      * earliest times of the next look and of the next backup. */
-    uint64_t step_ms, ready_ms, look_ms, save_ms;
+    uint64_t step_ms, ready_ms, poll_ms, save_ms;
     /* The thread writes these. */
     struct backup_round round;
     struct error err;

@@ -25,7 +25,7 @@ static void done(struct pool_job *job)
     space->asking = false;
 }
 
-void disk_space_look(struct disk_space *space, struct pool *pool, const char *path, uint64_t now_ms)
+void disk_space_poll(struct disk_space *space, struct pool *pool, const char *path, uint64_t now_ms)
 {
     if (space->asking || now_ms < space->next_ms) {
         return;

@@ -27,7 +27,7 @@ struct disk_space {
 };
 
 /* Call it often: it asks when ten seconds have passed. path is borrowed while jobs run. */
-void disk_space_look(
+void disk_space_poll(
     struct disk_space *space, struct pool *pool, const char *path, uint64_t now_ms);
 
 #endif

@@ -236,7 +236,7 @@ static unsigned connections_max(const struct node_config *config)
 /* The backups of a copy would push the real ones out of their directory. */
 static bool makes_backups(const struct daemon *d)
 {
-    return d->config->backup.directory[0] != '\0' && !d->is_look_only;
+    return d->config->backup.directory[0] != '\0' && !d->is_read_only;
 }
 
 static int create_server(struct daemon *d, struct error *err)
@@ -281,7 +281,7 @@ static int create_server(struct daemon *d, struct error *err)
         .started_ms = uv_now(&d->loop),
         .backup_every_ms = makes_backups(d) ? d->config->backup.every_ms : 0,
         .settings_store = &d->settings_store,
-        .is_look_only = d->is_look_only,
+        .is_read_only = d->is_read_only,
         .certificate = d->service.certificate,
         .authority = d->service.authority};
     d->patrol.service = &d->service;
@@ -367,7 +367,7 @@ static int create_group(struct daemon *d, struct error *err)
         .settings = d->settings_store.settings,
         .trusted = &d->time_file.time,
         .validates_late = d->has_crashed,
-        .is_look_only = d->is_look_only};
+        .is_read_only = d->is_read_only};
     int status = writer_start(&d->writer, &d->loop, &store->log, &daemon_writer_hooks, d);
     if (status == STATUS_OK) {
         status = start_applier(d, PACE_USUAL, &d->applier);
@@ -430,7 +430,7 @@ static int open_metrics(struct daemon *d, struct error *err)
 static int open_certificates(struct daemon *d, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
-    d->is_look_only = directory_join(path, d->store.path, FOUNDING_LOOK_FILE) == STATUS_OK &&
+    d->is_read_only = directory_join(path, d->store.path, FOUNDING_READ_ONLY_FILE) == STATUS_OK &&
         access(path, F_OK) == 0;
     int status = settings_store_open(&d->settings_store, d->store.path, d->config->authority, err);
     return status == STATUS_OK ? daemon_load_certificates(d, err) : status;
@@ -474,7 +474,7 @@ static int start(struct daemon *d, struct error *err)
     if (makes_backups(d)) {
         backup_schedule_start(&d->backups, &d->service, &d->config->backup);
     }
-    if (d->is_look_only) {
+    if (d->is_read_only) {
         log_info("this node is a read-only restore of an old state: it accepts no writes, and "
                  "saves no backups");
     }

@@ -128,10 +128,10 @@ void daemon_free_certificates(struct daemon_certificates *certificates)
 void daemon_warn_of_expiry(struct daemon *d, uint64_t now_ms)
 {
     const char *path = d->config->certificate;
-    if (now_ms < d->certificates.look_ms) {
+    if (now_ms < d->certificates.poll_ms) {
         return;
     }
-    d->certificates.look_ms = now_ms + MS_IN_DAY;
+    d->certificates.poll_ms = now_ms + MS_IN_DAY;
     int64_t left_s = d->service.certificate.not_after_s - (int64_t)time(NULL);
     if (left_s <= 0) {
         log_error("the node's certificate has expired: no client and no node can connect until it "

@@ -64,7 +64,7 @@ struct daemon_logged {
 struct daemon_certificates {
     struct tls_context *server, *client;
     struct settings_choice choice; /* The files, or longer certificates from the orders. */
-    uint64_t look_ms;              /* When to check their expiry again. */
+    uint64_t poll_ms;              /* When to check their expiry again. */
 };
 
 enum daemon_stage {
@@ -97,7 +97,7 @@ struct daemon {
                                         daemon_follow_signed_settings() last acted. */
     bool has_read_epochs;            /* The lineage of the orders has all earlier epochs. */
     uint64_t settings_poll_ms;
-    bool is_look_only;
+    bool is_read_only;
     bool has_crashed; /* Before this start, while it applied an entry. */
     struct metrics metrics;
     struct metrics_http *scrape; /* NULL: no metrics are asked for. */

@@ -8,7 +8,7 @@
 #include <time.h>
 
 /* A certificate of the orders may not have begun yet, so they are looked at again. */
-enum { LOOK_AGAIN_MS = 60000 };
+enum { POLL_AGAIN_MS = 60000 };
 enum { EPOCHS_ARENA = 1 << 20 };
 
 /* Membership goes by the log alone. A removed node is served nothing (peers_admit()), and learns
@@ -113,7 +113,7 @@ void daemon_follow_signed_settings(struct daemon *d, uint64_t now_ms)
     size_t version = signed_settings_version(d->settings_store.settings);
     if (version != d->signed_settings_followed || now_ms >= d->settings_poll_ms) {
         d->signed_settings_followed = version;
-        d->settings_poll_ms = now_ms + LOOK_AGAIN_MS;
+        d->settings_poll_ms = now_ms + POLL_AGAIN_MS;
         rpc_server_recheck(d->server);
         follow_recipient(d);
         daemon_follow_settings(d);

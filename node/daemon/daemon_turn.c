@@ -316,7 +316,7 @@ static void follow(struct daemon *d)
     log_rebuild(d, status.applied.index);
     log_clock(d, &status);
     log_epoch(d);
-    if (d->stage == DAEMON_RUNNING && !d->is_look_only) {
+    if (d->stage == DAEMON_RUNNING && !d->is_read_only) {
         admission_turn(&d->admission, daemon_hooks.now_ms(d));
     }
 }
@@ -370,16 +370,16 @@ static void look_at_disk(struct daemon *d)
 {
     uint64_t now_ms = daemon_hooks.now_ms(d);
     if (d->stage == DAEMON_RUNNING) {
-        disk_space_look(&d->service.disk, &d->pool, d->store.path, now_ms);
+        disk_space_poll(&d->service.disk, &d->pool, d->store.path, now_ms);
         log_disk(d);
         follow_stuck_jobs(d, now_ms);
         follow_crash(d, now_ms);
-        log_check_look(&d->log_check, &d->pool, now_ms);
-        views_check_look(&d->views_check, &d->pool, now_ms);
-        reports_upkeep_look(&d->reports_upkeep, &d->service);
-        schools_check_look(&d->schools_check, &d->service);
-        failures_look(&d->service);
-        time_file_look(&d->time_file, &d->pool, now_ms);
+        log_check_poll(&d->log_check, &d->pool, now_ms);
+        views_check_poll(&d->views_check, &d->pool, now_ms);
+        reports_upkeep_poll(&d->reports_upkeep, &d->service);
+        schools_check_poll(&d->schools_check, &d->service);
+        failures_poll(&d->service);
+        time_file_poll(&d->time_file, &d->pool, now_ms);
         d->service.damaged_index = d->log_check.lost_index;
         d->service.mended_records = d->log_check.repaired;
         d->service.compared_ms = d->log_check.compared_ms;

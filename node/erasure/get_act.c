@@ -303,7 +303,7 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
         return;
     }
     /* A copy is the only member of its cluster, and would call every act complete. */
-    if (service->is_look_only) {
+    if (service->is_read_only) {
         error_set(&err, STATUS_PRECONDITION,
             "this node is a read-only restore of an old state: ask the cluster for the erasure "
             "record");

@@ -140,7 +140,7 @@ static bool look_at(struct files *files, size_t i)
     uint64_t turn = (uint64_t)(beside->backup_ms / files->service->config->backup.every_ms);
     bool rereads = beside->rereads && (i + turn) % beside->stride == 0;
     enum backup_copy_state state = rereads ? backup_copies_read(&beside->copies, file, NULL, NULL)
-                                           : backup_copies_look(&beside->copies, file);
+                                           : backup_copies_inspect(&beside->copies, file);
     if (state != COPY_GOOD && renew_copy(files, file, &err) != STATUS_OK) {
         beside->missing++;
         error_set(&beside->failure, err.status, "file %s of school %" PRIu64 ": %s",

@@ -142,7 +142,7 @@ void files_turn(struct files *files, bool stops)
     files->fetches_wait = files->fetches_wait || stops;
     files->stops = stops;
     /* A copy for looking has no members, and must not touch the backups of the cluster. */
-    if (!stops && !files->service->is_look_only) {
+    if (!stops && !files->service->is_read_only) {
         sweep_turn(files, now_ms);
         repair_turn(files, now_ms);
         beside_turn(files, now_ms);

@@ -105,7 +105,7 @@ struct sweep {
     bool is_running, is_recording, may_expire;
     bool knows_ages;   /* The time holds for files that are older than this node, too. */
     uint64_t began_ms; /* Of the step. */
-    uint64_t look_ms, follow_ms, round_ms, room_ms, scan_ms; /* When each is due. */
+    uint64_t poll_ms, follow_ms, round_ms, room_ms, scan_ms; /* When each is due. */
     int64_t
         round_stamp_ms; /* The log's time, and the term that this node led, at the last round. */
     uint64_t round_term;

@@ -298,8 +298,8 @@ static int check_first(
     if (request->sha256.len != 0 && request->sha256.len != SHA256_SIZE) {
         return error_set(err, STATUS_INVALID, "sha256 must have 32 bytes, or be left out");
     }
-    if (service->is_look_only) {
-        return error_set(err, STATUS_PRECONDITION, "%s", GROUP_LOOK_ONLY);
+    if (service->is_read_only) {
+        return error_set(err, STATUS_PRECONDITION, "%s", GROUP_READ_ONLY);
     }
     const struct allowance allowance = allowance_of(service->files, identity, request);
     if (rate_limit_is_reached(allowance.limits, allowance.caller, uv_now(service->loop), &report)) {

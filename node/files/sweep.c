@@ -499,11 +499,11 @@ static void begin_round_if_due(
 void sweep_turn(struct files *files, uint64_t now_ms)
 {
     struct sweep *sweep = &files->sweep;
-    if (sweep->is_running || sweep->is_recording || now_ms < sweep->look_ms) {
+    if (sweep->is_running || sweep->is_recording || now_ms < sweep->poll_ms) {
         return;
     }
     const struct group_status status = group_status(files->service->group);
-    sweep->look_ms = now_ms + SCAN_FILE_MS;
+    sweep->poll_ms = now_ms + SCAN_FILE_MS;
     if (status.applied.level < LEVEL_OF_PROMISES || !files_is_up_to_date(files)) {
         return;
     }

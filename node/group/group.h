@@ -81,7 +81,7 @@ struct group_options {
     /* Entries are judged only when they are committed. One that crashes the node earlier may not
      * reach the log, and its client would send it again for ever, each time for another index. */
     bool validates_late;
-    bool is_look_only; /* The log is a read-only restore of an old state, and accepts no writes. */
+    bool is_read_only; /* The log is a read-only restore of an old state, and accepts no writes. */
 };
 
 int group_create(struct group **group, const struct group_options *options,
@@ -101,7 +101,7 @@ struct journal *group_journal(struct group *group);
 
 /* ---- writes ---- */
 
-#define GROUP_LOOK_ONLY                                                                       \
+#define GROUP_READ_ONLY                                                                       \
     "this node is a read-only restore of an old state, and accepts no writes: use a node of " \
     "the cluster"
 

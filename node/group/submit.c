@@ -150,8 +150,8 @@ static bool is_handing_over(struct group *g)
 static bool admit(const struct call *call)
 {
     struct group *g = call->group;
-    if (g->options.is_look_only) {
-        answer_error(call, STATUS_PRECONDITION, GROUP_LOOK_ONLY);
+    if (g->options.is_read_only) {
+        answer_error(call, STATUS_PRECONDITION, GROUP_READ_ONLY);
         return false;
     }
     if (g->led_term == 0 || (g->retiring && !is_handing_over(g))) {

@@ -62,7 +62,7 @@ static int check_request(
         return error_set(err, STATUS_INVALID,
             "give cluster, group, last_index and digest of the backup's header");
     }
-    if (service->is_look_only || log_differs_index(service->log_differs) != 0) {
+    if (service->is_read_only || log_differs_index(service->log_differs) != 0) {
         return error_set(err, STATUS_UNAVAILABLE,
             "this node is a read-only restore, or its log differs from its hashes: use another "
             "node");

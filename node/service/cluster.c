@@ -99,7 +99,7 @@ static void fill_node(const struct service *service, Zhurnal__V1__StatusResponse
     out->is_night = service->has_zone && night_is_at(out->machine_clock_ms, service->zone_minutes);
     out->slow_links = service->config->slow_links;
     out->prefer = service->config->prefer;
-    out->look_only = service->is_look_only;
+    out->look_only = service->is_read_only;
     out->log_key = (char *)service->signing.verifier;
     out->log_key_failure = (char *)service->signing.failure.text;
     out->slowest_flush_ms = (uint32_t)service->slowest_flush_ms;

@@ -131,7 +131,7 @@ static void repeat_if_due(struct failure *failure, void (*run)(struct pool_job *
     pool_give(service->pool, &failure->job);
 }
 
-void failures_look(struct service *service)
+void failures_poll(struct service *service)
 {
     repeat_if_due(&service->failed_report, repeat_report);
     repeat_if_due(&service->failed_upload, repeat_upload);

@@ -43,6 +43,6 @@ void failures_note_upload(
     struct service *service, const struct stored_file *file, const struct error *err);
 
 /* Call it often while the node runs. */
-void failures_look(struct service *service);
+void failures_poll(struct service *service);
 
 #endif

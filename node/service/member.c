@@ -111,8 +111,8 @@ static void on_start(struct rpc_call *call)
         const struct error err = {.status = STATUS_DENIED,
             .text = "only an operator changes the members: use an operator's certificate"};
         rpc_call_fail(call, &err);
-    } else if (((const struct service *)rpc_call_context(call))->is_look_only) {
-        const struct error err = {.status = STATUS_PRECONDITION, .text = GROUP_LOOK_ONLY};
+    } else if (((const struct service *)rpc_call_context(call))->is_read_only) {
+        const struct error err = {.status = STATUS_PRECONDITION, .text = GROUP_READ_ONLY};
         rpc_call_fail(call, &err);
     }
 }

@@ -106,7 +106,7 @@ struct service {
     uint64_t started_ms; /* The time of uv_now() at the start. */
     struct settings_store *settings_store;
     struct certificate certificate, authority; /* Those that the node uses. */
-    bool is_look_only;                         /* See struct group_options. */
+    bool is_read_only;                         /* See struct group_options. */
     uint64_t portal_asked_ms; /* The time of uv_now() when a portal last reported. 0: never. */
     bool needs_restart;   /* The setting `links` is not the one with which the node has started. */
     bool needs_attention; /* zhurnalctl check would not say OK. */

@@ -49,9 +49,9 @@ static void run_patient(void *arg)
 
 static void await_patient(const struct patient_work *patient, uint64_t until_ms)
 {
-    enum { LOOK_EVERY_MS = 100 };
+    enum { POLL_EVERY_MS = 100 };
     struct attributes own;
-    while (poll(&(struct pollfd){.fd = patient->ended, .events = POLLIN}, 1, LOOK_EVERY_MS) != 1) {
+    while (poll(&(struct pollfd){.fd = patient->ended, .events = POLLIN}, 1, POLL_EVERY_MS) != 1) {
         if (steady_clock_ms() >= until_ms && patient->thread != 0 &&
             syscall(SYS_sched_getattr, 0, &own, sizeof own, 0) == 0) {
             (void)syscall(SYS_sched_setattr, patient->thread, &own, 0);

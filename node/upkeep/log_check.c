@@ -178,7 +178,7 @@ static void done(struct pool_job *job)
     }
 }
 
-void log_check_look(struct log_check *check, struct pool *pool, uint64_t now_ms)
+void log_check_poll(struct log_check *check, struct pool *pool, uint64_t now_ms)
 {
     if (check->reads || now_ms < check->next_ms) {
         return;

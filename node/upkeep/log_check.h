@@ -41,6 +41,6 @@ struct log_check {
 };
 
 /* Call it often: it reads on when a second has passed. */
-void log_check_look(struct log_check *check, struct pool *pool, uint64_t now_ms);
+void log_check_poll(struct log_check *check, struct pool *pool, uint64_t now_ms);
 
 #endif

@@ -41,11 +41,11 @@ static void done(struct pool_job *job)
         upkeep->rounds.failed_school = 0;
     }
     upkeep->works = false;
-    upkeep->may_fill = !service->is_look_only;
+    upkeep->may_fill = !service->is_read_only;
     upkeep->next_ms = uv_now(service->loop) + upkeep->pause_ms;
 }
 
-void reports_upkeep_look(struct reports_upkeep *upkeep, struct service *service)
+void reports_upkeep_poll(struct reports_upkeep *upkeep, struct service *service)
 {
     if (upkeep->works || uv_now(service->loop) < upkeep->next_ms ||
         read_check_views(service, NULL) != STATUS_OK) {

@@ -24,6 +24,6 @@ struct reports_upkeep {
 };
 
 /* Call it often: it works on when that is due. */
-void reports_upkeep_look(struct reports_upkeep *upkeep, struct service *service);
+void reports_upkeep_poll(struct reports_upkeep *upkeep, struct service *service);
 
 #endif

@@ -107,7 +107,7 @@ static void done(struct pool_job *job)
         uv_now(check->service->loop) + (pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS);
 }
 
-void schools_check_look(struct schools_check *check, struct service *service)
+void schools_check_poll(struct schools_check *check, struct service *service)
 {
     if (check->works || uv_now(service->loop) < check->next_ms ||
         read_check_views(service, NULL) != STATUS_OK ||

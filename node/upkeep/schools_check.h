@@ -25,7 +25,7 @@ struct schools_check {
 };
 
 /* Call it often: it reads when that is due, and sets service->schools. */
-void schools_check_look(struct schools_check *check, struct service *service);
+void schools_check_poll(struct schools_check *check, struct service *service);
 /* Call it when no job of the pool runs. */
 void schools_check_deinit(struct schools_check *check);
 

@@ -60,7 +60,7 @@ static void done(struct pool_job *job)
     ((struct time_file *)job)->saves = false;
 }
 
-void time_file_look(struct time_file *file, struct pool *pool, uint64_t now_ms)
+void time_file_poll(struct time_file *file, struct pool *pool, uint64_t now_ms)
 {
     uint8_t time[TRUSTED_TIME_SIZE];
     trusted_time_encode(&file->time, time);

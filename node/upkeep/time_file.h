@@ -27,6 +27,6 @@ struct time_file {
 /* The store is borrowed. */
 void time_file_open(struct time_file *file, const struct store *store);
 /* Call it often: it saves the time after each jump, and every few minutes. */
-void time_file_look(struct time_file *file, struct pool *pool, uint64_t now_ms);
+void time_file_poll(struct time_file *file, struct pool *pool, uint64_t now_ms);
 
 #endif

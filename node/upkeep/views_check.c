@@ -87,7 +87,7 @@ static void log_first_round(struct views_check *check, uint64_t now_ms)
     }
 }
 
-void views_check_look(struct views_check *check, struct pool *pool, uint64_t now_ms)
+void views_check_poll(struct views_check *check, struct pool *pool, uint64_t now_ms)
 {
     if (check->reads || now_ms < check->next_ms) {
         return;

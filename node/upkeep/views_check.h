@@ -28,7 +28,7 @@ struct views_check {
 uint64_t views_check_pace(uint64_t size);
 
 /* Call it often: it reads on when that is due. */
-void views_check_look(struct views_check *check, struct pool *pool, uint64_t now_ms);
+void views_check_poll(struct views_check *check, struct pool *pool, uint64_t now_ms);
 
 /* True while the check after the start makes progress, and shortly after its end. A job that reads
  * all schools waits for that check. With years of data this takes a minute on a healthy disk. */

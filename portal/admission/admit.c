@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LOOK_EVERY_MS = 50, BACKGROUND_RETRY_S = 30 };
+enum { POLL_EVERY_MS = 50, BACKGROUND_RETRY_S = 30 };
 
 struct admitted {
     struct read_turn turn; /* First: the queue returns a pointer to it. */
@@ -69,7 +69,7 @@ static void follow_turn(struct portal_admission *admission, struct admitted *adm
     }
 }
 
-static void on_look_time(uv_timer_t *timer)
+static void on_poll_time(uv_timer_t *timer)
 {
     struct portal_admission *admission = timer->data;
     struct read_turn *turn;
@@ -97,7 +97,7 @@ static void on_over(void *arg)
     read_queue_end(&admission->queue, &admitted->turn);
     free(admitted);
     if (admission->queue.all.waiting > 0) {
-        (void)uv_timer_start(&admission->timer, on_look_time, 0, LOOK_EVERY_MS);
+        (void)uv_timer_start(&admission->timer, on_poll_time, 0, POLL_EVERY_MS);
     }
 }
 
@@ -122,7 +122,7 @@ void admit_request(struct portal *portal, struct http_request *request,
     read_queue_add(&admission->queue, &admitted->turn, session->school,
         session->lacks_code ? ~session->person : session->person, uv_now(portal->loop));
     if (admitted->turn.state == READ_WAITS && !uv_is_active((uv_handle_t *)&admission->timer)) {
-        (void)uv_timer_start(&admission->timer, on_look_time, 0, LOOK_EVERY_MS);
+        (void)uv_timer_start(&admission->timer, on_poll_time, 0, POLL_EVERY_MS);
     }
     follow_turn(admission, admitted);
 }

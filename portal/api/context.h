@@ -33,7 +33,7 @@ struct portal_shared {
     struct heavy_work heavy;
     uint64_t hash_refusals;
     unsigned sendings;            /* Codes that are on their way to an address. */
-    unsigned looks;               /* Schools that are being checked (genuine.h). */
+    unsigned school_checks;       /* Schools that are being checked (genuine.h). */
     struct archiving *archiving;  /* The archive that is being made. NULL: none is. */
     TAILQ_HEAD(, sending) unsent; /* Codes that wait for their turn. */
 };

@@ -5,8 +5,8 @@
 #include "portal/api/calls.h"
 #include "portal/auth/signin.h"
 #include "portal/http/body.h"
-#include "portal/witness/look.h"
 #include "portal/witness/proof_reply.h"
+#include "portal/witness/school_check.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 #include <jansson.h>
@@ -18,11 +18,11 @@
 #include <string.h>
 
 enum {
-    LOOK_EVERY_MINUTES = 10,
-    FIRST_LOOK_MS = 5000,
+    CHECK_EVERY_MINUTES = 10,
+    FIRST_CHECK_MS = 5000,
     /* A look takes a thread of the pool, which also hashes passwords. So only a person who waits
      * gets a second one. */
-    LOOKS_MAX = 2,
+    CHECKS_MAX = 2,
     OUTCOME_MAX = 2000,
     WORD_SIZE = 16,
     OPEN_FOLDERS = 8,
@@ -54,7 +54,7 @@ struct genuine {
     struct readers served;
     uv_work_t work;
     struct nodes_blocking caller;
-    struct look_options options;
+    struct school_check_options options;
     struct note_keys read_keys;
     json_t *report;
 };
@@ -86,14 +86,14 @@ static void make_temporary(struct genuine *genuine)
     }
 }
 
-static void look_on_pool(uv_work_t *work)
+static void check_on_pool(uv_work_t *work)
 {
     struct genuine *genuine = work->data;
     if (genuine->directory[0] == '\0') {
         make_temporary(genuine);
     }
     proof_reply_own_keys(genuine->portal->config.authority, &genuine->read_keys);
-    genuine->report = genuine->directory[0] != '\0' ? look_at_school(&genuine->options) : NULL;
+    genuine->report = genuine->directory[0] != '\0' ? school_check_run(&genuine->options) : NULL;
 }
 
 static bool is_alarm(const char *word)
@@ -133,7 +133,7 @@ static void on_looked(uv_work_t *work, int status)
     assert(status == 0); /* Nobody cancels the work. */
     nodes_blocking_close(&genuine->caller);
     genuine->is_looking = false;
-    genuine->portal->shared->looks--;
+    genuine->portal->shared->school_checks--;
     if (report != NULL && !genuine->is_closed) {
         take_report(genuine, report);
     }
@@ -156,12 +156,12 @@ static void choose_readers(struct genuine *genuine)
 }
 
 /* Each look has connections of its own, so a school costs nothing between two looks. */
-static void begin_look(struct genuine *genuine)
+static void begin_check(struct genuine *genuine)
 {
     struct portal *portal = genuine->portal;
     struct error err;
-    genuine->due_ms = uv_now(portal->loop) + (uint64_t)LOOK_EVERY_MINUTES * MS_IN_MINUTE;
-    genuine->options = (struct look_options){.caller = &genuine->caller,
+    genuine->due_ms = uv_now(portal->loop) + (uint64_t)CHECK_EVERY_MINUTES * MS_IN_MINUTE;
+    genuine->options = (struct school_check_options){.caller = &genuine->caller,
         .directory = genuine->directory,
         .log_keys = &genuine->read_keys,
         .school = portal->config.school,
@@ -170,13 +170,13 @@ static void begin_look(struct genuine *genuine)
     choose_readers(genuine);
     genuine->work.data = genuine;
     if (nodes_blocking_open(&genuine->caller, &portal->config, &err) != STATUS_OK ||
-        uv_queue_work(portal->loop, &genuine->work, look_on_pool, on_looked) != 0) {
+        uv_queue_work(portal->loop, &genuine->work, check_on_pool, on_looked) != 0) {
         nodes_blocking_close(&genuine->caller);
         answer_all(&genuine->served, NULL);
         return;
     }
     genuine->is_looking = true;
-    portal->shared->looks++;
+    portal->shared->school_checks++;
 }
 
 void genuine_tick(struct genuine *genuine)
@@ -184,11 +184,11 @@ void genuine_tick(struct genuine *genuine)
     if (genuine == NULL || genuine->is_closed || genuine->is_looking) {
         return;
     }
-    unsigned looks = genuine->portal->shared->looks;
+    unsigned school_checks = genuine->portal->shared->school_checks;
     if (STAILQ_EMPTY(&genuine->waiting)
-            ? looks == 0 && uv_now(genuine->portal->loop) >= genuine->due_ms
-            : looks < LOOKS_MAX) {
-        begin_look(genuine);
+            ? school_checks == 0 && uv_now(genuine->portal->loop) >= genuine->due_ms
+            : school_checks < CHECKS_MAX) {
+        begin_check(genuine);
     }
 }
 
@@ -285,7 +285,7 @@ struct genuine *genuine_open(struct portal *portal)
         return NULL;
     }
     genuine->portal = portal;
-    genuine->due_ms = uv_now(portal->loop) + FIRST_LOOK_MS;
+    genuine->due_ms = uv_now(portal->loop) + FIRST_CHECK_MS;
     genuine->is_lasting = portal->config.settings[0] != '\0';
     STAILQ_INIT(&genuine->waiting);
     STAILQ_INIT(&genuine->served);

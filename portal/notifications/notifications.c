@@ -32,7 +32,7 @@ enum {
     /* So many are taken over and wait for their turn. The others stay in the journal. */
     OPEN_OF_ALL_MAX = 10000,
     QUIET_ENTRIES = 20000, /* Progress is recorded after so many entries without a notice. */
-    DAYS_LOOKS_IN_MINUTE = 4,
+    DAYS_POLLS_IN_MINUTE = 4,
 };
 
 /* What waits, as it was last counted. */
@@ -350,7 +350,7 @@ static bool may_take(const struct notifications *n)
 static bool take_days(struct notifications *n, bool is_now)
 {
     const struct days_wait *wait = &n->days;
-    if (!unsent_days_look(&n->unsent, &n->days)) {
+    if (!unsent_days_poll(&n->unsent, &n->days)) {
         return false;
     }
     const bool is_first = wait->seen_index != 0 && wait->progress_index == 0;
@@ -384,7 +384,7 @@ static bool must_look_at_days(const struct notifications *n)
 {
     return n->days_looked_ms == 0 ||
         (int64_t)(steady_clock_ms() - n->days_looked_ms) >=
-        unsent_days_minute_ms(&n->unsent) / DAYS_LOOKS_IN_MINUTE;
+        unsent_days_minute_ms(&n->unsent) / DAYS_POLLS_IN_MINUTE;
 }
 
 static void look_at_days(struct notifications *n)

@@ -54,7 +54,7 @@ static enum grpc_code hash_difference(struct unsent *unsent, struct days_wait *w
     return code;
 }
 
-bool unsent_days_look(struct unsent *unsent, struct days_wait *wait)
+bool unsent_days_poll(struct unsent *unsent, struct days_wait *wait)
 {
     enum grpc_code code = GRPC_OK;
     for (bool is_done = false; !is_done;) {

@@ -14,7 +14,7 @@ int64_t unsent_days_minute_ms(const struct unsent *unsent);
 
 /* Reads the journal to its end, and hashes what differs. wait->seen_index stays 0 if the nodes know
  * no changed days. False: they have not answered. */
-bool unsent_days_look(struct unsent *unsent, struct days_wait *wait);
+bool unsent_days_poll(struct unsent *unsent, struct days_wait *wait);
 
 /* Reads the days of the message anew, in place of those that may be out of date. A notice may lose
  * all its days. Call it after unsent_check(). */

@@ -1,7 +1,7 @@
 /* An alarm names an entry by its number in the school. Replay knows only the indexes of the whole
  * log, so the entry is found by halving: some twenty calls, and only during an alarm. */
 #include "base/time_units.h"
-#include "portal/witness/look_job.h"
+#include "portal/witness/school_check_job.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
@@ -15,31 +15,31 @@ enum { EVENTS_SHOWN = 40, ID_SIZE = 24 };
 
 /* The school's first entry from this index on. NULL: there is none, or the call has failed. */
 static const Zhurnal__V1__ReplayResponse *entry_from(
-    struct look *look, unsigned place, uint64_t index)
+    struct school_check *check, unsigned place, uint64_t index)
 {
     Zhurnal__V1__ReplayRequest request = ZHURNAL__V1__REPLAY_REQUEST__INIT;
     Zhurnal__V1__Actor actor = ZHURNAL__V1__ACTOR__INIT;
-    uint64_t school = look->options->school;
-    actor.person = look->options->person;
+    uint64_t school = check->options->school;
+    actor.person = check->options->person;
     request.actor = &actor;
     request.schools = &school;
     request.n_schools = 1;
     request.from_index = index;
     request.limit = 1;
     const Zhurnal__V1__ReplayResponse *record =
-        look_ask(look, place, (struct nodes_question){.request = &request.base});
+        school_check_ask(check, place, (struct nodes_question){.request = &request.base});
     return record != NULL && record->verdict != NULL ? record : NULL;
 }
 
 static const Zhurnal__V1__ReplayResponse *search(
-    struct look *look, unsigned place, uint64_t school_index)
+    struct school_check *check, unsigned place, uint64_t school_index)
 {
-    const Zhurnal__V1__GetProofResponse *newest = look_ask_proof(look, place, 0, 0);
+    const Zhurnal__V1__GetProofResponse *newest = school_check_ask_proof(check, place, 0, 0);
     uint64_t low = school_index, high = newest != NULL ? newest->index : 0;
     while (low <= high) {
         uint64_t middle = low + (high - low) / 2;
-        const Zhurnal__V1__ReplayResponse *record = entry_from(look, place, middle);
-        if (look->code != GRPC_OK) {
+        const Zhurnal__V1__ReplayResponse *record = entry_from(check, place, middle);
+        if (check->code != GRPC_OK) {
             break;
         }
         if (record != NULL && record->verdict->school_index == school_index) {
@@ -71,15 +71,15 @@ static json_t *describe_event(const Zhurnal__V1__Event *event)
         (json_int_t)event->day, "mark", quoted);
 }
 
-static json_t *describe(struct look *look, const Zhurnal__V1__ReplayResponse *record)
+static json_t *describe(struct school_check *check, const Zhurnal__V1__ReplayResponse *record)
 {
     char author[ID_SIZE];
     const Zhurnal__V1__Entry *entry = (const void *)guard_decode(&zhurnal__v1__entry__descriptor,
-        bytes_of(record->entry.data, record->entry.len), &look->reply, NULL);
+        bytes_of(record->entry.data, record->entry.len), &check->reply, NULL);
     const Zhurnal__V1__Draft *draft = entry == NULL
         ? NULL
         : (const void *)guard_decode(&zhurnal__v1__draft__descriptor,
-              bytes_of(entry->draft.data, entry->draft.len), &look->reply, NULL);
+              bytes_of(entry->draft.data, entry->draft.len), &check->reply, NULL);
     if (draft == NULL) {
         return NULL;
     }
@@ -94,13 +94,13 @@ static json_t *describe(struct look *look, const Zhurnal__V1__ReplayResponse *re
         (json_int_t)(entry->recorded_at_ms / MS_IN_S), "author", author, "events", events);
 }
 
-json_t *named_entry_find(struct look *look, uint64_t school_index)
+json_t *named_entry_find(struct school_check *check, uint64_t school_index)
 {
     for (unsigned place = 0; place < CONTACTS_NODES_MAX; place++) {
         const Zhurnal__V1__ReplayResponse *record =
-            look->is_fresh[place] ? search(look, place, school_index) : NULL;
+            check->is_fresh[place] ? search(check, place, school_index) : NULL;
         if (record != NULL) {
-            return describe(look, record);
+            return describe(check, record);
         }
     }
     return NULL;

@@ -1,7 +1,7 @@
 /* What outside witnesses have signed. The nodes only carry it, and a forger can drop or replace it.
  * So each statement is verified with a recorded key, and the portal keeps what it has once seen. */
 #include "base/time_units.h"
-#include "portal/witness/look_job.h"
+#include "portal/witness/school_check_job.h"
 #include "proto/proof/witness_times.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -22,15 +22,15 @@ static struct bytes bytes_of_text(const char *text)
 
 static bool has_text(const json_t *object, const char *name, const char *text)
 {
-    return strcmp(look_text(object, name), text) == 0;
+    return strcmp(school_check_text(object, name), text) == 0;
 }
 
 /* ---- the recorded witnesses ---- */
 
-static json_t *find_witness(const struct look *look, const char *key)
+static json_t *find_witness(const struct school_check *check, const char *key)
 {
-    for (size_t i = 0; i < json_array_size(look->witnesses); i++) {
-        json_t *witness = json_array_get(look->witnesses, i);
+    for (size_t i = 0; i < json_array_size(check->witnesses); i++) {
+        json_t *witness = json_array_get(check->witnesses, i);
         if (has_text(witness, "key", key)) {
             return witness;
         }
@@ -39,41 +39,41 @@ static json_t *find_witness(const struct look *look, const char *key)
 }
 
 /* The first title stays beside a later one, so that no witness can be hidden under a new name. */
-static void note_witness(struct look *look, const Zhurnal__V1__RecordedWitness *recorded)
+static void note_witness(struct school_check *check, const Zhurnal__V1__RecordedWitness *recorded)
 {
-    json_t *witness = find_witness(look, recorded->key);
+    json_t *witness = find_witness(check, recorded->key);
     if (witness == NULL) {
         witness =
             json_pack("{s:s, s:s, s:I, s:[]}", "key", recorded->key, "firstTitle", recorded->title,
                 "recordedAt", (json_int_t)(recorded->recorded_at_ms / MS_IN_S), "days");
-        if (json_array_append_new(look->witnesses, witness) != 0) {
+        if (json_array_append_new(check->witnesses, witness) != 0) {
             return;
         }
     }
     (void)json_object_set_new(witness, "title", json_string(recorded->title));
-    look_set(witness, "endedAt", recorded->ended_at_ms / MS_IN_S);
+    school_check_set(witness, "endedAt", recorded->ended_at_ms / MS_IN_S);
     (void)json_object_del(witness, "missing");
 }
 
-bool statements_list_witnesses(struct look *look, unsigned place)
+bool statements_list_witnesses(struct school_check *check, unsigned place)
 {
     Zhurnal__V1__ListWitnessesRequest request = ZHURNAL__V1__LIST_WITNESSES_REQUEST__INIT;
-    request.school = look->options->school;
-    const Zhurnal__V1__ListWitnessesResponse *reply = look_ask(
-        look, place, (struct nodes_question){.request = &request.base, .needs_newest = true});
+    request.school = check->options->school;
+    const Zhurnal__V1__ListWitnessesResponse *reply = school_check_ask(
+        check, place, (struct nodes_question){.request = &request.base, .needs_newest = true});
     if (reply == NULL) {
         return false;
     }
-    for (size_t i = 0; i < json_array_size(look->witnesses); i++) {
-        (void)json_object_set_new(json_array_get(look->witnesses, i), "missing", json_true());
+    for (size_t i = 0; i < json_array_size(check->witnesses); i++) {
+        (void)json_object_set_new(json_array_get(check->witnesses, i), "missing", json_true());
     }
     for (size_t i = 0; i < reply->n_witnesses; i++) {
-        note_witness(look, reply->witnesses[i]);
+        note_witness(check, reply->witnesses[i]);
     }
-    look->audits = json_array();
+    check->audits = json_array();
     for (size_t i = 0; i < reply->n_audits; i++) {
         const Zhurnal__V1__RecordedAudit *audit = reply->audits[i];
-        (void)json_array_append_new(look->audits,
+        (void)json_array_append_new(check->audits,
             json_pack("{s:s, s:I, s:b, s:I}", "title", audit->title, "day", (json_int_t)audit->day,
                 "agreed", audit->agreed, "recordedAt",
                 (json_int_t)(audit->recorded_at_ms / MS_IN_S)));
@@ -93,22 +93,23 @@ json_t *statements_case(const char *source, const struct witness_alarm *alarm)
 
 static bool is_same_case(const json_t *a, const json_t *b)
 {
-    return has_text(a, "source", look_text(b, "source")) &&
-        has_text(a, "word", look_text(b, "word")) &&
-        look_number(a, "entry") == look_number(b, "entry") &&
-        look_number(a, "signedFrom") == look_number(b, "signedFrom");
+    return has_text(a, "source", school_check_text(b, "source")) &&
+        has_text(a, "word", school_check_text(b, "word")) &&
+        school_check_number(a, "entry") == school_check_number(b, "entry") &&
+        school_check_number(a, "signedFrom") == school_check_number(b, "signedFrom");
 }
 
 /* Takes over `found`, and returns the case as it is kept. `since` tells apart the cases of one
  * witness. NULL: it is not kept. A witness whose key was stolen must not fill the disk, but its
  * first open case is always kept. */
-static json_t *keep_case(struct look *look, const json_t *witness, json_t *found, int64_t since)
+static json_t *keep_case(
+    struct school_check *check, const json_t *witness, json_t *found, int64_t since)
 {
     size_t count = 0, open = 0;
-    look_set(found, "signedFrom", since);
-    for (size_t i = 0; i < json_array_size(look->cases); i++) {
-        json_t *kept = json_array_get(look->cases, i);
-        if (!has_text(kept, "key", look_text(witness, "key"))) {
+    school_check_set(found, "signedFrom", since);
+    for (size_t i = 0; i < json_array_size(check->cases); i++) {
+        json_t *kept = json_array_get(check->cases, i);
+        if (!has_text(kept, "key", school_check_text(witness, "key"))) {
             continue;
         }
         if (is_same_case(kept, found)) {
@@ -116,92 +117,93 @@ static json_t *keep_case(struct look *look, const json_t *witness, json_t *found
             return kept;
         }
         count++;
-        open += look_number(kept, "endedAt") == 0;
+        open += school_check_number(kept, "endedAt") == 0;
     }
     if (count >= CASES_OF_WITNESS_MAX && open > 0) {
         json_decref(found);
         return NULL;
     }
     (void)json_object_set(found, "key", json_object_get(witness, "key"));
-    return json_array_append_new(look->cases, found) == 0 ? found : NULL;
+    return json_array_append_new(check->cases, found) == 0 ? found : NULL;
 }
 
 /* ---- statements ---- */
 
-static bool is_of_school(const struct look *look, const struct checkpoint *checkpoint)
+static bool is_of_school(const struct school_check *check, const struct checkpoint *checkpoint)
 {
-    return checkpoint->school == look->options->school &&
-        memcmp(checkpoint->cluster, look->options->cluster, UUID_SIZE) == 0;
+    return checkpoint->school == check->options->school &&
+        memcmp(checkpoint->cluster, check->options->cluster, UUID_SIZE) == 0;
 }
 
 /* A cosignature from the future would hide a silence and end later alarms, so it has to wait. */
 static void take_cosignature(
-    const struct look *look, json_t *witness, const struct note_key *key, const char *note)
+    const struct school_check *check, json_t *witness, const struct note_key *key, const char *note)
 {
     struct checkpoint checkpoint;
     struct error err;
     int64_t time;
     if (checkpoint_open_cosigned(bytes_of_text(note), key, &checkpoint, &time, &err) == STATUS_OK &&
-        is_of_school(look, &checkpoint) && time <= look->options->now + CLOCKS_APART_S &&
-        (time > look_number(witness, "signedAt") ||
-            (time == look_number(witness, "signedAt") &&
-                checkpoint.size > (uint64_t)look_number(witness, "size")))) {
+        is_of_school(check, &checkpoint) && time <= check->options->now + CLOCKS_APART_S &&
+        (time > school_check_number(witness, "signedAt") ||
+            (time == school_check_number(witness, "signedAt") &&
+                checkpoint.size > (uint64_t)school_check_number(witness, "size")))) {
         (void)json_object_set_new(witness, "cosigned", json_string(note));
-        look_set(witness, "signedAt", time);
-        look_set(witness, "size", (json_int_t)checkpoint.size);
+        school_check_set(witness, "signedAt", time);
+        school_check_set(witness, "size", (json_int_t)checkpoint.size);
     }
 }
 
 static void take_alarm(
-    struct look *look, const json_t *witness, const struct note_key *key, const char *note)
+    struct school_check *check, const json_t *witness, const struct note_key *key, const char *note)
 {
     struct witness_alarm alarm;
     struct error err;
     int64_t time;
     if (alarm_open(bytes_of_text(note), key, &alarm, &time, &err) != STATUS_OK ||
-        !is_of_school(look, &alarm.shown)) {
+        !is_of_school(check, &alarm.shown)) {
         return;
     }
-    json_t *kept = keep_case(look, witness, statements_case("witness", &alarm), alarm.raised);
-    if (kept != NULL && time > look_number(kept, "signedAt")) {
-        look_set(kept, "signedAt", time);
+    json_t *kept = keep_case(check, witness, statements_case("witness", &alarm), alarm.raised);
+    if (kept != NULL && time > school_check_number(kept, "signedAt")) {
+        school_check_set(kept, "signedAt", time);
         (void)json_object_set_new(kept, "note", json_string(note));
     }
 }
 
-static void note_stranger(struct look *look, const char *line)
+static void note_stranger(struct school_check *check, const char *line)
 {
     struct note_key key;
     struct error err;
-    if (find_witness(look, line) != NULL || json_array_size(look->strangers) >= STRANGERS_MAX ||
+    if (find_witness(check, line) != NULL || json_array_size(check->strangers) >= STRANGERS_MAX ||
         note_key_parse(bytes_of_text(line), &key, &err) != STATUS_OK) {
         return;
     }
-    for (size_t i = 0; i < json_array_size(look->strangers); i++) {
-        if (strcmp(json_string_value(json_array_get(look->strangers, i)), key.name) == 0) {
+    for (size_t i = 0; i < json_array_size(check->strangers); i++) {
+        if (strcmp(json_string_value(json_array_get(check->strangers, i)), key.name) == 0) {
             return;
         }
     }
-    (void)json_array_append_new(look->strangers, json_string(key.name));
+    (void)json_array_append_new(check->strangers, json_string(key.name));
 }
 
 /* The key that a statement names is not believed: each one is tried with each recorded key. */
-void statements_take(struct look *look, const Zhurnal__V1__GetProofResponse *reply)
+void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResponse *reply)
 {
-    for (size_t i = 0; i < json_array_size(look->witnesses); i++) {
-        json_t *witness = json_array_get(look->witnesses, i);
+    for (size_t i = 0; i < json_array_size(check->witnesses); i++) {
+        json_t *witness = json_array_get(check->witnesses, i);
         struct note_key key;
         struct error err;
-        if (note_key_parse(bytes_of_text(look_text(witness, "key")), &key, &err) != STATUS_OK) {
+        if (note_key_parse(bytes_of_text(school_check_text(witness, "key")), &key, &err) !=
+            STATUS_OK) {
             continue;
         }
         for (size_t k = 0; k < reply->n_witnesses; k++) {
-            take_cosignature(look, witness, &key, reply->witnesses[k]->cosigned);
-            take_alarm(look, witness, &key, reply->witnesses[k]->alarm);
+            take_cosignature(check, witness, &key, reply->witnesses[k]->cosigned);
+            take_alarm(check, witness, &key, reply->witnesses[k]->alarm);
         }
     }
     for (size_t k = 0; k < reply->n_witnesses; k++) {
-        note_stranger(look, reply->witnesses[k]->key);
+        note_stranger(check, reply->witnesses[k]->key);
     }
 }
 
@@ -209,13 +211,14 @@ void statements_take(struct look *look, const Zhurnal__V1__GetProofResponse *rep
 
 /* What the fresh nodes say to a cosigned checkpoint: the gravest word. False: none has answered.
  * Without the leaves, a difference across a recovery can only be called lost. */
-static bool prove(struct look *look, const struct checkpoint *cosigned, enum witness_word *gravest)
+static bool prove(
+    struct school_check *check, const struct checkpoint *cosigned, enum witness_word *gravest)
 {
     bool is_answered = false;
     *gravest = WITNESS_SAME;
     for (unsigned place = 0; place < CONTACTS_NODES_MAX; place++) {
         const Zhurnal__V1__GetProofResponse *reply =
-            look->is_fresh[place] ? look_ask_proof(look, place, cosigned->size, 0) : NULL;
+            check->is_fresh[place] ? school_check_ask_proof(check, place, cosigned->size, 0) : NULL;
         struct checkpoint served;
         if (reply == NULL || !proof_reply_checkpoint(reply, &served)) {
             continue;
@@ -232,13 +235,13 @@ static bool prove(struct look *look, const struct checkpoint *cosigned, enum wit
 
 /* A forger may show a witness an old tree for ever, which it then cosigns each hour. So the
  * cosignature confirms no later time than that at which the portal saw the next entry. */
-static void count_cosignature(const struct look *look, json_t *witness, uint64_t size)
+static void count_cosignature(const struct school_check *check, json_t *witness, uint64_t size)
 {
-    int64_t time = look_number(witness, "signedAt");
-    int64_t next = witness_times_seen(&look->kept, size + 1);
+    int64_t time = school_check_number(witness, "signedAt");
+    int64_t next = witness_times_seen(&check->kept, size + 1);
     json_t *days = json_object_get(witness, "days");
     time = next != 0 && next < time ? next : time;
-    look_set(witness, "confirmedAt", time);
+    school_check_set(witness, "confirmedAt", time);
     size_t count = json_array_size(days);
     if (count == 0 || json_integer_value(json_array_get(days, count - 1)) < time / S_IN_DAY) {
         (void)json_array_append_new(days, json_integer(time / S_IN_DAY));
@@ -248,60 +251,60 @@ static void count_cosignature(const struct look *look, json_t *witness, uint64_t
     }
 }
 
-static void check_witness(struct look *look, json_t *witness)
+static void check_witness(struct school_check *check, json_t *witness)
 {
-    struct witness_alarm alarm = {.raised = look->options->now};
+    struct witness_alarm alarm = {.raised = check->options->now};
     struct checkpoint cosigned;
     struct error err;
-    int64_t time = look_number(witness, "signedAt");
+    int64_t time = school_check_number(witness, "signedAt");
     (void)json_object_del(witness, "confirmedAt");
-    if (checkpoint_parse(bytes_of_text(look_text(witness, "cosigned")), &cosigned, &err) !=
+    if (checkpoint_parse(bytes_of_text(school_check_text(witness, "cosigned")), &cosigned, &err) !=
             STATUS_OK ||
-        !prove(look, &cosigned, &alarm.word)) {
+        !prove(check, &cosigned, &alarm.word)) {
         return;
     }
     if (alarm.word == WITNESS_SAME) {
-        count_cosignature(look, witness, cosigned.size);
-    } else if (alarm.word != WITNESS_BEHIND || look->options->now - time >= BEHIND_S) {
+        count_cosignature(check, witness, cosigned.size);
+    } else if (alarm.word != WITNESS_BEHIND || check->options->now - time >= BEHIND_S) {
         /* The witness has signed a history that is not served. That is as good as its alarm, which
          * a forger may keep from the nodes. */
         alarm.held = cosigned.size;
         alarm.seen = time;
-        json_t *kept = keep_case(look, witness, statements_case("cosignature", &alarm), time);
+        json_t *kept = keep_case(check, witness, statements_case("cosignature", &alarm), time);
         (void)json_object_set(kept, "note", json_object_get(witness, "cosigned"));
     }
 }
 
 /* A witness ends its own alarm, by the cosignature that follows `witness --accept`. The head ends
  * what the portal has found, and the alarms of a witness that checks the school no more. */
-static void check_case(struct look *look, json_t *one)
+static void check_case(struct school_check *check, json_t *one)
 {
-    const json_t *witness = find_witness(look, look_text(one, "key"));
+    const json_t *witness = find_witness(check, school_check_text(one, "key"));
     bool is_alarm = has_text(one, "source", "witness");
-    bool is_of_head = !is_alarm || look_number(witness, "endedAt") != 0;
-    int64_t cosigned = look_number(witness, "signedAt");
+    bool is_of_head = !is_alarm || school_check_number(witness, "endedAt") != 0;
+    int64_t cosigned = school_check_number(witness, "signedAt");
     if (json_is_true(json_object_get(one, "closed"))) {
         return;
     }
-    if (is_alarm && cosigned > look_number(one, "signedAt")) {
-        if (look_number(one, "endedAt") == 0) {
-            look_set(one, "endedAt", cosigned);
+    if (is_alarm && cosigned > school_check_number(one, "signedAt")) {
+        if (school_check_number(one, "endedAt") == 0) {
+            school_check_set(one, "endedAt", cosigned);
         }
-    } else if (is_of_head && look->options->outcome != NULL) {
-        look_set(one, "endedAt", look->options->now);
+    } else if (is_of_head && check->options->outcome != NULL) {
+        school_check_set(one, "endedAt", check->options->now);
         (void)json_object_set_new(one, "closed", json_true());
-        look->has_closed = true;
+        check->has_closed = true;
     } else {
         (void)json_object_del(one, "endedAt");
     }
 }
 
-void statements_check(struct look *look)
+void statements_check(struct school_check *check)
 {
-    for (size_t i = 0; i < json_array_size(look->witnesses); i++) {
-        check_witness(look, json_array_get(look->witnesses, i));
+    for (size_t i = 0; i < json_array_size(check->witnesses); i++) {
+        check_witness(check, json_array_get(check->witnesses, i));
     }
-    for (size_t i = 0; i < json_array_size(look->cases); i++) {
-        check_case(look, json_array_get(look->cases, i));
+    for (size_t i = 0; i < json_array_size(check->cases); i++) {
+        check_case(check, json_array_get(check->cases, i));
     }
 }

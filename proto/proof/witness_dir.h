@@ -87,7 +87,7 @@ void witness_school_free(struct witness_school *kept);
 /* The alarm that is in force: of the open cases, the oldest with the gravest word. NULL: none. */
 const struct witness_case *witness_school_alarm(const struct witness_school *kept);
 
-/* ---- for witness_look.c ---- */
+/* ---- for witness_check.c ---- */
 
 /* Makes `copy` the one that is held, and leaves `copy` empty. With a signer, it cosigns the
  * checkpoint after the leaves are on the disk. It replaces held leaves only while a case is open.

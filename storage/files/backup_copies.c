@@ -124,7 +124,7 @@ static uint8_t *unseal(const struct stored_file *file, struct bytes copy, const 
     return NULL;
 }
 
-enum backup_copy_state backup_copies_look(
+enum backup_copy_state backup_copies_inspect(
     const struct backup_copies *copies, const struct stored_file *file)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -143,7 +143,7 @@ enum backup_copy_state backup_copies_read(const struct backup_copies *copies,
     char path[DIRECTORY_PATH_SIZE];
     uint8_t *copy;
     size_t size;
-    enum backup_copy_state state = backup_copies_look(copies, file);
+    enum backup_copy_state state = backup_copies_inspect(copies, file);
     if (state != COPY_GOOD || !path_of(copies->root, *file, path)) {
         return state;
     }

@@ -40,7 +40,7 @@ bool backup_copy_is_whole(bool sealed, const struct stored_file *file, struct by
 enum backup_copy_state { COPY_GOOD, COPY_MISSING, COPY_DAMAGED, COPY_DELETED, COPY_STATES };
 
 /* Looks only at the size. */
-enum backup_copy_state backup_copies_look(
+enum backup_copy_state backup_copies_inspect(
     const struct backup_copies *copies, const struct stored_file *file);
 /* Reads the copy from the disk. With a private key, or if it is not encrypted, the file's hash is
  * checked too, and *data gets its bytes, which the caller frees. Both pointers may be NULL. */

@@ -73,9 +73,9 @@ static struct backup_until look(int until, const int *minutes, size_t count)
         entry.recorded_at_ms = NOON_MS + (int64_t)minutes[i] * MINUTE_MS;
         struct record record = {.index = 2 * i + 1, .kind = RECORD_COMMAND};
         record.payload = bytes_of(payload, zhurnal__v1__entry__pack(&entry, payload));
-        backup_until_look(&found, &record);
+        backup_until_inspect(&found, &record);
         record = (struct record){.index = 2 * i + 2, .kind = RECORD_BARRIER};
-        backup_until_look(&found, &record);
+        backup_until_inspect(&found, &record);
     }
     backup_until_end(&found);
     return found;

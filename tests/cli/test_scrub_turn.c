@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { NODES = 5, TURN_MS = 60000, ACT = 50, LOOK_MS = 300 };
+enum { NODES = 5, TURN_MS = 60000, ACT = 50, POLL_MS = 300 };
 
 static const int64_t NOW_MS = 1790000000000;
 
@@ -44,26 +44,26 @@ static struct cluster *well_cluster(unsigned count)
 }
 
 /* What the machine of this node sees at the true time now_ms. Each clock is so much ahead. */
-static struct scrub_look look_of(
+static struct scrub_view look_of(
     struct cluster *c, unsigned own, int64_t now_ms, const int64_t ahead_ms[NODES])
 {
     for (unsigned i = 0; i < c->count; i++) {
         c->answers[i].machine_clock_ms = now_ms + ahead_ms[i];
         c->nodes[i] = (struct health_node){.status = &c->answers[(own + i) % c->count]};
     }
-    return (struct scrub_look){.nodes = c->nodes,
+    return (struct scrub_view){.nodes = c->nodes,
         .count = c->count,
         .health = &c->health,
-        .began_ms = now_ms + ahead_ms[own] - LOOK_MS,
+        .began_ms = now_ms + ahead_ms[own] - POLL_MS,
         .ended_ms = now_ms + ahead_ms[own]};
 }
 
 static const int64_t exact[NODES];
 
-static struct scrub_look look_in_turn(struct cluster *c)
+static struct scrub_view look_in_turn(struct cluster *c)
 {
-    const struct scrub_look early = look_of(c, 0, NOW_MS, exact);
-    return look_of(c, 0, scrub_turn_next(&early, TURN_MS, NOW_MS) + LOOK_MS, exact);
+    const struct scrub_view early = look_of(c, 0, NOW_MS, exact);
+    return look_of(c, 0, scrub_turn_next(&early, TURN_MS, NOW_MS) + POLL_MS, exact);
 }
 
 /* All machines look about once a second, for two rounds. */
@@ -74,9 +74,9 @@ static unsigned count_restarts(struct cluster *c, const int64_t ahead_ms[NODES])
     int64_t last_ms = 0;
     for (int64_t now_ms = NOW_MS; now_ms < NOW_MS + INT64_C(2) * NODES * TURN_MS; now_ms += 997) {
         for (unsigned own = 0; own < c->count; own++) {
-            const struct scrub_look look = look_of(c, own, now_ms, ahead_ms);
-            if (scrub_turn_check(&look, TURN_MS, NULL) == STATUS_OK) {
-                assert_true(own == last || now_ms - last_ms >= TURN_MS / 2 - LOOK_MS);
+            const struct scrub_view view = look_of(c, own, now_ms, ahead_ms);
+            if (scrub_turn_check(&view, TURN_MS, NULL) == STATUS_OK) {
+                assert_true(own == last || now_ms - last_ms >= TURN_MS / 2 - POLL_MS);
                 restarts += own != last;
                 last = own;
                 last_ms = now_ms;
@@ -107,21 +107,21 @@ static void each_member_gets_its_turn_within_one_round(void **state)
     (void)state;
     struct cluster *c = well_cluster(NODES);
     for (unsigned own = 0; own < NODES; own++) {
-        struct scrub_look look = look_of(c, own, NOW_MS, exact);
-        const int64_t next_ms = scrub_turn_next(&look, TURN_MS, NOW_MS);
+        struct scrub_view view = look_of(c, own, NOW_MS, exact);
+        const int64_t next_ms = scrub_turn_next(&view, TURN_MS, NOW_MS);
         assert_in_range(next_ms - NOW_MS, 1, NODES * TURN_MS);
-        look = look_of(c, own, next_ms + LOOK_MS, exact);
-        assert_int_equal(scrub_turn_check(&look, TURN_MS, NULL), STATUS_OK);
-        look.ended_ms += TURN_MS / 3; /* The answers were slow. */
-        assert_int_equal(scrub_turn_check(&look, TURN_MS, NULL), STATUS_BUSY);
+        view = look_of(c, own, next_ms + POLL_MS, exact);
+        assert_int_equal(scrub_turn_check(&view, TURN_MS, NULL), STATUS_OK);
+        view.ended_ms += TURN_MS / 3; /* The answers were slow. */
+        assert_int_equal(scrub_turn_check(&view, TURN_MS, NULL), STATUS_BUSY);
     }
 }
 
 static void a_single_node_needs_no_turn(void **state)
 {
     (void)state;
-    const struct scrub_look look = look_of(well_cluster(1), 0, NOW_MS + TURN_MS / 2, exact);
-    assert_int_equal(scrub_turn_check(&look, TURN_MS, NULL), STATUS_OK);
+    const struct scrub_view view = look_of(well_cluster(1), 0, NOW_MS + TURN_MS / 2, exact);
+    assert_int_equal(scrub_turn_check(&view, TURN_MS, NULL), STATUS_OK);
 }
 
 /* Returns the words for the trouble, or NULL if there is none with this number. */
@@ -172,11 +172,11 @@ static void no_node_is_restarted_while_a_member_is_not_well(void **state)
     for (unsigned number = 0; words != NULL; number++) {
         struct error err = {0};
         struct cluster *c = well_cluster(3);
-        const struct scrub_look look = look_in_turn(c);
+        const struct scrub_view view = look_in_turn(c);
         words = make_trouble(c, number);
-        assert_int_equal(scrub_turn_act(&look), ACT);
+        assert_int_equal(scrub_turn_act(&view), ACT);
         assert_int_equal(
-            scrub_turn_check(&look, TURN_MS, &err), words != NULL ? STATUS_UNAVAILABLE : STATUS_OK);
+            scrub_turn_check(&view, TURN_MS, &err), words != NULL ? STATUS_UNAVAILABLE : STATUS_OK);
         assert_true(words == NULL || strstr(err.text, words) != NULL);
     }
 }

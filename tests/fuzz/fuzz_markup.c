@@ -34,7 +34,7 @@ static void read_marks(
         struct marks_table table;
         marks_table_begin(&table, &walk, &found.at[i]);
         table.year_begins = YEAR_BEGINS;
-        marks_table_look(&table);
+        marks_table_inspect(&table);
         marks_table_read(&table, notes);
         for (size_t k = 0; k < table.count; k++) {
             const struct place place = table.at[k].place;

@@ -282,7 +282,7 @@ static void restart(struct portal *portal)
 static void claim(struct portal *portal)
 {
     const struct days_wait *wait = &portal->wait;
-    assert_true(unsent_days_look(&portal->unsent, &portal->wait));
+    assert_true(unsent_days_poll(&portal->unsent, &portal->wait));
     struct spool_batch spool = {.from_index = wait->progress_index,
         .through_index = wait->progress_index == 0 ? wait->seen_index : wait->index,
         .is_of_days = true,

@@ -59,7 +59,7 @@ void backup_fixture_copy_files(const struct backup_round *round)
         backup_lists_complete(&round->own, last, round->place.journal, &files, NULL), STATUS_OK);
     (void)backup_copies_clean(&copies);
     for (size_t i = 0; i < files.listed.count; i++) {
-        if (backup_copies_look(&copies, &files.listed.at[i]) != COPY_GOOD) {
+        if (backup_copies_inspect(&copies, &files.listed.at[i]) != COPY_GOOD) {
             write_copy(&copies, &files.listed.at[i], last->head.recipient);
         }
     }

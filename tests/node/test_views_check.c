@@ -68,17 +68,17 @@ static int tear_down(void **state)
 
 static void look(uint64_t now_ms)
 {
-    views_check_look(&f.check, &f.pool, now_ms);
+    views_check_poll(&f.check, &f.pool, now_ms);
     assert_int_equal(uv_run(&f.loop, UV_RUN_DEFAULT), 0);
 }
 
 static void small_views_are_read_at_one_mib_a_second(void **state)
 {
-    enum { LOOK_MS = 100 };
+    enum { POLL_MS = 100 };
     uint64_t now_ms = 0;
     (void)state;
     while (f.check.scan.rounds == 0) {
-        now_ms += LOOK_MS;
+        now_ms += POLL_MS;
         look(now_ms);
     }
     assert_in_range(now_ms, (SIZE_MIB - 1) * 1000, (SIZE_MIB + 1) * 1000);

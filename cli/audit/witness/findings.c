@@ -89,25 +89,25 @@ static json_t *case_to_json(const struct witness_case *one)
 }
 
 static void add_json(struct findings *findings, uint64_t school, const struct witness_school *kept,
-    const struct witness_finding *look)
+    const struct witness_finding *check)
 {
     const struct witness_case *alarm = witness_school_alarm(kept);
     json_t *cases = json_array();
     for (size_t i = 0; i < kept->case_count; i++) {
         (void)json_array_append_new(cases, case_to_json(&kept->cases[i]));
     }
-    bool differs = look != NULL && look->comparison.word != WITNESS_SAME;
+    bool differs = check != NULL && check->comparison.word != WITNESS_SAME;
     (void)json_array_append_new(findings->schools,
         json_pack("{sI ss? so sI sI so so}", "school", (json_int_t)school, "word",
-            look != NULL ? witness_word_text(look->comparison.word) : NULL, "entry",
-            differs ? json_integer((json_int_t)look->comparison.entry) : json_null(), "held",
+            check != NULL ? witness_word_text(check->comparison.word) : NULL, "entry",
+            differs ? json_integer((json_int_t)check->comparison.entry) : json_null(), "held",
             (json_int_t)kept->held.checkpoint.size, "added",
-            (json_int_t)(look != NULL ? look->added : 0), "alarm",
+            (json_int_t)(check != NULL ? check->added : 0), "alarm",
             alarm != NULL ? case_to_json(alarm) : json_null(), "cases", cases));
 }
 
-static void add_look(struct findings *findings, const char *dir, uint64_t school,
-    const struct witness_school *kept, const struct witness_finding *look)
+static void add_check(struct findings *findings, const char *dir, uint64_t school,
+    const struct witness_school *kept, const struct witness_finding *check)
 {
     char since[TIME_TEXT_SIZE];
     uint64_t held = kept->held.checkpoint.size;
@@ -116,39 +116,39 @@ static void add_look(struct findings *findings, const char *dir, uint64_t school
             "school %" PRIu64 ": %stell the head. When the cause is known, close the alarm:\n"
             "    zhurnalctl witness %s --school %" PRIu64 " --accept",
             school,
-            look != NULL && look->comparison.word == WITNESS_SAME
+            check != NULL && check->comparison.word == WITNESS_SAME
                 ? "the old history is shown again, but the alarm stays. So "
                 : "",
             dir, school);
-    } else if (look != NULL && look->accepted) {
+    } else if (check != NULL && check->accepted) {
         findings_add(findings, FINDING_OK,
             "school %" PRIu64 ": the alarm is closed. The witness continues from %" PRIu64
             " entries",
             school, held);
-    } else if (look != NULL && look->comparison.word == WITNESS_BEHIND) {
+    } else if (check != NULL && check->comparison.word == WITNESS_BEHIND) {
         findings_add(findings, FINDING_WARNING,
             "school %" PRIu64 ": the nodes are behind: entry %" PRIu64 " of %" PRIu64
             " is missing.\nIt has been missing since %s. After an hour this becomes an alarm.",
-            school, look->comparison.entry, held, when(look->behind_since, since));
-    } else if (look != NULL && look->added == held && held > 0) {
+            school, check->comparison.entry, held, when(check->behind_since, since));
+    } else if (check != NULL && check->added == held && held > 0) {
         findings_add(findings, FINDING_OK, "school %" PRIu64 ": first check, at %" PRIu64 " %s",
             school, held, held == 1 ? "entry" : "entries");
-    } else if (look != NULL) {
+    } else if (check != NULL) {
         findings_add(findings, FINDING_OK,
             "school %" PRIu64 ": %" PRIu64 " entries are unchanged, %" PRIu64 " new", school,
-            held - look->added, look->added);
+            held - check->added, check->added);
     }
 }
 
 void findings_add_school(struct findings *findings, const char *dir, uint64_t school,
-    const struct witness_school *kept, const struct witness_finding *look)
+    const struct witness_school *kept, const struct witness_finding *check)
 {
     for (size_t i = 0; i < kept->case_count; i++) {
         if (kept->cases[i].accepted == 0) {
             add_open_case(findings, dir, kept, &kept->cases[i]);
         }
     }
-    add_look(findings, dir, school, kept, look);
+    add_check(findings, dir, school, kept, check);
     for (size_t i = 0; i < kept->case_count; i++) {
         const struct witness_case *one = &kept->cases[i];
         char accepted[TIME_TEXT_SIZE];
@@ -159,7 +159,7 @@ void findings_add_school(struct findings *findings, const char *dir, uint64_t sc
                 when(one->accepted, accepted));
         }
     }
-    add_json(findings, school, kept, look);
+    add_json(findings, school, kept, check);
 }
 
 /* ---- printing ---- */

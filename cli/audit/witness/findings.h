@@ -5,7 +5,7 @@
 #ifndef CLI_AUDIT_WITNESS_FINDINGS_H
 #define CLI_AUDIT_WITNESS_FINDINGS_H
 
-#include "proto/proof/witness_look.h"
+#include "proto/proof/witness_check.h"
 
 #include <jansson.h>
 
@@ -24,7 +24,7 @@ void findings_add(struct findings *findings, enum finding_level level, const cha
 
 /* Adds all that is to say about a school after the looks. `look` is NULL if no node was seen. */
 void findings_add_school(struct findings *findings, const char *dir, uint64_t school,
-    const struct witness_school *kept, const struct witness_finding *look);
+    const struct witness_school *kept, const struct witness_finding *check);
 
 /* Prints and frees them. key is the witness's public key, or NULL. Returns the exit code. */
 int findings_end(struct findings *findings, bool json, const char *key);

@@ -292,14 +292,14 @@ static bool is_known(const struct checkpoint *checkpoint, struct witness_school 
 static int look_at_nodes(struct round *round, struct witness_school *kept,
     struct witness_finding *gravest, struct error *err)
 {
-    struct witness_look look = {.school = round->school,
+    struct witness_check check = {.school = round->school,
         .log_keys = &round->home->log_keys,
         .signer = &round->home->signer,
         .now = round->home->now,
         .accept = round->accept,
         .ask = ask,
         .context = round};
-    memcpy(look.cluster, tls_context_identity(round->session->tls)->cluster, UUID_SIZE);
+    memcpy(check.cluster, tls_context_identity(round->session->tls)->cluster, UUID_SIZE);
     bool has_seen = false;
     int status = error_set(err, STATUS_UNAVAILABLE, "no node has answered");
     fetch_checkpoints(round);
@@ -308,7 +308,7 @@ static int look_at_nodes(struct round *round, struct witness_school *kept,
         if (has_seen && is_known(&round->nodes[round->at].checkpoint, kept, gravest)) {
             continue;
         }
-        status = witness_look(&look, kept, &finding, err);
+        status = witness_check(&check, kept, &finding, err);
         if (status == STATUS_IO || status == STATUS_FULL) {
             return status;
         }
@@ -320,7 +320,7 @@ static int look_at_nodes(struct round *round, struct witness_school *kept,
             *gravest = finding;
         }
         has_seen = true;
-        look.accept = false;
+        check.accept = false;
     }
     return has_seen ? STATUS_OK : status;
 }

@@ -307,7 +307,7 @@ static int say_who_is_missing(const struct settings_round *round)
 int cert_list(const struct context *context)
 {
     static struct settings_round round;
-    revoked_nodes_allow(WAY_BACK_TO_LOOK);
+    revoked_nodes_allow(WAY_BACK_TO_READ);
     int code = settings_round_open(&round, context, false);
     if (code == EXIT_OK) {
         code = print_signed_settings(&round);

@@ -70,7 +70,7 @@ static void warn_of_slip(const struct settings_round *round, const struct identi
         (void)slip_guard_ending_portal(round, named->name, SLIP_WARNS);
     } else if (named->kind == IDENTITY_NODE && settings_round_has_member(round, named->node) &&
         leader_open(&cluster, &round->context) == EXIT_OK) {
-        (void)leader_look(&cluster);
+        (void)leader_view(&cluster);
         (void)slip_guard_ending_node(&cluster, named->node, SLIP_WARNS);
         leader_close(&cluster);
     }

@@ -86,7 +86,7 @@ static void settle_months(struct tables *t)
 {
     struct lists *l = t->l;
     struct marks_table *table = &t->table;
-    marks_table_look(table);
+    marks_table_inspect(table);
     if (table->needs_month) {
         for (unsigned month = 1; month <= MONTHS; month++) {
             shown_offer(
@@ -103,7 +103,7 @@ static void settle_months(struct tables *t)
                     "выделите их строку и нажмите «Месяцы»"),
                 .shared_by = t->shown->key});
         table->month = value != NULL ? (unsigned)strtoul(value, NULL, DECIMAL) : 0;
-        marks_table_look(table);
+        marks_table_inspect(table);
     }
     if (table->has_odd_months) {
         struct job_choice *choices = NULL;

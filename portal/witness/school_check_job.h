@@ -1,16 +1,16 @@
 /* What the files of this folder share: a look while it is made. */
-#ifndef PORTAL_WITNESS_LOOK_JOB_H
-#define PORTAL_WITNESS_LOOK_JOB_H
+#ifndef PORTAL_WITNESS_SCHOOL_CHECK_JOB_H
+#define PORTAL_WITNESS_SCHOOL_CHECK_JOB_H
 
-#include "portal/witness/look.h"
 #include "portal/witness/proof_reply.h"
+#include "portal/witness/school_check.h"
 #include "proto/proof/witness_dir.h"
 #include "proto/proof/witness_files.h"
 
 #include <jansson.h>
 
-struct look {
-    const struct look_options *options;
+struct school_check {
+    const struct school_check_options *options;
     struct note_keys log_keys;
     struct witness_school kept;
     /* The file portal.json in the school's folder. `witnesses` has all that the journal has ever
@@ -36,22 +36,23 @@ struct look {
 };
 
 /* Asks one node. The reply lives until the next call. NULL: the call failed. */
-const void *look_ask(struct look *look, unsigned place, struct nodes_question question);
+const void *school_check_ask(
+    struct school_check *check, unsigned place, struct nodes_question question);
 /* The same for GetProof, at a node that must be fresh. */
-const Zhurnal__V1__GetProofResponse *look_ask_proof(
-    struct look *look, unsigned place, uint64_t old_size, uint64_t leaves_from);
+const Zhurnal__V1__GetProofResponse *school_check_ask_proof(
+    struct school_check *check, unsigned place, uint64_t old_size, uint64_t leaves_from);
 
 /* 0 and "" where the member is missing. */
-static inline json_int_t look_number(const json_t *object, const char *name)
+static inline json_int_t school_check_number(const json_t *object, const char *name)
 {
     return json_integer_value(json_object_get(object, name));
 }
-static inline const char *look_text(const json_t *object, const char *name)
+static inline const char *school_check_text(const json_t *object, const char *name)
 {
     const char *text = json_string_value(json_object_get(object, name));
     return text != NULL ? text : "";
 }
-static inline void look_set(json_t *object, const char *name, json_int_t number)
+static inline void school_check_set(json_t *object, const char *name, json_int_t number)
 {
     (void)json_object_set_new(object, name, json_integer(number));
 }
@@ -59,17 +60,17 @@ static inline void look_set(json_t *object, const char *name, json_int_t number)
 /* ---- statements.c ---- */
 
 /* Adds the witnesses and audits that this node lists. False: it has not answered. */
-bool statements_list_witnesses(struct look *look, unsigned place);
+bool statements_list_witnesses(struct school_check *check, unsigned place);
 /* Takes what a node holds. It may have been written by anybody. */
-void statements_take(struct look *look, const Zhurnal__V1__GetProofResponse *reply);
+void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResponse *reply);
 /* Asks for the proof of each witness's newest cosignature, and ends the cases that are over. */
-void statements_check(struct look *look);
+void statements_check(struct school_check *check);
 /* An alarm as a case of the report. NULL: out of memory. */
 json_t *statements_case(const char *source, const struct witness_alarm *alarm);
 
 /* ---- named_entry.c ---- */
 
 /* What the entry with this school_index says today, without texts. NULL: it cannot be read. */
-json_t *named_entry_find(struct look *look, uint64_t school_index);
+json_t *named_entry_find(struct school_check *check, uint64_t school_index);
 
 #endif

@@ -4,8 +4,8 @@
  *
  * It waits for the nodes and the disk. Threads: any but the loop's, and one at a time for a school.
  */
-#ifndef PORTAL_WITNESS_LOOK_H
-#define PORTAL_WITNESS_LOOK_H
+#ifndef PORTAL_WITNESS_SCHOOL_CHECK_H
+#define PORTAL_WITNESS_SCHOOL_CHECK_H
 
 #include "base/uuid.h"
 #include "portal/common/nodes_blocking.h"
@@ -13,9 +13,9 @@
 
 struct json_t; /* jansson's. */
 
-enum { LOOK_SILENCE_S = 86400 }; /* A witness that has confirmed nothing newer is silent. */
+enum { SCHOOL_CHECK_SILENCE_S = 86400 }; /* A witness that has confirmed nothing newer is silent. */
 
-struct look_options {
+struct school_check_options {
     struct nodes_blocking *caller;
     const char *directory; /* What the portal remembers of the cluster's schools. */
     const struct note_keys *log_keys;
@@ -27,6 +27,6 @@ struct look_options {
 };
 
 /* The caller releases the report. NULL: out of memory. What else fails stands in the report. */
-struct json_t *look_at_school(const struct look_options *options);
+struct json_t *school_check_run(const struct school_check_options *options);
 
 #endif

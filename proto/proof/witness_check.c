@@ -1,4 +1,4 @@
-#include "proto/proof/witness_look.h"
+#include "proto/proof/witness_check.h"
 
 #include "proto/proof/witness_times.h"
 
@@ -7,17 +7,17 @@
 /* ---- fetching ---- */
 
 /* Takes the checkpoint and the recoveries of an answer. */
-static int take_head(const struct witness_look *look, const struct witness_answer *answer,
+static int take_head(const struct witness_check *check, const struct witness_answer *answer,
     struct witness_copy *shown, struct error *err)
 {
     struct signed_note note;
-    int status = checkpoint_open(answer->checkpoint, look->log_keys, &shown->checkpoint, err);
+    int status = checkpoint_open(answer->checkpoint, check->log_keys, &shown->checkpoint, err);
     status = status != STATUS_OK ? status : signed_note_parse(answer->checkpoint, &note, err);
     if (status != STATUS_OK) {
         return status;
     }
-    if (shown->checkpoint.school != look->school ||
-        memcmp(shown->checkpoint.cluster, look->cluster, UUID_SIZE) != 0) {
+    if (shown->checkpoint.school != check->school ||
+        memcmp(shown->checkpoint.cluster, check->cluster, UUID_SIZE) != 0) {
         return error_set(err, STATUS_INVALID, "the checkpoint is of another school or cluster");
     }
     if (shown->checkpoint.size > WITNESS_ENTRIES_MAX ||
@@ -27,7 +27,7 @@ static int take_head(const struct witness_look *look, const struct witness_answe
             WITNESS_ENTRIES_MAX, WITNESS_RECOVERIES_MAX);
     }
     /* Other lines are dropped, because a node could add one that spoils the cosignature. */
-    if (signed_note_keep(&note, look->log_keys, &shown->note) != STATUS_OK ||
+    if (signed_note_keep(&note, check->log_keys, &shown->note) != STATUS_OK ||
         buffer_append(&shown->recoveries, answer->history.recoveries,
             answer->history.recovery_count * sizeof(struct proof_recovery)) != STATUS_OK) {
         return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
@@ -38,14 +38,14 @@ static int take_head(const struct witness_look *look, const struct witness_answe
 /* Fetches a checkpoint, and its leaves after those that are `known`. *fits says whether they give
  * its root together. The tree may grow meanwhile: the first answer's checkpoint counts. A history
  * that is shorter than a known one with blocks never fits. */
-static int fetch_after(const struct witness_look *look, const struct witness_copy *known,
+static int fetch_after(const struct witness_check *check, const struct witness_copy *known,
     struct witness_copy *shown, bool *fits, struct error *err)
 {
     struct witness_answer answer = {0};
     const uint64_t skipped = witness_copy_skipped(known);
     witness_copy_free(shown);
-    int status = look->ask(look->context, known->checkpoint.size + 1, &answer, err);
-    status = status != STATUS_OK ? status : take_head(look, &answer, shown, err);
+    int status = check->ask(check->context, known->checkpoint.size + 1, &answer, err);
+    status = status != STATUS_OK ? status : take_head(check, &answer, shown, err);
     if (status != STATUS_OK || (skipped > 0 && shown->checkpoint.size < known->checkpoint.size)) {
         return status;
     }
@@ -67,7 +67,7 @@ static int fetch_after(const struct witness_look *look, const struct witness_cop
         }
         const uint64_t count = skipped + shown->leaves.size / SHA256_SIZE;
         if (round > 0) {
-            status = look->ask(look->context, count + 1, &answer, err);
+            status = check->ask(check->context, count + 1, &answer, err);
         }
         more = answer.history.leaves;
         if (status == STATUS_OK && (more.size == 0 || more.size % SHA256_SIZE != 0)) {
@@ -81,17 +81,17 @@ static int fetch_after(const struct witness_look *look, const struct witness_cop
 }
 
 /* Both histories keep their blocks only if the shown one continues the held one. */
-static int fetch(const struct witness_look *look, struct witness_school *kept,
+static int fetch(const struct witness_check *check, struct witness_school *kept,
     struct witness_copy *shown, struct error *err)
 {
     bool fits = false;
-    int status = fetch_after(look, &kept->held, shown, &fits, err);
+    int status = fetch_after(check, &kept->held, shown, &fits, err);
     if (status == STATUS_OK && !fits && kept->held.blocks.size > 0) {
         status = witness_school_read_rest(kept, err);
-        status = status != STATUS_OK ? status : fetch_after(look, &kept->held, shown, &fits, err);
+        status = status != STATUS_OK ? status : fetch_after(check, &kept->held, shown, &fits, err);
     }
     if (status == STATUS_OK && !fits) {
-        status = fetch_after(look, &(struct witness_copy){0}, shown, &fits, err);
+        status = fetch_after(check, &(struct witness_copy){0}, shown, &fits, err);
     }
     if (status == STATUS_OK && !fits) {
         return error_set(err, STATUS_CORRUPT,
@@ -105,7 +105,7 @@ static int fetch(const struct witness_look *look, struct witness_school *kept,
 
 /* Finds out whether an open case has reported this history already. The witness goes on watching
  * that history, so that an alarm gives no cover for a second change. */
-static int is_reported(const struct witness_look *look, const struct witness_school *kept,
+static int is_reported(const struct witness_check *check, const struct witness_school *kept,
     const struct witness_copy *shown, enum witness_word word, bool *reported, struct error *err)
 {
     struct proof_history now = witness_copy_history(shown);
@@ -121,7 +121,7 @@ static int is_reported(const struct witness_look *look, const struct witness_sch
             struct proof_history then = witness_copy_history(&earlier);
             uint64_t differs = comparison_of(&then, &now).entry;
             /* A node that lags shows nothing new. But nobody accepts a cut that he has not seen. */
-            *reported = differs == 0 || (differs > shown->checkpoint.size && !look->accept);
+            *reported = differs == 0 || (differs > shown->checkpoint.size && !check->accept);
             if (differs == 0 && now.leaves.size > then.leaves.size) {
                 status =
                     witness_school_extend_shown(kept, one->number, shown, then.leaves.size, err);
@@ -132,7 +132,7 @@ static int is_reported(const struct witness_look *look, const struct witness_sch
     return status;
 }
 
-static int raise_alarm(const struct witness_look *look, struct witness_school *kept,
+static int raise_alarm(const struct witness_check *check, struct witness_school *kept,
     const struct witness_copy *shown, struct witness_finding *finding, struct error *err)
 {
     struct witness_alarm alarm = {.word = finding->comparison.word,
@@ -140,31 +140,31 @@ static int raise_alarm(const struct witness_look *look, struct witness_school *k
         .differing = finding->comparison.differing,
         .held = kept->held.checkpoint.size,
         .seen = witness_times_seen(kept, finding->comparison.entry),
-        .raised = look->now,
+        .raised = check->now,
         .shown = shown->checkpoint};
     int status = witness_school_open_case(kept, &alarm, shown, err);
     finding->raised = status == STATUS_OK;
     return status;
 }
 
-static int agree(const struct witness_look *look, struct witness_school *kept,
+static int agree(const struct witness_check *check, struct witness_school *kept,
     struct witness_copy *shown, struct witness_finding *finding, struct error *err)
 {
     bool in_alarm = witness_school_alarm(kept) != NULL;
     uint64_t differs = finding->comparison.entry;
     uint64_t same = differs != 0 ? differs - 1 : kept->held.checkpoint.size;
-    const struct note_signer *signer = in_alarm && !look->accept ? NULL : look->signer;
-    int status = witness_school_hold(kept, shown, signer, look->now, err);
+    const struct note_signer *signer = in_alarm && !check->accept ? NULL : check->signer;
+    int status = witness_school_hold(kept, shown, signer, check->now, err);
     status = status != STATUS_OK ? status : witness_school_not_behind(kept, err);
-    if (status == STATUS_OK && in_alarm && look->accept) {
-        status = witness_school_accept(kept, look->now, err);
+    if (status == STATUS_OK && in_alarm && check->accept) {
+        status = witness_school_accept(kept, check->now, err);
         finding->accepted = status == STATUS_OK;
     }
     finding->added = status == STATUS_OK ? finding->shown.size - same : 0;
     return status;
 }
 
-static int validate(const struct witness_look *look, struct witness_school *kept,
+static int validate(const struct witness_check *check, struct witness_school *kept,
     struct witness_copy *shown, struct witness_finding *finding, struct error *err)
 {
     struct proof_history held = witness_copy_history(&kept->held);
@@ -173,35 +173,35 @@ static int validate(const struct witness_look *look, struct witness_school *kept
     finding->comparison = comparison_of(&held, &now);
     enum witness_word word = finding->comparison.word;
     if (word == WITNESS_SAME) {
-        return agree(look, kept, shown, finding, err);
+        return agree(check, kept, shown, finding, err);
     }
     if (word == WITNESS_BEHIND) {
-        int status = witness_school_behind(kept, look->now, &finding->behind_since, err);
-        if (status != STATUS_OK || look->now - finding->behind_since < WITNESS_BEHIND_SECONDS) {
+        int status = witness_school_behind(kept, check->now, &finding->behind_since, err);
+        if (status != STATUS_OK || check->now - finding->behind_since < WITNESS_BEHIND_SECONDS) {
             return status;
         }
     }
     bool reported = false;
-    int status = is_reported(look, kept, shown, word, &reported, err);
+    int status = is_reported(check, kept, shown, word, &reported, err);
     if (status == STATUS_OK && !reported) {
-        return raise_alarm(look, kept, shown, finding, err);
+        return raise_alarm(check, kept, shown, finding, err);
     }
-    return status == STATUS_OK && look->accept ? agree(look, kept, shown, finding, err) : status;
+    return status == STATUS_OK && check->accept ? agree(check, kept, shown, finding, err) : status;
 }
 
-int witness_look(const struct witness_look *look, struct witness_school *kept,
+int witness_check(const struct witness_check *check, struct witness_school *kept,
     struct witness_finding *finding, struct error *err)
 {
     *finding = (struct witness_finding){0};
     if (kept->held.note.size > 0 &&
-        memcmp(kept->held.checkpoint.cluster, look->cluster, UUID_SIZE) != 0) {
+        memcmp(kept->held.checkpoint.cluster, check->cluster, UUID_SIZE) != 0) {
         return error_set(err, STATUS_INVALID,
             "%s holds a school of another cluster: each cluster needs a directory of its own",
             kept->path);
     }
     struct witness_copy shown = {0};
-    int status = fetch(look, kept, &shown, err);
-    status = status != STATUS_OK ? status : validate(look, kept, &shown, finding, err);
+    int status = fetch(check, kept, &shown, err);
+    status = status != STATUS_OK ? status : validate(check, kept, &shown, finding, err);
     witness_copy_free(&shown);
     return status;
 }

@@ -1,6 +1,6 @@
 /* A witness and its directory, against a node that shows whatever a test wants. */
 #include "proto/proof/merkle.h"
-#include "proto/proof/witness_look.h"
+#include "proto/proof/witness_check.h"
 #include "proto/proof/witness_times.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"
@@ -17,7 +17,7 @@ struct fixture {
     struct tmpdir dir;
     struct note_signer log_signer, witness;
     struct note_keys log_keys;
-    struct witness_look look;
+    struct witness_check check;
     struct witness_school kept;
     struct witness_finding found;
     /* The node. */
@@ -82,25 +82,25 @@ static int read_anew(struct fixture *f)
 }
 
 /* Each look is a run of its own, a minute after the last. */
-static int try_look(struct fixture *f, bool accept)
+static int try_check(struct fixture *f, bool accept)
 {
     assert_int_equal(read_anew(f), STATUS_OK);
-    f->look.now += MINUTE;
-    f->look.accept = accept;
+    f->check.now += MINUTE;
+    f->check.accept = accept;
     f->first_sent = UINT64_MAX;
-    return witness_look(&f->look, &f->kept, &f->found, NULL);
+    return witness_check(&f->check, &f->kept, &f->found, NULL);
 }
 
-static void look(struct fixture *f, enum witness_word word, uint64_t entry)
+static void check(struct fixture *f, enum witness_word word, uint64_t entry)
 {
-    assert_int_equal(try_look(f, false), STATUS_OK);
+    assert_int_equal(try_check(f, false), STATUS_OK);
     assert_int_equal(f->found.comparison.word, word);
     assert_int_equal(f->found.comparison.entry, entry);
 }
 
 static bool accept_alarm(struct fixture *f)
 {
-    assert_int_equal(try_look(f, true), STATUS_OK);
+    assert_int_equal(try_check(f, true), STATUS_OK);
     assert_int_equal(read_anew(f), STATUS_OK);
     assert_int_equal(witness_school_alarm(&f->kept) == NULL, f->found.accepted);
     return f->found.accepted;
@@ -133,13 +133,13 @@ static int set_up(void **state)
     assert_non_null(f);
     *state = f;
     tmpdir_make(&f->dir);
-    checkpoint_key_name(f->look.cluster, name);
+    checkpoint_key_name(f->check.cluster, name);
     assert_int_equal(note_signer_make(&f->log_signer, name, NOTE_KEY_LOG, NULL), STATUS_OK);
     assert_int_equal(note_signer_make(&f->witness, "region", NOTE_KEY_WITNESS, NULL), STATUS_OK);
     f->log_keys = (struct note_keys){.count = 1, .keys = {f->log_signer.key}};
     f->school = SCHOOL;
     f->page = PAGE;
-    f->look = (struct witness_look){.school = SCHOOL,
+    f->check = (struct witness_check){.school = SCHOOL,
         .log_keys = &f->log_keys,
         .signer = &f->witness,
         .now = START,
@@ -147,7 +147,7 @@ static int set_up(void **state)
         .context = f};
     for (int i = 0; i < 2; i++) {
         write_entries(f, 10);
-        look(f, WITNESS_SAME, 0);
+        check(f, WITNESS_SAME, 0);
     }
     return 0;
 }
@@ -167,9 +167,9 @@ static void it_fetches_only_new_leaves_and_cosigns(void **state)
     struct fixture *f = *state;
     write_entries(f, 20);
     f->grows = true;
-    look(f, WITNESS_SAME, 0);
+    check(f, WITNESS_SAME, 0);
     assert_true(f->first_sent == 21 && f->found.added == 20 && f->size > 40);
-    assert_int_equal(cosigned_at(f), f->look.now);
+    assert_int_equal(cosigned_at(f), f->check.now);
     assert_int_equal(f->kept.held.checkpoint.size, 40);
     assert_true(witness_file_exists(f->kept.path, "checkpoints/2026-09-21"));
 }
@@ -180,20 +180,20 @@ static void it_names_the_first_changed_entry(void **state)
     int64_t before = cosigned_at(f);
     change(f, 12);
     change(f, 15);
-    look(f, WITNESS_CHANGED, 12);
+    check(f, WITNESS_CHANGED, 12);
     const struct witness_alarm *alarm = alarm_of(f);
     assert_true(alarm->entry == 12 && alarm->differing == 2 && alarm->held == 20);
-    assert_true(alarm->seen == START + 2 * MINUTE && alarm->raised == f->look.now);
+    assert_true(alarm->seen == START + 2 * MINUTE && alarm->raised == f->check.now);
     write_entries(f, 3);
-    look(f, WITNESS_CHANGED, 12);
+    check(f, WITNESS_CHANGED, 12);
     assert_true(!f->found.raised && f->kept.case_count == 1);
     assert_int_equal(cosigned_at(f), before);
 
     assert_true(accept_alarm(f));
-    assert_int_equal(cosigned_at(f), f->look.now);
+    assert_int_equal(cosigned_at(f), f->check.now);
     assert_int_equal(witness_times_seen(&f->kept, 11), START + 2 * MINUTE);
-    assert_int_equal(witness_times_seen(&f->kept, 12), f->look.now);
-    look(f, WITNESS_SAME, 0);
+    assert_int_equal(witness_times_seen(&f->kept, 12), f->check.now);
+    check(f, WITNESS_SAME, 0);
     assert_true(f->kept.case_count == 1 && f->kept.held.checkpoint.size == 23);
 }
 
@@ -202,10 +202,10 @@ static void a_recovery_explains_only_what_is_beyond_its_limit(void **state)
     struct fixture *f = *state;
     declare_recovery(f, 15);
     f->size = 15;
-    look(f, WITNESS_LOST, 16);
+    check(f, WITNESS_LOST, 16);
     assert_int_equal(alarm_of(f)->differing, 5);
     change(f, 15);
-    look(f, WITNESS_CHANGED, 15);
+    check(f, WITNESS_CHANGED, 15);
     assert_int_equal(alarm_of(f)->word, WITNESS_CHANGED);
 }
 
@@ -213,11 +213,11 @@ static void a_known_recovery_explains_nothing_until_it_is_taken_back(void **stat
 {
     struct fixture *f = *state;
     declare_recovery(f, 5);
-    look(f, WITNESS_SAME, 0);
+    check(f, WITNESS_SAME, 0);
     change(f, 9);
-    look(f, WITNESS_CHANGED, 9);
+    check(f, WITNESS_CHANGED, 9);
     f->recovery_count = 0; /* The cluster from before the recovery lives on. */
-    look(f, WITNESS_LOST, 9);
+    check(f, WITNESS_LOST, 9);
     assert_int_equal(alarm_of(f)->word, WITNESS_CHANGED);
 }
 
@@ -225,19 +225,19 @@ static void behind_is_an_alarm_after_an_hour(void **state)
 {
     struct fixture *f = *state;
     f->size = 18;
-    look(f, WITNESS_BEHIND, 19);
+    check(f, WITNESS_BEHIND, 19);
     f->size = 20;
-    f->look.now += WITNESS_BEHIND_SECONDS;
-    look(f, WITNESS_SAME, 0);
+    f->check.now += WITNESS_BEHIND_SECONDS;
+    check(f, WITNESS_SAME, 0);
     f->size = 19;
-    look(f, WITNESS_BEHIND, 20);
-    f->look.now += WITNESS_BEHIND_SECONDS - 2 * MINUTE;
-    assert_int_equal(try_look(f, true), STATUS_OK);
+    check(f, WITNESS_BEHIND, 20);
+    f->check.now += WITNESS_BEHIND_SECONDS - 2 * MINUTE;
+    assert_int_equal(try_check(f, true), STATUS_OK);
     assert_true(f->kept.case_count == 0 && f->kept.held.checkpoint.size == 20);
-    look(f, WITNESS_BEHIND, 20);
+    check(f, WITNESS_BEHIND, 20);
     assert_true(alarm_of(f)->word == WITNESS_BEHIND && alarm_of(f)->entry == 20);
     write_entries(f, 1);
-    look(f, WITNESS_CHANGED, 20);
+    check(f, WITNESS_CHANGED, 20);
     assert_int_equal(alarm_of(f)->word, WITNESS_CHANGED);
 }
 
@@ -245,12 +245,12 @@ static void only_a_person_ends_an_alarm(void **state)
 {
     struct fixture *f = *state;
     change(f, 3);
-    look(f, WITNESS_CHANGED, 3);
+    check(f, WITNESS_CHANGED, 3);
     change(f, 3);
-    look(f, WITNESS_SAME, 0);
+    check(f, WITNESS_SAME, 0);
     assert_true(alarm_of(f)->entry == 3 && cosigned_at(f) < alarm_of(f)->raised);
     assert_true(accept_alarm(f));
-    assert_int_equal(cosigned_at(f), f->look.now);
+    assert_int_equal(cosigned_at(f), f->check.now);
 }
 
 static void nobody_accepts_what_he_has_not_seen(void **state)
@@ -259,11 +259,11 @@ static void nobody_accepts_what_he_has_not_seen(void **state)
     change(f, 8);
     assert_false(accept_alarm(f));
     write_entries(f, 5);
-    look(f, WITNESS_CHANGED, 8);
+    check(f, WITNESS_CHANGED, 8);
     change(f, 23); /* The witness saw this entry only during the alarm. */
     assert_false(accept_alarm(f));
     f->size--;
-    look(f, WITNESS_CHANGED, 8);
+    check(f, WITNESS_CHANGED, 8);
     assert_int_equal(f->kept.case_count, 2);
     assert_false(accept_alarm(f));
     assert_true(accept_alarm(f));
@@ -275,16 +275,16 @@ static void a_bad_answer_teaches_nothing(void **state)
     int64_t before = cosigned_at(f);
     write_entries(f, 1);
     f->signs_another_root = true;
-    assert_int_equal(try_look(f, false), STATUS_CORRUPT);
+    assert_int_equal(try_check(f, false), STATUS_CORRUPT);
     f->signs_another_root = false;
     f->school++;
-    assert_int_equal(try_look(f, false), STATUS_INVALID);
+    assert_int_equal(try_check(f, false), STATUS_INVALID);
     f->school--;
     f->log_keys.count = 0;
-    assert_int_equal(try_look(f, false), STATUS_NOT_FOUND);
+    assert_int_equal(try_check(f, false), STATUS_NOT_FOUND);
     f->log_keys.count = 1;
-    f->look.cluster[0]++;
-    assert_int_equal(try_look(f, false), STATUS_INVALID);
+    f->check.cluster[0]++;
+    assert_int_equal(try_check(f, false), STATUS_INVALID);
     assert_true(cosigned_at(f) == before && f->kept.case_count == 0);
 }
 
@@ -295,26 +295,26 @@ static void it_cosigns_nothing_that_is_not_on_the_disk(void **state)
     write_entries(f, 5);
     /* The leaves are written, and then the next file fails, as in a crash. */
     assert_int_equal(mkdir(tmpdir_path(&f->dir, "77/.new"), 0700), 0);
-    assert_int_equal(try_look(f, false), STATUS_IO);
+    assert_int_equal(try_check(f, false), STATUS_IO);
     assert_true(cosigned_at(f) == before && f->kept.held.checkpoint.size == 20);
     assert_int_equal(rmdir(tmpdir_path(&f->dir, "77/.new")), 0);
     f->size = 20;
     write_entries(f, 2);
-    look(f, WITNESS_SAME, 0);
-    assert_true(cosigned_at(f) == f->look.now && f->kept.held.checkpoint.size == 22);
+    check(f, WITNESS_SAME, 0);
+    assert_true(cosigned_at(f) == f->check.now && f->kept.held.checkpoint.size == 22);
 }
 
 static void a_crash_while_accepting_keeps_the_old_history(void **state)
 {
     struct fixture *f = *state;
     change(f, 4);
-    look(f, WITNESS_CHANGED, 4);
+    check(f, WITNESS_CHANGED, 4);
     assert_int_equal(mkdir(tmpdir_path(&f->dir, "77/.new"), 0700), 0);
-    assert_int_equal(try_look(f, true), STATUS_IO);
+    assert_int_equal(try_check(f, true), STATUS_IO);
     assert_int_equal(rmdir(tmpdir_path(&f->dir, "77/.new")), 0);
-    look(f, WITNESS_CHANGED, 4);
+    check(f, WITNESS_CHANGED, 4);
     assert_true(accept_alarm(f));
-    look(f, WITNESS_SAME, 0);
+    check(f, WITNESS_SAME, 0);
 }
 
 static void a_damaged_directory_is_not_taken_for_a_new_one(void **state)
@@ -342,7 +342,7 @@ static void make_long(struct fixture *f)
 {
     f->page = WITNESS_BLOCK - 1;
     write_entries(f, LONG - f->size);
-    look(f, WITNESS_SAME, 0);
+    check(f, WITNESS_SAME, 0);
 }
 
 static void flip_byte(const struct fixture *f, const char *name, size_t at)
@@ -373,12 +373,12 @@ static void a_look_reads_only_the_end_of_a_long_history(void **state)
     for (size_t i = 0; i < sizeof news / sizeof *news; i++) {
         size_t held = f->size;
         write_entries(f, news[i]);
-        look(f, WITNESS_SAME, 0);
+        check(f, WITNESS_SAME, 0);
         assert_true(f->first_sent == held + 1 && f->found.added == news[i]);
         assert_in_range(f->kept.held.leaves.size / SHA256_SIZE, 1, WITNESS_BLOCK + news[i]);
         assert_whole(f);
     }
-    assert_int_equal(witness_times_seen(&f->kept, f->size), f->look.now);
+    assert_int_equal(witness_times_seen(&f->kept, f->size), f->check.now);
 }
 
 static void it_names_a_changed_entry_of_an_old_block(void **state)
@@ -386,12 +386,12 @@ static void it_names_a_changed_entry_of_an_old_block(void **state)
     struct fixture *f = *state;
     make_long(f);
     change(f, WITNESS_BLOCK + 3);
-    look(f, WITNESS_CHANGED, WITNESS_BLOCK + 3);
+    check(f, WITNESS_CHANGED, WITNESS_BLOCK + 3);
     assert_true(accept_alarm(f));
-    look(f, WITNESS_SAME, 0);
+    check(f, WITNESS_SAME, 0);
     assert_int_equal(witness_copy_skipped(&f->kept.held), BLOCKS * WITNESS_BLOCK);
     change(f, LONG);
-    look(f, WITNESS_CHANGED, LONG);
+    check(f, WITNESS_CHANGED, LONG);
     assert_true(accept_alarm(f));
     assert_whole(f);
 }
@@ -401,9 +401,9 @@ static void it_names_where_a_long_history_was_cut(void **state)
     struct fixture *f = *state;
     make_long(f);
     f->size = LONG - 1;
-    look(f, WITNESS_BEHIND, LONG);
+    check(f, WITNESS_BEHIND, LONG);
     f->size = 100;
-    look(f, WITNESS_BEHIND, 101);
+    check(f, WITNESS_BEHIND, 101);
 }
 
 static void looks_find_damage_in_each_old_block(void **state)
@@ -413,9 +413,9 @@ static void looks_find_damage_in_each_old_block(void **state)
     for (size_t block = 0; block < BLOCKS; block++) {
         size_t at = (block * WITNESS_BLOCK + 9) * SHA256_SIZE;
         flip_byte(f, "leaves", at);
-        for (int looks = 1; read_anew(f) == STATUS_OK; looks++) {
-            assert_true(looks < BLOCKS);
-            look(f, WITNESS_SAME, 0);
+        for (int checks = 1; read_anew(f) == STATUS_OK; checks++) {
+            assert_true(checks < BLOCKS);
+            check(f, WITNESS_SAME, 0);
         }
         assert_int_equal(read_anew(f), STATUS_CORRUPT);
         flip_byte(f, "leaves", at);
@@ -432,9 +432,9 @@ static void the_file_of_blocks_is_made_anew(void **state)
         } else {
             flip_byte(f, "blocks", 50);
         }
-        look(f, WITNESS_SAME, 0);
+        check(f, WITNESS_SAME, 0);
         assert_int_equal(witness_copy_skipped(&f->kept.held), 0);
-        look(f, WITNESS_SAME, 0);
+        check(f, WITNESS_SAME, 0);
         assert_int_equal(witness_copy_skipped(&f->kept.held), BLOCKS * WITNESS_BLOCK);
     }
 }
@@ -453,11 +453,11 @@ static void it_knows_when_it_saw_each_entry_after_many_looks(void **state)
     assert_int_equal(buffer_append(&lines, "179", 3), STATUS_OK); /* As after a crash. */
     assert_int_equal(witness_file_replace(f->kept.path, "seen", buffer_bytes(&lines), NULL), 0);
     write_entries(f, 1);
-    look(f, WITNESS_SAME, 0);
+    check(f, WITNESS_SAME, 0);
     for (int i = 1; i <= LOOKS; i++) {
         assert_int_equal(witness_times_seen(&f->kept, (uint64_t)i), START - LOOKS + i);
     }
-    assert_int_equal(witness_times_seen(&f->kept, f->size), f->look.now);
+    assert_int_equal(witness_times_seen(&f->kept, f->size), f->check.now);
     assert_int_equal(witness_times_seen(&f->kept, f->size + 1), 0);
     buffer_deinit(&lines);
 }

@@ -4,8 +4,8 @@
  * While an alarm is in force, the witness holds on to its old history and cosigns nothing.
  *
  * The call waits for the disk and for `ask`. Any thread, but one at a time for a school. */
-#ifndef PROTO_PROOF_WITNESS_LOOK_H
-#define PROTO_PROOF_WITNESS_LOOK_H
+#ifndef PROTO_PROOF_WITNESS_CHECK_H
+#define PROTO_PROOF_WITNESS_CHECK_H
 
 #include "proto/proof/witness_dir.h"
 
@@ -18,7 +18,7 @@ struct witness_answer {
         history; /* Only the leaves from `leaves_from` on, or the first of those. */
 };
 
-struct witness_look {
+struct witness_check {
     uint8_t cluster[UUID_SIZE];
     uint64_t school;
     const struct note_keys *log_keys;
@@ -46,7 +46,7 @@ struct witness_finding {
  * witness_school_alarm() whether an alarm is in force. An error means that the witness has learnt
  * nothing: `ask` or the disk failed, no log key has signed the checkpoint, or the leaves do not
  * give its root. After an error of the disk, read the school anew. */
-int witness_look(const struct witness_look *look, struct witness_school *kept,
+int witness_check(const struct witness_check *check, struct witness_school *kept,
     struct witness_finding *finding, struct error *err);
 
 #endif
