@@ -87,10 +87,10 @@ static bool reaches(const struct question *q, const struct fact *block)
 
 static bool counts(const struct question *q, const struct fact *fact)
 {
-    const struct fact *act = q->trial != NULL ? q->trial->act : NULL;
+    const struct fact *erasure_record = q->trial != NULL ? q->trial->erasure_record : NULL;
     return (fact->gone_index == 0 || (q->seen != 0 && fact->gone_index > q->seen)) &&
-        (act == NULL || fact->index < act->index ||
-            (fact->index == act->index && fact->event < act->event));
+        (erasure_record == NULL || fact->index < erasure_record->index ||
+            (fact->index == erasure_record->index && fact->event < erasure_record->event));
 }
 
 static uint8_t by_list(
@@ -249,7 +249,7 @@ enum coverage coverage_of_note(
 /* ---- all schools ---- */
 
 /* Each start asks this and the next. An act that a stale row hides is only carried out later. */
-uint64_t coverage_newest_act(struct txn *txn, struct journal *journal)
+uint64_t coverage_newest_erasure(struct txn *txn, struct journal *journal)
 {
     uint64_t index = 0;
     const char *begun = checked_glance_begin(txn);
@@ -259,17 +259,19 @@ uint64_t coverage_newest_act(struct txn *txn, struct journal *journal)
         struct facts facts;
         arena_init_in(&arena, JOURNAL_ARENA_LIMIT, &start);
         facts_init(&facts, txn, journal->facts, &arena, school);
-        const struct fact *act = blocks_newest(&facts, KIND(TEXTS_ERASED));
-        index = act != NULL && act->index > index ? act->index : index;
+        const struct fact *erasure_record = blocks_newest(&facts, KIND(TEXTS_ERASED));
+        index =
+            erasure_record != NULL && erasure_record->index > index ? erasure_record->index : index;
         arena_reset(&arena);
     }
     checked_glance_end(txn, begun);
     return index;
 }
 
-struct coverage_act coverage_act_after(struct txn *txn, struct journal *journal, uint64_t index)
+struct coverage_erasure coverage_erasure_after(
+    struct txn *txn, struct journal *journal, uint64_t index)
 {
-    struct coverage_act first = {0};
+    struct coverage_erasure first = {0};
     const char *begun = checked_glance_begin(txn);
     for (uint64_t school = 0; journal_next_school(txn, journal, &school);) {
         struct arena arena;
@@ -277,12 +279,14 @@ struct coverage_act coverage_act_after(struct txn *txn, struct journal *journal,
         arena_init(&arena, JOURNAL_ARENA_LIMIT);
         facts_init(&facts, txn, journal->facts, &arena, school);
         const struct fact *newest = blocks_newest(&facts, KIND(TEXTS_ERASED));
-        const struct fact_list acts = newest != NULL && newest->index > index
+        const struct fact_list erasure_records = newest != NULL && newest->index > index
             ? blocks_list(&facts, KIND(TEXTS_ERASED))
             : (struct fact_list){0};
-        FOR_EACH_FACT_WITH_HISTORY (act, acts) {
-            if (act->index > index && (first.index == 0 || act->index < first.index)) {
-                first = (struct coverage_act){act->index, clock_resets_time_of(&facts, act)};
+        FOR_EACH_FACT_WITH_HISTORY (erasure_record, erasure_records) {
+            if (erasure_record->index > index &&
+                (first.index == 0 || erasure_record->index < first.index)) {
+                first = (struct coverage_erasure){
+                    erasure_record->index, clock_resets_time_of(&facts, erasure_record)};
             }
         }
         arena_reset(&arena);

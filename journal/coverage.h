@@ -52,14 +52,15 @@ enum coverage coverage_of_note(
 /* ---- for whole records, of any school ---- */
 
 /* The index of the newest accepted TextsErased in the views, of any school. 0: there is none. */
-uint64_t coverage_newest_act(struct txn *txn, struct journal *journal);
+uint64_t coverage_newest_erasure(struct txn *txn, struct journal *journal);
 
 /* The first accepted TextsErased after this index, of any school. index 0: there is none. */
-struct coverage_act {
+struct coverage_erasure {
     uint64_t index;
     int64_t recorded_at_ms;
 };
-struct coverage_act coverage_act_after(struct txn *txn, struct journal *journal, uint64_t index);
+struct coverage_erasure coverage_erasure_after(
+    struct txn *txn, struct journal *journal, uint64_t index);
 
 struct coverage_parts {
     size_t count;       /* 0: all parts are open, or there are none. */
@@ -89,7 +90,8 @@ static inline enum coverage coverage_of_part(const struct coverage_parts *parts,
 struct coverage_trial {
     struct journal *journal;
     struct fact_list block; /* A fact for each id (facts/blocks.h). It need not be recorded. */
-    const struct fact *act; /* Only what was recorded before this one counts. NULL: all counts. */
+    const struct fact
+        *erasure_record; /* Only what was recorded before this one counts. NULL: all counts. */
 };
 
 struct coverage_tried {

@@ -12,20 +12,20 @@ enum { ENTRY_DRAFT = 1, DRAFT_EVENTS = 4, SCAN_RECORDS = 4000, SCAN_BYTES = 1 <<
 
 /* ---- is it due? ---- */
 
-int scrub_due(const struct log *log, struct journal *journal, uint64_t *act)
+int scrub_due(const struct log *log, struct journal *journal, uint64_t *erasure_record)
 {
     struct txn txn;
     txn_begin_read(&txn, &journal->views.env);
-    const uint64_t newest = coverage_newest_act(&txn, journal);
+    const uint64_t newest = coverage_newest_erasure(&txn, journal);
     txn_abort(&txn);
-    *act = txn.status == STATUS_OK && newest > log_scrubbed(log) ? newest : 0;
+    *erasure_record = txn.status == STATUS_OK && newest > log_scrubbed(log) ? newest : 0;
     return txn.status;
 }
 
-static bool has_act(const struct record *record)
+static bool has_erasure_record(const struct record *record)
 {
     struct bytes draft;
-    struct bytes act;
+    struct bytes erasure_record;
     struct wire_field field;
     if (!record_is_entry(record->kind) || !wire_first(record->payload, ENTRY_DRAFT, &draft)) {
         return false;
@@ -33,7 +33,7 @@ static bool has_act(const struct record *record)
     struct wire_reader reader = wire_reader_of(draft);
     while (wire_next(&reader, &field)) {
         if (field.number == DRAFT_EVENTS && field.type == WIRE_BYTES &&
-            wire_first(field.bytes, ZHURNAL__V1__EVENT__KIND_TEXTS_ERASED, &act)) {
+            wire_first(field.bytes, ZHURNAL__V1__EVENT__KIND_TEXTS_ERASED, &erasure_record)) {
             return true;
         }
     }
@@ -54,7 +54,7 @@ bool scrub_may_become_due(const struct log *log, uint64_t applied)
         reads = log_read_from(log, next, SCAN_RECORDS, SCAN_BYTES, &records, &count) == STATUS_OK &&
             count > 0;
         for (size_t i = 0; i < count && !found && next <= bounds.committed; i++, next++) {
-            found = has_act(&records[i]);
+            found = has_erasure_record(&records[i]);
         }
         free(records);
     }
@@ -81,7 +81,7 @@ static int erase(void *arg, struct record *record, struct error *err)
 {
     struct eraser *eraser = arg;
     struct scrub *scrub = eraser->scrub;
-    if (record->index >= scrub->act || !record_is_entry(record->kind)) {
+    if (record->index >= scrub->erasure_record || !record_is_entry(record->kind)) {
         return STATUS_OK; /* An act covers only entries before it. */
     }
     size_t count = 0;
@@ -123,8 +123,10 @@ static void tell_progress(void *arg, uint64_t done, uint64_t total)
 int scrub_copy(struct scrub *scrub, struct error *err)
 {
     struct eraser eraser = {.scrub = scrub};
-    const struct log_scrub plan = {
-        .scrubbed = scrub->act, .change = erase, .progress = tell_progress, .arg = &eraser};
+    const struct log_scrub plan = {.scrubbed = scrub->erasure_record,
+        .change = erase,
+        .progress = tell_progress,
+        .arg = &eraser};
     arena_init(&eraser.arena, JOURNAL_ARENA_LIMIT);
     txn_begin_read(&eraser.views, &scrub->journal->views.env);
     int status = log_scrub_copy(scrub->log, &plan, err);
@@ -148,11 +150,11 @@ static bool was_covered(void *context, size_t part)
 }
 
 /* Whether the record has a text that an act up to this index covers. */
-static bool has_text(
-    struct txn *views, struct journal *journal, const struct record *record, uint64_t act)
+static bool has_text(struct txn *views, struct journal *journal, const struct record *record,
+    uint64_t erasure_record)
 {
-    const struct fact after = {.index = act + 1};
-    const struct coverage_trial trial = {.journal = journal, .act = &after};
+    const struct fact after = {.index = erasure_record + 1};
+    const struct coverage_trial trial = {.journal = journal, .erasure_record = &after};
     struct tried_parts parts = {0};
     struct buffer payload = {0};
     struct arena arena;
@@ -172,14 +174,14 @@ static bool has_text(
 }
 
 /* The newest act between these two indexes. 0: there is none. */
-static uint64_t act_between(
+static uint64_t erasure_between(
     struct txn *views, struct journal *journal, uint64_t after, uint64_t before)
 {
     uint64_t found = 0;
-    uint64_t next = coverage_act_after(views, journal, after).index;
+    uint64_t next = coverage_erasure_after(views, journal, after).index;
     while (next != 0 && next < before) {
         found = next;
-        next = coverage_act_after(views, journal, next).index;
+        next = coverage_erasure_after(views, journal, next).index;
     }
     return found;
 }
@@ -191,13 +193,15 @@ int scrub_search_step(struct scrub_search *search, const struct log *log, struct
     size_t count = 0;
     if (search->next == 0) {
         search->next = 1;
-        return scrub_due(log, journal, &search->act);
+        return scrub_due(log, journal, &search->erasure_record);
     }
     const int status = log_read_from(log, search->next, SCAN_RECORDS, SCAN_BYTES, &records, &count);
     txn_begin_read(&views, &journal->views.env);
     for (size_t i = 0; i < count; i++, search->next++) {
-        while (search->next < search->act && has_text(&views, journal, &records[i], search->act)) {
-            search->act = act_between(&views, journal, log_scrubbed(log), search->act);
+        while (search->next < search->erasure_record &&
+            has_text(&views, journal, &records[i], search->erasure_record)) {
+            search->erasure_record =
+                erasure_between(&views, journal, log_scrubbed(log), search->erasure_record);
         }
     }
     txn_abort(&views);

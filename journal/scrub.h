@@ -9,7 +9,7 @@
 
 /* Sets *act to the index of the newest act that the views have applied, if that is above the
  * scrubbed index of the log, and otherwise to 0. Returns the status of the views. */
-int scrub_due(const struct log *log, struct journal *journal, uint64_t *act);
+int scrub_due(const struct log *log, struct journal *journal, uint64_t *erasure_record);
 
 /* True if a committed entry after the index `applied` and above the scrubbed index has a
  * TextsErased, so that a scrub may be due when the views have caught up. This reads those records,
@@ -19,7 +19,7 @@ bool scrub_may_become_due(const struct log *log, uint64_t applied);
 struct scrub {
     struct log *log;
     struct journal *journal;
-    uint64_t act;                                               /* From scrub_due(). */
+    uint64_t erasure_record;                                    /* From scrub_due(). */
     void (*progress)(void *arg, uint64_t done, uint64_t total); /* In records. May be NULL. */
     void *arg;
     uint64_t records, parts; /* So many were changed and erased. */
@@ -31,8 +31,9 @@ int scrub_copy(struct scrub *scrub, struct error *err);
 
 /* Looks for the newest act of which the records of a log hold no text. Zeroed at first. */
 struct scrub_search {
-    uint64_t act;  /* As far as the log was read. 0: there is none above the scrubbed index. */
-    uint64_t next; /* The search has ended when this index has reached `act`. */
+    uint64_t
+        erasure_record; /* As far as the log was read. 0: there is none above the scrubbed index. */
+    uint64_t next;      /* The search has ended when this index has reached `act`. */
 };
 
 /* Reads one more piece. It changes nothing, so any thread may call it while the node runs. */

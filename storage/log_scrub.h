@@ -44,7 +44,7 @@ int log_scrub_install(const char *path, struct error *err);
 /* Sets the scrubbed index of an open log whose files have never held the texts up to that act. Any
  * thread may call it. STATUS_PRECONDITION: a record was mended, or the log does not know the act as
  * committed. */
-int log_scrub_note_clean(const struct log *log, uint64_t act);
+int log_scrub_note_clean(const struct log *log, uint64_t erasure_record);
 
 /* Deletes what an interrupted scrub has left in this directory. */
 int log_scrub_clear(const char *path, struct error *err);

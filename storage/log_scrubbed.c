@@ -73,17 +73,17 @@ int log_scrubbed_delete(struct log_files *files)
 
 /* Earlier states of this database were clean too, so the file names the frame 0. The lock keeps a
  * mend waiting, which then deletes the file. Readers wait for this one flush too. */
-int log_scrub_note_clean(const struct log *log, uint64_t act)
+int log_scrub_note_clean(const struct log *log, uint64_t erasure_record)
 {
     struct log_files *files = log->files;
     int status = log_repaired(log) == 0 ? log_scrubbed_delete(files) : STATUS_PRECONDITION;
     (void)pthread_mutex_lock(&files->lock);
-    if (log->state->is_repaired || log->state->flushed.bounds.committed < act) {
+    if (log->state->is_repaired || log->state->flushed.bounds.committed < erasure_record) {
         status = STATUS_PRECONDITION;
     }
-    status = status == STATUS_OK ? log_scrubbed_write(files, act, 0) : status;
+    status = status == STATUS_OK ? log_scrubbed_write(files, erasure_record, 0) : status;
     if (status == STATUS_OK) {
-        atomic_store(&files->scrubbed, act);
+        atomic_store(&files->scrubbed, erasure_record);
     }
     (void)pthread_mutex_unlock(&files->lock);
     return status;

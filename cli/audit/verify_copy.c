@@ -110,8 +110,10 @@ static int describe_directory(struct verify_copy *copy)
         log_reader_open(&reader, &opened.log);
         const struct log_bounds bounds = log_bounds(&reader);
         /* The act of a scrub was committed, also if the log's own marker lags behind. */
-        const uint64_t act = log_scrubbed(&opened.log);
-        copy->last = act > bounds.committed && act <= bounds.last_index ? act : bounds.committed;
+        const uint64_t erasure_record = log_scrubbed(&opened.log);
+        copy->last = erasure_record > bounds.committed && erasure_record <= bounds.last_index
+            ? erasure_record
+            : bounds.committed;
         status = log_reader_close(&reader);
         (void)error_set(&err, status, "%s: %s", copy->directory, status_text(status));
     }

@@ -758,11 +758,12 @@ static void warn_of_erasures(const struct backup_head *head)
 {
     const struct backup_catalogue *catalogue = &restore.chain.catalogue;
     char time[TIME_TEXT_SIZE];
-    uint64_t act = 0;
+    uint64_t erasure_record = 0;
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct backup_head *other = &catalogue->links[i].head;
-        if (memcmp(other->cluster, head->cluster, UUID_SIZE) == 0 && other->scrubbed_index > act) {
-            act = other->scrubbed_index;
+        if (memcmp(other->cluster, head->cluster, UUID_SIZE) == 0 &&
+            other->scrubbed_index > erasure_record) {
+            erasure_record = other->scrubbed_index;
         }
     }
     FILE *out = restore.context->json ? stderr : stdout;
@@ -771,8 +772,9 @@ static void warn_of_erasures(const struct backup_head *head)
         "Names, texts and passwords that they had hidden or erased may be back. Ask the\n"
         "heads to repeat them, using their printed erasure records.\n",
         time_text(restore.bounds.last_stamp_ms, TIME_AS_SECOND_UTC, time));
-    if (act > restore.until) {
-        (void)fprintf(out, "There was such an erasure record, at index %" PRIu64 ".\n", act);
+    if (erasure_record > restore.until) {
+        (void)fprintf(
+            out, "There was such an erasure record, at index %" PRIu64 ".\n", erasure_record);
     }
 }
 

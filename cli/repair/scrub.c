@@ -31,7 +31,7 @@ static struct {
 struct scene {
     struct context context;
     bool answers; /* The own node does. Otherwise only `why` is new. */
-    uint64_t node, act, scrubbed;
+    uint64_t node, erasure_record, scrubbed;
     char name[MACHINE_NAME_SIZE];
     int64_t uptime_ms;
     bool is_night;
@@ -48,7 +48,7 @@ static void note(struct scene *scene, const struct scrub_view *view)
     (void)machine_name_of_node(own->n_groups > 0 ? own->groups[0] : NULL, own->node, scene->name);
     scene->uptime_ms = own->uptime_ms;
     scene->is_night = own->is_night;
-    scene->act = scrub_turn_act(view);
+    scene->erasure_record = scrub_turn_erasure_record(view);
     scene->scrubbed = own->erasure != NULL ? own->erasure->log_index : 0;
     (void)error_set(
         &scene->failure, STATUS_OK, "%s", own->erasure != NULL ? own->erasure->scrub_failure : "");
@@ -86,13 +86,13 @@ static int look_around(struct scene *scene)
 /* The timer comes each hour. A scrub that fails must cost only one restart in a night. */
 static bool waits_for_night(const struct scene *scene)
 {
-    return given.at_night && scene->act > scene->scrubbed &&
+    return given.at_night && scene->erasure_record > scene->scrubbed &&
         (!scene->is_night || (scene->failure.text[0] != '\0' && scene->uptime_ms < NIGHT_MS));
 }
 
 static bool is_due(const struct scene *scene)
 {
-    return scene->act > scene->scrubbed && !waits_for_night(scene);
+    return scene->erasure_record > scene->scrubbed && !waits_for_night(scene);
 }
 
 /* Returns EXIT_OK if the node may be restarted now, or is not due. */
@@ -151,10 +151,10 @@ static bool run_restart(void)
 static int await_return(struct scene *scene, int64_t restarted_ms)
 {
     const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
-    const uint64_t act = scene->act;
+    const uint64_t erasure_record = scene->erasure_record;
     do {
         int code = look_around(scene);
-        if (code != EXIT_OK || (scene->answers && scene->scrubbed >= act)) {
+        if (code != EXIT_OK || (scene->answers && scene->scrubbed >= erasure_record)) {
             return code;
         }
         if (scene->answers && scene->failure.text[0] != '\0' &&
@@ -186,11 +186,12 @@ static void show(const struct scene *scene, bool is_restarted)
     if (scene->context.json) {
         /* Programs count on a decimal "node", although other commands have it in hexadecimal. */
         (void)json_out_print(json_pack("{so so so sb so}", "node", json_out_decimal(scene->node),
-            "actIndex", json_out_decimal(scene->act), "logIndex", json_out_decimal(scene->scrubbed),
-            "restarted", is_restarted, "nodeHex", json_out_node(scene->node)));
+            "actIndex", json_out_decimal(scene->erasure_record), "logIndex",
+            json_out_decimal(scene->scrubbed), "restarted", is_restarted, "nodeHex",
+            json_out_node(scene->node)));
     } else if (waits_for_night(scene)) {
         printf("A scrub is due, and waits for the schools' next night.\n");
-    } else if (scene->act == 0) {
+    } else if (scene->erasure_record == 0) {
         printf("Nothing is due: the journal has no erasure record.\n");
     } else if (!is_restarted || !given.no_wait) {
         printf("%she log of %s is scrubbed up to the erasure record at index %" PRIu64 ".\n",

@@ -11,19 +11,23 @@ static const Zhurnal__V1__GroupStatus *own_group(const struct scrub_view *view)
     return view->nodes[0].status->groups[0];
 }
 
-uint64_t scrub_turn_act(const struct scrub_view *view)
+uint64_t scrub_turn_erasure_record(const struct scrub_view *view)
 {
-    uint64_t act = 0;
+    uint64_t erasure_record = 0;
     for (unsigned i = 0; i < view->count; i++) {
         const Zhurnal__V1__StatusResponse *status = view->nodes[i].status;
         if (status != NULL && status->erasure != NULL && !view->nodes[i].is_old) {
             /* A node that has just started names its scrubbed index before it has looked for acts.
              */
-            act = status->erasure->act_index > act ? status->erasure->act_index : act;
-            act = status->erasure->log_index > act ? status->erasure->log_index : act;
+            erasure_record = status->erasure->act_index > erasure_record
+                ? status->erasure->act_index
+                : erasure_record;
+            erasure_record = status->erasure->log_index > erasure_record
+                ? status->erasure->log_index
+                : erasure_record;
         }
     }
-    return act;
+    return erasure_record;
 }
 
 /* ---- turns ---- */
@@ -83,7 +87,7 @@ static const char *trouble_of(
         return "lacks a part of its log";
     }
     if (group->rebuilding || group->pulling_to_index != 0 ||
-        group->applied_index < scrub_turn_act(view)) {
+        group->applied_index < scrub_turn_erasure_record(view)) {
         return "is catching up";
     }
     if (group->membership_index != own_group(view)->membership_index) {

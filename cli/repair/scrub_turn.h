@@ -19,7 +19,7 @@ struct scrub_view {
 };
 
 /* The newest act of erasure that any member has applied. 0: there is none. */
-uint64_t scrub_turn_act(const struct scrub_view *view);
+uint64_t scrub_turn_erasure_record(const struct scrub_view *view);
 
 /* When the own node's next turn begins: after now_ms. */
 int64_t scrub_turn_next(const struct scrub_view *view, int64_t turn_ms, int64_t now_ms);

@@ -47,15 +47,15 @@ __attribute__((format(printf, 1, 2))) static void print_line(const char *format,
     (void)putchar('\n');
 }
 
-static bool is_act(const Zhurnal__V1__Erasure *erasure)
+static bool is_erasure_record(const Zhurnal__V1__Erasure *erasure)
 {
     return erasure->erased != NULL && erasure->erased->index > 0;
 }
 
-static void check(const struct erasures *erasures, const Zhurnal__V1__Erasure *act,
+static void check(const struct erasures *erasures, const Zhurnal__V1__Erasure *erasure_record,
     struct cluster_erasure *progress)
 {
-    erasure_assess(progress, erasures->nodes, erasures->node_count, act->erased->index);
+    erasure_assess(progress, erasures->nodes, erasures->node_count, erasure_record->erased->index);
 }
 
 /* ---- why a member is missing ---- */
@@ -257,7 +257,7 @@ static const char *state_text(
     if (erasure->state == ZHURNAL__V1__ERASURE_STATE__ERASURE_STATE_LIFTED) {
         return "lifted";
     }
-    if (!is_act(erasure)) {
+    if (!is_erasure_record(erasure)) {
         (void)snprintf(text, CELL_SIZE, "blocked; may be erased from %.16s UTC",
             time_text(erasure->erasable_at_ms, TIME_AS_SECOND_UTC, time));
         return text;
@@ -280,14 +280,16 @@ static int show_table(const struct erasures *erasures)
         char time[TIME_TEXT_SIZE];
         char scope[CELL_SIZE];
         char state[CELL_SIZE];
-        char act[CELL_SIZE] = "-";
-        if (is_act(erasure)) {
-            (void)snprintf(act, sizeof act, "%" PRIu64, erasure->erased->index);
+        char erasure_record[CELL_SIZE] = "-";
+        if (is_erasure_record(erasure)) {
+            (void)snprintf(
+                erasure_record, sizeof erasure_record, "%" PRIu64, erasure->erased->index);
         }
         table_add(&table, "%" PRIu64 "\t%" PRIu64 "\t%.10s\t%s\t%s\t%s", erasure->school,
             erasure->blocked->index,
             time_text(erasure->blocked->recorded_at_ms, TIME_AS_SECOND_UTC, time),
-            scope_text(erasure->block, scope), act, state_text(erasures, erasure, state));
+            scope_text(erasure->block, scope), erasure_record,
+            state_text(erasures, erasure, state));
     }
     int status = table_write(&table, stdout);
     table_deinit(&table);
@@ -336,7 +338,7 @@ static int erasures_show(const struct erasures *erasures)
 {
     const Zhurnal__V1__Erasure *newest = NULL;
     const Zhurnal__V1__Erasure *oldest = NULL;
-    bool has_act = false;
+    bool has_erasure_record = false;
     if (erasures->count == 0) {
         puts("Nothing was blocked or erased.");
         return EXIT_OK;
@@ -345,8 +347,8 @@ static int erasures_show(const struct erasures *erasures)
     for (size_t i = 0; i < erasures->count; i++) {
         const Zhurnal__V1__Erasure *erasure = erasures->at[i];
         struct cluster_erasure progress = {.is_complete = true};
-        if (is_act(erasure)) {
-            has_act = true;
+        if (is_erasure_record(erasure)) {
+            has_erasure_record = true;
             check(erasures, erasure, &progress);
         }
         if (!progress.is_complete) {
@@ -357,7 +359,7 @@ static int erasures_show(const struct erasures *erasures)
     }
     if (newest != NULL && oldest != NULL) {
         show_missing(erasures, newest, oldest);
-    } else if (has_act) {
+    } else if (has_erasure_record) {
         puts("\nAll erasures are complete. To print an erasure record: zhurnalctl erasures --act "
              "INDEX");
     }
@@ -373,7 +375,7 @@ static void append_reason(void *arg, const char *kind, const char *path, const c
 }
 
 static json_t *missing_to_json(
-    const struct cluster_erasure *progress, const Zhurnal__V1__Recording *act)
+    const struct cluster_erasure *progress, const Zhurnal__V1__Recording *erasure_record)
 {
     json_t *missing = json_array();
     for (unsigned i = 0; missing != NULL && i < progress->count; i++) {
@@ -382,9 +384,10 @@ static json_t *missing_to_json(
         if (member->obstacle_count == 0) {
             continue;
         }
-        const struct reasons reasons = {
-            .take = append_reason, .arg = json_array(), .due_ms = act->recorded_at_ms + DUE_MS};
-        explain(member, act->index, &reasons);
+        const struct reasons reasons = {.take = append_reason,
+            .arg = json_array(),
+            .due_ms = erasure_record->recorded_at_ms + DUE_MS};
+        explain(member, erasure_record->index, &reasons);
         (void)snprintf(name, sizeof name, "%" PRIx64, member->node);
         if (json_array_append_new(missing,
                 json_pack("{ss ss so}", "node", name, "address", member->address, "reasons",
@@ -421,7 +424,7 @@ static int erasures_show_json(const struct erasures *erasures)
     for (size_t i = 0; i < erasures->count; i++) {
         const Zhurnal__V1__Erasure *erasure = erasures->at[i];
         struct cluster_erasure progress = {0};
-        if (is_act(erasure)) {
+        if (is_erasure_record(erasure)) {
             check(erasures, erasure, &progress);
         }
         json_t *line = json_pack("{so sb so so}", "erasure", json_of(&erasure->base), "complete",
@@ -476,13 +479,13 @@ static void print_sheet(const Zhurnal__V1__ActSheet *sheet)
 }
 
 /* The act and its extract from the log, as plain text. */
-static int erasures_show_act(const Zhurnal__V1__GetActResponse *act)
+static int erasures_show_record(const Zhurnal__V1__GetActResponse *erasure_record)
 {
-    for (size_t i = 0; i < act->n_sheets; i++) {
+    for (size_t i = 0; i < erasure_record->n_sheets; i++) {
         if (i > 0) {
             puts("\f"); /* A printer begins a new sheet. */
         }
-        print_sheet(act->sheets[i]);
+        print_sheet(erasure_record->sheets[i]);
     }
     return EXIT_OK;
 }
@@ -492,7 +495,7 @@ static int erasures_show_act(const Zhurnal__V1__GetActResponse *act)
 enum { ARENA_LIMIT = 256 << 20 };
 
 static struct {
-    uint64_t school, act;
+    uint64_t school, erasure_record;
     struct context context; /* A copy, which gets the addresses of all members. */
     struct cli_session session;
     struct rpc_answer answers[ENDPOINTS_MAX];
@@ -619,7 +622,7 @@ static void choose_endpoint(void)
 
 /* ---- the act ---- */
 
-static int print_act(const Zhurnal__V1__Erasure *erasure)
+static int print_record(const Zhurnal__V1__Erasure *erasure)
 {
     Zhurnal__V1__GetActRequest request = ZHURNAL__V1__GET_ACT_REQUEST__INIT;
     const void *reply;
@@ -627,16 +630,16 @@ static int print_act(const Zhurnal__V1__Erasure *erasure)
     request.act = erasure->erased->ref;
     request.min_index = erasure->erased->index;
     int code = call(&request.base, &reply);
-    const Zhurnal__V1__GetActResponse *act = reply;
-    if (act == NULL) {
+    const Zhurnal__V1__GetActResponse *erasure_record = reply;
+    if (erasure_record == NULL) {
         return code;
     }
-    own.has_draft |= !act->complete;
+    own.has_draft |= !erasure_record->complete;
     if (!own.context.json) {
-        return erasures_show_act(act);
+        return erasures_show_record(erasure_record);
     }
     char *text;
-    if (json_encode(&act->base, &text, NULL) != STATUS_OK) {
+    if (json_encode(&erasure_record->base, &text, NULL) != STATUS_OK) {
         return out_of_memory();
     }
     (void)puts(text);
@@ -645,23 +648,23 @@ static int print_act(const Zhurnal__V1__Erasure *erasure)
 }
 
 /* One entry may hold several acts. */
-static int print_acts(void)
+static int print_records(void)
 {
     unsigned printed = 0;
     int code = EXIT_OK;
     for (size_t i = 0; i < own.found.count && code == EXIT_OK; i++) {
         const Zhurnal__V1__Erasure *erasure = own.found.at[i];
-        if (erasure->erased != NULL && erasure->erased->index == own.act) {
+        if (erasure->erased != NULL && erasure->erased->index == own.erasure_record) {
             if (printed++ > 0 && !own.context.json) {
                 puts("\f");
             }
-            code = print_act(erasure);
+            code = print_record(erasure);
         }
     }
     if (printed == 0) {
         say("there is no erasure record at index %" PRIu64
             ": zhurnalctl erasures lists them in the column act",
-            own.act);
+            own.erasure_record);
         return EXIT_REFUSED;
     }
     if (own.has_draft) {
@@ -686,8 +689,8 @@ static int run(const struct context *context, int argc, char **argv)
     ask_members();
     choose_endpoint();
     code = list_blocks();
-    if (code == EXIT_OK && own.act != 0) {
-        code = print_acts();
+    if (code == EXIT_OK && own.erasure_record != 0) {
+        code = print_records();
     } else if (code == EXIT_OK) {
         code = context->json ? erasures_show_json(&own.found) : erasures_show(&own.found);
     }
@@ -701,7 +704,7 @@ static int run(const struct context *context, int argc, char **argv)
 
 static const struct option_row options[] = {
     {"school", .number = &own.school, .low = 1, .high = UINT64_MAX},
-    {"act", .number = &own.act, .low = 1, .high = UINT64_MAX},
+    {"act", .number = &own.erasure_record, .low = 1, .high = UINT64_MAX},
     {0},
 };
 

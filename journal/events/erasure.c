@@ -118,7 +118,7 @@ static void derive_texts_blocked(struct derivation *d)
 
 static bool check_not_erased(struct validation *j, const struct fact *block)
 {
-    return blocks_act_of(j->facts, block) == NULL || validator_refuse(j, RULE_ERASED_ALREADY);
+    return blocks_erasure_of(j->facts, block) == NULL || validator_refuse(j, RULE_ERASED_ALREADY);
 }
 
 static bool may_void_block(struct validation *j)
@@ -130,7 +130,7 @@ const struct event_row event_texts_blocked = {
     .kind = KIND(TEXTS_BLOCKED),
     .level = 10,
     .by = BY_HEAD,
-    .flags = EVENT_IS_ACT,
+    .flags = EVENT_IS_ACTION,
     .persons = {PERSONS_UNMERGED},
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,
@@ -192,7 +192,7 @@ static bool rule_texts_erased(struct validation *j)
         check_name(j, block);
 }
 
-static const Zhurnal__V1__EventRef *block_of_act(const Zhurnal__V1__Event *event)
+static const Zhurnal__V1__EventRef *block_of_erasure(const Zhurnal__V1__Event *event)
 {
     return event->texts_erased->blocked;
 }
@@ -210,7 +210,7 @@ const struct event_row event_texts_erased = {
     .kind = KIND(TEXTS_ERASED),
     .level = 10,
     .by = BY_HEAD,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .flags = EVENT_IS_ACTION | EVENT_IS_KEPT,
     .persons = {PERSONS_UNMERGED},
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
@@ -219,7 +219,7 @@ const struct event_row event_texts_erased = {
     .meaning = "the erasure record (акт об уничтожении): each node erases the blocked texts",
     .russian = "Уничтожение данных",
     .rule = rule_texts_erased,
-    .refers_to = block_of_act,
+    .refers_to = block_of_erasure,
     .derive = derive_texts_erased,
     .stored_in = blocks_rows,
     .scope = scope_of_block,

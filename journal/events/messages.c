@@ -486,7 +486,7 @@ const struct event_row event_message_sent = {
     .kind = KIND(MESSAGE_SENT),
     .level = 1,
     .by = BY_STAFF | BY_FAMILY,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .flags = EVENT_IS_ACTION | EVENT_IS_KEPT,
     .persons = {PERSONS_RECORD, PERSON_AT(message.of), PERSON_AT(author)},
     .texts = TEXTS_OF_RECIPIENTS,
     .after_signing = SIGNED_HARMLESS,
@@ -520,7 +520,7 @@ static void name_message(struct derivation *d)
     d->fact.message.message_day = d->target.fact != NULL ? d->target.fact->day : 0;
 }
 
-static void derive_act(struct derivation *d)
+static void derive_action(struct derivation *d)
 {
     name_message(d);
     d->fact.message.of = d->fact.author;
@@ -531,7 +531,7 @@ const struct event_row event_message_read = {
     .kind = KIND(MESSAGE_READ),
     .level = 2,
     .by = BY_ALL_WHO_RECORD | BY_FAMILY,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT,
+    .flags = EVENT_IS_ACTION | EVENT_IS_KEPT,
     .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
@@ -541,7 +541,7 @@ const struct event_row event_message_read = {
     .russian = "Прочтение сообщения",
     .rule = rule_message_read,
     .refers_to = read_message,
-    .derive = derive_act,
+    .derive = derive_action,
     .stored_in = rows_of_message,
     .scope = scope_of_message,
 };
@@ -561,9 +561,9 @@ static bool check_own_message(struct validation *j)
         validator_refuse(j, RULE_MESSAGE_WITHDRAWN);
 }
 
-static void rows_of_act(struct fact_rows *rows, const struct fact *fact)
+static void rows_of_action(struct fact_rows *rows, const struct fact *fact)
 {
-    fact_rows_add(rows, ROW_MESSAGE_ACTS, fact->message.message, 0);
+    fact_rows_add(rows, ROW_MESSAGE_ACTIONS, fact->message.message, 0);
 }
 
 static bool rule_message_withdrawn(struct validation *j)
@@ -582,7 +582,7 @@ const struct event_row event_message_withdrawn = {
     .kind = KIND(MESSAGE_WITHDRAWN),
     .level = LEVEL_OF_SIGNATURES,
     .by = BY_STAFF | BY_FAMILY,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
+    .flags = EVENT_IS_ACTION | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
     .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
@@ -592,8 +592,8 @@ const struct event_row event_message_withdrawn = {
     .russian = "Отзыв сообщения",
     .rule = rule_message_withdrawn,
     .refers_to = withdrawn_message,
-    .derive = derive_act,
-    .stored_in = rows_of_act,
+    .derive = derive_action,
+    .stored_in = rows_of_action,
     .scope = scope_of_message,
 };
 
@@ -622,7 +622,7 @@ const struct event_row event_reminder_sent = {
     .kind = KIND(REMINDER_SENT),
     .level = LEVEL_OF_SIGNATURES,
     .by = BY_STAFF,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
+    .flags = EVENT_IS_ACTION | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
     .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
@@ -633,8 +633,8 @@ const struct event_row event_reminder_sent = {
     .russian = "Напоминание о сообщении",
     .rule = rule_reminder_sent,
     .refers_to = reminded_message,
-    .derive = derive_act,
-    .stored_in = rows_of_act,
+    .derive = derive_action,
+    .stored_in = rows_of_action,
     .scope = scope_of_message,
 };
 
@@ -720,7 +720,7 @@ const struct event_row event_choice_made = {
     .kind = KIND(CHOICE_MADE),
     .level = LEVEL_OF_FAMILIES,
     .by = BY_STAFF | BY_GUARDIAN,
-    .flags = EVENT_IS_ACT | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
+    .flags = EVENT_IS_ACTION | EVENT_IS_KEPT | EVENT_HAS_NO_LIMIT,
     .persons = {PERSONS_NAMED, PERSON_AT(message.of), PERSON_AT(author)},
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,

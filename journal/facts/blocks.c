@@ -57,13 +57,13 @@ struct fact_list blocks_list(struct facts *facts, uint16_t kind)
     return facts_gather(facts, ROW_BLOCKS, kind, is_first);
 }
 
-const struct fact *blocks_act_of(struct facts *facts, const struct fact *block)
+const struct fact *blocks_erasure_of(struct facts *facts, const struct fact *block)
 {
     struct fact_rows rows = {.school = facts->school};
     blocks_rows(&rows, block);
-    FOR_EACH_FACT_IN (act, facts, facts_stored(facts, &rows.at[0]), KIND(TEXTS_ERASED)) {
-        if (act->block.number == block->block.number) {
-            return act;
+    FOR_EACH_FACT_IN (erasure_record, facts, facts_stored(facts, &rows.at[0]), KIND(TEXTS_ERASED)) {
+        if (erasure_record->block.number == block->block.number) {
+            return erasure_record;
         }
     }
     return NULL;

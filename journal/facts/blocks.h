@@ -31,7 +31,7 @@ const struct fact *blocks_newest(struct facts *facts, uint16_t kind);
 struct fact_list blocks_list(struct facts *facts, uint16_t kind);
 
 /* The act that has erased this block; NULL: there is none. */
-const struct fact *blocks_act_of(struct facts *facts, const struct fact *block);
+const struct fact *blocks_erasure_of(struct facts *facts, const struct fact *block);
 
 /* Fills fact->block from the event, for this one id. fact->index must be set. */
 void blocks_describe(const Zhurnal__V1__TextsBlocked *event, uint64_t person, struct fact *fact);

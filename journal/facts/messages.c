@@ -235,13 +235,14 @@ bool messages_is_closed(const struct message_reader *reader, const struct fact *
 
 /* ---- what has become of a message ---- */
 
-static const struct fact *find_act(struct fact_list list, const struct fact *sent, uint16_t kind)
+static const struct fact *find_erasure_record(
+    struct fact_list list, const struct fact *sent, uint16_t kind)
 {
     for (size_t i = list.count; i > 0; i--) {
-        const struct fact *act = &list.at[i - 1];
-        if (act->kind == kind && act->message.message == sent->index &&
-            act->message.message_event == sent->event) {
-            return act;
+        const struct fact *action = &list.at[i - 1];
+        if (action->kind == kind && action->message.message == sent->index &&
+            action->message.message_event == sent->event) {
+            return action;
         }
     }
     return NULL;
@@ -249,32 +250,32 @@ static const struct fact *find_act(struct fact_list list, const struct fact *sen
 
 const struct fact *messages_withdrawal(struct facts *facts, const struct fact *sent)
 {
-    return find_act(
-        facts_with_history(facts, ROW_MESSAGE_ACTS, sent->index, 0), sent, KIND(MESSAGE_WITHDRAWN));
+    return find_erasure_record(facts_with_history(facts, ROW_MESSAGE_ACTIONS, sent->index, 0), sent,
+        KIND(MESSAGE_WITHDRAWN));
 }
 
 const struct fact *messages_reminder(struct facts *facts, const struct fact *sent)
 {
-    return find_act(
-        facts_with_history(facts, ROW_MESSAGE_ACTS, sent->index, 0), sent, KIND(REMINDER_SENT));
+    return find_erasure_record(
+        facts_with_history(facts, ROW_MESSAGE_ACTIONS, sent->index, 0), sent, KIND(REMINDER_SENT));
 }
 
-const struct fact *messages_of_act(struct facts *facts, const struct fact *act)
+const struct fact *messages_of_action(struct facts *facts, const struct fact *action)
 {
     const struct fact_row row = {.school = facts->school,
         .kind = ROW_MESSAGES,
-        .a = merges_kept(facts, act->message.message_author),
-        .b = fact_month(act->message.message_day)};
-    return facts_find_in(
-        facts_row_with_history(facts, &row), act->message.message, act->message.message_event);
+        .a = merges_kept(facts, action->message.message_author),
+        .b = fact_month(action->message.message_day)};
+    return facts_find_in(facts_row_with_history(facts, &row), action->message.message,
+        action->message.message_event);
 }
 
-bool messages_key_knows_act(const struct message_reader *reader, const struct fact *act)
+bool messages_key_knows_action(const struct message_reader *reader, const struct fact *action)
 {
     if (reader->key_roles == 0) {
         return true;
     }
-    const struct fact *sent = messages_of_act(reader->facts, act);
+    const struct fact *sent = messages_of_action(reader->facts, action);
     return sent != NULL && messages_ways(reader, sent) != 0;
 }
 
@@ -308,7 +309,8 @@ bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t 
         .school = facts->school, .kind = ROW_MESSAGES, .a = person, .b = fact_month(sent->day)};
     bool is_read = false;
     for (; !is_read && merges_next_row(facts, &row); row.b++) {
-        is_read = find_act(facts_row_with_history(facts, &row), sent, KIND(MESSAGE_READ)) != NULL;
+        is_read = find_erasure_record(
+                      facts_row_with_history(facts, &row), sent, KIND(MESSAGE_READ)) != NULL;
     }
     return is_read;
 }

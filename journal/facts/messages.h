@@ -72,12 +72,12 @@ const struct fact *messages_reminder(struct facts *facts, const struct fact *sen
 /* The message that one of those two, a MessageRead or a ChoiceMade refers to. NULL: the transaction
  * has failed.
  */
-const struct fact *messages_of_act(struct facts *facts, const struct fact *act);
+const struct fact *messages_of_action(struct facts *facts, const struct fact *action);
 
 /* False: the reader has a limited certificate that does not name this zhurnal.v1.Role. */
 bool messages_key_names_role(const struct message_reader *reader, uint64_t role);
 /* False: the reader's limited certificate does not get the message that this act refers to. */
-bool messages_key_knows_act(const struct message_reader *reader, const struct fact *act);
+bool messages_key_knows_action(const struct message_reader *reader, const struct fact *action);
 /* Whether the reader gets the message, but would not get it through a certificate with these
  * key_roles. The reader itself has no limits. `role` is the one in which he acts. */
 bool messages_key_hides(const struct message_reader *reader, const struct fact *sent,

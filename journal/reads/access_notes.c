@@ -4,64 +4,64 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
-#include "journal/reads/unusual_acts.h"
+#include "journal/reads/unusual_actions.h"
 #include "proto/feature_levels.h"
 
 #include <stdlib.h>
 
-struct found_acts {
+struct found_actions {
     struct source *source;
-    struct unusual_act **at;
+    struct unusual_action **at;
     size_t n_at;
 };
 
 /* The head hides a former name after an adoption, and then the change itself is a secret. */
-static bool is_from_hidden_name(struct source *source, const struct unusual_act *act)
+static bool is_from_hidden_name(struct source *source, const struct unusual_action *action)
 {
     struct source then;
     struct source_name name;
-    if (act->act != UNUSUAL(PUPIL_RENAMED)) {
+    if (action->action != UNUSUAL(PUPIL_RENAMED)) {
         return false;
     }
-    source_init(&then, source->reader, source->facts.school, act->index - 1, source->arena);
-    source_name_of(&then, act->person, &name);
+    source_init(&then, source->reader, source->facts.school, action->index - 1, source->arena);
+    source_name_of(&then, action->person, &name);
     return name.lacks_part;
 }
 
 /* For unusual_search.each. A merge is found through each child of the parent. If memory ends, the
  * arena says so. */
-static void keep_act(void *arg, const struct unusual_act *act)
+static void keep_action(void *arg, const struct unusual_action *action)
 {
-    struct found_acts *found = arg;
-    if (is_from_hidden_name(found->source, act)) {
+    struct found_actions *found = arg;
+    if (is_from_hidden_name(found->source, action)) {
         return;
     }
     for (size_t i = 0; found->at != NULL && i < found->n_at; i++) {
-        if (found->at[i]->index == act->index && found->at[i]->event == act->event) {
+        if (found->at[i]->index == action->index && found->at[i]->event == action->event) {
             return;
         }
     }
-    struct unusual_act *copy = arena_alloc(found->source->arena, sizeof *copy);
+    struct unusual_action *copy = arena_alloc(found->source->arena, sizeof *copy);
     if (SOURCE_ADD(found->source, found, at, copy)) {
-        *copy = *act;
+        *copy = *action;
     }
 }
 
 /* A merge of another parent opens the diary to somebody else. His codes are his own affair. */
 static void find_of_child(const struct unusual_search *search, uint64_t pupil)
 {
-    unusual_acts_find(search, pupil);
+    unusual_actions_find(search, pupil);
     FOR_EACH_GUARDIAN_EVER (link, &search->source->facts, pupil, READING_LAST_DAY) {
         if (link.state != LINK_VOIDED) {
-            unusual_acts_find_merges(search, link.guardian);
+            unusual_actions_find_merges(search, link.guardian);
         }
     }
 }
 
 static int by_newest(const void *left, const void *right)
 {
-    const struct unusual_act *a = *(struct unusual_act *const *)left;
-    const struct unusual_act *b = *(struct unusual_act *const *)right;
+    const struct unusual_action *a = *(struct unusual_action *const *)left;
+    const struct unusual_action *b = *(struct unusual_action *const *)right;
     return a->index != b->index ? (a->index < b->index) - (a->index > b->index)
                                 : (a->event < b->event) - (a->event > b->event);
 }
@@ -69,38 +69,39 @@ static int by_newest(const void *left, const void *right)
 /* A merge has the names of its time, because today's would not tell who was meant. A note of a new
  * name has only today's name, because a family is never shown the former name of a child. */
 static bool add_note(
-    struct source *source, const struct unusual_act *act, Zhurnal__V1__GetPersonResponse *out)
+    struct source *source, const struct unusual_action *action, Zhurnal__V1__GetPersonResponse *out)
 {
-    const bool is_renamed = act->act == UNUSUAL(PUPIL_RENAMED);
+    const bool is_renamed = action->action == UNUSUAL(PUPIL_RENAMED);
     Zhurnal__V1__AccessNote *note = source_new(source, &zhurnal__v1__access_note__descriptor);
     if (!SOURCE_ADD(source, out, access_notes, note)) {
         return false;
     }
-    note->act = act->act;
-    note->recorded_at_ms = act->recorded_at_ms;
-    note->person = act->person;
-    const bool is_merge = act->act == UNUSUAL(OWN_MERGE) || act->act == UNUSUAL(RECORDS_MERGED);
+    note->act = action->action;
+    note->recorded_at_ms = action->recorded_at_ms;
+    note->person = action->person;
+    const bool is_merge =
+        action->action == UNUSUAL(OWN_MERGE) || action->action == UNUSUAL(RECORDS_MERGED);
     const bool is_of_today = is_renamed || (!is_merge && source_level(source) >= LEVEL_OF_FAMILIES);
-    note->person_name =
-        unusual_acts_name_at(source, act->person, is_of_today ? source_index(source) : act->index);
-    note->other_name = unusual_acts_name_at(source, act->other, act->index);
-    note->author_name = unusual_acts_name_at(source, act->author, act->index);
+    note->person_name = unusual_actions_name_at(
+        source, action->person, is_of_today ? source_index(source) : action->index);
+    note->other_name = unusual_actions_name_at(source, action->other, action->index);
+    note->author_name = unusual_actions_name_at(source, action->author, action->index);
     return source->arena->status == STATUS_OK;
 }
 
 bool access_notes_add(struct reading *reading, Zhurnal__V1__GetPersonResponse *out)
 {
     const struct read_rights *access = &reading->access;
-    struct found_acts found = {.source = &reading->source};
+    struct found_actions found = {.source = &reading->source};
     if (out->person->person != access->person ||
         !reading_may_read_private(reading, access->person)) {
         return true;
     }
     const struct unusual_search search = {.source = found.source,
         .since_day = civil_day_of_number(civil_day_number(access->today) - ACCESS_NOTES_DAYS),
-        .each = keep_act,
+        .each = keep_action,
         .arg = &found};
-    unusual_acts_find(&search, access->person);
+    unusual_actions_find(&search, access->person);
     for (size_t i = 0; i < access->count; i++) {
         const uint64_t pupil = access->grants[i]->pupil;
         /* As of an earlier index, the pupil may be merged with another family's child. */

@@ -8,7 +8,7 @@
 #include "journal/reads/object_list.h"
 #include "journal/reads/shared/pages.h"
 #include "journal/reads/shared/recorded.h"
-#include "journal/reads/unusual_acts.h"
+#include "journal/reads/unusual_actions.h"
 #include "journal/verdicts.h"
 #include "proto/codec/values.h"
 
@@ -203,10 +203,11 @@ struct noting {
 };
 
 /* For unusual_search.each. */
-static void add_other_of_act(void *arg, const struct unusual_act *act)
+static void add_other_of_action(void *arg, const struct unusual_action *action)
 {
     const struct noting *noting = arg;
-    add_person(noting->adding, act->recorded_at_ms == noting->recorded_at_ms ? act->other : 0);
+    add_person(
+        noting->adding, action->recorded_at_ms == noting->recorded_at_ms ? action->other : 0);
 }
 
 /* A note about a new link has the name of that parent. */
@@ -214,8 +215,8 @@ static void add_other_of_note(struct adding *a, const Zhurnal__V1__AccessNote *n
 {
     struct noting noting = {a, note->recorded_at_ms};
     const struct unusual_search search = {
-        .source = a->source, .each = add_other_of_act, .arg = &noting};
-    unusual_acts_find(&search, note->person);
+        .source = a->source, .each = add_other_of_action, .arg = &noting};
+    unusual_actions_find(&search, note->person);
 }
 
 /* Adds those whose texts stand in this message without a guardian's id. */

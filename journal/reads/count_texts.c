@@ -57,7 +57,8 @@ static bool try_recorded(struct counting *c, const Zhurnal__V1__EventRef *ref)
             c->ids[c->trial.block.count++] = *fact;
         }
     }
-    c->trial.act = c->trial.block.count > 0 ? blocks_act_of(facts, &c->ids[0]) : NULL;
+    c->trial.erasure_record =
+        c->trial.block.count > 0 ? blocks_erasure_of(facts, &c->ids[0]) : NULL;
     return c->trial.block.count > 0;
 }
 
@@ -106,7 +107,7 @@ static bool may_show(struct counting *c, uint64_t index, const struct coverage_t
 {
     struct verdict verdict;
     const struct journal_reader *reader = c->source->reader;
-    return part->before == COVERAGE_OPEN && c->trial.act == NULL &&
+    return part->before == COVERAGE_OPEN && c->trial.erasure_record == NULL &&
         part->category != CATEGORY(CONTACT) && part->kind != 0 && !is_letter(part->kind) &&
         journal_verdict(reader->views, reader->journal, index, &c->arena, &verdict) &&
         verdict.outcome == VERDICT_ACCEPTED;

@@ -83,12 +83,12 @@ static int compare_newest_first(const void *left, const void *right)
 static const Zhurnal__V1__Recording *tell_end(
     struct source *source, const struct fact *block, Zhurnal__V1__Erasure *erasure)
 {
-    const struct fact *act = blocks_act_of(&source->facts, block);
+    const struct fact *erasure_record = blocks_erasure_of(&source->facts, block);
     struct fact voiding;
-    if (act != NULL) {
-        const Zhurnal__V1__Event *event = source_event(source, act);
+    if (erasure_record != NULL) {
+        const Zhurnal__V1__Event *event = source_event(source, erasure_record);
         erasure->state = STATE(ERASED);
-        erasure->erased = recording_of(source, act);
+        erasure->erased = recording_of(source, erasure_record);
         if (event->kind_case != KIND(TEXTS_ERASED)) {
             return NULL;
         }

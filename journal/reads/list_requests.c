@@ -109,7 +109,7 @@ static bool add_request(struct response *r, const struct fact *fact, const struc
     const struct legal_days days =
         legal_days_of(request->received_day, request->request_kind, request->reason);
     request->due_day = days.due;
-    request->act_due_day = days.act_due;
+    request->act_due_day = days.erasure_due;
     return request->asked != NULL && request->person_name != NULL && request->class_name != NULL &&
         request->requester_name != NULL && request->text != NULL &&
         (answer == NULL || tell_answer(r, answer, request));

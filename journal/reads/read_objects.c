@@ -313,7 +313,7 @@ static void of_history(
     }
 }
 
-static void of_act(
+static void of_action(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
     (void)reply;

@@ -116,7 +116,7 @@ static bool concerns_pupil(const struct read_rights *access, uint64_t pupil)
 static bool concerns_answer(
     const struct message_reader *actor, const struct read_rights *access, const struct fact *answer)
 {
-    const struct fact *sent = messages_of_act(actor->facts, answer);
+    const struct fact *sent = messages_of_action(actor->facts, answer);
     if (sent == NULL || messages_ways(actor, sent) == 0) {
         return false;
     }
@@ -142,10 +142,10 @@ static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t
     case KIND(MESSAGE_READ):
         return (actor.person == fact->author ||
                    actor.person == merges_kept(actor.facts, fact->message.message_author)) &&
-            messages_key_knows_act(&actor, fact);
+            messages_key_knows_action(&actor, fact);
     case KIND(MESSAGE_WITHDRAWN):
     case KIND(REMINDER_SENT):
-        fact = messages_of_act(actor.facts, fact);
+        fact = messages_of_action(actor.facts, fact);
         return fact != NULL && messages_ways(&actor, fact) != 0;
     case KIND(CHOICE_MADE):
         return concerns_answer(&actor, &r->reading->access, fact);

@@ -9,7 +9,7 @@
 #include "journal/reads/shared/results.h"
 #include "journal/reads/shared/schedule.h"
 #include "journal/reads/shared/work_checking.h"
-#include "journal/reads/unusual_acts.h"
+#include "journal/reads/unusual_actions.h"
 #include "journal/reports/due_texts.h"
 #include "journal/reports/schema.h"
 #include "journal/reports/signed_changes.h"
@@ -306,27 +306,27 @@ static void on_name_at(sqlite3_context *context, int count, sqlite3_value **valu
     const uint64_t index = (uint64_t)sqlite3_value_int64(values[1]);
     (void)count;
     if (person != 0) {
-        give(context, unusual_acts_name_at(source_of(context), person, index));
+        give(context, unusual_actions_name_at(source_of(context), person, index));
     }
 }
 
-struct wanted_act {
+struct wanted_action {
     uint32_t event;
-    Zhurnal__V1__UnusualAct act;
+    Zhurnal__V1__UnusualAct action;
 };
 
-static void take_wanted_act(void *arg, const struct unusual_act *found)
+static void take_wanted_action(void *arg, const struct unusual_action *found)
 {
-    struct wanted_act *wanted = arg;
-    wanted->act = found->event == wanted->event ? found->act : wanted->act;
+    struct wanted_action *wanted = arg;
+    wanted->action = found->event == wanted->event ? found->action : wanted->action;
 }
 
 /* September has thousands of codes and links, so each call has an arena of its own. */
-static void on_unusual_act(sqlite3_context *context, int count, sqlite3_value **values)
+static void on_unusual_action(sqlite3_context *context, int count, sqlite3_value **values)
 {
     const struct source *of_query = source_of(context);
     const uint64_t id = (uint64_t)sqlite3_value_int64(values[0]);
-    struct wanted_act wanted = {.event = (uint32_t)(id & ((1U << SCHEMA_EVENT_BITS) - 1))};
+    struct wanted_action wanted = {.event = (uint32_t)(id & ((1U << SCHEMA_EVENT_BITS) - 1))};
     struct arena arena;
     struct source source;
     (void)count;
@@ -334,13 +334,13 @@ static void on_unusual_act(sqlite3_context *context, int count, sqlite3_value **
     source_init(&source, of_query->reader, of_query->facts.school, 0, &arena);
     const struct unusual_search search = {.source = &source,
         .index = id >> SCHEMA_EVENT_BITS,
-        .each = take_wanted_act,
+        .each = take_wanted_action,
         .arg = &wanted};
-    unusual_acts_find(&search, (uint64_t)sqlite3_value_int64(values[1]));
+    unusual_actions_find(&search, (uint64_t)sqlite3_value_int64(values[1]));
     if (arena.status != STATUS_OK) {
         sqlite3_result_error_nomem(context);
-    } else if (wanted.act != 0) {
-        give(context, schema_enum_name(&zhurnal__v1__unusual_act__descriptor, (int)wanted.act));
+    } else if (wanted.action != 0) {
+        give(context, schema_enum_name(&zhurnal__v1__unusual_act__descriptor, (int)wanted.action));
     }
     arena_reset(&arena);
 }
@@ -505,7 +505,7 @@ int functions_add(sqlite3 *db, struct functions *functions, struct source *sourc
         {"next_day_minutes", 1, on_next_day_minutes},
         {"last_checking_day", 3, on_last_checking_day}, {"checked_day", 2, on_checked_day},
         {"lesson_is_overdue", 4, on_lesson_is_overdue}, {"is_extended", 8, on_is_extended},
-        {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_act}, {"mean", 3, on_mean},
+        {"name_at", 2, on_name_at}, {"unusual_act", 2, on_unusual_action}, {"mean", 3, on_mean},
         {"mark_of_mean", 1, on_mark_of_mean}, {"is_mark_due", 3, on_is_mark_due},
         {"period_title", 2, on_period_title}, {"planned_works", 3, on_planned_works},
         {"timetable_days", 3, on_timetable_days}};

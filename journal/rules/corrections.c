@@ -25,7 +25,7 @@ static bool keeps_key(struct validation *j, const struct fact *named)
 
 static bool check_correction(struct validation *j, const struct fact *named)
 {
-    if ((j->row->flags & EVENT_IS_ACT) != 0) {
+    if ((j->row->flags & EVENT_IS_ACTION) != 0) {
         return validator_refuse(j, RULE_NOT_REPLACED);
     }
     return keeps_key(j, named) || validator_refuse(j, RULE_OTHER_KEY);

@@ -59,8 +59,8 @@ enum event_limit {
 };
 
 enum event_flag {
-    EVENT_IS_ACT = 1 << 0,  /* An action: it cannot be corrected. */
-    EVENT_IS_KEPT = 1 << 1, /* Never voided. */
+    EVENT_IS_ACTION = 1 << 0, /* An action: it cannot be corrected. */
+    EVENT_IS_KEPT = 1 << 1,   /* Never voided. */
     EVENT_ANY_WRITER_CORRECTS =
         1 << 2,                   /* Corrected by whoever may record it, not by its author alone. */
     EVENT_IS_OF_CLUSTER = 1 << 3, /* Recorded in school 0, and all others never there. */
@@ -191,7 +191,7 @@ struct event_row {
     struct event_scope (*scope)(const struct fact *fact);
 
     /* A correction keeps the day, the slot and the first row of the fact. This function compares
-     * what else it must keep. An EVENT_IS_ACT has none. */
+     * what else it must keep. An EVENT_IS_ACTION has none. */
     bool (*same_key)(const struct fact *a, const struct fact *b);
     /* Whether the actor may void j->replaced; it refuses as a rule does. An EVENT_IS_KEPT has none.
      * An EVENT_ANY_WRITER_CORRECTS needs none if everybody in `by` may. */

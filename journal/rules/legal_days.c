@@ -64,7 +64,8 @@ struct legal_days legal_days_of(
         due = received + LEGAL_ERASURE_DAYS;
     }
     const int64_t first_possible = received + BLOCKS_WAIT_MS / MS_IN_DAY;
-    const int64_t act_due = due - LEGAL_CLEANING_DAYS;
+    const int64_t erasure_due = due - LEGAL_CLEANING_DAYS;
     return (struct legal_days){.due = civil_day_of_number(due),
-        .act_due = civil_day_of_number(act_due > first_possible ? act_due : first_possible)};
+        .erasure_due =
+            civil_day_of_number(erasure_due > first_possible ? erasure_due : first_possible)};
 }

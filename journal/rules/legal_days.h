@@ -12,8 +12,8 @@ enum {
 };
 
 struct legal_days {
-    uint32_t due;     /* The last day for the answer, or for the end of the erasure. */
-    uint32_t act_due; /* The last day for the act. 0: the request is not to erase. */
+    uint32_t due;         /* The last day for the answer, or for the end of the erasure. */
+    uint32_t erasure_due; /* The last day for the act. 0: the request is not to erase. */
 };
 
 /* The limits of a request that came on this day, which must exist.

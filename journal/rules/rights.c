@@ -148,7 +148,7 @@ static bool check_not_of_office(struct validation *j, uint64_t person, enum rule
 
 /* For an actor who is not the head. What only ends a role or a link stays open to him, but he may
  * not take such an end back. */
-static bool check_not_heads_act(struct validation *j, uint32_t kind)
+static bool check_not_heads_action(struct validation *j, uint32_t kind)
 {
     const struct fact *old = j->replaced;
     uint64_t pupil;
@@ -187,7 +187,7 @@ bool rights_check_protection(struct validation *j)
         protection_is_head(j->facts, actor->person, j->today)) {
         return true;
     }
-    return check_not_heads_act(
+    return check_not_heads_action(
         j, j->replaced != NULL ? j->replaced->kind : (uint32_t)j->event->kind_case);
 }
 

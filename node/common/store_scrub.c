@@ -84,39 +84,40 @@ static int clear(const char *path, struct error *why)
 
 /* ---- the scrub ---- */
 
-static void note_failure(struct store *store, uint64_t act, const struct error *why)
+static void note_failure(struct store *store, uint64_t erasure_record, const struct error *why)
 {
     store->scrub_failure = *why;
-    log_warn("the log is not scrubbed: act=%" PRIu64 " reason=\"%s\"", act, why->text);
+    log_warn("the log is not scrubbed: act=%" PRIu64 " reason=\"%s\"", erasure_record, why->text);
 }
 
 /* Fails only if the log does not open again. */
-static int scrub_log(struct store *store, const char *path, uint64_t act, struct error *err)
+static int scrub_log(
+    struct store *store, const char *path, uint64_t erasure_record, struct error *err)
 {
     const uint64_t began_ms = steady_clock_ms();
     struct stage stage = {.what = "the log is being scrubbed"};
     struct scrub scrub = {.log = &store->log,
         .journal = &store->journal,
-        .act = act,
+        .erasure_record = erasure_record,
         .progress = tell,
         .arg = &stage};
     struct error why = {0};
     log_info("erased texts are scrubbed from the log before the node takes part in the cluster: "
              "act=%" PRIu64 " mark=%" PRIu64 " bytes=%" PRIu64,
-        act, log_scrubbed(&store->log), log_size(&store->log));
+        erasure_record, log_scrubbed(&store->log), log_size(&store->log));
     if (scrub_copy(&scrub, &why) != STATUS_OK) {
-        note_failure(store, act, &why);
+        note_failure(store, erasure_record, &why);
         return STATUS_OK;
     }
     log_files_close(&store->log_files);
     if (log_scrub_install(path, &why) != STATUS_OK) {
-        note_failure(store, act, &why);
+        note_failure(store, erasure_record, &why);
     }
     int status = store_reopen_log(store, err);
-    if (status == STATUS_OK && log_scrubbed(&store->log) == act) {
+    if (status == STATUS_OK && log_scrubbed(&store->log) == erasure_record) {
         log_info("the log is scrubbed: act=%" PRIu64 " records=%" PRIu64 " parts=%" PRIu64
                  " ms=%" PRIu64,
-            act, scrub.records, scrub.parts, steady_clock_ms() - began_ms);
+            erasure_record, scrub.records, scrub.parts, steady_clock_ms() - began_ms);
     }
     return status;
 }
@@ -125,7 +126,7 @@ int store_scrub(struct store *store, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
     struct error why = {0};
-    uint64_t act = 0;
+    uint64_t erasure_record = 0;
     if (directory_join(path, store->path, "log") != STATUS_OK) {
         return error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", store->path);
     }
@@ -137,14 +138,14 @@ int store_scrub(struct store *store, struct error *err)
     int status = catches_up ? catch_up(store, err) : STATUS_OK;
     if (status == STATUS_OK) {
         /* Views that prove damaged here end the start later, and the next one rebuilds them. */
-        (void)scrub_due(&store->log, &store->journal, &act);
+        (void)scrub_due(&store->log, &store->journal, &erasure_record);
     }
-    if (act > 0 && cleared != STATUS_OK) {
-        note_failure(store, act, &why);
-    } else if (act > 0) {
-        status = scrub_log(store, path, act, err);
+    if (erasure_record > 0 && cleared != STATUS_OK) {
+        note_failure(store, erasure_record, &why);
+    } else if (erasure_record > 0) {
+        status = scrub_log(store, path, erasure_record, err);
     }
-    if (catches_up || act > 0) {
+    if (catches_up || erasure_record > 0) {
         systemd_notify("STATUS=");
     }
     return status;

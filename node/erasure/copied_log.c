@@ -7,15 +7,15 @@
 
 static bool has_ended(const struct copied_log *copied)
 {
-    return copied->status != STATUS_OK || copied->search.next >= copied->search.act;
+    return copied->status != STATUS_OK || copied->search.next >= copied->search.erasure_record;
 }
 
 static void run(struct pool_job *job)
 {
     struct copied_log *copied = (struct copied_log *)job;
     copied->status = scrub_search_step(&copied->search, copied->log, copied->journal);
-    if (copied->status == STATUS_OK && has_ended(copied) && copied->search.act != 0) {
-        copied->status = log_scrub_note_clean(copied->log, copied->search.act);
+    if (copied->status == STATUS_OK && has_ended(copied) && copied->search.erasure_record != 0) {
+        copied->status = log_scrub_note_clean(copied->log, copied->search.erasure_record);
     }
 }
 
@@ -28,8 +28,8 @@ static void done(struct pool_job *job)
         log_info("the copied log cannot be checked for erased texts, so this is left to the next "
                  "scrub: reason=\"%s\"",
             status_text(copied->status));
-    } else if (!copied->is_pending && copied->search.act != 0) {
-        log_info("the copied log has no erased texts: act=%" PRIu64, copied->search.act);
+    } else if (!copied->is_pending && copied->search.erasure_record != 0) {
+        log_info("the copied log has no erased texts: act=%" PRIu64, copied->search.erasure_record);
     }
 }
 

@@ -29,13 +29,13 @@ static void search_backups(struct erasure_progress *progress, const struct kept_
     if (search->backups != NULL && backup_disk_check(&disk, &err) != STATUS_OK) {
         kept_copies_init(&progress->in_backups);
         kept_copies_add_unseen(&progress->in_backups, search->act_index, search->backups, err.text);
-        progress->backups_act = 0;
+        progress->backups_erasure = 0;
         return;
     }
     uint32_t fingerprint = kept_copies_fingerprint(search);
-    if (fingerprint != progress->fingerprint || search->act_index != progress->backups_act) {
+    if (fingerprint != progress->fingerprint || search->act_index != progress->backups_erasure) {
         progress->fingerprint = fingerprint;
-        progress->backups_act = search->act_index;
+        progress->backups_erasure = search->act_index;
         kept_copies_init(&progress->in_backups);
         kept_copies_find_backups(&progress->in_backups, search);
     }
@@ -64,7 +64,7 @@ static void run(struct pool_job *job)
     struct journal *journal = group_journal(progress->service->group);
     struct txn views;
     txn_begin_read(&views, &journal->views.env);
-    uint64_t newest = coverage_newest_act(&views, journal);
+    uint64_t newest = coverage_newest_erasure(&views, journal);
     found->act_index = views.status == STATUS_OK ? newest : found->act_index;
     txn_abort(&views);
     if (found->act_index == 0) {
@@ -75,7 +75,7 @@ static void run(struct pool_job *job)
     uint64_t clean =
         least(progress->own_index, least(found->copies.own_scrubbed, found->copies.other_scrubbed));
     txn_begin_read(&views, &journal->views.env);
-    const struct coverage_act open = coverage_act_after(&views, journal, clean);
+    const struct coverage_erasure open = coverage_erasure_after(&views, journal, clean);
     found->open = views.status == STATUS_OK ? open : found->open;
     txn_abort(&views);
 }
@@ -187,7 +187,7 @@ void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log
         progress->looked_applied = applied;
         if (service->backup_findings->version != progress->findings.version) {
             progress->findings = *service->backup_findings;
-            progress->backups_act = 0;
+            progress->backups_erasure = 0;
         }
         /* Otherwise `check` would warn of old acts after each start. */
         progress->own_index = least(waits_for_log ? UINT64_MAX : out->log_index,

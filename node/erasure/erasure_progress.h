@@ -22,7 +22,7 @@ enum {
 struct erasure_progress_found {
     struct kept_copies copies;
     uint64_t act_index;
-    struct coverage_act open; /* The oldest act that this node has not carried out. */
+    struct coverage_erasure open; /* The oldest act that this node has not carried out. */
 };
 
 /* Private but for the first field. It must stay until no job of the pool runs. */
@@ -40,7 +40,7 @@ struct erasure_progress {
     uint64_t own_index;            /* The lesser scrubbed index of the log and the files. */
     struct kept_copies in_backups; /* It is valid for this fingerprint and this act. */
     uint32_t fingerprint;
-    uint64_t backups_act;
+    uint64_t backups_erasure;
 };
 
 /* Sets service->erasure. */

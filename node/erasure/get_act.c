@@ -19,14 +19,14 @@
 
 static_assert((int)DRIVER_MEMBERS_MAX <= (int)ERASURE_MEMBERS_MAX, "every member is judged");
 
-struct act_read;
+struct erasure_record_read;
 
 struct member_call {
-    struct act_read *own;
+    struct erasure_record_read *own;
     const Zhurnal__V1__StatusResponse *status; /* In the arena. NULL: it has not answered. */
 };
 
-struct act_read {
+struct erasure_record_read {
     struct read read;
     uint64_t index;
     const Zhurnal__V1__Erasure *erasure;
@@ -54,8 +54,8 @@ static const void *kept(struct arena *arena, const ProtobufCMessage *message)
         : NULL;
 }
 
-static int find_act(
-    struct act_read *own, const struct journal_reader *reader, struct arena *scratch)
+static int find_erasure_record(
+    struct erasure_record_read *own, const struct journal_reader *reader, struct arena *scratch)
 {
     static const struct reading_call call = {
         reads_list_erasures, &zhurnal__v1__list_erasures_response__descriptor};
@@ -87,7 +87,7 @@ static int find_act(
 }
 
 static int count_texts(
-    struct act_read *own, const struct journal_reader *reader, struct arena *scratch)
+    struct erasure_record_read *own, const struct journal_reader *reader, struct arena *scratch)
 {
     static const struct reading_call call = {
         reads_count_texts, &zhurnal__v1__count_texts_response__descriptor};
@@ -108,7 +108,7 @@ static int count_texts(
 
 /* The placeholder is no personal data, so an operator gets it too. */
 static int find_placeholder(
-    struct act_read *own, const struct journal_reader *reader, struct arena *scratch)
+    struct erasure_record_read *own, const struct journal_reader *reader, struct arena *scratch)
 {
     struct source source;
     struct source_name name;
@@ -125,10 +125,10 @@ static int find_placeholder(
 
 static int run(struct read *read, const struct journal_reader *reader)
 {
-    struct act_read *own = (struct act_read *)read;
+    struct erasure_record_read *own = (struct erasure_record_read *)read;
     struct arena scratch;
     arena_init(&scratch, READING_ARENA_LIMIT);
-    int status = find_act(own, reader, &scratch);
+    int status = find_erasure_record(own, reader, &scratch);
     if (status == STATUS_OK) {
         status = count_texts(own, reader, &scratch);
     }
@@ -145,13 +145,13 @@ static int run(struct read *read, const struct journal_reader *reader)
 /* ---- the answer ---- */
 
 /* The memory that the answer points to. */
-struct act_copies {
+struct erasure_record_copies {
     Zhurnal__V1__ActMember at[COPIES_MAX], *list[COPIES_MAX];
 };
 
 /* The cast is safe: the message is only encoded. */
-static void add_copies(
-    struct cluster_erasure *progress, struct act_copies *room, Zhurnal__V1__GetActResponse *out)
+static void add_copies(struct cluster_erasure *progress, struct erasure_record_copies *room,
+    Zhurnal__V1__GetActResponse *out)
 {
     for (unsigned i = 0; i < progress->copies.count; i++) {
         room->list[i] = &room->at[i];
@@ -164,7 +164,7 @@ static void add_copies(
     out->n_copies = progress->copies.count;
 }
 
-static void answer(struct act_read *own)
+static void answer(struct erasure_record_read *own)
 {
     static const struct error no_memory = {.status = STATUS_NO_MEMORY, .text = "out of memory"};
     const struct service *service = own->read.service;
@@ -190,7 +190,7 @@ static void answer(struct act_read *own)
     response.complete = progress.is_complete;
     response.members = list;
     response.n_members = progress.count;
-    struct act_copies copies;
+    struct erasure_record_copies copies;
     add_copies(&progress, &copies, &response);
     const struct sheets_facts facts = {.erasure = own->erasure,
         .counts = own->counts,
@@ -207,7 +207,7 @@ static void answer(struct act_read *own)
 
 /* ---- asking the members ---- */
 
-static void end_call(struct act_read *own)
+static void end_call(struct erasure_record_read *own)
 {
     if (--own->open_calls > 0) {
         return;
@@ -272,7 +272,7 @@ static void ask_member(struct member_call *call, uint64_t node)
 
 static void ask_members(struct read *read)
 {
-    struct act_read *own = (struct act_read *)read;
+    struct erasure_record_read *own = (struct erasure_record_read *)read;
     struct driver_member members[DRIVER_MEMBERS_MAX];
     own->count = driver_members(group_driver(read->service->group), members);
     own->open_calls = 1; /* This function, until all calls are on their way. */
@@ -310,7 +310,7 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
         rpc_call_fail(call, &err);
         return;
     }
-    struct act_read *own = read_begin(call, message, &hooks, sizeof *own);
+    struct erasure_record_read *own = read_begin(call, message, &hooks, sizeof *own);
     if (own != NULL) {
         read_start(&own->read, read_at_min_index);
     }

@@ -273,7 +273,7 @@ static const char *act_number(struct writer *writer)
     return number[0] != '\0' ? text_of(writer, "№ %s", number) : "без номера";
 }
 
-static void write_act(struct writer *writer, Zhurnal__V1__GetActResponse *out)
+static void write_erasure_record(struct writer *writer, Zhurnal__V1__GetActResponse *out)
 {
     static char *signers[SIGNERS] = {
         (char *)"Принял решение об уничтожении", (char *)"Уничтожил данные на серверах"};
@@ -368,7 +368,7 @@ bool sheets_make(
     if (out->sheets == NULL) {
         return false;
     }
-    write_act(&writer, out);
+    write_erasure_record(&writer, out);
     write_extract(&writer, out);
     return !writer.failed;
 }

@@ -336,7 +336,7 @@ static void run(struct pool_job *job)
     struct journal *journal = step.view.reader.journal;
     step.progress = journal_progress(&step.view.views, journal);
     facts_init(&step.all, &step.view.views, journal->facts, &step.view.arena, 0);
-    sweep->act_index = coverage_newest_act(&step.view.views, journal);
+    sweep->act_index = coverage_newest_erasure(&step.view.views, journal);
     if (sweep->followed == 0) {
         sweep->followed = step.progress.index; /* The first round sees all before it. */
     }

@@ -237,7 +237,7 @@ static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__
 
 /* The judge knows only the times of entries, so a jump of the clocks would shorten the 72 hours of
  * a block. Returns the number of a TextsErased for which they have not really passed, or 0. */
-static uint32_t find_early_act(const struct call *call)
+static uint32_t find_early_erasure(const struct call *call)
 {
     const Zhurnal__V1__Draft *draft = call->submission.draft;
     for (size_t i = 0; i < draft->n_events; i++) {
@@ -265,10 +265,10 @@ static int check(struct call *call, struct verdict *verdict)
 }
 
 /* What the judge refuses anyway is left to it. Returns true if this has answered. */
-static bool refuse_early_act(struct call *call)
+static bool refuse_early_erasure(struct call *call)
 {
     struct verdict verdict;
-    const uint32_t event = find_early_act(call);
+    const uint32_t event = find_early_erasure(call);
     if (event == 0 ||
         (check(call, &verdict) == STATUS_OK && verdict.outcome != VERDICT_ACCEPTED &&
             verdict.rule != RULE_TOO_MUCH)) {
@@ -286,7 +286,7 @@ static bool refuse_early_act(struct call *call)
 static void answer_check(struct call *call)
 {
     struct verdict verdict;
-    if (refuse_early_act(call)) {
+    if (refuse_early_erasure(call)) {
         return;
     }
     int status = check(call, &verdict);
@@ -350,7 +350,7 @@ static void queue(struct call *call)
 {
     struct group *g = call->group;
     struct error err;
-    if (refuse_early_act(call)) {
+    if (refuse_early_erasure(call)) {
         return;
     }
     struct payload *payload = stamp(call, &err);

@@ -88,7 +88,7 @@ void health_find_copies(
 
 /* ---- warnings and notices ---- */
 
-static uint64_t newest_act(const struct health_view *view)
+static uint64_t newest_erasure(const struct health_view *view)
 {
     uint64_t index = 0;
     for (unsigned i = 0; i < view->count; i++) {
@@ -150,7 +150,7 @@ void health_check_copies(struct health *health, const struct health_view *view)
         } else if (report != NULL && warns_of_lost_entries(view, copy)) {
             warn_of_lost_entries(health, copy);
         } else if (report != NULL && report->left[0] != '\0' &&
-            copy->clean_index < newest_act(view)) {
+            copy->clean_index < newest_erasure(view)) {
             warning(health, FINDING_COPY_DELAYS_ERASURE, detail_plain(copy->name),
                 detail_sent(report->left));
         }

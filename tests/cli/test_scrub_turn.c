@@ -174,7 +174,7 @@ static void no_node_is_restarted_while_a_member_is_not_well(void **state)
         struct cluster *c = well_cluster(3);
         const struct scrub_view view = look_in_turn(c);
         words = make_trouble(c, number);
-        assert_int_equal(scrub_turn_act(&view), ACT);
+        assert_int_equal(scrub_turn_erasure_record(&view), ACT);
         assert_int_equal(
             scrub_turn_check(&view, TURN_MS, &err), words != NULL ? STATUS_UNAVAILABLE : STATUS_OK);
         assert_true(words == NULL || strstr(err.text, words) != NULL);

@@ -302,10 +302,10 @@ static void a_block_reaches_school_0_and_no_other_school(void **state)
     assert_int_equal(count(f, again)->counts[0]->erased_before, 1);
     assert_int_equal(count(f, blocked)->counts[0]->erased_before, 0);
     txn_begin_read(&txn, &f->journal.views.env);
-    assert_int_equal(coverage_newest_act(&txn, &f->journal), second);
-    assert_int_equal(coverage_act_after(&txn, &f->journal, 0).index, first);
-    assert_int_equal(coverage_act_after(&txn, &f->journal, first).index, second);
-    assert_int_equal(coverage_act_after(&txn, &f->journal, second).index, 0);
+    assert_int_equal(coverage_newest_erasure(&txn, &f->journal), second);
+    assert_int_equal(coverage_erasure_after(&txn, &f->journal, 0).index, first);
+    assert_int_equal(coverage_erasure_after(&txn, &f->journal, first).index, second);
+    assert_int_equal(coverage_erasure_after(&txn, &f->journal, second).index, 0);
     txn_abort(&txn);
 }
 

@@ -119,7 +119,7 @@ static void check_functions(const char *name, const struct event_row *row)
     if (has(row, EVENT_LEAVES_NO_FACT)) {
         demand(name, row->derive == NULL && row->stored_in == NULL && row->scope == NULL,
             "remove EVENT_LEAVES_NO_FACT, or else .derive, .stored_in and .scope");
-        demand(name, has(row, EVENT_IS_ACT) && has(row, EVENT_IS_KEPT),
+        demand(name, has(row, EVENT_IS_ACTION) && has(row, EVENT_IS_KEPT),
             "add EVENT_IS_ACT and EVENT_IS_KEPT: only a fact can be corrected or voided");
         return;
     }
@@ -127,7 +127,7 @@ static void check_functions(const char *name, const struct event_row *row)
     demand(name, row->stored_in != NULL, "add .stored_in, which lists the rows of its fact");
     demand(name, row->scope != NULL,
         "add .scope, which says who may read it; event_scope_of_school lets everybody");
-    demand(name, (row->same_key == NULL) == has(row, EVENT_IS_ACT),
+    demand(name, (row->same_key == NULL) == has(row, EVENT_IS_ACTION),
         "give it either .same_key (event_key_is_row, if the first row is the whole key) or the "
         "flag EVENT_IS_ACT");
     demand(name,
@@ -135,7 +135,7 @@ static void check_functions(const char *name, const struct event_row *row)
         "add .may_void, or the flag EVENT_IS_KEPT or EVENT_ANY_WRITER_CORRECTS");
     /* named_by() of journal.c lets a comment that refers to nothing correct another one. */
     demand(name,
-        row->refers_to == NULL || has(row, EVENT_IS_ACT) || row->kind == KIND(COMMENT_ADDED),
+        row->refers_to == NULL || has(row, EVENT_IS_ACTION) || row->kind == KIND(COMMENT_ADDED),
         "add EVENT_IS_ACT: an event with .refers_to cannot use Event.replaces");
 }
 

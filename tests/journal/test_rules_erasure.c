@@ -387,7 +387,7 @@ static void the_law_counts_working_days(void **state)
 {
     enum { WITHDRAWN = 1, UNLAWFUL = 3 };
     static const struct {
-        uint32_t received, kind, reason, due, act_due;
+        uint32_t received, kind, reason, due, erasure_due;
     } cases[] = {
         {20261214, SEE, 0, 20261228, 0},
         {20261212, SEE, 0, 20261225, 0}, /* A Saturday. */
@@ -403,7 +403,7 @@ static void the_law_counts_working_days(void **state)
         const struct legal_days days =
             legal_days_of(cases[i].received, cases[i].kind, cases[i].reason);
         assert_int_equal(days.due, cases[i].due);
-        assert_int_equal(days.act_due, cases[i].act_due);
+        assert_int_equal(days.erasure_due, cases[i].erasure_due);
     }
 }
 

@@ -318,8 +318,8 @@ static void a_question_to_all_schools_checks_none_of_them(void **state)
     scan_school(&f.journal, 0); /* Each read looks at the cluster's own facts. */
     const size_t parts = scan_count_unchecked(&f.journal);
     txn_begin_read(&txn, &f.journal.views.env);
-    assert_int_equal(coverage_newest_act(&txn, &f.journal), 0);
-    assert_int_equal(coverage_act_after(&txn, &f.journal, 0).index, 0);
+    assert_int_equal(coverage_newest_erasure(&txn, &f.journal), 0);
+    assert_int_equal(coverage_erasure_after(&txn, &f.journal, 0).index, 0);
     assert_false(txn.glances);
     txn_abort(&txn);
     arena_init(&arena, JOURNAL_ARENA_LIMIT);

@@ -317,7 +317,7 @@ static bool record(struct planted *p, enum planted_step step, bool plants_all)
 
 bool planted_take_step(struct planted *p, enum planted_step step)
 {
-    const unsigned forbidding = step == PLANTED_CORRECT ? EVENT_IS_ACT : EVENT_IS_KEPT;
+    const unsigned forbidding = step == PLANTED_CORRECT ? EVENT_IS_ACTION : EVENT_IS_KEPT;
     if (step != PLANTED_RECORD && (p->ref_count == 0 || (p->row->flags & forbidding) != 0)) {
         return false;
     }

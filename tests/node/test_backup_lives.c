@@ -445,8 +445,8 @@ static void scrub_if_due(void)
 {
     struct scrub scrub = {.log = &life.f->ledger.log, .journal = &life.f->journal};
     struct error err;
-    assert_int_equal(scrub_due(scrub.log, scrub.journal, &scrub.act), STATUS_OK);
-    if (scrub.act != 0) {
+    assert_int_equal(scrub_due(scrub.log, scrub.journal, &scrub.erasure_record), STATUS_OK);
+    if (scrub.erasure_record != 0) {
         assert_int_equal(scrub_copy(&scrub, &err), STATUS_OK);
         install_copy_of_log();
     }
@@ -467,9 +467,9 @@ static void erase(void)
     end_entry();
     const struct rules_event blocked = rules_event(life.f, 1);
     draft = begin_entry(HEAD, ZHURNAL__V1__ROLE__ROLE_HEAD, BLOCKS_WAIT_MS);
-    Zhurnal__V1__TextsErased *act = DRAFT_ADD(draft, texts_erased, TEXTS_ERASED);
-    act->blocked = rules_ref(draft, &blocked);
-    act->act_number = draft_text(draft, "1");
+    Zhurnal__V1__TextsErased *erasure_record = DRAFT_ADD(draft, texts_erased, TEXTS_ERASED);
+    erasure_record->blocked = rules_ref(draft, &blocked);
+    erasure_record->act_number = draft_text(draft, "1");
     end_entry();
     scrub_if_due();
     life.clean_ms[life.person] = -1;

@@ -37,7 +37,7 @@ static void live_all(
     print_message("%" PRIu64 " lives: %" PRIu64 " acts, %" PRIu64 " refused; %" PRIu64
                   " scrubs of %" PRIu64 " parts, %" PRIu64 " put off; %" PRIu64
                   " starts caught up first; %" PRIu64 " erased records judged\n",
-        count, erasure.count.acts, erasure.count.refused_acts, erasure.count.scrubs,
+        count, erasure.count.erasure_records, erasure.count.refused_erasures, erasure.count.scrubs,
         erasure.count.parts, erasure.count.failed, erasure.count.caught_up,
         erasure.count.erased_applied);
     assert_int_equal(violations, 0);
@@ -82,9 +82,9 @@ static void begin(struct sim *sim, uint64_t seed, unsigned nodes, bool asleep)
 }
 
 /* Clients write until two more acts are accepted that erase something, and nothing after that. */
-static void write_acts(struct sim *sim)
+static void write_erasures(struct sim *sim)
 {
-    const uint64_t before = erasure.newest_act;
+    const uint64_t before = erasure.newest_erasure;
     unsigned erased = 0;
     erasure.is_flushed = false;
     for (unsigned i = 0; i < WRITES_MAX && erased < 2; i++) {
@@ -121,8 +121,8 @@ static void restart(struct sim_node *node)
 
 static bool is_clean(struct sim_node *node)
 {
-    return log_scrubbed(&node->log) == erasure.newest_act &&
-        sim_erasure_kept(&erasure, node, erasure.newest_act) == 0;
+    return log_scrubbed(&node->log) == erasure.newest_erasure &&
+        sim_erasure_kept(&erasure, node, erasure.newest_erasure) == 0;
 }
 
 static void end(struct sim *sim)
@@ -136,16 +136,16 @@ static void live_with_a_node_off(struct sim *sim, uint64_t seed)
 {
     begin(sim, seed, 3, false);
     struct sim_node *off = sim_node(sim, 3);
-    write_acts(sim);
+    write_erasures(sim);
     stop(off);
-    write_acts(sim);
+    write_erasures(sim);
     restart(sim_node(sim, 1));
     if (seed % 2 == 0) { /* Otherwise the leader may still have the texts. */
         restart(sim_node(sim, 2));
     }
     start(off);
     sim_await_progress(sim);
-    expect(sim, log_scrubbed(&off->log) < erasure.newest_act, "the late node is not yet clean");
+    expect(sim, log_scrubbed(&off->log) < erasure.newest_erasure, "the late node is not yet clean");
     restart(off);
     expect(sim, is_clean(off), "one more start makes the late node clean");
     end(sim);
@@ -169,13 +169,14 @@ static void live_with_a_repair(struct sim *sim, uint64_t seed)
 {
     begin(sim, seed, 3, false);
     struct sim_node *node = sim_node(sim, 1);
-    write_acts(sim);
+    write_erasures(sim);
     restart(node);
     expect(sim, is_clean(node), "the node is clean at first");
     sim_damage_record(node, index_of_an_erased_name());
     sim_look(node);
     sim_run(sim, 10 * (uint64_t)SIM_ELECTION_MS);
-    expect(sim, sim_erasure_kept(&erasure, node, erasure.newest_act) > 0, "a mend brings the text");
+    expect(sim, sim_erasure_kept(&erasure, node, erasure.newest_erasure) > 0,
+        "a mend brings the text");
     expect(sim, log_scrubbed(&node->log) == 0, "a mend takes the mark");
     restart(node);
     expect(sim, is_clean(node), "the next start makes the node clean again");
@@ -191,7 +192,7 @@ static void live_with_a_replacement(struct sim *sim, uint64_t seed)
 {
     begin(sim, seed, 4, false);
     struct sim_node *fresh = sim_node(sim, 4);
-    write_acts(sim);
+    write_erasures(sim);
     for (uint64_t id = 1; id <= 2 && seed % 2 == 0; id++) {
         restart(sim_node(sim, id));
     }
@@ -229,11 +230,11 @@ static void live_with_a_restore(struct sim *sim, uint64_t seed)
     struct sim_copy backup;
     begin(sim, seed, 3, false);
     struct sim_node *source = sim_node(sim, 1);
-    write_acts(sim);
+    write_erasures(sim);
     if (seed % 2 ==
         0) { /* The backup has some erased records, and texts that a later act covers. */
         restart(source);
-        write_acts(sim);
+        write_erasures(sim);
     }
     stop(source);
     sim_copy_take(&backup, source);
@@ -250,13 +251,13 @@ static void live_with_a_restore(struct sim *sim, uint64_t seed)
     }
     for (uint64_t id = 1; id <= 3 && sim->violation[0] == '\0'; id++) {
         struct sim_node *node = sim_node(sim, id);
-        expect(
-            sim, sim_erasure_kept(&erasure, node, erasure.newest_act) > 0, "the backup has texts");
+        expect(sim, sim_erasure_kept(&erasure, node, erasure.newest_erasure) > 0,
+            "the backup has texts");
         sim_start(node);
         expect(sim, is_clean(node), "a restored node is clean at its first start");
     }
     sim_copy_free(&backup);
-    write_acts(sim);
+    write_erasures(sim);
     end(sim);
 }
 

@@ -14,7 +14,7 @@
 #define KIND(name) ZHURNAL__V1__COPY_KIND__COPY_KIND_##name
 #define OWN        "backups/zhurnal-a1-20261216T030000Z.backup"
 
-enum { EPOCH = 5, OLD_ACT = 40, ACT = 70 };
+enum { EPOCH = 5, OLD_ERASURE = 40, ACT = 70 };
 
 static const int64_t NOW_MS = INT64_C(1797465600000); /* 2026-12-17 */
 static const struct state_identity node = {
@@ -132,14 +132,14 @@ static void a_backup_counts_whatever_its_name_is(void **state)
         "backups/old/zhurnal-a1-20261216T030000Z.backup", "data/by-hand.backup"};
     (void)state;
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        put_backup(names[i], head_with(OLD_ACT));
-        assert_only(names[i], KIND(OTHER_BACKUP), OLD_ACT);
+        put_backup(names[i], head_with(OLD_ERASURE));
+        assert_only(names[i], KIND(OTHER_BACKUP), OLD_ERASURE);
     }
     put_backup("elsewhere/linked", head_with(0));
     assert_int_equal(symlink("../elsewhere/linked", tmpdir_path(&dir, "backups/link")), 0);
     assert_only("backups/link", KIND(OTHER_BACKUP), 0);
-    put_backup(OWN, head_with(OLD_ACT));
-    assert_only(OWN, KIND(OWN_BACKUP), OLD_ACT);
+    put_backup(OWN, head_with(OLD_ERASURE));
+    assert_only(OWN, KIND(OWN_BACKUP), OLD_ERASURE);
     put_backup(OWN ".new", head_with(0));
     assert_only(OWN ".new", KIND(OWN_BACKUP), 0);
 }
@@ -162,17 +162,17 @@ static void a_full_backup_is_listed_for_its_whole_chain(void **state)
     static const char increment[] = "backups/zhurnal-a1-20200102T000000Z.increment.backup";
     static const char full[] = "backups/zhurnal-a1-20200101T000000Z.backup";
     const int64_t full_ms = INT64_C(1577836800000);
-    struct backup_head head = head_with(OLD_ACT);
+    struct backup_head head = head_with(OLD_ERASURE);
     (void)state;
     put_backup(full, head);
     head.previous = (struct backup_previous){.links = 1, .full_made_at_ms = full_ms};
     put_backup(increment, head);
     put_backup("backups/zhurnal-a1-20200103T000000Z.backup", head_with(ACT));
     put_backup("backups/zhurnal-a1-20200104T000000Z.backup", head_with(ACT));
-    assert_only(full, KIND(OWN_BACKUP), OLD_ACT);
+    assert_only(full, KIND(OWN_BACKUP), OLD_ERASURE);
     assert_int_equal(found.own_count, 3);
     assert_int_equal(found.own_clean_ms, full_ms + INT64_C(2) * 24 * 3600 * 1000);
-    assert_only(increment, KIND(OWN_BACKUP), OLD_ACT);
+    assert_only(increment, KIND(OWN_BACKUP), OLD_ERASURE);
 }
 
 static void the_scrubbed_index_of_another_log_counts_as_0(void **state)
@@ -194,21 +194,21 @@ static void a_backup_is_promised_to_go_only_if_the_node_will_delete_it(void **st
 {
     static const char former[] = "backups/zhurnal-b7-20991216T030000Z.increment.backup";
     static struct backup_findings findings = {.count = 1, .at = {{.full_id = {7}}}};
-    struct backup_head head = head_with(OLD_ACT);
+    struct backup_head head = head_with(OLD_ERASURE);
     (void)state;
     search.findings = &findings;
     head.previous = (struct backup_previous){.links = 1, .full_id = {7}};
     head.node = 0xb7;
     put_backup(former, head);
-    assert_only(former, KIND(OWN_BACKUP), OLD_ACT);
+    assert_only(former, KIND(OWN_BACKUP), OLD_ERASURE);
     findings.at[0].reason = ZHURNAL__V1__LEFT_REASON__LEFT_REASON_OTHER_HISTORY;
     head.node = node.node;
     put_backup(OWN, head);
     assert_only(OWN, KIND(OTHER_EPOCH), 0);
-    head = head_with(OLD_ACT);
+    head = head_with(OLD_ERASURE);
     head.number = 0; /* It was saved by hand. */
     put_backup(OWN, head);
-    assert_only(OWN, KIND(OTHER_BACKUP), OLD_ACT);
+    assert_only(OWN, KIND(OTHER_BACKUP), OLD_ERASURE);
 }
 
 static void what_cannot_be_read_may_hold_any_text(void **state)

@@ -115,7 +115,7 @@ static void a_key_records_only_the_events_that_it_names(void **state)
 /* Otherwise an EntryVoided could bring an old password back. */
 static void an_event_of_accounts_is_never_voided_or_corrected(void **state)
 {
-    const uint32_t lasting = EVENT_IS_ACT | EVENT_IS_KEPT;
+    const uint32_t lasting = EVENT_IS_ACTION | EVENT_IS_KEPT;
     (void)state;
     for (size_t i = 0; i < events_count; i++) {
         const struct event_row *row = events_table[i];

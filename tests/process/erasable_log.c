@@ -19,7 +19,7 @@
 #include <string.h>
 
 enum { FIRST_SCHOOL = 77, SCHOOLS_MAX = 32, FIRST_DAY = 20210901, BATCH = 500, NODE = 0xa1 };
-enum { BLOCK_ID = 0xb1, ACT_ID = 0xac, HOUR_MS = 3600 * 1000 };
+enum { BLOCK_ID = 0xb1, ERASURE_ID = 0xac, HOUR_MS = 3600 * 1000 };
 
 static struct {
     struct log log;
@@ -110,7 +110,7 @@ static void write_lives(uint64_t bytes)
     }
 }
 
-static void write_as_head(size_t i, bool is_act, int64_t at_ms)
+static void write_as_head(size_t i, bool is_erasure_record, int64_t at_ms)
 {
     static Zhurnal__V1__TextCategory notes[] = {ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_NOTE};
     struct school_draft *draft = &maker.draft;
@@ -121,11 +121,11 @@ static void write_as_head(size_t i, bool is_act, int64_t at_ms)
     draft_begin(draft, FIRST_SCHOOL + i, at_ms, 1);
     draft_set_actor(draft, school_head(maker.schools[i]), ZHURNAL__V1__ROLE__ROLE_HEAD);
     memcpy(draft->entry_id, block_id, sizeof block_id);
-    if (is_act) {
-        Zhurnal__V1__TextsErased *act = DRAFT_ADD(draft, texts_erased, TEXTS_ERASED);
-        draft->entry_id[0] = ACT_ID;
-        act->blocked = draft_ref(draft, block_id, 1);
-        act->act_number = draft_text(draft, "1");
+    if (is_erasure_record) {
+        Zhurnal__V1__TextsErased *erasure_record = DRAFT_ADD(draft, texts_erased, TEXTS_ERASED);
+        draft->entry_id[0] = ERASURE_ID;
+        erasure_record->blocked = draft_ref(draft, block_id, 1);
+        erasure_record->act_number = draft_text(draft, "1");
     } else {
         Zhurnal__V1__TextsBlocked *block = DRAFT_ADD(draft, texts_blocked, TEXTS_BLOCKED);
         block->categories = notes;
@@ -146,7 +146,7 @@ int main(int argc, char **argv)
         return 2;
     }
     struct log_files files;
-    const bool writes_acts = strcmp(argv[3], "acts") == 0;
+    const bool writes_erasures = strcmp(argv[3], "acts") == 0;
     must(log_files_open(&files, argv[1], &(struct log_options){.must_exist = true}, NULL), argv[1]);
     must(log_open(&maker.log, &files, FOUNDING_GROUP, NULL), argv[1]);
     must(log_flushed(&maker.log, &maker.bounds), argv[1]);
@@ -160,13 +160,13 @@ int main(int argc, char **argv)
         maker.schools[i] = school_create(&options);
         must(maker.schools[i] != NULL ? STATUS_OK : STATUS_NO_MEMORY, "a school");
     }
-    if (!writes_acts) {
+    if (!writes_erasures) {
         write_lives(strtoull(argv[3], NULL, 10) * 1000);
     }
-    const int64_t at_ms = maker.bounds.last_stamp_ms + (writes_acts ? 73 * HOUR_MS : 0);
+    const int64_t at_ms = maker.bounds.last_stamp_ms + (writes_erasures ? 73 * HOUR_MS : 0);
     printf("%" PRIu64 "\n", school_head(maker.schools[0]));
     for (size_t i = 0; i < maker.school_count; i++) {
-        write_as_head(i, writes_acts, at_ms);
+        write_as_head(i, writes_erasures, at_ms);
         school_destroy(maker.schools[i]);
     }
     flush();

@@ -140,7 +140,8 @@ bool addressees_each(
         .reader = {.facts = now, .today = reading->access.today},
         .each = each,
         .arg = arg};
-    const struct fact *sent = fact->kind != KIND(MESSAGE_SENT) ? messages_of_act(now, fact) : fact;
+    const struct fact *sent =
+        fact->kind != KIND(MESSAGE_SENT) ? messages_of_action(now, fact) : fact;
     if (sent == NULL || messages_withdrawal(now, sent) != NULL) {
         return true;
     }

@@ -86,7 +86,7 @@ static bool reads_as_author(struct reading *reading, const struct fact *fact)
     /* An act names its letter, and may be recorded in another role than that of the letter. */
     if (fact->kind == KIND(MESSAGE_READ) || fact->kind == KIND(MESSAGE_WITHDRAWN) ||
         fact->kind == KIND(REMINDER_SENT) || fact->kind == KIND(CHOICE_MADE)) {
-        return messages_key_knows_act(&actor, fact);
+        return messages_key_knows_action(&actor, fact);
     }
     return actor.key_roles == 0 ||
         messages_key_names_role(&actor, recording_role(&reading->source, fact->index));

@@ -78,9 +78,9 @@ static struct bytes request_of(struct sim_erasure *e, uint64_t number)
         voided->ref = draft_ref(draft, block_id, 1);
         voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
     } else {
-        Zhurnal__V1__TextsErased *act = DRAFT_ADD(draft, texts_erased, TEXTS_ERASED);
-        act->blocked = draft_ref(draft, block_id, 1);
-        act->act_number = draft_text(draft, "1");
+        Zhurnal__V1__TextsErased *erasure_record = DRAFT_ADD(draft, texts_erased, TEXTS_ERASED);
+        erasure_record->blocked = draft_ref(draft, block_id, 1);
+        erasure_record->act_number = draft_text(draft, "1");
     }
     draft_end(draft, &entry);
     return entry.request;
@@ -104,7 +104,8 @@ static struct sim_erasure_entry invent(struct sim_erasure *e)
     const uint64_t names = pick(e, SIM_NAMES);
     const uint64_t block = pick(e, SIM_BLOCK);
     if (dice >= 70 && block != 0) {
-        return (struct sim_erasure_entry){.deed = dice >= 95 ? SIM_VOID : SIM_ACT, .about = block};
+        return (struct sim_erasure_entry){
+            .deed = dice >= 95 ? SIM_VOID : SIM_ACTION, .about = block};
     }
     if (dice >= 40 && names != 0) {
         return (struct sim_erasure_entry){
@@ -169,7 +170,7 @@ static void on_not_taken(void *arg, struct sim_node *node)
 
 /* ---- what must be gone, and what must stay ---- */
 
-static unsigned kept_in(const struct sim_erasure *e, struct bytes bytes, uint64_t act)
+static unsigned kept_in(const struct sim_erasure *e, struct bytes bytes, uint64_t erasure_record)
 {
     unsigned kept = 0;
     const uint8_t *end = bytes.data + bytes.size;
@@ -185,7 +186,7 @@ static unsigned kept_in(const struct sim_erasure *e, struct bytes bytes, uint64_
             const uint64_t name = strtoull(digits, &rest, 10);
             /* A block of the write-ahead file may end within the number. */
             kept += rest == digits + TEXT_SIZE - size && name < 2 * e->entry_count &&
-                e->erased_at[name] != 0 && e->erased_at[name] <= act;
+                e->erased_at[name] != 0 && e->erased_at[name] <= erasure_record;
         }
     }
     return kept;
@@ -203,13 +204,14 @@ static size_t read_file(const struct sim_node *node, const char *name, uint8_t *
     return (size_t)size;
 }
 
-unsigned sim_erasure_kept(const struct sim_erasure *e, struct sim_node *node, uint64_t act)
+unsigned sim_erasure_kept(
+    const struct sim_erasure *e, struct sim_node *node, uint64_t erasure_record)
 {
     static uint8_t database[16 << 20];
     const size_t size = read_file(node, "data.mdb", database, sizeof database);
     assert(size < sizeof database);
-    return kept_in(e, bytes_of(database, size), act) +
-        kept_in(e, bytes_of(node->ahead.written, node->ahead_size), act);
+    return kept_in(e, bytes_of(database, size), erasure_record) +
+        kept_in(e, bytes_of(node->ahead.written, node->ahead_size), erasure_record);
 }
 
 static void check_scrubbed_index(const struct sim_erasure *e, struct sim_node *node)
@@ -245,18 +247,18 @@ static void check_names(const struct sim_erasure *e, struct sim_node *node,
 }
 
 /* This is the test's own idea of what an act covers: the person's names before the block. */
-static void note_act(struct sim_erasure *e, const struct sim_erasure_entry *act)
+static void note_erasure(struct sim_erasure *e, const struct sim_erasure_entry *erasure_record)
 {
-    const struct sim_erasure_entry *block = &e->entries[act->about];
+    const struct sim_erasure_entry *block = &e->entries[erasure_record->about];
     for (uint64_t name = 0; name < 2 * e->entry_count; name++) {
         const struct sim_erasure_entry *entry = &e->entries[name / 2];
         if (entry->deed == SIM_NAMES && entry->index != 0 && entry->index < block->index &&
             person_of(e, name) == block->about && e->erased_at[name] == 0) {
-            e->erased_at[name] = act->index;
+            e->erased_at[name] = erasure_record->index;
         }
     }
-    e->newest_act = act->index;
-    e->count.acts++;
+    e->newest_erasure = erasure_record->index;
+    e->count.erasure_records++;
 }
 
 static void note_verdict(struct sim_erasure *e, const struct apply_result *result)
@@ -267,10 +269,10 @@ static void note_verdict(struct sim_erasure *e, const struct apply_result *resul
     }
     entry->index = result->index;
     entry->is_accepted = result->verdict.outcome == VERDICT_ACCEPTED;
-    if (entry->deed == SIM_ACT && entry->is_accepted) {
-        note_act(e, entry);
+    if (entry->deed == SIM_ACTION && entry->is_accepted) {
+        note_erasure(e, entry);
     }
-    e->count.refused_acts += entry->deed == SIM_ACT && !entry->is_accepted;
+    e->count.refused_erasures += entry->deed == SIM_ACTION && !entry->is_accepted;
 }
 
 /* ---- apply ---- */
@@ -353,7 +355,8 @@ static void scrub(struct sim_erasure *e, struct sim_node *node)
     if (scrub_may_become_due(&node->log, e->applied[node->id - 1])) {
         catch_up(e, node);
     }
-    if (scrub_due(scrub.log, scrub.journal, &scrub.act) != STATUS_OK || scrub.act == 0) {
+    if (scrub_due(scrub.log, scrub.journal, &scrub.erasure_record) != STATUS_OK ||
+        scrub.erasure_record == 0) {
         return;
     }
     if (scrub_copy(&scrub, NULL) != STATUS_OK) {
@@ -363,7 +366,7 @@ static void scrub(struct sim_erasure *e, struct sim_node *node)
     install(node);
     e->count.scrubs++;
     e->count.parts += scrub.parts;
-    if (log_scrubbed(&node->log) != scrub.act) {
+    if (log_scrubbed(&node->log) != scrub.erasure_record) {
         sim_violation(node->sim, "node %" PRIu64 " has scrubbed, and has another mark", node->id);
     }
 }
@@ -429,10 +432,10 @@ static void on_check(void *arg, struct sim *sim)
             sim_crash_keeping(node, sim_disk_queued(node));
             sim_start(node);
         } while (sim_find_damage(node) > 0 && sim->violation[0] == '\0');
-        if (log_scrubbed(&node->log) != e->newest_act) {
+        if (log_scrubbed(&node->log) != e->newest_erasure) {
             sim_violation(sim,
                 "node %u has the mark %" PRIu64 " at the end, and the act is at %" PRIu64, i + 1,
-                log_scrubbed(&node->log), e->newest_act);
+                log_scrubbed(&node->log), e->newest_erasure);
         }
         check_log(e, node);
         sim_await_progress(sim);
@@ -478,7 +481,7 @@ void sim_erasure_reset(struct sim_erasure *e, uint64_t seed)
     memset(e->erased_at, 0, sizeof e->erased_at);
     e->random.state = seed ^ 0x6572617365U;
     e->entry_count = SIM_SCHOOL_SET_UP;
-    e->newest_act = e->validated = 0;
+    e->newest_erasure = e->validated = 0;
     e->is_flushed = false;
     e->writer = (struct sim_school_writer){0};
 }

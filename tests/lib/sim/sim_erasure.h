@@ -18,7 +18,7 @@
 
 enum { SIM_ERASURE_ENTRIES_MAX = 1 << 13 };
 
-enum sim_deed { SIM_SET_UP, SIM_NAMES, SIM_BLOCK, SIM_VOID, SIM_ACT };
+enum sim_deed { SIM_SET_UP, SIM_NAMES, SIM_BLOCK, SIM_VOID, SIM_ACTION };
 
 /* An entry of a client. Its number is its place. Each is sent once. */
 struct sim_erasure_entry {
@@ -39,14 +39,15 @@ struct sim_erasure {
     struct sim_erasure_entry entries[SIM_ERASURE_ENTRIES_MAX];
     uint64_t entry_count;
     uint64_t erased_at[2 * SIM_ERASURE_ENTRIES_MAX]; /* For each name: its first act, or 0. */
-    uint64_t newest_act;
+    uint64_t newest_erasure;
     uint8_t digests[2 * SIM_ERASURE_ENTRIES_MAX][SHA256_SIZE];
     uint64_t validated; /* So many digests are known. */
     bool is_flushed;    /* Clients only register persons. */
     struct sim_school_writer writer;
     struct school_draft draft;
     struct {
-        uint64_t acts, refused_acts, scrubs, failed, parts, caught_up, erased_applied;
+        uint64_t erasure_records, refused_erasures, scrubs, failed, parts, caught_up,
+            erased_applied;
     } count;
 };
 
@@ -61,6 +62,7 @@ void sim_erasure_lose_views(struct sim_erasure *erasure, const struct sim_node *
 
 /* How many names and salts the files of the node's log have, of those that acts up to this index
  * cover. */
-unsigned sim_erasure_kept(const struct sim_erasure *erasure, struct sim_node *node, uint64_t act);
+unsigned sim_erasure_kept(
+    const struct sim_erasure *erasure, struct sim_node *node, uint64_t erasure_record);
 
 #endif

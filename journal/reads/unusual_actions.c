@@ -1,4 +1,4 @@
-#include "journal/reads/unusual_acts.h"
+#include "journal/reads/unusual_actions.h"
 
 #include "journal/entry/kind.h"
 #include "journal/facts/cards.h"
@@ -23,11 +23,11 @@ static bool is_asked(const struct unusual_search *s, const struct fact *at)
         deadlines_day_at(&s->source->facts, at->recorded_at_ms) >= s->since_day;
 }
 
-static void give(const struct unusual_search *s, const struct fact *at, Zhurnal__V1__UnusualAct act,
-    uint64_t person, uint64_t other)
+static void give(const struct unusual_search *s, const struct fact *at,
+    Zhurnal__V1__UnusualAct action, uint64_t person, uint64_t other)
 {
     s->each(s->arg,
-        &(struct unusual_act){.act = act,
+        &(struct unusual_action){.action = action,
             .index = at->index,
             .event = at->event,
             .recorded_at_ms = at->recorded_at_ms,
@@ -170,7 +170,7 @@ static char *stated_name_at(
     return name;
 }
 
-char *unusual_acts_name_at(struct source *source, uint64_t person, uint64_t index)
+char *unusual_actions_name_at(struct source *source, uint64_t person, uint64_t index)
 {
     Zhurnal__V1__TextState state;
     char *name = stated_name_at(source, person, index, &state);
@@ -186,7 +186,7 @@ static void check_renaming(
         return;
     }
     const char *before = stated_name_at(s->source, said->person.person, at->index - 1, &state);
-    const char *after = unusual_acts_name_at(s->source, said->person.person, at->index);
+    const char *after = unusual_actions_name_at(s->source, said->person.person, at->index);
     if (before != NULL && after != NULL && (state != 0 || strcmp(before, after) != 0) &&
         records_has_marks(&s->source->facts, person, at->index - 1)) {
         give(s, at, UNUSUAL(PUPIL_RENAMED), said->person.person, 0);
@@ -237,7 +237,7 @@ static bool had_records(struct source *source, uint64_t id, uint64_t index)
     return records_has_marks(&source->facts, merges_kept(&source->facts, id), index - 1);
 }
 
-void unusual_acts_find_merges(const struct unusual_search *search, uint64_t person)
+void unusual_actions_find_merges(const struct unusual_search *search, uint64_t person)
 {
     struct source *source = search->source;
     const struct fact_list list = stored(source, ROW_MERGES, 0);
@@ -258,7 +258,7 @@ void unusual_acts_find_merges(const struct unusual_search *search, uint64_t pers
     }
 }
 
-void unusual_acts_find(const struct unusual_search *search, uint64_t person)
+void unusual_actions_find(const struct unusual_search *search, uint64_t person)
 {
     if (person == 0) {
         find_switches(search);
@@ -272,5 +272,5 @@ void unusual_acts_find(const struct unusual_search *search, uint64_t person)
         find_disownings(search, ids.at[i]);
         find_links_and_names(search, person, ids.at[i]);
     }
-    unusual_acts_find_merges(search, person);
+    unusual_actions_find_merges(search, person);
 }

@@ -3,8 +3,8 @@
  * so nothing that is recorded later hides it. No verdict depends on this.
  *
  * Threads: any one, over read transactions. */
-#ifndef JOURNAL_READS_UNUSUAL_ACTS_H
-#define JOURNAL_READS_UNUSUAL_ACTS_H
+#ifndef JOURNAL_READS_UNUSUAL_ACTIONS_H
+#define JOURNAL_READS_UNUSUAL_ACTIONS_H
 
 #include "journal/reads/shared/source.h"
 #include <zhurnal/v1/account.pb-c.h>
@@ -14,8 +14,8 @@
 /* The parents of a new pupil are often recorded on several days. */
 enum { UNUSUAL_LINK_AFTER_DAYS = 14 };
 
-struct unusual_act {
-    Zhurnal__V1__UnusualAct act;
+struct unusual_action {
+    Zhurnal__V1__UnusualAct action;
     uint64_t index;
     uint32_t event;
     int64_t recorded_at_ms;
@@ -28,18 +28,18 @@ struct unusual_search {
     struct source *source;
     uint32_t since_day;
     uint64_t index; /* Only this entry; 0: any. */
-    void (*each)(void *arg, const struct unusual_act *act);
+    void (*each)(void *arg, const struct unusual_action *action);
     void *arg;
 };
 
 /* Gives those about the person's account, cards and name, his parents, and his merges. With person
  * 0: those about the protection. */
-void unusual_acts_find(const struct unusual_search *search, uint64_t person);
+void unusual_actions_find(const struct unusual_search *search, uint64_t person);
 /* Gives the person's merges alone. */
-void unusual_acts_find_merges(const struct unusual_search *search, uint64_t person);
+void unusual_actions_find_merges(const struct unusual_search *search, uint64_t person);
 
 /* The name as it stood at this index, or a placeholder if it is hidden now. Whoever was not
  * registered yet has today's. NULL: no memory. */
-char *unusual_acts_name_at(struct source *source, uint64_t person, uint64_t index);
+char *unusual_actions_name_at(struct source *source, uint64_t person, uint64_t index);
 
 #endif
