@@ -28,7 +28,7 @@ enum export_tab {
 struct export_person {
     const Zhurnal__V1__Person *person;
     const char *name;
-    struct held_spans stays; /* In classes. */
+    struct held_spans enrolments; /* In classes. */
 };
 
 struct export_page {
@@ -124,7 +124,7 @@ const char *export_grades(struct school_export *x, const Zhurnal__V1__PeriodDefi
 /* The name of an enum's value without its prefix, as "DICTATION". */
 const char *export_enum_name(enum words_list list, int value);
 
-/* ---- first_format.c: in the place of holdings_stays() and holdings_has_role() ---- */
+/* ---- first_format.c: in the place of holdings_enrolments() and holdings_has_role() ---- */
 
 struct held_spans first_format_stays(struct lists *l, uint64_t pupil);
 bool first_format_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);

@@ -44,7 +44,8 @@ const struct export_person *export_person(struct school_export *x, uint64_t id)
     known = job_array(l, 1, sizeof *known);
     known->person = holdings_person(l, id);
     known->name = holdings_person_name(l, id);
-    known->stays = x->options.is_first_format ? first_format_stays(l, id) : holdings_stays(l, id);
+    known->enrolments =
+        x->options.is_first_format ? first_format_stays(l, id) : holdings_enrolments(l, id);
     if (known->person == NULL) { /* The first feature level took marks for any id. */
         Zhurnal__V1__Person *unknown = JOB_MESSAGE(l, person);
         unknown->person = id;
@@ -85,8 +86,8 @@ const char *export_class_on(
     struct school_export *x, const struct export_person *pupil, uint32_t day)
 {
     uint64_t class_id = 0;
-    for (size_t i = 0; i < pupil->stays.count; i++) {
-        class_id = pupil->stays.at[i].from <= day ? pupil->stays.at[i].of : class_id;
+    for (size_t i = 0; i < pupil->enrolments.count; i++) {
+        class_id = pupil->enrolments.at[i].from <= day ? pupil->enrolments.at[i].of : class_id;
     }
     const char *name = lookup_first(&x->known, LOOKUP_KEY(KNOWN_CLASS, class_id, 0));
     if (name == NULL) {

@@ -4,13 +4,13 @@
 
 struct held_spans first_format_stays(struct lists *l, uint64_t pupil)
 {
-    struct held_spans stays = {0};
+    struct held_spans enrolments = {0};
     HOLDINGS_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {
         if (held_is_in_force(at->thing)) {
-            holdings_add_move(l, &stays, held_event(at->thing));
+            holdings_add_move(l, &enrolments, held_event(at->thing));
         }
     }
-    return stays;
+    return enrolments;
 }
 
 /* The last day of a role. 0: it is open. */

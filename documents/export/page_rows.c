@@ -157,9 +157,9 @@ void page_rows_write(struct school_export *x, const struct export_page *page,
     for (size_t i = 0; needs_pupils && i < answer->n_pupils; i++) {
         const Zhurnal__V1__PagePupil *pupil = answer->pupils[i];
         for (size_t k = 0; k < pupil->n_stays; k++) {
-            const Zhurnal__V1__Span *stay = pupil->stays[k];
+            const Zhurnal__V1__Span *enrolment = pupil->stays[k];
             set_people_enrol(x, page->sourced_id, pupil->person, "student",
-                (struct held_span){.from = stay->from_day, .to = stay->to_day});
+                (struct held_span){.from = enrolment->from_day, .to = enrolment->to_day});
         }
     }
     for (size_t i = 0; i < answer->n_lessons; i++) {

@@ -157,7 +157,7 @@ static int ask_next_pupil(struct school_export *x, struct error *err)
 {
     while (x->person_at < x->counts.persons) {
         const struct export_person *known = x->persons[x->person_at++];
-        if (known->stays.count > 0) {
+        if (known->enrolments.count > 0) {
             x->get_person.person = known->person->person;
             x->calls.next.request = &x->get_person.base;
             return STATUS_OK;

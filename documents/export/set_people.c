@@ -108,7 +108,7 @@ static const char *roles_of(struct school_export *x, const struct lookup *seen,
     if (lookup_first(seen, LOOKUP_KEY(TEACHES, id, 0)) != NULL) {
         roles = append(x, roles, *standard = "teacher");
     }
-    if (known->stays.count > 0) {
+    if (known->enrolments.count > 0) {
         roles = append(x, roles, *standard = "student");
     }
     return *roles != '\0' ? roles : "none";
@@ -147,10 +147,10 @@ static void write_user(
         ONEROSTER_ROW(&x->set, ONEROSTER_DEMOGRAPHICS, {"sourcedId", .number = person->person},
             {"birthDate", .day = holdings_born(person)});
     }
-    for (size_t i = 0; i < known->stays.count; i++) {
-        const struct held_span stay = known->stays.at[i];
-        set_people_enrol(
-            x, job_format(x->lists, "%" PRIu64, stay.of), person->person, "student", stay);
+    for (size_t i = 0; i < known->enrolments.count; i++) {
+        const struct held_span enrolment = known->enrolments.at[i];
+        set_people_enrol(x, job_format(x->lists, "%" PRIu64, enrolment.of), person->person,
+            "student", enrolment);
     }
 }
 

@@ -44,15 +44,15 @@ static size_t write_pupils(
     for (size_t i = 0; i < x->counts.persons; i++) {
         const struct export_person *pupil = x->persons[i];
         bool is_listed = false;
-        for (size_t k = 0; k < pupil->stays.count; k++) {
-            const struct held_span stay = pupil->stays.at[k];
-            const bool stays = stay.to == 0 || stay.to >= x->year->last_day;
-            if (stay.of == class_id && (stay.to == 0 || stay.to >= stay.from)) {
+        for (size_t k = 0; k < pupil->enrolments.count; k++) {
+            const struct held_span enrolment = pupil->enrolments.at[k];
+            const bool enrolments = enrolment.to == 0 || enrolment.to >= x->year->last_day;
+            if (enrolment.of == class_id && (enrolment.to == 0 || enrolment.to >= enrolment.from)) {
                 EXPORT_ROW(tabs->pupils, TEXT(name), TEXT(pupil->person->surname),
                     TEXT(pupil->person->given_name), TEXT(pupil->person->patronymic),
-                    spreadsheet_day(holdings_born(pupil->person)), spreadsheet_day(stay.from),
-                    spreadsheet_day(stays ? 0 : stay.to));
-                staying += stays;
+                    spreadsheet_day(holdings_born(pupil->person)), spreadsheet_day(enrolment.from),
+                    spreadsheet_day(enrolments ? 0 : enrolment.to));
+                staying += enrolments;
                 is_listed = true;
             }
         }

@@ -34,10 +34,10 @@ struct way {
 static struct way find_way(struct decisions *d, uint64_t pupil)
 {
     struct lists *l = d->l;
-    const struct held_spans stays = holdings_stays(l, pupil);
+    const struct held_spans enrolments = holdings_enrolments(l, pupil);
     struct way way = {0};
-    for (size_t i = 0; i < stays.count; i++) {
-        way.last = stays.at[i];
+    for (size_t i = 0; i < enrolments.count; i++) {
+        way.last = enrolments.at[i];
         if (!is_later_class(d, way.last.of)) {
             way.own = way.last;
         } else if (way.last.from <= l->today && holdings_has_lessons(l, way.last.of)) {
@@ -216,7 +216,7 @@ static bool keeps_journal(struct lists *l, const struct decision_row *row, const
         0;
 }
 
-static bool stays(
+static bool enrolments(
     struct decisions *d, const struct decision_row *row, const struct way *way, uint64_t class_id)
 {
     struct lists *l = d->l;
@@ -243,7 +243,7 @@ void decisions_move(struct decisions *d, const struct decision_row *row)
     struct lists *l = d->l;
     struct way way = find_way(d, row->pupil);
     const Zhurnal__V1__ClassFormed *next = lookup_first(&d->lookup, key_of_next(row));
-    if (stays(d, row, &way, next != NULL ? next->class_id : 0)) {
+    if (enrolments(d, row, &way, next != NULL ? next->class_id : 0)) {
         return;
     }
     /* Who returns after lessons have begun was really away, so the leaving stays. */

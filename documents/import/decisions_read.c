@@ -85,11 +85,11 @@ static void find_years(struct decisions *d)
 /* The class on the year's last day, or the first one of that year after it, or NULL. */
 static const Zhurnal__V1__ClassFormed *class_at_end(struct decisions *d, uint64_t pupil)
 {
-    const struct held_spans stays = holdings_stays(d->l, pupil);
-    for (size_t i = 0; i < stays.count; i++) {
-        const Zhurnal__V1__ClassFormed *class = holdings_class(d->l, stays.at[i].of);
+    const struct held_spans enrolments = holdings_enrolments(d->l, pupil);
+    for (size_t i = 0; i < enrolments.count; i++) {
+        const Zhurnal__V1__ClassFormed *class = holdings_class(d->l, enrolments.at[i].of);
         if (class != NULL && class->year == d->year->year &&
-            (stays.at[i].to == 0 || stays.at[i].to >= d->year->last_day)) {
+            (enrolments.at[i].to == 0 || enrolments.at[i].to >= d->year->last_day)) {
             return class;
         }
     }

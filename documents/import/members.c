@@ -12,7 +12,7 @@ struct member {
     uint64_t id;
     struct list_person *row; /* NULL in a list of groups alone. */
     const char *name, *class_name;
-    struct held_span stay;
+    struct held_span enrolment;
     struct list_year *year;
     const struct listed_group *cell; /* The one that is being read. */
 };
@@ -55,11 +55,11 @@ static bool lasts(struct held_span span, const struct list_year *year)
 }
 
 /* In the class in which the pupil ends the year. Its `of` is 0 if there is none. */
-static struct held_span last_stay(struct held_spans stays, const struct list_year *year)
+static struct held_span last_enrolment(struct held_spans enrolments, const struct list_year *year)
 {
-    for (size_t i = stays.count; i-- > 0;) {
-        if (stays.at[i].from <= year->last_day && lasts(stays.at[i], year)) {
-            return stays.at[i];
+    for (size_t i = enrolments.count; i-- > 0;) {
+        if (enrolments.at[i].from <= year->last_day && lasts(enrolments.at[i], year)) {
+            return enrolments.at[i];
         }
     }
     return (struct held_span){0};
@@ -113,7 +113,7 @@ static struct past past_of(
                 past.is_inside |= g == group;
                 past.other = g;
                 past.span = span;
-            } else if (span.to >= m->stay.from && span.to >= span.from) {
+            } else if (span.to >= m->enrolment.from && span.to >= span.from) {
                 const uint32_t next = holdings_day_after(span.to, 1);
                 past.was_inside |= g == group;
                 past.first_free = next > past.first_free ? next : past.first_free;
@@ -145,8 +145,8 @@ static void join_group(
         return;
     }
     const bool is_first = past.other == NULL && past.first_free == 0 && !group->is_optional;
-    uint32_t day = stays_usual_day(l, m->year, !is_first && is_taught(l, division));
-    day = day > m->stay.from ? day : m->stay.from;
+    uint32_t day = enrolments_usual_day(l, m->year, !is_first && is_taught(l, division));
+    day = day > m->enrolment.from ? day : m->enrolment.from;
     day = day > past.first_free ? day : past.first_free;
     if (past.span.to != 0 && day <= past.span.from) { /* What a move has ended cannot be voided. */
         day = holdings_day_after(past.span.from, 1);
@@ -180,7 +180,7 @@ static void form_group(const struct member *m, struct division *division, unsign
         .id = plan_new_id(l),
         .year = m->year->id,
         .subject = division->subject,
-        .class_id = m->stay.of,
+        .class_id = m->enrolment.of,
         .group = plan_new_id(l),
         .group_name = name,
         .division = division->id,
@@ -205,7 +205,7 @@ static const struct study_group *find_group(const struct member *m, struct divis
     /* Under the bare name of a subject the numbers may be marks. */
     if (found == NULL && division->subject != 0 && divisions_number(text) != 0 &&
         value_has(m->cell->heading, PEOPLE_GROUP_WORDS) &&
-        holdings_pages_of(l, m->stay.of, division->subject) == NULL) {
+        holdings_pages_of(l, m->enrolment.of, division->subject) == NULL) {
         form_group(m, division, divisions_number(text));
         found = divisions_find_group(l, division, heading, text);
     }
@@ -279,7 +279,7 @@ static const char *ask_column(const struct member *m)
 static struct divisions find_divisions(const struct member *m)
 {
     struct lists *l = m->l;
-    struct division *first = divisions_of(l, m->stay.of, m->year->id);
+    struct division *first = divisions_of(l, m->enrolment.of, m->year->id);
     const char *usual = job_answer(l, "division");
     struct divisions found = divisions_named(first, m->cell->heading);
     if (found.count > 0) {
@@ -312,7 +312,8 @@ static struct divisions find_divisions(const struct member *m)
 /* The same for all pupils of a class, and too slow to be found for each. */
 static const struct divisions *divisions_for(const struct member *m)
 {
-    const struct lookup_key key = LOOKUP_KEY(MODEL_COLUMN, m->stay.of, lookup_text(column_of(m)));
+    const struct lookup_key key =
+        LOOKUP_KEY(MODEL_COLUMN, m->enrolment.of, lookup_text(column_of(m)));
     struct divisions *found = lookup_first(&m->l->school->lookup, key);
     if (found == NULL) {
         found = job_array(m->l, 1, sizeof *found);
@@ -360,9 +361,9 @@ void members_plan(struct lists *l)
             .row = pupil,
             .name = pupil->text,
             .class_name = pupil->homeroom->name,
-            .stay = last_stay(pupil->stays, pupil->homeroom->year),
+            .enrolment = last_enrolment(pupil->enrolments, pupil->homeroom->year),
             .year = pupil->homeroom->year};
-        if (m.stay.of == pupil->homeroom->id) {
+        if (m.enrolment.of == pupil->homeroom->id) {
             plan_member(&m, p->listed->groups);
         }
     }
@@ -380,8 +381,9 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
 {
     for (size_t i = 0; i < l->holdings->person_count; i++) {
         const Zhurnal__V1__Person *person = l->holdings->persons[i];
-        const struct held_span stay = last_stay(holdings_stays(l, person->person), year);
-        const uint64_t class_id = stay.of;
+        const struct held_span enrolment =
+            last_enrolment(holdings_enrolments(l, person->person), year);
+        const uint64_t class_id = enrolment.of;
         const Zhurnal__V1__ClassFormed *class = holdings_class(l, class_id);
         if (class == NULL || class->year != year->id) {
             continue;
@@ -395,7 +397,7 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
         struct enrolled *pupil = job_array(l, 1, sizeof *pupil);
         *pupil =
             (struct enrolled){{l, person->person, NULL, holdings_person_name(l, person->person),
-                                  holdings_class_name(l, class_id), stay, year, NULL},
+                                  holdings_class_name(l, class_id), enrolment, year, NULL},
                 likeness_of_held(l, person)};
         /* Who is outside the division is found only by a row that names the class. */
         MODEL_ADD(l, MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME],

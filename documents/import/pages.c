@@ -92,14 +92,14 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
 
 bool pages_has_class(struct lists *l, const struct list_person *pupil, struct place place)
 {
-    if (pupil->stays.count == 0 && (pupil->homeroom == NULL || !pupil->homeroom->is_missing) &&
+    if (pupil->enrolments.count == 0 && (pupil->homeroom == NULL || !pupil->homeroom->is_missing) &&
         !l->options.founds) {
         notes_add(&l->notes, l->roster->is_foreign ? NOTE_NOT_READ : NOTE_FAULT, place,
             SAY(l, "%s is in no class, and so cannot be in a group or have a page",
                 "%s не числится в классе, поэтому не может быть в группе или иметь страницу"),
             pupil->text);
     }
-    return pupil->stays.count > 0;
+    return pupil->enrolments.count > 0;
 }
 
 /* A plan is said anew in each school year. */
@@ -121,7 +121,7 @@ static void set_plan(struct lists *l, const struct list_class *page)
     const bool has_begun = pupil->homeroom != NULL && holdings_has_lessons(l, pupil->homeroom->id);
     set->pupil = pupil->id;
     set->subject = page->subject;
-    set->from_day = begin != 0 ? begin : stays_usual_day(l, page->year, has_begun);
+    set->from_day = begin != 0 ? begin : enrolments_usual_day(l, page->year, has_begun);
     set->to_day = end != 0 || l->roster->is_export ? end : page->year->last_day;
     if (set->to_day != 0 && set->to_day < set->from_day) {
         job_fault(l, page->place, "%s",

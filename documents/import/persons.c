@@ -230,10 +230,10 @@ static void plan_family(struct lists *l, struct list_person *pupil)
     }
     plan_join(l, true);
     persons_register(l, pupil);
-    stays_plan(l, pupil);
+    enrolments_plan(l, pupil);
     guardians_plan(l, pupil);
     plan_join(l, false);
-    if (pupil->stays.count == 0 && pupil->homeroom == NULL && pupil->is_pupil) {
+    if (pupil->enrolments.count == 0 && pupil->homeroom == NULL && pupil->is_pupil) {
         (void)people_note(l, SECTION_WARNINGS, pupil,
             SAY(l, "this pupil is in no class: name one in the file, or by --answer class=5А",
                 "Ученик не попадёт ни в один класс"));
@@ -265,12 +265,12 @@ void persons_plan(struct lists *l)
 
 /* ---- who is missing ---- */
 
-static void ask_missing(struct lists *l, uint64_t id, struct held_span stay, const char *text)
+static void ask_missing(struct lists *l, uint64_t id, struct held_span enrolment, const char *text)
 {
     struct job_note *note =
         job_note(l, SECTION_MISSING, NOWHERE, "%s%s", text, guardians_of_missing(l, id));
     note->name = holdings_person_name(l, id);
-    note->class_name = holdings_class_name(l, stay.of);
+    note->class_name = holdings_class_name(l, enrolment.of);
     note->born = holdings_born(holdings_person(l, id));
     note->person = id;
     note->input = "date";
@@ -279,17 +279,17 @@ static void ask_missing(struct lists *l, uint64_t id, struct held_span stay, con
         return;
     }
     const uint32_t day = people_typed_day(l, note);
-    if (day < stay.from) {
+    if (day < enrolment.from) {
         job_reopen(l, note);
         note->text = job_format(l,
             SAY(l, "the last day in the class is a date from %s on",
                 "Последний день в классе — дата не раньше %s"),
-            job_day(l, stay.from));
+            job_day(l, enrolment.from));
         return;
     }
     note->text = job_format(
         l, SAY(l, "leaves the school on %s", "Выбывает, последний день — %s"), job_day(l, day));
-    stays_leave(l, NOWHERE, id, stay.of, day);
+    enrolments_leave(l, NOWHERE, id, enrolment.of, day);
 }
 
 static void find_missing(struct lists *l, uint64_t id, uint32_t newest_year)
@@ -299,20 +299,20 @@ static void find_missing(struct lists *l, uint64_t id, uint32_t newest_year)
         MODEL_FIRST(l, MODEL_UNCERTAIN, id, 0) != NULL) {
         return;
     }
-    const struct held_span stay = held_open_span(holdings_stays(l, id));
-    if (stay.of == 0) {
+    const struct held_span enrolment = held_open_span(holdings_enrolments(l, id));
+    if (enrolment.of == 0) {
         return;
     }
-    const struct list_class *class = MODEL_FIRST(l, MODEL_CLASS_BY_ID, stay.of, 0);
+    const struct list_class *class = MODEL_FIRST(l, MODEL_CLASS_BY_ID, enrolment.of, 0);
     if (class != NULL &&
         (class->has_pupils ||
             (class->row != NULL && l->roster->tables[ROSTER_ENROLLMENTS].count > 0))) {
-        ask_missing(l, id, stay,
+        ask_missing(l, id, enrolment,
             SAY(l, "is not in the file, and stays in the class",
                 "Нет в файле. Останется в классе"));
-    } else if (holdings_year_begins(l, stay.of) / YEAR < newest_year / YEAR) {
+    } else if (holdings_year_begins(l, enrolment.of) / YEAR < newest_year / YEAR) {
         l->left_over++;
-        ask_missing(l, id, stay,
+        ask_missing(l, id, enrolment,
             SAY(l, "is in no class of the new school year", "Нет ни в одном классе нового года"));
     }
 }

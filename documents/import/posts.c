@@ -73,10 +73,11 @@ static void note(
 /* Whoever leaves the school leaves all groups. */
 static void close_by_leaving(const struct list_person *pupil, struct held_span *span)
 {
-    for (size_t i = 0; i < pupil->stays.count; i++) {
-        const struct held_span *stay = &pupil->stays.at[i];
-        if (stay->has_left && stay->to >= span->from && (span->to == 0 || stay->to <= span->to)) {
-            span->to = stay->to;
+    for (size_t i = 0; i < pupil->enrolments.count; i++) {
+        const struct held_span *enrolment = &pupil->enrolments.at[i];
+        if (enrolment->has_left && enrolment->to >= span->from &&
+            (span->to == 0 || enrolment->to <= span->to)) {
+            span->to = enrolment->to;
             span->has_left = true;
         }
     }
@@ -113,8 +114,9 @@ static void begin(struct lists *l, const struct post *post)
     const bool is_class = post->kind == EVENT_KIND(CLASS_TEACHER_ASSIGNED);
     const bool has_begun = (e->end == 0 || e->end >= l->today) &&
         (is_class ? holdings_has_lessons(l, post->of) : holdings_is_taught(l, e->where->id));
-    const uint32_t day = e->begin != 0 ? e->begin : stays_usual_day(l, e->where->year, has_begun);
-    if (is_class && !stays_is_open(l, e, day)) {
+    const uint32_t day =
+        e->begin != 0 ? e->begin : enrolments_usual_day(l, e->where->year, has_begun);
+    if (is_class && !enrolments_is_open(l, e, day)) {
         return;
     }
     if (e->teaches && holdings_is_dismissed(l, e->person->id, day)) {

@@ -34,7 +34,7 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
         /* A page that is added after the first lessons of the year has missed none. */
         const bool is_new = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0) == NULL;
         page->day =
-            stays_usual_day(l, page->of_roster->year, last != NULL || (has_begun && is_new));
+            enrolments_usual_day(l, page->of_roster->year, last != NULL || (has_begun && is_new));
     }
 }
 

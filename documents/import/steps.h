@@ -116,17 +116,17 @@ bool match_is_known(const struct lists *l, const struct list_person *person);
 /* Whether the pupil is or was in a class. It says so if a group or a page needs that in vain. */
 bool pages_has_class(struct lists *l, const struct list_person *pupil, struct place place);
 
-/* ---- stays.c ---- */
+/* ---- enrolments.c ---- */
 
-void stays_leave(
+void enrolments_leave(
     struct lists *l, struct place place, uint64_t pupil, uint64_t class_id, uint32_t day);
 /* Returns false, after a note, if the enrolment's class is closed before this day. */
-bool stays_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day);
+bool enrolments_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day);
 /* Plans the enrolments and moves of one pupil. */
-void stays_plan(struct lists *l, struct list_person *pupil);
+void enrolments_plan(struct lists *l, struct list_person *pupil);
 /* The day from which something holds for which the file says none: the year's first day, or today
  * if `has_begun`. Lessons that were held stay as they were. */
-uint32_t stays_usual_day(const struct lists *l, const struct list_year *year, bool has_begun);
+uint32_t enrolments_usual_day(const struct lists *l, const struct list_year *year, bool has_begun);
 
 /* ---- guardians.c ---- */
 

@@ -435,15 +435,16 @@ static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
     /* A child has a guardian also without being in a class. */
     const bool is_link = holdings_key(l, e).kind == EVENT_KIND(GUARDIAN_LINKED);
     for (size_t i = 0; i < sizeof needed / sizeof *needed; i++) {
-        const bool is_stay = needed[i].kind == EVENT_KIND(PUPIL_ENROLLED);
+        const bool is_enrolment = needed[i].kind == EVENT_KIND(PUPIL_ENROLLED);
         const ProtobufCFieldDescriptor *field =
             protobuf_c_message_descriptor_get_field_by_name(said->descriptor, needed[i].field);
-        const struct values ids =
-            field != NULL && !(is_stay && is_link) ? values_of(said, field) : (struct values){0};
+        const struct values ids = field != NULL && !(is_enrolment && is_link)
+            ? values_of(said, field)
+            : (struct values){0};
         for (size_t k = 0; k < ids.count; k++) {
             const uint64_t id = values_number(ids, k);
             lookup_add(l, &u->needs,
-                LOOKUP_KEY(needed[i].kind, is_stay ? holdings_kept_id(l, id) : id, 0), fact);
+                LOOKUP_KEY(needed[i].kind, is_enrolment ? holdings_kept_id(l, id) : id, 0), fact);
         }
     }
 }
@@ -539,9 +540,9 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
 {
     const Zhurnal__V1__Event *e = held_event(undo_voids_origin(l, fact));
     const struct lookup_key key = holdings_key(l, e);
-    const bool is_stay =
+    const bool is_enrolment =
         key.kind == EVENT_KIND(PUPIL_ENROLLED) || key.kind == EVENT_KIND(GROUP_JOINED);
-    const bool is_chain = is_stay || key.b != 0;
+    const bool is_chain = is_enrolment || key.b != 0;
     if (e->kind_case == EVENT_KIND(PERIOD_DEFINED)) {
         return e->replaces == NULL ? SAY(l, "a period can be corrected, but not removed",
                                          "период можно исправить, но не удалить")
@@ -563,7 +564,7 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
     if (e->replaces != NULL || e->kind_case == EVENT_KIND(PERSON_UPDATED)) {
         return NULL;
     }
-    if (is_stay && (e->day <= l->today || e->kind_case == EVENT_KIND(PUPIL_ENROLLED)) &&
+    if (is_enrolment && (e->day <= l->today || e->kind_case == EVENT_KIND(PUPIL_ENROLLED)) &&
         holdings_last_record(l, key.a) > u->last_index) {
         return SAY(l, "there are marks or absences since", "уже есть отметки или пропуски");
     }

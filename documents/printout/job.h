@@ -110,7 +110,7 @@ void job_set_title(struct printout *printout, const char *about, const char *mor
 void job_put_name(
     struct printout *printout, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i);
 /* Whether the stay has one of these days. */
-bool job_stay_meets(const Zhurnal__V1__Span *stay, uint32_t from_day, uint32_t to_day);
+bool job_enrolment_meets(const Zhurnal__V1__Span *enrolment, uint32_t from_day, uint32_t to_day);
 /* Lines to sign on. name may be NULL. */
 void job_sign(struct printout *printout, const char *post, const char *name);
 /* The same for a person who may have been renamed since a signing. */

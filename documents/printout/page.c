@@ -338,7 +338,7 @@ static bool is_away(
 {
     bool is = printout->level >= LEVEL_OF_SIGNATURES;
     for (size_t i = 0; is && i < pupil->n_stays; i++) {
-        is = !job_stay_meets(pupil->stays[i], day, day);
+        is = !job_enrolment_meets(pupil->stays[i], day, day);
     }
     return is;
 }

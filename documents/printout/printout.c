@@ -394,7 +394,7 @@ void job_set_title(struct printout *printout, const char *about, const char *mor
 }
 
 /* Those ends of a stay that are within the period. */
-static void put_stay(struct printout *printout, uint32_t from_day, uint32_t to_day)
+static void put_enrolment(struct printout *printout, uint32_t from_day, uint32_t to_day)
 {
     char day[WORDS_SIZE];
     if (from_day > printout->period->first_day) {
@@ -417,7 +417,7 @@ void job_put_name(
     char name[WORDS_NAME_SIZE];
     char other[WORDS_NAME_SIZE];
     unsigned same = 0;
-    unsigned stays = 0;
+    unsigned enrolments = 0;
     const struct named named = names_of_row(pupils[i]);
     words_first(named.name, 2, name);
     for (size_t k = 0; k < count; k++) {
@@ -426,29 +426,31 @@ void job_put_name(
     names_put(printout, named, same > 1 ? NAME_WHOLE : NAME_SHORT);
     html_begin(html, "small", NULL);
     for (size_t k = 0; printout->level >= LEVEL_OF_SIGNATURES && k < pupils[i]->n_stays; k++) {
-        const Zhurnal__V1__Span *stay = pupils[i]->stays[k];
-        if (job_stay_meets(stay, printout->period->first_day, printout->period->last_day)) {
-            html_text(html, stays++ > 0 ? "," : "");
-            put_stay(printout, stay->from_day, stay->to_day);
+        const Zhurnal__V1__Span *enrolment = pupils[i]->stays[k];
+        if (job_enrolment_meets(
+                enrolment, printout->period->first_day, printout->period->last_day)) {
+            html_text(html, enrolments++ > 0 ? "," : "");
+            put_enrolment(printout, enrolment->from_day, enrolment->to_day);
         }
     }
-    if (stays == 0) {
-        put_stay(printout, pupils[i]->from_day, pupils[i]->to_day);
+    if (enrolments == 0) {
+        put_enrolment(printout, pupils[i]->from_day, pupils[i]->to_day);
     }
     for (size_t k = 0; printout->level >= LEVEL_OF_SIGNATURES && k < pupils[i]->n_plans; k++) {
         const Zhurnal__V1__Span *plan = pupils[i]->plans[k];
-        if (job_stay_meets(plan, printout->period->first_day, printout->period->last_day)) {
+        if (job_enrolment_meets(plan, printout->period->first_day, printout->period->last_day)) {
             html_text(html, " (на дому");
-            put_stay(printout, plan->from_day, plan->to_day);
+            put_enrolment(printout, plan->from_day, plan->to_day);
             html_text(html, ")");
         }
     }
     html_end(html, "small");
 }
 
-bool job_stay_meets(const Zhurnal__V1__Span *stay, uint32_t from_day, uint32_t to_day)
+bool job_enrolment_meets(const Zhurnal__V1__Span *enrolment, uint32_t from_day, uint32_t to_day)
 {
-    return stay->from_day <= to_day && (stay->to_day == 0 || stay->to_day >= from_day);
+    return enrolment->from_day <= to_day &&
+        (enrolment->to_day == 0 || enrolment->to_day >= from_day);
 }
 
 static void put_sign(

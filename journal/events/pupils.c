@@ -143,7 +143,7 @@ static void derive_pupil_left(struct derivation *d)
     derive_add(d);
 }
 
-static bool ends_stay_in_class(const struct fact *fact, const struct fact *begun)
+static bool ends_enrolment_in_class(const struct fact *fact, const struct fact *begun)
 {
     return (begun->kind == KIND(PUPIL_ENROLLED) || begun->kind == KIND(PUPIL_MOVED)) &&
         fact->move.pupil == begun->move.pupil && fact->move.from == begun->move.to;
@@ -180,7 +180,7 @@ const struct event_row event_pupil_left = {
     .scope = scope_of_move,
     .same_key = is_same_move,
     .is_referred_to = has_returned,
-    .ends = ends_stay_in_class,
+    .ends = ends_enrolment_in_class,
 };
 
 static bool rule_pupil_moved(struct validation *j)
@@ -224,7 +224,7 @@ const struct event_row event_pupil_moved = {
     .stored_in = rows_of_class_move,
     .scope = scope_of_move,
     .same_key = is_same_move,
-    .ends = ends_stay_in_class,
+    .ends = ends_enrolment_in_class,
 };
 
 /* ---- groups ---- */
@@ -290,7 +290,7 @@ static void derive_group_left(struct derivation *d)
     derive_add(d);
 }
 
-static bool ends_stay_in_group(const struct fact *fact, const struct fact *begun)
+static bool ends_enrolment_in_group(const struct fact *fact, const struct fact *begun)
 {
     return begun->kind == KIND(GROUP_JOINED) && fact->move.pupil == begun->move.pupil &&
         fact->move.from == begun->move.to;
@@ -313,7 +313,7 @@ const struct event_row event_group_left = {
     .stored_in = rows_of_group_move,
     .scope = scope_of_move,
     .same_key = is_same_move,
-    .ends = ends_stay_in_group,
+    .ends = ends_enrolment_in_group,
 };
 
 /* ---- plans and guardians ---- */

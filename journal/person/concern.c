@@ -278,10 +278,10 @@ static bool reaches_pupil(const struct question *q, const Zhurnal__V1__Event *ev
 {
     const Zhurnal__V1__MessageSent *sent = event->message_sent;
     const struct day_span day = {event->day, event->day};
-    struct day_span stay;
+    struct day_span enrolment;
     return any_is(q->whom, whom_is_person, sent->pupils, sent->n_pupils) ||
         (sent->class_id != 0 &&
-            pages_stay_in(q->source, q->whom->person.at[0], sent->class_id, day, &stay));
+            pages_enrolment_in(q->source, q->whom->person.at[0], sent->class_id, day, &enrolment));
 }
 
 static enum concern concern_of_message(const struct question *q, const struct said *said)

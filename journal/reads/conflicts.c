@@ -146,8 +146,8 @@ static bool find_common_pupil(struct answer *a, struct pair pair, bool *is_found
         struct page_list on_few = {0};
         struct page_list on_other = {0};
         if (other->summary->class_id != 0 || has_id(other->pupils.at, other->pupils.count, pupil)) {
-            ok = pages_add_stays(a->source, few->opened, pupil, day, &on_few) &&
-                pages_add_stays(a->source, other->opened, pupil, day, &on_other);
+            ok = pages_add_enrolments(a->source, few->opened, pupil, day, &on_few) &&
+                pages_add_enrolments(a->source, other->opened, pupil, day, &on_other);
             *is_found = on_few.n_at > 0 && on_other.n_at > 0;
         }
     }

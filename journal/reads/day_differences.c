@@ -126,10 +126,10 @@ uint64_t day_differences_class_of(struct day_differences *all, uint64_t pupil)
 {
     const struct day_span days = pupil_plans_days(&all->after);
     const struct fact *entered;
-    struct day_span stay;
+    struct day_span enrolment;
     uint64_t class_id = 0;
     for (size_t at = 0;
-         (entered = pages_next_class(&all->after.source, pupil, &at, days, &stay));) {
+         (entered = pages_next_class(&all->after.source, pupil, &at, days, &enrolment));) {
         class_id = entered->move.to;
     }
     return class_id;

@@ -154,7 +154,7 @@ static bool add_of_day(struct search *s, const struct fact *fact, uint32_t day)
     return fact->kind != KIND(LESSON_HELD) || add_of_lesson(s, fact);
 }
 
-static bool add_of_stay(struct search *s, struct day_span span)
+static bool add_of_enrolment(struct search *s, struct day_span span)
 {
     struct facts *facts = &s->source->facts;
     const uint64_t page = s->opened->page.page;
@@ -193,7 +193,7 @@ bool diary_changes_read(struct source *source, uint64_t pupil, struct day_span d
     bool ok = pages_of_pupil(source, pupil, days, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         s.opened = pages.at[i]->opened;
-        ok = add_of_stay(&s, pages.at[i]->days);
+        ok = add_of_enrolment(&s, pages.at[i]->days);
     }
     return ok;
 }

@@ -257,21 +257,21 @@ static bool add_planned(
 }
 
 /* The limits of a stay need not be in the calendar, so days are counted from one that is. */
-static uint32_t first_day_of(const struct page_stay *stay, uint32_t from)
+static uint32_t first_day_of(const struct page_enrolment *enrolment, uint32_t from)
 {
-    while (from < stay->days.from && from <= stay->days.to) {
+    while (from < enrolment->days.from && from <= enrolment->days.to) {
         from = days_later(from, 1);
     }
     return from;
 }
 
-static bool add_stay(struct hours *h, const struct page_stay *stay, uint32_t from)
+static bool add_enrolment(struct hours *h, const struct page_enrolment *enrolment, uint32_t from)
 {
-    struct schedule schedule = schedule_of(h, stay->opened);
+    struct schedule schedule = schedule_of(h, enrolment->opened);
     struct left left = {0};
-    uint32_t day = first_day_of(stay, from);
+    uint32_t day = first_day_of(enrolment, from);
     bool ok = look_back(h, &schedule, day, &left);
-    for (; ok && day <= stay->days.to; day = days_later(day, 1)) {
+    for (; ok && day <= enrolment->days.to; day = days_later(day, 1)) {
         struct schedule_day lessons;
         ok = schedule_read_day(&schedule, day, &lessons);
         for (size_t i = 0; ok && i < lessons.n_at; i++) {
@@ -322,7 +322,7 @@ static int64_t roll_call_at_ms(struct hours *h, uint64_t lesson)
 
 static bool join_lesson(struct hours *h, const struct diary_line *line, uint32_t number)
 {
-    const struct fact *opened = line->stay->opened;
+    const struct fact *opened = line->enrolment->opened;
     Hour *found = NULL;
     for (size_t i = 0; i < h->reply->n_hours && found == NULL; i++) {
         Hour *hour = h->reply->hours[i];
@@ -346,7 +346,7 @@ static bool join_lesson(struct hours *h, const struct diary_line *line, uint32_t
 static const struct fact *homework_of(struct hours *h, const struct diary_line *line)
 {
     struct facts *facts = &h->source->facts;
-    const uint64_t page = line->stay->opened->page.page;
+    const uint64_t page = line->enrolment->opened->page.page;
     return line->has_due
         ? facts_newest_in(facts, days_on(facts, page, line->day), KIND(HOMEWORK_SET))
         : NULL;
@@ -355,7 +355,7 @@ static const struct fact *homework_of(struct hours *h, const struct diary_line *
 /* NULL: no memory. */
 static Hour *add_hour_of_homework(struct hours *h, const struct diary_line *line)
 {
-    struct schedule schedule = schedule_of(h, line->stay->opened);
+    struct schedule schedule = schedule_of(h, line->enrolment->opened);
     Hour *hour = add_unplanned(h, schedule.opened, line->day, 0);
     bool is_off = false;
     if (hour == NULL ||
@@ -373,7 +373,7 @@ static bool join_homework(struct hours *h, const struct diary_line *line, uint32
     Hour *found = NULL;
     for (size_t i = 0; i < h->reply->n_hours; i++) {
         Hour *hour = h->reply->hours[i];
-        if (hour->day != line->day || hour->page != line->stay->opened->page.page) {
+        if (hour->day != line->day || hour->page != line->enrolment->opened->page.page) {
             continue;
         }
         if (found == NULL ||
@@ -465,10 +465,10 @@ static bool find_next_day(struct hours *h, uint32_t after)
     uint32_t first = UINT32_MAX;
     bool ok = pages_of_pupil(h->source, h->pupil, days, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
-        const struct page_stay *stay = pages.at[i];
-        struct schedule schedule = schedule_of(h, stay->opened);
-        for (uint32_t day = first_day_of(stay, days.from);
-             ok && day <= stay->days.to && day < first; day = days_later(day, 1)) {
+        const struct page_enrolment *enrolment = pages.at[i];
+        struct schedule schedule = schedule_of(h, enrolment->opened);
+        for (uint32_t day = first_day_of(enrolment, days.from);
+             ok && day <= enrolment->days.to && day < first; day = days_later(day, 1)) {
             struct schedule_day lessons;
             ok = schedule_read_day(&schedule, day, &lessons);
             first = ok && has_planned(&lessons) ? day : first;
@@ -533,7 +533,7 @@ bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span day
         .source = source, .pupil = pupil, .level = source_level(source), .reply = reply};
     bool ok = bells_open(&h.bells, source) && pages_of_pupil(source, pupil, days, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
-        ok = add_stay(&h, pages.at[i], days.from);
+        ok = add_enrolment(&h, pages.at[i], days.from);
     }
     ok = ok && add_days(&h, days) && join_lines(&h, lines) && join_works(&h, lines) &&
         (reply->next_day != 0 || find_next_day(&h, days.to));

@@ -17,7 +17,7 @@ static bool read_hours(struct source *source, const struct diary_lines *lines,
         }
         if (line == NULL || !line->is_missed) {
             missed->whole_day = false;
-        } else if (!pages_teachers(source, line->stay->opened,
+        } else if (!pages_teachers(source, line->enrolment->opened,
                        (struct day_span){hour->day, hour->day}, &teachers)) {
             return false;
         } else if (teachers.n_at > 0) {
@@ -34,7 +34,7 @@ bool diary_missed_read(struct source *source, uint64_t pupil, const struct diary
     for (size_t i = 0; i < lines->n_at; i++) {
         const uint32_t day = lines->at[i]->day;
         if (!lines->at[i]->is_missed ||
-            !pages_counts_absences(source, lines->at[i]->stay->opened)) {
+            !pages_counts_absences(source, lines->at[i]->enrolment->opened)) {
             continue;
         }
         if (missed == NULL || missed->day != day) {

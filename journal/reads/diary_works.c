@@ -14,8 +14,9 @@ static void move_last(void *list, size_t count, size_t position)
 /* Lines are sorted by day, slot and page, and one without a lesson has the slot 0. */
 static bool is_before(const struct diary_line *line, const Zhurnal__V1__PlannedWork *work)
 {
-    return line->day != work->day ? line->day < work->day
-                                  : line->slot == 0 && line->stay->opened->page.page < work->page;
+    return line->day != work->day
+        ? line->day < work->day
+        : line->slot == 0 && line->enrolment->opened->page.page < work->page;
 }
 
 /* NULL: no memory. */
@@ -23,14 +24,14 @@ static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
     const Zhurnal__V1__PlannedWork *work, struct diary_lines *lines,
     Zhurnal__V1__GetDiaryResponse *reply)
 {
-    struct page_stay *stay = arena_alloc(source->arena, sizeof *stay);
+    struct page_enrolment *enrolment = arena_alloc(source->arena, sizeof *enrolment);
     struct diary_line *line = arena_alloc(source->arena, sizeof *line);
     const struct fact *opened = pages_find(source, work->page);
-    if (stay == NULL || line == NULL || opened == NULL) {
+    if (enrolment == NULL || line == NULL || opened == NULL) {
         return NULL;
     }
-    *stay = (struct page_stay){.opened = opened, .days = {work->day, work->day}};
-    const struct diary_line empty = {.stay = stay, .day = work->day};
+    *enrolment = (struct page_enrolment){.opened = opened, .days = {work->day, work->day}};
+    const struct diary_line empty = {.enrolment = enrolment, .day = work->day};
     Zhurnal__V1__DiaryLesson *lesson = diary_line_read(source, &empty, 0);
     *line = empty;
     line->has_due = true; /* Only now, because the day may have homework for other pupils. */

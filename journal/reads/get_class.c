@@ -55,8 +55,8 @@ static bool add_pupil(struct response *r, uint64_t id)
 {
     const struct day_span days = r->days;
     struct page_list pages = {0};
-    struct day_span stay;
-    if (!pages_stay_in(r->source, id, r->class_id, days, &stay)) {
+    struct day_span enrolment;
+    if (!pages_enrolment_in(r->source, id, r->class_id, days, &enrolment)) {
         return true;
     }
     Zhurnal__V1__PagePupil *pupil = source_new(r->source, &zhurnal__v1__page_pupil__descriptor);
@@ -65,8 +65,8 @@ static bool add_pupil(struct response *r, uint64_t id)
     }
     pupil->person = id;
     pupil->name = source_stated_name(r->source, id, &pupil->name_state);
-    pupil->from_day = stay.from > days.from ? stay.from : 0;
-    pupil->to_day = stay.to < days.to ? stay.to : 0;
+    pupil->from_day = enrolment.from > days.from ? enrolment.from : 0;
+    pupil->to_day = enrolment.to < days.to ? enrolment.to : 0;
     return pupil->name != NULL && pages_of_marks(r->source, id, days, &pages) &&
         results_add(r->source, id, 0, &pages, &r->periods, &r->results);
 }

@@ -37,8 +37,8 @@ static int by_time(const void *left, const void *right)
 {
     const struct diary_line *a = *(struct diary_line *const *)left;
     const struct diary_line *b = *(struct diary_line *const *)right;
-    uint64_t page_a = a->stay->opened->page.page;
-    uint64_t page_b = b->stay->opened->page.page;
+    uint64_t page_a = a->enrolment->opened->page.page;
+    uint64_t page_b = b->enrolment->opened->page.page;
     return a->day != b->day  ? (a->day > b->day) - (a->day < b->day)
         : a->slot != b->slot ? (a->slot > b->slot) - (a->slot < b->slot)
                              : (page_a > page_b) - (page_a < page_b);
@@ -52,15 +52,15 @@ static bool is_empty(const struct diary_line *line, const Zhurnal__V1__DiaryLess
 }
 
 /* The first stay on this page that ends on that day or after it. NULL: there is none. */
-static const struct page_stay *next_stay(
+static const struct page_enrolment *next_enrolment(
     const struct page_list *pages, const struct fact *opened, uint32_t day)
 {
-    const struct page_stay *next = NULL;
+    const struct page_enrolment *next = NULL;
     for (size_t i = 0; i < pages->n_at; i++) {
-        const struct page_stay *stay = pages->at[i];
-        if (stay->opened->page.page == opened->page.page && stay->days.to >= day &&
-            (next == NULL || stay->days.from < next->days.from)) {
-            next = stay;
+        const struct page_enrolment *enrolment = pages->at[i];
+        if (enrolment->opened->page.page == opened->page.page && enrolment->days.to >= day &&
+            (next == NULL || enrolment->days.from < next->days.from)) {
+            next = enrolment;
         }
     }
     return next;
@@ -68,11 +68,11 @@ static const struct page_stay *next_stay(
 
 static bool add_gap(struct diary *d, const struct fact *opened, struct day_span days)
 {
-    struct page_stay *gap = arena_alloc(d->source->arena, sizeof *gap);
+    struct page_enrolment *gap = arena_alloc(d->source->arena, sizeof *gap);
     if (gap == NULL) {
         return false;
     }
-    *gap = (struct page_stay){.opened = opened, .days = days};
+    *gap = (struct page_enrolment){.opened = opened, .days = days};
     return diary_line_add_all(d->source, gap, &d->lines);
 }
 
@@ -87,7 +87,7 @@ static bool add_outside(struct diary *d, const struct page_list *pages, const st
     bool ok = true;
     /* As a limit, a day need not be in the calendar. */
     while (ok && left.from <= left.to) {
-        const struct page_stay *next = next_stay(pages, opened, left.from);
+        const struct page_enrolment *next = next_enrolment(pages, opened, left.from);
         bool is_soon = next != NULL && next->days.from <= left.to;
         const struct day_span gap = {left.from, is_soon ? next->days.from - 1 : left.to};
         ok = gap.from > gap.to || add_gap(d, opened, gap);
@@ -104,11 +104,11 @@ static bool add_lines(struct diary *d, const struct page_list *pages)
 {
     bool ok = true;
     for (size_t i = 0; ok && i < pages->n_at; i++) {
-        struct page_stay *stay = pages->at[i];
-        bool is_whole = stay->days.from == d->days.from && stay->days.to == d->days.to;
-        ok = (stay->days.from > stay->days.to ||
-                 diary_cache_add_lines(d->source, stay, d->days, &d->lines)) &&
-            (is_whole || pages_is_again(pages, i) || add_outside(d, pages, stay->opened));
+        struct page_enrolment *enrolment = pages->at[i];
+        bool is_whole = enrolment->days.from == d->days.from && enrolment->days.to == d->days.to;
+        ok = (enrolment->days.from > enrolment->days.to ||
+                 diary_cache_add_lines(d->source, enrolment, d->days, &d->lines)) &&
+            (is_whole || pages_is_again(pages, i) || add_outside(d, pages, enrolment->opened));
     }
     return ok;
 }
@@ -146,7 +146,7 @@ static int read_voided_marks(struct diary *d)
     for (size_t i = 0; ok && i < d->lines.n_at; i++) {
         const struct diary_line *line = d->lines.at[i];
         ok = reading_voided_marks(
-            d->source, line->stay->opened->page.page, line->lesson, d->pupil, &list);
+            d->source, line->enrolment->opened->page.page, line->lesson, d->pupil, &list);
     }
     d->reply->voided_marks = list.at;
     d->reply->n_voided_marks = list.n_at;
@@ -162,9 +162,9 @@ static int read_planned_works(
     days.to = d->reply->next_day != 0 ? d->reply->next_day - 1 : days.to;
     bool ok = true;
     for (size_t i = 0; ok && i < pages->n_at; i++) {
-        const struct day_span stay = day_span_common(pages->at[i]->days, days);
-        ok =
-            stay.from > stay.to || planned_works_add(d->source, pages->at[i]->opened, stay, &works);
+        const struct day_span enrolment = day_span_common(pages->at[i]->days, days);
+        ok = enrolment.from > enrolment.to ||
+            planned_works_add(d->source, pages->at[i]->opened, enrolment, &works);
     }
     if (is_listed) {
         d->reply->planned_works = works.at;

@@ -87,7 +87,7 @@ static bool is_there(const struct response *r, uint64_t pupil, uint32_t day)
 static bool add_pupil(struct response *r, uint64_t id)
 {
     struct overall_pupil way;
-    struct day_span stay = {.to = r->last_day};
+    struct day_span enrolment = {.to = r->last_day};
     Zhurnal__V1__PagePupil *pupil = source_new(r->source, &zhurnal__v1__page_pupil__descriptor);
     if (!SOURCE_ADD(r->source, r->reply, pupils, pupil)) {
         return false;
@@ -95,9 +95,10 @@ static bool add_pupil(struct response *r, uint64_t id)
     pupil->person = id;
     pupil->name = source_stated_name(r->source, id, &pupil->name_state);
     if (r->mark_day > r->last_day && !is_there(r, id, r->mark_day)) {
-        (void)pages_stay_in(r->source, id, r->opened != NULL ? r->opened->page.owner : r->class_id,
-            (struct day_span){r->last_day, r->mark_day}, &stay);
-        pupil->to_day = stay.to;
+        (void)pages_enrolment_in(r->source, id,
+            r->opened != NULL ? r->opened->page.owner : r->class_id,
+            (struct day_span){r->last_day, r->mark_day}, &enrolment);
+        pupil->to_day = enrolment.to;
     }
     overall_open(&way, &r->source->facts, id, r->reply->year, (uint8_t)r->reply->grade);
     bool ok = pupil->name != NULL;

@@ -45,7 +45,7 @@ static bool add_plans(struct response *r, Zhurnal__V1__PagePupil *pupil, struct 
     FOR_EACH_FACT_IN (fact, &r->source->facts, row, KIND(INDIVIDUAL_PLAN_SET)) {
         if (ok && fact->plan.subject == r->opened->page.subject && fact->plan.from_day <= year.to) {
             const uint32_t end = people_plan_end(&r->source->facts, fact);
-            ok = (end != 0 && end < year.from) || spans_add_stay(r->source, row, fact, &plans);
+            ok = (end != 0 && end < year.from) || spans_add_enrolment(r->source, row, fact, &plans);
         }
     }
     pupil->plans = plans.at;
@@ -57,14 +57,15 @@ static bool add_plans(struct response *r, Zhurnal__V1__PagePupil *pupil, struct 
  * school year is none. */
 static bool add_pupil(struct response *r, uint64_t id)
 {
-    struct span_list stays = {0};
+    struct span_list enrolments = {0};
     const struct day_span year = year_of(r);
     bool is_there = false;
-    if (!spans_on_page(r->source, r->opened, id, &stays)) {
+    if (!spans_on_page(r->source, r->opened, id, &enrolments)) {
         return false;
     }
-    for (size_t i = 0; i < stays.n_at && !is_there; i++) {
-        is_there = stays.at[i]->from_day <= r->days.to && stays.at[i]->to_day >= r->days.from;
+    for (size_t i = 0; i < enrolments.n_at && !is_there; i++) {
+        is_there =
+            enrolments.at[i]->from_day <= r->days.to && enrolments.at[i]->to_day >= r->days.from;
     }
     if (!is_there) {
         return true;
@@ -73,12 +74,12 @@ static bool add_pupil(struct response *r, uint64_t id)
     if (!SOURCE_ADD(r->source, r->page, pupils, pupil)) {
         return false;
     }
-    Zhurnal__V1__Span *first = stays.at[0];
-    Zhurnal__V1__Span *last = stays.at[stays.n_at - 1];
+    Zhurnal__V1__Span *first = enrolments.at[0];
+    Zhurnal__V1__Span *last = enrolments.at[enrolments.n_at - 1];
     pupil->from_day = first->from_day = first->from_day > year.from ? first->from_day : 0;
     pupil->to_day = last->to_day = last->to_day < year.to ? last->to_day : 0;
-    pupil->stays = stays.at;
-    pupil->n_stays = stays.n_at;
+    pupil->stays = enrolments.at;
+    pupil->n_stays = enrolments.n_at;
     pupil->person = id;
     pupil->name = source_stated_name(r->source, id, &pupil->name_state);
     return pupil->name != NULL && add_plans(r, pupil, year);

@@ -20,9 +20,9 @@ struct response {
     Zhurnal__V1__GetReportCardResponse *reply;
     struct source *source;
     uint64_t pupil;
-    struct day_span stay; /* In the class. */
-    struct day_span days; /* Of the year. */
-    uint32_t day;         /* Today, held within both. */
+    struct day_span enrolment; /* In the class. */
+    struct day_span days;      /* Of the year. */
+    uint32_t day;              /* Today, held within both. */
     struct period_list periods;
     struct page_list pages;
     struct subject_list subjects;
@@ -36,23 +36,23 @@ static void find_class(struct response *r, uint32_t today)
     const struct day_span days = {0, READING_LAST_DAY};
     struct facts *facts = &r->source->facts;
     const struct fact *entered;
-    struct day_span stay;
+    struct day_span enrolment;
     for (size_t at = 0;
-         (entered = pages_next_class(r->source, r->pupil, &at, days, &stay)) != NULL;) {
+         (entered = pages_next_class(r->source, r->pupil, &at, days, &enrolment)) != NULL;) {
         const struct fact *formed =
             facts_first(facts, ROW_CLASS, entered->move.to, KIND(CLASS_FORMED));
-        if (formed != NULL && stay.from >= r->stay.from &&
+        if (formed != NULL && enrolment.from >= r->enrolment.from &&
             (r->asked->year != 0 ? formed->class_formed.year == r->asked->year
-                                 : stay.from <= today)) {
-            r->stay = stay;
+                                 : enrolment.from <= today)) {
+            r->enrolment = enrolment;
             r->reply->class_id = entered->move.to;
             r->reply->year = formed->class_formed.year;
             r->reply->grade = formed->class_formed.grade;
         }
     }
-    if (r->stay.to != READING_LAST_DAY &&
-        people_enrolment(facts, r->pupil, pages_day_beside(r->stay.to, 1)) == NULL) {
-        r->reply->left_day = r->stay.to;
+    if (r->enrolment.to != READING_LAST_DAY &&
+        people_enrolment(facts, r->pupil, pages_day_beside(r->enrolment.to, 1)) == NULL) {
+        r->reply->left_day = r->enrolment.to;
     }
 }
 
@@ -162,22 +162,23 @@ static void name_whole_subject(struct response *r, Zhurnal__V1__CardSubject *row
 static bool add_subject(struct response *r, uint64_t subject)
 {
     const struct fact no_page = {.page.subject = subject};
-    struct page_stay no_stay = {.opened = &no_page, .days = {.from = 1}};
-    struct page_stay *none = &no_stay;
+    struct page_enrolment no_enrolment = {.opened = &no_page, .days = {.from = 1}};
+    struct page_enrolment *none = &no_enrolment;
     struct page_list pages = {0};
     struct result_list results = {0};
     struct brought_list marks = {0};
     bool is_taught = false;
     bool ok = true;
     for (size_t i = 0; ok && i < r->pages.n_at; i++) {
-        struct page_stay *stay = r->pages.at[i];
-        const struct day_span days = day_span_common(stay->days, r->days);
-        if (stay->opened->page.subject == subject && stay->opened->page.year == r->reply->year) {
+        struct page_enrolment *enrolment = r->pages.at[i];
+        const struct day_span days = day_span_common(enrolment->days, r->days);
+        if (enrolment->opened->page.subject == subject &&
+            enrolment->opened->page.year == r->reply->year) {
             is_taught = is_taught || (days.from <= r->day && r->day <= days.to);
-            ok = SOURCE_ADD(r->source, &pages, at, stay) &&
-                (days.from > days.to || !pages_counts_absences(r->source, stay->opened) ||
-                    days_results(&r->source->facts, stay->opened->page.page, days.from, days.to,
-                        count_absence, r));
+            ok = SOURCE_ADD(r->source, &pages, at, enrolment) &&
+                (days.from > days.to || !pages_counts_absences(r->source, enrolment->opened) ||
+                    days_results(&r->source->facts, enrolment->opened->page.page, days.from,
+                        days.to, count_absence, r));
         }
     }
     pages = pages.n_at > 0 ? pages : (struct page_list){.at = &none, .n_at = 1};
@@ -288,7 +289,7 @@ int reads_get_report_card(struct reading *reading, const void *request, void *re
             "the pupil was in no class in that school year: GetPerson lists the classes");
     }
     r.days = (struct day_span){year->year.first_day, year->year.last_day};
-    r.day = held_within(held_within(access->today, r.days), r.stay);
+    r.day = held_within(held_within(access->today, r.days), r.enrolment);
     bool ok = put_names(&r) && add_periods(&r) && proposals_subjects(r.source, &r.subjects) &&
         pages_of_marks(r.source, r.pupil, r.days, &r.pages);
     for (size_t i = 0; ok && i < r.subjects.n_at; i++) {

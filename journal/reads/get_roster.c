@@ -65,7 +65,7 @@ struct roster_answer {
     uint32_t kept_from;
     uint64_t only_year;
     struct fact_list of_year; /* Its classes, groups and pages. */
-    struct span_list stays, posts;
+    struct span_list enrolments, posts;
 };
 
 /* ---- one year ---- */
@@ -227,10 +227,10 @@ static bool add_fact(struct roster_answer *a, const struct fact *fact)
 static bool add_span(struct roster_answer *a, struct fact_list row, const struct fact *fact)
 {
     const bool is_post = dismissals_holder(fact) != 0;
-    struct span_list *list = is_post ? &a->posts : &a->stays;
+    struct span_list *list = is_post ? &a->posts : &a->enrolments;
     const size_t count = list->n_at;
     const bool ok = is_post ? spans_add_post(a->source, row, fact, list)
-                            : spans_add_stay(a->source, row, fact, list);
+                            : spans_add_enrolment(a->source, row, fact, list);
     if (ok && list->n_at > count) {
         a->size += protobuf_c_message_get_packed_size(&list->at[count]->base);
     }
@@ -563,8 +563,8 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
         const bool is_of_marks = parts[number].row == ROW_LESSON || parts[number].row == ROW_FINALS;
         ok = (is_of_marks && !a.with_old_marks) || add_part(&a, number, from);
     }
-    a.out->stays = a.stays.at;
-    a.out->n_stays = a.stays.n_at;
+    a.out->stays = a.enrolments.at;
+    a.out->n_stays = a.enrolments.n_at;
     a.out->posts = a.posts.at;
     a.out->n_posts = a.posts.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);

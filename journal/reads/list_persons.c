@@ -169,24 +169,24 @@ static bool add_guardian(
     return guardian->name != NULL;
 }
 
-static bool read_stay(struct source *source, Zhurnal__V1__Person *pupil, uint32_t day)
+static bool read_enrolment(struct source *source, Zhurnal__V1__Person *pupil, uint32_t day)
 {
     const struct fact_list row = facts_with_history(&source->facts, ROW_PUPIL, pupil->person, 0);
-    struct span_list stays = {0};
+    struct span_list enrolments = {0};
     bool ok = true;
     FOR_EACH_FACT_IN (move, &source->facts, row, KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED)) {
-        ok = ok && spans_add_stay(source, row, move, &stays);
+        ok = ok && spans_add_enrolment(source, row, move, &enrolments);
     }
-    for (size_t i = 0; ok && i < stays.n_at; i++) {
-        Zhurnal__V1__Span *stay = stays.at[i];
-        const uint32_t last_day = stay->to_day != 0 ? stay->to_day : UINT32_MAX;
-        if (stay->from_day <= day && day <= last_day) {
-            pupil->stay = stay;
+    for (size_t i = 0; ok && i < enrolments.n_at; i++) {
+        Zhurnal__V1__Span *enrolment = enrolments.at[i];
+        const uint32_t last_day = enrolment->to_day != 0 ? enrolment->to_day : UINT32_MAX;
+        if (enrolment->from_day <= day && day <= last_day) {
+            pupil->stay = enrolment;
             break;
         }
-        if (stay->from_day <= last_day &&
-            (pupil->stay == NULL || stay->from_day > pupil->stay->from_day)) {
-            pupil->stay = stay;
+        if (enrolment->from_day <= last_day &&
+            (pupil->stay == NULL || enrolment->from_day > pupil->stay->from_day)) {
+            pupil->stay = enrolment;
         }
     }
     return ok;
@@ -195,7 +195,7 @@ static bool read_stay(struct source *source, Zhurnal__V1__Person *pupil, uint32_
 static bool read_family(struct reading *reading, Zhurnal__V1__Person *pupil, uint32_t day)
 {
     bool ok = !reading_may_read_private(reading, pupil->person) ||
-        read_stay(&reading->source, pupil, day);
+        read_enrolment(&reading->source, pupil, day);
     FOR_EACH_GUARDIAN_EVER (link, &reading->source.facts, pupil->person, day) {
         ok = ok && (!is_shown_link(reading, link) || add_guardian(reading, link, pupil));
     }
@@ -293,17 +293,17 @@ static bool read_spans(struct source *source, uint64_t person, Zhurnal__V1__GetP
 {
     const struct fact_list pupil = facts_with_history(&source->facts, ROW_PUPIL, person, 0);
     const struct fact_list row = facts_with_history(&source->facts, ROW_PERSON, person, 0);
-    struct span_list stays = {0};
+    struct span_list enrolments = {0};
     struct span_list posts = {0};
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &source->facts, pupil, ANY_KIND) {
-        ok = ok && spans_add_stay(source, pupil, fact, &stays);
+        ok = ok && spans_add_enrolment(source, pupil, fact, &enrolments);
     }
     FOR_EACH_FACT_IN (fact, &source->facts, row, ANY_KIND) {
         ok = ok && spans_add_post(source, row, fact, &posts);
     }
-    out->stays = stays.at;
-    out->n_stays = stays.n_at;
+    out->stays = enrolments.at;
+    out->n_stays = enrolments.n_at;
     out->posts = posts.at;
     out->n_posts = posts.n_at;
     return ok;
@@ -459,10 +459,10 @@ static bool add_class(struct listing *l)
     const struct fact_list list =
         facts_with_history(&l->source->facts, ROW_CLASS, l->asked->class_id, 0);
     struct pupil_ids ids;
-    struct day_span stay;
+    struct day_span enrolment;
     bool ok = pages_pupils_of_row(l->source, list, &ids);
     for (size_t i = 0; ok && i < ids.count; i++) {
-        ok = !pages_stay_in(l->source, ids.at[i], l->asked->class_id, day, &stay) ||
+        ok = !pages_enrolment_in(l->source, ids.at[i], l->asked->class_id, day, &enrolment) ||
             add_pupil(l, ids.at[i]);
     }
     FOR_EACH_FACT_IN (fact, &l->source->facts, list, KIND(CLASS_TEACHER_ASSIGNED)) {

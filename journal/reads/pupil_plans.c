@@ -121,13 +121,13 @@ static bool insert(struct source *source, Zhurnal__V1__PupilDay *day, Lesson *le
     return true;
 }
 
-static bool add_stay(struct pupil_plans *plans, uint64_t pupil, const struct page_stay *stay,
-    struct pupil_plan *plan)
+static bool add_enrolment(struct pupil_plans *plans, uint64_t pupil,
+    const struct page_enrolment *enrolment, struct pupil_plan *plan)
 {
-    const struct page_plan *page = find_page(plans, pupil, stay->opened->page.page);
+    const struct page_plan *page = find_page(plans, pupil, enrolment->opened->page.page);
     bool ok = page != NULL;
     for (int i = 0; ok && i < PUPIL_PLANS_DAYS; i++) {
-        if (plans->dates[i] < stay->days.from || plans->dates[i] > stay->days.to) {
+        if (plans->dates[i] < enrolment->days.from || plans->dates[i] > enrolment->days.to) {
             continue;
         }
         plan->days[i].has_timetable = plan->days[i].has_timetable || page->days[i].has_timetable;
@@ -142,39 +142,42 @@ static bool add_stay(struct pupil_plans *plans, uint64_t pupil, const struct pag
 static uint64_t only_class_of(struct pupil_plans *plans, uint64_t pupil)
 {
     const struct day_span days = pupil_plans_days(plans);
-    struct day_span stay;
+    struct day_span enrolment;
     size_t at = 0;
-    const struct fact *entered = pages_next_class(&plans->source, pupil, &at, days, &stay);
-    return entered != NULL && stay.from == days.from && stay.to == days.to ? entered->move.to : 0;
+    const struct fact *entered = pages_next_class(&plans->source, pupil, &at, days, &enrolment);
+    return entered != NULL && enrolment.from == days.from && enrolment.to == days.to
+        ? entered->move.to
+        : 0;
 }
 
 static void note_enrolment(struct pupil_plans *plans, uint64_t pupil, struct pupil_plan *plan)
 {
-    struct day_span stay;
-    for (size_t at = 0;
-         pages_next_class(&plans->source, pupil, &at, pupil_plans_days(plans), &stay) != NULL;) {
+    struct day_span enrolment;
+    for (size_t at = 0; pages_next_class(&plans->source, pupil, &at, pupil_plans_days(plans),
+                            &enrolment) != NULL;) {
         for (int i = 0; i < PUPIL_PLANS_DAYS; i++) {
-            plan->days[i].is_enrolled |= stay.from <= plans->dates[i] && plans->dates[i] <= stay.to;
+            plan->days[i].is_enrolled |=
+                enrolment.from <= plans->dates[i] && plans->dates[i] <= enrolment.to;
         }
     }
 }
 
 /* NULL: no memory. */
 static struct pupil_plan *make_plan(
-    struct pupil_plans *plans, uint64_t pupil, struct page_list stays, bool is_new)
+    struct pupil_plans *plans, uint64_t pupil, struct page_list enrolments, bool is_new)
 {
     struct pupil_plan *plan = arena_alloc(plans->source.arena, sizeof *plan);
     if (!SOURCE_ADD(&plans->source, plans, made, plan)) {
         return NULL;
     }
-    *plan = (struct pupil_plan){.stays = stays};
+    *plan = (struct pupil_plan){.enrolments = enrolments};
     note_enrolment(plans, pupil, plan);
     for (int i = 0; i < PUPIL_PLANS_DAYS; i++) {
         pupil_day_begin(&plan->days[i].value, &plans->bells, pupil, plans->dates[i]);
     }
     bool ok = true;
-    for (size_t i = 0; ok && i < stays.n_at; i++) {
-        ok = add_stay(plans, pupil, stays.at[i], plan);
+    for (size_t i = 0; ok && i < enrolments.n_at; i++) {
+        ok = add_enrolment(plans, pupil, enrolments.at[i], plan);
     }
     for (struct pupil_plan_day *day = plan->days; day < plan->days + PUPIL_PLANS_DAYS; day++) {
         day->is_enrolled = day->is_enrolled || (is_new && day->has_timetable);
@@ -185,7 +188,7 @@ static struct pupil_plan *make_plan(
     return ok ? plan : NULL;
 }
 
-static bool are_same_stays(struct page_list a, struct page_list b)
+static bool are_same_enrolments(struct page_list a, struct page_list b)
 {
     bool are = a.n_at == b.n_at;
     for (size_t i = 0; i < a.n_at && are; i++) {
@@ -205,16 +208,16 @@ struct pupil_plan *pupil_plans_read(
         plans->n_pages = plans->n_made = 0;
     }
     plans->class_id = class_id;
-    struct page_list stays = {0};
-    if (!pages_of_pupil(&plans->source, pupil, pupil_plans_days(plans), &stays)) {
+    struct page_list enrolments = {0};
+    if (!pages_of_pupil(&plans->source, pupil, pupil_plans_days(plans), &enrolments)) {
         return NULL;
     }
-    const bool is_new = stays.n_at == 0 && later != NULL;
-    stays = is_new ? later->stays : stays;
+    const bool is_new = enrolments.n_at == 0 && later != NULL;
+    enrolments = is_new ? later->enrolments : enrolments;
     for (size_t i = 0; i < plans->n_made; i++) {
-        if (are_same_stays(plans->made[i]->stays, stays)) {
+        if (are_same_enrolments(plans->made[i]->enrolments, enrolments)) {
             return plans->made[i];
         }
     }
-    return make_plan(plans, pupil, stays, is_new);
+    return make_plan(plans, pupil, enrolments, is_new);
 }

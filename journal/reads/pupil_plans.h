@@ -25,7 +25,7 @@ struct pupil_plans {
 };
 
 struct pupil_plan {
-    struct page_list stays;
+    struct page_list enrolments;
     struct pupil_plan_day {
         Zhurnal__V1__PupilDay value;
         bool is_enrolled, has_timetable;

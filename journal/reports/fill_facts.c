@@ -49,22 +49,23 @@ static uint32_t day_after(struct day_span days)
 
 static bool add_member(struct filling *f, uint64_t pupil)
 {
-    struct day_span stay;
+    struct day_span enrolment;
     size_t at = 0;
-    for (const struct fact *entered = pages_next_class(&f->one, pupil, &at, all_days, &stay);
-         entered != NULL; entered = pages_next_class(&f->one, pupil, &at, all_days, &stay)) {
-        INSERT(f, pupil, entered->move.to, stay.from, day_after(stay));
+    for (const struct fact *entered = pages_next_class(&f->one, pupil, &at, all_days, &enrolment);
+         entered != NULL; entered = pages_next_class(&f->one, pupil, &at, all_days, &enrolment)) {
+        INSERT(f, pupil, entered->move.to, enrolment.from, day_after(enrolment));
     }
     return true;
 }
 
 static bool add_on_page(struct filling *f, uint64_t pupil)
 {
-    struct page_list stays = {0};
-    bool ok = pages_of_pupil(&f->one, pupil, all_days, &stays);
-    for (size_t i = 0; ok && i < stays.n_at; i++) {
-        const struct page_stay *stay = stays.at[i];
-        INSERT(f, stay->opened->page.page, pupil, stay->days.from, day_after(stay->days));
+    struct page_list enrolments = {0};
+    bool ok = pages_of_pupil(&f->one, pupil, all_days, &enrolments);
+    for (size_t i = 0; ok && i < enrolments.n_at; i++) {
+        const struct page_enrolment *enrolment = enrolments.at[i];
+        INSERT(f, enrolment->opened->page.page, pupil, enrolment->days.from,
+            day_after(enrolment->days));
     }
     return ok;
 }

@@ -128,9 +128,10 @@ static uint64_t hash_pupil(const Zhurnal__V1__GetPageResponse *page,
 {
     uint64_t hash = hash_days_at_home(pupil, days);
     for (size_t i = 0; i < pupil->n_stays; i++) {
-        const Zhurnal__V1__Span *stay = pupil->stays[i];
-        const struct day_span own = day_span_common(
-            days, (struct day_span){stay->from_day, stay->to_day != 0 ? stay->to_day : days.to});
+        const Zhurnal__V1__Span *enrolment = pupil->stays[i];
+        const struct day_span own = day_span_common(days,
+            (struct day_span){
+                enrolment->from_day, enrolment->to_day != 0 ? enrolment->to_day : days.to});
         /* So two stays that follow each other have the sum of one. */
         hash += own.from > own.to
             ? 0

@@ -141,17 +141,17 @@ static const Zhurnal__V1__GetPersonResponse *card(
 }
 
 /* GetPerson and GetRoster say the same. */
-static void assert_spans(
-    struct rules_fixture *f, uint64_t person, uint64_t as_of, const char *stays, const char *posts)
+static void assert_spans(struct rules_fixture *f, uint64_t person, uint64_t as_of,
+    const char *enrolments, const char *posts)
 {
     const Zhurnal__V1__GetPersonResponse *own = card(f, DEPUTY, person, as_of);
-    assert_string_equal(told(own->stays, own->n_stays, 0), stays);
+    assert_string_equal(told(own->stays, own->n_stays, 0), enrolments);
     assert_string_equal(told(own->posts, own->n_posts, 0), posts);
     Zhurnal__V1__GetRosterRequest request = ZHURNAL__V1__GET_ROSTER_REQUEST__INIT;
     request.as_of_index = as_of;
     const Zhurnal__V1__GetRosterResponse *roster =
         views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_roster, reads_get_roster), &request);
-    assert_string_equal(told(roster->stays, roster->n_stays, person), stays);
+    assert_string_equal(told(roster->stays, roster->n_stays, person), enrolments);
     assert_string_equal(told(roster->posts, roster->n_posts, person), posts);
 }
 

@@ -437,7 +437,8 @@ static void fill(ProtobufCMessage *message)
 }
 
 /* stays: the call is not refused, and stays open. Then it is given up soon. */
-static enum grpc_code call(struct fixture *f, struct rpc_channel *channel, size_t row, bool stays)
+static enum grpc_code call(
+    struct fixture *f, struct rpc_channel *channel, size_t row, bool enrolments)
 {
     _Alignas(max_align_t) char buffer[REQUEST_SIZE];
     ProtobufCMessage *message = (ProtobufCMessage *)(void *)buffer;
@@ -454,7 +455,7 @@ static enum grpc_code call(struct fixture *f, struct rpc_channel *channel, size_
         message = &append->base;
     }
     const struct rpc_stream_options options = {
-        .path = table[row].path, .timeout_ms = stays ? OPEN_MS : LATE_MS};
+        .path = table[row].path, .timeout_ms = enrolments ? OPEN_MS : LATE_MS};
     enum grpc_code code = rpc_unary_sync(channel, &options, message, &answer);
     rpc_answer_deinit(&answer);
     if (append != NULL) {
@@ -491,8 +492,8 @@ static void every_caller_gets_what_the_table_says(void **state)
         struct tls_context *tls = context_of(f, caller);
         struct rpc_channel *channel = open_channel(f, tls);
         for (size_t row = 0; row < ROWS; row++) {
-            bool stays = table[row].expected[caller] == STAYS;
-            enum grpc_code code = call(f, channel, row, stays);
+            bool enrolments = table[row].expected[caller] == STAYS;
+            enum grpc_code code = call(f, channel, row, enrolments);
             if ((int)code != table[row].expected[caller]) {
                 print_error("%s, caller %d: %s, not %s\n", table[row].path, (int)caller,
                     grpc_code_name((int)code), grpc_code_name(table[row].expected[caller]));

@@ -161,14 +161,15 @@ static void list_pupils(struct tables *t)
     const struct holdings *holdings = t->l->holdings;
     for (size_t i = 0; i < holdings->person_count; i++) {
         const Zhurnal__V1__Person *person = holdings->persons[i];
-        const struct held_spans *stays = school_stays(t->m, person->person);
-        for (size_t k = 0; k < stays->count && holdings_person(t->l, person->person) == person;
+        const struct held_spans *enrolments = school_enrolments(t->m, person->person);
+        for (size_t k = 0; k < enrolments->count && holdings_person(t->l, person->person) == person;
              k++) {
-            if (lookup_first(
-                    &t->m->lookup, LOOKUP_KEY(OLD_NAME, stays->at[k].of, person->person)) == NULL) {
+            if (lookup_first(&t->m->lookup,
+                    LOOKUP_KEY(OLD_NAME, enrolments->at[k].of, person->person)) == NULL) {
                 lookup_add(t->l, &t->m->lookup,
-                    LOOKUP_KEY(OLD_NAME, stays->at[k].of, person->person), person);
-                lookup_add(t->l, &t->m->lookup, LOOKUP_KEY(OLD_NAME, stays->at[k].of, 0), person);
+                    LOOKUP_KEY(OLD_NAME, enrolments->at[k].of, person->person), person);
+                lookup_add(
+                    t->l, &t->m->lookup, LOOKUP_KEY(OLD_NAME, enrolments->at[k].of, 0), person);
             }
         }
     }

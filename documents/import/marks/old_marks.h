@@ -79,7 +79,7 @@ struct old_excuse {
 enum {
     OLD_LESSON_AT,  /* (page, day and slot): old_lesson */
     OLD_WORK_BY_ID, /* (id): old_work */
-    OLD_STAYS,      /* (pupil): held_spans */
+    OLD_ENROLMENTS, /* (pupil): held_spans */
     OLD_LEFT_OUT,   /* (sentence): how much was left out for that reason */
     OLD_SEEN,       /* (what a mark is for, pupil): the place of that mark in the file */
     OLD_COUNTED,    /* (old_lesson, pupil): how many marks the tables have given */
@@ -148,7 +148,7 @@ struct holdings *school_after_import(struct old_marks *m);
 bool school_file_old_fact(struct old_marks *m, const held_fact *fact);
 
 /* The rest ask l->holdings. */
-const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil);
+const struct held_spans *school_enrolments(struct old_marks *m, uint64_t pupil);
 /* NULL if the pupil is in no class on that day. */
 const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day);
 bool school_is_on_page(

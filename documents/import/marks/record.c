@@ -615,7 +615,7 @@ static void record_brought(
             brought->marks[brought->n_marks++] = make_mark(m->l, final->marks[i]);
         }
     }
-    if (school_stays(m, final->pupil)->count > 0 &&
+    if (school_enrolments(m, final->pupil)->count > 0 &&
         (brought->n_marks > 0 || brought->final_mark != NULL)) {
         (void)add_once(m, item, final_standing(m, final, cell.page->subject));
     }
@@ -720,7 +720,7 @@ static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
             note_standing(&standing, at->thing);
         }
     }
-    if (school_stays(m, excuse->pupil)->count == 0) {
+    if (school_enrolments(m, excuse->pupil)->count == 0) {
         old_leave_out(m, excuse->place,
             SAY(m->l, "%s is in no class", "%s не числится ни в одном классе"),
             holdings_person_name(m->l, excuse->pupil));

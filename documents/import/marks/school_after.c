@@ -161,20 +161,20 @@ static bool is_planned(const held_fact *fact)
     return fact->index == UINT64_MAX;
 }
 
-const struct held_spans *school_stays(struct old_marks *m, uint64_t pupil)
+const struct held_spans *school_enrolments(struct old_marks *m, uint64_t pupil)
 {
-    struct held_spans *stays = lookup_first(&m->lookup, LOOKUP_KEY(OLD_STAYS, pupil, 0));
-    if (stays == NULL) {
-        stays = job_array(m->l, 1, sizeof *stays);
-        *stays = holdings_stays(m->l, pupil);
+    struct held_spans *enrolments = lookup_first(&m->lookup, LOOKUP_KEY(OLD_ENROLMENTS, pupil, 0));
+    if (enrolments == NULL) {
+        enrolments = job_array(m->l, 1, sizeof *enrolments);
+        *enrolments = holdings_enrolments(m->l, pupil);
         HOLDINGS_EACH (at, m->l, PUPIL_ENROLLED, pupil, 0) {
             if (is_planned(at->thing)) {
-                holdings_add_move(m->l, stays, held_event(at->thing));
+                holdings_add_move(m->l, enrolments, held_event(at->thing));
             }
         }
-        lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_STAYS, pupil, 0), stays);
+        lookup_add(m->l, &m->lookup, LOOKUP_KEY(OLD_ENROLMENTS, pupil, 0), enrolments);
     }
-    return stays;
+    return enrolments;
 }
 
 static const struct held_span *span_on(const struct held_spans *spans, uint32_t day)
@@ -189,8 +189,8 @@ static const struct held_span *span_on(const struct held_spans *spans, uint32_t 
 
 const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day)
 {
-    const struct held_span *stay = span_on(school_stays(m, pupil), day);
-    return stay != NULL ? holdings_class(m->l, stay->of) : NULL;
+    const struct held_span *enrolment = span_on(school_enrolments(m, pupil), day);
+    return enrolment != NULL ? holdings_class(m->l, enrolment->of) : NULL;
 }
 
 /* Who leaves the school leaves its groups too, also those recorded for later days, and is not in
@@ -260,13 +260,13 @@ static bool has_own_plan(
 bool school_is_on_page(
     struct old_marks *m, uint64_t pupil, const Zhurnal__V1__PageOpened *page, uint32_t day)
 {
-    const struct held_span *stay = span_on(school_stays(m, pupil), day);
-    if (stay == NULL || page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
-        return stay != NULL && page->pupil == pupil;
+    const struct held_span *enrolment = span_on(school_enrolments(m, pupil), day);
+    if (enrolment == NULL || page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
+        return enrolment != NULL && page->pupil == pupil;
     }
     const bool is_member = page->owner_case == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP
         ? is_in_group(m, pupil, page->group, day)
-        : stay->of == page->class_id;
+        : enrolment->of == page->class_id;
     return is_member && !has_own_plan(m, pupil, page, day);
 }
 

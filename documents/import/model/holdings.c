@@ -170,7 +170,7 @@ static void take_fact(struct lists *l, const held_fact *fact)
     }
 }
 
-static void list_stay(struct lists *l, const Zhurnal__V1__Span *s)
+static void list_enrolment(struct lists *l, const Zhurnal__V1__Span *s)
 {
     struct lookup *spans = &l->holdings->spans;
     if (s->of_case == SPAN_OF(CLASS_ID)) {
@@ -232,7 +232,7 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
     }
     for (size_t i = 0; i < copy->n_stays; i++) {
         if (copy->stays[i]->begun_by != NULL) {
-            list_stay(l, copy->stays[i]);
+            list_enrolment(l, copy->stays[i]);
         }
     }
     for (size_t i = 0; i < copy->n_posts; i++) {
@@ -489,20 +489,21 @@ uint64_t holdings_class_in(const Zhurnal__V1__Event *e)
                                                    : e->pupil_enrolled->class_id;
 }
 
-void holdings_add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e)
+void holdings_add_move(struct lists *l, struct held_spans *enrolments, const Zhurnal__V1__Event *e)
 {
     const bool leaves = e->kind_case == EVENT_KIND(PUPIL_LEFT);
     /* Who leaves before the day of a planned move does not come to that class. */
-    while (leaves && stays->count > 1 && stays->at[stays->count - 1].from > e->day) {
-        stays->count--;
+    while (leaves && enrolments->count > 1 && enrolments->at[enrolments->count - 1].from > e->day) {
+        enrolments->count--;
     }
-    struct held_span *last = stays->count > 0 ? &stays->at[stays->count - 1] : NULL;
+    struct held_span *last = enrolments->count > 0 ? &enrolments->at[enrolments->count - 1] : NULL;
     if (last != NULL && (leaves || last->to == 0)) {
         last->to = leaves ? e->day : holdings_day_after(e->day, -1);
         last->has_left = leaves;
     }
     if (!leaves) {
-        holdings_add_span(l, stays, (struct held_span){.of = holdings_class_in(e), .from = e->day});
+        holdings_add_span(
+            l, enrolments, (struct held_span){.of = holdings_class_in(e), .from = e->day});
     }
 }
 
@@ -513,12 +514,13 @@ const struct lookup_item *holdings_given(
 }
 
 /* A move would begin another one of all the pupil's stays. */
-static bool ends_by_leaving(const Zhurnal__V1__Span *stay, const struct lookup_item *all)
+static bool ends_by_leaving(const Zhurnal__V1__Span *enrolment, const struct lookup_item *all)
 {
-    if (stay->n_ended_by == 0) {
+    if (enrolment->n_ended_by == 0) {
         return false;
     }
-    const struct lookup_key end = holdings_key_of_ref(stay->ended_by[stay->n_ended_by - 1]);
+    const struct lookup_key end =
+        holdings_key_of_ref(enrolment->ended_by[enrolment->n_ended_by - 1]);
     LOOKUP_EACH (at, all) {
         const Zhurnal__V1__Span *other = at->thing;
         const struct lookup_key begin = holdings_key_of_ref(other->begun_by);
@@ -529,25 +531,26 @@ static bool ends_by_leaving(const Zhurnal__V1__Span *stay, const struct lookup_i
     return true;
 }
 
-struct held_spans holdings_stays(struct lists *l, uint64_t pupil)
+struct held_spans holdings_enrolments(struct lists *l, uint64_t pupil)
 {
     const struct lookup_item *all = holdings_given(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
-    struct held_spans stays = {0};
+    struct held_spans enrolments = {0};
     LOOKUP_EACH (at, all) {
         const Zhurnal__V1__Span *s = at->thing;
-        const struct held_span stay = {
+        const struct held_span enrolment = {
             s->class_id, s->from_day, s->to_day, ends_by_leaving(s, all)};
-        if (stay.has_left && stay.to < stay.from) {
+        if (enrolment.has_left && enrolment.to < enrolment.from) {
             continue; /* The pupil has left before the day of this move. */
         }
-        holdings_add_span(l, &stays, stay);
+        holdings_add_span(l, &enrolments, enrolment);
         /* The stays that a merge has brought are given last, whatever their days. */
-        for (size_t i = stays.count - 1; i > 0 && stays.at[i - 1].from > stay.from; i--) {
-            stays.at[i] = stays.at[i - 1];
-            stays.at[i - 1] = stay;
+        for (size_t i = enrolments.count - 1; i > 0 && enrolments.at[i - 1].from > enrolment.from;
+             i--) {
+            enrolments.at[i] = enrolments.at[i - 1];
+            enrolments.at[i - 1] = enrolment;
         }
     }
-    return stays;
+    return enrolments;
 }
 
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b)
@@ -562,7 +565,7 @@ struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uin
 
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil)
 {
-    return held_open_span(holdings_stays(l, pupil)).of;
+    return held_open_span(holdings_enrolments(l, pupil)).of;
 }
 
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id)

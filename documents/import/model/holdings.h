@@ -152,12 +152,12 @@ void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_sp
 uint64_t holdings_class_in(const Zhurnal__V1__Event *e);
 /* Applies a PupilEnrolled, PupilMoved or PupilLeft that is only planned. Archives of the first
  * format depend on this too. */
-void holdings_add_move(struct lists *l, struct held_spans *stays, const Zhurnal__V1__Event *e);
+void holdings_add_move(struct lists *l, struct held_spans *enrolments, const Zhurnal__V1__Event *e);
 /* The node's Spans, by the whole key of the fact that begins them. Roles have the person 0. */
 const struct lookup_item *holdings_given(
     const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The classes of a pupil, by day. */
-struct held_spans holdings_stays(struct lists *l, uint64_t pupil);
+struct held_spans holdings_enrolments(struct lists *l, uint64_t pupil);
 /* kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with both ids. */
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 /* The class in which the pupil is or will be at last. 0: the pupil has left, or is none. */

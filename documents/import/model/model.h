@@ -61,8 +61,8 @@ struct list_person {
     bool is_uncertain; /* A question is open, so the preview says nothing else about the person. */
     struct job_note *news; /* The note that the person is new. */
     bool is_matched, takes_name, is_planned, is_touched, is_moved;
-    uint32_t leaves_on;      /* The first leaving that is planned, or 0. */
-    struct held_spans stays; /* In the journal, with what is planned. */
+    uint32_t leaves_on;           /* The first leaving that is planned, or 0. */
+    struct held_spans enrolments; /* In the journal, with what is planned. */
     struct list_person *next;
 };
 

@@ -64,7 +64,7 @@ static void learn_person(struct timetable_import *import, const Zhurnal__V1__Per
 {
     struct lists *l = import->l;
     if (holdings_kept_id(l, person->person) != person->person ||
-        holdings_stays(l, person->person).count > 0) {
+        holdings_enrolments(l, person->person).count > 0) {
         return;
     }
     struct timetable_teacher *teacher = job_array(l, 1, sizeof *teacher);

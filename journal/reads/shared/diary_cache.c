@@ -169,8 +169,8 @@ static bool join(
     return part->data != NULL;
 }
 
-static bool make_part(
-    struct source *source, const struct cache_key *key, struct page_stay *stay, struct bytes *part)
+static bool make_part(struct source *source, const struct cache_key *key,
+    struct page_enrolment *enrolment, struct bytes *part)
 {
     struct cache_rows rows = {0};
     struct source shared;
@@ -180,8 +180,8 @@ static bool make_part(
         size_t n_at;
     } records = {0};
     source_begin_part(&shared, source, &rows);
-    stay->opened = pages_find(&shared, key->id);
-    bool ok = stay->opened != NULL && diary_line_add_all(&shared, stay, &lines);
+    enrolment->opened = pages_find(&shared, key->id);
+    bool ok = enrolment->opened != NULL && diary_line_add_all(&shared, enrolment, &lines);
     for (size_t i = 0; ok && i < lines.n_at; i++) {
         struct diary_record *record = make_record(&shared, lines.at[i]);
         ok = SOURCE_ADD(&shared, &records, at, record);
@@ -201,15 +201,15 @@ static bool is_week(struct day_span days)
         civil_day_number(days.to) - civil_day_number(days.from) < DAYS_MAX;
 }
 
-static bool add_record(struct source *source, struct page_stay *stay,
+static bool add_record(struct source *source, struct page_enrolment *enrolment,
     const struct diary_record *record, struct diary_lines *lines)
 {
-    if (record->day < stay->days.from || record->day > stay->days.to) {
+    if (record->day < enrolment->days.from || record->day > enrolment->days.to) {
         return true;
     }
     struct diary_line *line = arena_alloc(source->arena, sizeof *line);
     if (line != NULL) {
-        *line = (struct diary_line){.stay = stay,
+        *line = (struct diary_line){.enrolment = enrolment,
             .lesson = record->lesson,
             .day = record->day,
             .slot = record->slot,
@@ -219,27 +219,27 @@ static bool add_record(struct source *source, struct page_stay *stay,
     return SOURCE_ADD(source, lines, at, line);
 }
 
-bool diary_cache_add_lines(
-    struct source *source, struct page_stay *stay, struct day_span days, struct diary_lines *lines)
+bool diary_cache_add_lines(struct source *source, struct page_enrolment *enrolment,
+    struct day_span days, struct diary_lines *lines)
 {
     /* The lines of a whole class are worth making only if they are kept. */
     if (source->facts.as_of != 0 || !is_week(days)) {
-        return diary_line_add_all(source, stay, lines);
+        return diary_line_add_all(source, enrolment, lines);
     }
     struct bytes part;
-    struct page_stay whole = {.days = days};
+    struct page_enrolment whole = {.days = days};
     const struct cache_key key = {.kind = CACHE_SHEET,
         .school = source->facts.school,
-        .id = stay->opened->page.page,
+        .id = enrolment->opened->page.page,
         .from = days.from,
         .to = days.to};
     if (!source_find_part(source, &key, &part) && !make_part(source, &key, &whole, &part)) {
-        return diary_line_add_all(source, stay, lines);
+        return diary_line_add_all(source, enrolment, lines);
     }
     bool ok = true;
     for (size_t at = 0; ok && at < part.size;) {
         const struct diary_record *record = (const void *)(part.data + at);
-        ok = add_record(source, stay, record, lines);
+        ok = add_record(source, enrolment, record, lines);
         at += record_size(record);
     }
     return ok;
@@ -258,7 +258,7 @@ static bool is_of(const struct wire_field *field, uint64_t pupil)
 static bool was_called(struct source *source, const struct diary_line *line, uint64_t pupil)
 {
     const struct fact roll = {.index = line->record->roll_index, .day = line->record->roll_day};
-    return roll.index != 0 && reading_was_called(source, line->stay->opened, &roll, pupil);
+    return roll.index != 0 && reading_was_called(source, line->enrolment->opened, &roll, pupil);
 }
 
 static bool says_absent(struct bytes exception)

@@ -11,8 +11,8 @@
 #include "journal/reads/shared/diary_line.h"
 
 /* As diary_line_add_all(). days: those that the call asks for. */
-bool diary_cache_add_lines(
-    struct source *source, struct page_stay *stay, struct day_span days, struct diary_lines *lines);
+bool diary_cache_add_lines(struct source *source, struct page_enrolment *enrolment,
+    struct day_span days, struct diary_lines *lines);
 
 /* As diary_line_read(), to be encoded: most of the message stands in fields that protobuf-c does
  * not know and writes as they are. So it notes in the line whether the lesson was missed. */

@@ -34,13 +34,15 @@ static bool add_day(struct source *source, struct diary_line line, struct fact_l
     return ok && (!has_homework || !line.has_due || add_line(source, &line, lines));
 }
 
-bool diary_line_add_all(struct source *source, struct page_stay *stay, struct diary_lines *lines)
+bool diary_line_add_all(
+    struct source *source, struct page_enrolment *enrolment, struct diary_lines *lines)
 {
     struct days days;
     struct fact_list facts;
-    struct diary_line line = {.stay = stay};
+    struct diary_line line = {.enrolment = enrolment};
     bool ok = true;
-    days_open(&days, &source->facts, stay->opened->page.page, stay->days.from, stay->days.to);
+    days_open(&days, &source->facts, enrolment->opened->page.page, enrolment->days.from,
+        enrolment->days.to);
     while (ok && days_next(&days, &line.day, &facts)) {
         ok = add_day(source, line, facts, lines);
     }
@@ -52,7 +54,7 @@ size_t diary_line_number_of_due(const struct diary_lines *lines, uint64_t page, 
 {
     for (size_t i = 0; i < lines->n_at; i++) {
         const struct diary_line *line = lines->at[i];
-        if (line->has_due && line->day == day && line->stay->opened->page.page == page) {
+        if (line->has_due && line->day == day && line->enrolment->opened->page.page == page) {
             return i + 1;
         }
     }
@@ -79,7 +81,7 @@ static Zhurnal__V1__PageLesson *read_lesson(
 {
     FOR_EACH_FACT_IN (fact, &source->facts, day, KIND(LESSON_HELD)) {
         if (fact->lesson.lesson == line->lesson) {
-            return reading_lesson(source, fact, line->stay->opened, pupil);
+            return reading_lesson(source, fact, line->enrolment->opened, pupil);
         }
     }
     Zhurnal__V1__PageLesson *lesson = source_new(source, &zhurnal__v1__page_lesson__descriptor);
@@ -92,17 +94,17 @@ static Zhurnal__V1__PageLesson *read_lesson(
 Zhurnal__V1__DiaryLesson *diary_line_read(
     struct source *source, const struct diary_line *line, uint64_t pupil)
 {
-    const struct fact *opened = line->stay->opened;
+    const struct fact *opened = line->enrolment->opened;
     const struct fact_list day = days_on(&source->facts, opened->page.page, line->day);
     Zhurnal__V1__DiaryLesson *lesson = source_new(source, &zhurnal__v1__diary_lesson__descriptor);
     if (lesson == NULL) {
         return NULL;
     }
-    if (line->stay->subject_name == NULL) {
-        line->stay->subject_name = source_subject_name(source, opened->page.subject);
+    if (line->enrolment->subject_name == NULL) {
+        line->enrolment->subject_name = source_subject_name(source, opened->page.subject);
     }
     lesson->page = opened->page.page;
-    lesson->subject_name = line->stay->subject_name;
+    lesson->subject_name = line->enrolment->subject_name;
     lesson->lesson = read_lesson(source, line, day, pupil);
     bool ok = lesson->subject_name != NULL && lesson->lesson != NULL &&
         (!line->has_due || add_due(source, day, pupil, lesson));

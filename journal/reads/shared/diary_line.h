@@ -7,7 +7,7 @@
 struct diary_record;
 
 struct diary_line {
-    struct page_stay *stay;
+    struct page_enrolment *enrolment;
     uint64_t lesson; /* 0: none is recorded on that day yet. */
     uint32_t day;
     uint8_t slot;
@@ -24,7 +24,8 @@ struct diary_lines {
 };
 
 /* Adds the lines of the stay's page on its days. False: no memory. */
-bool diary_line_add_all(struct source *source, struct page_stay *stay, struct diary_lines *lines);
+bool diary_line_add_all(
+    struct source *source, struct page_enrolment *enrolment, struct diary_lines *lines);
 
 /* The position, from 1, of the line that shows the page's homework for that day. 0: none does. */
 size_t diary_line_number_of_due(const struct diary_lines *lines, uint64_t page, uint32_t day);

@@ -83,14 +83,14 @@ static struct day_span without_other_years(
 
 /* ---- a pupil's stays ---- */
 
-static bool add_stay(
+static bool add_enrolment(
     struct source *source, const struct fact *opened, struct day_span days, struct page_list *list)
 {
-    struct page_stay *stay = arena_alloc(source->arena, sizeof *stay);
-    if (stay != NULL) {
-        *stay = (struct page_stay){.opened = opened, .days = days};
+    struct page_enrolment *enrolment = arena_alloc(source->arena, sizeof *enrolment);
+    if (enrolment != NULL) {
+        *enrolment = (struct page_enrolment){.opened = opened, .days = days};
     }
-    return SOURCE_ADD(source, list, at, stay);
+    return SOURCE_ADD(source, list, at, enrolment);
 }
 
 /* The first day from which a plan in the subject holds, from `day` on; days->to + 1 or more: none.
@@ -123,11 +123,11 @@ static bool add_without_plans(struct source *source, const struct fact *opened, 
         uint32_t plan_end = 0;
         uint32_t plan = next_plan(source, person, opened->page.subject, days.from, &plan_end);
         if (plan > days.to) {
-            return add_stay(source, opened, days, list);
+            return add_enrolment(source, opened, days, list);
         }
         if (plan > days.from) {
             const struct day_span before = {days.from, pages_day_beside(plan, -1)};
-            ok = add_stay(source, opened, before, list);
+            ok = add_enrolment(source, opened, before, list);
         }
         days.from = pages_day_beside(plan_end, 1);
     }
@@ -201,8 +201,8 @@ static bool is_begin(const struct source *source, struct fact_list person, const
         !people_is_forestalled(&source->facts, person, fact);
 }
 
-bool pages_stay_in(struct source *source, uint64_t pupil, uint64_t owner, struct day_span days,
-    struct day_span *stay)
+bool pages_enrolment_in(struct source *source, uint64_t pupil, uint64_t owner, struct day_span days,
+    struct day_span *enrolment)
 {
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     bool found = false;
@@ -212,8 +212,8 @@ bool pages_stay_in(struct source *source, uint64_t pupil, uint64_t owner, struct
         }
         const struct day_span one = day_span_common(days, days_from(source, person, fact));
         if (one.from <= one.to) {
-            stay->from = !found || one.from < stay->from ? one.from : stay->from;
-            stay->to = !found || one.to > stay->to ? one.to : stay->to;
+            enrolment->from = !found || one.from < enrolment->from ? one.from : enrolment->from;
+            enrolment->to = !found || one.to > enrolment->to ? one.to : enrolment->to;
             found = true;
         }
     }
@@ -231,7 +231,7 @@ static bool add_owner(struct source *source, const struct fact *opened, uint64_t
     }
     days = without_other_years(source, opened, days);
     if (owner == pupil || days.from > days.to) {
-        return days.from > days.to || add_stay(source, opened, days, list);
+        return days.from > days.to || add_enrolment(source, opened, days, list);
     }
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     bool ok = true;
@@ -244,16 +244,16 @@ static bool add_owner(struct source *source, const struct fact *opened, uint64_t
     return ok;
 }
 
-const struct fact *pages_next_class(
-    struct source *source, uint64_t pupil, size_t *at, struct day_span days, struct day_span *stay)
+const struct fact *pages_next_class(struct source *source, uint64_t pupil, size_t *at,
+    struct day_span days, struct day_span *enrolment)
 {
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
     while (*at < person.count) {
         const struct fact *fact = &person.at[(*at)++];
         if (is_class_move(fact) && facts_in_force(&source->facts, fact) &&
             is_begin(source, person, fact)) {
-            *stay = day_span_common(days, days_from(source, person, fact));
-            if (stay->from <= stay->to) {
+            *enrolment = day_span_common(days, days_from(source, person, fact));
+            if (enrolment->from <= enrolment->to) {
                 return fact;
             }
         }
@@ -261,15 +261,15 @@ const struct fact *pages_next_class(
     return NULL;
 }
 
-bool pages_add_stays(struct source *source, const struct fact *opened, uint64_t pupil,
+bool pages_add_enrolments(struct source *source, const struct fact *opened, uint64_t pupil,
     struct day_span days, struct page_list *list)
 {
-    struct day_span stay;
+    struct day_span enrolment;
     size_t at = 0;
     bool ok = true;
-    for (const struct fact *entered = pages_next_class(source, pupil, &at, days, &stay);
-         ok && entered != NULL; entered = pages_next_class(source, pupil, &at, days, &stay)) {
-        ok = add_owner(source, opened, pupil, entered, stay, list);
+    for (const struct fact *entered = pages_next_class(source, pupil, &at, days, &enrolment);
+         ok && entered != NULL; entered = pages_next_class(source, pupil, &at, days, &enrolment)) {
+        ok = add_owner(source, opened, pupil, entered, enrolment, list);
     }
     return ok;
 }
@@ -323,23 +323,23 @@ bool pages_of_pupil(
     struct source *source, uint64_t pupil, struct day_span days, struct page_list *list)
 {
     const struct fact_list person = facts_with_history(&source->facts, ROW_PUPIL, pupil, 0);
-    struct day_span stay;
+    struct day_span enrolment;
     size_t at = 0;
     bool ok = true;
-    for (const struct fact *entered = pages_next_class(source, pupil, &at, days, &stay);
-         ok && entered != NULL; entered = pages_next_class(source, pupil, &at, days, &stay)) {
-        ok = add_pages_of(source, entered->move.to, pupil, entered, stay, list) &&
-            add_pages_of(source, pupil, pupil, entered, stay, list);
+    for (const struct fact *entered = pages_next_class(source, pupil, &at, days, &enrolment);
+         ok && entered != NULL; entered = pages_next_class(source, pupil, &at, days, &enrolment)) {
+        ok = add_pages_of(source, entered->move.to, pupil, entered, enrolment, list) &&
+            add_pages_of(source, pupil, pupil, entered, enrolment, list);
         FOR_EACH_FACT_IN (fact, &source->facts, person, KIND(GROUP_JOINED)) {
             if (ok && is_begin(source, person, fact) && !is_again(source, person, fact)) {
-                ok = add_pages_of(source, fact->move.to, pupil, entered, stay, list);
+                ok = add_pages_of(source, fact->move.to, pupil, entered, enrolment, list);
             }
         }
     }
     return ok;
 }
 
-static struct page_stay *find_stay(const struct page_list *list, uint64_t page)
+static struct page_enrolment *find_enrolment(const struct page_list *list, uint64_t page)
 {
     for (size_t i = 0; i < list->n_at; i++) {
         if (list->at[i]->opened->page.page == page) {
@@ -351,7 +351,7 @@ static struct page_stay *find_stay(const struct page_list *list, uint64_t page)
 
 static bool has_page(const struct page_list *list, uint64_t page)
 {
-    return find_stay(list, page) != NULL;
+    return find_enrolment(list, page) != NULL;
 }
 
 static struct day_span with_whole_years(struct source *source, struct day_span days)
@@ -376,7 +376,8 @@ static bool add_left_out(
     bool ok = true;
     FOR_EACH_FACT_IN (opened, &source->facts, pages, KIND(PAGE_OPENED)) {
         if (ok && !has_page(list, opened->page.page)) {
-            ok = !pages_is_of_days(source, opened, days) || add_stay(source, opened, none, list);
+            ok = !pages_is_of_days(source, opened, days) ||
+                add_enrolment(source, opened, none, list);
         }
     }
     return ok;
@@ -453,12 +454,13 @@ static bool add_pages_of_member(struct source *source, uint64_t pupil, uint64_t 
     }
     for (size_t i = 0; ok && i < own.n_at; i++) {
         const struct day_span his = own.at[i]->days;
-        struct page_stay *stay = find_stay(list, own.at[i]->opened->page.page);
-        if (stay == NULL) {
+        struct page_enrolment *enrolment = find_enrolment(list, own.at[i]->opened->page.page);
+        if (enrolment == NULL) {
             ok = SOURCE_ADD(source, list, at, own.at[i]);
         } else {
-            stay->days.from = his.from < stay->days.from ? his.from : stay->days.from;
-            stay->days.to = his.to > stay->days.to ? his.to : stay->days.to;
+            enrolment->days.from =
+                his.from < enrolment->days.from ? his.from : enrolment->days.from;
+            enrolment->days.to = his.to > enrolment->days.to ? his.to : enrolment->days.to;
         }
     }
     return ok;
@@ -471,7 +473,7 @@ bool pages_of_class(
     bool ok = pages_pupils_of_row(
         source, facts_with_history(&source->facts, ROW_CLASS, class_id, 0), &ids);
     FOR_EACH_FACT (fact, &source->facts, ROW_PAGES_OF, class_id, KIND(PAGE_OPENED)) {
-        ok = ok && add_stay(source, fact, days, list);
+        ok = ok && add_enrolment(source, fact, days, list);
     }
     for (size_t i = 0; ok && i < ids.count; i++) {
         ok = add_pages_of_member(source, ids.at[i], class_id, days, list);
@@ -494,7 +496,7 @@ bool pages_of_teacher(
         const struct fact *opened = pages_find(source, fact->post.of);
         if (opened != NULL) {
             held = without_other_years(source, opened, held);
-            ok = held.from > held.to || add_stay(source, opened, held, list);
+            ok = held.from > held.to || add_enrolment(source, opened, held, list);
         }
     }
     return ok;
@@ -508,7 +510,8 @@ bool pages_add_kept(struct source *source, uint64_t teacher, uint32_t today, str
             people_keeps_page(&source->facts, teacher, fact->post.of, today);
         const struct fact *opened = is_kept ? pages_find(source, fact->post.of) : NULL;
         ok = ok &&
-            (opened == NULL || add_stay(source, opened, (struct day_span){today, today}, list));
+            (opened == NULL ||
+                add_enrolment(source, opened, (struct day_span){today, today}, list));
     }
     return ok;
 }

@@ -10,14 +10,14 @@
 #include "journal/reads/shared/reading.h"
 
 /* A page, and the days on which its pupil or teacher was there. Both inclusive. */
-struct page_stay {
+struct page_enrolment {
     const struct fact *opened; /* Its PageOpened. */
     struct day_span days;
     char *subject_name; /* For readers that need it more than once; NULL at first. */
 };
 
 struct page_list {
-    struct page_stay **at;
+    struct page_enrolment **at;
     size_t n_at; /* As SOURCE_ADD() wants it. */
 };
 
@@ -49,14 +49,14 @@ const struct fact *pages_next_end(const struct source *source, struct fact_list 
     const struct fact *begin, const struct fact *after, uint32_t *to_day);
 /* The move into the pupil's next class on some of the days, and his stay there. *at begins as 0.
  * NULL: there is none left. */
-const struct fact *pages_next_class(
-    struct source *source, uint64_t pupil, size_t *at, struct day_span days, struct day_span *stay);
+const struct fact *pages_next_class(struct source *source, uint64_t pupil, size_t *at,
+    struct day_span days, struct day_span *enrolment);
 /* When the pupil was on this page, within the days; one stay or more, by day. */
-bool pages_add_stays(struct source *source, const struct fact *opened, uint64_t pupil,
+bool pages_add_enrolments(struct source *source, const struct fact *opened, uint64_t pupil,
     struct day_span days, struct page_list *list);
 /* Whether the pupil was in the class or group on one of the days, and from when until when. */
-bool pages_stay_in(struct source *source, uint64_t pupil, uint64_t owner, struct day_span days,
-    struct day_span *stay);
+bool pages_enrolment_in(struct source *source, uint64_t pupil, uint64_t owner, struct day_span days,
+    struct day_span *enrolment);
 /* Those on which the pupil was on one of the days. */
 bool pages_of_pupil(
     struct source *source, uint64_t pupil, struct day_span days, struct page_list *list);

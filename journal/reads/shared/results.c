@@ -255,9 +255,9 @@ static bool sum_page(struct source *source, const struct page_list *pages, size_
         counted = *own;
     }
     counted.absences = 0;
-    const struct day_span stay = day_span_common(pages->at[i]->days, period);
-    if (own->absences > 0 && stay.from <= stay.to) {
-        all = find_tallies(source, page, stay);
+    const struct day_span enrolment = day_span_common(pages->at[i]->days, period);
+    if (own->absences > 0 && enrolment.from <= enrolment.to) {
+        all = find_tallies(source, page, enrolment);
         own = all != NULL ? tally_find(all, q->pupil) : NULL;
         counted.absences = own != NULL ? own->absences : 0;
     }

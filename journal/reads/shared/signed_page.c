@@ -107,10 +107,10 @@ static bool add_results(struct version *v, uint64_t pupil)
     return ok;
 }
 
-static bool is_there(const struct page_list *stays, uint32_t day)
+static bool is_there(const struct page_list *enrolments, uint32_t day)
 {
-    for (size_t i = 0; i < stays->n_at; i++) {
-        if (stays->at[i]->days.from <= day && day <= stays->at[i]->days.to) {
+    for (size_t i = 0; i < enrolments->n_at; i++) {
+        if (enrolments->at[i]->days.from <= day && day <= enrolments->at[i]->days.to) {
             return true;
         }
     }
@@ -120,16 +120,16 @@ static bool is_there(const struct page_list *stays, uint32_t day)
 /* Stays that follow each other are one: a pupil who changes his class stays in his group. */
 static bool add_pupil(struct version *v, uint64_t pupil, struct day_span days)
 {
-    struct page_list stays = {0};
-    bool ok = pages_add_stays(&v->source, v->opened, pupil, days, &stays);
-    for (size_t i = 0; ok && i < stays.n_at; i++) {
-        const struct day_span stay = stays.at[i]->days;
-        ok = (is_there(&stays, pages_day_beside(stay.from, -1)) ||
-                 add_line(v, (struct line){LINE_FIRST_DAY, pupil, {stay.from}})) &&
-            (is_there(&stays, pages_day_beside(stay.to, 1)) ||
-                add_line(v, (struct line){LINE_LAST_DAY, pupil, {stay.to}}));
+    struct page_list enrolments = {0};
+    bool ok = pages_add_enrolments(&v->source, v->opened, pupil, days, &enrolments);
+    for (size_t i = 0; ok && i < enrolments.n_at; i++) {
+        const struct day_span enrolment = enrolments.at[i]->days;
+        ok = (is_there(&enrolments, pages_day_beside(enrolment.from, -1)) ||
+                 add_line(v, (struct line){LINE_FIRST_DAY, pupil, {enrolment.from}})) &&
+            (is_there(&enrolments, pages_day_beside(enrolment.to, 1)) ||
+                add_line(v, (struct line){LINE_LAST_DAY, pupil, {enrolment.to}}));
     }
-    return ok && (!is_there(&stays, days.to) || add_results(v, pupil));
+    return ok && (!is_there(&enrolments, days.to) || add_results(v, pupil));
 }
 
 static bool has_plan(struct source *source, const struct fact *opened, struct day_span days)

@@ -29,7 +29,7 @@ static bool add_end(
 
 /* ---- stays ---- */
 
-static bool end_stay(
+static bool end_enrolment(
     struct source *source, struct fact_list row, const struct fact *begin, Zhurnal__V1__Span *span)
 {
     const struct fact *end = people_forestalling(&source->facts, row, begin);
@@ -44,7 +44,7 @@ static bool end_stay(
     return ok;
 }
 
-bool spans_add_stay(
+bool spans_add_enrolment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list)
 {
     const bool is_plan = fact->kind == KIND(INDIVIDUAL_PLAN_SET);
@@ -70,7 +70,7 @@ bool spans_add_stay(
     span->of_case = is_group ? ZHURNAL__V1__SPAN__OF_GROUP : ZHURNAL__V1__SPAN__OF_CLASS_ID;
     span->class_id = fact->move.to; /* The group has the same place. */
     span->from_day = fact->day;
-    return end_stay(source, row, fact, span);
+    return end_enrolment(source, row, fact, span);
 }
 
 /* ---- posts ---- */
@@ -134,24 +134,25 @@ bool spans_add_post(
 
 static int by_first_day(const void *left, const void *right)
 {
-    const uint32_t a = (*(struct page_stay *const *)left)->days.from;
-    const uint32_t b = (*(struct page_stay *const *)right)->days.from;
+    const uint32_t a = (*(struct page_enrolment *const *)left)->days.from;
+    const uint32_t b = (*(struct page_enrolment *const *)right)->days.from;
     return (a > b) - (a < b);
 }
 
 bool spans_on_page(
     struct source *source, const struct fact *opened, uint64_t pupil, struct span_list *list)
 {
-    struct page_list stays = {0};
+    struct page_list enrolments = {0};
     Zhurnal__V1__Span *span = NULL;
-    if (!pages_add_stays(source, opened, pupil, (struct day_span){0, READING_LAST_DAY}, &stays)) {
+    if (!pages_add_enrolments(
+            source, opened, pupil, (struct day_span){0, READING_LAST_DAY}, &enrolments)) {
         return false;
     }
-    if (stays.n_at > 1) {
-        qsort(stays.at, stays.n_at, sizeof *stays.at, by_first_day);
+    if (enrolments.n_at > 1) {
+        qsort(enrolments.at, enrolments.n_at, sizeof *enrolments.at, by_first_day);
     }
-    for (size_t i = 0; i < stays.n_at; i++) {
-        const struct day_span days = stays.at[i]->days;
+    for (size_t i = 0; i < enrolments.n_at; i++) {
+        const struct day_span days = enrolments.at[i]->days;
         if (span == NULL ||
             (days.from > span->to_day && pages_day_beside(days.from, -1) > span->to_day)) {
             span = source_new(source, &zhurnal__v1__span__descriptor);

@@ -15,7 +15,7 @@ struct span_list {
 
 /* Adds the stay in a class or group, or the individual plan, that this fact of the pupil's row
  * begins. Any other fact adds nothing, and neither does one that is not in force. */
-bool spans_add_stay(
+bool spans_add_enrolment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list);
 /* The same for a post, from the row of its page, class or person. */
 bool spans_add_post(

@@ -26,21 +26,22 @@ static bool put_classes(const struct whole_school *school, struct whole_school_p
         summary->n_class_ids = 1;
         return true;
     }
-    struct page_list stays = {0};
+    struct page_list enrolments = {0};
     bool ok = pages_pupils_ever(source, page->opened, &page->pupils);
     size_t *ends = arena_alloc(source->arena, page->pupils.count * sizeof *ends);
     ok = ok && ends != NULL;
     for (size_t i = 0; ok && i < page->pupils.count; i++) {
-        ok = pages_add_stays(source, page->opened, page->pupils.at[i], school->days, &stays);
-        ends[i] = stays.n_at;
+        ok = pages_add_enrolments(
+            source, page->opened, page->pupils.at[i], school->days, &enrolments);
+        ends[i] = enrolments.n_at;
     }
-    summary->class_ids = arena_alloc(source->arena, stays.n_at * sizeof *summary->class_ids);
+    summary->class_ids = arena_alloc(source->arena, enrolments.n_at * sizeof *summary->class_ids);
     ok = ok && summary->class_ids != NULL;
     /* A pupil who changes his class has one stay in each. */
-    for (size_t i = 0, stay = 0; ok && i < page->pupils.count; i++) {
-        for (; stay < ends[i]; stay++) {
-            const struct fact *entered =
-                people_enrolment(&source->facts, page->pupils.at[i], stays.at[stay]->days.from);
+    for (size_t i = 0, enrolment = 0; ok && i < page->pupils.count; i++) {
+        for (; enrolment < ends[i]; enrolment++) {
+            const struct fact *entered = people_enrolment(
+                &source->facts, page->pupils.at[i], enrolments.at[enrolment]->days.from);
             if (entered != NULL) {
                 add_class(summary, entered->move.to);
             }

@@ -136,8 +136,8 @@ static bool is_far_from_the_end(
     struct sim_damage next;
     find_range(node, reader, found->last + 1, &next);
     uint64_t committed = log_bounds(reader).committed;
-    const uint8_t *stays = place_of(reader, next.last < committed ? next.last : committed);
-    return stays != NULL && PAGE - (stays - page_of(stays)) > PAGE / 4;
+    const uint8_t *enrolments = place_of(reader, next.last < committed ? next.last : committed);
+    return enrolments != NULL && PAGE - (enrolments - page_of(enrolments)) > PAGE / 4;
 }
 
 /* The log is appended, so the place of a lost write mostly has zeros. Returns what has happened. */

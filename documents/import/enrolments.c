@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-uint32_t stays_usual_day(const struct lists *l, const struct list_year *year, bool has_begun)
+uint32_t enrolments_usual_day(const struct lists *l, const struct list_year *year, bool has_begun)
 {
     return l->school->day != 0                    ? l->school->day
         : has_begun && l->today > year->first_day ? l->today
@@ -42,12 +42,12 @@ static int compare_years(const struct lists *l, uint64_t class_id, const struct 
     return (begins > e->where->year->first_day) - (begins < e->where->year->first_day);
 }
 
-static struct held_span *last_stay(const struct list_person *pupil)
+static struct held_span *last_enrolment(const struct list_person *pupil)
 {
-    return pupil->stays.count > 0 ? &pupil->stays.at[pupil->stays.count - 1] : NULL;
+    return pupil->enrolments.count > 0 ? &pupil->enrolments.at[pupil->enrolments.count - 1] : NULL;
 }
 
-bool stays_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day)
+bool enrolments_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
     const held_fact *closed = holdings_find(l, EVENT_KIND(CLASS_CLOSED), e->where->id, 0);
     if (closed == NULL || held_event(closed)->day >= day) {
@@ -61,7 +61,7 @@ bool stays_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day
 
 /* ---- events ---- */
 
-void stays_leave(
+void enrolments_leave(
     struct lists *l, struct place place, uint64_t pupil, uint64_t class_id, uint32_t day)
 {
     struct planned *item = PLAN_MAKE(l, PUPILS, place, day, PUPIL_LEFT);
@@ -81,7 +81,7 @@ static void enrol(struct lists *l, const struct list_enrolment *e, uint32_t day)
     item->event->pupil_enrolled->class_id = e->where->id;
     item->event->pupil_enrolled->order_number = order_number(l);
     (void)plan_add(l, item);
-    if (pupil->news != NULL && pupil->stays.count == 0) {
+    if (pupil->news != NULL && pupil->enrolments.count == 0) {
         pupil->news->text = text;
     } else {
         (void)people_note_at(l, SECTION_CHANGED, e->place, e->person, "%s", text);
@@ -90,7 +90,7 @@ static void enrol(struct lists *l, const struct list_enrolment *e, uint32_t day)
 
 static void move(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
-    struct held_span *last = last_stay(e->person);
+    struct held_span *last = last_enrolment(e->person);
     struct planned *item = PLAN_MAKE(l, PUPILS, e->place, day, PUPIL_MOVED);
     item->event->pupil_moved->pupil = e->person->id;
     item->event->pupil_moved->from_class = last->of;
@@ -105,14 +105,14 @@ static void move(struct lists *l, const struct list_enrolment *e, uint32_t day)
 }
 
 /* Puts the pupil into the class on this day, or on the first day on which the journal takes it. */
-static bool begin_stay(struct lists *l, const struct list_enrolment *e, uint32_t day)
+static bool begin_enrolment(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
-    const struct held_span *last = last_stay(e->person);
+    const struct held_span *last = last_enrolment(e->person);
     const uint32_t earliest = last == NULL ? 0
         : last->to != 0                    ? holdings_day_after(last->to, 1)
                                            : last->from;
     day = day > earliest ? day : earliest;
-    if (!stays_is_open(l, e, day)) {
+    if (!enrolments_is_open(l, e, day)) {
         return false;
     }
     if (last != NULL && last->to == 0) {
@@ -120,16 +120,17 @@ static bool begin_stay(struct lists *l, const struct list_enrolment *e, uint32_t
     } else {
         enrol(l, e, day);
     }
-    holdings_add_span(l, &e->person->stays, (struct held_span){.of = e->where->id, .from = day});
+    holdings_add_span(
+        l, &e->person->enrolments, (struct held_span){.of = e->where->id, .from = day});
     e->person->is_touched = true;
     return true;
 }
 
 /* next: the pupil's next stay in the file. If it begins a day later, its move ends this one. */
-static void end_stay(
+static void end_enrolment(
     struct lists *l, const struct list_enrolment *e, const struct list_enrolment *next)
 {
-    struct held_span *last = last_stay(e->person);
+    struct held_span *last = last_enrolment(e->person);
     if (e->end == 0 ||
         (next != NULL && next->where != e->where && next->begin == holdings_day_after(e->end, 1))) {
         return;
@@ -141,7 +142,7 @@ static void end_stay(
             job_day(l, e->end), e->where->name, job_day(l, last->from));
         return;
     }
-    stays_leave(l, e->place, e->person->id, last->of, e->end);
+    enrolments_leave(l, e->place, e->person->id, last->of, e->end);
     (void)people_note_at(l, SECTION_CHANGED, e->place, e->person,
         SAY(l, "leaves %s on %s", "Выбывает из %s, последний день — %s"), e->where->name,
         job_day(l, e->end));
@@ -166,13 +167,14 @@ static bool is_usual_move(struct lists *l, uint64_t from_class, const struct lis
 /* is_old: the journal had the pupil in that class before, so the file may be older than it. */
 static bool offer(struct lists *l, const struct list_enrolment *e, bool is_old)
 {
-    const struct held_span *last = last_stay(e->person);
+    const struct held_span *last = last_enrolment(e->person);
     const bool has_left = last->to != 0;
     const uint32_t day = e->begin > last->from && !is_old ? e->begin
         : e->end != 0                                     ? last->from
-                      : stays_usual_day(l, e->where->year, true);
+                      : enrolments_usual_day(l, e->where->year, true);
     if (!l->roster->is_set && !is_old && is_usual_move(l, last->of, e->where)) {
-        return begin_stay(l, e, day); /* To say the class of today is what a plain list is for. */
+        return begin_enrolment(
+            l, e, day); /* To say the class of today is what a plain list is for. */
     }
     struct job_note *note = people_note_at(l, SECTION_QUESTIONS, e->place, e->person, "%s",
         has_left
@@ -192,7 +194,7 @@ static bool offer(struct lists *l, const struct list_enrolment *e, bool is_old)
                                                                            : NULL;
     const char *answer = job_ask(l, note, job_key(l, "move", e->place, e->person->text), otherwise);
     e->person->is_touched = e->person->is_touched || note->is_open;
-    return strcmp(answer, "yes") == 0 && begin_stay(l, e, day);
+    return strcmp(answer, "yes") == 0 && begin_enrolment(l, e, day);
 }
 
 static bool was_voided(const struct lists *l, const struct list_enrolment *e)
@@ -225,10 +227,10 @@ static bool fits_after(
 }
 
 /* The journal does not have this stay. before: the pupil's stay before it in the file. */
-static bool add_stay(
+static bool add_enrolment(
     struct lists *l, const struct list_enrolment *e, const struct list_enrolment *before)
 {
-    const struct held_span *last = last_stay(e->person);
+    const struct held_span *last = last_enrolment(e->person);
     const int order = last != NULL ? compare_years(l, last->of, e) : -1;
     const bool has_begun =
         holdings_has_lessons(l, e->where->id) && (e->end == 0 || e->end >= l->today);
@@ -253,24 +255,24 @@ static bool add_stay(
         (before == NULL || before->where->id != last->of || e->begin < last->from)) {
         return offer(l, e, was_voided(l, e));
     }
-    return begin_stay(
-        l, e, e->begin != 0 ? e->begin : stays_usual_day(l, e->where->year, has_begun));
+    return begin_enrolment(
+        l, e, e->begin != 0 ? e->begin : enrolments_usual_day(l, e->where->year, has_begun));
 }
 
 /* ---- the journal has the stay ---- */
 
 /* The number of the journal's stay that the file means, from `from` on; SIZE_MAX: there is none. */
-static size_t find_stay(const struct list_enrolment *e, size_t from)
+static size_t find_enrolment(const struct list_enrolment *e, size_t from)
 {
-    const struct held_spans *stays = &e->person->stays;
+    const struct held_spans *enrolments = &e->person->enrolments;
     size_t found = SIZE_MAX;
-    for (size_t i = from; i < stays->count; i++) {
-        const struct held_span *stay = &stays->at[i];
-        if (stay->of != e->where->id || (e->end != 0 && stay->from > e->end) ||
-            (stay->to != 0 && e->begin > stay->to && e->begin != stay->from)) {
+    for (size_t i = from; i < enrolments->count; i++) {
+        const struct held_span *enrolment = &enrolments->at[i];
+        if (enrolment->of != e->where->id || (e->end != 0 && enrolment->from > e->end) ||
+            (enrolment->to != 0 && e->begin > enrolment->to && e->begin != enrolment->from)) {
             continue;
         }
-        if (stay->from == e->begin || (e->end != 0 && stay->to == e->end)) {
+        if (enrolment->from == e->begin || (e->end != 0 && enrolment->to == e->end)) {
             return i;
         }
         found = i;
@@ -279,25 +281,27 @@ static size_t find_stay(const struct list_enrolment *e, size_t from)
 }
 
 /* Returns whether the stay is open, so that the file may end it. */
-static bool compare_stay(struct lists *l, const struct list_enrolment *e, struct held_span stay)
+static bool compare_enrolment(
+    struct lists *l, const struct list_enrolment *e, struct held_span enrolment)
 {
-    const struct held_span *last = last_stay(e->person);
+    const struct held_span *last = last_enrolment(e->person);
     plan_stands(l, THING_PUPILS);
-    if ((e->begin != 0 && e->begin != stay.from) ||
-        (e->end != 0 && stay.to != 0 && e->end != stay.to)) {
+    if ((e->begin != 0 && e->begin != enrolment.from) ||
+        (e->end != 0 && enrolment.to != 0 && e->end != enrolment.to)) {
         (void)people_note_at(l, SECTION_KEPT, e->place, e->person,
             SAY(l, "the journal keeps its days in %s, %s–%s: correct them in the portal",
                 "В журнале останутся прежние дни в %s: %s–%s. Исправить можно в карточке"),
-            e->where->name, job_day(l, stay.from), stay.to != 0 ? job_day(l, stay.to) : "…");
+            e->where->name, job_day(l, enrolment.from),
+            enrolment.to != 0 ? job_day(l, enrolment.to) : "…");
     }
-    if (stay.to != 0 && e->end == 0 && stay.to < e->where->year->last_day &&
+    if (enrolment.to != 0 && e->end == 0 && enrolment.to < e->where->year->last_day &&
         compare_years(l, last->of, e) == 0 && (last->of != e->where->id || last->to != 0)) {
         (void)offer(l, e, true);
     }
-    return stay.to == 0;
+    return enrolment.to == 0;
 }
 
-static const struct lookup_item *next_stay(const struct lookup_item *at)
+static const struct lookup_item *next_enrolment(const struct lookup_item *at)
 {
     while (at != NULL &&
         (((const struct list_enrolment *)at->thing)->teaches ||
@@ -307,21 +311,21 @@ static const struct lookup_item *next_stay(const struct lookup_item *at)
     return at;
 }
 
-void stays_plan(struct lists *l, struct list_person *pupil)
+void enrolments_plan(struct lists *l, struct list_person *pupil)
 {
     const struct list_enrolment *before = NULL;
     size_t from = 0;
-    pupil->stays = holdings_stays(l, pupil->id);
+    pupil->enrolments = holdings_enrolments(l, pupil->id);
     for (const struct lookup_item *at =
-             next_stay(MODEL_ALL(l, MODEL_ENROLMENTS, (uintptr_t)pupil, 0));
+             next_enrolment(MODEL_ALL(l, MODEL_ENROLMENTS, (uintptr_t)pupil, 0));
          at != NULL;) {
         const struct list_enrolment *e = at->thing;
-        const size_t found = find_stay(e, from);
-        at = next_stay(at->next);
-        if (found != SIZE_MAX ? compare_stay(l, e, pupil->stays.at[found])
-                              : add_stay(l, e, before)) {
-            end_stay(l, e, at != NULL ? at->thing : NULL);
-            from = pupil->stays.count;
+        const size_t found = find_enrolment(e, from);
+        at = next_enrolment(at->next);
+        if (found != SIZE_MAX ? compare_enrolment(l, e, pupil->enrolments.at[found])
+                              : add_enrolment(l, e, before)) {
+            end_enrolment(l, e, at != NULL ? at->thing : NULL);
+            from = pupil->enrolments.count;
         } else if (found != SIZE_MAX) {
             from = found + 1;
         }
