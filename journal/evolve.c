@@ -370,7 +370,7 @@ static void add_fact(void *arg, const struct fact *fact)
 static void add_end(void *arg, const struct fact *fact)
 {
     struct fact end = *fact;
-    end.post.from_day = end.post.to_day;
+    end.assignment.from_day = end.assignment.to_day;
     add_fact(arg, &end);
 }
 

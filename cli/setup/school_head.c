@@ -206,20 +206,20 @@ static int take_back_coming_roles(struct handover *h, struct new_head *head)
             code = EXIT_REFUSED;
         }
         for (size_t i = 0; i < roster->n_posts && code == EXIT_OK; i++) {
-            const Zhurnal__V1__Span *post = roster->posts[i];
-            const bool is_coming = post->of_case == ZHURNAL__V1__SPAN__OF_ROLE &&
-                post->role == HEAD && post->from_day >= h->today;
-            const bool is_wanted =
-                post->person == head->id && post->from_day == h->today && post->to_day == 0;
+            const Zhurnal__V1__Span *assignment = roster->posts[i];
+            const bool is_coming = assignment->of_case == ZHURNAL__V1__SPAN__OF_ROLE &&
+                assignment->role == HEAD && assignment->from_day >= h->today;
+            const bool is_wanted = assignment->person == head->id &&
+                assignment->from_day == h->today && assignment->to_day == 0;
             const Zhurnal__V1__Fact *fact =
-                is_coming && !is_wanted ? find_fact(roster, post->begun_by) : NULL;
+                is_coming && !is_wanted ? find_fact(roster, assignment->begun_by) : NULL;
             if (fact == NULL) {
                 continue;
             }
             code = has_room(h) ? EXIT_OK : EXIT_REFUSED;
-            add_correction(h, post->person, fact);
-            head->has_replaced = head->has_replaced || post->from_day == h->today;
-            head->later_roles += post->from_day > h->today;
+            add_correction(h, assignment->person, fact);
+            head->has_replaced = head->has_replaced || assignment->from_day == h->today;
+            head->later_roles += assignment->from_day > h->today;
         }
         (void)snprintf(token, sizeof token, "%s", roster->next_token);
         rpc_answer_deinit(&answer);

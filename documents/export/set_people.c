@@ -40,7 +40,7 @@ static struct held_spans spans_once(
     return holdings_spans(x->lists, key.kind, key.a, key.b);
 }
 
-static void write_post(
+static void write_assignment(
     struct school_export *x, struct lookup *seen, const held_fact *fact, const char *class_id)
 {
     const uint64_t teacher = holdings_key(x->lists, held_event(fact)).b;
@@ -51,17 +51,17 @@ static void write_post(
     lookup_add(x->lists, seen, LOOKUP_KEY(TEACHES, teacher, 0), fact);
 }
 
-static void write_posts(struct school_export *x, struct lookup *seen)
+static void write_assignments(struct school_export *x, struct lookup *seen)
 {
     EXPORT_EACH (x, at, CLASS_TEACHER_ASSIGNED, 0, 0) {
         const uint64_t class_id = held_event(at->thing)->class_teacher_assigned->class_id;
-        write_post(x, seen, at->thing, job_format(x->lists, "%" PRIu64, class_id));
+        write_assignment(x, seen, at->thing, job_format(x->lists, "%" PRIu64, class_id));
     }
     EXPORT_EACH (x, at, TEACHING_ASSIGNED, 0, 0) {
         const held_fact *opened = holdings_find(
             x->lists, EVENT_KIND(PAGE_OPENED), held_event(at->thing)->teaching_assigned->page, 0);
         if (opened != NULL) {
-            write_post(
+            write_assignment(
                 x, seen, at->thing, export_page(x, held_event(opened)->page_opened)->sourced_id);
         }
     }
@@ -157,7 +157,7 @@ static void write_user(
 void set_people_write(struct school_export *x)
 {
     struct lookup seen = {0};
-    write_posts(x, &seen);
+    write_assignments(x, &seen);
     write_groups(x, &seen);
     EXPORT_EACH (x, at, GUARDIAN_LINKED, 0, 0) {
         if (export_link(x, at) != NULL) {

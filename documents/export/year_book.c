@@ -127,23 +127,23 @@ static void write_staff(struct school_export *x, struct spreadsheet_tab *tab,
     } office[] = {{ROLE_OF(HEAD), "директор"}, {ROLE_OF(DEPUTY), "завуч"},
         {ROLE_OF(SECRETARY), "секретарь"}, {ROLE_OF(TECH), "технический специалист"}};
     const Zhurnal__V1__Person *person = known->person;
-    const char *posts = "";
+    const char *assignments = "";
     for (size_t i = 0; i < sizeof office / sizeof *office; i++) {
         if (x->options.is_first_format
                 ? first_format_has_role(x->lists, person->person, office[i].role)
                 : holdings_has_role(x->lists, person->person, office[i].role)) {
-            posts = joined(x, posts, office[i].name);
+            assignments = joined(x, assignments, office[i].name);
         }
     }
     if (lookup_first(teaches, LOOKUP_KEY(EVENT_KIND(TEACHING_ASSIGNED), person->person, 0))) {
-        posts = joined(x, posts, "учитель");
+        assignments = joined(x, assignments, "учитель");
     }
     if (lookup_first(teaches, LOOKUP_KEY(EVENT_KIND(CLASS_TEACHER_ASSIGNED), person->person, 0))) {
-        posts = joined(x, posts, "классный руководитель");
+        assignments = joined(x, assignments, "классный руководитель");
     }
-    if (*posts != '\0') {
+    if (*assignments != '\0') {
         EXPORT_ROW(tab, TEXT(person->surname), TEXT(person->given_name), TEXT(person->patronymic),
-            spreadsheet_day(holdings_born(person)), TEXT(posts));
+            spreadsheet_day(holdings_born(person)), TEXT(assignments));
     }
 }
 

@@ -230,7 +230,7 @@ static void plan_school(struct lists *l)
     school_plan(l);
     persons_plan(l);
     pages_plan(l);
-    posts_plan(l);
+    assignments_plan(l);
     members_plan(l);
     roster_plan_timetable(l);
     persons_sum_up(l);

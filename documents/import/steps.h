@@ -23,7 +23,7 @@ void people_sort(struct lists *l);
 void school_plan(struct lists *l);
 void persons_plan(struct lists *l);
 void pages_plan(struct lists *l);
-void posts_plan(struct lists *l);
+void assignments_plan(struct lists *l);
 void members_plan(struct lists *l);
 void roster_plan_timetable(struct lists *l);
 void persons_sum_up(struct lists *l);

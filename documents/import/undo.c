@@ -727,7 +727,7 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
 
 /* A timetable replaces a teacher who has not begun by voiding the post, in the entry of the new
  * one. */
-static void restore_posts(struct lists *l, struct undo *u, const held_fact *successor)
+static void restore_assignments(struct lists *l, struct undo *u, const held_fact *successor)
 {
     HOLDINGS_EACH (at, l, TEACHING_ASSIGNED, held_event(successor)->teaching_assigned->page, 0) {
         const held_fact *fact = at->thing;
@@ -778,7 +778,7 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
     } else {
         lookup_add(l, &u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0), fact);
         if (e->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && e->replaces == NULL) {
-            restore_posts(l, u, fact);
+            restore_assignments(l, u, fact);
         }
         say(l, u, e->kind_case == EVENT_KIND(GUARDIAN_LINKED) ? SECTION_ACCESS : SECTION_CHANGED,
             fact, NULL);

@@ -112,10 +112,10 @@ void job_put_name(
 /* Whether the stay has one of these days. */
 bool job_enrolment_meets(const Zhurnal__V1__Span *enrolment, uint32_t from_day, uint32_t to_day);
 /* Lines to sign on. name may be NULL. */
-void job_sign(struct printout *printout, const char *post, const char *name);
+void job_sign(struct printout *printout, const char *position, const char *name);
 /* The same for a person who may have been renamed since a signing. */
 void job_sign_person(
-    struct printout *printout, const char *post, uint64_t person, const char *name);
+    struct printout *printout, const char *position, uint64_t person, const char *name);
 
 /* ---- school.c: what GetSchool says ---- */
 

@@ -454,11 +454,11 @@ bool job_enrolment_meets(const Zhurnal__V1__Span *enrolment, uint32_t from_day, 
 }
 
 static void put_sign(
-    struct printout *printout, const char *post, struct named named, enum name_form form)
+    struct printout *printout, const char *position, struct named named, enum name_form form)
 {
     struct html *html = &printout->html;
     html_begin(html, "p", "sign");
-    html_put(html, "span", "post", post);
+    html_put(html, "span", "post", position);
     html_put(html, "span", "line", "");
     html_begin(html, "span", NULL);
     names_put(printout, named, form);
@@ -466,14 +466,15 @@ static void put_sign(
     html_end(html, "p");
 }
 
-void job_sign(struct printout *printout, const char *post, const char *name)
+void job_sign(struct printout *printout, const char *position, const char *name)
 {
-    put_sign(printout, post, (struct named){.name = name != NULL ? name : ""}, NAME_WHOLE);
+    put_sign(printout, position, (struct named){.name = name != NULL ? name : ""}, NAME_WHOLE);
 }
 
-void job_sign_person(struct printout *printout, const char *post, uint64_t person, const char *name)
+void job_sign_person(
+    struct printout *printout, const char *position, uint64_t person, const char *name)
 {
-    put_sign(printout, post, NAMED(PERSON, person, name), NAME_INITIALS);
+    put_sign(printout, position, NAMED(PERSON, person, name), NAME_INITIALS);
 }
 
 /* ---- from the beginning ---- */

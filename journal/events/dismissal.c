@@ -47,9 +47,9 @@ static bool check_order(struct validation *j, const Zhurnal__V1__StaffDismissed 
 /* Below level 13 a post that was voided counts too. */
 static bool check_staff(struct validation *j, uint64_t person)
 {
-    FOR_EACH_FACT_WITH_HISTORY (post, facts_with_history(j->facts, ROW_PERSON, person, 0)) {
-        if (dismissals_holder(post) == person &&
-            (j->level < LEVEL_OF_FAMILIES || facts_in_force(j->facts, post))) {
+    FOR_EACH_FACT_WITH_HISTORY (assignment, facts_with_history(j->facts, ROW_PERSON, person, 0)) {
+        if (dismissals_holder(assignment) == person &&
+            (j->level < LEVEL_OF_FAMILIES || facts_in_force(j->facts, assignment))) {
             return true;
         }
     }
@@ -92,7 +92,7 @@ const struct event_row event_staff_dismissed = {
     .level = LEVEL_OF_SECOND_YEAR,
     .by = BY_HEADS,
     .flags = EVENT_ANY_WRITER_CORRECTS,
-    .persons = {PERSONS_POST},
+    .persons = {PERSONS_ASSIGNMENT},
     .texts = TEXTS_OF_PERSON,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",

@@ -85,10 +85,11 @@ static bool may_write_to_guardian(struct validation *j, uint64_t guardian)
 
 static bool is_staff(struct validation *j, uint64_t person)
 {
-    FOR_EACH_FACT (post, j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),
+    FOR_EACH_FACT (assignment, j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),
         KIND(CLASS_TEACHER_ASSIGNED), KIND(ROLE_GRANTED), KIND(ACTING_HEAD_APPOINTED),
         KIND(SUBSTITUTION_SET)) {
-        if (post->kind != KIND(SUBSTITUTION_SET) || post->substitution.substitute == person) {
+        if (assignment->kind != KIND(SUBSTITUTION_SET) ||
+            assignment->substitution.substitute == person) {
             return true;
         }
     }

@@ -328,32 +328,33 @@ static bool rule_teaching_assigned(struct validation *j)
 static void derive_teaching_assigned(struct derivation *d)
 {
     const Zhurnal__V1__TeachingAssigned *e = d->event->teaching_assigned;
-    d->fact.post.person = e->teacher;
-    d->fact.post.of = e->page;
-    d->fact.post.from_day = e->from_day;
-    d->fact.post.to_day = e->to_day;
+    d->fact.assignment.person = e->teacher;
+    d->fact.assignment.of = e->page;
+    d->fact.assignment.from_day = e->from_day;
+    d->fact.assignment.to_day = e->to_day;
     derive_add(d);
 }
 
 static struct event_scope scope_of_teaching(const struct fact *fact)
 {
-    return (struct event_scope){.person = fact->post.person, .also_page = fact->post.of};
+    return (struct event_scope){
+        .person = fact->assignment.person, .also_page = fact->assignment.of};
 }
 
 static void rows_of_teaching(struct fact_rows *rows, const struct fact *fact)
 {
-    fact_rows_add(rows, ROW_PAGE, fact->post.of, 0);
-    fact_rows_add(rows, ROW_PERSON, fact->post.person, 0);
+    fact_rows_add(rows, ROW_PAGE, fact->assignment.of, 0);
+    fact_rows_add(rows, ROW_PERSON, fact->assignment.person, 0);
 }
 
-static struct event_scope scope_of_post(const struct fact *fact)
+static struct event_scope scope_of_assignment(const struct fact *fact)
 {
-    return (struct event_scope){.person = fact->post.person};
+    return (struct event_scope){.person = fact->assignment.person};
 }
 
-static bool is_same_post(const struct fact *a, const struct fact *b)
+static bool is_same_assignment(const struct fact *a, const struct fact *b)
 {
-    return a->post.person == b->post.person;
+    return a->assignment.person == b->assignment.person;
 }
 
 const struct event_row event_teaching_assigned = {
@@ -361,7 +362,7 @@ const struct event_row event_teaching_assigned = {
     .level = 1,
     .by = BY_HEADS,
     .flags = EVENT_ANY_WRITER_CORRECTS,
-    .persons = {PERSONS_POST},
+    .persons = {PERSONS_ASSIGNMENT},
     .texts = TEXTS_OF_PAGE,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
@@ -373,7 +374,7 @@ const struct event_row event_teaching_assigned = {
     .derive = derive_teaching_assigned,
     .stored_in = rows_of_teaching,
     .scope = scope_of_teaching,
-    .same_key = is_same_post,
+    .same_key = is_same_assignment,
 };
 
 static bool rule_teaching_ended(struct validation *j)
@@ -387,22 +388,23 @@ static bool rule_teaching_ended(struct validation *j)
 static void derive_teaching_ended(struct derivation *d)
 {
     const Zhurnal__V1__TeachingEnded *e = d->event->teaching_ended;
-    d->fact.post.person = e->teacher;
-    d->fact.post.of = e->page;
-    d->fact.post.to_day = e->last_day;
+    d->fact.assignment.person = e->teacher;
+    d->fact.assignment.of = e->page;
+    d->fact.assignment.to_day = e->last_day;
     derive_add(d);
 }
 
 /* The same test as in facts/people.c. */
-static bool is_end_of_post(const struct fact *fact, const struct fact *begun)
+static bool is_end_of_assignment(const struct fact *fact, const struct fact *begun)
 {
-    return fact->post.person == begun->post.person && fact->post.of == begun->post.of &&
-        (fact->post.from_day == 0 || begun->post.from_day <= fact->post.to_day);
+    return fact->assignment.person == begun->assignment.person &&
+        fact->assignment.of == begun->assignment.of &&
+        (fact->assignment.from_day == 0 || begun->assignment.from_day <= fact->assignment.to_day);
 }
 
 static bool ends_teaching(const struct fact *fact, const struct fact *begun)
 {
-    return begun->kind == KIND(TEACHING_ASSIGNED) && is_end_of_post(fact, begun);
+    return begun->kind == KIND(TEACHING_ASSIGNED) && is_end_of_assignment(fact, begun);
 }
 
 const struct event_row event_teaching_ended = {
@@ -410,7 +412,7 @@ const struct event_row event_teaching_ended = {
     .level = 1,
     .by = BY_HEADS,
     .flags = EVENT_ANY_WRITER_CORRECTS,
-    .persons = {PERSONS_POST},
+    .persons = {PERSONS_ASSIGNMENT},
     .texts = TEXTS_OF_PAGE,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
@@ -421,7 +423,7 @@ const struct event_row event_teaching_ended = {
     .derive = derive_teaching_ended,
     .stored_in = rows_of_teaching,
     .scope = scope_of_teaching,
-    .same_key = is_same_post,
+    .same_key = is_same_assignment,
     .ends = ends_teaching,
 };
 
@@ -440,17 +442,17 @@ static bool rule_class_teacher_assigned(struct validation *j)
 static void derive_class_teacher_assigned(struct derivation *d)
 {
     const Zhurnal__V1__ClassTeacherAssigned *e = d->event->class_teacher_assigned;
-    d->fact.post.person = e->teacher;
-    d->fact.post.of = e->class_id;
-    d->fact.post.from_day = e->from_day;
-    d->fact.post.to_day = e->to_day;
+    d->fact.assignment.person = e->teacher;
+    d->fact.assignment.of = e->class_id;
+    d->fact.assignment.from_day = e->from_day;
+    d->fact.assignment.to_day = e->to_day;
     derive_add(d);
 }
 
 static void rows_of_class_teacher(struct fact_rows *rows, const struct fact *fact)
 {
-    fact_rows_add(rows, ROW_CLASS, fact->post.of, 0);
-    fact_rows_add(rows, ROW_PERSON, fact->post.person, 0);
+    fact_rows_add(rows, ROW_CLASS, fact->assignment.of, 0);
+    fact_rows_add(rows, ROW_PERSON, fact->assignment.person, 0);
 }
 
 const struct event_row event_class_teacher_assigned = {
@@ -458,7 +460,7 @@ const struct event_row event_class_teacher_assigned = {
     .level = 1,
     .by = BY_HEADS,
     .flags = EVENT_ANY_WRITER_CORRECTS,
-    .persons = {PERSONS_POST},
+    .persons = {PERSONS_ASSIGNMENT},
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
@@ -468,8 +470,8 @@ const struct event_row event_class_teacher_assigned = {
     .rule = rule_class_teacher_assigned,
     .derive = derive_class_teacher_assigned,
     .stored_in = rows_of_class_teacher,
-    .scope = scope_of_post,
-    .same_key = is_same_post,
+    .scope = scope_of_assignment,
+    .same_key = is_same_assignment,
 };
 
 static bool rule_class_teacher_ended(struct validation *j)
@@ -484,15 +486,15 @@ static bool rule_class_teacher_ended(struct validation *j)
 static void derive_class_teacher_ended(struct derivation *d)
 {
     const Zhurnal__V1__ClassTeacherEnded *e = d->event->class_teacher_ended;
-    d->fact.post.person = e->teacher;
-    d->fact.post.of = e->class_id;
-    d->fact.post.to_day = e->last_day;
+    d->fact.assignment.person = e->teacher;
+    d->fact.assignment.of = e->class_id;
+    d->fact.assignment.to_day = e->last_day;
     derive_add(d);
 }
 
 static bool ends_class_teacher(const struct fact *fact, const struct fact *begun)
 {
-    return begun->kind == KIND(CLASS_TEACHER_ASSIGNED) && is_end_of_post(fact, begun);
+    return begun->kind == KIND(CLASS_TEACHER_ASSIGNED) && is_end_of_assignment(fact, begun);
 }
 
 const struct event_row event_class_teacher_ended = {
@@ -500,7 +502,7 @@ const struct event_row event_class_teacher_ended = {
     .level = 1,
     .by = BY_HEADS,
     .flags = EVENT_ANY_WRITER_CORRECTS,
-    .persons = {PERSONS_POST},
+    .persons = {PERSONS_ASSIGNMENT},
     .texts = TEXTS_OF_NOBODY,
     .after_signing = SIGNED_HARMLESS,
     .shown_by = "*",
@@ -510,7 +512,7 @@ const struct event_row event_class_teacher_ended = {
     .rule = rule_class_teacher_ended,
     .derive = derive_class_teacher_ended,
     .stored_in = rows_of_class_teacher,
-    .scope = scope_of_post,
-    .same_key = is_same_post,
+    .scope = scope_of_assignment,
+    .same_key = is_same_assignment,
     .ends = ends_class_teacher,
 };

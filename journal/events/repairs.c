@@ -21,14 +21,14 @@ static bool is_wide_role(const struct fact *fact)
 
 /* The journal must go on saying who wrote what. So an id can go only if its posts are voided, and
  * it has written nothing on their pages. */
-static bool check_no_posts(struct validation *j, uint64_t person)
+static bool check_no_assignments(struct validation *j, uint64_t person)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (is_wide_role(fact) ||
-            (event_table_tie(fact) == PERSONS_POST && facts_in_force(j->facts, fact)) ||
+            (event_table_tie(fact) == PERSONS_ASSIGNMENT && facts_in_force(j->facts, fact)) ||
             (fact->kind == KIND(TEACHING_ASSIGNED) &&
-                records_has_written(j->facts, person, fact->post.of))) {
+                records_has_written(j->facts, person, fact->assignment.of))) {
             return validator_refuse_about(j, RULE_HAS_POSTS, person);
         }
     }
@@ -82,7 +82,7 @@ static bool rule_person_removed(struct validation *j)
 {
     uint64_t person = j->event->person_removed->person;
     return known_person(j, person) != NULL && check_no_records_before(j) &&
-        check_no_posts(j, person) &&
+        check_no_assignments(j, person) &&
         (!has_records(j->facts, person) || validator_refuse_about(j, RULE_HAS_RECORDS, person));
 }
 
@@ -173,7 +173,7 @@ static bool rule_persons_merged(struct validation *j)
         return validator_refuse(j, RULE_NOT_ONE_PERSON);
     }
     return check_own_id(j, person) && check_own_id(j, dropped) && check_no_records_before(j) &&
-        check_no_posts(j, dropped) && check_size(j, person, dropped) &&
+        check_no_assignments(j, dropped) && check_size(j, person, dropped) &&
         records_clashing(j->facts, person, dropped, refuse_final_mark, j) &&
         records_locked(j, person, dropped, refuse_locked, j);
 }

@@ -21,12 +21,12 @@ static uint32_t end_by_giver(struct facts *facts, const struct fact *card, uint3
     if (!card->card.by_acting_head) {
         return 0;
     }
-    const struct fact *post = people_role(facts, card->author, role, card->day);
-    if (post == NULL || people_role(facts, card->author, role, day) == NULL ||
+    const struct fact *assignment = people_role(facts, card->author, role, card->day);
+    if (assignment == NULL || people_role(facts, card->author, role, day) == NULL ||
         people_rank_from(facts, card->card.person, day) == RANK_OF_HEAD) {
         return LONG_AGO;
     }
-    return dismissals_cut(facts, post, post->role.to_day);
+    return dismissals_cut(facts, assignment, assignment->role.to_day);
 }
 
 /* Whoever is hired again, or is made the head by the founder, needs a new card. */

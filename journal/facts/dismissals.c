@@ -3,32 +3,33 @@
 #include "journal/facts/people.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-struct post {
+struct assignment {
     uint64_t person;
     uint32_t from_day;
     bool is_of_founder;
 };
 
-static struct post post_of(const struct fact *fact)
+static struct assignment assignment_of(const struct fact *fact)
 {
     switch (fact->kind) {
     case KIND(TEACHING_ASSIGNED):
     case KIND(CLASS_TEACHER_ASSIGNED):
-        return (struct post){fact->post.person, fact->post.from_day, false};
+        return (struct assignment){fact->assignment.person, fact->assignment.from_day, false};
     case KIND(SUBSTITUTION_SET):
-        return (struct post){fact->substitution.substitute, fact->substitution.from_day, false};
+        return (struct assignment){
+            fact->substitution.substitute, fact->substitution.from_day, false};
     case KIND(ROLE_GRANTED):
     case KIND(ACTING_HEAD_APPOINTED):
-        return (struct post){fact->role.person, fact->role.from_day,
+        return (struct assignment){fact->role.person, fact->role.from_day,
             fact->role.role == ZHURNAL__V1__ROLE__ROLE_HEAD && fact->author == 0};
     default:
-        return (struct post){0};
+        return (struct assignment){0};
     }
 }
 
 uint64_t dismissals_holder(const struct fact *fact)
 {
-    return post_of(fact).person;
+    return assignment_of(fact).person;
 }
 
 /* Every entry of a teacher asks this. The judge has the school's row at hand, while that of a
@@ -69,35 +70,35 @@ bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day)
 
 /* A correction keeps the place of what it corrects, so the row decides, and not the index. */
 static bool stands_before(
-    struct facts *facts, const struct fact *post, const struct fact *dismissal)
+    struct facts *facts, const struct fact *assignment, const struct fact *dismissal)
 {
     const struct fact_list list =
         facts_with_history(facts, ROW_PERSON, dismissal->dismissal.person, 0);
-    const struct fact *first = facts_find_in(list, post->index, post->event);
+    const struct fact *first = facts_find_in(list, assignment->index, assignment->event);
     const struct fact *second = facts_find_in(list, dismissal->index, dismissal->event);
     return first == NULL || second == NULL || first < second;
 }
 
-uint32_t dismissals_cut(struct facts *facts, const struct fact *post, uint32_t to_day)
+uint32_t dismissals_cut(struct facts *facts, const struct fact *assignment, uint32_t to_day)
 {
-    const struct post of = post_of(post);
+    const struct assignment of = assignment_of(assignment);
     for (const struct fact *at = dismissals_next(facts, of.person, NULL);
          at != NULL && !of.is_of_founder; at = dismissals_next(facts, of.person, at)) {
         if ((to_day == 0 || at->dismissal.last_day < to_day) &&
-            (!is_back(at, of.from_day) || stands_before(facts, post, at))) {
+            (!is_back(at, of.from_day) || stands_before(facts, assignment, at))) {
             to_day = at->dismissal.last_day;
         }
     }
     return to_day;
 }
 
-bool dismissals_allow(struct facts *facts, const struct fact *post, uint32_t day)
+bool dismissals_allow(struct facts *facts, const struct fact *assignment, uint32_t day)
 {
-    const struct post of = post_of(post);
+    const struct assignment of = assignment_of(assignment);
     if (of.is_of_founder || dismissals_next(facts, of.person, NULL) == NULL) {
         return true;
     }
-    const uint32_t end = dismissals_cut(facts, post, 0);
+    const uint32_t end = dismissals_cut(facts, assignment, 0);
     return (end == 0 || (day <= end && of.from_day <= end)) &&
         !dismissals_is_gone(facts, of.person, day);
 }

@@ -173,7 +173,7 @@ struct fact {
             uint64_t person;
             uint64_t of; /* The page or the class. */
             uint32_t from_day, to_day;
-        } post;
+        } assignment;
         /* RoleGranted, RoleRevoked, ActingHeadAppointed. */
         struct {
             uint64_t person, class_id;

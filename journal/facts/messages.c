@@ -46,7 +46,7 @@ bool messages_key_names_role(const struct message_reader *reader, uint64_t role)
 }
 
 /* The offices and posts that the person had on that day, or has got since, as 1 << role. */
-static uint32_t posts_since(struct facts *facts, uint64_t person, uint32_t day)
+static uint32_t assignments_since(struct facts *facts, uint64_t person, uint32_t day)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     uint32_t roles = 0;
@@ -57,11 +57,12 @@ static uint32_t posts_since(struct facts *facts, uint64_t person, uint32_t day)
             roles |= 1U << grant->role.role;
         }
     }
-    FOR_EACH_FACT_IN (post, facts, list, KIND(TEACHING_ASSIGNED), KIND(CLASS_TEACHER_ASSIGNED)) {
-        const uint32_t last_day = people_post_end(facts, list, post);
+    FOR_EACH_FACT_IN (
+        assignment, facts, list, KIND(TEACHING_ASSIGNED), KIND(CLASS_TEACHER_ASSIGNED)) {
+        const uint32_t last_day = people_assignment_end(facts, list, assignment);
         if (last_day == 0 || last_day >= day) {
-            roles |= post->kind == KIND(TEACHING_ASSIGNED) ? 1U << ROLE(SUBJECT_TEACHER)
-                                                           : 1U << ROLE(CLASS_TEACHER);
+            roles |= assignment->kind == KIND(TEACHING_ASSIGNED) ? 1U << ROLE(SUBJECT_TEACHER)
+                                                                 : 1U << ROLE(CLASS_TEACHER);
         }
     }
     return roles;
@@ -74,7 +75,7 @@ static bool key_reads_letter(const struct message_reader *reader, const struct f
     if (fact->message.role != 0 || reader->key_roles == 0) {
         return messages_key_names_role(reader, fact->message.role);
     }
-    return (posts_since(reader->facts, reader->person, fact->day) & ~reader->key_roles) == 0;
+    return (assignments_since(reader->facts, reader->person, fact->day) & ~reader->key_roles) == 0;
 }
 
 static bool leads_class(const struct message_reader *reader, uint64_t class_id)
@@ -187,9 +188,11 @@ bool messages_each_row(const struct message_reader *reader, messages_row_cb each
     }
     /* leads_class() asks whether the post is in force. Level 12 has counted the rows that it reads
      * for a voided one too. */
-    FOR_EACH_FACT_WITH_HISTORY (post, facts_with_history(facts, ROW_PERSON, reader->person, 0)) {
-        if (post->kind == KIND(CLASS_TEACHER_ASSIGNED) && leads_class(reader, post->post.of)) {
-            ok = ok && each(arg, post->post.of);
+    FOR_EACH_FACT_WITH_HISTORY (
+        assignment, facts_with_history(facts, ROW_PERSON, reader->person, 0)) {
+        if (assignment->kind == KIND(CLASS_TEACHER_ASSIGNED) &&
+            leads_class(reader, assignment->assignment.of)) {
+            ok = ok && each(arg, assignment->assignment.of);
         }
     }
     return ok;
@@ -286,8 +289,8 @@ bool messages_key_hides(
         return false;
     }
     /* As in a read call, a role of the staff counts only if he holds it. */
-    const uint32_t held = posts_since(reader->facts, reader->person, reader->today) | 1U << role |
-        1U << ROLE(GUARDIAN) | 1U << ROLE(PUPIL);
+    const uint32_t held = assignments_since(reader->facts, reader->person, reader->today) |
+        1U << role | 1U << ROLE(GUARDIAN) | 1U << ROLE(PUPIL);
     struct message_reader limited = *reader;
     limited.key_roles = key_roles;
     limited.barred_roles = ~(key_roles & held);

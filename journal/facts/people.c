@@ -15,14 +15,16 @@ static bool covers(uint32_t from_day, uint32_t to_day, uint32_t day)
 
 /* An end that was recorded before feature level 8 has no first day: it ended all posts that had
  * been given, also those that begin later. */
-bool people_ends_post(
+bool people_ends_assignment(
     const struct facts *facts, const struct fact *fact, const struct fact *assigned)
 {
     uint16_t ended = assigned->kind == KIND(TEACHING_ASSIGNED) ? KIND(TEACHING_ENDED)
                                                                : KIND(CLASS_TEACHER_ENDED);
     return fact->kind == ended && facts_in_force(facts, fact) &&
-        fact->post.person == assigned->post.person && fact->post.of == assigned->post.of &&
-        (fact->post.from_day == 0 || assigned->post.from_day <= fact->post.to_day);
+        fact->assignment.person == assigned->assignment.person &&
+        fact->assignment.of == assigned->assignment.of &&
+        (fact->assignment.from_day == 0 ||
+            assigned->assignment.from_day <= fact->assignment.to_day);
 }
 
 /* A post that was given later is not ended by what was said before it. */
@@ -30,7 +32,7 @@ static bool has_ended(
     const struct facts *facts, struct fact_list list, const struct fact *assigned, uint32_t day)
 {
     FOR_EACH_FACT_IN (fact, facts, facts_from(list, assigned), ANY_KIND) {
-        if (people_ends_post(facts, fact, assigned) && fact->post.to_day < day) {
+        if (people_ends_assignment(facts, fact, assigned) && fact->assignment.to_day < day) {
             return true;
         }
     }
@@ -38,11 +40,12 @@ static bool has_ended(
 }
 
 /* list: of the page or the class. */
-static const struct fact *find_post(
+static const struct fact *find_assignment(
     struct facts *facts, struct fact_list list, uint16_t assigned, uint64_t person, uint32_t day)
 {
     FOR_EACH_FACT_IN (fact, facts, list, assigned) {
-        if (fact->post.person == person && covers(fact->post.from_day, fact->post.to_day, day) &&
+        if (fact->assignment.person == person &&
+            covers(fact->assignment.from_day, fact->assignment.to_day, day) &&
             !has_ended(facts, list, fact, day) && dismissals_allow(facts, fact, day)) {
             return fact;
         }
@@ -53,23 +56,25 @@ static const struct fact *find_post(
 const struct fact *people_teaching(
     struct facts *facts, uint64_t person, uint64_t page, uint32_t day)
 {
-    return find_post(
+    return find_assignment(
         facts, facts_with_history(facts, ROW_PAGE, page, 0), KIND(TEACHING_ASSIGNED), person, day);
 }
 
 const struct fact *people_class_teacher(
     struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day)
 {
-    return find_post(facts, facts_with_history(facts, ROW_CLASS, class_id, 0),
+    return find_assignment(facts, facts_with_history(facts, ROW_CLASS, class_id, 0),
         KIND(CLASS_TEACHER_ASSIGNED), person, day);
 }
 
-uint32_t people_post_end(struct facts *facts, struct fact_list list, const struct fact *assigned)
+uint32_t people_assignment_end(
+    struct facts *facts, struct fact_list list, const struct fact *assigned)
 {
-    uint32_t end = assigned->post.to_day;
+    uint32_t end = assigned->assignment.to_day;
     FOR_EACH_FACT_IN (fact, facts, facts_from(list, assigned), ANY_KIND) {
-        if (people_ends_post(facts, fact, assigned) && (end == 0 || fact->post.to_day < end)) {
-            end = fact->post.to_day;
+        if (people_ends_assignment(facts, fact, assigned) &&
+            (end == 0 || fact->assignment.to_day < end)) {
+            end = fact->assignment.to_day;
         }
     }
     return dismissals_cut(facts, assigned, end);
@@ -213,7 +218,7 @@ enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, ui
  * because the time limits of the last lessons run on. Verdicts depend on it. */
 enum { MARGIN_DAYS = 14 };
 
-bool people_post_is_near(uint32_t from_day, uint32_t to_day, uint32_t today)
+bool people_assignment_is_near(uint32_t from_day, uint32_t to_day, uint32_t today)
 {
     return from_day <= civil_day_of_number(civil_day_number(today) + MARGIN_DAYS) &&
         (to_day == 0 || to_day >= civil_day_of_number(civil_day_number(today) - MARGIN_DAYS));
@@ -225,11 +230,12 @@ bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)
     FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
         bool found;
         if (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED)) {
-            found =
-                people_post_is_near(fact->post.from_day, people_post_end(facts, list, fact), today);
+            found = people_assignment_is_near(
+                fact->assignment.from_day, people_assignment_end(facts, list, fact), today);
         } else if (fact->kind == KIND(SUBSTITUTION_SET)) {
             found = fact->substitution.substitute == person &&
-                people_post_is_near(fact->substitution.from_day, fact->substitution.to_day, today);
+                people_assignment_is_near(
+                    fact->substitution.from_day, fact->substitution.to_day, today);
         } else {
             found = grants_role_on(facts, list, fact, today) &&
                 people_rank_of_grant(fact) != RANK_OF_OTHERS;
@@ -418,15 +424,15 @@ bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint
         return false;
     }
     const struct fact *year = days_find_year(facts, opened->page.year);
-    if (year == NULL || !people_post_is_near(0, year->year.last_day, today)) {
+    if (year == NULL || !people_assignment_is_near(0, year->year.last_day, today)) {
         return false;
     }
     FOR_EACH_FACT (fact, facts, ROW_PUPIL, opened->page.owner, KIND(INDIVIDUAL_PLAN_SET)) {
         const bool is_over = fact->plan.subject == opened->page.subject && fact->plan.to_day != 0 &&
             fact->plan.to_day < today;
-        const struct fact *post =
+        const struct fact *assignment =
             is_over ? people_teaching(facts, person, page, fact->plan.to_day) : NULL;
-        if (post != NULL && dismissals_allow(facts, post, today)) {
+        if (assignment != NULL && dismissals_allow(facts, assignment, today)) {
             return true;
         }
     }
@@ -457,10 +463,11 @@ const struct fact *people_on_page(
 bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day)
 {
     FOR_EACH_FACT (fact, facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) {
-        if (people_teaching(facts, person, fact->post.of, day) == NULL) {
+        if (people_teaching(facts, person, fact->assignment.of, day) == NULL) {
             continue;
         }
-        const struct fact *page = facts_newest(facts, ROW_PAGE, fact->post.of, KIND(PAGE_OPENED));
+        const struct fact *page =
+            facts_newest(facts, ROW_PAGE, fact->assignment.of, KIND(PAGE_OPENED));
         if (page != NULL && people_on_page(facts, page, pupil, day) != NULL) {
             return true;
         }

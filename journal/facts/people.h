@@ -16,12 +16,13 @@ const struct fact *people_teaching(
 const struct fact *people_class_teacher(
     struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day);
 /* Whether a later fact of the same row is a TeachingEnded or ClassTeacherEnded of this post. */
-bool people_ends_post(
+bool people_ends_assignment(
     const struct facts *facts, const struct fact *fact, const struct fact *assigned);
 /* The last day of a post: its own, or that of a later TeachingEnded or ClassTeacherEnded, or of a
  * dismissal, which may be before the first day. 0: open. list is the row that the assignment stands
  * in. */
-uint32_t people_post_end(struct facts *facts, struct fact_list list, const struct fact *assigned);
+uint32_t people_assignment_end(
+    struct facts *facts, struct fact_list list, const struct fact *assigned);
 /* Whether the person is recorded as away on all these days. to_day 0: they have no end. */
 bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32_t to_day);
 /* The substitution that lets the person write to the page's lesson of that day and bell. */
@@ -44,7 +45,7 @@ enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, ui
 bool people_revokes(const struct fact *revoked, const struct fact *granted);
 
 /* Whether a post with these days gives rights today. to_day 0: it has no end. */
-bool people_post_is_near(uint32_t from_day, uint32_t to_day, uint32_t today);
+bool people_assignment_is_near(uint32_t from_day, uint32_t to_day, uint32_t today);
 /* Whether the person has a role of the office today, or a post or substitution that is near. */
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today);
 
@@ -108,9 +109,9 @@ bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day);
 
 /* The earlier of to_day and the last day that dismissals leave to the post. 0 is open. The result
  * may be before the post's first day: then the post never begins. */
-uint32_t dismissals_cut(struct facts *facts, const struct fact *post, uint32_t to_day);
+uint32_t dismissals_cut(struct facts *facts, const struct fact *assignment, uint32_t to_day);
 /* False: because of a dismissal the post gives no right on this day, not even to earlier lessons.
  */
-bool dismissals_allow(struct facts *facts, const struct fact *post, uint32_t day);
+bool dismissals_allow(struct facts *facts, const struct fact *assignment, uint32_t day);
 
 #endif

@@ -189,7 +189,7 @@ static void add_asker_of_printout(struct adding *a, const Zhurnal__V1__Printout 
 }
 
 /* The reason for a change of the teacher of a pupil's own page is a text about that pupil. */
-static void add_pupil_of_post(struct adding *a, const Zhurnal__V1__Fact *quote)
+static void add_pupil_of_assignment(struct adding *a, const Zhurnal__V1__Fact *quote)
 {
     if (quote->n_parts > 0 && quote->event != NULL &&
         quote->event->kind_case == KIND(TEACHING_ASSIGNED)) {
@@ -229,7 +229,7 @@ static void add_subjects(struct adding *a, const ProtobufCMessage *message)
     } else if (message->descriptor == &zhurnal__v1__printout__descriptor) {
         add_asker_of_printout(a, (const void *)message);
     } else if (message->descriptor == &zhurnal__v1__fact__descriptor) {
-        add_pupil_of_post(a, (const void *)message);
+        add_pupil_of_assignment(a, (const void *)message);
     } else if (message->descriptor == &zhurnal__v1__access_note__descriptor) {
         add_other_of_note(a, (const void *)message);
     }

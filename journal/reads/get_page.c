@@ -85,18 +85,18 @@ static bool add_pupil(struct response *r, uint64_t id)
     return pupil->name != NULL && add_plans(r, pupil, year);
 }
 
-static bool add_posts(struct response *r, Zhurnal__V1__PageTeacher *teacher)
+static bool add_assignments(struct response *r, Zhurnal__V1__PageTeacher *teacher)
 {
     const struct fact_list row = facts_with_history(&r->source->facts, ROW_PAGE, r->id, 0);
-    struct span_list posts = {0};
+    struct span_list assignments = {0};
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &r->source->facts, row, ANY_KIND) {
         ok = ok &&
             (dismissals_holder(fact) != teacher->person ||
-                spans_add_post(r->source, row, fact, &posts));
+                spans_add_assignment(r->source, row, fact, &assignments));
     }
-    teacher->posts = posts.at;
-    teacher->n_posts = posts.n_at;
+    teacher->posts = assignments.at;
+    teacher->n_posts = assignments.n_at;
     return ok;
 }
 
@@ -107,7 +107,7 @@ static int read_people(struct response *r)
     r->page->teachers = teachers.at;
     r->page->n_teachers = teachers.n_at;
     for (size_t i = 0; ok && i < teachers.n_at; i++) {
-        ok = add_posts(r, teachers.at[i]);
+        ok = add_assignments(r, teachers.at[i]);
     }
     struct pupil_ids ids = {0};
     ok = ok && pages_pupils_ever(r->source, r->opened, &ids);

@@ -65,7 +65,7 @@ struct roster_answer {
     uint32_t kept_from;
     uint64_t only_year;
     struct fact_list of_year; /* Its classes, groups and pages. */
-    struct span_list enrolments, posts;
+    struct span_list enrolments, assignments;
 };
 
 /* ---- one year ---- */
@@ -226,11 +226,11 @@ static bool add_fact(struct roster_answer *a, const struct fact *fact)
 
 static bool add_span(struct roster_answer *a, struct fact_list row, const struct fact *fact)
 {
-    const bool is_post = dismissals_holder(fact) != 0;
-    struct span_list *list = is_post ? &a->posts : &a->enrolments;
+    const bool is_assignment = dismissals_holder(fact) != 0;
+    struct span_list *list = is_assignment ? &a->assignments : &a->enrolments;
     const size_t count = list->n_at;
-    const bool ok = is_post ? spans_add_post(a->source, row, fact, list)
-                            : spans_add_enrolment(a->source, row, fact, list);
+    const bool ok = is_assignment ? spans_add_assignment(a->source, row, fact, list)
+                                  : spans_add_enrolment(a->source, row, fact, list);
     if (ok && list->n_at > count) {
         a->size += protobuf_c_message_get_packed_size(&list->at[count]->base);
     }
@@ -447,11 +447,11 @@ static void note_records(struct roster_answer *a, enum fact_row_kind kind)
 }
 
 /* Such as a substitution. The client knows the other posts, and may void them. */
-static bool has_unlisted_post(struct facts *facts, struct fact_list person)
+static bool has_unlisted_assignment(struct facts *facts, struct fact_list person)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, person) {
         const enum event_tie tie = event_table_tie(fact);
-        if ((tie == PERSONS_ROLE || (tie == PERSONS_POST && facts_in_force(facts, fact))) &&
+        if ((tie == PERSONS_ROLE || (tie == PERSONS_ASSIGNMENT && facts_in_force(facts, fact))) &&
             !any_part_lists(fact->kind)) {
             return true;
         }
@@ -473,7 +473,7 @@ static bool add_records(struct roster_answer *a)
         if (ok) {
             records->person = row.a;
             records->has_acted = records_keep_person(&a->source->facts, row.a) ||
-                has_unlisted_post(&a->source->facts, list);
+                has_unlisted_assignment(&a->source->facts, list);
         }
     }
     facts_walk_close(&walk);
@@ -565,7 +565,7 @@ int reads_get_roster(struct reading *reading, const void *request, void *reply)
     }
     a.out->stays = a.enrolments.at;
     a.out->n_stays = a.enrolments.n_at;
-    a.out->posts = a.posts.at;
-    a.out->n_posts = a.posts.n_at;
+    a.out->posts = a.assignments.at;
+    a.out->n_posts = a.assignments.n_at;
     return ok ? STATUS_OK : reading_no_memory(reading);
 }

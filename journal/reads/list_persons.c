@@ -213,7 +213,7 @@ static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct 
     bool ok = true;
     FOR_EACH_FACT (fact, known, ROW_CLASS, class_id, KIND(CLASS_TEACHER_ASSIGNED)) {
         const struct fact *held =
-            people_class_teacher(known, fact->post.person, class_id, reading->access.today);
+            people_class_teacher(known, fact->assignment.person, class_id, reading->access.today);
         if (ok && held != NULL && held->index == fact->index && held->event == fact->event) {
             Zhurnal__V1__Fact *quote = quote_fact(&reading->source, fact, false);
             ok = SOURCE_ADD(&reading->source, facts, at, quote);
@@ -294,18 +294,18 @@ static bool read_spans(struct source *source, uint64_t person, Zhurnal__V1__GetP
     const struct fact_list pupil = facts_with_history(&source->facts, ROW_PUPIL, person, 0);
     const struct fact_list row = facts_with_history(&source->facts, ROW_PERSON, person, 0);
     struct span_list enrolments = {0};
-    struct span_list posts = {0};
+    struct span_list assignments = {0};
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &source->facts, pupil, ANY_KIND) {
         ok = ok && spans_add_enrolment(source, pupil, fact, &enrolments);
     }
     FOR_EACH_FACT_IN (fact, &source->facts, row, ANY_KIND) {
-        ok = ok && spans_add_post(source, row, fact, &posts);
+        ok = ok && spans_add_assignment(source, row, fact, &assignments);
     }
     out->stays = enrolments.at;
     out->n_stays = enrolments.n_at;
-    out->posts = posts.at;
-    out->n_posts = posts.n_at;
+    out->posts = assignments.at;
+    out->n_posts = assignments.n_at;
     return ok;
 }
 
@@ -466,7 +466,7 @@ static bool add_class(struct listing *l)
             add_pupil(l, ids.at[i]);
     }
     FOR_EACH_FACT_IN (fact, &l->source->facts, list, KIND(CLASS_TEACHER_ASSIGNED)) {
-        ok = ok && add_person(l, fact->post.person);
+        ok = ok && add_person(l, fact->assignment.person);
     }
     return ok;
 }

@@ -118,8 +118,8 @@ static bool add_class_teachers(struct search *s, uint64_t class_id)
 {
     const struct read_rights *access = &s->reading->access;
     bool ok = true;
-    FOR_EACH_FACT (post, access->facts, ROW_CLASS, class_id, KIND(CLASS_TEACHER_ASSIGNED)) {
-        const uint64_t person = post->post.person;
+    FOR_EACH_FACT (assignment, access->facts, ROW_CLASS, class_id, KIND(CLASS_TEACHER_ASSIGNED)) {
+        const uint64_t person = assignment->assignment.person;
         if (people_class_teacher(access->facts, person, class_id, access->today) != NULL) {
             ok = ok && add_reader(s, person, ROLE(CLASS_TEACHER));
         }

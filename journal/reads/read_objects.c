@@ -183,7 +183,8 @@ static void of_export(
     }
     for (size_t i = 0; i < list.count; i++) {
         const struct fact *fact = &list.at[i];
-        is_staff |= event_table_tie(fact) == PERSONS_POST || event_table_tie(fact) == PERSONS_ROLE;
+        is_staff |=
+            event_table_tie(fact) == PERSONS_ASSIGNMENT || event_table_tie(fact) == PERSONS_ROLE;
     }
     FOR_EACH_CHILD_EVER (link, &source->facts, person, 0) {
         object_list_add_id(objects, READ_OBJECT_PERSON, link.pupil);

@@ -76,8 +76,8 @@ static bool add_teaching(struct filling *f, uint64_t page)
 {
     const struct fact_list list = facts_with_history(&f->one.facts, ROW_PAGE, page, 0);
     FOR_EACH_FACT_IN (fact, &f->one.facts, list, KIND(TEACHING_ASSIGNED)) {
-        if (dismissals_allow(&f->one.facts, fact, fact->post.from_day)) {
-            uint32_t end = people_post_end(&f->one.facts, list, fact);
+        if (dismissals_allow(&f->one.facts, fact, fact->assignment.from_day)) {
+            uint32_t end = people_assignment_end(&f->one.facts, list, fact);
             INSERT(f, (uint64_t)fill_row_id(fact->index, fact->event), end != 0 ? end : NO_END);
         }
     }
@@ -200,7 +200,7 @@ struct table_row {
 
 #define CLASS_MOVES \
     "'pupil_enrolled', 'pupil_moved', 'pupil_left', 'person_removed', 'persons_merged'"
-#define POSTS "'teaching_assigned', 'teaching_ended', 'staff_dismissed'"
+#define ASSIGNMENTS "'teaching_assigned', 'teaching_ended', 'staff_dismissed'"
 /* A void of these takes nothing along that the tables here depend on. Any other void may. */
 #define DAILY                                                                                   \
     "'lesson_held', 'attendance_taken', 'homework_set', 'work_set', 'mark_set', 'note_added', " \
@@ -220,7 +220,7 @@ static const struct table_row tables[] = {
         .of = ROW_PUPIL,
         .add = add_on_page},
     {.name = "teaching",
-        .kinds = POSTS,
+        .kinds = ASSIGNMENTS,
         .values = "SELECT page, teacher, from_day, ?2, recorded FROM teaching_assigned_all "
                   "WHERE id = ?1",
         .of = ROW_PAGE,

@@ -95,13 +95,13 @@ enum event_flag {
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
 enum event_tie {
-    PERSONS_NONE = 1, /* It names no pupil or guardian, and gives nobody a post. */
-    PERSONS_NAMED,    /* A merge gives it to the id that is kept. */
-    PERSONS_ORDER,    /* The same, and a removal voids it: a name, an enrolment. */
-    PERSONS_RECORD,   /* The same, and its person cannot be removed: a mark, a letter. */
-    PERSONS_UNMERGED, /* It stays with the id that it names: a password, a block of texts. */
-    PERSONS_POST,     /* While it is in force, its person can be neither dropped nor removed. */
-    PERSONS_ROLE,     /* The same for ever, because its person may have written anywhere. */
+    PERSONS_NONE = 1,   /* It names no pupil or guardian, and gives nobody a post. */
+    PERSONS_NAMED,      /* A merge gives it to the id that is kept. */
+    PERSONS_ORDER,      /* The same, and a removal voids it: a name, an enrolment. */
+    PERSONS_RECORD,     /* The same, and its person cannot be removed: a mark, a letter. */
+    PERSONS_UNMERGED,   /* It stays with the id that it names: a password, a block of texts. */
+    PERSONS_ASSIGNMENT, /* While it is in force, its person can be neither dropped nor removed. */
+    PERSONS_ROLE,       /* The same for ever, because its person may have written anywhere. */
 };
 
 enum { EVENT_PERSONS_MAX = 2 };

@@ -61,13 +61,13 @@ static bool keeps_here(
         return people_role(facts, person, fact->role.role, later_of(today, fact->role.from_day)) !=
             NULL;
     case KIND(TEACHING_ASSIGNED):
-        return !is_past_page(facts, fact->post.of, today) &&
-            people_teaching(facts, person, fact->post.of, later_of(today, fact->post.from_day)) !=
-            NULL;
+        return !is_past_page(facts, fact->assignment.of, today) &&
+            people_teaching(facts, person, fact->assignment.of,
+                later_of(today, fact->assignment.from_day)) != NULL;
     case KIND(CLASS_TEACHER_ASSIGNED):
-        return !is_past_class(facts, fact->post.of, today) &&
-            people_class_teacher(
-                facts, person, fact->post.of, later_of(today, fact->post.from_day)) != NULL;
+        return !is_past_class(facts, fact->assignment.of, today) &&
+            people_class_teacher(facts, person, fact->assignment.of,
+                later_of(today, fact->assignment.from_day)) != NULL;
     case KIND(SUBSTITUTION_SET):
         return fact->substitution.substitute == person &&
             (fact->substitution.to_day == 0 || fact->substitution.to_day >= today) &&

@@ -197,7 +197,7 @@ static bool held_of(const struct fact *fact, uint32_t day)
 {
     switch (fact->kind) {
     case KIND(TEACHING_ASSIGNED):
-        return fact->post.from_day <= day;
+        return fact->assignment.from_day <= day;
     case KIND(SUBSTITUTION_SET):
         return fact->substitution.from_day <= day;
     default:

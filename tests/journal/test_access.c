@@ -230,7 +230,7 @@ static void what_does_not_exist_is_refused_like_what_is_not_yours(void **state)
 }
 
 /* A teacher finishes what is due after the post has ended, and reads no more of it later. */
-static void a_post_opens_its_page_until_two_weeks_after_its_end(void **state)
+static void an_assignment_opens_its_page_until_two_weeks_after_its_end(void **state)
 {
     struct rules_fixture *f = *state;
     const struct reading_call *page = VIEWS_CALL(get_page, reads_get_page);
@@ -255,8 +255,8 @@ int main(void)
             each_role_reads_what_the_regulation_gives_it, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             what_does_not_exist_is_refused_like_what_is_not_yours, rules_set_up, rules_tear_down),
-        cmocka_unit_test_setup_teardown(
-            a_post_opens_its_page_until_two_weeks_after_its_end, rules_set_up, rules_tear_down),
+        cmocka_unit_test_setup_teardown(an_assignment_opens_its_page_until_two_weeks_after_its_end,
+            rules_set_up, rules_tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

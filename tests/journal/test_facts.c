@@ -155,24 +155,25 @@ static void the_limit_of_an_entry_counts_rows_that_are_there(void **state)
     f->entry.limit = LIMIT;
 }
 
-enum { TEACHER = 7, POSTS = 5 };
+enum { TEACHER = 7, ASSIGNMENTS = 5 };
 
-static void add_post(struct fixture *f, uint64_t page)
+static void add_assignment(struct fixture *f, uint64_t page)
 {
     struct fact fact;
     memset(&fact, 0, sizeof fact);
     fact.kind = KIND(TEACHING_ASSIGNED);
     fact.index = page;
-    fact.post.person = TEACHER;
-    fact.post.of = page;
+    fact.assignment.person = TEACHER;
+    fact.assignment.of = page;
     assert_true(add(f, &fact));
 }
 
 /* 0: there is none. */
-static uint64_t first_post(struct fixture *f)
+static uint64_t first_assignment(struct fixture *f)
 {
-    const struct fact *post = facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(TEACHING_ASSIGNED));
-    return post != NULL ? post->post.of : 0;
+    const struct fact *assignment =
+        facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(TEACHING_ASSIGNED));
+    return assignment != NULL ? assignment->assignment.of : 0;
 }
 
 /* Ends with his row kept, and a new entry. Returns what an entry took that did not find it so. */
@@ -180,12 +181,12 @@ static size_t keep_teacher(struct fixture *f)
 {
     next_entry(f);
     assert_true(add_person(f, TEACHER, 1));
-    for (uint64_t page = 1; page <= POSTS; page++) {
-        add_post(f, page);
+    for (uint64_t page = 1; page <= ASSIGNMENTS; page++) {
+        add_assignment(f, page);
     }
     facts_write(&f->facts);
     next_entry(f);
-    assert_int_equal(first_post(f), 1);
+    assert_int_equal(first_assignment(f), 1);
     assert_int_equal(f->row_cache.count, 1);
     size_t used = f->entry.used;
     next_entry(f);
@@ -196,12 +197,12 @@ static void a_row_that_was_unpacked_in_part_is_whole_for_who_asks_next(void **st
 {
     struct fixture *f = *state;
     size_t used = keep_teacher(f);
-    assert_int_equal(first_post(f), 1);
+    assert_int_equal(first_assignment(f), 1);
     assert_int_equal(f->entry.used, used);
     const struct fact_list list = facts_with_history(&f->facts, ROW_PERSON, TEACHER, 0);
-    assert_int_equal(list.count, 1 + POSTS);
-    for (uint64_t page = 1; page <= POSTS; page++) {
-        assert_int_equal(list.at[page].post.of, page);
+    assert_int_equal(list.count, 1 + ASSIGNMENTS);
+    for (uint64_t page = 1; page <= ASSIGNMENTS; page++) {
+        assert_int_equal(list.at[page].assignment.of, page);
     }
     next_entry(f);
     assert_null(facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(ROLE_GRANTED)));
@@ -212,15 +213,15 @@ static void the_first_fact_follows_each_change(void **state)
 {
     struct fixture *f = *state;
     (void)keep_teacher(f);
-    for (uint64_t page = 1; page <= POSTS; page++) {
-        const struct fact *post =
+    for (uint64_t page = 1; page <= ASSIGNMENTS; page++) {
+        const struct fact *assignment =
             facts_first(&f->facts, ROW_PERSON, TEACHER, KIND(TEACHING_ASSIGNED));
-        assert_int_equal(post->post.of, page);
-        retire(f, post);
-        assert_int_equal(first_post(f), page < POSTS ? page + 1 : 0);
+        assert_int_equal(assignment->assignment.of, page);
+        retire(f, assignment);
+        assert_int_equal(first_assignment(f), page < ASSIGNMENTS ? page + 1 : 0);
         facts_write(&f->facts);
         next_entry(f);
-        assert_int_equal(first_post(f), page < POSTS ? page + 1 : 0);
+        assert_int_equal(first_assignment(f), page < ASSIGNMENTS ? page + 1 : 0);
         next_entry(f);
     }
 }

@@ -165,7 +165,7 @@ static void a_letter_and_its_answers_belong_to_the_role_in_which_it_was_written(
     }
 }
 
-static void a_letter_to_her_person_needs_all_her_posts(void **state)
+static void a_letter_to_her_person_needs_all_her_assignments(void **state)
 {
     struct rules_fixture *f = *state;
     (void)send_letter(f, DEPUTY, ROLE(DEPUTY), "'staff': [11]");
@@ -311,7 +311,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_letter_and_its_answers_belong_to_the_role_in_which_it_was_written),
-        TEST(a_letter_to_her_person_needs_all_her_posts),
+        TEST(a_letter_to_her_person_needs_all_her_assignments),
         TEST(the_letters_of_a_former_deputy_stay_those_of_a_deputy),
         TEST(a_copy_belongs_to_the_role_that_gets_it),
         TEST(her_report_of_an_absence_is_that_of_a_mother),

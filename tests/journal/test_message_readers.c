@@ -331,10 +331,10 @@ static struct party pick_party(struct school *s, enum side side)
 
 static struct school_draft *begin_as(struct school *s, struct party party)
 {
-    const Zhurnal__V1__Role post = party.person == HEAD ? ROLE(HEAD)
-        : party.person == CLASS_TEACHER                 ? ROLE(CLASS_TEACHER)
-                                                        : ROLE(SUBJECT_TEACHER);
-    const Zhurnal__V1__Role roles[] = {post, ROLE(GUARDIAN), ROLE(PUPIL)};
+    const Zhurnal__V1__Role assignment = party.person == HEAD ? ROLE(HEAD)
+        : party.person == CLASS_TEACHER                       ? ROLE(CLASS_TEACHER)
+                                                              : ROLE(SUBJECT_TEACHER);
+    const Zhurnal__V1__Role roles[] = {assignment, ROLE(GUARDIAN), ROLE(PUPIL)};
     return rules_begin(s->f, (uint64_t)kept(s, party.person), roles[party.side], s->day);
 }
 

@@ -141,7 +141,7 @@ static enum rule answer_as_class_teacher(
     return rules_end(f);
 }
 
-static void letters_of_work_end_two_weeks_after_the_last_post(void **state)
+static void letters_of_work_end_two_weeks_after_the_last_assignment(void **state)
 {
     enum { LAST_OPEN_DAY = 20261207 };
     struct rules_fixture *f = *state;
@@ -440,7 +440,7 @@ int main(void)
             a_restricted_guardian_hears_nothing_of_the_child, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             a_guardian_answers_and_the_author_reads_it, rules_set_up, rules_tear_down),
-        cmocka_unit_test_setup_teardown(letters_of_work_end_two_weeks_after_the_last_post,
+        cmocka_unit_test_setup_teardown(letters_of_work_end_two_weeks_after_the_last_assignment,
             rules_set_up_at_level_4, rules_tear_down),
         cmocka_unit_test_setup_teardown(messages_come_in_portions, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(

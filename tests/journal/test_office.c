@@ -267,7 +267,7 @@ static void a_teacher_sees_the_name_and_no_more(void **state)
 }
 
 /* By these a post or a role is ended, or taken back. */
-static void the_office_reads_the_posts_of_a_teacher(void **state)
+static void the_office_reads_the_assignments_of_a_teacher(void **state)
 {
     struct rules_fixture *f = *state;
     Zhurnal__V1__GetPersonRequest request = ZHURNAL__V1__GET_PERSON_REQUEST__INIT;
@@ -340,7 +340,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             a_teacher_sees_the_name_and_no_more, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
-            the_office_reads_the_posts_of_a_teacher, rules_set_up, rules_tear_down),
+            the_office_reads_the_assignments_of_a_teacher, rules_set_up, rules_tear_down),
         cmocka_unit_test_setup_teardown(
             who_has_moved_is_in_no_group_of_the_former_class, rules_set_up, rules_tear_down),
     };

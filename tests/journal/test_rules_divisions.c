@@ -75,11 +75,11 @@ static void a_plan_keeps_no_page_from_level_11_on(void **state)
     rules_raise_level(f, LEVEL_OF_SECOND_YEAR - 1);
     const struct rules_event page = STORY(f, DEPUTY, SET_UP_DAY,
         "{'page_opened': {'page': %d, 'class_id': 111, 'subject': 120, 'year': 100}}", ENGLISH);
-    const struct rules_event post = STORY(f, DEPUTY, SET_UP_DAY,
+    const struct rules_event assignment = STORY(f, DEPUTY, SET_UP_DAY,
         "{'teaching_assigned': {'teacher': 21, 'page': %d, 'from_day': %d}}", ENGLISH, SET_UP_DAY);
     STORY(f, TEACHER, SET_UP_DAY,
         "{'plan_set': {'page': %d, 'topics': [{'number': 1, 'topic': 'Доли'}]}}", ENGLISH);
-    assert_int_equal(story_void(f, DEPUTY, SET_UP_DAY, post), 0);
+    assert_int_equal(story_void(f, DEPUTY, SET_UP_DAY, assignment), 0);
     assert_int_equal(story_void(f, DEPUTY, SET_UP_DAY, page), RULE_REFERRED_TO);
     rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
     assert_int_equal(story_void(f, DEPUTY, SET_UP_DAY, page), 0);

@@ -264,7 +264,7 @@ static void without_an_end_an_acting_heads_card_keeps_the_secretarys_account(voi
     assert_int_equal(draw(f, SECRETARY, 3), RULE_NO_CARD);
 }
 
-static void the_cards_of_a_head_outlive_her_post_and_a_new_head_gets_her_own(void **state)
+static void the_cards_of_a_head_outlive_her_assignment_and_a_new_head_gets_her_own(void **state)
 {
     struct rules_fixture *f = *state;
     assert_int_equal(access_dismiss(f, OTHER_TEACHER, MONDAY - 1), 0);
@@ -328,7 +328,7 @@ static void without_an_end_of_the_card_a_dismissed_teacher_stays_one(void **stat
     assert_int_equal(draw(f, TEACHER, 1), 0);
 }
 
-static void without_an_end_of_future_posts_a_rehired_teacher_is_acting_head(void **state)
+static void without_an_end_of_future_assignments_a_rehired_teacher_is_acting_head(void **state)
 {
     struct rules_fixture *f = *state;
     assert_int_equal(access_appoint(f, TEACHER, WEDNESDAY), 0);
@@ -520,10 +520,10 @@ int main(void)
         TEST(without_cards_from_heads_alone_a_secretary_acts_as_a_teacher),
         TEST(without_the_ban_an_acting_head_takes_the_heads_card),
         TEST(without_an_end_an_acting_heads_card_keeps_the_secretarys_account),
-        TEST(the_cards_of_a_head_outlive_her_post_and_a_new_head_gets_her_own),
+        TEST(the_cards_of_a_head_outlive_her_assignment_and_a_new_head_gets_her_own),
         TEST(only_the_head_and_the_holder_see_a_card),
         TEST(without_an_end_of_the_card_a_dismissed_teacher_stays_one),
-        TEST(without_an_end_of_future_posts_a_rehired_teacher_is_acting_head),
+        TEST(without_an_end_of_future_assignments_a_rehired_teacher_is_acting_head),
         TEST(a_card_goes_with_a_removed_person_and_passes_to_nobody_by_a_merge),
         TEST(a_closed_school_still_signs_in),
         TEST(without_the_heads_roles_an_acting_head_makes_himself_deputy),

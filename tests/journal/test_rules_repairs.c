@@ -123,23 +123,23 @@ static void a_message_or_a_password_keeps_a_guardian(void **state)
     assert_int_equal(remove_person(f, GUARDIAN), RULE_HAS_RECORDS);
 }
 
-static void a_teacher_goes_only_without_posts_and_without_a_lesson(void **state)
+static void a_teacher_goes_only_without_assignments_and_without_a_lesson(void **state)
 {
     struct rules_fixture *f = *state;
     assert_int_equal(remove_person(f, DEPUTY), RULE_HAS_POSTS);
     STORY(f, DEPUTY, MONDAY, STORY_PERSON, NEW_TEACHER);
-    struct rules_event post =
+    struct rules_event assignment =
         STORY(f, DEPUTY, MONDAY, "{'teaching_assigned': {'teacher': 24, 'page': 130}}");
     assert_int_equal(remove_person(f, NEW_TEACHER), RULE_HAS_POSTS);
-    assert_int_equal(story_void(f, DEPUTY, MONDAY, post), 0);
+    assert_int_equal(story_void(f, DEPUTY, MONDAY, assignment), 0);
     assert_int_equal(remove_person(f, NEW_TEACHER), 0);
 
     STORY(f, DEPUTY, MONDAY, STORY_PERSON, NEW_TEACHER);
-    post = STORY(f, DEPUTY, MONDAY, "{'teaching_assigned': {'teacher': 24, 'page': 130}}");
+    assignment = STORY(f, DEPUTY, MONDAY, "{'teaching_assigned': {'teacher': 24, 'page': 130}}");
     rules_add_mark(
         rules_begin(f, NEW_TEACHER, ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER, MONDAY), ANNA, 4);
     assert_int_equal(rules_end(f), 0);
-    assert_int_equal(story_void(f, DEPUTY, MONDAY, post), 0);
+    assert_int_equal(story_void(f, DEPUTY, MONDAY, assignment), 0);
     assert_int_equal(remove_person(f, NEW_TEACHER), RULE_HAS_POSTS);
 }
 
@@ -257,7 +257,7 @@ int main(void)
         TEST(each_kind_of_record_keeps_a_person_until_it_is_voided),
         TEST(marks_keep_a_pupil_whose_enrolment_was_voided),
         TEST(a_message_or_a_password_keeps_a_guardian),
-        TEST(a_teacher_goes_only_without_posts_and_without_a_lesson),
+        TEST(a_teacher_goes_only_without_assignments_and_without_a_lesson),
         TEST(an_empty_part_clears_the_patronymic_and_the_date_of_birth),
         TEST(a_shift_has_its_own_bells_also_in_its_groups),
         TEST(a_holiday_of_one_grade_leaves_the_others_at_school),

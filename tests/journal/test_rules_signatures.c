@@ -162,13 +162,13 @@ static void a_page_with_a_final_mark_is_not_voided(void **state)
         "{'subject_defined': {'subject': 129, 'name': 'Труд', 'scale': 1, 'marked': true}}");
     for (size_t i = 0; i < sizeof pages / sizeof *pages; i++) {
         const struct rules_event page = STORY(f, DEPUTY, TUESDAY, "%s", pages[i]);
-        struct rules_event post = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
+        struct rules_event assignment = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
         const struct rules_event mark = STORY(f, TEACHER, JUNE, OWN_FINAL);
-        assert_int_equal(story_void(f, DEPUTY, TUESDAY, post), 0);
+        assert_int_equal(story_void(f, DEPUTY, TUESDAY, assignment), 0);
         assert_int_equal(story_void(f, DEPUTY, TUESDAY, page), RULE_REFERRED_TO);
-        post = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
+        assignment = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
         assert_int_equal(story_void(f, TEACHER, JUNE, mark), 0);
-        assert_int_equal(story_void(f, DEPUTY, TUESDAY, post), 0);
+        assert_int_equal(story_void(f, DEPUTY, TUESDAY, assignment), 0);
         assert_int_equal(story_void(f, DEPUTY, TUESDAY, page), 0);
     }
 }
@@ -179,9 +179,9 @@ static void level_11_voids_a_page_with_a_final_mark(void **state)
     rules_raise_level(f, LEVEL_OF_SECOND_YEAR);
     reach_june(f);
     const struct rules_event page = STORY(f, DEPUTY, TUESDAY, OWN_PAGE);
-    const struct rules_event post = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
+    const struct rules_event assignment = STORY(f, DEPUTY, TUESDAY, OWN_TEACHER, TEACHER);
     STORY(f, TEACHER, JUNE, OWN_FINAL);
-    assert_int_equal(story_void(f, DEPUTY, TUESDAY, post), 0);
+    assert_int_equal(story_void(f, DEPUTY, TUESDAY, assignment), 0);
     assert_int_equal(story_void(f, DEPUTY, TUESDAY, page), 0);
 }
 

@@ -142,17 +142,17 @@ static const Zhurnal__V1__GetPersonResponse *card(
 
 /* GetPerson and GetRoster say the same. */
 static void assert_spans(struct rules_fixture *f, uint64_t person, uint64_t as_of,
-    const char *enrolments, const char *posts)
+    const char *enrolments, const char *assignments)
 {
     const Zhurnal__V1__GetPersonResponse *own = card(f, DEPUTY, person, as_of);
     assert_string_equal(told(own->stays, own->n_stays, 0), enrolments);
-    assert_string_equal(told(own->posts, own->n_posts, 0), posts);
+    assert_string_equal(told(own->posts, own->n_posts, 0), assignments);
     Zhurnal__V1__GetRosterRequest request = ZHURNAL__V1__GET_ROSTER_REQUEST__INIT;
     request.as_of_index = as_of;
     const Zhurnal__V1__GetRosterResponse *roster =
         views_read_as(f, DEPUTY, 0, VIEWS_CALL(get_roster, reads_get_roster), &request);
     assert_string_equal(told(roster->stays, roster->n_stays, person), enrolments);
-    assert_string_equal(told(roster->posts, roster->n_posts, person), posts);
+    assert_string_equal(told(roster->posts, roster->n_posts, person), assignments);
 }
 
 /* ---- stays ---- */
@@ -224,7 +224,7 @@ static void who_gets_no_facts_of_a_person_gets_no_stays(void **state)
 
 /* ---- posts ---- */
 
-static void a_post_names_each_end_that_was_brought_forward(void **state)
+static void an_assignment_names_each_end_that_was_brought_forward(void **state)
 {
     struct rules_fixture *f = *state;
     const struct rules_event first = end_teaching(f, 20261230);
@@ -352,7 +352,7 @@ int main(void)
         TEST(stays_that_touch_are_one_on_the_page),
         TEST(a_move_after_the_leaving_has_no_days),
         TEST(who_gets_no_facts_of_a_person_gets_no_stays),
-        TEST(a_post_names_each_end_that_was_brought_forward),
+        TEST(an_assignment_names_each_end_that_was_brought_forward),
         TEST(a_dismissal_ends_pages_and_roles),
         TEST(the_teacher_keeps_the_page_when_the_plan_has_ended),
         TEST(who_stopped_before_the_plan_ended_keeps_nothing),

@@ -111,10 +111,10 @@ static void all_rights_of_the_staff_end_and_a_void_restores_them(void **state)
     rules_assign(draft, GUARDIAN, PAGE, SET_UP_DAY);
     rules_assign(draft, GUARDIAN, OTHER_PAGE, NEXT_MONDAY);
     rules_substitute(draft, OTHER_TEACHER, GUARDIAN, MONDAY)->to_day = 0;
-    Zhurnal__V1__ClassTeacherAssigned *post =
+    Zhurnal__V1__ClassTeacherAssigned *assignment =
         DRAFT_ADD(draft, class_teacher_assigned, CLASS_TEACHER_ASSIGNED);
-    post->teacher = GUARDIAN;
-    post->class_id = CLASS;
+    assignment->teacher = GUARDIAN;
+    assignment->class_id = CLASS;
     assert_int_equal(rules_end(f), 0);
     const struct rules_event dismissal = dismiss(f, GUARDIAN, MONDAY);
     assert_int_equal(roles_of(f, GUARDIAN), all);
@@ -145,7 +145,7 @@ static void all_rights_of_the_staff_end_and_a_void_restores_them(void **state)
     assert_int_equal(hold(f, GUARDIAN, ROLE(SUBSTITUTE), OTHER_PAGE, MONDAY, 3), 0);
 }
 
-static void whoever_is_hired_again_has_only_new_posts(void **state)
+static void whoever_is_hired_again_has_only_new_assignments(void **state)
 {
     struct rules_fixture *f = *state;
     rules_wait_until(f, TUESDAY, AT(9, 0));
@@ -176,7 +176,7 @@ static void whoever_is_hired_again_has_only_new_posts(void **state)
 }
 
 /* A new post and a new substitution give him both roles again, but open none of the old lessons. */
-static void whoever_is_hired_again_writes_by_no_old_post(void **state)
+static void whoever_is_hired_again_writes_by_no_old_assignment(void **state)
 {
     struct rules_fixture *f = *state;
     rules_substitute(begin_as(f, DEPUTY), OTHER_TEACHER, TEACHER, MONDAY)->to_day = 0;
@@ -370,7 +370,7 @@ static void whoever_has_the_page_of_an_absent_teacher_for_a_time_substitutes(voi
     assert_string_equal(rows_of(f, "workload"), "Исаева | 0 | 1 | 0 | 0 | 0 | 0 | 0\n");
 }
 
-static void from_level_13_a_voided_post_makes_nobody_staff(void **state)
+static void from_level_13_a_voided_assignment_makes_nobody_staff(void **state)
 {
     struct rules_fixture *f = *state;
     static const uint64_t persons[] = {GUARDIAN, ANNA};
@@ -390,8 +390,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(all_rights_of_the_staff_end_and_a_void_restores_them),
-        TEST(whoever_is_hired_again_has_only_new_posts),
-        TEST(whoever_is_hired_again_writes_by_no_old_post),
+        TEST(whoever_is_hired_again_has_only_new_assignments),
+        TEST(whoever_is_hired_again_writes_by_no_old_assignment),
         TEST(a_dismissed_parent_reads_no_letters_of_his_work),
         TEST(the_office_is_the_heads_and_the_head_is_the_founders),
         TEST(timetables_and_reports_follow_a_dismissal),
@@ -399,7 +399,7 @@ int main(void)
         TEST(only_the_office_lists_the_staff),
         cmocka_unit_test_setup_teardown(
             level_10_knows_no_dismissal, rules_set_up_at_level_4, rules_tear_down),
-        cmocka_unit_test_setup_teardown(from_level_13_a_voided_post_makes_nobody_staff,
+        cmocka_unit_test_setup_teardown(from_level_13_a_voided_assignment_makes_nobody_staff,
             rules_set_up_at_level_4, rules_tear_down),
         TEST(two_lessons_at_one_bell_are_one_hour),
         TEST(the_same_bell_of_two_shifts_is_two_hours),

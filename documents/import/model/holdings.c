@@ -180,7 +180,7 @@ static void list_enrolment(struct lists *l, const Zhurnal__V1__Span *s)
     }
 }
 
-static void list_post(struct lists *l, const Zhurnal__V1__Span *s)
+static void list_assignment(struct lists *l, const Zhurnal__V1__Span *s)
 {
     struct lookup *spans = &l->holdings->spans;
     if (s->of_case == SPAN_OF(ROLE)) {
@@ -236,7 +236,7 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
         }
     }
     for (size_t i = 0; i < copy->n_posts; i++) {
-        list_post(l, copy->posts[i]);
+        list_assignment(l, copy->posts[i]);
     }
     note_left_to_head(l, copy->left_to_head);
     l->today = civil_day_exists(copy->today) ? copy->today : l->today;

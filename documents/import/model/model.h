@@ -111,7 +111,7 @@ enum {
     MODEL_MEMBER,        /* (pupil, division): the group that the file names */
     MODEL_ENROLLED,      /* (surname, the name of a class or 0): a pupil of members.c */
     MODEL_SAID,          /* (what a note is about): the note */
-    MODEL_POSTS,         /* Plus the kind of a post's event. (Its two ids): held_spans */
+    MODEL_ASSIGNMENTS,   /* Plus the kind of a post's event. (Its two ids): held_spans */
 };
 
 enum { MODEL_SLOT_MAX = 20 };

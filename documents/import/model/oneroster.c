@@ -79,7 +79,7 @@ static void take_in(struct lists *l, enum roster_table table, const char *id)
 }
 
 /* Enrolments give the days of pupils and teachers. A post would hold from today on. */
-static bool is_former_post(struct lists *l, const struct roster_row *row)
+static bool is_former_assignment(struct lists *l, const struct roster_row *row)
 {
     const uint32_t last = value_is(row->fields[COLUMN_ROLE], "student|teacher|parent|guardian")
         ? 0
@@ -98,7 +98,7 @@ static void add_roles(struct lists *l)
 {
     ROSTER_EACH (row, l, ROSTER_ROLES) {
         struct roster_row *user = roster_find(l, ROSTER_USERS, row->fields[COLUMN_USER]);
-        if (user == NULL || is_deleted(row) || is_former_post(l, row)) {
+        if (user == NULL || is_deleted(row) || is_former_assignment(l, row)) {
             continue;
         }
         user->fields[COLUMN_ORGS] =

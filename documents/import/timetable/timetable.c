@@ -111,19 +111,21 @@ static void plan_page(struct timetable_import *import, const struct timetable_pa
 
 /* A post that has not begun before the timetable's day cannot end on the day before. It is voided
  * instead. Returns such a post, unless a TeachingEnded refers to it. */
-static const held_fact *post_to_void(
+static const held_fact *assignment_to_void(
     const struct timetable_import *import, uint64_t page, uint64_t teacher)
 {
     const held_fact *last = NULL;
     IN_FORCE_EACH (at, import->l, TEACHING_ASSIGNED, page, teacher) {
         last = at->thing;
     }
-    const bool is_post =
+    const bool is_assignment =
         last != NULL && held_event(last)->kind_case == EVENT_KIND(TEACHING_ASSIGNED);
-    return is_post && held_event(last)->teaching_assigned->from_day >= import->day ? last : NULL;
+    return is_assignment && held_event(last)->teaching_assigned->from_day >= import->day ? last
+                                                                                         : NULL;
 }
 
-static bool can_end_posts(const struct timetable_import *import, const struct timetable_page *page)
+static bool can_end_assignments(
+    const struct timetable_import *import, const struct timetable_page *page)
 {
     bool can = true;
     for (size_t i = 0; i < page->teachers.count; i++) {
@@ -131,7 +133,7 @@ static bool can_end_posts(const struct timetable_import *import, const struct ti
             import->l, EVENT_KIND(TEACHING_ASSIGNED), page->id, page->teachers.at[i]->id);
         can = can && spans.count > 0 &&
             (spans.at[spans.count - 1].from < import->day ||
-                post_to_void(import, page->id, page->teachers.at[i]->id) != NULL);
+                assignment_to_void(import, page->id, page->teachers.at[i]->id) != NULL);
     }
     return can;
 }
@@ -147,7 +149,7 @@ static const char *ask_about_teachers(
         named, teachers_text(l, &page->teachers));
     note->name = page->name;
     job_choice(l, note, "journal", SAY(l, "as in the journal", "Оставить как в журнале"));
-    const bool can_change = can_end_posts(import, page);
+    const bool can_change = can_end_assignments(import, page);
     if (can_change) {
         job_choice(l, note, "file", SAY(l, "as in the file", "Сменить учителя"));
     }
@@ -157,7 +159,7 @@ static const char *ask_about_teachers(
         can_change && job_answer_is(l, "teachers", "file") ? "file" : NULL);
 }
 
-static void end_posts(const struct timetable_import *import, struct timetable_page *page)
+static void end_assignments(const struct timetable_import *import, struct timetable_page *page)
 {
     struct lists *l = import->l;
     size_t kept = 0;
@@ -167,10 +169,10 @@ static void end_posts(const struct timetable_import *import, struct timetable_pa
             page->teachers.at[kept++] = teacher;
             continue;
         }
-        const held_fact *post = post_to_void(import, page->id, teacher->id);
+        const held_fact *assignment = assignment_to_void(import, page->id, teacher->id);
         struct planned *item;
-        if (post != NULL) {
-            item = plan_void(l, THING_PAGES, page->place, post);
+        if (assignment != NULL) {
+            item = plan_void(l, THING_PAGES, page->place, assignment);
             item->event->entry_voided->reason =
                 ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_OTHER;
         } else {
@@ -218,7 +220,7 @@ static const char *plan_teachers(const struct timetable_import *import, struct t
         const char *answer = differs ? ask_about_teachers(import, page) : "";
         page->is_asked = differs && answer[0] == '\0';
         if (strcmp(answer, "file") == 0) {
-            end_posts(import, page);
+            end_assignments(import, page);
         } else if (strcmp(answer, "both") != 0) {
             return text;
         }

@@ -138,7 +138,7 @@ enum {
     TIMETABLE_LESSONS_OF_CLASS,  /* (class, time) */
     TIMETABLE_LESSONS_OF_PAGE,   /* (page, time) */
     TIMETABLE_PARALLEL_TEACHERS, /* (class, subject): timetable_teachers */
-    TIMETABLE_POST_ANSWER,       /* (key of the question): its note */
+    TIMETABLE_ASSIGNMENT_ANSWER, /* (key of the question): its note */
     TIMETABLE_WARNED,            /* (name, text) */
     TIMETABLE_PLACED,            /* (lesson): timetable_placed */
     TIMETABLE_PARTS,             /* All under one key. */
@@ -207,7 +207,7 @@ void timetable_give_page(struct timetable_import *import, struct timetable_page 
     const struct timetable_class *class);
 /* Gives the page the hours that this post of a teaching load has. */
 void timetable_take_load_hours(
-    struct lists *l, struct timetable_page *page, const struct listed_hour *post);
+    struct lists *l, struct timetable_page *page, const struct listed_hour *assignment);
 /* Corrects them in a page of the journal. Returns what the preview says of new hours, or "". */
 const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page);
 /* The first thing in load->lookup with the key (kind, a, 0), or NULL. */

@@ -155,12 +155,12 @@ void timetable_learn_pages(struct timetable_import *import)
         }
     }
     IN_FORCE_EACH (at, l, TEACHING_ASSIGNED, 0, 0) {
-        const struct lookup_key post = holdings_key(l, held_event(at->thing));
-        struct timetable_page *page = timetable_find(import, TIMETABLE_PAGE_BY_ID, post.a);
+        const struct lookup_key assignment = holdings_key(l, held_event(at->thing));
+        struct timetable_page *page = timetable_find(import, TIMETABLE_PAGE_BY_ID, assignment.a);
         if (held_event(at->thing)->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && page != NULL &&
-            lasts(import, holdings_spans(l, post.kind, post.a, post.b))) {
+            lasts(import, holdings_spans(l, assignment.kind, assignment.a, assignment.b))) {
             timetable_add_teacher(l, &page->teachers,
-                timetable_find(import, TIMETABLE_TEACHER_BY_ID, holdings_kept_id(l, post.b)));
+                timetable_find(import, TIMETABLE_TEACHER_BY_ID, holdings_kept_id(l, assignment.b)));
         }
     }
 }
@@ -168,20 +168,20 @@ void timetable_learn_pages(struct timetable_import *import)
 /* ---- the hours of a teaching load ---- */
 
 void timetable_take_load_hours(
-    struct lists *l, struct timetable_page *page, const struct listed_hour *post)
+    struct lists *l, struct timetable_page *page, const struct listed_hour *assignment)
 {
-    if (post->two_week_hours == 0 || post->two_week_hours == page->two_week_hours) {
+    if (assignment->two_week_hours == 0 || assignment->two_week_hours == page->two_week_hours) {
         return;
     }
     if (page->two_week_hours != 0) {
-        job_note(l, SECTION_WARNINGS, post->place,
+        job_note(l, SECTION_WARNINGS, assignment->place,
             SAY(l, "the file gives this page different hours. The first are taken: %s",
                 "В файле у этой страницы разные часы. Возьмём первые: %s"),
             teaching_load_hours_text(page->two_week_hours, &l->notes))
             ->name = page->name;
-    } else if (plan_can_keep(l, LEVEL_OF_SECOND_YEAR, post->place,
+    } else if (plan_can_keep(l, LEVEL_OF_SECOND_YEAR, assignment->place,
                    SAY(l, "the number of hours", "Число часов"))) {
-        page->two_week_hours = post->two_week_hours;
+        page->two_week_hours = assignment->two_week_hours;
     }
 }
 

@@ -250,14 +250,14 @@ static void add_lesson(
 
 /* A teaching load often names the teachers of a divided class without their groups. The answer is
  * the name of a group, "all" or "none". */
-static const struct job_note *ask_post(
+static const struct job_note *ask_assignment(
     struct timetable_import *import, const struct timetable_lesson *lesson)
 {
     struct lists *l = import->l;
     const char *name = job_format(l, "%s, %s", lesson->class->name, lesson->subject->name);
     const char *key =
         job_key(l, "post", NOWHERE, job_format(l, "%s|%s", name, lesson->teacher->name));
-    struct job_note *note = timetable_find(import, TIMETABLE_POST_ANSWER, lookup_text(key));
+    struct job_note *note = timetable_find(import, TIMETABLE_ASSIGNMENT_ANSWER, lookup_text(key));
     if (note != NULL) {
         return note;
     }
@@ -271,7 +271,8 @@ static const struct job_note *ask_post(
     job_choice(l, note, "all", SAY(l, "all groups", "Все группы"));
     job_choice(l, note, "none", SAY(l, "assign nobody", "Учителя пока не назначать"));
     (void)job_ask(l, note, key, "none");
-    lookup_add(l, &import->lookup, LOOKUP_KEY(TIMETABLE_POST_ANSWER, lookup_text(key), 0), note);
+    lookup_add(
+        l, &import->lookup, LOOKUP_KEY(TIMETABLE_ASSIGNMENT_ANSWER, lookup_text(key), 0), note);
     return note;
 }
 
@@ -281,7 +282,7 @@ static void add_to_groups(struct timetable_import *import, struct timetable_less
 {
     const bool is_asked = lesson->hour->is_of_load && lesson->teacher != NULL &&
         lesson->teacher->id != 0 && found->taught == 0;
-    const struct job_note *note = is_asked ? ask_post(import, lesson) : NULL;
+    const struct job_note *note = is_asked ? ask_assignment(import, lesson) : NULL;
     const char *answer = note != NULL && !note->is_open ? note->answer : "none";
     lesson->is_asked = note != NULL && !note->is_answered;
     LOOKUP_EACH (at, pages_for(import, lesson)) {

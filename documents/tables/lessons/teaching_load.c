@@ -30,7 +30,7 @@ static bool names_load(const char *text)
     return text != NULL && value_has(text, "нагрузк*|тарификац*");
 }
 
-static bool has_posts(const struct table *table)
+static bool has_assignments(const struct table *table)
 {
     const size_t teachers = table_column(table, TEACHER);
     return teachers != SHEET_WHOLE && table_column(table, SUBJECT) != SHEET_WHOLE &&
@@ -46,7 +46,8 @@ bool teaching_load_fits(const struct sheet *sheet, struct notes *notes)
     struct sheet top = *sheet;
     top.row_count = top.row_count < SAMPLE_ROWS ? top.row_count : SAMPLE_ROWS;
     notes_init(&silent, notes->arena, notes->language);
-    if (!table_find(&table, &top, &teaching_load_form.form, NULL, &silent) || !has_posts(&table)) {
+    if (!table_find(&table, &top, &teaching_load_form.form, NULL, &silent) ||
+        !has_assignments(&table)) {
         return false;
     }
     bool is_named = names_load(sheet->title) || table_column(&table, HOURS) != SHEET_WHOLE;
@@ -68,7 +69,7 @@ const char *teaching_load_hours_text(unsigned two_week_hours, struct notes *note
 }
 
 /* Adds the post with its hours in a week: "2", «1,5 ч», or none. */
-static void add_post(
+static void add_assignment(
     struct timetable_list *list, struct listed_hour hour, const char *hours, struct notes *notes)
 {
     const int comma = (int)strcspn(hours, ",");
@@ -144,7 +145,7 @@ static bool read_classes(struct timetable_list *list, const char *at, struct lis
         struct listed_hour hour = all;
         const char *hours = is_shared ? "" : common;
         if (read_class(&at, &hour, &hours, notes)) {
-            add_post(list, hour, hours, notes);
+            add_assignment(list, hour, hours, notes);
             lacks_hours |= hours[0] == '\0';
         } else {
             is_read = false;
@@ -191,7 +192,7 @@ void teaching_load_read_row(
         const char *at = class[0] == '\0' ? text : strpbrk(text, "123456789") != NULL ? class : "";
         if (at == class && walk_heading(walk, AS_CLASS, column)->is_above &&
             value_class_cell(class, &hour.class_title)) {
-            add_post(list, hour, text, notes); /* Over a column, «8А-1» has no hours. */
+            add_assignment(list, hour, text, notes); /* Over a column, «8А-1» has no hours. */
             at = "";
         }
         const struct walk_heading *total =
@@ -218,7 +219,7 @@ static bool prepare(struct table *table, struct notes *notes)
             table->kinds[row] = TABLE_TOTAL;
         }
     }
-    return has_posts(table);
+    return has_assignments(table);
 }
 
 /* An empty cell means the same as in the row above, but not for another teacher. */

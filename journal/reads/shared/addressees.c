@@ -94,8 +94,8 @@ static bool try_all(struct search *s, const struct fact *fact)
             try_person(s, fact, pupils.at[i], WAY_IN_PERSON);
     }
     FOR_EACH_FACT (
-        post, s->reader.facts, ROW_CLASS, fact->message.of, KIND(CLASS_TEACHER_ASSIGNED)) {
-        ok = ok && try_person(s, fact, post->post.person, WAY_AS_CLASS_TEACHER);
+        assignment, s->reader.facts, ROW_CLASS, fact->message.of, KIND(CLASS_TEACHER_ASSIGNED)) {
+        ok = ok && try_person(s, fact, assignment->assignment.person, WAY_AS_CLASS_TEACHER);
     }
     return ok;
 }

@@ -487,13 +487,13 @@ bool pages_of_teacher(
     const struct fact_list person = facts_with_history(&source->facts, ROW_PERSON, teacher, 0);
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &source->facts, person, KIND(TEACHING_ASSIGNED)) {
-        if (!ok || has_page(list, fact->post.of)) {
+        if (!ok || has_page(list, fact->assignment.of)) {
             continue;
         }
         struct day_span held = day_span_common(days,
-            (struct day_span){
-                fact->post.from_day, last_day(people_post_end(&source->facts, person, fact))});
-        const struct fact *opened = pages_find(source, fact->post.of);
+            (struct day_span){fact->assignment.from_day,
+                last_day(people_assignment_end(&source->facts, person, fact))});
+        const struct fact *opened = pages_find(source, fact->assignment.of);
         if (opened != NULL) {
             held = without_other_years(source, opened, held);
             ok = held.from > held.to || add_enrolment(source, opened, held, list);
@@ -506,9 +506,9 @@ bool pages_add_kept(struct source *source, uint64_t teacher, uint32_t today, str
 {
     bool ok = true;
     FOR_EACH_FACT (fact, &source->facts, ROW_PERSON, teacher, KIND(TEACHING_ASSIGNED)) {
-        const bool is_kept = !has_page(list, fact->post.of) &&
-            people_keeps_page(&source->facts, teacher, fact->post.of, today);
-        const struct fact *opened = is_kept ? pages_find(source, fact->post.of) : NULL;
+        const bool is_kept = !has_page(list, fact->assignment.of) &&
+            people_keeps_page(&source->facts, teacher, fact->assignment.of, today);
+        const struct fact *opened = is_kept ? pages_find(source, fact->assignment.of) : NULL;
         ok = ok &&
             (opened == NULL ||
                 add_enrolment(source, opened, (struct day_span){today, today}, list));
@@ -576,15 +576,15 @@ bool pages_add_teacher(struct source *source, uint64_t person, struct page_teach
     return SOURCE_ADD(source, list, at, teacher);
 }
 
-static bool add_posts(struct source *source, struct fact_list row, uint16_t assigned,
+static bool add_assignments(struct source *source, struct fact_list row, uint16_t assigned,
     struct day_span days, struct page_teachers *list)
 {
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &source->facts, row, assigned) {
-        if (ok && fact->post.from_day <= days.to &&
-            last_day(people_post_end(&source->facts, row, fact)) >= days.from &&
-            dismissals_allow(&source->facts, fact, fact->post.from_day)) {
-            ok = pages_add_teacher(source, fact->post.person, list);
+        if (ok && fact->assignment.from_day <= days.to &&
+            last_day(people_assignment_end(&source->facts, row, fact)) >= days.from &&
+            dismissals_allow(&source->facts, fact, fact->assignment.from_day)) {
+            ok = pages_add_teacher(source, fact->assignment.person, list);
         }
     }
     return ok;
@@ -595,14 +595,14 @@ bool pages_teachers(struct source *source, const struct fact *opened, struct day
 {
     const struct fact_list page =
         facts_with_history(&source->facts, ROW_PAGE, opened->page.page, 0);
-    return add_posts(source, page, KIND(TEACHING_ASSIGNED), days, list);
+    return add_assignments(source, page, KIND(TEACHING_ASSIGNED), days, list);
 }
 
 bool pages_class_teachers(
     struct source *source, uint64_t class_id, struct day_span days, struct page_teachers *list)
 {
     const struct fact_list row = facts_with_history(&source->facts, ROW_CLASS, class_id, 0);
-    return add_posts(source, row, KIND(CLASS_TEACHER_ASSIGNED), days, list);
+    return add_assignments(source, row, KIND(CLASS_TEACHER_ASSIGNED), days, list);
 }
 
 char *pages_owner_name(struct source *source, const struct fact *opened)

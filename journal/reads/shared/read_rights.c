@@ -81,7 +81,7 @@ static void grant_roles(struct read_rights *access)
 static void grant_page(
     struct read_rights *access, uint32_t role, uint64_t page, uint32_t from_day, uint32_t to_day)
 {
-    if (people_post_is_near(from_day, to_day, access->today) ||
+    if (people_assignment_is_near(from_day, to_day, access->today) ||
         (role == ROLE(SUBJECT_TEACHER) &&
             people_keeps_page(access->facts, access->person, page, access->today))) {
         Zhurnal__V1__Grant *grant = add_grant(access, role, from_day, to_day);
@@ -91,16 +91,18 @@ static void grant_page(
     }
 }
 
-static void grant_post(struct read_rights *access, struct fact_list list, const struct fact *fact)
+static void grant_assignment(
+    struct read_rights *access, struct fact_list list, const struct fact *fact)
 {
-    uint32_t to_day = people_post_end(access->facts, list, fact);
+    uint32_t to_day = people_assignment_end(access->facts, list, fact);
     if (fact->kind == KIND(TEACHING_ASSIGNED)) {
-        grant_page(access, ROLE(SUBJECT_TEACHER), fact->post.of, fact->post.from_day, to_day);
-    } else if (people_post_is_near(fact->post.from_day, to_day, access->today)) {
+        grant_page(
+            access, ROLE(SUBJECT_TEACHER), fact->assignment.of, fact->assignment.from_day, to_day);
+    } else if (people_assignment_is_near(fact->assignment.from_day, to_day, access->today)) {
         Zhurnal__V1__Grant *grant =
-            add_grant(access, ROLE(CLASS_TEACHER), fact->post.from_day, to_day);
+            add_grant(access, ROLE(CLASS_TEACHER), fact->assignment.from_day, to_day);
         if (grant != NULL) {
-            grant->class_id = fact->post.of;
+            grant->class_id = fact->assignment.of;
         }
     }
 }
@@ -117,9 +119,10 @@ static void grant_substitution(struct read_rights *access, const struct fact *fa
         return;
     }
     FOR_EACH_FACT (
-        post, access->facts, ROW_PERSON, fact->substitution.absent, KIND(TEACHING_ASSIGNED)) {
-        if (people_teaching(access->facts, post->post.person, post->post.of, from_day) != NULL) {
-            grant_page(access, ROLE(SUBSTITUTE), post->post.of, from_day, to_day);
+        assignment, access->facts, ROW_PERSON, fact->substitution.absent, KIND(TEACHING_ASSIGNED)) {
+        if (people_teaching(access->facts, assignment->assignment.person, assignment->assignment.of,
+                from_day) != NULL) {
+            grant_page(access, ROLE(SUBSTITUTE), assignment->assignment.of, from_day, to_day);
         }
     }
 }
@@ -166,7 +169,7 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
             continue;
         }
         if (fact->kind == KIND(TEACHING_ASSIGNED) || fact->kind == KIND(CLASS_TEACHER_ASSIGNED)) {
-            grant_post(access, list, fact);
+            grant_assignment(access, list, fact);
         } else if (fact->kind == KIND(SUBSTITUTION_SET) &&
             fact->substitution.substitute == access->person) {
             grant_substitution(access, fact);
@@ -335,7 +338,7 @@ static bool is_own_person(
 /* Who has, or had, a post or an office in the school. */
 static bool is_staff(const struct read_rights *access, uint64_t person)
 {
-    FOR_EACH_FACT (post, access->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),
+    FOR_EACH_FACT (assignment, access->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),
         KIND(CLASS_TEACHER_ASSIGNED), KIND(ROLE_GRANTED), KIND(ACTING_HEAD_APPOINTED)) {
         return true;
     }

@@ -405,11 +405,13 @@ bool schedule_find_holders(
     const uint64_t page = schedule->opened->page.page;
     bool ok = true;
     *holders = (struct schedule_holders){0};
-    FOR_EACH_FACT (post, &source->facts, ROW_PAGE, page, KIND(TEACHING_ASSIGNED)) {
-        if (ok && people_teaching(&source->facts, post->post.person, page, lesson->day) == post) {
+    FOR_EACH_FACT (assignment, &source->facts, ROW_PAGE, page, KIND(TEACHING_ASSIGNED)) {
+        if (ok &&
+            people_teaching(&source->facts, assignment->assignment.person, page, lesson->day) ==
+                assignment) {
             struct schedule_holder *holder = arena_alloc(source->arena, sizeof *holder);
             ok = SOURCE_ADD(source, holders, at, holder) &&
-                find_holder(schedule, lesson, post->post.person, holder);
+                find_holder(schedule, lesson, assignment->assignment.person, holder);
         }
     }
     const struct schedule_holder *substitute = ok ? first_substitute(holders) : NULL;

@@ -81,15 +81,15 @@ static bool is_role(const struct fact *fact)
         people_rank_of_grant(fact) != RANK_OF_OTHERS;
 }
 
-static bool end_post(
+static bool end_assignment(
     struct source *source, struct fact_list row, const struct fact *begin, Zhurnal__V1__Span *span)
 {
     struct facts *facts = &source->facts;
     bool ok = true;
     FOR_EACH_FACT_IN (fact, facts, facts_from(row, begin), ANY_KIND) {
-        const bool ends =
-            is_role(begin) ? people_revokes(fact, begin) : people_ends_post(facts, fact, begin);
-        const uint32_t last_day = is_role(begin) ? fact->role.to_day : fact->post.to_day;
+        const bool ends = is_role(begin) ? people_revokes(fact, begin)
+                                         : people_ends_assignment(facts, fact, begin);
+        const uint32_t last_day = is_role(begin) ? fact->role.to_day : fact->assignment.to_day;
         if (ok && ends && (span->to_day == 0 || last_day <= span->to_day)) {
             ok = add_end(source, span, fact, last_day);
         }
@@ -103,7 +103,7 @@ static bool end_post(
     return ok;
 }
 
-bool spans_add_post(
+bool spans_add_assignment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list)
 {
     const bool is_page = fact->kind == KIND(TEACHING_ASSIGNED);
@@ -123,11 +123,11 @@ bool spans_add_post(
         span->to_day = fact->role.to_day;
     } else {
         span->of_case = is_page ? ZHURNAL__V1__SPAN__OF_PAGE : ZHURNAL__V1__SPAN__OF_CLASS_ID;
-        span->page = fact->post.of; /* The class has the same place. */
-        span->from_day = fact->post.from_day;
-        span->to_day = fact->post.to_day;
+        span->page = fact->assignment.of; /* The class has the same place. */
+        span->from_day = fact->assignment.from_day;
+        span->to_day = fact->assignment.to_day;
     }
-    return end_post(source, row, fact, span);
+    return end_assignment(source, row, fact, span);
 }
 
 /* ---- on a page ---- */

@@ -18,7 +18,7 @@ struct span_list {
 bool spans_add_enrolment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list);
 /* The same for a post, from the row of its page, class or person. */
-bool spans_add_post(
+bool spans_add_assignment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list);
 /* Fills an empty list with the pupil's stays on the page, by day. Stays that touch are one. They
  * have only days, and an open one ends with READING_LAST_DAY. */

@@ -3,7 +3,7 @@
 #include "documents/import/steps.h"
 
 /* One of the three kinds, for one person. */
-struct post {
+struct assignment {
     const struct list_enrolment *e;
     uint32_t kind; /* The event that begins it. */
     enum plan_thing thing;
@@ -12,61 +12,63 @@ struct post {
     bool was_held;            /* The journal has or had such a post. */
 };
 
-static struct planned *make_begin(struct lists *l, const struct post *post, uint32_t day)
+static struct planned *make_begin(
+    struct lists *l, const struct assignment *assignment, uint32_t day)
 {
-    const struct list_enrolment *e = post->e;
+    const struct list_enrolment *e = assignment->e;
     const uint32_t first = e->where->year->first_day;
     struct planned *item;
-    if (post->kind == EVENT_KIND(GROUP_JOINED)) {
+    if (assignment->kind == EVENT_KIND(GROUP_JOINED)) {
         item = PLAN_MAKE(l, GROUPS, e->place, day, GROUP_JOINED);
-        item->event->group_joined->group = post->of;
+        item->event->group_joined->group = assignment->of;
         item->event->group_joined->pupil = e->person->id;
-    } else if (post->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
+    } else if (assignment->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
         item = PLAN_MAKE(l, PAGES, e->place, first, TEACHING_ASSIGNED);
-        item->event->teaching_assigned->page = post->of;
+        item->event->teaching_assigned->page = assignment->of;
         item->event->teaching_assigned->teacher = e->person->id;
         item->event->teaching_assigned->from_day = day;
     } else {
         item = PLAN_MAKE(l, CLASSES, e->place, first, CLASS_TEACHER_ASSIGNED);
-        item->event->class_teacher_assigned->class_id = post->of;
+        item->event->class_teacher_assigned->class_id = assignment->of;
         item->event->class_teacher_assigned->teacher = e->person->id;
         item->event->class_teacher_assigned->from_day = day;
     }
     return item;
 }
 
-static struct planned *make_end(struct lists *l, const struct post *post)
+static struct planned *make_end(struct lists *l, const struct assignment *assignment)
 {
-    const struct list_enrolment *e = post->e;
+    const struct list_enrolment *e = assignment->e;
     const uint32_t first = e->where->year->first_day;
     struct planned *item;
-    if (post->kind == EVENT_KIND(GROUP_JOINED)) {
+    if (assignment->kind == EVENT_KIND(GROUP_JOINED)) {
         item = PLAN_MAKE(l, GROUPS, e->place, e->end, GROUP_LEFT);
-        item->event->group_left->group = post->of;
+        item->event->group_left->group = assignment->of;
         item->event->group_left->pupil = e->person->id;
-    } else if (post->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
+    } else if (assignment->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
         item = PLAN_MAKE(l, PAGES, e->place, first, TEACHING_ENDED);
-        item->event->teaching_ended->page = post->of;
+        item->event->teaching_ended->page = assignment->of;
         item->event->teaching_ended->teacher = e->person->id;
         item->event->teaching_ended->last_day = e->end;
     } else {
         item = PLAN_MAKE(l, CLASSES, e->place, first, CLASS_TEACHER_ENDED);
-        item->event->class_teacher_ended->class_id = post->of;
+        item->event->class_teacher_ended->class_id = assignment->of;
         item->event->class_teacher_ended->teacher = e->person->id;
         item->event->class_teacher_ended->last_day = e->end;
     }
     return item;
 }
 
-static void note(
-    struct lists *l, enum job_section section, const struct post *post, const char *text)
+static void note(struct lists *l, enum job_section section, const struct assignment *assignment,
+    const char *text)
 {
-    const char *what = post->kind == EVENT_KIND(GROUP_JOINED) ? SAY(l, "in the group", "В группе")
-        : post->kind == EVENT_KIND(TEACHING_ASSIGNED)
+    const char *what = assignment->kind == EVENT_KIND(GROUP_JOINED)
+        ? SAY(l, "in the group", "В группе")
+        : assignment->kind == EVENT_KIND(TEACHING_ASSIGNED)
         ? SAY(l, "teaches", "Ведёт")
         : SAY(l, "class teacher of", "Классный руководитель");
-    people_note_at(
-        l, section, post->e->place, post->e->person, "%s %s%s", what, post->e->where->name, text)
+    people_note_at(l, section, assignment->e->place, assignment->e->person, "%s %s%s", what,
+        assignment->e->where->name, text)
         ->pattern = text;
 }
 
@@ -83,96 +85,97 @@ static void close_by_leaving(const struct list_person *pupil, struct held_span *
     }
 }
 
-static void end(struct lists *l, const struct post *post, struct held_span *span, bool is_new)
+static void end(
+    struct lists *l, const struct assignment *assignment, struct held_span *span, bool is_new)
 {
-    const struct list_enrolment *e = post->e;
+    const struct list_enrolment *e = assignment->e;
     if (e->end == 0 || span->to == e->end || (span->has_left && e->end > span->to)) {
         return;
     }
     if (e->end < span->from || (span->to != 0 && (e->end > span->to || !span->has_left))) {
-        note(l, SECTION_KEPT, post,
+        note(l, SECTION_KEPT, assignment,
             SAY(l, ": the journal keeps its own days", ": в журнале останутся прежние даты"));
-    } else if (post->kind == EVENT_KIND(GROUP_JOINED) && e->person->is_moved && !is_new) {
+    } else if (assignment->kind == EVENT_KIND(GROUP_JOINED) && e->person->is_moved && !is_new) {
         /* Only the journal knows whether the move ends this group. */
-        note(l, SECTION_KEPT, post,
+        note(l, SECTION_KEPT, assignment,
             SAY(l, ": if the move does not end this, import the file again",
                 ": если перевод не выведет из группы, загрузите файл ещё раз"));
-    } else if (plan_add(l, make_end(l, post))) {
+    } else if (plan_add(l, make_end(l, assignment))) {
         span->to = e->end;
         span->has_left = false;
         e->person->is_touched = true;
         if (!is_new) {
-            note(l, SECTION_CHANGED, post,
+            note(l, SECTION_CHANGED, assignment,
                 job_format(l, SAY(l, " until %s", " по %s"), job_day(l, e->end)));
         }
     }
 }
 
-static void begin(struct lists *l, const struct post *post)
+static void begin(struct lists *l, const struct assignment *assignment)
 {
-    const struct list_enrolment *e = post->e;
-    const bool is_class = post->kind == EVENT_KIND(CLASS_TEACHER_ASSIGNED);
+    const struct list_enrolment *e = assignment->e;
+    const bool is_class = assignment->kind == EVENT_KIND(CLASS_TEACHER_ASSIGNED);
     const bool has_begun = (e->end == 0 || e->end >= l->today) &&
-        (is_class ? holdings_has_lessons(l, post->of) : holdings_is_taught(l, e->where->id));
+        (is_class ? holdings_has_lessons(l, assignment->of) : holdings_is_taught(l, e->where->id));
     const uint32_t day =
         e->begin != 0 ? e->begin : enrolments_usual_day(l, e->where->year, has_begun);
     if (is_class && !enrolments_is_open(l, e, day)) {
         return;
     }
     if (e->teaches && holdings_is_dismissed(l, e->person->id, day)) {
-        note(l, SECTION_KEPT, post,
+        note(l, SECTION_KEPT, assignment,
             SAY(l, ": the person is dismissed, and an import does not undo a dismissal",
                 ": сотрудник уволен, принять его снова можно в разделе «Сотрудники»"));
         return;
     }
-    if (!plan_add(l, make_begin(l, post, day))) {
+    if (!plan_add(l, make_begin(l, assignment, day))) {
         if (is_class) {
-            note(l, SECTION_DEPUTY, post, "");
+            note(l, SECTION_DEPUTY, assignment, "");
         }
         return;
     }
     const char *from = job_format(l, SAY(l, " from %s", " с %s"), job_day(l, day));
     if (is_class) {
-        note(l, SECTION_ACCESS, post,
+        note(l, SECTION_ACCESS, assignment,
             job_format(l, SAY(l, "%s, and reads its diaries", "%s. Увидит дневники класса"), from));
     } else if (e->person->held != NULL) {
-        note(l, SECTION_CHANGED, post, from);
+        note(l, SECTION_CHANGED, assignment, from);
     }
     e->person->is_touched = true;
-    holdings_add_span(l, post->spans, (struct held_span){.of = post->of, .from = day});
-    struct held_span *span = &post->spans->at[post->spans->count - 1];
+    holdings_add_span(l, assignment->spans, (struct held_span){.of = assignment->of, .from = day});
+    struct held_span *span = &assignment->spans->at[assignment->spans->count - 1];
     if (!e->teaches) {
         close_by_leaving(e->person, span);
     }
-    end(l, post, span, true);
+    end(l, assignment, span, true);
 }
 
-static void plan_post(struct lists *l, const struct post *post)
+static void plan_assignment(struct lists *l, const struct assignment *assignment)
 {
-    const struct list_enrolment *e = post->e;
+    const struct list_enrolment *e = assignment->e;
     struct held_span *found = NULL;
-    for (size_t i = 0; i < post->spans->count; i++) {
-        struct held_span *span = &post->spans->at[i];
+    for (size_t i = 0; i < assignment->spans->count; i++) {
+        struct held_span *span = &assignment->spans->at[i];
         if ((span->to == 0 || e->begin <= span->to) &&
             (found == NULL || span->from == e->begin ||
                 (found->to != 0 && found->to < found->from))) {
             found = span;
         }
     }
-    if (found == NULL && (post->spans->count > 0 || !post->was_held)) {
-        begin(l, post);
+    if (found == NULL && (assignment->spans->count > 0 || !assignment->was_held)) {
+        begin(l, assignment);
         return;
     }
-    plan_stands(l, post->thing);
+    plan_stands(l, assignment->thing);
     if (found == NULL ||
-        (e->end == 0 && post->spans->at[post->spans->count - 1].to != 0 &&
-            !post->spans->at[post->spans->count - 1].has_left &&
-            post->spans->at[post->spans->count - 1].to < e->where->year->last_day)) {
-        note(l, SECTION_KEPT, post,
+        (e->end == 0 && assignment->spans->at[assignment->spans->count - 1].to != 0 &&
+            !assignment->spans->at[assignment->spans->count - 1].has_left &&
+            assignment->spans->at[assignment->spans->count - 1].to < e->where->year->last_day)) {
+        note(l, SECTION_KEPT, assignment,
             SAY(l, ": this was ended in the journal, and an import does not restore it",
                 ": в журнале это уже завершено, и список этого не возвращает"));
     } else {
-        end(l, post, found, false);
+        end(l, assignment, found, false);
     }
 }
 
@@ -189,7 +192,7 @@ static void close_held(const struct list_person *pupil, struct held_spans *spans
     }
 }
 
-void posts_plan(struct lists *l)
+void assignments_plan(struct lists *l)
 {
     MODEL_EACH (at, l, MODEL_ENROLMENTS, 0, 0) {
         const struct list_enrolment *e = at->thing;
@@ -197,27 +200,28 @@ void posts_plan(struct lists *l)
             (!e->teaches && (e->where->group == 0 || !pages_has_class(l, e->person, e->place)))) {
             continue;
         }
-        struct post post = {
+        struct assignment assignment = {
             e, EVENT_KIND(GROUP_JOINED), THING_GROUPS, e->where->group, NULL, false};
         if (e->teaches) {
-            post.kind = e->where->is_homeroom ? EVENT_KIND(CLASS_TEACHER_ASSIGNED)
-                                              : EVENT_KIND(TEACHING_ASSIGNED);
-            post.thing = e->where->is_homeroom ? THING_CLASSES : THING_PAGES;
-            post.of = e->where->id;
+            assignment.kind = e->where->is_homeroom ? EVENT_KIND(CLASS_TEACHER_ASSIGNED)
+                                                    : EVENT_KIND(TEACHING_ASSIGNED);
+            assignment.thing = e->where->is_homeroom ? THING_CLASSES : THING_PAGES;
+            assignment.of = e->where->id;
         }
-        const uint64_t a = e->teaches ? post.of : e->person->id;
-        const uint64_t b = e->teaches ? e->person->id : post.of;
-        const struct lookup_key key = LOOKUP_KEY(MODEL_POSTS + post.kind, a, b);
-        post.was_held = e->person->held != NULL && holdings_all(l, post.kind, a, b) != NULL;
-        post.spans = lookup_first(&l->school->lookup, key);
-        if (post.spans == NULL) {
-            post.spans = job_array(l, 1, sizeof *post.spans);
-            *post.spans = holdings_spans(l, post.kind, a, b);
+        const uint64_t a = e->teaches ? assignment.of : e->person->id;
+        const uint64_t b = e->teaches ? e->person->id : assignment.of;
+        const struct lookup_key key = LOOKUP_KEY(MODEL_ASSIGNMENTS + assignment.kind, a, b);
+        assignment.was_held =
+            e->person->held != NULL && holdings_all(l, assignment.kind, a, b) != NULL;
+        assignment.spans = lookup_first(&l->school->lookup, key);
+        if (assignment.spans == NULL) {
+            assignment.spans = job_array(l, 1, sizeof *assignment.spans);
+            *assignment.spans = holdings_spans(l, assignment.kind, a, b);
             if (!e->teaches) {
-                close_held(e->person, post.spans);
+                close_held(e->person, assignment.spans);
             }
-            lookup_add(l, &l->school->lookup, key, post.spans);
+            lookup_add(l, &l->school->lookup, key, assignment.spans);
         }
-        plan_post(l, &post);
+        plan_assignment(l, &assignment);
     }
 }
