@@ -27,7 +27,7 @@ OF_RIGHTS = re.compile(
     r"|HAS_POSTS|ERASED|CONVERSATION|ABOUT_ANOTHER)"
     r"|\b(rights|locks|protection|corrections|dismissals|blocks|guardians|conversations|imports)_\w+\("
     r"|LOCK_|ROLE|_may_|\bmay_|\b(actor|author|principal)\b"
-    r"|known_as_employed|lessons_(open|judge_time)|people_(rank|role)")
+    r"|known_as_employed|lessons_(open|validate_time)|people_(rank|role)")
 
 
 @dataclasses.dataclass
@@ -85,7 +85,7 @@ def split(tokens: list[Token], signs: set[str]) -> Iterator[tuple[str, list[Toke
 
 
 def is_refusal(tokens: list[Token]) -> bool:
-    return len(tokens) == 2 and tokens[0].text.startswith("judge_refuse")
+    return len(tokens) == 2 and tokens[0].text.startswith("validator_refuse")
 
 
 def find_removals(tokens: list[Token], returns_bool: bool) -> Iterator[tuple[list[Token], str]]:
@@ -136,7 +136,7 @@ def mark_rights(conditions: list[Condition], bodies: dict[str, str]) -> None:
         words = set() if marked.is_of_row else set(re.findall(r"\w+", marked.name.partition(": ")[2]))
         for other in conditions:
             variable = re.search(r"(\w+) =\s", other.statement)
-            is_asked = other.function in words and not re.search(r"judge_refuse|known_value", bodies[other.function])
+            is_asked = other.function in words and not re.search(r"validator_refuse|known_value", bodies[other.function])
             is_variable = other.function == marked.function and variable and variable[1] in words
             is_caller = f"{marked.function}(" in other.name and OF_RIGHTS.search(bodies[marked.function])
             if is_asked or is_variable or is_caller:
