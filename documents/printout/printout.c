@@ -26,8 +26,8 @@ enum {
 
 /* The file printout.css. */
 __asm__(".pushsection .rodata\n"
-        ".globl paper_css\n"
-        "paper_css: .incbin \"documents/printout/printout.css\"\n"
+        ".globl printout_css\n"
+        "printout_css: .incbin \"documents/printout/printout.css\"\n"
         ".byte 0\n"
         ".popsection\n");
 extern const char printout_css[];
