@@ -7,7 +7,7 @@
 #include "cli/repair/scrub_turn.h"
 #include "cli/watch/own_node.h"
 #include "cli/watch/survey.h"
-#include "journal/reads/shared/night.h"
+#include "journal/model/night.h"
 #include "rpc/cluster_health/machine_name.h"
 
 #include <inttypes.h>

@@ -1,5 +1,5 @@
 /* Files come to a school, and go. The events leave rows of files/file_rows.h, and no facts. When a
- * file has expired is no rule: the leader decides it (reads/shared/file_keeping.h). */
+ * file has expired is no rule: the leader decides it (model/file_keeping.h). */
 #include "journal/entry/kind.h"
 #include "journal/files/file_quota.h"
 #include "journal/rules/validator.h"

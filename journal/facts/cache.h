@@ -50,7 +50,7 @@ void cache_note_search(struct cache_rows *rows, struct bytes from, size_t prefix
 void cache_note_rows(struct cache_rows *rows, const struct cache_rows *more);
 
 enum cache_kind {
-    CACHE_SHEET = 1,    /* (page, first day, last day): reads/shared/diary_cache.h */
+    CACHE_SHEET = 1,    /* (page, first day, last day): model/diary_cache.h */
     CACHE_ENTRY_ID = 2, /* (index): the id of an entry, for references. */
     CACHE_WORKS = 3,    /* (page): the facts of its corrected works. */
     CACHE_RESULTS = 4,  /* (pupil, periods): means and final marks for a diary. */

@@ -252,7 +252,7 @@ struct fact {
             uint32_t due_day; /* Of homework alone. */
             union {
                 struct {
-                    /* Only such homework may announce a work (reads/shared/planned_works.h). */
+                    /* Only such homework may announce a work (model/planned_works.h). */
                     bool is_before_level_12 : 1;
                     uint32_t whole_offset : 31;
                 };

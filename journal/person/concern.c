@@ -2,9 +2,9 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/conversations.h"
+#include "journal/model/event_scope.h"
+#include "journal/model/pages.h"
 #include "journal/person/wording.h"
-#include "journal/reads/shared/event_scope.h"
-#include "journal/reads/shared/pages.h"
 #include "journal/rules/event_table.h"
 #include "journal/text_uses.h"
 #include "proto/codec/wire.h"

@@ -1,8 +1,8 @@
 #include "journal/person/heading.h"
 
 #include "journal/entry/kind.h"
+#include "journal/model/quote.h"
 #include "journal/person/item.h"
-#include "journal/reads/shared/quote.h"
 #include "journal/rules/retention.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #include "journal/person/said.h"
 
 #include "journal/entry/kind.h"
+#include "journal/model/recording.h"
 #include "journal/person/wording.h"
-#include "journal/reads/shared/recording.h"
 #include "journal/verdicts.h"
 #include "proto/codec/wire.h"
 

@@ -5,7 +5,7 @@
 #ifndef JOURNAL_PERSON_SAID_H
 #define JOURNAL_PERSON_SAID_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include "proto/codec/values.h"
 
 struct said {

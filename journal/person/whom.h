@@ -6,8 +6,8 @@
 
 #include "journal/facts/merges.h"
 #include "journal/facts/messages.h"
+#include "journal/model/source.h"
 #include "journal/person/said.h"
-#include "journal/reads/shared/source.h"
 
 struct whom_ids {
     uint64_t *at;

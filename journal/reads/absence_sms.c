@@ -2,7 +2,7 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
-#include "journal/reads/shared/pages.h"
+#include "journal/model/pages.h"
 
 struct absences {
     struct fact **at;

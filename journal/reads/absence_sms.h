@@ -4,7 +4,7 @@
 #ifndef JOURNAL_READS_ABSENCE_SMS_H
 #define JOURNAL_READS_ABSENCE_SMS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 /* Whether the fact says that a pupil was absent. Being late does not count. */
 bool absence_sms_covers(const struct fact *fact);

@@ -2,7 +2,7 @@
 #ifndef JOURNAL_READS_ACCESS_NOTES_H
 #define JOURNAL_READS_ACCESS_NOTES_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 enum { ACCESS_NOTES_DAYS = 30 };
 

@@ -4,7 +4,7 @@
 #ifndef JOURNAL_READS_CALLS_H
 #define JOURNAL_READS_CALLS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 #define READ(service, Method, method, ...) \
     int reads_##method(struct reading *reading, const void *request, void *reply);

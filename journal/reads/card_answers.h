@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_CARD_ANSWERS_H
 #define JOURNAL_READS_CARD_ANSWERS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* *out stays NULL if the protection is off, and is not to begin. */
 bool card_answers_protection(struct reading *reading, Zhurnal__V1__Protection **out);

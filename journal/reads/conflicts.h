@@ -5,7 +5,7 @@
 #ifndef JOURNAL_READS_CONFLICTS_H
 #define JOURNAL_READS_CONFLICTS_H
 
-#include "journal/reads/shared/whole_school.h"
+#include "journal/model/whole_school.h"
 
 /* Call whole_school_put_classes() first. False: no memory. */
 bool conflicts_answer(struct reading *reading, const struct whole_school *school,

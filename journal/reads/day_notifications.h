@@ -5,8 +5,8 @@
 #ifndef JOURNAL_READS_DAY_NOTIFICATIONS_H
 #define JOURNAL_READS_DAY_NOTIFICATIONS_H
 
+#include "journal/model/reading.h"
 #include "journal/reads/pupil_day.h"
-#include "journal/reads/shared/reading.h"
 
 /* The query is checked. */
 bool day_notifications_read(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,

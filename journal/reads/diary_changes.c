@@ -2,8 +2,8 @@
 
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
-#include "journal/reads/shared/lesson.h"
-#include "journal/reads/shared/planned_works.h"
+#include "journal/model/lesson.h"
+#include "journal/model/planned_works.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 

@@ -5,7 +5,7 @@
 #ifndef JOURNAL_READS_DIARY_CHANGES_H
 #define JOURNAL_READS_DIARY_CHANGES_H
 
-#include "journal/reads/shared/pages.h"
+#include "journal/model/pages.h"
 
 /* Sets the reply's `changes`. False: no memory. */
 bool diary_changes_read(struct source *source, uint64_t pupil, struct day_span days,

@@ -5,10 +5,10 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
+#include "journal/model/lesson.h"
+#include "journal/model/planned_works.h"
+#include "journal/model/schedule.h"
 #include "journal/reads/pupil_day.h"
-#include "journal/reads/shared/lesson.h"
-#include "journal/reads/shared/planned_works.h"
-#include "journal/reads/shared/schedule.h"
 #include "journal/rules/deadlines.h"
 #include "proto/feature_levels.h"
 

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_DIARY_HOURS_H
 #define JOURNAL_READS_DIARY_HOURS_H
 
-#include "journal/reads/shared/diary_line.h"
+#include "journal/model/diary_line.h"
 
 enum { DIARY_HOURS_DAYS_MAX = 366 };
 

@@ -1,6 +1,6 @@
 #include "journal/reads/diary_missed.h"
 
-#include "journal/reads/shared/excuses.h"
+#include "journal/model/excuses.h"
 
 static bool read_hours(struct source *source, const struct diary_lines *lines,
     const Zhurnal__V1__GetDiaryResponse *reply, Zhurnal__V1__MissedDay *missed)

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_DIARY_MISSED_H
 #define JOURNAL_READS_DIARY_MISSED_H
 
-#include "journal/reads/shared/diary_line.h"
+#include "journal/model/diary_line.h"
 
 /* Fills `missed_days`, and names the teachers of the missed hours if the reply has its hours.
  * lines: one for each of the reply's lessons, in their order, after diary_cache_read_line().

@@ -5,8 +5,8 @@
 #ifndef JOURNAL_READS_DIARY_WORKS_H
 #define JOURNAL_READS_DIARY_WORKS_H
 
-#include "journal/reads/shared/diary_line.h"
-#include "journal/reads/shared/planned_works.h"
+#include "journal/model/diary_line.h"
+#include "journal/model/planned_works.h"
 
 /* Puts each WorkPlanned into `due` of its day, and adds a line where the day has none. lines: one
  * for each of the reply's lessons, in their order. False: no memory. */

@@ -1,9 +1,9 @@
 /* GetControl: remarks with their answers, sign-offs and unlocks, page by page. */
 #include "journal/entry/kind.h"
+#include "journal/model/results.h"
+#include "journal/model/signed_page.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/renamed.h"
-#include "journal/reads/shared/results.h"
-#include "journal/reads/shared/signed_page.h"
 #include "journal/rules/locks.h"
 
 struct response {

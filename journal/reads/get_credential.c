@@ -2,9 +2,9 @@
 #include "base/mail_address.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/notifications.h"
+#include "journal/model/contacts.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
-#include "journal/reads/shared/contacts.h"
 
 enum { SAMPLES = 8 };
 

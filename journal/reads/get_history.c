@@ -1,12 +1,12 @@
 /* GetHistory: every value that a fact has had, the voided one too. */
 #include "journal/authored.h"
 #include "journal/entry/kind.h"
+#include "journal/model/addressees.h"
+#include "journal/model/event_scope.h"
+#include "journal/model/quote.h"
+#include "journal/model/recorded.h"
+#include "journal/model/recording.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/addressees.h"
-#include "journal/reads/shared/event_scope.h"
-#include "journal/reads/shared/quote.h"
-#include "journal/reads/shared/recorded.h"
-#include "journal/reads/shared/recording.h"
 #include "journal/verdicts.h"
 
 struct response {

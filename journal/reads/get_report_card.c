@@ -4,9 +4,9 @@
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/model/excuses.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
-#include "journal/reads/shared/excuses.h"
 #include "journal/rules/locks.h"
 #include "proto/words/name_order.h"
 

@@ -1,9 +1,9 @@
 /* GetSchool: what changes a few times a year, as the events said it. */
 #include "journal/entry/kind.h"
 #include "journal/facts/department.h"
+#include "journal/model/quote.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
-#include "journal/reads/shared/quote.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"

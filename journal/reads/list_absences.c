@@ -10,9 +10,9 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/model/pages.h"
+#include "journal/model/schedule.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/pages.h"
-#include "journal/reads/shared/schedule.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/lessons.h"
 

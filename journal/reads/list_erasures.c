@@ -3,9 +3,9 @@
 #include "journal/facts/blocks.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/merges.h"
+#include "journal/model/quote.h"
+#include "journal/model/recording.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/quote.h"
-#include "journal/reads/shared/recording.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/validator.h"
 

@@ -1,8 +1,8 @@
 /* ListFiles and GetFileUse: what the files of a school take. */
 #include "journal/files/file_quota.h"
+#include "journal/model/file_keeping.h"
+#include "journal/model/named_files.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/file_keeping.h"
-#include "journal/reads/shared/named_files.h"
 #include "journal/rules/deadlines.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 #include <zhurnal/v1/file.pb-c.h>

@@ -1,8 +1,8 @@
 /* ListOtherWorks: what the pupils of a page are to write in other subjects, so that their teacher
  * can choose a free day. */
 #include "journal/facts/people.h"
+#include "journal/model/planned_works.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/planned_works.h"
 
 #include <inttypes.h>
 

@@ -1,7 +1,7 @@
 /* ListPages: the pages of a teacher, a class or a pupil on one day. */
 #include "journal/facts/people.h"
+#include "journal/model/pages.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/pages.h"
 
 /* Which pages a teacher has is no secret to the office. */
 static bool may_read(const struct read_rights *access, const Zhurnal__V1__ListPagesRequest *request)

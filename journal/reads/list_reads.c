@@ -4,9 +4,9 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/model/pages.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/read_objects.h"
-#include "journal/reads/shared/pages.h"
 #include "journal/rules/deadlines.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 

@@ -5,7 +5,7 @@
 #ifndef JOURNAL_READS_LIST_READS_H
 #define JOURNAL_READS_LIST_READS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 #include <zhurnal/v1/reads.pb-c.h>
 

@@ -5,8 +5,8 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/facts/requests.h"
+#include "journal/model/recording.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/recording.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/legal_days.h"
 

@@ -1,8 +1,8 @@
 /* ListSchools: the id and the name of each school, and whether it is closed. */
 #include "journal/entry/kind.h"
 #include "journal/facts/department.h"
+#include "journal/model/quote.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/quote.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include <zhurnal/v1/cluster.pb-c.h>

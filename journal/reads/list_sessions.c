@@ -4,9 +4,9 @@
 #include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
+#include "journal/model/recording.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/session_events.h"
-#include "journal/reads/shared/recording.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 

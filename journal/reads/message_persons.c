@@ -4,8 +4,8 @@
 #include "journal/facts/conversations.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
-#include "journal/reads/shared/addressees.h"
-#include "journal/reads/shared/recorded.h"
+#include "journal/model/addressees.h"
+#include "journal/model/recorded.h"
 
 /* Roles by the generated names. */
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_MESSAGE_PERSONS_H
 #define JOURNAL_READS_MESSAGE_PERSONS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* Fills `pupils`: those whom the message names and the actor knows; of one to a class, the actor's
  * own children; of a pupil's letter, its author. */

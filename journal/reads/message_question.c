@@ -3,9 +3,9 @@
 #include "base/time_units.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/questions.h"
+#include "journal/model/addressees.h"
+#include "journal/model/recorded.h"
 #include "journal/reads/message_readers.h"
-#include "journal/reads/shared/addressees.h"
-#include "journal/reads/shared/recorded.h"
 #include "proto/words/collate.h"
 
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_MESSAGE_QUESTION_H
 #define JOURNAL_READS_MESSAGE_QUESTION_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* Whether the actor, as a guardian, can still give an answer that is missing. `fact` is any fact of
  * a MessageSent. */

@@ -4,7 +4,7 @@
 #define JOURNAL_READS_MESSAGE_READERS_H
 
 #include "journal/facts/guardians.h"
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* Fills `readers`, `closed` and `closed_links`, after `announcement` and `looks_on`. The actor
  * knows of the message by this fact. */

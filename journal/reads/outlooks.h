@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_OUTLOOKS_H
 #define JOURNAL_READS_OUTLOOKS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* From noon on, a digest takes the lessons of its day for over. */
 enum { OUTLOOKS_NOON_MS = 12 * 3600 * 1000 };

@@ -5,7 +5,7 @@
 #ifndef JOURNAL_READS_OVERDUE_NOTIFICATIONS_H
 #define JOURNAL_READS_OVERDUE_NOTIFICATIONS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 enum { OVERDUE_HOURS = 24 };
 

@@ -5,8 +5,8 @@
 #include "journal/entry/entry.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/notifications.h"
+#include "journal/model/recorded.h"
 #include "journal/reads/day_differences.h"
-#include "journal/reads/shared/recorded.h"
 #include "journal/rules/event_table.h"
 #include "proto/feature_levels.h"
 

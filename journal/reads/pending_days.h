@@ -4,7 +4,7 @@
 #ifndef JOURNAL_READS_PENDING_DAYS_H
 #define JOURNAL_READS_PENDING_DAYS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* The request's changed_days is NULL, or checked. */
 bool pending_days_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,

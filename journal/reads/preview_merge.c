@@ -7,8 +7,8 @@
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "journal/model/pages.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/pages.h"
 #include "journal/rules/records.h"
 
 #include <inttypes.h>

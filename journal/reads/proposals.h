@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_PROPOSALS_H
 #define JOURNAL_READS_PROPOSALS_H
 
-#include "journal/reads/shared/results.h"
+#include "journal/model/results.h"
 #include "journal/rules/overall.h"
 
 /* Leaves *to as it is if there is no mark. */

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_PUPIL_DAY_H
 #define JOURNAL_READS_PUPIL_DAY_H
 
-#include "journal/reads/shared/bells.h"
+#include "journal/model/bells.h"
 
 #define DAY_STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 

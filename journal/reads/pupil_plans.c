@@ -1,7 +1,7 @@
 #include "journal/reads/pupil_plans.h"
 
 #include "base/civil_day.h"
-#include "journal/reads/shared/schedule.h"
+#include "journal/model/schedule.h"
 
 #include <string.h>
 

@@ -6,8 +6,8 @@
 #ifndef JOURNAL_READS_PUPIL_PLANS_H
 #define JOURNAL_READS_PUPIL_PLANS_H
 
+#include "journal/model/pages.h"
 #include "journal/reads/pupil_day.h"
-#include "journal/reads/shared/pages.h"
 
 /* One day more than notices tell of: pending_days.c says why. */
 enum { PUPIL_PLANS_DAYS = DAY_NOTIFICATIONS_DAYS + 1 };

@@ -8,7 +8,7 @@
 #ifndef JOURNAL_READS_READ_OBJECTS_H
 #define JOURNAL_READS_READ_OBJECTS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 /* The numbers of zhurnal.v1.ReadObject. */
 enum read_object_kind {

@@ -1,7 +1,7 @@
 #include "journal/reads/renamed.h"
 
 #include "journal/entry/kind.h"
-#include "journal/reads/shared/pages.h"
+#include "journal/model/pages.h"
 
 #define OF(name) ZHURNAL__V1__RENAMED__OF_##name
 

@@ -5,7 +5,7 @@
 #ifndef JOURNAL_READS_RENAMED_H
 #define JOURNAL_READS_RENAMED_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 /* Fills lock->renamed. The lock has its index and its author already. False: no memory. */

@@ -4,7 +4,7 @@
 #ifndef JOURNAL_READS_ROSTER_MARKS_H
 #define JOURNAL_READS_ROSTER_MARKS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* Adds what a row of facts gives to the answer, and its share of the answer's limit to *size.
  * Returns false if there is no memory. kept_from is imports_kept_from(). */

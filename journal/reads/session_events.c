@@ -1,9 +1,9 @@
 #include "journal/reads/session_events.h"
 
 #include "journal/entry/kind.h"
-#include "journal/reads/shared/event_scope.h"
-#include "journal/reads/shared/pages.h"
-#include "journal/reads/shared/recorded.h"
+#include "journal/model/event_scope.h"
+#include "journal/model/pages.h"
+#include "journal/model/recorded.h"
 
 struct described_entry {
     struct reading *reading;

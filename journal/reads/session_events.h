@@ -3,7 +3,7 @@
 #define JOURNAL_READS_SESSION_EVENTS_H
 
 #include "journal/authored.h"
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 /* Adds the events of this entry of the person to the reply. Of an event that the actor may not
  * read it tells only the kind. False: no memory. */

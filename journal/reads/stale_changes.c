@@ -3,7 +3,7 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
-#include "journal/reads/shared/quote.h"
+#include "journal/model/quote.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/imports.h"
 

@@ -4,7 +4,7 @@
 #ifndef JOURNAL_READS_STALE_CHANGES_H
 #define JOURNAL_READS_STALE_CHANGES_H
 
-#include "journal/reads/shared/whole_school.h"
+#include "journal/model/whole_school.h"
 
 struct stale_changes {
     size_t max; /* The search ends when it has found so many. */

@@ -8,8 +8,8 @@
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/notifications.h"
+#include "journal/model/contacts.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/contacts.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 

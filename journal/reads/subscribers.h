@@ -2,7 +2,7 @@
 #ifndef JOURNAL_READS_SUBSCRIBERS_H
 #define JOURNAL_READS_SUBSCRIBERS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 #define HAS_TOPIC(topics, name) \
     (((topics) >> ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name & 1) != 0)

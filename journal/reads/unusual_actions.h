@@ -6,7 +6,7 @@
 #ifndef JOURNAL_READS_UNUSUAL_ACTIONS_H
 #define JOURNAL_READS_UNUSUAL_ACTIONS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include <zhurnal/v1/account.pb-c.h>
 
 #define UNUSUAL(name) ZHURNAL__V1__UNUSUAL_ACT__UNUSUAL_ACT_##name

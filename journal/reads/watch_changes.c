@@ -5,11 +5,11 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/facts/questions.h"
+#include "journal/model/addressees.h"
+#include "journal/model/event_scope.h"
+#include "journal/model/pages.h"
+#include "journal/model/recorded.h"
 #include "journal/reads/calls.h"
-#include "journal/reads/shared/addressees.h"
-#include "journal/reads/shared/event_scope.h"
-#include "journal/reads/shared/pages.h"
-#include "journal/reads/shared/recorded.h"
 
 /* Beyond these, reading all anew is cheaper than finding what has changed. */
 enum { SUMMED_ENTRIES_MAX = 1000, SUMMED_CHANGES_MAX = 500, SUMMED_BYTES_MAX = 8 << 20 };

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_WATCH_CHANGES_H
 #define JOURNAL_READS_WATCH_CHANGES_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 #include <zhurnal/v1/watch.pb-c.h>
 
 /* The changes of the entry at index, which has been applied; none for entries of other schools, and

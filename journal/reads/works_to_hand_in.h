@@ -3,7 +3,7 @@
 #ifndef JOURNAL_READS_WORKS_TO_HAND_IN_H
 #define JOURNAL_READS_WORKS_TO_HAND_IN_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
 /* A returned work waits in the diary for so long after its homework was given. */

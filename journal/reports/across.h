@@ -3,7 +3,7 @@
 #ifndef JOURNAL_REPORTS_ACROSS_H
 #define JOURNAL_REPORTS_ACROSS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include <zhurnal/v1/report.pb-c.h>
 
 struct report_table {

@@ -2,7 +2,7 @@
 #ifndef JOURNAL_REPORTS_DUE_TEXTS_H
 #define JOURNAL_REPORTS_DUE_TEXTS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 #include <sqlite3.h>
 

@@ -43,7 +43,7 @@ static int fail(int status, struct error *err)
 
 /* ---- records that are read again ---- */
 
-/* The kinds whose events reads/shared/schedule.h reads from the log. */
+/* The kinds whose events model/schedule.h reads from the log. */
 static bool is_read_again(const Zhurnal__V1__Event *event)
 {
     return event->kind_case == KIND(TIMETABLE_SET) || event->kind_case == KIND(CALENDAR_DAY_SET) ||

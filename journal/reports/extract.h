@@ -12,7 +12,7 @@
 #ifndef JOURNAL_REPORTS_EXTRACT_H
 #define JOURNAL_REPORTS_EXTRACT_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 struct extract {
     struct journal journal;

@@ -11,7 +11,7 @@
 #ifndef JOURNAL_REPORTS_FILL_H
 #define JOURNAL_REPORTS_FILL_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include "journal/reports/rows.h"
 #include "journal/reports/sample.h"
 #include "journal/rules/verdict.h"

@@ -3,8 +3,8 @@
 #include "base/civil_day.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
-#include "journal/reads/shared/pages.h"
-#include "journal/reads/shared/schedule.h"
+#include "journal/model/pages.h"
+#include "journal/model/schedule.h"
 #include "journal/reports/catalogue.h"
 #include "journal/reports/fill_private.h"
 

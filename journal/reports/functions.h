@@ -21,19 +21,19 @@
  *     lesson_is_overdue(page, day, teacher, at_ms)  whether the lesson's limit has passed by then,
  *                                                   with its extensions
  *
- * Whether a later extension covers an event, reads/shared/extensions.c says:
+ * Whether a later extension covers an event, model/extensions.c says:
  *
  *     is_extended(kind, is_of_written_work, is_late, page, actor, day, recorded, due)
  *
- * Whether a written work is checked, reads/shared/work_checking.h says:
+ * Whether a written work is checked, model/work_checking.h says:
  *
  *     checked_day(lesson, work)  the day on which the checking ended; NULL: it has not
  *
- * Which works are announced, reads/shared/planned_works.h says:
+ * Which works are announced, model/planned_works.h says:
  *
  *     planned_works(page, from, to)  in JSON: [[day, slot, "Диктант", title], …]
  *
- * What the timetable plans before any change, reads/shared/schedule.h says:
+ * What the timetable plans before any change, model/schedule.h says:
  *
  *     timetable_days(page, from, to)  in JSON, the day of each lesson. A day off of single classes
  *                                     keeps its lessons here
@@ -61,7 +61,7 @@
  *     unusual_act(id, person)  the zhurnal.v1.UnusualAct of this event about the person, or NULL
  *     name_at(person, entry)   the name as it stood at that index
  *
- * What a signature is about, reads/shared/signed_page.h says:
+ * What a signature is about, model/signed_page.h says:
  *
  *     is_in_period(page, period)         whether the page is to be signed for the period
  *     changes_page(entry, page, period)  whether the entry has changed what the page says then
@@ -77,11 +77,11 @@
  *     is_mark_due(period, grade, subject)  false where rules/half_years.h skips the quarter
  *
  * Names and texts stand in the log alone. For one that is blocked or erased, name() and text() give
- * a placeholder (reads/shared/source.h). */
+ * a placeholder (model/source.h). */
 #ifndef JOURNAL_REPORTS_FUNCTIONS_H
 #define JOURNAL_REPORTS_FUNCTIONS_H
 
-#include "journal/reads/shared/bells.h"
+#include "journal/model/bells.h"
 #include "journal/reports/pupil_means.h"
 #include "journal/reports/time_functions.h"
 

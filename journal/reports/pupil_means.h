@@ -3,7 +3,7 @@
 #ifndef JOURNAL_REPORTS_PUPIL_MEANS_H
 #define JOURNAL_REPORTS_PUPIL_MEANS_H
 
-#include "journal/reads/shared/results.h"
+#include "journal/model/results.h"
 
 struct pupil_means {
     const struct source *of_query;

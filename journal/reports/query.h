@@ -5,7 +5,7 @@
 #ifndef JOURNAL_REPORTS_QUERY_H
 #define JOURNAL_REPORTS_QUERY_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include "journal/reports/catalogue.h"
 
 enum {

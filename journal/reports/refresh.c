@@ -1,7 +1,7 @@
 #include "journal/reports/refresh.h"
 
 #include "base/version.h"
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 #include "journal/reports/catalogue.h"
 #include "journal/reports/sample_fill.h"
 #include "journal/reports/table_files.h"

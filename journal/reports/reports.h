@@ -9,7 +9,7 @@
 #ifndef JOURNAL_REPORTS_REPORTS_H
 #define JOURNAL_REPORTS_REPORTS_H
 
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 #include "journal/reports/query.h"
 
 /* Checks the rights and the arguments, reads the log into the school's tables, at most one piece of

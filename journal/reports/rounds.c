@@ -1,6 +1,6 @@
 #include "journal/reports/rounds.h"
 
-#include "journal/reads/shared/night.h"
+#include "journal/model/night.h"
 #include "journal/reports/refresh.h"
 #include "journal/reports/table_files.h"
 #include "storage/crash_note.h"

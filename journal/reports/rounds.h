@@ -13,7 +13,7 @@
 #ifndef JOURNAL_REPORTS_ROUNDS_H
 #define JOURNAL_REPORTS_ROUNDS_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 /* The work takes this share of the time of one thread: the larger one in a calm first round. */
 enum { ROUNDS_NIGHT_PERCENT = 10, ROUNDS_FIRST_PERCENT = 50 };

@@ -10,7 +10,7 @@
 #ifndef JOURNAL_REPORTS_SAMPLE_H
 #define JOURNAL_REPORTS_SAMPLE_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 enum { SAMPLE_MONTHS = 2 };
 

@@ -1,8 +1,8 @@
 #include "journal/reports/signed_changes.h"
 
 #include "journal/facts/merges.h"
-#include "journal/reads/shared/results.h"
-#include "journal/reads/shared/signed_page.h"
+#include "journal/model/results.h"
+#include "journal/model/signed_page.h"
 #include "journal/rules/locks.h"
 
 /* The school as of one index. A report may ask thousands of times, so each call of a function has

@@ -3,7 +3,7 @@
 #ifndef JOURNAL_REPORTS_SIGNED_CHANGES_H
 #define JOURNAL_REPORTS_SIGNED_CHANGES_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 
 #include <sqlite3.h>
 

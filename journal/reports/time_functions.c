@@ -1,6 +1,6 @@
 #include "journal/reports/time_functions.h"
 
-#include "journal/reads/shared/pages.h"
+#include "journal/model/pages.h"
 #include "proto/feature_levels.h"
 
 enum { KEPT_BYTES = 2 << 20 };

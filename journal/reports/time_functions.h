@@ -3,7 +3,7 @@
 #ifndef JOURNAL_REPORTS_TIME_FUNCTIONS_H
 #define JOURNAL_REPORTS_TIME_FUNCTIONS_H
 
-#include "journal/reads/shared/schedule.h"
+#include "journal/model/schedule.h"
 
 #include <sqlite3.h>
 

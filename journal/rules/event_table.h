@@ -136,7 +136,7 @@ enum event_after_signing {
 };
 
 /* What a fact is about. GetHistory and WatchChanges decide by it who may read the event
- * (reads/shared/event_scope.h). With no field set, everybody in the school may. */
+ * (model/event_scope.h). With no field set, everybody in the school may. */
 struct event_scope {
     uint64_t page;   /* 0: none. */
     uint64_t lesson; /* In place of `page`: the page on which this lesson was held last. */

@@ -1,6 +1,6 @@
 /* GetFile and SaveBackupFile: read this node's copy, check its hash, and send it in pieces. If the
  * copy is missing or damaged, the file comes from another member. */
-#include "journal/reads/shared/attachments.h"
+#include "journal/model/attachments.h"
 #include "node/files/files_private.h"
 #include "node/service/access.h"
 #include <zhurnal/v1/backup.pb-c.h>

@@ -3,7 +3,7 @@
 #include "base/file_type.h"
 #include "base/integer.h"
 #include "journal/files/file_quota.h"
-#include "journal/reads/shared/attachments.h"
+#include "journal/model/attachments.h"
 #include "journal/rules/event_table.h"
 #include "node/files/files_private.h"
 #include "node/service/access.h"

@@ -14,7 +14,7 @@
 #include "base/wall_clock.h"
 #include "journal/coverage.h"
 #include "journal/facts/epochs.h"
-#include "journal/reads/shared/file_keeping.h"
+#include "journal/model/file_keeping.h"
 #include "journal/rules/deadlines.h"
 #include "node/files/files_private.h"
 #include "proto/feature_levels.h"

@@ -3,7 +3,7 @@
 #define NODE_SERVICE_BACKUP_H
 
 #include "journal/hash_check.h"
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include "node/service/service.h"
 #include "storage/backup.h"
 

@@ -1,7 +1,7 @@
 #include "base/time_units.h"
 #include "base/version.h"
 #include "base/wall_clock.h"
-#include "journal/reads/shared/night.h"
+#include "journal/model/night.h"
 #include "node/common/backup_findings.h"
 #include "node/service/cluster_signed_settings.h"
 #include "node/service/epoch.h"

@@ -11,8 +11,8 @@
 #ifndef NODE_SERVICE_READ_H
 #define NODE_SERVICE_READ_H
 
+#include "journal/model/reading.h"
 #include "journal/reads/read_objects.h"
-#include "journal/reads/shared/reading.h"
 #include "node/service/fresh.h"
 #include "node/service/service.h"
 #include "proto/codec/values.h"

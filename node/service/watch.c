@@ -1,7 +1,7 @@
 /* WatchChanges tells a front end what to read again. It looks at each entry of its school once that
  * has been applied, sends what the actor may know of it, and sleeps until the school has another.
  * WatchSchool only says that there is one. Its caller then asks ListChanges who hears of it. */
-#include "journal/reads/shared/recorded.h"
+#include "journal/model/recorded.h"
 #include "journal/reads/watch_changes.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"

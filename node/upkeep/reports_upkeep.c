@@ -1,7 +1,7 @@
 #include "node/upkeep/reports_upkeep.h"
 
 #include "base/steady_clock.h"
-#include "journal/reads/shared/night.h"
+#include "journal/model/night.h"
 #include "journal/scan.h"
 #include "node/service/read.h"
 

@@ -2,9 +2,9 @@
  * cover a new row by themselves, and a failure says which field of which row is wrong. */
 #include "journal/coverage.h"
 #include "journal/entry/kind.h"
+#include "journal/model/recorded.h"
 #include "journal/reads/list_reads.h"
 #include "journal/reads/read_objects.h"
-#include "journal/reads/shared/recorded.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/values.h"
 #include "tests/lib/environment.h"

@@ -1,8 +1,8 @@
 /* Files in homework, as the log knows them: who uploads and reads, the quota, and how long a file
  * is needed. Seeded histories are compared with a model that keeps plain lists. */
 #include "base/civil_day.h"
-#include "journal/reads/shared/attachments.h"
-#include "journal/reads/shared/file_keeping.h"
+#include "journal/model/attachments.h"
+#include "journal/model/file_keeping.h"
 #include "proto/feature_levels.h"
 #include "tests/lib/random.h"
 #include "tests/lib/rules_fixture.h"

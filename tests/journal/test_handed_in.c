@@ -2,11 +2,11 @@
  * what becomes of a work, how long its photos are kept, and the quota. */
 #include "journal/facts/handed_in.h"
 #include "journal/files/file_quota.h"
+#include "journal/model/attachments.h"
+#include "journal/model/file_keeping.h"
 #include "journal/person/export_person.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/read_objects.h"
-#include "journal/reads/shared/attachments.h"
-#include "journal/reads/shared/file_keeping.h"
 #include "proto/codec/json.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/photos_fixture.h"

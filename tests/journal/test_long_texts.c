@@ -1,7 +1,7 @@
 /* No stored text can close a list. The ledger of these tests makes the texts that it records huge.
  */
 #include "journal/entry/kind.h"
-#include "journal/reads/shared/long_texts.h"
+#include "journal/model/long_texts.h"
 #include "journal/reports/catalogue.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/guard.h"

@@ -5,8 +5,8 @@
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
 #include "base/civil_day.h"
-#include "journal/reads/shared/addressees.h"
-#include "journal/reads/shared/recorded.h"
+#include "journal/model/addressees.h"
+#include "journal/model/recorded.h"
 #include "journal/reads/watch_changes.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/every_request.h"

@@ -1,9 +1,9 @@
 /* Questions to families: who answers, which answer holds, the places, and who learns what. */
 #include "journal/facts/questions.h"
+#include "journal/model/addressees.h"
+#include "journal/model/recorded.h"
 #include "journal/person/export_person.h"
 #include "journal/reads/read_objects.h"
-#include "journal/reads/shared/addressees.h"
-#include "journal/reads/shared/recorded.h"
 #include "journal/reads/watch_changes.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/random.h"

@@ -1,6 +1,6 @@
 /* The tables of reports stay on the disk: when they are used again, and when they are not. */
 #include "base/buffer.h"
-#include "journal/reads/shared/night.h"
+#include "journal/model/night.h"
 #include "journal/reports/checked_pages.h"
 #include "journal/reports/fill.h"
 #include "journal/reports/refresh.h"

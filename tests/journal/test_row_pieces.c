@@ -5,7 +5,7 @@
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
 #include "base/file.h"
 #include "journal/entry/kind.h"
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 #include "journal/reports/checked_pages.h"
 #include "journal/reports/query.h"
 #include "journal/reports/refresh.h"

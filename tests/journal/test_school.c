@@ -1,5 +1,5 @@
 /* Days of a lifelike school: every page shows what was entered, no more and no less. */
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 

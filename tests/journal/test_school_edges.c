@@ -1,6 +1,6 @@
 /* The edges of the rules, through the journal: what must be accepted is, and the pages of the
  * largest class and of the smallest are read right. */
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/school/school_edges.h"
 #include "tests/lib/test.h"

@@ -1,5 +1,5 @@
 /* Where answers take their texts from. */
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 

@@ -3,8 +3,8 @@
 #include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/facts/row.h"
-#include "journal/reads/shared/quote.h"
-#include "journal/reads/shared/results.h"
+#include "journal/model/quote.h"
+#include "journal/model/results.h"
 #include "proto/codec/guard.h"
 
 #include <stdio.h>

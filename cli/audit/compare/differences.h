@@ -4,7 +4,7 @@
 #ifndef CLI_AUDIT_COMPARE_DIFFERENCES_H
 #define CLI_AUDIT_COMPARE_DIFFERENCES_H
 
-#include "journal/reads/shared/source.h"
+#include "journal/model/source.h"
 #include "journal/row_piece.h"
 #include "proto/words/words.h"
 

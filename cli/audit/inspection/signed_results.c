@@ -2,7 +2,7 @@
 
 #include "base/memory_text.h"
 #include "cli/audit/inspection/lines.h"
-#include "journal/reads/shared/reading.h"
+#include "journal/model/reading.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

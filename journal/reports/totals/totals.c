@@ -4,7 +4,7 @@
 #include "base/time_units.h"
 #include "journal/entry/kind.h"
 #include "journal/facts/department.h"
-#include "journal/reads/shared/quote.h"
+#include "journal/model/quote.h"
 #include "journal/reports/totals/school_name.h"
 #include "journal/reports/totals/totals_reply.h"
 #include "journal/rules/closing.h"

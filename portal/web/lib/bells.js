@@ -1,4 +1,4 @@
-// In which shift a class learns on a day, and by which bells. This follows journal/reads/shared/bells.c. A lesson that the
+// In which shift a class learns on a day, and by which bells. This follows journal/model/bells.c. A lesson that the
 // node gives has its minutes already, so only drafts and the bells themselves need it.
 import {weekday} from './dates.js';
 import {school} from './me.js';

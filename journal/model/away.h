@@ -1,0 +1,18 @@
+/* Who is away, and who can take the lessons: GetTimetable for the office's morning.
+ *
+ * Threads: the source's. */
+#ifndef JOURNAL_MODEL_AWAY_H
+#define JOURNAL_MODEL_AWAY_H
+
+#include "journal/model/whole_school.h"
+
+/* Adds the absences and the free teachers to the timetable of the whole school. If `away` is asked
+ * for, only the lessons of those who are away stay. False: no memory. */
+bool away_answer(const struct whole_school *school, const Zhurnal__V1__GetTimetableRequest *asked,
+    Zhurnal__V1__GetTimetableResponse *reply);
+
+/* Adds the substitutions that the office may take back if this teacher returns early. */
+bool away_add_substitutions(struct source *source, uint64_t teacher, uint32_t from_day,
+    Zhurnal__V1__GetTimetableResponse *reply);
+
+#endif

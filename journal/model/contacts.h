@@ -1,0 +1,20 @@
+/* A person's contacts, which a block ends: his telephone, password or code, subscriptions, and the
+ * addresses of his calendars. If the block is voided, they hold again.
+ *
+ * Threads: those of the source's transactions. Failures are the transactions'. */
+#ifndef JOURNAL_MODEL_CONTACTS_H
+#define JOURNAL_MODEL_CONTACTS_H
+
+#include "journal/model/source.h"
+#include <zhurnal/v1/journal.pb-c.h>
+
+/* The fact is of a CredentialSet, a SubscriptionSet or a CalendarAddressSet. */
+bool contacts_is_hidden(struct source *source, const struct fact *fact);
+
+/* When the password or code of this CredentialSet expires, or has expired. 0: never. */
+int64_t contacts_expiry(struct source *source, const struct fact *credential, uint32_t today);
+
+/* Sets `phone` and `phone_state`. The caller checks the right to them. False: no memory. */
+bool contacts_read_phone(struct source *source, Zhurnal__V1__Person *person);
+
+#endif

@@ -1,0 +1,23 @@
+/* A pupil's academic debts (задолженности) and missing marks in a school year. No event records a
+ * debt: it follows from the final marks and their corrections.
+ *
+ * Threads: the source's. */
+#ifndef JOURNAL_MODEL_DEBTS_H
+#define JOURNAL_MODEL_DEBTS_H
+
+#include "journal/model/results.h"
+
+struct debts_year {
+    struct reading *reading;
+    const struct fact *opened; /* Its SchoolYearOpened. */
+    const struct fact *closed; /* Its YearClosed, or NULL. */
+    uint32_t changed_marks; /* debts_add() counts the marks that differ from those at `closed`. */
+};
+
+/* Both need `pupil` and `grade` of the row, and return false where there is no memory. */
+/* Fills `debts`. With own_pages, it leaves out those on pages that the actor may not read. */
+bool debts_add(struct debts_year *year, Zhurnal__V1__PupilYear *row, bool own_pages);
+/* Fills `missing`. */
+bool debts_add_missing(const struct debts_year *year, Zhurnal__V1__PupilYear *row);
+
+#endif

@@ -1,0 +1,20 @@
+/* What a fact is about, and so who may read it. GetHistory and WatchChanges ask it of any event.
+ * Threads: the source's. */
+#ifndef JOURNAL_MODEL_EVENT_SCOPE_H
+#define JOURNAL_MODEL_EVENT_SCOPE_H
+
+#include "journal/model/reading.h"
+#include "journal/rules/event_table.h"
+
+/* The scope that the row of the fact's kind gives, with `page` filled in from `lesson`. */
+struct event_scope event_scope_fact(struct source *source, const struct fact *fact);
+
+/* Whether the actor may read the event itself. */
+bool event_scope_may_read(
+    struct reading *reading, const struct fact *fact, const struct event_scope *scope);
+
+/* Whether the pupil was on the page of the fact on its day, and homework by name is his too. */
+bool event_scope_has_pupil(struct source *source, const struct fact *fact,
+    const struct event_scope *scope, uint64_t pupil);
+
+#endif

@@ -1,0 +1,13 @@
+/* What school and family have said about a pupil's absence on a day. Threads: the source's. */
+#ifndef JOURNAL_MODEL_EXCUSES_H
+#define JOURNAL_MODEL_EXCUSES_H
+
+#include "journal/model/source.h"
+
+/* The AbsenceReason of the newest AbsenceExcused for that day, as in the reports. 0: none holds. */
+uint8_t excuses_reason(struct source *source, uint64_t pupil, uint32_t day);
+
+/* Whether this person has told the school by an AbsenceReported, or (0) anybody of the family. */
+bool excuses_is_reported(struct source *source, uint64_t pupil, uint32_t day, uint64_t author);
+
+#endif

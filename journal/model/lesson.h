@@ -1,0 +1,59 @@
+/* One lesson with all that was recorded at it, for pages and diaries. Threads: the source's. */
+#ifndef JOURNAL_MODEL_LESSON_H
+#define JOURNAL_MODEL_LESSON_H
+
+#include "journal/model/source.h"
+#include <zhurnal/v1/page.pb-c.h>
+
+/* held is the lesson's LessonHeld, opened the PageOpened of its page. pupil: only what concerns
+ * this pupil; 0: everything. NULL: no memory. */
+Zhurnal__V1__PageLesson *reading_lesson(
+    struct source *source, const struct fact *held, const struct fact *opened, uint64_t pupil);
+
+struct voided_marks {
+    Zhurnal__V1__VoidedMark **at;
+    size_t n_at;
+};
+/* Adds the lesson's marks that were taken back. pupil is as above. False: no memory. */
+bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson, uint64_t pupil,
+    struct voided_marks *list);
+
+/* Whether the roll call of the lesson, an AttendanceTaken, speaks of the pupil: he was on the page
+ * when it was recorded. If his enrolment was dated back later, nobody said whether he was there. */
+bool reading_was_called(
+    struct source *source, const struct fact *opened, const struct fact *roll, uint64_t pupil);
+
+/* Homework, as pages and diaries show it. NULL: no memory. */
+Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct fact *fact);
+/* The WorkSet for the photos of this homework. NULL: it wants none, or the work was voided. */
+const struct fact *reading_work_of(struct source *source, const struct fact *homework);
+/* Leaves out the names of all pupils but this one: they are not for his family. False: it is given
+ * to others by name, and not to him. pupil 0: all may know. */
+bool reading_homework_narrow(Zhurnal__V1__PageHomework *homework, uint64_t pupil);
+
+/* How much a mark on this page counts: its work may have got another weight since. */
+uint32_t reading_weight(struct source *source, uint64_t page, const struct fact *mark);
+
+/* ---- extensions.c ---- */
+
+/* Whether a DeadlineExtended covers an event that was recorded before it. Such an event keeps its
+ * verdict, but pages and reports do not count it as late. Both ask here. */
+
+/* An event with the verdict GRACE or LATE. */
+struct extensions_event {
+    uint32_t kind;
+    bool is_of_written_work; /* Of a mark: it is for a work that is no answer at the lesson. */
+    bool is_late;
+    uint64_t page, author;
+    uint32_t day, recorded_day;
+    uint32_t
+        limit_day; /* Of the verdict's due_at_ms. A midnight belongs to the day that it ends. */
+};
+
+bool extensions_cover(struct source *source, const struct extensions_event *event);
+
+/* The same for a fact of a lesson on this page, with any verdict. row: the lesson's facts. */
+bool extensions_cover_fact(
+    struct source *source, uint64_t page, struct fact_list row, const struct fact *fact);
+
+#endif

@@ -1,0 +1,26 @@
+/* When a lesson takes place. The number of its bell does not say that: each shift, and some
+ * classes, have bells of their own. Pure; any thread. */
+#ifndef JOURNAL_MODEL_LESSON_TIME_H
+#define JOURNAL_MODEL_LESSON_TIME_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct lesson_time {
+    uint32_t slot;
+    uint32_t shift;                  /* From 1. */
+    uint32_t from_minute, to_minute; /* Both are 0 if it has no bell. */
+    /* Its minutes are those of other classes and probably wrong, or its bells end before it. */
+    bool lacks_own_bells;
+};
+
+/* Whether two lessons of one day are held at once: they are of one shift, and share more than half
+ * of the shorter one. Neighbouring lessons by different bells overlap by some minutes, and are not
+ * together. Lessons of one teacher and one kind of subject that are together are one paid hour. */
+bool lesson_time_is_together(struct lesson_time a, struct lesson_time b);
+
+/* Whether two lessons of one day share any minute, so that nobody can be at both. Where the minutes
+ * of one are not known, only the same bell of the same shift counts. */
+bool lesson_time_overlaps(struct lesson_time a, struct lesson_time b);
+
+#endif

@@ -1,0 +1,19 @@
+/* Shortens long texts, for answers that are too large with them: see reading_fit().
+ *
+ * A shortened text has at most `most` bytes: whole letters, and then WORDS_SHORTENED. What is
+ * returned lives in the arena. NULL: no memory. Threads: any. */
+#ifndef JOURNAL_MODEL_LONG_TEXTS_H
+#define JOURNAL_MODEL_LONG_TEXTS_H
+
+#include "base/arena.h"
+#include "base/bytes.h"
+
+/* A copy of the text, shortened if it has more than `most` bytes. */
+char *long_texts_shorten(struct arena *arena, struct bytes text, size_t most);
+
+/* As guard_decode(), but each long text is shortened first. So the whole text takes no room in the
+ * arena. The message must be one that the guard has let pass before. */
+ProtobufCMessage *long_texts_decode(
+    const ProtobufCMessageDescriptor *type, struct bytes encoded, size_t most, struct arena *arena);
+
+#endif

@@ -1,0 +1,31 @@
+/* What one event says about a file that it names. The event is a homework, a handed-in work or a
+ * message. `row` is the row of its fact, as file_rows_each_naming() gives it.
+ *
+ * A hash alone gives no right, because everybody who has seen a homework knows its hashes. So a
+ * homework *has* a file only if its author has uploaded the bytes, or it corrects a homework that
+ * had the file. A head's deletion takes the file from all homework before it. For the other two
+ * events the validator has checked the upload, and any deletion takes the file for good.
+ *
+ * Threads: those of the source's transactions. Failures are the transactions'. */
+#ifndef JOURNAL_MODEL_NAMED_FILES_H
+#define JOURNAL_MODEL_NAMED_FILES_H
+
+#include "journal/files/file_rows.h"
+#include "journal/model/source.h"
+
+/* Whether the event has the file. That of homework may have expired all the same. */
+bool named_files_has(struct facts *facts, const struct file_state *state, struct fact_list row,
+    const struct fact *fact);
+/* The same, as if the file had never been deleted. */
+bool named_files_had(struct facts *facts, const uint8_t sha256[SHA256_SIZE], struct fact_list row,
+    const struct fact *fact);
+
+/* Whether a block hides the file in this event, or an act takes it. */
+Zhurnal__V1__TextState named_files_state(
+    struct source *source, const struct fact *fact, const uint8_t sha256[SHA256_SIZE]);
+
+/* What the event calls the file; "" if that cannot be read. In the arena. */
+char *named_files_name(
+    struct source *source, const struct fact *fact, const uint8_t sha256[SHA256_SIZE]);
+
+#endif

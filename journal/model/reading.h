@@ -1,0 +1,114 @@
+/* One read call at work: where its answer comes from, and what the caller may see.
+ *
+ * Each call is a function of this form, in a file of its own. It fills the reply, which is empty
+ * but for `index`, and returns STATUS_OK or what reading_refuse() and its like return. What it
+ * allocates lives in the source's arena.
+ *
+ *     int reads_get_diary(struct reading *reading, const void *request, void *reply);
+ *
+ * Threads: any one, over read transactions. */
+#ifndef JOURNAL_MODEL_READING_H
+#define JOURNAL_MODEL_READING_H
+
+#include "journal/entry/ranges.h"
+#include "journal/model/read_rights.h"
+#include "journal/model/source.h"
+
+enum {
+    READING_REPLY_MAX = 3 << 20,         /* Encoded. An answer that has a continuation ends here. */
+    READING_MESSAGE_MAX = (4 << 20) - 1, /* No answer is larger: stock clients take no more. */
+    READING_TEXT_MAX = 80000,       /* Bytes of a text in an answer that was too large, at first. */
+    READING_ARENA_LIMIT = 64 << 20, /* What an arena for one answer must have. */
+    READING_LAST_DAY = 99990101,    /* Of days that are open; none is so late. */
+};
+static_assert((int)RANGES_LAST_DAY < (int)READING_LAST_DAY, "reads take each day of an event");
+
+struct reading {
+    struct source source;
+    struct facts now; /* What rights follow from, where the source is of the past. */
+    struct read_rights access;
+    struct error *err;
+    bool with_push; /* The caller knows subscriptions by push (subscribers.h). */
+    size_t listed;  /* Private: the bytes that reading_has_room() has counted. */
+};
+
+typedef int (*reading_cb)(struct reading *reading, const void *request, void *reply);
+
+struct reading_call {
+    reading_cb reading;
+    const ProtobufCMessageDescriptor *reply;
+};
+
+/* The request may have the fields `school`, `actor` and `as_of_index`; the reply has `index`.
+ * *reply is in the arena, whose limit is READING_ARENA_LIMIT. It borrows from the log: encode it
+ * before the reader's transactions end.
+ *
+ * STATUS_DENIED, STATUS_NOT_FOUND, STATUS_INVALID, STATUS_TOO_LARGE, STATUS_NO_MEMORY or a
+ * transaction's. */
+int reading_answer(const struct journal_reader *reader, const struct reading_call *call,
+    const ProtobufCMessage *request, struct arena *arena, const ProtobufCMessage **reply,
+    struct error *err);
+
+/* Makes an answer in the arena, and sets *size to its encoded size. */
+typedef int (*reading_attempt_cb)(const struct journal_reader *reader, void *arg, size_t *size);
+/* No stored text may close a call. So while the answer is too large for a message or for the arena,
+ * this makes it anew, each time with shorter texts. Returns the status of the last attempt, or
+ * STATUS_TOO_LARGE. reading_answer() does this by itself. */
+int reading_fit(const struct journal_reader *reader, struct arena *arena,
+    reading_attempt_cb attempt, void *arg, struct error *err);
+
+/* What reading_answer() begins with, for calls that answer in pieces: makes the source and the
+ * rights for this request. */
+void reading_begin(struct reading *reading, const struct journal_reader *reader,
+    const ProtobufCMessage *request, struct arena *arena, struct error *err);
+
+/* As the questions of read_rights.h with the same endings, for each id that is this person in the
+ * answer. As of a past index it may hold the records of an id that is another child's again. */
+bool reading_may_read_person(
+    struct reading *reading, enum read_rights_thing thing, uint64_t person);
+bool reading_may_read_private(struct reading *reading, uint64_t person);
+bool reading_may_read_phone(struct reading *reading, uint64_t person);
+
+/* ---- for the calls; each returns its status ---- */
+
+/* The journal does not let the actor read this. Says nothing about whether it exists. */
+int reading_refuse(struct reading *reading);
+int reading_no_memory(struct reading *reading);
+/* From … to, both inclusive; 0 is open, and becomes the first or last day of all. */
+struct day_span {
+    uint32_t from, to;
+};
+int reading_check_days(struct reading *reading, struct day_span *days);
+/* The days of both; from is after to where there are none. */
+static inline struct day_span day_span_common(struct day_span a, struct day_span b)
+{
+    return (struct day_span){
+        .from = a.from > b.from ? a.from : b.from, .to = a.to < b.to ? a.to : b.to};
+}
+
+/* Whether `a` is nearer to today than `b`, of years or periods: the one that began last, or, where
+ * none has begun, the first; of those that begin on one day, the shorter. */
+bool reading_is_nearer(const struct reading *reading, struct day_span a, struct day_span b);
+
+/* The SchoolYearOpened with this id, or STATUS_NOT_FOUND. For id 0 it is today's year, or NULL in a
+ * school that has none. */
+int reading_find_year(struct reading *reading, uint64_t id, const struct fact **year);
+
+/* For a list with a continuation: whether the answer has room for this item after those that were
+ * asked about before. The first one always has. */
+bool reading_has_room(struct reading *reading, const ProtobufCMessage *item);
+
+/* Ends an answer after a whole day where a message may hold no more. */
+struct reading_cut {
+    const ProtobufCMessage *reply;
+    size_t size;       /* Of the reply so far, encoded; 0: not counted yet, since it is small. */
+    uint32_t next_day; /* The first day that did not fit; 0: all is there. */
+    size_t day_start;  /* Private: how many lessons stood before the day that is being read. */
+    uint32_t day;
+};
+/* Lesson is the last of *count in the reply, and of this day. Takes away the whole day if it does
+ * not fit, unless it is the first. Lessons come by day. */
+void reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t day,
+    const ProtobufCMessage *lesson, size_t *count);
+
+#endif

@@ -1,0 +1,129 @@
+/* The lessons of a page on a day: those that its timetable plans, what the office has changed about
+ * them, who is to hold them, and until when they are to be recorded. Whatever shows a lesson copies
+ * it from schedule_resolve(), and derives nothing.
+ *
+ * Threads: the source's. Functions that return bool return false where there is no memory. */
+#ifndef JOURNAL_MODEL_SCHEDULE_H
+#define JOURNAL_MODEL_SCHEDULE_H
+
+#include "journal/model/bells.h"
+
+struct schedule {
+    struct source *source;
+    struct bells *bells;
+    const struct fact *opened; /* The page's PageOpened. */
+    /* 0, or the pupil whose lessons these are. From feature level 13 on, a day off or a distance
+     * day of his class also holds for him in a group that is shared with another class. */
+    uint64_t pupil;
+    /* Private: the TimetableSet that was read last, because the next day mostly has the same. */
+    const struct fact *set;
+    const Zhurnal__V1__Event *set_event;
+};
+
+struct schedule_lesson {
+    uint32_t day, slot;
+    bool is_planned;   /* The timetable has it, or it was moved here. */
+    bool is_cancelled; /* It was cancelled, or moved away from here. */
+    bool is_replaced;  /* A substitute teaches another subject. schedule_find_holders() sets it. */
+    uint64_t held;     /* The id of its LessonHeld; 0: it is not recorded. */
+    const Zhurnal__V1__TimetableHour *hour; /* NULL: the timetable has nothing at this bell. */
+    const struct fact *room_change;         /* The newest LessonRoomSet, or NULL. */
+    /* The cancellations, moves and substitutions that concern it. */
+    const struct fact **changes;
+    size_t n_changes;
+};
+
+struct schedule_day {
+    struct schedule_lesson **at; /* By slot. */
+    size_t n_at;
+};
+
+/* Only what the timetable and the calendar plan, in no order. */
+bool schedule_read_timetable(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
+/* Every bell of the day at which the page has a lesson that is planned, cancelled or held. From
+ * feature level 13 on, a day off also ends the lessons that had been moved to that day. */
+bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
+/* *lesson is NULL if the page has nothing at this bell. */
+bool schedule_read_slot(
+    struct schedule *s, uint32_t day, uint32_t slot, struct schedule_lesson **lesson);
+
+struct schedule_moves {
+    uint32_t from_day, from_slot; /* 0: no lesson was moved here. */
+    uint32_t to_day, to_slot;     /* 0: it was not moved away. */
+};
+
+/* Who holds the lesson for one teacher of the page: he himself, his substitute, or the substitute's
+ * own. */
+struct schedule_holder {
+    uint64_t person;
+    uint64_t teacher;                /* Of the page: he himself, or the one whom he replaces. */
+    const struct fact *page;         /* On which he writes: a substitute may bring his own. */
+    const struct fact *substitution; /* NULL: he is the page's own teacher. */
+    size_t n_changes;                /* Of the lesson, up to his substitution. */
+};
+
+struct schedule_holders {
+    struct schedule_holder **at; /* One for each teacher of the page. */
+    size_t n_at;
+};
+
+/* Call it once for a lesson, because it adds the substitutions to the lesson's changes. */
+bool schedule_find_holders(
+    struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders);
+
+/* Whether the page's own subject is taught in this lesson. One that is not recorded yet counts.
+ * Below feature level 13 a replaced lesson counts too. Call schedule_find_holders() first. */
+bool schedule_takes_place(struct schedule *schedule, const struct schedule_lesson *lesson);
+/* The first lesson of the day that takes place; NULL: none does. It finds the holders itself. */
+bool schedule_find_first(struct schedule *schedule, const struct schedule_day *lessons,
+    const struct schedule_lesson **first);
+/* Of a day on which no lesson of the page takes place: whether the homework or work of this entry
+ * was meant for one. Otherwise the teacher has chosen a day without a lesson. Below feature level
+ * 13 it is always false. */
+bool schedule_has_lost_lesson(
+    struct schedule *schedule, uint32_t day, uint64_t index, bool *has_lost);
+/* Whether a timetable with any hours holds for the page on that day. */
+bool schedule_has_timetable(struct schedule *schedule, uint32_t day);
+
+/* The lesson as it will be. */
+struct schedule_resolved {
+    struct schedule_holders holders;
+    const struct schedule_holder *substitute; /* The first holder who is one, or NULL. */
+    const struct fact *page; /* Whose subject is taught: a substitute may bring his own. */
+    struct lesson_time time;
+    char *room;                     /* "": it has none. */
+    char *usual_room;               /* "" unless room_change has replaced it. */
+    const struct fact *room_change; /* NULL: it is in its usual room. */
+    Zhurnal__V1__RemoteDay *remote; /* NULL: it is held at school. */
+    struct schedule_moves moves;
+};
+
+/* It calls schedule_find_holders(). */
+bool schedule_resolve(
+    struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_resolved *resolved);
+
+/* The time alone, of any lesson of the page. */
+bool schedule_find_time(
+    struct schedule *schedule, uint32_t day, uint32_t slot, struct lesson_time *time);
+
+/* Who recorded this lesson first, whoever has corrected it since. */
+uint64_t schedule_recorder(struct source *source, uint64_t lesson);
+
+/* A substitute who holds another subject records it on that subject's page. From feature level 12
+ * on a list of lessons has it only where the replaced lesson stood. So this sets `held` to 0 if the
+ * lesson is such a record. */
+bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesson *lesson);
+
+/* Something that a holder has yet to record for a lesson. */
+struct schedule_duty {
+    uint32_t kind; /* Of the event. */
+    uint32_t day, slot;
+    uint64_t person;
+    const struct fact *page; /* On which he writes. */
+    bool is_substitute;
+};
+
+/* From when on the event is late, as the rules would judge it at now_ms. */
+int64_t schedule_due_at_ms(struct facts *facts, const struct schedule_duty *duty, int64_t now_ms);
+
+#endif

@@ -1,0 +1,29 @@
+/* What a signature is about, and whether it still holds.
+ *
+ * In a period a page says who was on it and on which of the period's days, what was recorded at
+ * its lessons, and the results of the pupils who stayed to the end. A pupil's own page also says
+ * the days of his individual plans. Names, teachers and the plan of topics are no part of that: a
+ * paper keeps them as they were signed (documents/printout/signed_state.c). A text counts by the
+ * event that holds it, so an erasure changes nothing.
+ *
+ * The page is read twice and compared. So no event has to say what it changes, and logs of every
+ * feature level are covered. Threads: the source's. */
+#ifndef JOURNAL_MODEL_SIGNED_PAGE_H
+#define JOURNAL_MODEL_SIGNED_PAGE_H
+
+#include "journal/model/source.h"
+
+/* Whether the page says something else in the source than it did at that index. opened and period
+ * are the source's PageOpened and PeriodDefined. It takes nothing from the source's arena, so one
+ * answer can ask for all pages of a school. False: no memory. */
+bool signed_page_differs(const struct source *source, const struct fact *opened,
+    const struct fact *period, uint64_t index, bool *differs);
+
+/* Whether the page is listed, signed and printed for this period of its year. From feature level 12
+ * on, a pupil's own page is left out of a quarter, trimester or half-year in which the pupil has no
+ * plan and the page has nothing recorded. The year has every page, because YearClosed demands that
+ * all are signed. */
+bool signed_page_is_in_period(
+    struct source *source, const struct fact *opened, const struct fact *period);
+
+#endif
