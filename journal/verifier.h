@@ -14,7 +14,7 @@
 #ifndef JOURNAL_VERIFIER_H
 #define JOURNAL_VERIFIER_H
 
-#include "journal/erased_check.h"
+#include "journal/erasure/erased_check.h"
 #include "journal/files/file_rows.h"
 #include "journal/journal.h"
 

@@ -1,5 +1,5 @@
 /* How the head blocks personal texts, and erases them. facts/blocks.h says where the facts stand,
- * and journal/coverage.h which texts they cover. */
+ * and journal/erasure/coverage.h which texts they cover. */
 #include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/clock_resets.h"

@@ -1,5 +1,5 @@
 /* Where blocks of personal texts, and the acts that erase them, stand among the facts.
- * journal/coverage.h says which texts they cover.
+ * journal/erasure/coverage.h says which texts they cover.
  *
  * A block has one fact for each id that its person had when it was recorded, in the row of that id.
  * So a later merge, or the void of one, never changes what it covers. A block without a person

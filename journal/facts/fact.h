@@ -435,7 +435,7 @@ struct fact {
             uint8_t categories; /* Bits: 1 << zhurnal.v1.TextCategory. */
             uint8_t fact_count; /* How many facts the event has. 0 in all but its first. */
             bool has_entry_id;
-            bool is_of_level_12; /* Or later: see journal/text_uses.h. */
+            bool is_of_level_12; /* Or later: see journal/erasure/text_uses.h. */
         } block;
         /* DataRequested, RequestAnswered. */
         struct {

@@ -1,9 +1,9 @@
 #include "journal/model/source.h"
 
-#include "journal/coverage.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
+#include "journal/erasure/coverage.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/entries.h"
 #include "journal/facts/merges.h"

@@ -2,7 +2,8 @@
  *
  * Names and comments are taken from the log at each read, so that an erasure there is an erasure
  * everywhere. This is the only place where a read gets such a text, and it gives none that a block
- * or an act covers (journal/coverage.h). So an answer is the same before and after the scrub.
+ * or an act covers (journal/erasure/coverage.h). So an answer is the same before and after the
+ * scrub.
  *
  * All that is returned lives in the arena. A function that returns a pointer returns NULL where
  * there is no memory. Failures of the transactions stay there; whoever answers asks source_status()
@@ -12,7 +13,7 @@
 #ifndef JOURNAL_MODEL_SOURCE_H
 #define JOURNAL_MODEL_SOURCE_H
 
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "journal/facts/tally.h"
 #include "journal/journal.h"
 #include <zhurnal/v1/page.pb-c.h>

@@ -1,12 +1,12 @@
 #include "journal/person/concern.h"
 
 #include "journal/entry/kind.h"
+#include "journal/erasure/text_uses.h"
 #include "journal/facts/conversations.h"
 #include "journal/model/event_scope.h"
 #include "journal/model/pages.h"
 #include "journal/person/wording.h"
 #include "journal/rules/event_table.h"
-#include "journal/text_uses.h"
 #include "proto/codec/wire.h"
 
 #define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name

@@ -1,7 +1,7 @@
 /* CountTexts: how many texts a block covers. No table lists texts by person, so it goes through all
  * entries of the school that have texts. */
-#include "journal/coverage.h"
 #include "journal/entry/kind.h"
+#include "journal/erasure/coverage.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/merges.h"
 #include "journal/model/recording.h"

@@ -1,13 +1,13 @@
 #include "journal/reports/due_texts.h"
 
 #include "base/civil_day.h"
-#include "journal/coverage.h"
 #include "journal/entry/entry.h"
+#include "journal/erasure/coverage.h"
+#include "journal/erasure/text_uses.h"
 #include "journal/facts/merges.h"
 #include "journal/reports/schema.h"
 #include "journal/rules/presence.h"
 #include "journal/rules/retention.h"
-#include "journal/text_uses.h"
 #include "proto/codec/wire.h"
 
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name

@@ -113,8 +113,9 @@ struct event_persons {
     uint8_t first, second;
 };
 
-/* Whose personal texts an event holds (journal/text_uses.h). The reason of its correction is such a
- * text too. A note is always also about the subject that the client has given to its part. */
+/* Whose personal texts an event holds (journal/erasure/text_uses.h). The reason of its correction
+ * is such a text too. A note is always also about the subject that the client has given to its
+ * part. */
 enum event_texts {
     TEXTS_OF_NOBODY = 1,
     TEXTS_OF_PERSON, /* Its field `pupil` or `person`. Without one, as TEXTS_OF_PAGE. */

@@ -2,7 +2,7 @@
  * index. A scrub that fails keeps no node from starting. */
 #include "base/steady_clock.h"
 #include "base/systemd.h"
-#include "journal/scrub.h"
+#include "journal/erasure/scrub.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
 #include "node/threads/apply.h"

@@ -5,7 +5,7 @@
 #ifndef NODE_ERASURE_COPIED_LOG_H
 #define NODE_ERASURE_COPIED_LOG_H
 
-#include "journal/scrub.h"
+#include "journal/erasure/scrub.h"
 #include "node/service/service.h"
 
 /* Set is_pending at first if the node is new, and the rest to zeros. */

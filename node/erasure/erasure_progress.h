@@ -8,7 +8,7 @@
 #ifndef NODE_ERASURE_ERASURE_PROGRESS_H
 #define NODE_ERASURE_ERASURE_PROGRESS_H
 
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "node/erasure/kept_copies.h"
 #include "node/service/service.h"
 

@@ -12,7 +12,7 @@
  * No step begins unless this node is up to date. */
 #include "base/time_units.h"
 #include "base/wall_clock.h"
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "journal/facts/epochs.h"
 #include "journal/model/file_keeping.h"
 #include "journal/rules/deadlines.h"

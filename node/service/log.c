@@ -1,6 +1,6 @@
 /* Replay sends the log in pieces. The next piece is read when the client has taken the last one. So
  * a replay holds at most one piece in memory, and none while it waits for new entries. */
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "journal/school_entries.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"

@@ -1,7 +1,7 @@
 /* Which texts a block or an act covers. In all stories part 1 has the subject ANNA, whomever its
  * event is about. */
 #include "base/base64.h"
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 

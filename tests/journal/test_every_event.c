@@ -1,7 +1,7 @@
 /* The promises that hold for every event and every read call. The tests walk both tables, so they
  * cover a new row by themselves, and a failure says which field of which row is wrong. */
-#include "journal/coverage.h"
 #include "journal/entry/kind.h"
+#include "journal/erasure/coverage.h"
 #include "journal/model/recorded.h"
 #include "journal/reads/list_reads.h"
 #include "journal/reads/read_objects.h"

@@ -1,6 +1,6 @@
 /* What a block or an act covers is in no answer and in no report, and an answer is the same before
  * and after the scrub. Two pupils, a mother and a teacher have left the school. */
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "journal/model/attachments.h"
 #include "journal/model/file_keeping.h"
 #include "journal/person/export_person.h"

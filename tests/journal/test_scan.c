@@ -4,7 +4,7 @@
  *   ZHURNAL_VIEWS_FAULTS=n  how many random faults
  *   ZHURNAL_VIEWS_SEED=n    the seed of the first; each further one has the next */
 #include "base/integer.h"
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "journal/hash_check.h"
 #include "journal/scan.h"
 #include "storage/bad_page.h"

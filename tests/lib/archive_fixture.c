@@ -1,6 +1,6 @@
 #include "tests/lib/archive_fixture.h"
 
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "proto/codec/encode.h"
 #include "proto/proof/tree_leaf.h"
 #include "proto/words/words.h"

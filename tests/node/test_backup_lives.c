@@ -3,8 +3,8 @@
  * that predicts. ZHURNAL_BACKUP_FIRST=n  the first seed, 1 by default ZHURNAL_BACKUP_LIVES=n  how
  * many lives */
 #include "base/time_units.h"
+#include "journal/erasure/scrub.h"
 #include "journal/facts/blocks.h"
-#include "journal/scrub.h"
 #include "storage/chain/backup_name.h"
 #include "storage/log_scrub.h"
 #include "tests/lib/backup_fixture.h"

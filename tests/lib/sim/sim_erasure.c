@@ -1,7 +1,7 @@
 #include "tests/lib/sim/sim_erasure.h"
 
 #include "base/integer.h"
-#include "journal/scrub.h"
+#include "journal/erasure/scrub.h"
 #include "node/threads/apply.h"
 #include "storage/log_scrub.h"
 #include "tests/lib/sim/sim_views.h"

@@ -1,4 +1,4 @@
-#include "journal/text_uses.h"
+#include "journal/erasure/text_uses.h"
 
 #include "journal/entry/form.h"
 #include "journal/entry/kind.h"

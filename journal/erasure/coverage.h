@@ -15,8 +15,8 @@
  *
  * Threads: those of the facts' transaction. Failures are the transaction's, and after a failure the
  * answer means nothing. */
-#ifndef JOURNAL_COVERAGE_H
-#define JOURNAL_COVERAGE_H
+#ifndef JOURNAL_ERASURE_COVERAGE_H
+#define JOURNAL_ERASURE_COVERAGE_H
 
 #include "journal/journal.h"
 

@@ -1,6 +1,6 @@
-#include "journal/erased_check.h"
+#include "journal/erasure/erased_check.h"
 
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "proto/proof/erased.h"
 #include "proto/proof/tree_leaf.h"
 

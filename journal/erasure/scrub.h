@@ -2,8 +2,8 @@
  * in a copy of it (storage/log_scrub.h). node/erasure/README.md says how and why.
  *
  * Threads: the one that writes the log. Nothing else may use the log or write the views. */
-#ifndef JOURNAL_SCRUB_H
-#define JOURNAL_SCRUB_H
+#ifndef JOURNAL_ERASURE_SCRUB_H
+#define JOURNAL_ERASURE_SCRUB_H
 
 #include "journal/journal.h"
 

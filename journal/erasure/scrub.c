@@ -1,6 +1,6 @@
-#include "journal/scrub.h"
+#include "journal/erasure/scrub.h"
 
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/erased.h"
 #include "storage/log_scrub.h"

@@ -1,11 +1,11 @@
-#include "journal/coverage.h"
+#include "journal/erasure/coverage.h"
 
 #include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
+#include "journal/erasure/text_uses.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/levels.h"
-#include "journal/text_uses.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
 

@@ -6,8 +6,8 @@
  * checked when the journal has applied the whole log. The file holds no personal text.
  *
  * Threads: one. */
-#ifndef JOURNAL_ERASED_CHECK_H
-#define JOURNAL_ERASED_CHECK_H
+#ifndef JOURNAL_ERASURE_ERASED_CHECK_H
+#define JOURNAL_ERASURE_ERASED_CHECK_H
 
 #include "base/buffer.h"
 #include "journal/journal.h"

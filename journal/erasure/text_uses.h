@@ -2,8 +2,8 @@
  * coverage.h decides by it, so what it says of a released event must never change.
  *
  * Threads: those of the facts' transaction. Failures are the transaction's. */
-#ifndef JOURNAL_TEXT_USES_H
-#define JOURNAL_TEXT_USES_H
+#ifndef JOURNAL_ERASURE_TEXT_USES_H
+#define JOURNAL_ERASURE_TEXT_USES_H
 
 #include "journal/journal.h"
 
