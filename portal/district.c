@@ -5,9 +5,9 @@
 #include "base/wall_clock.h"
 #include "portal/notifications/mailbox.h"
 #include "rpc/client.h"
-#include "rpc/cluster_health/health_result.h"
-#include "rpc/signed_settings/exchange.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/health/health_result.h"
+#include "rpc/cluster/signed_settings/exchange.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdio.h>

@@ -11,8 +11,8 @@
 #include "portal/notifications/courier.h"
 #include "portal/site.h"
 #include "proto/credentials/card_entry.h"
-#include "rpc/signed_settings/settings.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <signal.h>

@@ -6,7 +6,7 @@
 
 #include "portal/common/config.h"
 #include "portal/probe_fetch.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 #include <stdio.h>
 

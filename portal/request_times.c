@@ -1,7 +1,7 @@
 #include "portal/request_times.h"
 
 #include "base/time_units.h"
-#include "rpc/cluster_health/slow_screens.h"
+#include "rpc/cluster/health/slow_screens.h"
 
 #include <string.h>
 

@@ -14,7 +14,7 @@
 #include "portal/portal.h"
 #include "portal/routes.h"
 #include "portal/site_routes.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <inttypes.h>

@@ -10,7 +10,7 @@
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "proto/codec/json.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 #include <zhurnal/v1/journal.pb-c.h>
 #include <zhurnal/v1/reads.pb-c.h>
 

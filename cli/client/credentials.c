@@ -2,8 +2,8 @@
 
 #include "base/time_text.h"
 #include "cli/common/say.h"
-#include "rpc/signed_settings/settings.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <dirent.h>
 #include <errno.h>

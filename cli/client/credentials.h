@@ -3,7 +3,7 @@
 #define CLI_CLIENT_CREDENTIALS_H
 
 #include "cli/common/command.h"
-#include "rpc/signed_settings/settings_tls.h"
+#include "rpc/cluster/signed_settings/settings_tls.h"
 
 enum { CREDENTIALS_WARNING_SIZE = CLI_PATH_SIZE + 128 };
 

@@ -2,8 +2,8 @@
 
 #include "base/wall_clock.h"
 #include "cli/client/revoked_nodes.h"
-#include "rpc/signed_settings/exchange.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/exchange.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 #include "storage/members.h"
 
 #include <stdio.h>

@@ -12,7 +12,7 @@
 #define CLI_CLIENT_DISTRICT_SETTINGS_H
 
 #include "cli/client/session.h"
-#include "rpc/signed_settings/settings_sign.h"
+#include "rpc/cluster/signed_settings/settings_sign.h"
 
 struct district_settings {
     struct signed_settings *settings;

@@ -9,7 +9,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/common/text_buffer.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 #include "storage/backup.h"
 #include "storage/files/backup_copies.h"
 #include "storage/members.h"

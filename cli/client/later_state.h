@@ -12,7 +12,7 @@
 
 #include "base/uuid.h"
 #include "cli/common/command.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 #include <jansson.h>
 

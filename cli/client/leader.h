@@ -6,7 +6,7 @@
 #define CLI_CLIENT_LEADER_H
 
 #include "cli/client/session.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 
 struct leader_search {
     struct context context; /* A copy, to which addresses of members are added. */

@@ -1,6 +1,6 @@
 #include "cli/client/sealed_settings.h"
 
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <stdio.h>
 #include <unistd.h>

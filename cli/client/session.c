@@ -6,7 +6,7 @@
 #include "base/node_name.h"
 #include "base/time_units.h"
 #include "cli/client/revoked_nodes.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 
 #include <errno.h>
 #include <inttypes.h>

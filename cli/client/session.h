@@ -5,7 +5,7 @@
 #define CLI_CLIENT_SESSION_H
 
 #include "cli/client/credentials.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 

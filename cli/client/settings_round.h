@@ -7,7 +7,7 @@
 
 #include "cli/client/district_settings.h"
 #include "cli/client/leader.h"
-#include "rpc/cluster_health/served.h"
+#include "rpc/cluster/health/served.h"
 
 /* It must not move. */
 struct settings_round {

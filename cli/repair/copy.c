@@ -13,8 +13,8 @@
 #include "cli/setup/slip_guard.h"
 #include "cli/watch/own_node.h"
 #include "rpc/certs/copy_identity.h"
-#include "rpc/cluster_health/health_copies.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/health/health_copies.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <time.h>

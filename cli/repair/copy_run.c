@@ -9,7 +9,7 @@
 #include "cli/repair/backup.h"
 #include "cli/repair/copy.h"
 #include "proto/codec/name_text.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 #include "storage/chain/backup_catalogue.h"
 #include "storage/chain/backup_retention.h"
 #include "storage/files/backup_copies.h"

@@ -14,8 +14,8 @@
 #include "cli/repair/stopped.h"
 #include "cli/watch/own_node.h"
 #include "journal/entry/entry.h"
-#include "rpc/cluster_health/machine_name.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/health/machine_name.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <inttypes.h>

@@ -8,7 +8,7 @@
 #include "cli/watch/own_node.h"
 #include "cli/watch/survey.h"
 #include "journal/model/night.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 
 #include <inttypes.h>
 #include <spawn.h>

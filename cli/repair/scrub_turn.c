@@ -1,6 +1,6 @@
 #include "cli/repair/scrub_turn.h"
 
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 
 /* A decision falls within a third of a turn, and clocks differ by at most a sixth. So half a turn
  * is left for the node to stop before the next member looks at it. */

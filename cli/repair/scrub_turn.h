@@ -8,7 +8,7 @@
 #define CLI_REPAIR_SCRUB_TURN_H
 
 #include "base/status.h"
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 
 /* One round of answers to Status. */
 struct scrub_view {

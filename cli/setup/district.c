@@ -5,7 +5,7 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "cli/common/options.h"
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 
 #include <errno.h>
 #include <fcntl.h>

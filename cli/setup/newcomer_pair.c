@@ -6,7 +6,7 @@
 #include "cli/setup/old_copy.h"
 #include "cli/setup/pairing/sub_name.h"
 #include "proto/codec/guard.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <assert.h>
 #include <inttypes.h>

@@ -4,7 +4,7 @@
 #include "cli/setup/former_members.h"
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
-#include "rpc/cluster_health/served.h"
+#include "rpc/cluster/health/served.h"
 
 #include <inttypes.h>
 

@@ -8,8 +8,8 @@
 #include "cli/setup/member.h"
 #include "cli/setup/shared_name.h"
 #include "cli/setup/slip_guard.h"
-#include "rpc/cluster_health/served.h"
-#include "rpc/signed_settings/settings_sign.h"
+#include "rpc/cluster/health/served.h"
+#include "rpc/cluster/signed_settings/settings_sign.h"
 
 #include <inttypes.h>
 #include <stdio.h>

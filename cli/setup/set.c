@@ -8,8 +8,8 @@
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"
 #include "proto/credentials/channel_setting.h"
-#include "rpc/cluster_health/health.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/health/health.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <stdio.h>
 

@@ -12,7 +12,7 @@
 #include "cli/setup/shared_name.h"
 #include "cli/setup/slip_guard.h"
 #include "cli/setup/takeover.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 #include "storage/members.h"
 
 #include <jansson.h>

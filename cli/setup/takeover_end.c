@@ -6,7 +6,7 @@
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
 #include "rpc/certs/copy_identity.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #include "cli/common/set_aside.h"
 #include "cli/setup/school.h"
 #include "cli/setup/takeover.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -10,8 +10,8 @@
 #include "cli/common/text.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
-#include "rpc/cluster_health/erasure.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/erasure.h"
+#include "rpc/cluster/health/machine_name.h"
 #include <zhurnal/v1/erasure_lists.pb-c.h>
 
 #include <jansson.h>

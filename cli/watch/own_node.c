@@ -2,7 +2,7 @@
 
 #include "base/config/ini.h"
 #include "base/endpoint.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <errno.h>
 #include <stdio.h>

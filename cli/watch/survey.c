@@ -5,7 +5,7 @@
 #include "base/time_units.h"
 #include "cli/common/text.h"
 #include "cli/watch/own_node.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <time.h>
 

@@ -3,7 +3,7 @@
 #define CLI_WATCH_SURVEY_H
 
 #include "cli/client/session.h"
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 
 #include <stdio.h>
 

@@ -4,7 +4,7 @@
 #include "base/wall_clock.h"
 #include "node/access_log/readers_private.h"
 #include "node/common/logline.h"
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* zhurnald --check: looks at the files that the configuration names. It takes no lock, writes
  * nothing and opens no port, so the node may be running. */
 #include "node/daemon/daemon_private.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

@@ -25,8 +25,8 @@
 #include "node/upkeep/time_file.h"
 #include "node/upkeep/views_check.h"
 #include "node/upkeep/views_flush.h"
+#include "rpc/cluster/signed_settings/settings_tls.h"
 #include "rpc/health_service.h"
-#include "rpc/signed_settings/settings_tls.h"
 
 enum {
     DAEMON_ADDRESS_SIZE = 256,

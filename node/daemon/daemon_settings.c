@@ -1,7 +1,7 @@
 /* The settings of the cluster, as a node takes them up. */
 #include "base/links.h"
 #include "node/daemon/daemon_private.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

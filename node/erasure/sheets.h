@@ -9,7 +9,7 @@
 #define NODE_ERASURE_SHEETS_H
 
 #include "base/arena.h"
-#include "rpc/cluster_health/erasure.h"
+#include "rpc/cluster/health/erasure.h"
 #include <zhurnal/v1/erasure_lists.pb-c.h>
 
 struct sheets_facts {

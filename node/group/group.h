@@ -21,7 +21,7 @@
 #include "node/consensus/driver.h"
 #include "node/group/clock.h"
 #include "node/threads/apply.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 struct group;
 struct trusted_time;

@@ -1,5 +1,5 @@
 /* Orders and the log: the group takes those that it applies, and its leader records those that the
- * log lacks. rpc/signed_settings/README.md has the rules. */
+ * log lacks. rpc/cluster/signed_settings/README.md has the rules. */
 #include "base/array.h"
 #include "base/integer.h"
 #include "journal/facts/setting_entries.h"

@@ -6,7 +6,7 @@
 #ifndef NODE_SERVICE_CALLERS_H
 #define NODE_SERVICE_CALLERS_H
 
-#include "rpc/signed_settings/signed_setting.h"
+#include "rpc/cluster/signed_settings/signed_setting.h"
 
 enum {
     CALLERS_MAX = 512, /* Then the one that has been away for the longest time is forgotten. */

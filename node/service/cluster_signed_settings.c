@@ -2,9 +2,9 @@
 
 #include "base/time_units.h"
 #include "rpc/certs/copy_identity.h"
-#include "rpc/cluster_health/health.h"
-#include "rpc/cluster_health/machine_name.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/health/health.h"
+#include "rpc/cluster/health/machine_name.h"
+#include "rpc/cluster/signed_settings/settings.h"
 #include "storage/members.h"
 
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* ClusterService.ExchangeOrders: takes the caller's orders, and gives him those that he lacks. */
 #include "base/wall_clock.h"
 #include "node/service/service.h"
-#include "rpc/signed_settings/exchange.h"
+#include "rpc/cluster/signed_settings/exchange.h"
 
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
 
 #include "base/version.h"
 #include "journal/scan.h"
-#include "rpc/cluster_health/served.h"
+#include "rpc/cluster/health/served.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -38,8 +38,8 @@
 #include "node/service/statements.h"
 #include "node/service/write_queue.h"
 #include "node/threads/pool.h"
+#include "rpc/cluster/signed_settings/alert_board.h"
 #include "rpc/server.h"
-#include "rpc/signed_settings/alert_board.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <assert.h>

@@ -4,7 +4,7 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "node/common/logline.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <stdio.h>
 #include <sys/stat.h>

@@ -10,7 +10,7 @@
 #include "base/directory.h"
 #include "node/service/callers.h"
 #include "node/threads/pool.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 /* Waits until the set is saved as it is now, or until that has failed. The memory is the caller's.
  */

@@ -13,7 +13,7 @@
 #include "base/arena.h"
 #include "base/directory.h"
 #include "proto/proof/alarm.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 #include <sys/queue.h>
 

@@ -3,7 +3,7 @@
 #include "base/links.h"
 #include "base/wall_clock.h"
 #include "proto/codec/guard.h"
-#include "rpc/cluster_health/health_result.h"
+#include "rpc/cluster/health/health_result.h"
 
 #include <stdio.h>
 #include <stdlib.h>

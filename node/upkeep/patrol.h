@@ -12,7 +12,7 @@
 #define NODE_UPKEEP_PATROL_H
 
 #include "node/service/service.h"
-#include "rpc/signed_settings/exchange.h"
+#include "rpc/cluster/signed_settings/exchange.h"
 
 /* The calls to one member. Private. */
 struct patrol_visit {

@@ -3,8 +3,8 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/signed_settings/settings_file.h"
-#include "rpc/signed_settings/settings_tls.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_tls.h"
 
 #include <stdio.h>
 #include <stdlib.h>

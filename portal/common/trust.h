@@ -1,6 +1,6 @@
 /* The portal's certificate and key, and the orders of the cluster's authority
- * (rpc/signed_settings/). They say which schools the portal serves, with which certificates, and
- * whose cookies it takes.
+ * (rpc/cluster/signed_settings/). They say which schools the portal serves, with which
+ * certificates, and whose cookies it takes.
  *
  * Threads: the loop's. */
 #ifndef PORTAL_COMMON_TRUST_H
@@ -8,7 +8,7 @@
 
 #include "portal/common/contacts.h"
 #include "rpc/certs/signer.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 enum { TRUST_ISSUER_SIZE = 16 }; /* A portal is named by the start of its public key's SHA-256. */
 

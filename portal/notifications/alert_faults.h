@@ -3,7 +3,7 @@
 #ifndef PORTAL_NOTIFICATIONS_ALERT_FAULTS_H
 #define PORTAL_NOTIFICATIONS_ALERT_FAULTS_H
 
-#include "rpc/signed_settings/alert_record.h"
+#include "rpc/cluster/signed_settings/alert_record.h"
 
 struct alert_faults alert_faults_of(const char *lines);
 

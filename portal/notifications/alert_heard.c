@@ -1,6 +1,6 @@
 #include "portal/notifications/alert_heard.h"
 
-#include "rpc/cluster_health/health_result.h"
+#include "rpc/cluster/health/health_result.h"
 
 #include <stdio.h>
 

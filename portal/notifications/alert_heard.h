@@ -2,7 +2,7 @@
 #ifndef PORTAL_NOTIFICATIONS_ALERT_HEARD_H
 #define PORTAL_NOTIFICATIONS_ALERT_HEARD_H
 
-#include "rpc/signed_settings/alert_record.h"
+#include "rpc/cluster/signed_settings/alert_record.h"
 
 /* Of one node, or of all that answer. Zeroed: none answers. */
 struct alert_heard {

@@ -1,7 +1,7 @@
 #include "portal/notifications/alert_plan.h"
 
 #include "portal/notifications/alert_faults.h"
-#include "rpc/cluster_health/health_result.h"
+#include "rpc/cluster/health/health_result.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 
 #include "portal/notifications/alert_plan.h"
 #include "portal/notifications/email.h"
-#include "rpc/cluster_health/findings.h"
+#include "rpc/cluster/health/findings.h"
 
 enum { ALERT_SUBJECT_SIZE = 300 };
 

@@ -7,7 +7,7 @@
 #include "base/uuid.h"
 #include "portal/notifications/alert_text.h"
 #include "proto/codec/guard.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <limits.h>
 #include <stdio.h>

@@ -2,7 +2,7 @@
 
 #include "base/directory.h"
 #include "portal/notifications/courier.h"
-#include "rpc/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings.h"
 
 #include <stdio.h>
 

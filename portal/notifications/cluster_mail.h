@@ -3,7 +3,7 @@
 #define PORTAL_NOTIFICATIONS_CLUSTER_MAIL_H
 
 #include "portal/common/config.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 /* Puts the servers of the setting into config, in place of those of an earlier call. It changes
  * nothing if the file wins. epoch is the cluster's, or 0 if that is not known.

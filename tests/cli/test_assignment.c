@@ -4,7 +4,7 @@
 #include "cli/setup/pairing/pairing_code.h"
 #include "cli/setup/time_zone.h"
 #include "proto/proof/checkpoint.h"
-#include "rpc/signed_settings/settings_sign.h"
+#include "rpc/cluster/signed_settings/settings_sign.h"
 #include "tests/lib/pairing_fixture.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

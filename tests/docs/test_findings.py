@@ -7,7 +7,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/lib"))
 
-TABLE = ROOT / "rpc/cluster_health/findings.def"
+TABLE = ROOT / "rpc/cluster/health/findings.def"
 PAGE = ROOT / "docs/operating/findings.md"
 STRING = r'"(?:[^"\\]|\\.)*"'
 ARGUMENT = re.compile(r"\{(\w+)(\.\.\.|\?[^{}|]*\|[^{}|]*)?\}")
@@ -27,7 +27,7 @@ Each line has a cause and an action. [Repair](repair.md) has the longer steps. A
 the lines are in Russian. Capitals such as `HOST` stand for what varies. Equal lines about several machines or
 schools are printed as one.
 
-<!-- tests/docs/test_findings.py --write makes this page from rpc/cluster_health/findings.def. -->
+<!-- tests/docs/test_findings.py --write makes this page from rpc/cluster/health/findings.def. -->
 
 | English | Russian |
 |---|---|

@@ -56,7 +56,7 @@ def main():
     missing = missing_options("".join(sources), page)
     count.expect("the page has the options that other files define", not missing, *missing)
 
-    hints = re.findall(r'^    \{"([a-z-]+)",', (ROOT / "rpc/cluster_health/health_hint.c").read_text(), re.MULTILINE)
+    hints = re.findall(r'^    \{"([a-z-]+)",', (ROOT / "rpc/cluster/health/health_hint.c").read_text(), re.MULTILINE)
     missing = set(hints) - set(page.split())
     count.expect("the page has each kind of hint", bool(hints) and not missing, *missing)
     return count.end()

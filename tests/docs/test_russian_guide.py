@@ -31,7 +31,7 @@ def commands_of(text):
 
 def invented_messages(page):
     """In a quoted message, an ellipsis, a number or the type A of a record stands for what varies."""
-    rows = re.sub(r'"\s+"', "", (ROOT / "rpc/cluster_health/findings.def").read_text(encoding="utf-8"))
+    rows = re.sub(r'"\s+"', "", (ROOT / "rpc/cluster/health/findings.def").read_text(encoding="utf-8"))
     rows = re.sub(r"\{\w+\?([^|]*)\|[^}]*\}", r"\1", rows)
     table = re.search(r"(?m)^\|.*`status`.*\|\n(\|.*\n)+", page.read_text(encoding="utf-8").split("\n## ")[3])[0]
     quoted = [quote for row in table.splitlines()[2:] for quote in re.findall(r"`([^`]+)`", row.split("|")[1])]

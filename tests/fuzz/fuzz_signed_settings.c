@@ -2,9 +2,9 @@
  * The authority is new, so no input is signed by it. */
 #include "node/service/callers.h"
 #include "proto/codec/guard.h"
-#include "rpc/signed_settings/exchange.h"
-#include "rpc/signed_settings/settings_file.h"
-#include "rpc/signed_settings/settings_sign.h"
+#include "rpc/cluster/signed_settings/exchange.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_sign.h"
 #include "tests/fuzz/input.h"
 
 enum { NOW_S = 1800000000, ARENA = 16 << 20 };

@@ -2,7 +2,7 @@
 #ifndef TESTS_LIB_HEALTH_LINE_H
 #define TESTS_LIB_HEALTH_LINE_H
 
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 
 /* In English, until the next call. Empty: there is no such line. */
 static inline const char *health_line(const struct health *health, unsigned at)

@@ -3,7 +3,7 @@
 #include "journal/rules/legal_days.h"
 #include "node/backup/backup_schedule.h"
 #include "node/erasure/erasure_progress.h"
-#include "rpc/cluster_health/erasure.h"
+#include "rpc/cluster/health/erasure.h"
 #include "tests/lib/config_fixture.h"
 #include "tests/lib/test.h"
 

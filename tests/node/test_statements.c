@@ -1,7 +1,7 @@
 /* What a node keeps for witnesses. tests/process/test_witness.py tests the call itself. */
 #include "node/service/statements.h"
 #include "proto/proof/witness_files.h"
-#include "rpc/signed_settings/settings_sign.h"
+#include "rpc/cluster/signed_settings/settings_sign.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 #include "tests/lib/tmpdir.h"

@@ -1,7 +1,7 @@
 /* What a portal reports of people's requests, and when that is a fault, by a made-up clock. */
 #include "base/time_units.h"
 #include "portal/request_times.h"
-#include "rpc/cluster_health/slow_screens.h"
+#include "rpc/cluster/health/slow_screens.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

@@ -21,11 +21,11 @@ printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
 touch rpc/tls/unlisted.c
 seq 1001 >rpc/long.c
 seq 1000 >rpc/fits.c
-echo '#include "storage/members.h"' >>rpc/cluster_health/health.c
+echo '#include "storage/members.h"' >>rpc/cluster/health/health.c
 echo '#include "proto/codec/wire.h"' >>storage/state.c
 # permit TABLE ROW: adds a row to a table of the check.
 permit() { sed -i "/^$1=\"\$/a $2" .ci/check; }
-permit walls 'rpc/cluster_health storage' # The table of top folders still forbids it.
+permit walls 'rpc/cluster/health storage' # The table of top folders still forbids it.
 permit walls 'node/group node/peers'
 permit walls 'node/peers node/common'
 permit walls 'node/common node/group'
@@ -47,7 +47,7 @@ for offence in \
     'journal/rules/legal_days.c:.*no clock' \
     'storage/log.h:.*type arena of base/arena.h' \
     'storage/log.h:.*hex_encode of base/hex.h' \
-    'rpc/cluster_health/health.c:.*walls' \
+    'rpc/cluster/health/health.c:.*walls' \
     'storage/state.c:.*walls' \
     'check:\( node/\(group\|peers\|common\)\)\{3\} .*circle' \
     'check:\( storage\| journal\)\{2\} .*circle' \

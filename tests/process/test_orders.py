@@ -1,5 +1,5 @@
 """A stolen laptop is revoked, and stays out: on nodes that were off, after a rebuild, and after a restore.
-The capitals name the rules of rpc/signed_settings/README.md."""
+The capitals name the rules of rpc/cluster/signed_settings/README.md."""
 import pathlib
 import shutil
 import signal

@@ -1,6 +1,6 @@
 """Certificates of two years come to their end: check names those in use, `cert renew` prolongs them, and nothing is
 copied. libfaketime moves the clocks of the nodes and of zhurnalctl.
-The capitals name rules of rpc/signed_settings/README.md."""
+The capitals name rules of rpc/cluster/signed_settings/README.md."""
 import os
 import pathlib
 import re

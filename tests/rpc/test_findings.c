@@ -1,8 +1,8 @@
 /* How findings are written and merged, and how a machine is named. tests/docs/test_findings.py
  * walks the table. */
-#include "rpc/cluster_health/health_private.h"
-#include "rpc/cluster_health/health_result.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/health_private.h"
+#include "rpc/cluster/health/health_result.h"
+#include "rpc/cluster/health/machine_name.h"
 #include "tests/lib/test.h"
 
 #include <string.h>
@@ -117,5 +117,5 @@ int main(void)
         TEST_WITH_FIXTURE(an_older_portal_gets_only_english),
         TEST_WITH_FIXTURE(a_machine_has_an_id_only_if_its_host_does_not_tell),
     };
-    return cmocka_run_group_tests_name("rpc/cluster_health/health", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("rpc/cluster/health/health", tests, NULL, NULL);
 }

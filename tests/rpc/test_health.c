@@ -1,5 +1,5 @@
 /* The problems that status finds in a cluster. */
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 #include "rpc/tls/tls.h"
 #include "tests/lib/health_line.h"
 #include "tests/lib/test.h"
@@ -719,5 +719,5 @@ int main(void)
         TEST_WITH_FIXTURE(an_entry_of_the_future_is_reported_once_with_both_cures),
         TEST_WITH_FIXTURE(more_problems_than_lines_are_counted),
     };
-    return cmocka_run_group_tests_name("rpc/cluster_health/health", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("rpc/cluster/health/health", tests, NULL, NULL);
 }

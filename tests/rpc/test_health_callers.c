@@ -1,5 +1,5 @@
 /* What status and check say of callers, portals and orders. */
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 #include "tests/lib/health_line.h"
 #include "tests/lib/test.h"
 

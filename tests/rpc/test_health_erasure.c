@@ -1,5 +1,5 @@
 /* When an act of erasure is complete, when check warns of it, and the notices about clear data. */
-#include "rpc/cluster_health/erasure.h"
+#include "rpc/cluster/health/erasure.h"
 #include "tests/lib/health_line.h"
 #include "tests/lib/test.h"
 
@@ -296,5 +296,5 @@ int main(void)
         TEST_WITH_FIXTURE(check_warns_of_a_copy_that_is_old_or_whose_certificate_ends),
         TEST_WITH_FIXTURE(lost_entries_in_a_copy_are_a_warning_but_not_by_the_upgrade_alone),
     };
-    return cmocka_run_group_tests_name("rpc/cluster_health/erasure", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("rpc/cluster/health/erasure", tests, NULL, NULL);
 }

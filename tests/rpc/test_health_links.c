@@ -1,5 +1,5 @@
 /* Which settings the round trips between the members call for. */
-#include "rpc/cluster_health/health.h"
+#include "rpc/cluster/health/health.h"
 #include "tests/lib/test.h"
 
 #include <string.h>
@@ -125,5 +125,5 @@ int main(void)
         cmocka_unit_test(a_member_that_cannot_lead_or_has_not_measured_calls_for_nothing),
         cmocka_unit_test(a_preferred_node_must_be_a_member_and_the_same_for_all),
     };
-    return cmocka_run_group_tests_name("rpc/cluster_health/links", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("rpc/cluster/health/links", tests, NULL, NULL);
 }

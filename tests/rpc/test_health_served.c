@@ -1,6 +1,6 @@
 /* When check says that a school has no working address, which records it names, and how it
  * judges what people get there. */
-#include "rpc/cluster_health/served.h"
+#include "rpc/cluster/health/served.h"
 #include "tests/lib/health_line.h"
 #include "tests/lib/test.h"
 

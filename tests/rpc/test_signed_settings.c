@@ -1,13 +1,13 @@
 /* The set of orders, its file and its exchange. The capitals name rules of
- * rpc/signed_settings/README.md.
+ * rpc/cluster/signed_settings/README.md.
  */
 #include "proto/credentials/mail_setting.h"
 #include "rpc/certs/mbed.h"
-#include "rpc/signed_settings/exchange.h"
-#include "rpc/signed_settings/settings.h"
-#include "rpc/signed_settings/settings_file.h"
-#include "rpc/signed_settings/settings_sign.h"
-#include "rpc/signed_settings/settings_tls.h"
+#include "rpc/cluster/signed_settings/exchange.h"
+#include "rpc/cluster/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_sign.h"
+#include "rpc/cluster/signed_settings/settings_tls.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"

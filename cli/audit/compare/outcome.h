@@ -8,7 +8,7 @@
 #include "base/buffer.h"
 #include "cli/audit/compare/differences.h"
 #include "cli/common/command.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 
 #include <jansson.h>
 

@@ -11,7 +11,7 @@
 #include "rpc/certs/authority.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -4,7 +4,7 @@
 #define CLI_SETUP_CERT_CERT_LIMITS_H
 
 #include "rpc/certs/authority.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 
 #include <jansson.h>
 

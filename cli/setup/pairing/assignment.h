@@ -5,7 +5,7 @@
 
 #include "base/arena.h"
 #include "rpc/certs/log_key.h"
-#include "rpc/signed_settings/signed_settings.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
 #include <zhurnal/pairing/v1/pairing.pb-c.h>
 
 /* In a data directory: the message Restored, which join offers. */

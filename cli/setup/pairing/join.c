@@ -8,7 +8,7 @@
 #include "cli/setup/pairing/join_door.h"
 #include "cli/setup/pairing/join_machine.h"
 #include "proto/codec/guard.h"
-#include "rpc/cluster_health/machine_name.h"
+#include "rpc/cluster/health/machine_name.h"
 
 #include <arpa/inet.h>
 #include <inttypes.h>

@@ -4,7 +4,7 @@
 #include "base/file.h"
 #include "cli/common/set_aside.h"
 #include "proto/credentials/keys.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 #include "storage/files/blob.h"
 #include "storage/founding.h"
 

@@ -5,8 +5,8 @@
 #include "cli/setup/pairing/pairing_wire.h"
 #include "journal/rules/decide.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/signed_settings/settings.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 

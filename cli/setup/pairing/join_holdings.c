@@ -4,7 +4,7 @@
 #include "cli/setup/pairing/pairing_wire.h"
 #include "proto/credentials/keys.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 #include "storage/disk/lock.h"
 #include "storage/files/blob.h"
 #include "storage/founding.h"

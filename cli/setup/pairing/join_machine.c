@@ -5,7 +5,7 @@
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/join_door.h"
 #include "cli/setup/pairing/pairing_wire.h"
-#include "rpc/signed_settings/settings_file.h"
+#include "rpc/cluster/signed_settings/settings_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 #include "storage/members_file.h"

@@ -1,6 +1,6 @@
 #include "tests/lib/sim/sim_settings.h"
 
-#include "rpc/signed_settings/settings_sign.h"
+#include "rpc/cluster/signed_settings/settings_sign.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/sim/sim_group.h"
 

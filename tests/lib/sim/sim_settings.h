@@ -1,7 +1,7 @@
 /* A revocation in the lives of sim_group.h. A thief writes with a stolen certificate. At some
  * moment one node gets the revocation, and passes it on slowly. Nodes lose their file of orders.
  *
- * What is checked, by the names of rpc/signed_settings/README.md:
+ * What is checked, by the names of rpc/cluster/signed_settings/README.md:
  *   - IN_ORDER: no node's views hold anything behind the revocation before the node has taken it.
  *     That holds also after the loss of the file.
  *   - LEADER: the log has no entry of the thief behind the revocation.

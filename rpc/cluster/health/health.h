@@ -1,0 +1,103 @@
+/* Whether all is well with a cluster, from its nodes' answers to Status: the one judgement behind
+ * `status` and `check`. Pure. */
+#ifndef RPC_CLUSTER_HEALTH_HEALTH_H
+#define RPC_CLUSTER_HEALTH_HEALTH_H
+
+#include "rpc/certs/identity.h"
+#include "rpc/cluster/health/findings.h"
+#include "rpc/cluster/signed_settings/settings.h"
+#include <zhurnal/v1/cluster.pb-c.h>
+
+#include <stdbool.h>
+
+enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_HINTS_MAX = 40 };
+
+/* A `reads_failure` that begins so is a warning, and any other one is a notice. Nodes of other
+ * versions send these words too, so they must not change. */
+#define HEALTH_LOST_READS "a day of reads is damaged or lost"
+
+struct health_node {
+    const char *endpoint;
+    const Zhurnal__V1__StatusResponse *status; /* NULL: the node does not answer. */
+    const char *error;                         /* Why it does not answer. */
+    /* Set by the functions below: it is not of the cluster that is judged. Another node that
+     * answers is in a newer epoch, or this one is a copy for looking into an old state. */
+    bool is_old;
+};
+
+enum health_level {
+    HEALTH_WARNING,  /* It may become a problem. */
+    HEALTH_PROBLEM,  /* The journal goes on without this node, or for now. */
+    HEALTH_CRITICAL, /* Writes are refused, a node's journal cannot be trusted, or both are near. */
+};
+
+/* Worth knowing, but no fault: it changes no exit code. */
+struct health_hint {
+    const char *kind;    /* For programs: "mixed-versions". */
+    bool is_of_links;    /* It advises on the keys `links` and `prefer`. */
+    bool is_of_settings; /* It says where a setting of the cluster does not hold. */
+    struct finding finding;
+    char text[FINDING_LINE_SIZE]; /* The finding in English. */
+};
+
+struct health {
+    int64_t now_ms;
+    unsigned answers;
+    uint64_t leader;   /* All nodes that answer name this one. 0: there is none. */
+    uint64_t leads;    /* A majority of the members name this one. 0: none is known. */
+    unsigned problems; /* 0: all is well. */
+    unsigned behind;   /* Of the problems: nodes that lack entries, and may have them soon. */
+    /* One for each problem, and some for what may become one. Equal ones are merged. */
+    struct finding findings[HEALTH_LINES_MAX];
+    enum health_level levels[HEALTH_LINES_MAX]; /* Of each line. */
+    unsigned line_count;
+    struct finding no_leader; /* What to say if leader and leads are 0. */
+    struct health_hint hints[HEALTH_HINTS_MAX];
+    unsigned hint_count;
+};
+
+/* The highest index that a node knows to be committed. */
+uint64_t health_committed(struct health_node *nodes, unsigned count);
+
+/* committed: up to there every node must have applied the log. now_ms: since 1970 UTC. */
+void health_check(struct health *health, struct health_node *nodes, unsigned count,
+    uint64_t committed, int64_t now_ms);
+
+/* Adds warnings about what is missing for bad days. A cluster may be well without it. */
+void health_advise(struct health *health, const struct health_node *nodes, unsigned count);
+
+/* Finds the notices. Call it after health_check(). */
+void health_hint(struct health *health, const struct health_node *nodes, unsigned count);
+
+/* The name of a node for people. The rule is in machine_name.h. */
+struct detail health_node_host(const struct health_node *nodes, unsigned count, uint64_t node);
+
+/* Why a member is failing, as words that follow its name. NULL: it works, or recovers by itself.
+ * member is from the leader's answer, and status is the member's own answer or NULL. */
+const char *health_fault_of_member(
+    const Zhurnal__V1__MemberStatus *member, const Zhurnal__V1__StatusResponse *status);
+
+/* The cluster's setting `language`. */
+enum language health_language(const struct health_node *nodes, unsigned count);
+
+/* How long people's screens take where that is no fault. False: nobody has used a portal lately. */
+bool health_screen_times(const struct health *health, const struct health_node *nodes,
+    unsigned count, struct finding *out);
+
+/* Whether it is time to renew a certificate. begins_ms is 0 if it is not known. */
+bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms);
+/* Whether the end of this holder's certificate is a fault also while nobody calls with it. */
+bool health_watches_unused(enum identity_kind kind, const char *name);
+
+/* The front ends that have called one node in the last minute, for its metrics. */
+struct health_callers {
+    int64_t first_end_ms; /* When the first of their certificates expires. 0: there is none. */
+    unsigned reporting;   /* How many of them are portals that report. */
+};
+struct health_callers health_count_callers(const Zhurnal__V1__StatusResponse *status);
+
+/* Whether this is one of the SETTING_REQUIRE_* that is on while it is not set. orders may be NULL.
+ */
+bool health_requires_by_default(const Zhurnal__V1__OrdersStatus *settings, enum setting_id id);
+
+#endif

@@ -1,0 +1,36 @@
+/* The copies of the backups in other buildings. Each node keeps the last report of each, and this
+ * joins them: for `check`, for `copy list`, and for the question whether an erasure is complete.
+ *
+ * Pure. */
+#ifndef RPC_CLUSTER_HEALTH_HEALTH_COPIES_H
+#define RPC_CLUSTER_HEALTH_HEALTH_COPIES_H
+
+#include "rpc/cluster/health/health.h"
+
+enum {
+    COPIES_MAX = 8,
+    COPY_OLD_HOURS = 48, /* Its timer runs twice a day. */
+};
+
+/* It borrows from the answers. */
+struct health_copy {
+    const char *name;
+    const Zhurnal__V1__CallerStatus *certificate;
+    const Zhurnal__V1__CopyReport *report; /* The newest. NULL: no node has one. */
+    int64_t silent_ms;                     /* Since that report. */
+    int64_t saved_ms;                      /* As in the newest report that has it, or 0. */
+    uint64_t last_index;                   /* The same. */
+    uint64_t clean_index;                  /* 0 also if the report is about another epoch. */
+};
+
+struct health_copies {
+    struct health_copy at[COPIES_MAX];
+    unsigned count;
+    bool has_more;
+};
+
+/* Leaves out those that are retired. is_old of the nodes must be set. */
+void health_find_copies(
+    struct health_copies *copies, const struct health_node *nodes, unsigned count);
+
+#endif

@@ -1,0 +1,47 @@
+/* What a node passes on to the portals that send e-mails to the administrator
+ * (portal/notifications/): its verdict, their ranks, and the newest record of what was sent. It
+ * needs no leader. It is only in memory, because each portal repeats its part with each exchange of
+ * orders.
+ *
+ * now_ms is of a steady clock. Threads: the loop's. */
+#ifndef RPC_CLUSTER_SIGNED_SETTINGS_ALERT_BOARD_H
+#define RPC_CLUSTER_SIGNED_SETTINGS_ALERT_BOARD_H
+
+#include "rpc/cluster/signed_settings/alert_record.h"
+#include "rpc/cluster/signed_settings/check_result.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
+
+enum { ALERT_BOARD_SENDERS_MAX = 16 };
+
+struct alert_sender {
+    char name[IDENTITY_NAME_SIZE]; /* Empty: the place is free. */
+    uint64_t id;
+    int64_t reported_ms;
+};
+
+/* Zeroed at first. */
+struct alert_board {
+    struct check_result result; /* The patrol sets it. */
+
+    /* Private. */
+    struct alert_record record;
+    struct alert_sender senders[ALERT_BOARD_SENDERS_MAX];
+};
+
+/* An answer, with the memory that it points to. */
+struct alert_board_answer {
+    Zhurnal__V1__AlertAnswer message;
+    struct alert_record_message record;
+    char lines[CHECK_LINES_SIZE], translated_lines[CHECK_LINES_SIZE];
+};
+
+/* Takes the report of the front end with this name. */
+void alert_board_exchange(struct alert_board *board, const struct signed_settings *settings,
+    const char *name, const Zhurnal__V1__AlertReport *report, int64_t now_ms,
+    struct alert_board_answer *answer);
+
+/* How many portals can send. */
+unsigned alert_board_senders(
+    const struct alert_board *board, const struct signed_settings *settings, int64_t now_ms);
+
+#endif

@@ -1,0 +1,61 @@
+/* The settings that live in the cluster, as orders: their keys, and which keys of a configuration
+ * file win over them. No verdict on an entry may depend on a setting.
+ *
+ * Threads: any for the table, and otherwise the set's. */
+#ifndef RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_H
+#define RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_H
+
+#include "rpc/cluster/signed_settings/signed_settings.h"
+
+enum setting_id {
+    SETTING_LINKS,
+    SETTING_PREFER,
+    SETTING_QUOTA,
+    SETTING_MAIL,
+    SETTING_ADMIN,
+    SETTING_LANGUAGE,
+    SETTING_REQUIRE_ADDRESS,
+    SETTING_REQUIRE_COPY,
+    SETTING_REQUIRE_ALERTS,
+    SETTING_COUNT
+};
+
+enum {
+    SETTINGS_CHANGES_MAX = 2048, /* The other statements are for revocations. */
+    SETTINGS_QUOTA_MIB_MAX = 10000000,
+};
+
+struct setting {
+    const char *key;
+    const char *section;                 /* Of the file in which a key wins over it. */
+    bool (*is_valid)(const char *value); /* NULL: the value is sealed, and is for portals. */
+    const char *needs;                   /* It completes the sentence "links needs …". */
+};
+
+extern const struct setting setting_table[SETTING_COUNT];
+
+static inline bool settings_is_sealed(enum setting_id id)
+{
+    return setting_table[id].is_valid == NULL;
+}
+
+/* The order that gives the setting its value. NULL: it is not set. */
+const struct signed_setting *settings_held(
+    const struct signed_settings *settings, enum setting_id id);
+
+/* Whether a file with these keys (config_keys.h) wins over the setting. */
+bool settings_overridden(const char *configured, enum setting_id id);
+
+/* Each restore and recovery begins an epoch. A confirmation is a setting whose key names the epoch,
+ * so that of a rehearsal takes nothing from the real cluster. */
+const char *settings_epoch_key(
+    const char *prefix, uint64_t epoch, char key[SIGNED_SETTING_KEY_SIZE]);
+bool settings_confirmed(const struct signed_settings *settings, const char *prefix, uint64_t epoch);
+
+/* Notices may go by the setting `mail`. */
+#define SETTINGS_PREFIX_MAIL "mail"
+/* `setup` confirms this for the epoch in which it creates or restores a cluster. So an upgrade
+ * alone turns no requirement on, and neither does a rehearsal. */
+#define SETTINGS_PREFIX_REQUIREMENTS "requirements"
+
+#endif

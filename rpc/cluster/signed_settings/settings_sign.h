@@ -1,0 +1,66 @@
+/* Makes orders with the authority's key, and adds them to a set. For a certificate, call
+ * authority_certify() or authority_issue(), and then signed_settings_add_pem().
+ *
+ * now_ms is the time in milliseconds since 1970 UTC. why may be NULL. Threads: the set's. Errors:
+ * STATUS_INVALID with a sentence for a wrong name or reason, and those of signed_settings_add(). */
+#ifndef RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_SIGN_H
+#define RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_SIGN_H
+
+#include "rpc/certs/authority.h"
+#include "rpc/cluster/signed_settings/signed_settings.h"
+
+struct settings_signer {
+    struct signed_settings *settings;
+    const struct authority *authority;
+    int64_t now_ms;
+    const char *why;
+    /* The revocations of machines and of their portals name this epoch. 0: they hold everywhere. */
+    uint64_t epoch;
+};
+
+/* Ends all certificates of this name for good. A node's name is its id with 16 digits. Does nothing
+ * if the name is revoked already. */
+int signed_settings_revoke(const struct settings_signer *signer, enum identity_kind kind,
+    const char *name, struct error *err);
+
+/* The same for a portal on the machine of this node. 0: that machine has no node. */
+int signed_settings_revoke_portal(
+    const struct settings_signer *signer, const char *name, uint64_t node, struct error *err);
+
+/* Revokes a node, and the portal on its machine: the front ends portal-ID and school-ID, where ID
+ * is the node's id with 16 digits, if the set has a certificate of such a name. Whoever has the
+ * machine has both keys. */
+int signed_settings_revoke_machine(
+    const struct settings_signer *signer, uint64_t node, struct error *err);
+
+/* The id in the name of a portal is that of the node on its machine. If the machine has had earlier
+ * portals, their number stands before it, as a ninth digit. 0: there is no such id. */
+uint64_t signed_settings_portal_id(uint64_t node, unsigned earlier);
+uint64_t signed_settings_portal_node(uint64_t id);
+/* The same, for a name such as "portal-ID". 0: the name has no id. */
+uint64_t signed_settings_node_of_portal(const char *name);
+
+/* Revokes a front end, and notes that no portal is expected in its place. It also signs for a name
+ * that is revoked already, unless that was noted. */
+int signed_settings_remove_portal(
+    const struct settings_signer *signer, const char *name, struct error *err);
+
+/* Names the public key for which backups are encrypted. Does nothing if it holds already. */
+int signed_settings_set_recipient(const struct settings_signer *signer,
+    const uint8_t recipient[SIGNED_RECIPIENT_SIZE], struct error *err);
+
+/* Sets a key of settings.h, or unsets it if value and sealed are empty. It signs also what seems to
+ * hold already, because the set may lack a later order. */
+int signed_settings_set(const struct settings_signer *signer, const char *key, const char *value,
+    struct bytes sealed, struct error *err);
+
+/* Signs a confirmation of settings.h for this epoch. Does nothing if the set has it already. */
+int signed_settings_confirm(
+    const struct settings_signer *signer, const char *prefix, uint64_t epoch, struct error *err);
+
+/* Says that this authority has taken the place of another one. Does nothing if the set says so
+ * already. */
+int signed_settings_take_over(
+    const struct settings_signer *signer, const Zhurnal__V1__Takeover *takeover, struct error *err);
+
+#endif

@@ -1,0 +1,36 @@
+/* A machine uses the longest certificate for its own key that it finds in the orders, and the
+ * longest one of the authority. So `zhurnalctl cert renew` needs no file to be copied.
+ *
+ * orders may be NULL where certificates are chosen: the given ones then count.
+ *
+ * now_s is the time in seconds since 1970 UTC. Threads: the set's. */
+#ifndef RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_TLS_H
+#define RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_TLS_H
+
+#include "rpc/cluster/signed_settings/signed_settings.h"
+#include "rpc/tls/tls.h"
+
+/* PEM text for struct tls_credentials, and what it says. Zeroed at first. */
+struct settings_choice {
+    struct buffer authority, certificate;
+    struct certificate of_authority, of_certificate;
+};
+
+/* Chooses the certificates that take the place of these two. They are the given ones if the set has
+ * no longer ones. Call settings_choice_deinit() in every case. */
+int signed_settings_choose(const struct signed_settings *settings,
+    const struct tls_credentials *given, int64_t now_s, struct settings_choice *choice,
+    struct error *err);
+void settings_choice_deinit(struct settings_choice *choice);
+
+/* Whether signed_settings_choose() would now find something longer than this choice. */
+bool signed_settings_have_longer(
+    const struct signed_settings *settings, const struct settings_choice *choice, int64_t now_s);
+
+/* As tls_context_load(), with the same sentences, but with the certificates that
+ * signed_settings_choose() finds at this moment. Call settings_choice_deinit() in every case. */
+int settings_tls_load(struct tls_context **context, enum tls_role role,
+    const struct tls_files *files, const struct signed_settings *settings,
+    struct settings_choice *choice, struct error *err);
+
+#endif

@@ -1,0 +1,95 @@
+/* One order: something that the cluster's authority has signed. proto/zhurnal/v1/order.proto has
+ * its form. An order never changes. Believe it only after signed_setting_verify(), or if a set
+ * holds it.
+ *
+ * Threads: an order may be read by any; an signed_setting_verifier belongs to one at a time. */
+#ifndef RPC_CLUSTER_SIGNED_SETTINGS_SIGNED_SETTING_H
+#define RPC_CLUSTER_SIGNED_SETTINGS_SIGNED_SETTING_H
+
+#include "base/buffer.h"
+#include "rpc/certs/certificate.h"
+#include <zhurnal/v1/order.pb-c.h>
+
+enum {
+    SIGNED_SETTING_ID_SIZE = SHA256_SIZE,
+    SIGNED_RECIPIENT_SIZE = 32,
+    SIGNED_SETTING_WHY_MAX = 500,                       /* In bytes. */
+    SIGNED_SETTING_KEY_SIZE = 48,                       /* Of a setting, with its NUL. */
+    SIGNED_SETTING_STATEMENT_MAX = 2048,                /* Older versions refuse a larger one. */
+    SIGNED_SETTING_ENCODED_MAX = IDENTITY_DER_MAX + 64, /* Of a zhurnal.v1.Order. */
+};
+
+enum signed_setting_kind {
+    SIGNED_CERTIFICATE, /* Of a node or a caller. */
+    SIGNED_AUTHORITY,   /* A certificate of the authority itself, with its name and key. */
+    SIGNED_REVOCATION,
+    SIGNED_RECIPIENT,
+    SIGNED_VALUE,
+    SIGNED_TAKEOVER, /* The authority has taken the place of another one. */
+    SIGNED_UNKNOWN,  /* A statement of a later version. It is kept and passed on. */
+};
+
+/* All pointers lead into the order's own memory. */
+struct signed_setting {
+    enum signed_setting_kind kind;
+    /* The hash that the authority has signed. Anybody can turn one ECDSA signature into another
+     * valid one, so the signature is no part of it. */
+    uint8_t id[SIGNED_SETTING_ID_SIZE];
+    Zhurnal__V1__Order message;
+
+    /* Of SIGNED_CERTIFICATE and SIGNED_AUTHORITY. Of a statement only the cluster in its identity
+     * is set, and of a revocation also the kind, the name and the node. */
+    struct certificate certificate;
+
+    /* Of statements. */
+    uint64_t number;
+    char why[SIGNED_SETTING_WHY_MAX + 1]; /* Text from people: escape it. */
+    bool is_removal; /* Of SIGNED_REVOCATION: no portal is expected in its place. */
+    /* Of an SIGNED_REVOCATION that names its epoch, and otherwise 0. machine is a node's id. */
+    uint64_t epoch, machine;
+    uint8_t recipient[SIGNED_RECIPIENT_SIZE];
+    /* Of SIGNED_VALUE. With an empty value and nothing sealed, it unsets the key. */
+    const char *key, *value; /* Escape the value. */
+    struct bytes sealed;
+    /* Of SIGNED_TAKEOVER. */
+    uint8_t former_key_sha256[SHA256_SIZE]; /* Zeros: it is not known. */
+    bool is_stolen, has_new_portal_key;
+};
+
+struct signed_setting_verifier;
+
+/* authority is PEM text, and is copied. The caller owns *verifier; it is NULL on failure. */
+int signed_setting_verifier_create(
+    struct signed_setting_verifier **verifier, struct bytes authority, struct error *err);
+/* NULL is allowed. */
+void signed_setting_verifier_destroy(struct signed_setting_verifier *verifier);
+
+/* Reads an order without believing it: for its id, or to learn whether it is worth the time of
+ * signed_setting_verify(). Release *order with free(); it is NULL on failure. Returns
+ * STATUS_INVALID with a sentence, or STATUS_NO_MEMORY. */
+int signed_setting_parse(
+    struct signed_setting **item, const Zhurnal__V1__Order *message, struct error *err);
+/* The same for an encoded zhurnal.v1.Order. */
+int signed_setting_decode(struct signed_setting **item, struct bytes encoded, struct error *err);
+/* Returns STATUS_INVALID with a sentence unless this authority has signed the order for its own
+ * cluster. The dates of a certificate do not matter. It takes about 2 ms. */
+int signed_setting_verify(
+    struct signed_setting_verifier *verifier, const struct signed_setting *item, struct error *err);
+
+/* Appends the encoded zhurnal.v1.Order to out. Returns STATUS_OK or STATUS_NO_MEMORY. */
+int signed_setting_encode(const struct signed_setting *item, struct buffer *out);
+
+/* The hash that the authority signs for an encoded OrderStatement. */
+void signed_setting_statement_id(struct bytes statement, uint8_t id[SIGNED_SETTING_ID_SIZE]);
+
+/* Whether the order says that the authority with this key was replaced. */
+bool signed_setting_replaces(
+    const struct signed_setting *item, const uint8_t key_sha256[SHA256_SIZE]);
+
+/* The DER of a certificate; empty for a statement. */
+static inline struct bytes signed_setting_der(const struct signed_setting *item)
+{
+    return bytes_of(item->message.certificate.data, item->message.certificate.len);
+}
+
+#endif
