@@ -3,7 +3,6 @@
 #include "base/civil_day.h"
 #include "journal/authored.h"
 #include "journal/entry/costs.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/entries.h"
 #include "journal/facts/homework.h"
@@ -13,6 +12,7 @@
 #include "journal/rules/import_turns.h"
 #include "journal/rules/validator.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 #include <assert.h>
 

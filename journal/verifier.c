@@ -3,10 +3,10 @@
 #include "base/array.h"
 #include "journal/entry/day_fields.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/entry/leaf.h"
 #include "proto/proof/checkpoint.h"
 #include "proto/proof/tree_leaf.h"
+#include "proto/short_names.h"
 
 #include <assert.h>
 #include <inttypes.h>

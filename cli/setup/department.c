@@ -11,10 +11,10 @@
 #include "cli/common/text.h"
 #include "cli/setup/school.h"
 #include "documents/export/totals_book.h"
-#include "journal/entry/kind.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/credentials/credential_entry.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/report.pb-c.h>
 
 #include <errno.h>

@@ -7,11 +7,11 @@
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/setup/school.h"
-#include "journal/entry/kind.h"
 #include "journal/rules/change_day.h"
 #include "journal/rules/validator.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>

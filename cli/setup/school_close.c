@@ -5,10 +5,10 @@
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/setup/school.h"
-#include "journal/entry/kind.h"
 #include "journal/rules/validator.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>

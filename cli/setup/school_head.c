@@ -3,8 +3,8 @@
 #include "base/wall_clock.h"
 #include "cli/setup/school.h"
 #include "documents/import/model/holdings.h"
-#include "journal/entry/kind.h"
 #include "proto/codec/draft_builder.h"
+#include "proto/short_names.h"
 #include "proto/words/fold.h"
 
 #include <assert.h>

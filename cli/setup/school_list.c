@@ -6,7 +6,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/school.h"
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>

@@ -5,8 +5,7 @@
 #include "proto/codec/wire.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/tree_leaf.h"
-
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

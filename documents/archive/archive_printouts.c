@@ -2,12 +2,12 @@
  * journal, as they are printed. */
 #include "documents/archive/archive_job.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 #include "proto/words/collate.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
 #define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
 
 /* ---- which papers ---- */

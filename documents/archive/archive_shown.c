@@ -4,10 +4,9 @@
 #include "documents/archive/archive_job.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
-
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
 
 enum { ENTRY_DRAFT = 1, ENTRY_SEALED = 3, SEALED_ALG = 3, SEALED_TEXT = 5, SALT_SIZE = 16 };
 

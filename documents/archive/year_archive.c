@@ -5,14 +5,14 @@
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "proto/words/school_history.h"
 
 #include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
-#define HEAD       ZHURNAL__V1__ROLE__ROLE_HEAD
+#define HEAD ZHURNAL__V1__ROLE__ROLE_HEAD
 
 enum { LASTING_MAX = 256 << 20, REPLY_MAX = 4 << 20, YEAR = 10000, CENTURY = 100, LIST_SIZE = 300 };
 enum { ATTEMPTS_MAX = 4 };

@@ -87,10 +87,10 @@ struct school_export {
 };
 
 /* Runs over the events of a kind that are in force, in their recorded order. */
-#define EXPORT_EACH(x, at, kind, a, b)                                                            \
-    for (const struct lookup_item *(at) =                                                         \
-             export_in_force(holdings_all((x)->lists, EVENT_KIND(kind), a, b), EVENT_KIND(kind)); \
-         (at) != NULL; (at) = export_in_force((at)->next, EVENT_KIND(kind)))
+#define EXPORT_EACH(x, at, kind, a, b)                                                \
+    for (const struct lookup_item *(at) =                                             \
+             export_in_force(holdings_all((x)->lists, KIND(kind), a, b), KIND(kind)); \
+         (at) != NULL; (at) = export_in_force((at)->next, KIND(kind)))
 #define EXPORT_ROW(tab, ...)                                                    \
     spreadsheet_add_row((tab), (const struct spreadsheet_value[]){__VA_ARGS__}, \
         sizeof((const struct spreadsheet_value[]){__VA_ARGS__}) /               \

@@ -1,9 +1,8 @@
 /* One mark, as a cell of a workbook and as a row of results.csv. */
 #include "documents/export/export_job.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
-
-#define MARK_KIND(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 struct spreadsheet_value export_mark_value(const Zhurnal__V1__Mark *mark)
 {

@@ -124,7 +124,7 @@ const struct scale *export_scale(const Zhurnal__V1__SubjectDefined *subject)
 
 static const char *owner_name(struct school_export *x, const Zhurnal__V1__PageOpened *opened)
 {
-    const held_fact *group = holdings_find(x->lists, EVENT_KIND(GROUP_FORMED), opened->group, 0);
+    const held_fact *group = holdings_find(x->lists, KIND(GROUP_FORMED), opened->group, 0);
     switch ((int)opened->owner_case) {
     case ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL:
         return export_person(x, holdings_kept_id(x->lists, opened->pupil))->name;
@@ -143,9 +143,9 @@ const struct export_page *export_page(
     if (page != NULL) {
         return page;
     }
-    const held_fact *subject = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), opened->subject, 0);
+    const held_fact *subject = holdings_find(l, KIND(SUBJECT_DEFINED), opened->subject, 0);
     /* OneRoster has classes and pages in one file. */
-    const bool is_taken = holdings_find(l, EVENT_KIND(CLASS_FORMED), opened->page, 0) != NULL;
+    const bool is_taken = holdings_find(l, KIND(CLASS_FORMED), opened->page, 0) != NULL;
     const struct scale *scale =
         subject != NULL ? export_scale(held_event(subject)->subject_defined) : &scales[0];
     page = job_array(l, 1, sizeof *page);

@@ -38,11 +38,11 @@ bool first_format_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__
         if (!held_is_in_force(at->thing)) {
             continue;
         }
-        if (e->kind_case == EVENT_KIND(ROLE_REVOKED)) {
+        if (e->kind_case == KIND(ROLE_REVOKED)) {
             has = has && e->role_revoked->last_day >= l->today;
         } else {
-            const uint32_t end = role == ROLE_OF(HEAD) ? e->role_granted->to_day
-                                                       : until_dismissal(l, person, at->thing);
+            const uint32_t end = role == ROLE(HEAD) ? e->role_granted->to_day
+                                                    : until_dismissal(l, person, at->thing);
             has = has || end == 0 || end >= l->today;
         }
     }

@@ -77,10 +77,10 @@ struct school_export_counts school_export_counts(const struct school_export *x)
 static const struct lookup_item *find_year(
     const struct school_export *x, const struct lookup_item *at)
 {
-    at = export_in_force(at, EVENT_KIND(SCHOOL_YEAR_OPENED));
+    at = export_in_force(at, KIND(SCHOOL_YEAR_OPENED));
     while (at != NULL && x->options.sink != NULL &&
         held_event(at->thing)->school_year_opened->year != x->options.year) {
-        at = export_in_force(at->next, EVENT_KIND(SCHOOL_YEAR_OPENED));
+        at = export_in_force(at->next, KIND(SCHOOL_YEAR_OPENED));
     }
     return at;
 }
@@ -163,7 +163,7 @@ static int ask_next_pupil(struct school_export *x, struct error *err)
             return STATUS_OK;
         }
     }
-    x->year_at = find_year(x, holdings_all(x->lists, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0));
+    x->year_at = find_year(x, holdings_all(x->lists, KIND(SCHOOL_YEAR_OPENED), 0, 0));
     return ask_next_page(x, err);
 }
 
@@ -182,7 +182,7 @@ static int take_roster(struct school_export *x, const void *answer, struct error
     if (!held->is_whole) {
         return STATUS_OK;
     }
-    if (holdings_find(x->lists, EVENT_KIND(SCHOOL_REGISTERED), 0, 0) == NULL) {
+    if (holdings_find(x->lists, KIND(SCHOOL_REGISTERED), 0, 0) == NULL) {
         return error_set(
             err, STATUS_NOT_FOUND, "the journal has no school %" PRIu64, x->options.school);
     }

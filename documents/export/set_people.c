@@ -59,7 +59,7 @@ static void write_assignments(struct school_export *x, struct lookup *seen)
     }
     EXPORT_EACH (x, at, TEACHING_ASSIGNED, 0, 0) {
         const held_fact *opened = holdings_find(
-            x->lists, EVENT_KIND(PAGE_OPENED), held_event(at->thing)->teaching_assigned->page, 0);
+            x->lists, KIND(PAGE_OPENED), held_event(at->thing)->teaching_assigned->page, 0);
         if (opened != NULL) {
             write_assignment(
                 x, seen, at->thing, export_page(x, held_event(opened)->page_opened)->sourced_id);
@@ -91,8 +91,8 @@ static const char *roles_of(struct school_export *x, const struct lookup *seen,
     static const struct {
         Zhurnal__V1__Role role;
         const char *name;
-    } office[] = {{ROLE_OF(HEAD), "head"}, {ROLE_OF(DEPUTY), "deputy"},
-        {ROLE_OF(SECRETARY), "secretary"}, {ROLE_OF(TECH), "tech"}};
+    } office[] = {{ROLE(HEAD), "head"}, {ROLE(DEPUTY), "deputy"}, {ROLE(SECRETARY), "secretary"},
+        {ROLE(TECH), "tech"}};
     const uint64_t id = known->person->person;
     const char *roles = "";
     *standard = "relative";
@@ -184,10 +184,10 @@ void set_people_take_documents(
 {
     for (size_t i = 0; i < answer->n_facts; i++) {
         const Zhurnal__V1__Event *event = answer->facts[i]->event;
-        if (event != NULL && event->kind_case == EVENT_KIND(MARKS_BROUGHT)) {
+        if (event != NULL && event->kind_case == KIND(MARKS_BROUGHT)) {
             lookup_add(x->lists, &x->documents,
                 LOOKUP_KEY(event->kind_case, pupil, event->marks_brought->subject), keep(x, event));
-        } else if (event != NULL && event->kind_case == EVENT_KIND(ABSENCE_EXCUSED)) {
+        } else if (event != NULL && event->kind_case == KIND(ABSENCE_EXCUSED)) {
             const Zhurnal__V1__AbsenceExcused *excused = keep(x, event)->absence_excused;
             ONEROSTER_ROW(&x->set, ONEROSTER_EXCUSES, {"studentSourcedId", .number = pupil},
                 {"startDate", .day = excused->from_day},

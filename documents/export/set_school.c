@@ -2,12 +2,12 @@
  */
 #include "base/time_units.h"
 #include "documents/export/export_job.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#define PERIOD_KIND(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
-#define OWNER(name)       ZHURNAL__V1__PAGE_OPENED__OWNER_##name
+#define OWNER(name) ZHURNAL__V1__PAGE_OPENED__OWNER_##name
 
 enum { YEAR = 10000, MINUTES = 60 };
 
@@ -26,13 +26,13 @@ static void write_org(struct school_export *x)
 static void write_period(struct school_export *x, const Zhurnal__V1__SchoolYearOpened *year,
     const Zhurnal__V1__PeriodDefined *period)
 {
-    static const char *const types[][2] = {[PERIOD_KIND(UNSPECIFIED)] = {"gradingPeriod", ""},
-        [PERIOD_KIND(QUARTER)] = {"term", "term"},
-        [PERIOD_KIND(TRIMESTER)] = {"term", "trimester"},
-        [PERIOD_KIND(HALF_YEAR)] = {"semester", "semester"},
-        [PERIOD_KIND(YEAR)] = {"gradingPeriod", "year"},
-        [PERIOD_KIND(EXAM)] = {"gradingPeriod", "exam"},
-        [PERIOD_KIND(OVERALL)] = {"gradingPeriod", "overall"}};
+    static const char *const types[][2] = {[PERIOD(UNSPECIFIED)] = {"gradingPeriod", ""},
+        [PERIOD(QUARTER)] = {"term", "term"},
+        [PERIOD(TRIMESTER)] = {"term", "trimester"},
+        [PERIOD(HALF_YEAR)] = {"semester", "semester"},
+        [PERIOD(YEAR)] = {"gradingPeriod", "year"},
+        [PERIOD(EXAM)] = {"gradingPeriod", "exam"},
+        [PERIOD(OVERALL)] = {"gradingPeriod", "overall"}};
     char title[WORDS_SIZE];
     const size_t kind = (size_t)period->period_kind;
     const char *const *type = types[kind < sizeof types / sizeof *types ? kind : 0];
@@ -47,8 +47,7 @@ static void write_period(struct school_export *x, const Zhurnal__V1__SchoolYearO
 /* An import gives the period of the whole year the year's own id. */
 static void write_year(struct school_export *x, const Zhurnal__V1__SchoolYearOpened *year)
 {
-    const bool has_period =
-        holdings_find(x->lists, EVENT_KIND(PERIOD_DEFINED), year->year, 0) != NULL;
+    const bool has_period = holdings_find(x->lists, KIND(PERIOD_DEFINED), year->year, 0) != NULL;
     ONEROSTER_ROW(&x->set, ONEROSTER_SESSIONS, {"sourcedId", .number = year->year},
         {"title", .text = year->label}, {"type", .text = "schoolYear"},
         {"startDate", .day = year->first_day}, {"endDate", .day = oneroster_end(year->last_day)},
@@ -88,7 +87,7 @@ static void write_subjects(struct school_export *x)
 static const char *list_half_years(struct school_export *x, const Zhurnal__V1__ClassFormed *formed)
 {
     const held_fact *held =
-        holdings_find(x->lists, EVENT_KIND(HALF_YEAR_MARKS_SET), formed->year, formed->grade);
+        holdings_find(x->lists, KIND(HALF_YEAR_MARKS_SET), formed->year, formed->grade);
     const char *text = "";
     for (size_t i = 0; held != NULL && i < held_event(held)->half_year_marks_set->n_subjects; i++) {
         const uint64_t subject = held_event(held)->half_year_marks_set->subjects[i];
@@ -115,8 +114,7 @@ static void write_class(struct school_export *x, const Zhurnal__V1__ClassFormed 
 /* The days of the individual plan that a pupil's own page is for. */
 static struct held_span plan_of(struct school_export *x, const Zhurnal__V1__PageOpened *opened)
 {
-    const held_fact *year =
-        holdings_find(x->lists, EVENT_KIND(SCHOOL_YEAR_OPENED), opened->year, 0);
+    const held_fact *year = holdings_find(x->lists, KIND(SCHOOL_YEAR_OPENED), opened->year, 0);
     struct held_span span = {0};
     if (opened->owner_case != OWNER(PUPIL) || year == NULL) {
         return span;

@@ -110,7 +110,7 @@ static void write_classes(
          formed = next_class(x, formed)) {
         const size_t pupils = write_pupils(x, tabs, formed->class_id);
         const char *teachers =
-            teachers_of(x, EVENT_KIND(CLASS_TEACHER_ASSIGNED), formed->class_id, teaches);
+            teachers_of(x, KIND(CLASS_TEACHER_ASSIGNED), formed->class_id, teaches);
         const uint32_t shift = holdings_shift(x->lists, formed, x->lists->today);
         EXPORT_ROW(tabs->classes, TEXT(holdings_class_name(x->lists, formed->class_id)),
             spreadsheet_number(shift != 0 ? shift : 1), TEXT(teachers),
@@ -124,8 +124,8 @@ static void write_staff(struct school_export *x, struct spreadsheet_tab *tab,
     static const struct {
         Zhurnal__V1__Role role;
         const char *name;
-    } office[] = {{ROLE_OF(HEAD), "директор"}, {ROLE_OF(DEPUTY), "завуч"},
-        {ROLE_OF(SECRETARY), "секретарь"}, {ROLE_OF(TECH), "технический специалист"}};
+    } office[] = {{ROLE(HEAD), "директор"}, {ROLE(DEPUTY), "завуч"}, {ROLE(SECRETARY), "секретарь"},
+        {ROLE(TECH), "технический специалист"}};
     const Zhurnal__V1__Person *person = known->person;
     const char *assignments = "";
     for (size_t i = 0; i < sizeof office / sizeof *office; i++) {
@@ -135,10 +135,10 @@ static void write_staff(struct school_export *x, struct spreadsheet_tab *tab,
             assignments = joined(x, assignments, office[i].name);
         }
     }
-    if (lookup_first(teaches, LOOKUP_KEY(EVENT_KIND(TEACHING_ASSIGNED), person->person, 0))) {
+    if (lookup_first(teaches, LOOKUP_KEY(KIND(TEACHING_ASSIGNED), person->person, 0))) {
         assignments = joined(x, assignments, "учитель");
     }
-    if (lookup_first(teaches, LOOKUP_KEY(EVENT_KIND(CLASS_TEACHER_ASSIGNED), person->person, 0))) {
+    if (lookup_first(teaches, LOOKUP_KEY(KIND(CLASS_TEACHER_ASSIGNED), person->person, 0))) {
         assignments = joined(x, assignments, "классный руководитель");
     }
     if (*assignments != '\0') {
@@ -183,7 +183,7 @@ static void write_excuses(struct school_export *x)
     struct spreadsheet_tab *tab =
         ADD_TAB(x, "Причины пропусков", "Класс", "Ученик", "С", "По", "Причина");
     for (const struct lookup_item *at =
-             lookup_all(&x->documents, LOOKUP_KEY(EVENT_KIND(ABSENCE_EXCUSED), 0, 0));
+             lookup_all(&x->documents, LOOKUP_KEY(KIND(ABSENCE_EXCUSED), 0, 0));
          at != NULL; at = at->next) {
         const Zhurnal__V1__AbsenceExcused *excused =
             ((const Zhurnal__V1__Event *)at->thing)->absence_excused;
@@ -238,7 +238,7 @@ void year_book_begin(struct school_export *x)
     for (size_t i = 0; i < x->page_count; i++) {
         const struct export_page *page = x->pages[i];
         const char *teachers =
-            teachers_of(x, EVENT_KIND(TEACHING_ASSIGNED), page->opened->page, &teaches);
+            teachers_of(x, KIND(TEACHING_ASSIGNED), page->opened->page, &teaches);
         EXPORT_ROW(pages, TEXT(page->owner), TEXT(page->subject), TEXT(teachers));
         write_hours(x, hours, page);
     }

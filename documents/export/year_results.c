@@ -29,8 +29,7 @@ bool year_results_take(struct school_export *x, const struct export_page *page,
     }
     for (size_t i = 0; i < answer->n_results; i++) {
         const Zhurnal__V1__SubjectResult *said = answer->results[i];
-        const held_fact *period =
-            holdings_find(x->lists, EVENT_KIND(PERIOD_DEFINED), said->period, 0);
+        const held_fact *period = holdings_find(x->lists, KIND(PERIOD_DEFINED), said->period, 0);
         /* A proposal of an overall mark is no record. */
         const bool is_proposed = said->proposal != NULL || said->carried_by != 0;
         if (period == NULL || (is_proposed && said->final_mark == NULL)) {
@@ -74,12 +73,11 @@ static const struct export_page *page_of_subject(const struct school_export *x, 
 static bool take_brought(struct school_export *x)
 {
     for (const struct lookup_item *at =
-             lookup_all(&x->documents, LOOKUP_KEY(EVENT_KIND(MARKS_BROUGHT), 0, 0));
+             lookup_all(&x->documents, LOOKUP_KEY(KIND(MARKS_BROUGHT), 0, 0));
          at != NULL; at = at->next) {
         const Zhurnal__V1__MarksBrought *brought =
             ((const Zhurnal__V1__Event *)at->thing)->marks_brought;
-        const held_fact *period =
-            holdings_find(x->lists, EVENT_KIND(PERIOD_DEFINED), brought->period, 0);
+        const held_fact *period = holdings_find(x->lists, KIND(PERIOD_DEFINED), brought->period, 0);
         const struct export_page *page = page_of_subject(x, brought->subject);
         if (period == NULL || held_event(period)->period_defined->year != x->year->year ||
             page == NULL) {
@@ -185,7 +183,7 @@ static void write_brought_mark(struct school_export *x, const struct export_resu
 static bool write_brought(struct school_export *x, const struct export_result *result)
 {
     const struct lookup_key key = LOOKUP_KEY(
-        EVENT_KIND(MARKS_BROUGHT), result->pupil->person->person, result->page->opened->subject);
+        KIND(MARKS_BROUGHT), result->pupil->person->person, result->page->opened->subject);
     bool has_final = false;
     uint32_t position = 0;
     for (const struct lookup_item *at = lookup_all(&x->documents, key); at != NULL; at = at->next) {

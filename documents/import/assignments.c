@@ -18,11 +18,11 @@ static struct planned *make_begin(
     const struct list_enrolment *e = assignment->e;
     const uint32_t first = e->where->year->first_day;
     struct planned *item;
-    if (assignment->kind == EVENT_KIND(GROUP_JOINED)) {
+    if (assignment->kind == KIND(GROUP_JOINED)) {
         item = PLAN_MAKE(l, GROUPS, e->place, day, GROUP_JOINED);
         item->event->group_joined->group = assignment->of;
         item->event->group_joined->pupil = e->person->id;
-    } else if (assignment->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
+    } else if (assignment->kind == KIND(TEACHING_ASSIGNED)) {
         item = PLAN_MAKE(l, PAGES, e->place, first, TEACHING_ASSIGNED);
         item->event->teaching_assigned->page = assignment->of;
         item->event->teaching_assigned->teacher = e->person->id;
@@ -41,11 +41,11 @@ static struct planned *make_end(struct lists *l, const struct assignment *assign
     const struct list_enrolment *e = assignment->e;
     const uint32_t first = e->where->year->first_day;
     struct planned *item;
-    if (assignment->kind == EVENT_KIND(GROUP_JOINED)) {
+    if (assignment->kind == KIND(GROUP_JOINED)) {
         item = PLAN_MAKE(l, GROUPS, e->place, e->end, GROUP_LEFT);
         item->event->group_left->group = assignment->of;
         item->event->group_left->pupil = e->person->id;
-    } else if (assignment->kind == EVENT_KIND(TEACHING_ASSIGNED)) {
+    } else if (assignment->kind == KIND(TEACHING_ASSIGNED)) {
         item = PLAN_MAKE(l, PAGES, e->place, first, TEACHING_ENDED);
         item->event->teaching_ended->page = assignment->of;
         item->event->teaching_ended->teacher = e->person->id;
@@ -62,9 +62,8 @@ static struct planned *make_end(struct lists *l, const struct assignment *assign
 static void note(struct lists *l, enum job_section section, const struct assignment *assignment,
     const char *text)
 {
-    const char *what = assignment->kind == EVENT_KIND(GROUP_JOINED)
-        ? SAY(l, "in the group", "В группе")
-        : assignment->kind == EVENT_KIND(TEACHING_ASSIGNED)
+    const char *what = assignment->kind == KIND(GROUP_JOINED) ? SAY(l, "in the group", "В группе")
+        : assignment->kind == KIND(TEACHING_ASSIGNED)
         ? SAY(l, "teaches", "Ведёт")
         : SAY(l, "class teacher of", "Классный руководитель");
     people_note_at(l, section, assignment->e->place, assignment->e->person, "%s %s%s", what,
@@ -95,7 +94,7 @@ static void end(
     if (e->end < span->from || (span->to != 0 && (e->end > span->to || !span->has_left))) {
         note(l, SECTION_KEPT, assignment,
             SAY(l, ": the journal keeps its own days", ": в журнале останутся прежние даты"));
-    } else if (assignment->kind == EVENT_KIND(GROUP_JOINED) && e->person->is_moved && !is_new) {
+    } else if (assignment->kind == KIND(GROUP_JOINED) && e->person->is_moved && !is_new) {
         /* Only the journal knows whether the move ends this group. */
         note(l, SECTION_KEPT, assignment,
             SAY(l, ": if the move does not end this, import the file again",
@@ -114,7 +113,7 @@ static void end(
 static void begin(struct lists *l, const struct assignment *assignment)
 {
     const struct list_enrolment *e = assignment->e;
-    const bool is_class = assignment->kind == EVENT_KIND(CLASS_TEACHER_ASSIGNED);
+    const bool is_class = assignment->kind == KIND(CLASS_TEACHER_ASSIGNED);
     const bool has_begun = (e->end == 0 || e->end >= l->today) &&
         (is_class ? holdings_has_lessons(l, assignment->of) : holdings_is_taught(l, e->where->id));
     const uint32_t day =
@@ -201,10 +200,10 @@ void assignments_plan(struct lists *l)
             continue;
         }
         struct assignment assignment = {
-            e, EVENT_KIND(GROUP_JOINED), THING_GROUPS, e->where->group, NULL, false};
+            e, KIND(GROUP_JOINED), THING_GROUPS, e->where->group, NULL, false};
         if (e->teaches) {
-            assignment.kind = e->where->is_homeroom ? EVENT_KIND(CLASS_TEACHER_ASSIGNED)
-                                                    : EVENT_KIND(TEACHING_ASSIGNED);
+            assignment.kind =
+                e->where->is_homeroom ? KIND(CLASS_TEACHER_ASSIGNED) : KIND(TEACHING_ASSIGNED);
             assignment.thing = e->where->is_homeroom ? THING_CLASSES : THING_PAGES;
             assignment.of = e->where->id;
         }

@@ -25,11 +25,11 @@ bool classes_check_year(struct lists *l, struct place place, uint64_t held, uint
 bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct place *place)
 {
     static const uint32_t owners[] = {
-        EVENT_KIND(PERSON_REGISTERED), EVENT_KIND(CLASS_FORMED), EVENT_KIND(GROUP_FORMED)};
+        KIND(PERSON_REGISTERED), KIND(CLASS_FORMED), KIND(GROUP_FORMED)};
     const struct place *other =
         lookup_claim(l, &l->school->lookup, LOOKUP_KEY(MODEL_OWNER, id, 0), place);
     if (other != NULL) {
-        const bool is_later = kind != EVENT_KIND(PERSON_REGISTERED);
+        const bool is_later = kind != KIND(PERSON_REGISTERED);
         job_fault(l, is_later ? *place : *other,
             SAY(l,
                 "a person and a class have the same number as sourcedId: write one with a letter: "
@@ -119,7 +119,7 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
         PLAN_MAKE(l, SUBJECTS, row->place, years_usual(l)->first_day, SUBJECT_DEFINED);
     Zhurnal__V1__SubjectDefined *s = item->event->subject_defined;
     const char *title = field_text(l, row, COLUMN_TITLE);
-    const held_fact *held = holdings_find(l, EVENT_KIND(SUBJECT_DEFINED), row->id, 0);
+    const held_fact *held = holdings_find(l, KIND(SUBJECT_DEFINED), row->id, 0);
     if (held == NULL && (held = subject_by_name(l, title)) != NULL) {
         row->id = held_event(held)->subject_defined->subject;
         MODEL_ADD(l, MODEL_SUBJECT, row->id, 0, row);
@@ -243,7 +243,7 @@ static void form(
     class->name = job_format(l, "%u%s", class->grade, letter);
     MODEL_ADD(l, MODEL_CLASS_BY_NAME, class->year->id, name_key(l, class->grade, letter), class);
     MODEL_ADD(l, MODEL_CLASS_BY_ID, class->id, 0, class);
-    (void)classes_claim_id(l, EVENT_KIND(CLASS_FORMED), class->id, &class->place);
+    (void)classes_claim_id(l, KIND(CLASS_FORMED), class->id, &class->place);
     const bool holds = plan_define(
         l, item, held, class_described(l, formed), old != NULL ? class_described(l, old) : "");
     class->is_missing = !holds && old == NULL;
@@ -314,7 +314,7 @@ static void plan_homeroom(struct lists *l, struct roster_row *row, struct list_y
     const uint64_t name = name_key(l, grade, letter);
     const struct list_class *other = MODEL_FIRST(l, MODEL_CLASS_BY_NAME, year->id, name);
     const held_fact *named = MODEL_FIRST(l, MODEL_HELD_CLASS, year->id, name);
-    const held_fact *held = holdings_find(l, EVENT_KIND(CLASS_FORMED), row->id, 0);
+    const held_fact *held = holdings_find(l, KIND(CLASS_FORMED), row->id, 0);
     row->is_left_out = true;
     if (grade == 0 ||
         (held != NULL &&

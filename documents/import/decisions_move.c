@@ -46,7 +46,7 @@ static struct way find_way(struct decisions *d, uint64_t pupil)
     }
     IN_FORCE_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {
         if (way.last.has_left && held_event(at->thing)->day == way.last.to &&
-            held_event(at->thing)->kind_case == EVENT_KIND(PUPIL_LEFT)) {
+            held_event(at->thing)->kind_case == KIND(PUPIL_LEFT)) {
             way.left = at->thing;
         }
     }
@@ -59,13 +59,13 @@ static bool is_beyond(struct decisions *d, const struct way *way, const held_fac
     const Zhurnal__V1__Event *e = held_event(fact);
     const Zhurnal__V1__GroupFormed *group;
     switch (held_is_in_force(fact) && !fact->follows ? (int)e->kind_case : 0) {
-    case EVENT_KIND(PUPIL_ENROLLED):
-    case EVENT_KIND(PUPIL_MOVED):
+    case KIND(PUPIL_ENROLLED):
+    case KIND(PUPIL_MOVED):
         return is_later_class(d, holdings_class_in(e));
-    case EVENT_KIND(PUPIL_LEFT):
+    case KIND(PUPIL_LEFT):
         return e->day >= way->own.from;
-    case EVENT_KIND(GROUP_JOINED):
-    case EVENT_KIND(GROUP_LEFT):
+    case KIND(GROUP_JOINED):
+    case KIND(GROUP_LEFT):
         group = holdings_group(d->l, holdings_key(d->l, e).b);
         return group != NULL && d->next_year != NULL && group->year == d->next_year->year;
     default:
@@ -87,7 +87,7 @@ static void void_beyond(
             facts[count++] = at->thing;
         }
     }
-    const bool is_group = kind == EVENT_KIND(GROUP_JOINED);
+    const bool is_group = kind == KIND(GROUP_JOINED);
     if (count > 0) {
         (void)decisions_note(l, SECTION_CHANGED, row, "%s",
             is_group ? SAY(l, "is taken out of next year's groups: choose them again",
@@ -133,7 +133,7 @@ static void enter(
     struct decisions *d, const struct decision_row *row, struct held_span from, uint64_t class_id)
 {
     struct lists *l = d->l;
-    const held_fact *closed = holdings_find(l, EVENT_KIND(CLASS_CLOSED), class_id, 0);
+    const held_fact *closed = holdings_find(l, KIND(CLASS_CLOSED), class_id, 0);
     const bool has_begun = is_later_class(d, from.of) || holdings_has_lessons(l, class_id);
     /* A move that has only waited for its class was ordered earlier than the named day. */
     const uint32_t named = row->is_repeated ? 0 : d->moving_day;
@@ -250,8 +250,8 @@ void decisions_move(struct decisions *d, const struct decision_row *row)
     const bool returns =
         way.left != NULL && next != NULL && holdings_has_lessons(l, next->class_id);
     if (!way.is_lived && !returns && (way.left != NULL || way.last.of != way.own.of)) {
-        void_beyond(d, row, &way, EVENT_KIND(GROUP_JOINED));
-        void_beyond(d, row, &way, EVENT_KIND(PUPIL_ENROLLED));
+        void_beyond(d, row, &way, KIND(GROUP_JOINED));
+        void_beyond(d, row, &way, KIND(PUPIL_ENROLLED));
         way.last = (struct held_span){.of = way.own.of, .from = way.own.from};
     }
     if (row->leaving != 0) {

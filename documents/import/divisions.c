@@ -240,7 +240,7 @@ static bool names_lessons(struct lists *l, const struct study_group *group, cons
         const Zhurnal__V1__PageOpened *page = held_event(at->thing)->page_opened;
         bool is_named = words_in(text, holdings_subject_name(l, page->subject)) == all;
         for (const struct lookup_item *assignment =
-                 holdings_all(l, EVENT_KIND(TEACHING_ASSIGNED), page->page, 0);
+                 holdings_all(l, KIND(TEACHING_ASSIGNED), page->page, 0);
              assignment != NULL && !is_named; assignment = assignment->next) {
             const struct lookup_key key = holdings_key(l, held_event(assignment->thing));
             const Zhurnal__V1__Person *teacher = holdings_person(l, key.b);

@@ -33,7 +33,7 @@ static const char *name_of(struct lists *l, uint64_t class_id)
 static int compare_years(const struct lists *l, uint64_t class_id, const struct list_enrolment *e)
 {
     const struct list_class *class = class_in_file(l, class_id);
-    const held_fact *formed = holdings_find(l, EVENT_KIND(CLASS_FORMED), class_id, 0);
+    const held_fact *formed = holdings_find(l, KIND(CLASS_FORMED), class_id, 0);
     const uint32_t begins =
         class != NULL ? class->year->first_day : holdings_year_begins(l, class_id);
     if (formed != NULL && held_event(formed)->class_formed->year == e->where->year->id) {
@@ -49,7 +49,7 @@ static struct held_span *last_enrolment(const struct list_person *pupil)
 
 bool enrolments_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
-    const held_fact *closed = holdings_find(l, EVENT_KIND(CLASS_CLOSED), e->where->id, 0);
+    const held_fact *closed = holdings_find(l, KIND(CLASS_CLOSED), e->where->id, 0);
     if (closed == NULL || held_event(closed)->day >= day) {
         return true;
     }
@@ -201,7 +201,7 @@ static bool was_voided(const struct lists *l, const struct list_enrolment *e)
 {
     HOLDINGS_EACH (at, l, PUPIL_ENROLLED, e->person->id, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
-        if (!held_is_in_force(at->thing) && event->kind_case != EVENT_KIND(PUPIL_LEFT) &&
+        if (!held_is_in_force(at->thing) && event->kind_case != KIND(PUPIL_LEFT) &&
             holdings_class_in(event) == e->where->id) {
             return true;
         }

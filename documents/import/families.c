@@ -25,7 +25,7 @@ struct family {
 
 bool families_is_parent(const struct list_person *person)
 {
-    return person->roles == 1U << ROLE_OF(GUARDIAN) && person->born == 0;
+    return person->roles == 1U << ROLE(GUARDIAN) && person->born == 0;
 }
 
 /* ---- by the child ---- */
@@ -146,7 +146,7 @@ static void list_family(struct lists *l, struct family *family)
 
 static void list_held_families(struct lists *l)
 {
-    const struct lookup_item *links = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), 0, 0);
+    const struct lookup_item *links = holdings_all(l, KIND(GUARDIAN_LINKED), 0, 0);
     LOOKUP_EACH (at, links) {
         const uint64_t id = guardians_reader_by(l, at->thing);
         const struct known *known = lookup_first(&l->school->names, LOOKUP_KEY(BY_ID, id, 0));
@@ -177,7 +177,7 @@ static bool is_open(const struct parent *parent)
 
 static bool has_lost_diary(const struct lists *l, uint64_t pupil, uint64_t guardian)
 {
-    const struct lookup_item *at = holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil, guardian);
+    const struct lookup_item *at = holdings_all(l, KIND(GUARDIAN_LINKED), pupil, guardian);
     const bool was_linked = at != NULL;
     while (at != NULL && guardians_reader_by(l, at->thing) == 0) {
         at = at->next;
@@ -368,7 +368,7 @@ static struct candidates held_namesakes(const struct lists *l, const struct list
     FOR_EACH (at, l, BY_NAME, likeness_key(&parent->likeness), 0) {
         const struct known *known = at.item->thing;
         if (likeness_same_name(&parent->likeness, &known->likeness) &&
-            holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), known->id, 0) == NULL &&
+            holdings_all(l, KIND(PUPIL_ENROLLED), known->id, 0) == NULL &&
             (parent->child != NULL || match_claimant(l, known->id) == NULL)) {
             match_add_candidate(&found, known);
         }

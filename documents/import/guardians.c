@@ -21,7 +21,7 @@ static const Zhurnal__V1__Event *last_word(const struct lists *l, uint64_t pupil
 
 static bool reads(const Zhurnal__V1__Event *last)
 {
-    return last != NULL && last->kind_case == EVENT_KIND(GUARDIAN_LINKED) &&
+    return last != NULL && last->kind_case == KIND(GUARDIAN_LINKED) &&
         !last->guardian_linked->restricted;
 }
 
@@ -277,7 +277,7 @@ void guardians_plan(struct lists *l, struct list_person *pupil)
             continue;
         }
         if (pupil->held != NULL &&
-            holdings_all(l, EVENT_KIND(GUARDIAN_LINKED), pupil->id, guardian->id) != NULL) {
+            holdings_all(l, KIND(GUARDIAN_LINKED), pupil->id, guardian->id) != NULL) {
             persons_register(l, guardian);
             compare_link(l, link);
         } else if (link->is_restricted || link->is_refused ||

@@ -118,7 +118,7 @@ static void plan_grade(struct lists *l, const struct list_year *year, unsigned g
 {
     struct planned *item = PLAN_MAKE(l, YEAR, year->place, l->today, HALF_YEAR_MARKS_SET);
     Zhurnal__V1__HalfYearMarksSet *set = item->event->half_year_marks_set;
-    const held_fact *held = holdings_find(l, EVENT_KIND(HALF_YEAR_MARKS_SET), year->id, grade);
+    const held_fact *held = holdings_find(l, KIND(HALF_YEAR_MARKS_SET), year->id, grade);
     const size_t before = held != NULL ? held_event(held)->half_year_marks_set->n_subjects : 0;
     set->year = year->id;
     set->grade = grade;

@@ -302,7 +302,7 @@ static void finish(struct lists *l)
     timetable_describe_weeks(l);
     if (l->options.person == 0 && !l->options.founds) {
         name_idle_answers(l);
-        l->plan->head = l->plan->head != 0 ? l->plan->head : holdings_holder(l, ROLE_OF(HEAD), 0);
+        l->plan->head = l->plan->head != 0 ? l->plan->head : holdings_holder(l, ROLE(HEAD), 0);
     }
     job_take_notes(l);
     job_digest(l);
@@ -396,7 +396,7 @@ bool lists_zone(struct lists *l, int32_t *utc_offset_minutes)
         return false;
     }
     const Zhurnal__V1__Event *first = lists_entry(l, 0)->request->draft->events[0];
-    const bool registers = first->kind_case == EVENT_KIND(SCHOOL_REGISTERED);
+    const bool registers = first->kind_case == KIND(SCHOOL_REGISTERED);
     *utc_offset_minutes = registers ? first->school_registered->utc_offset_minutes : 0;
     return registers;
 }

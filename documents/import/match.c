@@ -34,7 +34,7 @@ static void add_known(
 static void add_former_names(struct lists *l, uint64_t id)
 {
     Zhurnal__V1__Person names = ZHURNAL__V1__PERSON__INIT;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(PERSON_REGISTERED), id, 0);
+    for (const struct lookup_item *at = holdings_all(l, KIND(PERSON_REGISTERED), id, 0);
          at != NULL && at->next != NULL; at = at->next) {
         const Zhurnal__V1__Person *said = ((const held_fact *)at->thing)->names;
         if (said != NULL) {
@@ -393,7 +393,7 @@ static void match_exactly(struct lists *l, struct list_person *person)
 
 static bool is_pupil(const struct lists *l, uint64_t id)
 {
-    return holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), id, 0) != NULL;
+    return holdings_all(l, KIND(PUPIL_ENROLLED), id, 0) != NULL;
 }
 
 static bool may_be(
@@ -455,7 +455,7 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
 /* An earlier load of these very files has registered the person. */
 static bool is_from_same_files(const struct lists *l, uint64_t id)
 {
-    const held_fact *fact = holdings_find(l, EVENT_KIND(PERSON_REGISTERED), id, 0);
+    const held_fact *fact = holdings_find(l, KIND(PERSON_REGISTERED), id, 0);
     const struct import_id import =
         fact != NULL ? import_id_read(fact->fact->ref) : (struct import_id){0};
     return import.import != 0 && import.input == l->input_mark;
@@ -531,7 +531,7 @@ void match_people(struct lists *l)
             p->id = plan_new_id(l); /* An id from the name would tell it for ever. */
         }
         if (p->same_as == NULL && p->sourced_id[0] != '\0') {
-            (void)classes_claim_id(l, EVENT_KIND(PERSON_REGISTERED), p->id, &p->place);
+            (void)classes_claim_id(l, KIND(PERSON_REGISTERED), p->id, &p->place);
         }
     }
 }

@@ -82,8 +82,8 @@ static void leave_group(const struct member *m, struct held_span span, uint32_t 
     struct lists *l = m->l;
     struct planned *item;
     if (day <= span.from) {
-        item = plan_void(l, THING_GROUPS, m->cell->place,
-            holdings_find(l, EVENT_KIND(GROUP_JOINED), m->id, span.of));
+        item = plan_void(
+            l, THING_GROUPS, m->cell->place, holdings_find(l, KIND(GROUP_JOINED), m->id, span.of));
     } else {
         item = PLAN_MAKE(l, GROUPS, m->cell->place, holdings_day_after(day, -1), GROUP_LEFT);
         item->event->group_left->group = span.of;
@@ -105,8 +105,7 @@ static struct past past_of(
 {
     struct past past = {0};
     for (const struct study_group *g = division->groups; g != NULL; g = g->next) {
-        const struct held_spans spans =
-            holdings_spans(m->l, EVENT_KIND(GROUP_JOINED), m->id, g->id);
+        const struct held_spans spans = holdings_spans(m->l, KIND(GROUP_JOINED), m->id, g->id);
         for (size_t i = 0; i < spans.count; i++) {
             const struct held_span span = spans.at[i];
             if (lasts(span, m->year)) {

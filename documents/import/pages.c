@@ -69,7 +69,7 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
         return classes_check_year(l, row->place, first->year->id, page->year->id) &&
             !first->is_missing;
     }
-    const held_fact *held = holdings_find(l, EVENT_KIND(GROUP_FORMED), page->group, 0);
+    const held_fact *held = holdings_find(l, KIND(GROUP_FORMED), page->group, 0);
     const Zhurnal__V1__GroupFormed *old = held != NULL ? held_event(held)->group_formed : NULL;
     struct planned *item = PLAN_MAKE(l, GROUPS, row->place, page->year->first_day, GROUP_FORMED);
     if (old != NULL) {
@@ -80,7 +80,7 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
     item->event->group_formed->name =
         plan_text(l->roster->is_foreign ? page->name : field_text(l, row, COLUMN_TITLE));
     if ((old != NULL && !classes_check_year(l, row->place, old->year, page->year->id)) ||
-        !classes_claim_id(l, EVENT_KIND(GROUP_FORMED), page->group, &page->place)) {
+        !classes_claim_id(l, KIND(GROUP_FORMED), page->group, &page->place)) {
         return false;
     }
     return plan_define(l, item, held,
@@ -183,7 +183,7 @@ static bool is_first_page(struct lists *l, const struct list_class *page, uint64
 static bool plan_page(struct lists *l, struct list_class *page)
 {
     const struct roster_row *course = course_of(l, page);
-    const held_fact *held = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0);
+    const held_fact *held = holdings_find(l, KIND(PAGE_OPENED), page->id, 0);
     struct planned *item = PLAN_MAKE(l, PAGES, page->place, page->year->first_day, PAGE_OPENED);
     Zhurnal__V1__PageOpened *opened = item->event->page_opened;
     if (course == NULL ||

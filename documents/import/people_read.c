@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define BIT(role) (1U << ROLE_OF(role))
+#define BIT(role) (1U << ROLE(role))
 
 static void put_in_class(struct list_enrolment *e, bool teaches)
 {
@@ -29,13 +29,13 @@ static bool read_role(const char *text, Zhurnal__V1__Role *role)
     static const struct {
         const char *words;
         Zhurnal__V1__Role role;
-    } roles[] = {{"student", ROLE_OF(PUPIL)}, {"teacher", ROLE_OF(SUBJECT_TEACHER)},
-        {"guardian|parent", ROLE_OF(GUARDIAN)}, {"head|principal", ROLE_OF(HEAD)},
-        {"deputy", ROLE_OF(DEPUTY)}, {"secretary", ROLE_OF(SECRETARY)}, {"tech", ROLE_OF(TECH)},
-        {"none", ROLE_OF(UNSPECIFIED)},
+    } roles[] = {{"student", ROLE(PUPIL)}, {"teacher", ROLE(SUBJECT_TEACHER)},
+        {"guardian|parent", ROLE(GUARDIAN)}, {"head|principal", ROLE(HEAD)},
+        {"deputy", ROLE(DEPUTY)}, {"secretary", ROLE(SECRETARY)}, {"tech", ROLE(TECH)},
+        {"none", ROLE(UNSPECIFIED)},
         {"administrator|districtAdministrator|siteAdministrator|systemAdministrator|aide|proctor|"
          "counselor|relative|staff",
-            ROLE_OF(AUDITOR)}};
+            ROLE(AUDITOR)}};
     for (size_t i = 0; i < sizeof roles / sizeof *roles; i++) {
         if (value_is(text, roles[i].words)) {
             *role = roles[i].role;
@@ -49,7 +49,7 @@ static void read_roles(struct lists *l, const struct roster_row *row, struct lis
 {
     for (const char *at = row->fields[COLUMN_ROLE]; *(at += strspn(at, ",; ")) != '\0';) {
         const char *text = job_format(l, "%.*s", (int)strcspn(at, ",;"), at);
-        Zhurnal__V1__Role role = ROLE_OF(UNSPECIFIED);
+        Zhurnal__V1__Role role = ROLE(UNSPECIFIED);
         at += strlen(text);
         if (!read_role(text, &role) && !l->roster->is_foreign) {
             job_fault(l, row->place,
@@ -58,13 +58,13 @@ static void read_roles(struct lists *l, const struct roster_row *row, struct lis
                     "Роль «%s» непонятна. Бывают: ученик, учитель, родитель, директор, завуч, "
                     "секретарь"),
                 notes_excerpt(&l->notes, text));
-        } else if (role == ROLE_OF(AUDITOR) ||
-            (role == ROLE_OF(UNSPECIFIED) && !value_is(text, "none"))) {
+        } else if (role == ROLE(AUDITOR) ||
+            (role == ROLE(UNSPECIFIED) && !value_is(text, "none"))) {
             (void)people_note(l, SECTION_WARNINGS, person,
                 SAY(l, "the role %s gives no rights here: the head grants roles in the portal",
                     "Роль «%s» не даёт здесь прав. Должности назначает директор"),
                 notes_excerpt(&l->notes, text));
-            role = ROLE_OF(AUDITOR);
+            role = ROLE(AUDITOR);
         }
         person->roles |= 1U << role;
     }
@@ -145,15 +145,15 @@ static bool read_role_in_class(
     struct lists *l, const struct roster_row *row, const struct list_person *person, bool *teaches)
 {
     const char *text = row->fields[COLUMN_ROLE];
-    Zhurnal__V1__Role role = teaches_by_role(person)              ? ROLE_OF(SUBJECT_TEACHER)
-        : person->roles == 0 || (person->roles & BIT(PUPIL)) != 0 ? ROLE_OF(PUPIL)
-                                                                  : ROLE_OF(UNSPECIFIED);
+    Zhurnal__V1__Role role = teaches_by_role(person)              ? ROLE(SUBJECT_TEACHER)
+        : person->roles == 0 || (person->roles & BIT(PUPIL)) != 0 ? ROLE(PUPIL)
+                                                                  : ROLE(UNSPECIFIED);
     if (text[0] != '\0' && !read_role(text, &role)) {
-        role = ROLE_OF(UNSPECIFIED);
+        role = ROLE(UNSPECIFIED);
     }
-    *teaches = role == ROLE_OF(SUBJECT_TEACHER) || role == ROLE_OF(CLASS_TEACHER);
-    if (!*teaches && role != ROLE_OF(PUPIL)) {
-        const bool is_mild = l->roster->is_foreign || role == ROLE_OF(AUDITOR);
+    *teaches = role == ROLE(SUBJECT_TEACHER) || role == ROLE(CLASS_TEACHER);
+    if (!*teaches && role != ROLE(PUPIL)) {
+        const bool is_mild = l->roster->is_foreign || role == ROLE(AUDITOR);
         notes_add(&l->notes, is_mild ? NOTE_NOT_READ : NOTE_FAULT, row->place,
             SAY(l, "%srole is none of student, teacher: %s",
                 "%sРоль «%s» — не ученик и не учитель"),

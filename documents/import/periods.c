@@ -1,9 +1,8 @@
 /* Quarters, half-years and other periods. */
 #include "documents/import/steps.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
-
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 struct period {
     struct roster_row *row; /* NULL: only the journal has it. */
@@ -210,7 +209,7 @@ static void define(struct lists *l, struct period *period)
     const char *was = period->live != NULL ? described(l, period->live) : "";
     period->is_done = true;
     if (period->held != NULL && !plan_says_same(l, held_event(period->held), period->item->event) &&
-        holdings_all(l, EVENT_KIND(PAGE_SIGNED_OFF), period->wanted->period, 0) != NULL) {
+        holdings_all(l, KIND(PAGE_SIGNED_OFF), period->wanted->period, 0) != NULL) {
         (void)job_note(l, SECTION_KEPT, period->row->place,
             SAY(l, "the file has %s. The journal keeps %s, because pages of it are signed off",
                 "В файле — %s. В журнале останется %s: страницы за этот период уже подписаны"),

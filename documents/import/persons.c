@@ -148,8 +148,8 @@ static const char *role_text(struct lists *l, const struct list_person *person)
     return person->is_pupil ? SAY(l, "a pupil", "Ученик")
         : person->child != NULL
         ? job_format(l, SAY(l, "a guardian of %s", "Родитель. Ребёнок — %s"), person->child->text)
-        : person->roles == 1U << ROLE_OF(GUARDIAN) ? SAY(l, "a guardian", "Родитель")
-                                                   : SAY(l, "a member of the staff", "Сотрудник");
+        : person->roles == 1U << ROLE(GUARDIAN) ? SAY(l, "a guardian", "Родитель")
+                                                : SAY(l, "a member of the staff", "Сотрудник");
 }
 
 void persons_register(struct lists *l, struct list_person *person)

@@ -32,7 +32,7 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
     page->result = page->listed;
     if (!is_dated) {
         /* A page that is added after the first lessons of the year has missed none. */
-        const bool is_new = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0) == NULL;
+        const bool is_new = holdings_find(l, KIND(PAGE_OPENED), page->id, 0) == NULL;
         page->day =
             enrolments_usual_day(l, page->of_roster->year, last != NULL || (has_begun && is_new));
     }

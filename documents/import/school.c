@@ -47,7 +47,7 @@ static struct planned *grant(
     struct planned *item = PLAN_MAKE(l, ROLES, place, day, ROLE_GRANTED);
     item->event->role_granted->person = person;
     item->event->role_granted->role = role;
-    if (role == ROLE_OF(HEAD)) {
+    if (role == ROLE(HEAD)) {
         item->thing = THING_SCHOOL;
         item->rank = RANK_FOUNDER;
     }
@@ -66,7 +66,7 @@ static void appoint_implied_head(struct lists *l, struct place place)
     }
     l->founding.names_head = row != NULL;
     l->founding.head = row != NULL ? row->id : usual_head(l);
-    (void)plan_add(l, grant(l, place, l->founding.head, ROLE_OF(HEAD)));
+    (void)plan_add(l, grant(l, place, l->founding.head, ROLE(HEAD)));
 }
 
 void school_found(struct lists *l)
@@ -85,10 +85,10 @@ void school_found(struct lists *l)
     school->utc_offset_minutes = read_offset(l, org);
     (void)plan_add(l, item);
     for (const struct list_person *p = l->school->persons; p != NULL; p = p->next) {
-        if (has_role(p, ROLE_OF(HEAD)) && p->sourced_id[0] != '\0') {
+        if (has_role(p, ROLE(HEAD)) && p->sourced_id[0] != '\0') {
             l->founding.head = l->founding.names_head ? l->founding.head : p->id;
             l->founding.names_head = true;
-            (void)plan_add(l, grant(l, p->place, p->id, ROLE_OF(HEAD)));
+            (void)plan_add(l, grant(l, p->place, p->id, ROLE(HEAD)));
         }
     }
     if (!l->founding.names_head) {
@@ -129,17 +129,17 @@ static void compare_school(struct lists *l, const struct roster_row *org)
 static void register_usual_head(struct lists *l)
 {
     const uint64_t id = usual_head(l);
-    if (holdings_person(l, id) != NULL || !holdings_has_role(l, id, ROLE_OF(HEAD))) {
+    if (holdings_person(l, id) != NULL || !holdings_has_role(l, id, ROLE(HEAD))) {
         return;
     }
     struct list_person *head = l->school->persons;
     while (head != NULL &&
-        !(has_role(head, ROLE_OF(HEAD)) && head->sourced_id[0] == '\0' && head->held == NULL)) {
+        !(has_role(head, ROLE(HEAD)) && head->sourced_id[0] == '\0' && head->held == NULL)) {
         head = head->next;
     }
     if (head == NULL) {
         head = people_add(l, NOWHERE, (struct person_name){"Директор", "", ""});
-        head->roles = 1U << ROLE_OF(HEAD);
+        head->roles = 1U << ROLE(HEAD);
         (void)people_note(l, SECTION_WARNINGS, head,
             SAY(l, "the file names no head: correct this name in the portal",
                 "В файле нет директора. Исправьте это имя в разделе «Люди»"));
@@ -149,18 +149,18 @@ static void register_usual_head(struct lists *l)
 
 static void plan_role(struct lists *l, struct list_person *person, Zhurnal__V1__Role role)
 {
-    static const char *const names[][2] = {[ROLE_OF(HEAD)] = {"head", "директор"},
-        [ROLE_OF(DEPUTY)] = {"deputy", "завуч"},
-        [ROLE_OF(SECRETARY)] = {"secretary", "секретарь"},
-        [ROLE_OF(TECH)] = {"technician", "технический специалист"}};
+    static const char *const names[][2] = {[ROLE(HEAD)] = {"head", "директор"},
+        [ROLE(DEPUTY)] = {"deputy", "завуч"},
+        [ROLE(SECRETARY)] = {"secretary", "секретарь"},
+        [ROLE(TECH)] = {"technician", "технический специалист"}};
     const char *name = names[role][l->options.is_russian];
     if (holdings_has_role(l, person->id, role)) {
-        l->plan->standing[THING_ROLES] += role != ROLE_OF(HEAD) ? 1 : 0;
-    } else if (role == ROLE_OF(HEAD)) {
+        l->plan->standing[THING_ROLES] += role != ROLE(HEAD) ? 1 : 0;
+    } else if (role == ROLE(HEAD)) {
         (void)people_note(l, SECTION_KEPT, person,
             SAY(l, "only the founder appoints a head, by 'import --found'",
                 "Директора назначает только учредитель"));
-    } else if (holdings_all(l, EVENT_KIND(ROLE_GRANTED), person->id, (uint64_t)role) != NULL) {
+    } else if (holdings_all(l, KIND(ROLE_GRANTED), person->id, (uint64_t)role) != NULL) {
         plan_stands(l, THING_ROLES);
         (void)people_note(l, SECTION_KEPT, person,
             SAY(l, "the role %s was ended in the journal, and an import does not restore it",
@@ -168,12 +168,11 @@ static void plan_role(struct lists *l, struct list_person *person, Zhurnal__V1__
             name);
     } else if (plan_add(l, grant(l, person->place, person->id, role))) {
         person->is_touched = true;
-        (void)people_note(l, role == ROLE_OF(DEPUTY) ? SECTION_ACCESS : SECTION_CHANGED, person,
+        (void)people_note(l, role == ROLE(DEPUTY) ? SECTION_ACCESS : SECTION_CHANGED, person,
             SAY(l, "becomes %s%s", "Новая должность: %s%s"), name,
-            role == ROLE_OF(DEPUTY) ? SAY(l, ", and reads all diaries", ". Увидит все дневники")
-                                    : "");
+            role == ROLE(DEPUTY) ? SAY(l, ", and reads all diaries", ". Увидит все дневники") : "");
         l->plan->secretary =
-            role == ROLE_OF(SECRETARY) && l->plan->secretary == 0 ? person->id : l->plan->secretary;
+            role == ROLE(SECRETARY) && l->plan->secretary == 0 ? person->id : l->plan->secretary;
     } else {
         (void)people_note(l, SECTION_DEPUTY, person,
             SAY(l, "only the head grants the role %s", "Должность «%s» назначает директор"), name);
@@ -204,13 +203,13 @@ static void register_officer(struct lists *l, struct list_person *person)
 void school_plan(struct lists *l)
 {
     static const Zhurnal__V1__Role office[] = {
-        ROLE_OF(HEAD), ROLE_OF(DEPUTY), ROLE_OF(SECRETARY), ROLE_OF(TECH)};
+        ROLE(HEAD), ROLE(DEPUTY), ROLE(SECRETARY), ROLE(TECH)};
     if (l->roster->org != NULL && !l->options.founds) {
         compare_school(l, l->roster->org);
     }
     register_usual_head(l);
-    l->plan->head = first_holder(l, ROLE_OF(HEAD));
-    l->plan->secretary = first_holder(l, ROLE_OF(SECRETARY));
+    l->plan->head = first_holder(l, ROLE(HEAD));
+    l->plan->secretary = first_holder(l, ROLE(SECRETARY));
     for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
         plan_join(l, true);
         for (size_t i = 0; i < sizeof office / sizeof *office && !p->is_uncertain; i++) {

@@ -112,21 +112,21 @@ static void undo_council_add(struct lists *l, struct undo_council *council, cons
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     switch ((int)e->kind_case) {
-    case EVENT_KIND(YEAR_DECIDED):
+    case KIND(YEAR_DECIDED):
         note(l, council, step_of(e->year_decided), e->year_decided->year, e->year_decided->pupil,
             e->year_decided->order_number);
         council->ruled_out |= steps_without(e->year_decided);
         council->protocol = e->year_decided->protocol_number;
         break;
-    case EVENT_KIND(PUPIL_MOVED):
+    case KIND(PUPIL_MOVED):
         add_move(l, council, e->pupil_moved);
         break;
-    case EVENT_KIND(PUPIL_LEFT):
+    case KIND(PUPIL_LEFT):
         add_leaving(l, council, e->pupil_left);
         break;
-    case EVENT_KIND(PUPIL_ENROLLED):
-    case EVENT_KIND(CLASS_FORMED):
-    case EVENT_KIND(ENTRY_VOIDED):
+    case KIND(PUPIL_ENROLLED):
+    case KIND(CLASS_FORMED):
+    case KIND(ENTRY_VOIDED):
         break;
     default:
         council->has_other_facts = true;
@@ -175,7 +175,7 @@ static json_t *undo_council_json(struct lists *l, const struct undo_council *cou
 /* Taking back a load that has voided moves or groups of pupils. No event undoes a void, so the
  * facts are recorded anew. */
 
-static const uint32_t kinds[] = {EVENT_KIND(PUPIL_ENROLLED), EVENT_KIND(GROUP_JOINED)};
+static const uint32_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(GROUP_JOINED)};
 enum { KINDS = sizeof kinds / sizeof *kinds };
 
 /* No load corrects a fact of these kinds, so one that is gone by a load was voided. */
@@ -187,11 +187,10 @@ static uint64_t voided_by(const held_fact *fact)
 static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
 {
     const struct lookup_key key = holdings_key(l, e);
-    if (key.kind == EVENT_KIND(GROUP_JOINED)) {
+    if (key.kind == KIND(GROUP_JOINED)) {
         return holdings_group(l, key.b) != NULL;
     }
-    return e->kind_case == EVENT_KIND(PUPIL_LEFT) ||
-        holdings_class(l, holdings_class_in(e)) != NULL;
+    return e->kind_case == KIND(PUPIL_LEFT) || holdings_class(l, holdings_class_in(e)) != NULL;
 }
 
 /* Whether the moves of this pupil that the load has voided still have their classes. */
@@ -209,22 +208,22 @@ static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     const ProtobufCMessage *said = &e->mark_set->base; /* Whatever kind it is: a union. */
-    const bool is_group = holdings_key(l, e).kind == EVENT_KIND(GROUP_JOINED);
+    const bool is_group = holdings_key(l, e).kind == KIND(GROUP_JOINED);
     struct planned *item = plan_make(
         l, is_group ? THING_GROUPS : THING_PUPILS, NOWHERE, e->day, (uint32_t)e->kind_case);
     const char *text = is_group
         ? SAY(l, "the membership of the group is restored", "Возвращается в свою группу")
         : SAY(l, "the former enrolment is restored", "Возвращается прежнее зачисление");
     item->event->mark_set = job_copy(l, said);
-    if (e->kind_case == EVENT_KIND(PUPIL_LEFT)) {
+    if (e->kind_case == KIND(PUPIL_LEFT)) {
         item->event->pupil_left->destination_part =
             plan_part(l, item, e->pupil_left->pupil, holdings_destination(fact));
         text = SAY(l, "the former leaving is restored", "Возвращается прежнее выбытие");
-    } else if (e->kind_case == EVENT_KIND(PUPIL_MOVED)) {
+    } else if (e->kind_case == KIND(PUPIL_MOVED)) {
         text = job_format(l, SAY(l, "the move to %s is restored", "Возвращается перевод в %s"),
             holdings_class_name(l, e->pupil_moved->to_class));
     }
-    if (plan_add(l, item) && e->kind_case != EVENT_KIND(GROUP_LEFT)) {
+    if (plan_add(l, item) && e->kind_case != KIND(GROUP_LEFT)) {
         struct job_note *note = job_note(l, SECTION_CHANGED, NOWHERE, "%s", text);
         note->person = pupil;
         note->name = holdings_person_name(l, pupil);
@@ -247,7 +246,7 @@ static void undo_voids_plan(struct lists *l, uint64_t import, uint64_t pupil)
 static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b)
 {
     return a->day == b->day && a->kind_case == b->kind_case &&
-        (a->kind_case == EVENT_KIND(PUPIL_LEFT)
+        (a->kind_case == KIND(PUPIL_LEFT)
                 ? a->pupil_left->leaving_reason == b->pupil_left->leaving_reason
                 : plan_says_same(l, a, b));
 }
@@ -260,7 +259,7 @@ static const held_fact *restored_as(struct lists *l, const held_fact *fact)
     const uint16_t undone = import_id_read(fact->fact->ref).input;
     const struct lookup_key key = holdings_key(l, held_event(fact));
     const bool is_restored = key.kind == kinds[0] || key.kind == kinds[1] ||
-        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(PAGE_OPENED);
+        key.kind == KIND(TEACHING_ASSIGNED) || key.kind == KIND(PAGE_OPENED);
     const held_fact *named = NULL;
     const held_fact *newest = NULL;
     LOOKUP_EACH (at, is_restored ? holdings_all(l, key.kind, key.a, key.b) : NULL) {
@@ -338,14 +337,12 @@ static struct imports find_imports(struct lists *l)
         }
         import->events++;
         const int kind = (int)held_event(fact)->kind_case;
-        import->persons += kind == EVENT_KIND(PERSON_REGISTERED) ? 1 : 0;
-        import->marks += kind == EVENT_KIND(MARK_SET) || kind == EVENT_KIND(FINAL_MARK_SET) ? 1 : 0;
-        import->timetables += kind == EVENT_KIND(TIMETABLE_SET) ? 1 : 0;
-        import->decisions += kind == EVENT_KIND(YEAR_DECIDED) ? 1 : 0;
-        import->teaching +=
-            kind == EVENT_KIND(TEACHING_ASSIGNED) || kind == EVENT_KIND(PAGE_OPENED) ? 1 : 0;
-        import->members +=
-            kind == EVENT_KIND(GROUP_JOINED) || kind == EVENT_KIND(GROUP_LEFT) ? 1 : 0;
+        import->persons += kind == KIND(PERSON_REGISTERED) ? 1 : 0;
+        import->marks += kind == KIND(MARK_SET) || kind == KIND(FINAL_MARK_SET) ? 1 : 0;
+        import->timetables += kind == KIND(TIMETABLE_SET) ? 1 : 0;
+        import->decisions += kind == KIND(YEAR_DECIDED) ? 1 : 0;
+        import->teaching += kind == KIND(TEACHING_ASSIGNED) || kind == KIND(PAGE_OPENED) ? 1 : 0;
+        import->members += kind == KIND(GROUP_JOINED) || kind == KIND(GROUP_LEFT) ? 1 : 0;
         undo_council_add(l, &import->council, fact);
     }
     if (imports.count > 1) {
@@ -406,36 +403,36 @@ static const struct {
     const char *field;
     uint32_t kind;
 } needed[] = {
-    {"year", EVENT_KIND(SCHOOL_YEAR_OPENED)},
-    {"subject", EVENT_KIND(SUBJECT_DEFINED)},
-    {"subjects", EVENT_KIND(SUBJECT_DEFINED)},
-    {"class_id", EVENT_KIND(CLASS_FORMED)},
-    {"to_class", EVENT_KIND(CLASS_FORMED)},
-    {"group", EVENT_KIND(GROUP_FORMED)},
-    {"page", EVENT_KIND(PAGE_OPENED)},
-    {"pages", EVENT_KIND(PAGE_OPENED)},
-    {"person", EVENT_KIND(PERSON_REGISTERED)},
-    {"dropped", EVENT_KIND(PERSON_REGISTERED)},
-    {"teacher", EVENT_KIND(PERSON_REGISTERED)},
-    {"guardian", EVENT_KIND(PERSON_REGISTERED)},
-    {"pupil", EVENT_KIND(PERSON_REGISTERED)},
-    {"pupil", EVENT_KIND(PUPIL_ENROLLED)},
+    {"year", KIND(SCHOOL_YEAR_OPENED)},
+    {"subject", KIND(SUBJECT_DEFINED)},
+    {"subjects", KIND(SUBJECT_DEFINED)},
+    {"class_id", KIND(CLASS_FORMED)},
+    {"to_class", KIND(CLASS_FORMED)},
+    {"group", KIND(GROUP_FORMED)},
+    {"page", KIND(PAGE_OPENED)},
+    {"pages", KIND(PAGE_OPENED)},
+    {"person", KIND(PERSON_REGISTERED)},
+    {"dropped", KIND(PERSON_REGISTERED)},
+    {"teacher", KIND(PERSON_REGISTERED)},
+    {"guardian", KIND(PERSON_REGISTERED)},
+    {"pupil", KIND(PERSON_REGISTERED)},
+    {"pupil", KIND(PUPIL_ENROLLED)},
 };
 
 static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     const ProtobufCMessage *said = &e->mark_set->base; /* Whatever kind it is: a union. */
-    if (e->kind_case == EVENT_KIND(FINAL_MARK_SET)) {  /* For why_page_stays(). */
+    if (e->kind_case == KIND(FINAL_MARK_SET)) {        /* For why_page_stays(). */
         lookup_add(l, &u->needs, LOOKUP_KEY(e->kind_case, e->final_mark_set->page, 0), fact);
     }
     if (said == NULL || marks_has_kind(e)) {
         return;
     }
     /* A child has a guardian also without being in a class. */
-    const bool is_link = holdings_key(l, e).kind == EVENT_KIND(GUARDIAN_LINKED);
+    const bool is_link = holdings_key(l, e).kind == KIND(GUARDIAN_LINKED);
     for (size_t i = 0; i < sizeof needed / sizeof *needed; i++) {
-        const bool is_enrolment = needed[i].kind == EVENT_KIND(PUPIL_ENROLLED);
+        const bool is_enrolment = needed[i].kind == KIND(PUPIL_ENROLLED);
         const ProtobufCFieldDescriptor *field =
             protobuf_c_message_descriptor_get_field_by_name(said->descriptor, needed[i].field);
         const struct values ids = field != NULL && !(is_enrolment && is_link)
@@ -495,7 +492,7 @@ static const char *why_page_stays(
     if (holdings_is_taught(l, page)) {
         return SAY(l, "lessons were held", "уже есть уроки");
     }
-    LOOKUP_EACH (at, lookup_all(&u->needs, LOOKUP_KEY(EVENT_KIND(FINAL_MARK_SET), page, 0))) {
+    LOOKUP_EACH (at, lookup_all(&u->needs, LOOKUP_KEY(KIND(FINAL_MARK_SET), page, 0))) {
         if (import_of(l, at->thing) != import) {
             return SAY(l, "there are final marks", "уже есть итоговые отметки");
         }
@@ -510,7 +507,7 @@ static bool is_ended_by_move(struct lists *l, const struct undo *u, const held_f
     LOOKUP_EACH (at, holdings_all(l, key.kind, key.a, key.b)) {
         const held_fact *end = at->thing;
         if (end->follows && held_is_in_force(end) && held_is_after(end, joined)) {
-            return has_later(l, u, holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), key.a, 0), joined);
+            return has_later(l, u, holdings_all(l, KIND(PUPIL_ENROLLED), key.a, 0), joined);
         }
     }
     return false;
@@ -522,16 +519,15 @@ static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     const struct lookup_key key = holdings_key(l, e);
-    if (key.kind != EVENT_KIND(YEAR_DECIDED) && key.kind != EVENT_KIND(PUPIL_ENROLLED)) {
-        return e->kind_case == EVENT_KIND(GROUP_JOINED) && is_ended_by_move(l, u, fact);
+    if (key.kind != KIND(YEAR_DECIDED) && key.kind != KIND(PUPIL_ENROLLED)) {
+        return e->kind_case == KIND(GROUP_JOINED) && is_ended_by_move(l, u, fact);
     }
-    const bool turns_year = e->kind_case == EVENT_KIND(PUPIL_MOVED) &&
+    const bool turns_year = e->kind_case == KIND(PUPIL_MOVED) &&
         holdings_year_begins(l, e->pupil_moved->from_class) !=
             holdings_year_begins(l, e->pupil_moved->to_class);
-    return has_later(l, u, holdings_all(l, EVENT_KIND(PUPIL_ENROLLED), key.a, 0), fact) ||
-        has_later(l, u, holdings_all(l, EVENT_KIND(YEAR_DECIDED), key.a, 0), fact) ||
-        (turns_year &&
-            has_later(l, u, holdings_all(l, EVENT_KIND(GROUP_JOINED), key.a, 0), fact)) ||
+    return has_later(l, u, holdings_all(l, KIND(PUPIL_ENROLLED), key.a, 0), fact) ||
+        has_later(l, u, holdings_all(l, KIND(YEAR_DECIDED), key.a, 0), fact) ||
+        (turns_year && has_later(l, u, holdings_all(l, KIND(GROUP_JOINED), key.a, 0), fact)) ||
         !undo_voids_can(l, import_of(l, fact), key.a);
 }
 
@@ -540,39 +536,37 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
 {
     const Zhurnal__V1__Event *e = held_event(undo_voids_origin(l, fact));
     const struct lookup_key key = holdings_key(l, e);
-    const bool is_enrolment =
-        key.kind == EVENT_KIND(PUPIL_ENROLLED) || key.kind == EVENT_KIND(GROUP_JOINED);
+    const bool is_enrolment = key.kind == KIND(PUPIL_ENROLLED) || key.kind == KIND(GROUP_JOINED);
     const bool is_chain = is_enrolment || key.b != 0;
-    if (e->kind_case == EVENT_KIND(PERIOD_DEFINED)) {
+    if (e->kind_case == KIND(PERIOD_DEFINED)) {
         return e->replaces == NULL ? SAY(l, "a period can be corrected, but not removed",
                                          "период можно исправить, но не удалить")
-            : holdings_all(l, EVENT_KIND(PAGE_SIGNED_OFF), key.a, 0) != NULL
+            : holdings_all(l, KIND(PAGE_SIGNED_OFF), key.a, 0) != NULL
             ? SAY(l, "pages of it are signed off", "страницы уже подписаны")
             : NULL;
     }
-    if (e->kind_case == EVENT_KIND(GUARDIAN_UNLINKED)) {
+    if (e->kind_case == KIND(GUARDIAN_UNLINKED)) {
         return SAY(l, "only the pupil's card in the portal can restore the access",
             "вернуть доступ можно в карточке ученика");
     }
-    if (e->kind_case == EVENT_KIND(JOURNAL_STARTED) ||
-        e->kind_case == EVENT_KIND(HALF_YEAR_MARKS_SET)) {
+    if (e->kind_case == KIND(JOURNAL_STARTED) || e->kind_case == KIND(HALF_YEAR_MARKS_SET)) {
         return SAY(l, "it can only be set again", "его можно только задать заново");
     }
-    if (e->kind_case == EVENT_KIND(CLASS_SHIFT_SET) && e->day < l->today) {
+    if (e->kind_case == KIND(CLASS_SHIFT_SET) && e->day < l->today) {
         return SAY(l, "the class has already changed its shift", "класс уже учится в этой смене");
     }
-    if (e->replaces != NULL || e->kind_case == EVENT_KIND(PERSON_UPDATED)) {
+    if (e->replaces != NULL || e->kind_case == KIND(PERSON_UPDATED)) {
         return NULL;
     }
-    if (is_enrolment && (e->day <= l->today || e->kind_case == EVENT_KIND(PUPIL_ENROLLED)) &&
+    if (is_enrolment && (e->day <= l->today || e->kind_case == KIND(PUPIL_ENROLLED)) &&
         holdings_last_record(l, key.a) > u->last_index) {
         return SAY(l, "there are marks or absences since", "уже есть отметки или пропуски");
     }
-    if (e->kind_case == EVENT_KIND(PERSON_REGISTERED) && why_person_stays(l, key.a) != NULL) {
+    if (e->kind_case == KIND(PERSON_REGISTERED) && why_person_stays(l, key.a) != NULL) {
         return why_person_stays(l, key.a);
     }
-    const bool is_of_page = key.kind == EVENT_KIND(PAGE_OPENED) ||
-        key.kind == EVENT_KIND(TEACHING_ASSIGNED) || key.kind == EVENT_KIND(TIMETABLE_SET);
+    const bool is_of_page = key.kind == KIND(PAGE_OPENED) || key.kind == KIND(TEACHING_ASSIGNED) ||
+        key.kind == KIND(TIMETABLE_SET);
     const char *why = is_of_page ? why_page_stays(l, u, key.a, import_of(l, fact)) : NULL;
     if (why != NULL) {
         return why;
@@ -592,35 +586,35 @@ static const char *describe_people(struct lists *l, const Zhurnal__V1__Event *e,
     const struct lookup_key key = holdings_key(l, e);
     *person = key.a;
     switch ((int)e->kind_case) {
-    case EVENT_KIND(PERSON_REGISTERED):
+    case KIND(PERSON_REGISTERED):
         return SAY(l, "the person's card", "карточка");
-    case EVENT_KIND(PERSON_UPDATED):
+    case KIND(PERSON_UPDATED):
         return SAY(l, "the correction of the card", "исправление карточки");
-    case EVENT_KIND(ROLE_GRANTED):
+    case KIND(ROLE_GRANTED):
         return SAY(l, "the role", "должность");
-    case EVENT_KIND(PUPIL_ENROLLED):
+    case KIND(PUPIL_ENROLLED):
         return job_format(l, SAY(l, "the enrolment in %s", "зачисление в %s"),
             holdings_class_name(l, e->pupil_enrolled->class_id));
-    case EVENT_KIND(PUPIL_MOVED):
+    case KIND(PUPIL_MOVED):
         return job_format(l, SAY(l, "the move from %s to %s", "перевод из %s в %s"),
             holdings_class_name(l, e->pupil_moved->from_class),
             holdings_class_name(l, e->pupil_moved->to_class));
-    case EVENT_KIND(PUPIL_LEFT):
+    case KIND(PUPIL_LEFT):
         return SAY(l, "the leaving", "выбытие");
-    case EVENT_KIND(YEAR_DECIDED):
+    case KIND(YEAR_DECIDED):
         return SAY(l, "the council's decision", "решение педсовета");
-    case EVENT_KIND(GUARDIAN_LINKED):
+    case KIND(GUARDIAN_LINKED):
         *person = key.b;
         return job_format(l, SAY(l, "the link with the diary of %s", "связь с ребёнком (%s)"),
             holdings_person_name(l, key.a));
-    case EVENT_KIND(GUARDIAN_UNLINKED):
+    case KIND(GUARDIAN_UNLINKED):
         *person = key.b;
         return job_format(l,
             SAY(l, "the end of access to the diary of %s", "закрытие доступа к дневнику (%s)"),
             holdings_person_name(l, key.a));
-    case EVENT_KIND(GROUP_JOINED):
-    case EVENT_KIND(GROUP_LEFT):
-    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
+    case KIND(GROUP_JOINED):
+    case KIND(GROUP_LEFT):
+    case KIND(INDIVIDUAL_PLAN_SET):
         return SAY(l, "a group or an individual plan", "группа или учебный план");
     default:
         *person = 0;
@@ -633,29 +627,29 @@ static const char *describe(struct lists *l, const Zhurnal__V1__Event *e, uint64
     const struct lookup_key key = holdings_key(l, e);
     *person = key.b;
     switch (key.kind) {
-    case EVENT_KIND(SUBJECT_DEFINED):
+    case KIND(SUBJECT_DEFINED):
         return job_format(l, SAY(l, "the subject %s", "предмет «%s»"), e->subject_defined->name);
-    case EVENT_KIND(CLASS_FORMED):
+    case KIND(CLASS_FORMED):
         return job_format(l, SAY(l, "the class %s", "класс %s"), holdings_class_name(l, key.a));
-    case EVENT_KIND(GROUP_FORMED):
+    case KIND(GROUP_FORMED):
         return job_format(l, SAY(l, "the group %s", "группа «%s»"), e->group_formed->name);
-    case EVENT_KIND(PAGE_OPENED):
+    case KIND(PAGE_OPENED):
         return job_format(l,
             e->replaces != NULL ? SAY(l, "the number of hours of %s", "число часов «%s»")
                                 : SAY(l, "the page %s", "страница «%s»"),
             holdings_page_name(l, key.a));
-    case EVENT_KIND(TIMETABLE_SET):
+    case KIND(TIMETABLE_SET):
         return job_format(
             l, SAY(l, "the timetable of %s", "расписание «%s»"), holdings_page_name(l, key.a));
-    case EVENT_KIND(TEACHING_ASSIGNED):
+    case KIND(TEACHING_ASSIGNED):
         return job_format(l, SAY(l, "teaching %s", "нагрузка «%s»"), holdings_page_name(l, key.a));
-    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
+    case KIND(CLASS_TEACHER_ASSIGNED):
         return job_format(l, SAY(l, "leading the class %s", "классное руководство в %s"),
             holdings_class_name(l, key.a));
-    case EVENT_KIND(HALF_YEAR_MARKS_SET):
+    case KIND(HALF_YEAR_MARKS_SET):
         *person = 0;
         return SAY(l, "marking by half-years", "оценивание по полугодиям");
-    case EVENT_KIND(JOURNAL_STARTED):
+    case KIND(JOURNAL_STARTED):
         return SAY(l, "the first day of the journal", "первый день журнала");
     default:
         return describe_people(l, e, person);
@@ -687,18 +681,15 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
 /* Where the preview counts a fact that is listed under this kind. */
 static enum plan_thing thing_of(uint32_t kind)
 {
-    static const uint32_t listed[THING_COUNT][3] = {
-        [THING_PERSONS] = {EVENT_KIND(PERSON_REGISTERED)},
-        [THING_ROLES] = {EVENT_KIND(ROLE_GRANTED)},
-        [THING_PUPILS] = {EVENT_KIND(PUPIL_ENROLLED), EVENT_KIND(GUARDIAN_LINKED)},
-        [THING_DECISIONS] = {EVENT_KIND(YEAR_DECIDED)},
-        [THING_SUBJECTS] = {EVENT_KIND(SUBJECT_DEFINED)},
-        [THING_CLASSES] = {EVENT_KIND(CLASS_FORMED), EVENT_KIND(CLASS_SHIFT_SET),
-            EVENT_KIND(CLASS_TEACHER_ASSIGNED)},
-        [THING_GROUPS] = {EVENT_KIND(GROUP_FORMED), EVENT_KIND(GROUP_JOINED),
-            EVENT_KIND(INDIVIDUAL_PLAN_SET)},
-        [THING_PAGES] = {EVENT_KIND(PAGE_OPENED), EVENT_KIND(TEACHING_ASSIGNED)},
-        [THING_TIMETABLE] = {EVENT_KIND(TIMETABLE_SET)}};
+    static const uint32_t listed[THING_COUNT][3] = {[THING_PERSONS] = {KIND(PERSON_REGISTERED)},
+        [THING_ROLES] = {KIND(ROLE_GRANTED)},
+        [THING_PUPILS] = {KIND(PUPIL_ENROLLED), KIND(GUARDIAN_LINKED)},
+        [THING_DECISIONS] = {KIND(YEAR_DECIDED)},
+        [THING_SUBJECTS] = {KIND(SUBJECT_DEFINED)},
+        [THING_CLASSES] = {KIND(CLASS_FORMED), KIND(CLASS_SHIFT_SET), KIND(CLASS_TEACHER_ASSIGNED)},
+        [THING_GROUPS] = {KIND(GROUP_FORMED), KIND(GROUP_JOINED), KIND(INDIVIDUAL_PLAN_SET)},
+        [THING_PAGES] = {KIND(PAGE_OPENED), KIND(TEACHING_ASSIGNED)},
+        [THING_TIMETABLE] = {KIND(TIMETABLE_SET)}};
     for (unsigned thing = 0; thing < THING_COUNT; thing++) {
         if (listed[thing][0] == kind || listed[thing][1] == kind || listed[thing][2] == kind) {
             return (enum plan_thing)thing;
@@ -713,7 +704,7 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
     const held_fact *former =
         e->replaces != NULL ? lookup_first(&u->replaced, holdings_key_of_ref(e->replaces)) : NULL;
     struct planned *item;
-    if (former == NULL && e->kind_case == EVENT_KIND(PERSON_REGISTERED)) {
+    if (former == NULL && e->kind_case == KIND(PERSON_REGISTERED)) {
         item = PLAN_MAKE(l, PERSONS, NOWHERE, l->today, PERSON_REMOVED);
         item->event->person_removed->person = e->person_registered->person;
     } else {
@@ -732,7 +723,7 @@ static void restore_assignments(struct lists *l, struct undo *u, const held_fact
     HOLDINGS_EACH (at, l, TEACHING_ASSIGNED, held_event(successor)->teaching_assigned->page, 0) {
         const held_fact *fact = at->thing;
         const Zhurnal__V1__Event *e = held_event(fact);
-        if (e->kind_case != EVENT_KIND(TEACHING_ASSIGNED) || held_is_in_force(fact)) {
+        if (e->kind_case != KIND(TEACHING_ASSIGNED) || held_is_in_force(fact)) {
             continue;
         }
         const struct import_id by = import_id_read(fact->gone_by);
@@ -741,7 +732,7 @@ static void restore_assignments(struct lists *l, struct undo *u, const held_fact
         if (by.import == import_of(l, successor) && !by.takes_back &&
             lookup_first(&u->marks, mark) == NULL &&
             !has_later(l, u, holdings_all(l, key.kind, key.a, key.b), fact) &&
-            !has_later(l, u, holdings_all(l, EVENT_KIND(STAFF_DISMISSED), key.b, 0), fact)) {
+            !has_later(l, u, holdings_all(l, KIND(STAFF_DISMISSED), key.b, 0), fact)) {
             struct planned *item = PLAN_MAKE(l, PAGES, NOWHERE, e->day, TEACHING_ASSIGNED);
             item->event->teaching_assigned = e->teaching_assigned;
             (void)plan_add(l, item);
@@ -755,15 +746,13 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     const char *why = why_it_stays(l, u, fact);
-    if (why == NULL && e->kind_case == EVENT_KIND(GUARDIAN_LINKED) &&
-        e->guardian_linked->restricted &&
+    if (why == NULL && e->kind_case == KIND(GUARDIAN_LINKED) && e->guardian_linked->restricted &&
         holdings_all(
-            l, EVENT_KIND(GUARDIAN_LINKED), e->guardian_linked->pupil, e->guardian_linked->guardian)
+            l, KIND(GUARDIAN_LINKED), e->guardian_linked->pupil, e->guardian_linked->guardian)
                 ->thing != fact) {
         why = SAY(l, "undoing it would lift a restriction", "отмена сняла бы ограничение доступа");
     }
-    if (why == NULL && e->kind_case == EVENT_KIND(PERSON_REGISTERED) &&
-        !holdings_is_of_level(l, 10)) {
+    if (why == NULL && e->kind_case == KIND(PERSON_REGISTERED) && !holdings_is_of_level(l, 10)) {
         why = SAY(l, "the cluster's feature level is too low to remove a person",
             "на этом уровне возможностей людей не удаляют");
     }
@@ -777,11 +766,11 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
                 : SAY(l, "your role may not undo it", "нужен завуч или директор"));
     } else {
         lookup_add(l, &u->marks, LOOKUP_KEY(UNDONE, (uintptr_t)fact, 0), fact);
-        if (e->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && e->replaces == NULL) {
+        if (e->kind_case == KIND(TEACHING_ASSIGNED) && e->replaces == NULL) {
             restore_assignments(l, u, fact);
         }
-        say(l, u, e->kind_case == EVENT_KIND(GUARDIAN_LINKED) ? SECTION_ACCESS : SECTION_CHANGED,
-            fact, NULL);
+        say(l, u, e->kind_case == KIND(GUARDIAN_LINKED) ? SECTION_ACCESS : SECTION_CHANGED, fact,
+            NULL);
     }
 }
 
@@ -789,9 +778,8 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
 static struct lookup_key key_of_pupil(struct lists *l, const held_fact *fact)
 {
     const struct lookup_key key = holdings_key(l, held_event(fact));
-    const bool is_group = key.kind == EVENT_KIND(GROUP_JOINED) && !fact->follows;
-    const bool is_move =
-        key.kind == EVENT_KIND(YEAR_DECIDED) || key.kind == EVENT_KIND(PUPIL_ENROLLED);
+    const bool is_group = key.kind == KIND(GROUP_JOINED) && !fact->follows;
+    const bool is_move = key.kind == KIND(YEAR_DECIDED) || key.kind == KIND(PUPIL_ENROLLED);
     return LOOKUP_KEY(OF_PUPIL, is_group || is_move ? key.a : 0, is_group);
 }
 
@@ -848,8 +836,7 @@ void undo_plan(struct lists *l, uint64_t import)
             u.facts[u.count++] = fact;
             const uint64_t index = undo_voids_origin(l, fact)->index;
             u.last_index = index > u.last_index ? index : u.last_index;
-            u.has_decisions =
-                u.has_decisions || held_event(fact)->kind_case == EVENT_KIND(YEAR_DECIDED);
+            u.has_decisions = u.has_decisions || held_event(fact)->kind_case == KIND(YEAR_DECIDED);
         }
     }
     if (u.count == 0) {

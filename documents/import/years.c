@@ -77,7 +77,7 @@ static struct list_year *define(struct lists *l, struct planned *item, const hel
 static const held_fact *held_of_row(
     struct lists *l, const struct roster_row *row, const Zhurnal__V1__SchoolYearOpened *opened)
 {
-    const held_fact *held = holdings_find(l, EVENT_KIND(SCHOOL_YEAR_OPENED), row->id, 0);
+    const held_fact *held = holdings_find(l, KIND(SCHOOL_YEAR_OPENED), row->id, 0);
     if (held == NULL) {
         held = held_with_days(l, opened->first_day, opened->last_day, 0);
     } else {

@@ -2,13 +2,13 @@
  * periods that have no final mark yet. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "proto/words/name_order.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
-#define MARK(name)   ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
+#define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 struct work {
     uint64_t pupil;

@@ -2,15 +2,14 @@
  * what was corrected. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#define KIND(name)   ZHURNAL__V1__EVENT__KIND_##name
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
-#define AWAY         "×"
+#define AWAY "×"
 
 enum {
     COLUMNS_MAX = 22, /* So many columns fit beside the names on an upright sheet. */

@@ -6,6 +6,7 @@
 #include "proto/codec/values.h"
 #include "proto/feature_levels.h"
 #include "proto/proof/checkpoint.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <assert.h>
@@ -13,7 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROLE(name)     ZHURNAL__V1__ROLE__ROLE_##name
 #define PRINTOUT(name) ZHURNAL__V1__PRINTOUT_KIND__PRINTOUT_KIND_##name
 #define OF(name)       ZHURNAL__V1__PRINTOUT_ISSUED__OF_##name
 

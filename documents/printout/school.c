@@ -3,14 +3,12 @@
 #include "base/time_units.h"
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "proto/words/quarters.h"
 #include "proto/words/school_history.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
-#define KIND(name)   ZHURNAL__V1__EVENT__KIND_##name
 
 enum { WEEK_DAYS = 6, GRADE_SIZE = 11 };
 

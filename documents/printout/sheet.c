@@ -2,14 +2,11 @@
  * subject. Of a year each pupil has a line for every period in it, and the council's decision. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-
-#define KIND(name)   ZHURNAL__V1__EVENT__KIND_##name
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { PERIODS_MAX = 16, SUBJECTS_MAX = 100 };
 

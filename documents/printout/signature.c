@@ -4,8 +4,8 @@
  * on whether an unlock is still running. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
 #define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
 
 static bool is_closed(const struct printout *printout, uint64_t year)

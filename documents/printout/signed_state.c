@@ -6,8 +6,8 @@
  * is signed. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
 #define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
 
 /* ---- the signatures of a section ---- */

@@ -1,14 +1,14 @@
 /* What one cell of a table of marks says. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/people_private.h"
+#include "proto/short_names.h"
 
 #include <ctype.h>
 #include <string.h>
 #include <utf8proc.h>
 
-#define MARK_KIND(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
-#define CODE(name)      ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
-#define REASON(name)    ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_##name
+#define CODE(name)   ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
+#define REASON(name) ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_##name
 
 static const char DIGITS[] = "0123456789";
 static const char SEPARATORS[] = " ,;/\\";

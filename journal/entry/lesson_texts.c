@@ -1,6 +1,6 @@
 #include "journal/entry/lesson_texts.h"
 
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 
 #define TEXT(message, field) ((struct lesson_text){&(message)->field, &(message)->field##_part})
 

@@ -1,6 +1,5 @@
 #include "journal/erasure/coverage.h"
 
-#include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
 #include "journal/erasure/text_uses.h"
 #include "journal/facts/blocks.h"
@@ -8,6 +7,7 @@
 #include "journal/levels.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
 

@@ -1,7 +1,6 @@
 #include "journal/erasure/text_uses.h"
 
 #include "journal/entry/form.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/entries.h"
 #include "journal/facts/homework.h"
 #include "journal/rules/event_table.h"
@@ -9,6 +8,7 @@
 #include "journal/verdicts.h"
 #include "proto/codec/values.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
 

@@ -1,12 +1,12 @@
 /* A guardian tells the school that a child stays away. reads/list_absences.c says who learns what.
  */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/rules/known.h"
 #include "journal/rules/lessons.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 static bool check_guardian(struct validation *j, uint64_t pupil)
 {

@@ -1,14 +1,12 @@
 /* Passwords and one-time codes, by which people sign in to a front end. */
 #include "journal/facts/accounts.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/facts/protection.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+#include "proto/short_names.h"
 
 static bool is_of_office(struct validation *j, uint64_t person)
 {

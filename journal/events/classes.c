@@ -1,12 +1,12 @@
 /* Classes, groups, subjects and their pages, with plans and timetables. */
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/known.h"
 #include "journal/rules/references.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 #include "proto/words/scales.h"
 
 /* False, with the entry refused: the id is taken. */

@@ -2,10 +2,10 @@
 #include "journal/rules/closing.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/known.h"
+#include "proto/short_names.h"
 
 /* A closing never hides a lesson that stands in the journal, or freezes its marks. Only the days
  * until today count: a wrong clock may have left lessons far ahead, and today must always work. */

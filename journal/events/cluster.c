@@ -1,7 +1,7 @@
 /* The events of the cluster itself, in school 0. rules/decide.c judges them, at every level. */
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 
 #include <string.h>
 

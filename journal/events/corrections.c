@@ -1,9 +1,9 @@
 /* The two events that change another event. They leave no fact of their own kind: evolve.c carries
  * them out. */
-#include "journal/entry/kind.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/references.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* An EntryCorrected that has a reference and a value is judged as the whole event, and never comes
  * here. */

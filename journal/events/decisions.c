@@ -1,9 +1,9 @@
 /* What the teachers' council decides about a pupil at the end of a school year. */
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 #include "proto/words/promotion.h"
 
 static bool was_in_year(struct validation *j, uint64_t pupil, uint64_t year)

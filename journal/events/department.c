@@ -1,9 +1,9 @@
 /* The founder names the district's department, or withdraws that. */
 #include "journal/facts/department.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/known.h"
+#include "proto/short_names.h"
 
 /* Its office reads names. With pupils of its own, it would have more than counts. */
 static bool rule_department_named(struct validation *j)

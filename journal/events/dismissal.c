@@ -1,10 +1,10 @@
 /* A member of the staff leaves, and may be hired again. facts/people.h says what follows. */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* Nobody ends or restores a role that he could not revoke, and nobody decides about himself. A
  * person whom the founder has made the head since may change his own old dismissal. */

@@ -1,6 +1,5 @@
 /* How the head blocks personal texts, and erases them. facts/blocks.h says where the facts stand,
  * and journal/erasure/coverage.h which texts they cover. */
-#include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/derive.h"
@@ -8,6 +7,7 @@
 #include "journal/rules/known.h"
 #include "journal/rules/presence.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
 

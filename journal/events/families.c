@@ -1,10 +1,10 @@
 /* What passes between school and home: excused absences, and the signature in the diary. */
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/rules/known.h"
 #include "journal/rules/rights.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* ---- absences ---- */
 

@@ -1,9 +1,9 @@
 /* Files come to a school, and go. The events leave rows of files/file_rows.h, and no facts. When a
  * file has expired is no rule: the leader decides it (model/file_keeping.h). */
-#include "journal/entry/kind.h"
 #include "journal/files/file_quota.h"
 #include "journal/rules/validator.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 
 static bool rule_file_stored(struct validation *j)
 {

@@ -1,5 +1,4 @@
 /* Final marks, and marks that a pupil brings from another school. */
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -14,6 +13,7 @@
 #include "journal/rules/overall.h"
 #include "journal/rules/rights.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 #include "proto/words/scales.h"
 
 /* ---- what stands already ---- */

@@ -1,11 +1,11 @@
 /* The choice of the subjects that are marked by half-years among quarters. */
 #include "journal/rules/half_years.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 #include "proto/words/quarters.h"
 
 /* A subject in the year and grade of the event. */

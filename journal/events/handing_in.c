@@ -1,6 +1,5 @@
 /* A pupil or his guardian hands in homework as photos. facts/handed_in.h says which of these events
  * holds. The teacher answers by a CommentAdded or a MarkSet. */
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/handed_in.h"
@@ -8,6 +7,7 @@
 #include "journal/rules/attached_files.h"
 #include "journal/rules/known.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 
 static bool check_family(struct validation *j, uint64_t pupil)
 {

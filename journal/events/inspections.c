@@ -2,7 +2,6 @@
  * the end of the year. */
 #include "base/civil_day.h"
 #include "base/sha256.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/corrections.h"
@@ -13,9 +12,9 @@
 #include "journal/rules/page_changed.h"
 #include "journal/rules/rights.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* Enumerators by the generated names. */
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum {
     INSPECTED_MAX = 1000, /* Pages, and remarks, of one inspection. */

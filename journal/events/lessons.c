@@ -1,7 +1,6 @@
 /* A lesson and what is recorded at it: the roll call, homework, notes and comments. */
 #include "journal/rules/lessons.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/handed_in.h"
@@ -10,6 +9,7 @@
 #include "journal/rules/locks.h"
 #include "journal/rules/references.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 static bool validate_time(struct validation *j, const struct lesson_place *place)
 {

@@ -1,7 +1,6 @@
 /* Works, and the marks that are given for a work or at a lesson. */
 #include "journal/rules/marks.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/deadlines.h"
@@ -10,6 +9,7 @@
 #include "journal/rules/locks.h"
 #include "journal/rules/references.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 enum { MARKS_MAX = 2 };
 

@@ -3,7 +3,6 @@
 #include "journal/facts/messages.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
@@ -12,9 +11,9 @@
 #include "journal/rules/attached_files.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { RECIPIENTS_MAX = 1000, QUESTION_DAYS_MAX = 366 };
 enum { REMINDER_PAUSE_MS = 24 * 60 * 60 * 1000 }; /* A reminder may cost an SMS for each family. */

@@ -2,13 +2,13 @@
 #include "journal/facts/notifications.h"
 
 #include "base/sha256.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/people.h"
 #include "journal/rules/known.h"
 #include "journal/rules/rights.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 static uint64_t actor(const struct validation *j)
 {

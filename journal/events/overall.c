@@ -1,13 +1,13 @@
 /* What the school says for the calculation of overall marks. */
 #include "journal/rules/overall.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/known.h"
 #include "journal/rules/marks.h"
 #include "journal/rules/rights.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 enum { COURSES_MAX = 60 };
 

@@ -1,13 +1,12 @@
 /* Persons, their roles, and the posts of teachers. */
 #include "journal/facts/people.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 static bool check_end(struct validation *j, uint32_t last_day)
 {

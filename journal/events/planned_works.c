@@ -1,11 +1,11 @@
 /* A work is announced for a day. It belongs to no lesson, so no time limit judges it. */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/known.h"
 #include "journal/rules/lessons.h"
 #include "journal/rules/locks.h"
 #include "journal/rules/rights.h"
+#include "proto/short_names.h"
 
 /* The page's teacher decides about all its works, whoever has planned them. Somebody who has the
  * page only on that day does so until the day is over. */

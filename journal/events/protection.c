@@ -2,12 +2,12 @@
 #include "journal/facts/protection.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/cards.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/known.h"
+#include "proto/short_names.h"
 
 static bool rule_protection_set(struct validation *j)
 {

@@ -1,5 +1,4 @@
 /* Pupils in classes and groups, their own plans, and their guardians. */
-#include "journal/entry/kind.h"
 #include "journal/facts/department.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
@@ -7,6 +6,7 @@
 #include "journal/facts/people.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* ---- pupils in classes ---- */
 

@@ -1,11 +1,11 @@
 /* Persons who were registered by mistake, or twice. */
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/rules/known.h"
 #include "journal/rules/records.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* Of both persons of a merge together. The time to join their classes grows fast with it. */
 enum { MOVES_MAX = 300 };

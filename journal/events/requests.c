@@ -3,13 +3,13 @@
 #include "journal/facts/requests.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 #define REQUEST(name) ZHURNAL__V1__REQUEST_KIND__REQUEST_KIND_##name
 #define REASON(name)  ZHURNAL__V1__ERASURE_REASON__ERASURE_REASON_##name

@@ -1,6 +1,5 @@
 /* The school itself, its years and periods, its calendar and its bells. */
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/change_day.h"
@@ -10,6 +9,7 @@
 #include "journal/rules/locks.h"
 #include "journal/rules/references.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 #include "proto/words/school_year.h"
 
 #include <string.h>

@@ -1,10 +1,10 @@
 /* Sessions at front ends: their beginning, their end, and «Это не я». */
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/cards.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 enum { SESSION_DEVICE_MAX = 64, DISOWNINGS_A_DAY = 30 };
 

@@ -1,6 +1,5 @@
 /* What the office says of lessons that others hold: cancelled, moved, held in another room or by a
  * substitute. */
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -8,6 +7,7 @@
 #include "journal/rules/known.h"
 #include "journal/rules/references.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 #include <string.h>
 

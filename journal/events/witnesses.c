@@ -3,10 +3,10 @@
 #include "base/base64.h"
 #include "base/hex.h"
 #include "base/sha256.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/rules/known.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 enum {
     WITNESS_RECORDS_MAX = 100,

@@ -1,8 +1,8 @@
 #include "journal/facts/accounts.h"
 
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 
 #include <string.h>
 

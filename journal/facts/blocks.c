@@ -1,8 +1,8 @@
 #include "journal/facts/blocks.h"
 
 #include "base/integer.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/gather.h"
+#include "proto/short_names.h"
 
 /* The second id of a row ROW_BLOCKS says what its first id is. */
 enum { OF_PERSON, OF_ENTRY, OF_ALL };

@@ -1,8 +1,8 @@
 #include "journal/facts/cards.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 /* A day before all others: the card is over. */

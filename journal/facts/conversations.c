@@ -1,13 +1,12 @@
 #include "journal/facts/conversations.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/facts/requests.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 bool conversations_of(struct facts *facts, const struct fact *fact, struct conversation *found)
 {

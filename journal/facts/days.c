@@ -1,7 +1,7 @@
 #include "journal/facts/days.h"
 
 #include "journal/entry/costs.h"
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 /* ---- one day of a row ---- */

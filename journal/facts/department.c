@@ -1,6 +1,6 @@
 #include "journal/facts/department.h"
 
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 
 const struct fact *department_find_naming(struct facts *facts)
 {

@@ -1,6 +1,6 @@
 #include "journal/facts/derive.h"
 
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 
 const struct fact *derive_lesson(struct facts *facts, uint64_t lesson)
 {

@@ -1,6 +1,6 @@
 /* Which posts a dismissal ends: see people.h. */
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 struct assignment {

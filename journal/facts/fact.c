@@ -1,6 +1,6 @@
 #include "journal/facts/fact.h"
 
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 
 static void append(struct fact_rows *rows, enum fact_row_kind kind, uint64_t a, uint64_t b)
 {

@@ -1,10 +1,10 @@
 #include "journal/facts/facts.h"
 
 #include "journal/entry/costs.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/packed.h"
 #include "journal/facts/row.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 #include <string.h>

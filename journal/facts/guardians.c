@@ -1,7 +1,7 @@
 #include "journal/facts/guardians.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
+#include "proto/short_names.h"
 
 bool guardians_is_link_of(const struct fact *fact, uint64_t guardian)
 {

@@ -1,8 +1,8 @@
 #include "journal/facts/handed_in.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/homework.h"
 #include "journal/facts/merges.h"
+#include "proto/short_names.h"
 
 #include <string.h>
 

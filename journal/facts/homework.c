@@ -1,9 +1,9 @@
 #include "journal/facts/homework.h"
 
 #include "journal/entry/costs.h"
-#include "journal/entry/kind.h"
 #include "journal/entry/submission.h"
 #include "journal/facts/row.h"
+#include "proto/short_names.h"
 
 enum { PUPIL_SIZE = 8 };
 

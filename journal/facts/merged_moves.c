@@ -4,9 +4,9 @@
  * out of the school. So this goes through the days on which anything changes. It copies a move of
  * the dropped id wherever the pupil would be elsewhere without it. */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 
 struct joining {
     struct facts *facts;

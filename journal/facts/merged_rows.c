@@ -1,7 +1,7 @@
 /* The rows of a school in which persons were merged, as they are shown (merges.h). */
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 
 static struct fact_list list_of(const struct merges_list *list)
 {

@@ -2,8 +2,8 @@
 
 #include "journal/entry/costs.h"
 #include "journal/entry/form.h"
-#include "journal/entry/kind.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 
 /* ---- ids ---- */
 

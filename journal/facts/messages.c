@@ -1,13 +1,12 @@
 #include "journal/facts/messages.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 bool messages_is_of_staff(uint32_t role)
 {

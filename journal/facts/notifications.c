@@ -1,11 +1,11 @@
 #include "journal/facts/notifications.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 
 enum { AGAIN_DAYS = 7 }; /* A diary that was printed on a Friday may be missed on Monday. */
 

@@ -1,8 +1,8 @@
 #include "journal/facts/people.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 /* Both inclusive; 0 is open. */

@@ -1,7 +1,7 @@
 #include "journal/facts/protection.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 
 bool protection_holds(struct facts *facts, uint32_t day)
 {

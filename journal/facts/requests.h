@@ -4,8 +4,8 @@
 #ifndef JOURNAL_FACTS_REQUESTS_H
 #define JOURNAL_FACTS_REQUESTS_H
 
-#include "journal/entry/kind.h"
 #include "journal/facts/facts.h"
+#include "proto/short_names.h"
 
 /* The answer in force; NULL: the request is open. */
 static inline const struct fact *requests_answer(struct facts *facts, const struct fact *request)

@@ -1,7 +1,7 @@
 #include "journal/facts/restate.h"
 
 #include "journal/entry/costs.h"
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 
 struct restated {
     Zhurnal__V1__Event event;

@@ -2,8 +2,8 @@
  * and has some bits of its hash. So a search reads no other row than the one that it finds. */
 #include "journal/facts/row_cache.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/row_prefetch.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 #include "journal/facts/tally.h"
 
 #include "journal/entry/costs.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 struct counting {

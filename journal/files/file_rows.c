@@ -1,8 +1,8 @@
 #include "journal/files/file_rows.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/row.h"
+#include "proto/short_names.h"
 
 enum {
     OF_STATE = 'F',

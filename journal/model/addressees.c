@@ -1,9 +1,9 @@
 #include "journal/model/addressees.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/questions.h"
 #include "journal/model/recorded.h"
+#include "proto/short_names.h"
 
 struct message_reader addressees_actor(const struct reading *reading)
 {

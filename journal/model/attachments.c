@@ -1,6 +1,5 @@
 #include "journal/model/attachments.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/handed_in.h"
 #include "journal/facts/people.h"
 #include "journal/model/addressees.h"
@@ -11,6 +10,7 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>

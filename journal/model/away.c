@@ -1,9 +1,9 @@
 #include "journal/model/away.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
 #include "journal/model/quote.h"
+#include "proto/short_names.h"
 #include "proto/words/collate.h"
 
 #include <stdlib.h>

@@ -2,9 +2,9 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
+#include "proto/short_names.h"
 
 enum {
     /* A second shift may go on counting where the first one ends. No single shift has more lessons

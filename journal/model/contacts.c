@@ -1,9 +1,9 @@
 #include "journal/model/contacts.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/model/recording.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 
 enum { LONG_AGO_MS = 1 };
 

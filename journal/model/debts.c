@@ -1,10 +1,8 @@
 #include "journal/model/debts.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/rules/marks.h"
-
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
+#include "proto/short_names.h"
 
 static struct day_span days_of(const struct debts_year *year)
 {

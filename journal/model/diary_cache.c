@@ -2,10 +2,10 @@
 
 #include "base/civil_day.h"
 #include "base/integer.h"
-#include "journal/entry/kind.h"
 #include "journal/model/lesson.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 #include <stdalign.h>
 

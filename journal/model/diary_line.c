@@ -1,8 +1,8 @@
 #include "journal/model/diary_line.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/model/lesson.h"
+#include "proto/short_names.h"
 
 /* ---- which lines ---- */
 

@@ -1,12 +1,12 @@
 #include "journal/model/event_scope.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/model/addressees.h"
 #include "journal/model/lesson.h"
 #include "journal/model/pages.h"
 #include "journal/model/recording.h"
+#include "proto/short_names.h"
 
 /* Also of a lesson that was voided since. */
 static uint64_t page_of_lesson(struct source *source, uint64_t lesson)

@@ -1,9 +1,9 @@
 #include "journal/model/excuses.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/lessons.h"
+#include "proto/short_names.h"
 
 uint8_t excuses_reason(struct source *source, uint64_t pupil, uint32_t day)
 {

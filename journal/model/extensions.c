@@ -1,7 +1,7 @@
 /* What a later DeadlineExtended covers: see lesson.h. */
-#include "journal/entry/kind.h"
 #include "journal/model/lesson.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 
 static bool has_day(const struct fact *extension, uint32_t day)
 {

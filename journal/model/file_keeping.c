@@ -3,13 +3,13 @@
 #include "base/array.h"
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/handed_in.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/messages.h"
 #include "journal/model/named_files.h"
 #include "journal/model/pages.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

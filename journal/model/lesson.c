@@ -1,10 +1,10 @@
 #include "journal/model/lesson.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/handed_in.h"
 #include "journal/facts/people.h"
 #include "journal/model/planned_works.h"
 #include "journal/model/work_checking.h"
+#include "proto/short_names.h"
 
 #include <assert.h>
 

@@ -1,6 +1,5 @@
 #include "journal/model/lesson_gaps.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/model/lesson.h"
 #include "journal/model/pages.h"
@@ -8,6 +7,7 @@
 #include "journal/model/work_checking.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
+#include "proto/short_names.h"
 
 #define GAP(name) ZHURNAL__V1__GAP_KIND__GAP_KIND_##name
 

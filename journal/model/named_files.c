@@ -1,7 +1,7 @@
 #include "journal/model/named_files.h"
 
-#include "journal/entry/kind.h"
 #include "journal/erasure/coverage.h"
+#include "proto/short_names.h"
 
 /* The version that this homework has corrected; NULL: it is the first. */
 static const struct fact *corrected_by(struct fact_list lesson, const struct fact *homework)

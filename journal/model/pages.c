@@ -1,9 +1,9 @@
 #include "journal/model/pages.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 #include "proto/words/collate.h"
 
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 #include "journal/model/plan.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "proto/short_names.h"
 
 /* The plan's topic with this number; its length: there is none. */
 static size_t find_topic(const Zhurnal__V1__PlanSet *set, uint32_t number)

@@ -1,10 +1,10 @@
 #include "journal/model/planned_works.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/homework.h"
 #include "journal/model/schedule.h"
+#include "proto/short_names.h"
 
 #include <assert.h>
 #include <string.h>

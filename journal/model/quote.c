@@ -1,10 +1,10 @@
 #include "journal/model/quote.h"
 
 #include "journal/entry/form.h"
-#include "journal/entry/kind.h"
 #include "journal/model/event_scope.h"
 #include "journal/rules/deadlines.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 #include "proto/words/school_history.h"
 
 #include <string.h>

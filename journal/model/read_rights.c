@@ -1,14 +1,13 @@
 #include "journal/model/read_rights.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/messages.h"
 #include "journal/facts/notifications.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* No person has this id. 0 would not do, because facts name it for "none". */
 #define NOBODY UINT64_MAX

@@ -1,10 +1,10 @@
 #include "journal/model/reading.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/rules/deadlines.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 
 #include <assert.h>
 #include <inttypes.h>

@@ -1,9 +1,9 @@
 #include "journal/model/recorded.h"
 
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/verdicts.h"
+#include "proto/short_names.h"
 
 struct reading {
     struct source *source;

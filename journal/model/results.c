@@ -1,11 +1,11 @@
 #include "journal/model/results.h"
 
 #include "base/integer.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/model/lesson.h"
 #include "journal/rules/half_years.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 
 enum { HUNDREDTHS = 100 };
 

@@ -1,7 +1,6 @@
 #include "journal/model/schedule.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
@@ -10,6 +9,7 @@
 #include "journal/rules/event_table.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/rights.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 #include <string.h>

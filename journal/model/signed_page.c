@@ -1,11 +1,11 @@
 #include "journal/model/signed_page.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/model/results.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

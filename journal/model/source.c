@@ -1,7 +1,6 @@
 #include "journal/model/source.h"
 
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
 #include "journal/erasure/coverage.h"
 #include "journal/facts/blocks.h"
@@ -13,6 +12,7 @@
 #include "journal/verdicts.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 #include <zhurnal/v1/entry.pb-c.h>
 

@@ -1,8 +1,8 @@
 #include "journal/model/spans.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

@@ -1,9 +1,9 @@
 #include "journal/model/work_checking.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 
 uint32_t work_checking_stated_day(
     const struct source *source, struct fact_list facts, uint64_t work)

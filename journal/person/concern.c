@@ -1,6 +1,5 @@
 #include "journal/person/concern.h"
 
-#include "journal/entry/kind.h"
 #include "journal/erasure/text_uses.h"
 #include "journal/facts/conversations.h"
 #include "journal/model/event_scope.h"
@@ -8,8 +7,7 @@
 #include "journal/person/wording.h"
 #include "journal/rules/event_table.h"
 #include "proto/codec/wire.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
+#include "proto/short_names.h"
 
 enum {
     /* The longest accepted chain of references is a void of an answer to a request. */

@@ -1,7 +1,6 @@
 #include "journal/person/export_person.h"
 
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/requests.h"
 #include "journal/model/addressees.h"
@@ -11,11 +10,10 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 #include "journal/school_entries.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum {
     BRIEF_RENEWED = 8 << 20, /* The brief source begins anew when its arena holds so much. */

@@ -1,9 +1,9 @@
 #include "journal/person/heading.h"
 
-#include "journal/entry/kind.h"
 #include "journal/model/quote.h"
 #include "journal/person/item.h"
 #include "journal/rules/retention.h"
+#include "proto/short_names.h"
 
 #include <stdio.h>
 

@@ -2,7 +2,6 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
 #include "journal/model/excuses.h"
 #include "journal/model/pages.h"
@@ -11,6 +10,7 @@
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>

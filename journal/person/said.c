@@ -1,10 +1,10 @@
 #include "journal/person/said.h"
 
-#include "journal/entry/kind.h"
 #include "journal/model/recording.h"
 #include "journal/person/wording.h"
 #include "journal/verdicts.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 enum { ENTRY_SEALED = 3, SEALED_SUBJECT = 1 };
 

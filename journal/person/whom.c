@@ -1,7 +1,7 @@
 #include "journal/person/whom.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
+#include "proto/short_names.h"
 
 static bool has(const uint64_t *ids, size_t count, uint64_t id)
 {

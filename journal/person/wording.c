@@ -1,6 +1,6 @@
 #include "journal/person/wording.h"
 
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 #include "journal/reads/absence_sms.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/model/pages.h"
+#include "proto/short_names.h"
 
 struct absences {
     struct fact **at;

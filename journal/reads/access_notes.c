@@ -1,11 +1,11 @@
 #include "journal/reads/access_notes.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/reads/unusual_actions.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

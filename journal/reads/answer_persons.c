@@ -1,6 +1,5 @@
 #include "journal/reads/answer_persons.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/messages.h"
@@ -11,6 +10,7 @@
 #include "journal/reads/unusual_actions.h"
 #include "journal/verdicts.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 
 uint64_t answer_persons_of_own_page(struct source *source, uint64_t page)
 {

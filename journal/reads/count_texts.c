@@ -1,6 +1,5 @@
 /* CountTexts: how many texts a block covers. No table lists texts by person, so it goes through all
  * entries of the school that have texts. */
-#include "journal/entry/kind.h"
 #include "journal/erasure/coverage.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/merges.h"
@@ -10,6 +9,7 @@
 #include "journal/school_entries.h"
 #include "journal/verdicts.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

@@ -2,10 +2,10 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/days.h"
 #include "journal/reads/subscribers.h"
+#include "proto/short_names.h"
 
 #include <string.h>
 

@@ -2,12 +2,12 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/notifications.h"
 #include "journal/reads/day_differences.h"
 #include "journal/reads/outlooks.h"
 #include "journal/reads/subscribers.h"
+#include "proto/short_names.h"
 
 enum {
     /* An answer ends with the pupil who brings it to so many changed days, or so much memory. */

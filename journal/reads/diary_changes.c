@@ -1,11 +1,11 @@
 #include "journal/reads/diary_changes.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/model/lesson.h"
 #include "journal/model/planned_works.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 
 #define CHANGE(name) ZHURNAL__V1__DIARY_CHANGE_KIND__DIARY_CHANGE_KIND_##name
 

@@ -2,7 +2,6 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/model/lesson.h"
@@ -11,6 +10,7 @@
 #include "journal/reads/pupil_day.h"
 #include "journal/rules/deadlines.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* GetAccess: what the actor may do here. */
-#include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/watch_changes.h"
+#include "proto/short_names.h"
 
 int reads_get_access(struct reading *reading, const void *request, void *reply)
 {

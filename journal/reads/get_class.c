@@ -1,9 +1,9 @@
 /* GetClass: a class at a glance, subjects by pupils, in one period. For the summary sheet of a year
  * its pupils have the results of all periods, also of those before they came into the class. */
-#include "journal/entry/kind.h"
 #include "journal/model/results.h"
 #include "journal/model/signed_page.h"
 #include "journal/reads/calls.h"
+#include "proto/short_names.h"
 #include "proto/words/name_order.h"
 
 #include <inttypes.h>

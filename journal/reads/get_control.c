@@ -1,10 +1,10 @@
 /* GetControl: remarks with their answers, sign-offs and unlocks, page by page. */
-#include "journal/entry/kind.h"
 #include "journal/model/results.h"
 #include "journal/model/signed_page.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/renamed.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 
 struct response {
     struct reading *reading;

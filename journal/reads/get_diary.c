@@ -1,7 +1,6 @@
 /* GetDiary: one pupil, all subjects. Homework stands at the lesson for which it is due, as in a
  * paper diary. */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/notifications.h"
@@ -16,6 +15,7 @@
 #include "journal/reads/diary_missed.h"
 #include "journal/reads/diary_works.h"
 #include "journal/reads/works_to_hand_in.h"
+#include "proto/short_names.h"
 #include "proto/words/promotion.h"
 
 #include <inttypes.h>

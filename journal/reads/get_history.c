@@ -1,6 +1,5 @@
 /* GetHistory: every value that a fact has had, the voided one too. */
 #include "journal/authored.h"
-#include "journal/entry/kind.h"
 #include "journal/model/addressees.h"
 #include "journal/model/event_scope.h"
 #include "journal/model/quote.h"
@@ -8,6 +7,7 @@
 #include "journal/model/recording.h"
 #include "journal/reads/calls.h"
 #include "journal/verdicts.h"
+#include "proto/short_names.h"
 
 struct response {
     struct reading *reading;

@@ -1,8 +1,8 @@
 /* GetOverallMarks: the proposed overall marks of a page or a class, each with its terms. */
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
+#include "proto/short_names.h"
 #include "proto/words/name_order.h"
 
 struct response {

@@ -1,4 +1,3 @@
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/model/lesson.h"
@@ -8,6 +7,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
 #include "journal/reads/works_to_hand_in.h"
+#include "proto/short_names.h"
 #include "proto/words/name_order.h"
 
 #include <assert.h>

@@ -1,6 +1,5 @@
 /* GetReportCard: a pupil's final marks and absences in a school year, and what the next school
  * needs besides. */
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -8,11 +7,11 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/proposals.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 #include "proto/words/name_order.h"
 
 #include <stdlib.h>
 
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 #define REASON(name) ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_##name
 
 struct response {

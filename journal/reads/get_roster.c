@@ -1,5 +1,4 @@
 /* GetRoster: all people of a school and all that sets it up, for loading lists and for exports. */
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -13,6 +12,7 @@
 #include "journal/rules/import_turns.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/records.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>

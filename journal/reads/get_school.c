@@ -1,5 +1,4 @@
 /* GetSchool: what changes a few times a year, as the events said it. */
-#include "journal/entry/kind.h"
 #include "journal/facts/department.h"
 #include "journal/model/quote.h"
 #include "journal/reads/calls.h"
@@ -7,6 +6,7 @@
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/imports.h"
+#include "proto/short_names.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

@@ -1,6 +1,5 @@
 /* GetTimetable: planned lessons of some days, what changed them, and what was held. */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/model/away.h"
@@ -17,6 +16,7 @@
 #include "journal/reads/day_notifications.h"
 #include "journal/reads/works_to_hand_in.h"
 #include "journal/rules/imports.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

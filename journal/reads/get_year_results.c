@@ -1,6 +1,5 @@
 /* GetYearResults: each pupil of a school year, with debts, the council's decision, and where the
  * pupil has gone. */
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/model/debts.h"
@@ -8,6 +7,7 @@
 #include "journal/reads/proposals.h"
 #include "journal/rules/locks.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 #include "proto/words/collate.h"
 #include "proto/words/promotion.h"
 #include "proto/words/words.h"

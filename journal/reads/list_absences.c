@@ -5,7 +5,6 @@
  * family and the class teacher learn the reason. The text is for its author and the class teacher.
  */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
@@ -15,6 +14,7 @@
 #include "journal/reads/calls.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/lessons.h"
+#include "proto/short_names.h"
 
 #define OF(name) ZHURNAL__V1__LIST_ABSENCES_REQUEST__OF_##name
 

@@ -1,5 +1,4 @@
 /* ListErasures: the blocks of one school or of all, and what has become of each. */
-#include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/merges.h"
@@ -8,6 +7,7 @@
 #include "journal/reads/calls.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

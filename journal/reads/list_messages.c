@@ -1,5 +1,4 @@
 /* ListMessages: what the actor has sent and received. */
-#include "journal/entry/kind.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/people.h"
 #include "journal/model/addressees.h"
@@ -10,6 +9,7 @@
 #include "journal/reads/message_readers.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>

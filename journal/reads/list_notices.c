@@ -3,7 +3,6 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/handed_in.h"
@@ -24,6 +23,7 @@
 #include "journal/rules/event_table.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/lessons.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <stdio.h>

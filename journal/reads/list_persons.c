@@ -1,5 +1,4 @@
 /* ListPersons and GetPerson: who is who in the school. */
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
@@ -12,6 +11,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/card_answers.h"
 #include "journal/reads/renamed.h"
+#include "proto/short_names.h"
 #include "proto/words/collate.h"
 #include "proto/words/fold.h"
 

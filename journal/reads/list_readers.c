@@ -4,9 +4,9 @@
 #include "journal/facts/merges.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/message_readers.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 static Zhurnal__V1__Reader *new_reader(struct reading *reading, uint64_t person, uint32_t role)
 {

@@ -1,13 +1,13 @@
 #include "journal/reads/list_reads.h"
 
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/read_objects.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <inttypes.h>

@@ -1,5 +1,4 @@
 /* ListRequests: requests about personal data, with their deadlines and answers. */
-#include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
 #include "journal/facts/gather.h"
 #include "journal/facts/merges.h"
@@ -9,6 +8,7 @@
 #include "journal/reads/calls.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/legal_days.h"
+#include "proto/short_names.h"
 
 /* An answer ends after so many requests, but never within an entry. */
 enum { PAGE_REQUESTS = 100 };

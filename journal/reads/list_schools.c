@@ -1,10 +1,10 @@
 /* ListSchools: the id and the name of each school, and whether it is closed. */
-#include "journal/entry/kind.h"
 #include "journal/facts/department.h"
 #include "journal/model/quote.h"
 #include "journal/reads/calls.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 static void add_closing(struct source *source, Zhurnal__V1__ListedSchool *school)

@@ -2,13 +2,13 @@
  *
  * Whoever knows the password is the person too. So no event takes anything off these lists. */
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/model/recording.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/session_events.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* ListWitnesses: all witnesses, audits and pages for the founder that the head has ever recorded.
  * The answer has no personal data, so the call needs no actor. */
-#include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
+#include "proto/short_names.h"
 
 /* A key that is recorded again after its end is listed again, so the first end after a record is
  * its own. 0: there is none. */

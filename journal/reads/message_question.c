@@ -6,12 +6,12 @@
 #include "journal/model/addressees.h"
 #include "journal/model/recorded.h"
 #include "journal/reads/message_readers.h"
+#include "proto/short_names.h"
 #include "proto/words/collate.h"
 
 #include <stdlib.h>
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { CHANGE_IS_NEW_DAYS = 14 };
 

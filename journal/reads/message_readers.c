@@ -1,13 +1,12 @@
 #include "journal/reads/message_readers.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/people.h"
 #include "journal/model/addressees.h"
 #include "journal/model/recorded.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* ---- closed links ---- */
 

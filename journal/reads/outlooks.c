@@ -2,7 +2,6 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/notifications.h"
 #include "journal/facts/people.h"
@@ -13,6 +12,7 @@
 #include "journal/reads/diary_missed.h"
 #include "journal/reads/pupil_day.h"
 #include "journal/reads/subscribers.h"
+#include "proto/short_names.h"
 #include "proto/words/fold.h"
 
 #include <string.h>

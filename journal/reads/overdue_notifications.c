@@ -2,7 +2,6 @@
 
 #include "base/time_units.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/notifications.h"
 #include "journal/model/recorded.h"
@@ -10,6 +9,7 @@
 #include "journal/reads/subscribers.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 
 enum { AT_ONCE = 0, HOURS = 24, ENTRIES_MAX = 1000 };
 

@@ -2,7 +2,6 @@
  *
  * The merge is added to facts in memory, which are never written. So the preview shows what
  * facts/merges.h will do, and has no copy of its rules. */
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
@@ -10,6 +9,7 @@
 #include "journal/model/pages.h"
 #include "journal/reads/calls.h"
 #include "journal/rules/records.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 

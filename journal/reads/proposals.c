@@ -1,6 +1,6 @@
 #include "journal/reads/proposals.h"
 
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 
 bool proposals_put_mark(struct source *source, struct overall_mark mark, Zhurnal__V1__Mark **to)
 {

@@ -1,7 +1,6 @@
 #include "journal/reads/read_objects.h"
 
 #include "base/integer.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/homework.h"
 #include "journal/facts/merges.h"
@@ -15,6 +14,7 @@
 #include "journal/reads/object_list.h"
 #include "journal/rules/deadlines.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/absence.pb-c.h>
 #include <zhurnal/v1/account.pb-c.h>
 #include <zhurnal/v1/act.pb-c.h>
@@ -31,7 +31,6 @@
 enum { FAMILY_MAX = 8 };
 
 #define REQUEST(name) (&zhurnal__v1__##name##_request__descriptor)
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 
 /* ---- requests ---- */
 

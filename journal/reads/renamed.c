@@ -1,7 +1,7 @@
 #include "journal/reads/renamed.h"
 
-#include "journal/entry/kind.h"
 #include "journal/model/pages.h"
+#include "proto/short_names.h"
 
 #define OF(name) ZHURNAL__V1__RENAMED__OF_##name
 

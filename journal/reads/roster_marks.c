@@ -1,10 +1,10 @@
 #include "journal/reads/roster_marks.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/restate.h"
 #include "journal/rules/imports.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 
 /* These facts are many small messages, and a client decodes at most GUARD_MESSAGES_MAX in one
  * answer. So their bytes count several times. */

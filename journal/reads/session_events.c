@@ -1,9 +1,9 @@
 #include "journal/reads/session_events.h"
 
-#include "journal/entry/kind.h"
 #include "journal/model/event_scope.h"
 #include "journal/model/pages.h"
 #include "journal/model/recorded.h"
+#include "proto/short_names.h"
 
 struct described_entry {
     struct reading *reading;

@@ -1,11 +1,11 @@
 #include "journal/reads/stale_changes.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/model/quote.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/imports.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 

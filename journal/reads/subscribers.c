@@ -3,7 +3,6 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/guardians.h"
@@ -12,6 +11,7 @@
 #include "journal/reads/calls.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 
 enum { HOMEWORK_LETTERS = 300 };
 

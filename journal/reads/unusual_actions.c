@@ -1,12 +1,12 @@
 #include "journal/reads/unusual_actions.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/cards.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/protection.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/records.h"
+#include "proto/short_names.h"
 
 static const int64_t DAY_MS = INT64_C(24) * 3600 * 1000;
 

@@ -1,6 +1,5 @@
 #include "journal/reads/watch_changes.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -10,6 +9,7 @@
 #include "journal/model/pages.h"
 #include "journal/model/recorded.h"
 #include "journal/reads/calls.h"
+#include "proto/short_names.h"
 
 /* Beyond these, reading all anew is cheaper than finding what has changed. */
 enum { SUMMED_ENTRIES_MAX = 1000, SUMMED_CHANGES_MAX = 500, SUMMED_BYTES_MAX = 8 << 20 };

@@ -2,7 +2,6 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/handed_in.h"
 #include "journal/facts/people.h"
 #include "journal/files/file_quota.h"
@@ -12,6 +11,7 @@
 #include "journal/model/schedule.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 
 /* Homework of a lesson that does not take place is due at the next one within so many days. */
 enum { NEXT_LESSON_DAYS = 21 };

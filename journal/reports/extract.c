@@ -1,6 +1,5 @@
 #include "journal/reports/extract.h"
 
-#include "journal/entry/kind.h"
 #include "journal/entry/submission.h"
 #include "journal/evolve.h"
 #include "journal/facts/entries.h"
@@ -8,6 +7,7 @@
 #include "journal/rules/validator.h"
 #include "proto/codec/draft_builder.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

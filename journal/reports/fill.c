@@ -3,7 +3,6 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
 #include "journal/journal.h"
 #include "journal/reports/catalogue.h"
@@ -11,6 +10,7 @@
 #include "journal/reports/fill_private.h"
 #include "journal/rules/event_table.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 #include "proto/words/words.h"
 
 #include <inttypes.h>

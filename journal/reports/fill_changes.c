@@ -1,7 +1,7 @@
 /* Which rows a correction or a void takes out of force. */
-#include "journal/entry/kind.h"
 #include "journal/reports/fill_private.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 
 #include <stdio.h>
 

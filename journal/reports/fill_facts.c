@@ -1,12 +1,12 @@
 /* The tables that say who was where, and which lessons were planned. They are filled from the
  * school's facts, by the code that answers the calls. */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
 #include "journal/model/schedule.h"
 #include "journal/reports/catalogue.h"
 #include "journal/reports/fill_private.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>

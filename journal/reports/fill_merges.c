@@ -1,8 +1,8 @@
 /* Merged persons in the tables of reports. Every column of a person gets the id that was kept, so
  * no query needs to know about merges. The table `renamed` remembers what the events named. */
 #include "journal/entry/form.h"
-#include "journal/entry/kind.h"
 #include "journal/reports/fill_private.h"
+#include "proto/short_names.h"
 
 /* A column with ids of persons. */
 struct column {

@@ -1,7 +1,6 @@
 #include "journal/reports/functions.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/entry/lesson_texts.h"
 #include "journal/model/lesson.h"
 #include "journal/model/pages.h"
@@ -16,6 +15,7 @@
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
 #include "journal/rules/half_years.h"
+#include "proto/short_names.h"
 #include "proto/words/collate.h"
 #include "proto/words/scales.h"
 #include "proto/words/words.h"

@@ -1,12 +1,12 @@
 #include "journal/reports/reports.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/reads/calls.h"
 #include "journal/reports/refresh.h"
 #include "journal/reports/table_files.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 #include "storage/crash_note.h"
 
 #include <inttypes.h>

@@ -4,8 +4,8 @@
 #include "base/integer.h"
 #include "base/time_units.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/school_entries.h"
+#include "proto/short_names.h"
 
 #include <string.h>
 

@@ -2,11 +2,11 @@
 
 #include "base/civil_day.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/reports/catalogue.h"
 #include "journal/reports/fill_private.h"
 #include "proto/codec/values.h"
 #include "proto/codec/wire.h"
+#include "proto/short_names.h"
 
 enum { ENTRY_DRAFT = 1, DRAFT_EVENTS = 4, EVENT_DAY = 1, EVENT_REPLACES = 3 };
 

@@ -1,6 +1,6 @@
 #include "journal/rules/closing.h"
 
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 
 const struct fact *closing_find(struct facts *facts)
 {

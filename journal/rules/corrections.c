@@ -1,7 +1,7 @@
 #include "journal/rules/corrections.h"
 
-#include "journal/entry/kind.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* ---- what is corrected ---- */
 

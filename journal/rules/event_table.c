@@ -1,7 +1,7 @@
 #include "journal/rules/event_table.h"
 
-#include "journal/entry/kind.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 #include <assert.h>
 

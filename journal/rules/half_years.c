@@ -1,8 +1,8 @@
 #include "journal/rules/half_years.h"
 
-#include "journal/entry/kind.h"
 #include "journal/rules/known.h"
 #include "journal/rules/marks.h"
+#include "proto/short_names.h"
 #include "proto/words/quarters.h"
 
 /* Older levels must not read the row, because the limit of an entry counts each one. */

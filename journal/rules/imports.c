@@ -1,7 +1,7 @@
 #include "journal/rules/imports.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
+#include "proto/short_names.h"
 
 uint32_t imports_kept_from(struct facts *facts)
 {

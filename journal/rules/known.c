@@ -1,9 +1,9 @@
 #include "journal/rules/known.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 
 /* The newest fact of this kind in the row of this id. */
 static const struct fact *find(struct validation *j, enum fact_row_kind row, uint64_t id,

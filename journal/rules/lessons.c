@@ -1,7 +1,6 @@
 #include "journal/rules/lessons.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -12,6 +11,7 @@
 #include "journal/rules/locks.h"
 #include "journal/rules/rights.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 
 /* ---- where ---- */
 

@@ -1,10 +1,10 @@
 #include "journal/rules/locks.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/rules/half_years.h"
 #include "journal/rules/imports.h"
+#include "proto/short_names.h"
 
 const struct fact *locks_find_period(struct facts *facts, uint64_t period)
 {

@@ -1,8 +1,8 @@
 #include "journal/rules/marks.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 #include "proto/words/scales.h"
 
 /* Enumerators by the generated names. */

@@ -1,15 +1,14 @@
 #include "journal/rules/means.h"
 
 #include "journal/entry/costs.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
 #include "journal/rules/half_years.h"
+#include "proto/short_names.h"
 
 #include <stdlib.h>
 
 /* Enumerators by the generated names. */
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum { BUCKETS = 1 << 12, HASH_SHIFT = 64 - 12 };
 

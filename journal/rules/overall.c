@@ -1,14 +1,13 @@
 #include "journal/rules/overall.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/rules/half_years.h"
 #include "journal/rules/marks.h"
+#include "proto/short_names.h"
 
 /* Enumerators by the generated names. */
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
-#define MARK(name)   ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
+#define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 /* The first grades of the two stages that end with a certificate. */
 enum { BASIC_BEGINS = 5, SECONDARY_BEGINS = 10, HUNDREDTHS = 100 };

@@ -1,10 +1,10 @@
 #include "journal/rules/page_changed.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/rules/half_years.h"
+#include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
 static bool is_after(const struct fact *fact, uint64_t seen_index)

@@ -1,8 +1,8 @@
 #include "journal/rules/presence.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 
 static uint32_t later_of(uint32_t a, uint32_t b)
 {

@@ -1,11 +1,11 @@
 #include "journal/rules/records.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/accounts.h"
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/rules/locks.h"
+#include "proto/short_names.h"
 
 /* ---- pages ---- */
 

@@ -1,7 +1,7 @@
 #include "journal/rules/references.h"
 
-#include "journal/entry/kind.h"
 #include "journal/rules/imports.h"
+#include "proto/short_names.h"
 
 static bool is_other_event(const struct fact *fact, const struct fact *than)
 {

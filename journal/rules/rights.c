@@ -1,12 +1,11 @@
 #include "journal/rules/rights.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/facts/protection.h"
 #include "journal/rules/records.h"
+#include "proto/short_names.h"
 
 /* Roles by the generated names. */
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* ---- roles ---- */
 

@@ -1,6 +1,5 @@
 #include "journal/rules/validator.h"
 
-#include "journal/entry/kind.h"
 #include "journal/entry/ranges.h"
 #include "journal/facts/homework.h"
 #include "journal/facts/merges.h"
@@ -11,6 +10,7 @@
 #include "journal/rules/import_turns.h"
 #include "journal/rules/imports.h"
 #include "journal/rules/rights.h"
+#include "proto/short_names.h"
 
 #include <assert.h>
 

@@ -1,12 +1,12 @@
 #include "node/upkeep/schools_check.h"
 
 #include "base/steady_clock.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/protection.h"
 #include "journal/reads/overdue_notifications.h"
 #include "journal/rules/deadlines.h"
 #include "journal/scan.h"
 #include "node/service/read.h"
+#include "proto/short_names.h"
 #include "storage/crash_note.h"
 
 enum {

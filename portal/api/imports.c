@@ -3,13 +3,12 @@
 #include "portal/api/answer.h"
 #include "portal/api/import_work.h"
 #include "portal/auth/signin.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { RETRY_S = 2, INDEX_SIZE = 24 };
 

@@ -1,6 +1,6 @@
 #include "proto/words/school_history.h"
 
-#define KIND(name) ZHURNAL__V1__EVENT__KIND_##name
+#include "proto/short_names.h"
 
 struct school_history school_history_of(const Zhurnal__V1__GetSchoolResponse *school)
 {

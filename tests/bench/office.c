@@ -2,8 +2,8 @@
  * the whole school while two teachers are ill, and the table of pages late in the second quarter.
  *
  *     bench_office */
-#include "journal/entry/kind.h"
 #include "journal/reads/calls.h"
+#include "proto/short_names.h"
 #include "tests/bench/count_rows.h"
 
 #include <assert.h>

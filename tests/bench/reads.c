@@ -6,8 +6,8 @@
  * Prints processor time, because other programs may use the machine too. */
 #include "base/civil_day.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 #include "tests/lib/random.h"
 #include "tests/lib/year.h"
 

@@ -3,8 +3,8 @@
  * names a kind of event, so a new kind is tried by itself. */
 #include "documents/import/lists.h"
 #include "documents/import/model/import_id.h"
-#include "journal/entry/kind.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 #include "tests/lib/event_examples.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"

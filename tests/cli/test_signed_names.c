@@ -4,6 +4,7 @@
 #include "cli/audit/archive/tables_check.h"
 #include "documents/printout/printout.h"
 #include "journal/reads/calls.h"
+#include "proto/short_names.h"
 #include "tests/lib/archive_fixture.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
@@ -13,10 +14,9 @@
 #include <malloc.h>
 #include <stdlib.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define CHANGED    "Изменена после подписи"
-#define HIDDEN     "имя изменено"
-#define SIGN       "{'page_signed_off': {'page': %d, 'period': %d, 'seen_index': %" PRIu64 "}}"
+#define CHANGED "Изменена после подписи"
+#define HIDDEN  "имя изменено"
+#define SIGN    "{'page_signed_off': {'page': %d, 'period': %d, 'seen_index': %" PRIu64 "}}"
 #define BLOCK \
     "{'texts_blocked': {'person': %d, 'categories': [1], 'reason': 2, 'before_index': %" PRIu64 "}}"
 

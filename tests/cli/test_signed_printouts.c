@@ -4,6 +4,7 @@
 #include "cli/audit/archive/archive_directory.h"
 #include "cli/audit/archive/tables_check.h"
 #include "documents/printout/printout.h"
+#include "proto/short_names.h"
 #include "tests/lib/archive_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -11,7 +12,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 #define CHANGED    "Изменена после подписи"
 #define LEFT       "{'pupil_left': {'pupil': %d, 'class_id': 110, 'order_number': '9'}}"
 #define OWN_PAGE   "{'page_opened': {'page': 139, 'pupil': %d, 'subject': 120, 'year': 100}}"

@@ -10,7 +10,7 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "storage/founding.h"
 #include "tests/lib/school/school_draft.h"
 #include "tests/lib/school/school_log.h"

@@ -1,12 +1,12 @@
 /* A guardian reports an absence: who may, who learns what of it, and when it counts as answered. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define OF(name)   ZHURNAL__V1__LIST_ABSENCES_REQUEST__OF_##name
-#define LIST       VIEWS_CALL(list_absences, reads_list_absences)
-#define ILLNESS    ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_ILLNESS
+#define OF(name) ZHURNAL__V1__LIST_ABSENCES_REQUEST__OF_##name
+#define LIST     VIEWS_CALL(list_absences, reads_list_absences)
+#define ILLNESS  ZHURNAL__V1__ABSENCE_REASON__ABSENCE_REASON_ILLNESS
 #define REPORT                                                                              \
     "'absence_reported': {'pupil': 41, 'from_day': %d, 'to_day': %d, 'absence_reason': 2, " \
     "'text_part': 1}"

@@ -1,9 +1,8 @@
 /* Who may read what: every role against every call, with the answers written by hand from the
  * regulation's table of rights. */
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { TECHNICIAN = 51, BANNED_GUARDIAN = 52, STRANGER = 53 };
 

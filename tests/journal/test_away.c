@@ -1,9 +1,8 @@
 /* Teachers who are away: what the rules make of it, and who reads it. refusals.txt, corrections.txt
  * and voids.txt have the values. */
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 static void record_away(struct rules_fixture *f, uint64_t person, uint32_t day)
 {

@@ -2,6 +2,7 @@
  * tests/portal/browser_rules.json. Run from the project's root, as make test does. */
 #include "journal/rules/deadlines.h"
 #include "proto/codec/json.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
@@ -10,8 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { WORK = LESSON + 10, OWN_SUBJECT = LESSON + 100, OWN_PAGE };
 

@@ -3,11 +3,10 @@
  * test_message_readers.c tries random orders of such events, and test_ended_rights.c all calls. */
 #include "journal/person/export_person.h"
 #include "journal/reads/watch_changes.h"
+#include "proto/short_names.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { FATHER = 32, AUNT = 33, FATHER_AGAIN = 34, SON = 44, SONS_PAGE = 135 };
 

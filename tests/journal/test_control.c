@@ -1,9 +1,9 @@
 /* What the office and a page's teacher read about control: GetControl. */
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define CONTROL    VIEWS_CALL(get_control, reads_get_control)
+#define CONTROL VIEWS_CALL(get_control, reads_get_control)
 
 enum { REMARK = 700, JANUARY = 20270112 };
 

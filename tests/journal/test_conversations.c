@@ -2,18 +2,17 @@
  * test_message_readers.c checks who reads them. */
 #include "journal/person/export_person.h"
 #include "journal/reads/read_objects.h"
+#include "proto/short_names.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-
-#define TO_CLASS   "{'message_sent': {'class_id': 110, 'for_class_teacher': true, 'text_part': 1}}"
-#define TO_ANNA    "{'message_sent': {'pupils': [41], 'for_pupils': %s, 'text_part': 1}}"
-#define REPLY      "{'message_sent': {'reply_to': %s, 'text_part': 1}}"
-#define HAS_READ   "{'message_read': {'ref': %s}}"
-#define WITHDRAW   "{'message_withdrawn': {'ref': %s}}"
-#define REMIND     "{'reminder_sent': {'ref': %s}}"
+#define TO_CLASS "{'message_sent': {'class_id': 110, 'for_class_teacher': true, 'text_part': 1}}"
+#define TO_ANNA  "{'message_sent': {'pupils': [41], 'for_pupils': %s, 'text_part': 1}}"
+#define REPLY    "{'message_sent': {'reply_to': %s, 'text_part': 1}}"
+#define HAS_READ "{'message_read': {'ref': %s}}"
+#define WITHDRAW "{'message_withdrawn': {'ref': %s}}"
+#define REMIND   "{'reminder_sent': {'ref': %s}}"
 
 static const Zhurnal__V1__Message *newest(struct rules_fixture *f, uint64_t person)
 {

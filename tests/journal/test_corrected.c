@@ -4,6 +4,7 @@
 #include "base/civil_day.h"
 #include "journal/reads/watch_changes.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
@@ -12,7 +13,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define ROLE(name)  ZHURNAL__V1__ROLE__ROLE_##name
 #define CODE(name)  ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 #define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
 #define VALUE(name) ZHURNAL__V1__ENTRY_CORRECTED__VALUE_##name

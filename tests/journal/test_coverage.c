@@ -2,17 +2,16 @@
  * event is about. */
 #include "base/base64.h"
 #include "journal/erasure/coverage.h"
+#include "proto/short_names.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #include <inttypes.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-
-#define COMMENT    "{'comment_added': {'pupil': %d, 'lesson': 1000, 'text_part': 1}}"
-#define NAME       "1"
-#define CONTACT    "2"
-#define NOTE       "3"
+#define COMMENT "{'comment_added': {'pupil': %d, 'lesson': 1000, 'text_part': 1}}"
+#define NAME    "1"
+#define CONTACT "2"
+#define NOTE    "3"
 
 enum { OPEN = COVERAGE_OPEN, BLOCKED = COVERAGE_BLOCKED, ERASED = COVERAGE_ERASED };
 enum { SISTER = 44, OTHER_SISTER = 45, WAIT_MS = 72 * 60 * 60 * 1000 };

@@ -1,4 +1,5 @@
 /* GetDiary: what a pupil and the family read. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -6,8 +7,7 @@
 
 #include <stdio.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define DIARY      VIEWS_CALL(get_diary, reads_get_diary)
+#define DIARY VIEWS_CALL(get_diary, reads_get_diary)
 
 static Zhurnal__V1__GetDiaryRequest diary_of(uint64_t pupil)
 {

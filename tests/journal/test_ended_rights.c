@@ -2,8 +2,8 @@
  * holder has talked with the family or the school before, and most of them have another role or
  * another child. The walks go through the tables, so they cover a new event or call by themselves.
  */
-#include "journal/entry/kind.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/planted.h"
 #include "tests/lib/story.h"
@@ -11,7 +11,6 @@
 
 #include <stdio.h>
 
-#define ROLE(name)  ZHURNAL__V1__ROLE__ROLE_##name
 #define COUNT(list) (sizeof(list) / sizeof *(list))
 
 enum { FIRST_HOLDER = 2000, TWIN = 1000, JSON_SIZE = 512, FAR_PAGE = 133 };

@@ -2,6 +2,7 @@
  * from a forged one. */
 #include "journal/verifier.h"
 #include "proto/proof/erased.h"
+#include "proto/short_names.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"
@@ -9,8 +10,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* Returns the record with these parts erased. Its payload is then in `room`. */
 static struct record erase(

@@ -1,8 +1,8 @@
 /* Each row of the table of events is complete. A failure says what to add to the row. */
-#include "journal/entry/kind.h"
 #include "journal/levels.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/validator.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 
 enum { KINDS_FROM = 100, LAST_LEVEL_OF_FIRST_SCHEMA = 9 };

@@ -1,12 +1,12 @@
 /* The promises that hold for every event and every read call. The tests walk both tables, so they
  * cover a new row by themselves, and a failure says which field of which row is wrong. */
-#include "journal/entry/kind.h"
 #include "journal/erasure/coverage.h"
 #include "journal/model/recorded.h"
 #include "journal/reads/list_reads.h"
 #include "journal/reads/read_objects.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/planted.h"
 #include "tests/lib/story.h"
@@ -16,7 +16,6 @@
 #include <glob.h>
 #include <stdio.h>
 
-#define ROLE(name)     ZHURNAL__V1__ROLE__ROLE_##name
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
 
 enum { TWIN = 60 };

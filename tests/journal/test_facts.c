@@ -1,9 +1,9 @@
 /* Rows that stay in memory between entries: nobody can tell whether they do. And the days of a
  * page, which stand in rows of ten. */
-#include "journal/entry/kind.h"
 #include "journal/facts/days.h"
 #include "journal/journal.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 #include "tests/lib/ledger.h"
 #include "tests/lib/test.h"
 

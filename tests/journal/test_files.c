@@ -4,6 +4,7 @@
 #include "journal/model/attachments.h"
 #include "journal/model/file_keeping.h"
 #include "proto/feature_levels.h"
+#include "proto/short_names.h"
 #include "tests/lib/random.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
@@ -11,9 +12,8 @@
 
 #include <limits.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define SLIP       ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
-#define DAY_MS     (24 * AT(1, 0))
+#define SLIP   ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
+#define DAY_MS (24 * AT(1, 0))
 
 /* A file is known by a number from 1 on, which fills its hash and is its size. */
 enum { FILES = 3, QUOTA = 100, OTHER_LESSON = LESSON + 1, NEWCOMER = 44, YEAR_END = 20270531 };

@@ -8,6 +8,7 @@
 #include "journal/reads/calls.h"
 #include "journal/reads/read_objects.h"
 #include "proto/codec/json.h"
+#include "proto/short_names.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/photos_fixture.h"
 #include "tests/lib/random.h"
@@ -19,8 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define DAY_MS     (24 * AT(1, 0))
+#define DAY_MS (24 * AT(1, 0))
 
 enum { FATHER = 32, BORIS_MOTHER = 33, AUDITOR = 0, THURSDAY = WEDNESDAY + 1 };
 

@@ -8,6 +8,7 @@
 #include "journal/reports/catalogue.h"
 #include "proto/codec/json.h"
 #include "proto/proof/erased.h"
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
@@ -17,7 +18,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define WEEK         "'from_day': 20261123, 'to_day': 20261129"
 #define LOGIN        "'login_hmac': 'bG9naW5sb2dpbmxvZ2lubG9naW5sb2dpbmxvZ2lubG8='"

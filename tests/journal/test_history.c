@@ -1,9 +1,9 @@
 /* What stood in the journal before: GetHistory, and reading as of an index. */
 #include "base/sha256.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
 #define REASON(name) ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 #define HISTORY      VIEWS_CALL(get_history, reads_get_history)
 

@@ -2,13 +2,12 @@
  * with a release that has their level. They change with the entries that the tests write, and with
  * nothing else. */
 #include "journal/levels.h"
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"
 
 #include <stdlib.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 struct validated {
     uint64_t count; /* Of all records together. */

@@ -2,13 +2,13 @@
  * leads a class and is a mother. Each read call is made with a key for each of these roles. */
 #include "journal/reads/watch_changes.h"
 #include "proto/codec/encode.h"
+#include "proto/short_names.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
 
-#define ROLE(name)  ZHURNAL__V1__ROLE__ROLE_##name
 #define KEY(name)   (1U << ROLE(name))
 #define AT_WORK     (KEY(HEAD) | KEY(SUBJECT_TEACHER) | KEY(CLASS_TEACHER))
 #define COUNT(list) (sizeof(list) / sizeof *(list))

@@ -1,11 +1,11 @@
 /* No stored text can close a list. The ledger of these tests makes the texts that it records huge.
  */
-#include "journal/entry/kind.h"
 #include "journal/model/long_texts.h"
 #include "journal/reports/catalogue.h"
 #include "proto/codec/encode.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/read_calls.h"
@@ -14,8 +14,6 @@
 #include "tests/lib/views_fixture.h"
 
 #include <stdio.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { LETTER_SIZE = 1900000, ENTRY_SIZE = 700000 };
 

@@ -8,6 +8,7 @@
 #include "journal/model/addressees.h"
 #include "journal/model/recorded.h"
 #include "journal/reads/watch_changes.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/random.h"
@@ -18,7 +19,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define COUNT(list)   (sizeof(list) / sizeof *(list))
 #define PICK(s, list) ((list)[random_below(&(s)->random, COUNT(list))])
 

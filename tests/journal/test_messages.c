@@ -1,12 +1,10 @@
 /* ListMessages, and what WatchChanges tells of an entry. */
-#include "journal/entry/kind.h"
 #include "journal/reads/watch_changes.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #include <stdio.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { OTHER_GUARDIAN = 61 };
 

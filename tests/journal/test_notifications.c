@@ -1,9 +1,9 @@
 /* ListNotices: one notice for each fact and subscriber, and none for anybody else. */
 #include "base/civil_day.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define CHANNEL(name) ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_##name
 #define TOPIC(name)   ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
 

@@ -1,14 +1,13 @@
 /* What a front end reads first: GetAccess, GetSchool, ListPages, ListPersons, GetPerson. */
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #include <assert.h>
 #include <stdio.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define PERSONS    VIEWS_CALL(list_persons, reads_list_persons)
-#define PERSON     VIEWS_CALL(get_person, reads_get_person)
+#define PERSONS VIEWS_CALL(list_persons, reads_list_persons)
+#define PERSON  VIEWS_CALL(get_person, reads_get_person)
 
 /* R35: a teacher's own cabinet lists the pages that are assigned today, and no others. */
 static void a_teacher_lists_the_pages_of_today(void **state)

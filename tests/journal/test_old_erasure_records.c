@@ -2,11 +2,10 @@
  * what it has left, and a new act erases that. */
 #include "journal/reads/calls.h"
 #include "journal/reads/read_objects.h"
+#include "proto/short_names.h"
 #include "tests/lib/planted.h"
 #include "tests/lib/test.h"
 #include <zhurnal/v1/act.pb-c.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 static const char TEXT[] = "Месяц в больнице";
 

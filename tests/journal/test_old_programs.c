@@ -1,12 +1,12 @@
 /* Programs and data of feature level 1 at the later levels. test_corrected.c has the verdicts of
  * their corrections. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #include <sqlite3.h>
 
-#define ROLE(name)  ZHURNAL__V1__ROLE__ROLE_##name
 #define REASON_SLIP ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
 
 static struct school_draft *begin(struct rules_fixture *f, uint32_t day)

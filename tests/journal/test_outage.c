@@ -1,12 +1,11 @@
 /* After an outage: the report that finds its days, and pages after the extension. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #include <string.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 static Zhurnal__V1__DeadlineExtended *begin_extension(
     struct rules_fixture *f, uint32_t day, uint32_t due_day)

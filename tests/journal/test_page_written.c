@@ -1,8 +1,7 @@
 /* GetPage shows all that was written at a lesson. */
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { WORK = LESSON + 1, NEW_PUPIL = 5000 };
 

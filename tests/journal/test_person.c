@@ -1,10 +1,9 @@
 /* R28: the export about one person has all that is about him, and nothing about other children or
  * other guardians. test_person_schema.c asks the same of every kind of event. */
+#include "proto/short_names.h"
 #include "tests/lib/person_fixture.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* FATHER is ANNA's second guardian. SISTER is GUARDIAN's other child, where a test adds her. */
 enum { FATHER = 32, SISTER = 44, TWIN = 45, OWN_PAGE = 140 };

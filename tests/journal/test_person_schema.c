@@ -2,9 +2,9 @@
  * is added later cannot be forgotten. */
 #include "journal/entry/entry.h"
 #include "journal/entry/form.h"
-#include "journal/entry/kind.h"
 #include "journal/person/said.h"
 #include "journal/person/wording.h"
+#include "proto/short_names.h"
 #include "tests/lib/person_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/year.h"
@@ -12,8 +12,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { FIRST_KIND = 100, NAME_SIZE = 200 };
 

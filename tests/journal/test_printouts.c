@@ -1,12 +1,12 @@
 /* Who sees that a family wants the diary on paper, and who may therefore read it: ListPrintouts. */
 #include "base/sha256.h"
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define PRINTOUTS  VIEWS_CALL(list_printouts, reads_list_printouts)
+#define PRINTOUTS VIEWS_CALL(list_printouts, reads_list_printouts)
 
 enum { FRIDAY = 20261127, SUNDAY = 20261129 };
 

@@ -2,7 +2,6 @@
  * must stay within bounds. A read as of an index must give what it gave at that index.
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school, and ZHURNAL_TRACE=1 prints each step. */
-#include "journal/entry/kind.h"
 #include "journal/facts/blocks.h"
 #include "journal/reads/watch_changes.h"
 #include "journal/reports/catalogue.h"
@@ -10,6 +9,7 @@
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/read_calls.h"

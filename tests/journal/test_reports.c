@@ -1,12 +1,12 @@
 /* Reports: what the files say, who may run them, and what the tables behind them hold. What each
  * report finds is in test_reports_found.c. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
 #include <sqlite3.h>
 #include <stdio.h>
 
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
 #define REASON(name) ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 
 enum { FIRST = SET_UP_DAY, LAST = 20270531 };

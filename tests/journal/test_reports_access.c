@@ -1,5 +1,6 @@
 /* The report `access`, and the notes for those concerned. The name of a forgery's case says who
  * notices it. test_rules_protection.c has what the protection refuses. */
+#include "proto/short_names.h"
 #include "tests/lib/access_fixture.h"
 #include "tests/lib/person_fixture.h"
 #include "tests/lib/report_fixture.h"
@@ -8,7 +9,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define ROLE(name)       ZHURNAL__V1__ROLE__ROLE_##name
 #define BY_THE_HEAD      ACCESS_AS(HEAD, HEAD)
 #define BY_THE_SECRETARY ACCESS_AS(SECRETARY, SECRETARY)
 #define BY_THE_TEACHER   ACCESS_AS(TEACHER, SUBJECT_TEACHER)

@@ -1,8 +1,8 @@
 /* The reports of who is absent: by classes, and by names. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 #define CODE(name) ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 
 /* marks has a sign for each of ANNA, BORIS and VERA: Н is written a, and a late pupil l. */

@@ -1,10 +1,9 @@
 /* How long a written work may be checked: what the report of gaps names, and until when a
  * substitute may give its marks. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 static struct school_draft *begin(struct rules_fixture *f, uint32_t day)
 {

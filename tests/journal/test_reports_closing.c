@@ -1,10 +1,9 @@
 /* The report of what is open in a period: only what the journal would accept. And subjects on the
  * summary sheet. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { NEW_CLASS = 4100, NEW_PAGE, GROUP = 5000, LATER = 5100, WHOLE_YEAR, JANUARY = 20270111 };
 
@@ -28,8 +27,6 @@ static void define_period(struct rules_fixture *f, uint64_t id, Zhurnal__V1__Per
     period->last_grade = last_grade;
     assert_int_equal(rules_end(f), 0);
 }
-
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 /* ---- grades ---- */
 

@@ -1,9 +1,9 @@
 /* What each report finds: one fixture of each kind appears once, and nothing else does. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
 #define REASON(name) ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 #define CODE(name)   ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 

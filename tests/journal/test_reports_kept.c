@@ -6,6 +6,7 @@
 #include "journal/reports/refresh.h"
 #include "journal/reports/rounds.h"
 #include "journal/reports/table_files.h"
+#include "proto/short_names.h"
 #include "storage/crash_note.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
@@ -17,8 +18,6 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { MINUTE_MS = 60 * 1000, FILE_SIZE = 64 << 10 };
 

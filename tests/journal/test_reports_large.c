@@ -1,6 +1,6 @@
 /* Each report answers within its limits about a whole year of a large school: 66 classes in two
  * shifts, with own bells for grade 1, a club and a ГПД. */
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "tests/bench/count_rows.h"
 #include "tests/lib/test.h"
 

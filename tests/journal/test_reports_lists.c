@@ -2,8 +2,8 @@
  * groups and get plans at random. The table on_page, which the code of the calls fills, is compared
  * with people_on_page() for each day. Every third school raises its feature level on the way, and
  * is exported. */
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 #include "tests/lib/random.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
@@ -11,8 +11,6 @@
 #include <inttypes.h>
 #include <sqlite3.h>
 #include <stdio.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum {
     GROUP = 2000,

@@ -1,10 +1,9 @@
 /* Reports about people whom the school has placed late, and pupils in groups or with plans.
  */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* The substitute was named two days after the lesson. No deputy has moved a limit. */
 static void who_could_not_write_before_has_no_extension(void **state)

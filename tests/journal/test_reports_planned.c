@@ -1,10 +1,9 @@
 /* Reports that compare lessons with the timetable. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* On Monday, until the end of that day. slot 0: at all bells. The caller may say more, and records
  * it. */

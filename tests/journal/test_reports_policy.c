@@ -1,10 +1,9 @@
 /* Reports follow the school's policy, in their numbers and in the headings that name a limit. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
 #include <string.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { THURSDAY = 20261126 };
 

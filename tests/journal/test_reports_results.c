@@ -1,10 +1,10 @@
 /* The reports of results, on a small school. All figures were worked out apart from the code, from
  * the two tables below and the formulas of docs/ru/results.md. */
 #include "journal/reports/functions.h"
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 #define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 enum { LEAVER = 5001, MOVER, EZHOVA, ZHUKOV, ZOTOV, SPORT, PROJECT, FIRST_QUARTER, PAGES = 5100 };

@@ -1,5 +1,6 @@
 /* R28: the report `retention` lists whose texts are due, and each row says how to block them. */
 #include "base/hex.h"
+#include "proto/short_names.h"
 #include "tests/lib/person_fixture.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
@@ -7,8 +8,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define SUBSCRIBE  "{'subscription_set': {'channel': 1, 'topics': [%d], 'address_part': 1}}"
+#define SUBSCRIBE "{'subscription_set': {'channel': 1, 'topics': [%d], 'address_part': 1}}"
 
 enum { STRAY = 46 };
 

@@ -2,8 +2,8 @@
  * of tables that are filled at once, and give the same reports.
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
-#include "journal/entry/kind.h"
 #include "journal/reports/table_files.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/report_fixture.h"

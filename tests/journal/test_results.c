@@ -1,11 +1,10 @@
 /* Means, debts, absences and final marks, in the diary, on the page and at a glance of the class.
  */
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
-#define MARK(name)   ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
+#define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 enum {
     NEW_PAGE = 140,

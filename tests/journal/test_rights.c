@@ -2,8 +2,8 @@
  * compared with rights.txt, which was written by hand. rights_events.json has one valid event of
  * each kind. Run from the project's root, as make does. */
 #include "base/grpc_code.h"
-#include "journal/entry/kind.h"
 #include "journal/verdicts.h"
+#include "proto/short_names.h"
 #include "tests/lib/event_examples.h"
 #include "tests/lib/test.h"
 

@@ -4,12 +4,12 @@
  *
  * ZHURNAL_SEED=n ZHURNAL_SCHOOLS=1 repeats a school. */
 #include "base/file.h"
-#include "journal/entry/kind.h"
 #include "journal/model/reading.h"
 #include "journal/reports/checked_pages.h"
 #include "journal/reports/query.h"
 #include "journal/reports/refresh.h"
 #include "journal/reports/table_rows.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/random_school.h"
 #include "tests/lib/story.h"

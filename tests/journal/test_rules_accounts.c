@@ -1,10 +1,9 @@
 /* Passwords and one-time codes: who may set them, and which one holds. */
 #include "base/civil_day.h"
 #include "journal/facts/accounts.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 struct set {
     uint64_t by;

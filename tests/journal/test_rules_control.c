@@ -1,8 +1,8 @@
 /* How the office controls the journal: inspections, sign-offs, unlocks, the end of the year. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 #define REASON(name)  ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 

@@ -1,9 +1,9 @@
 /* What stands in the journal is never erased: who may correct or void it, until when without a
  * reason, and what a correction keeps. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 #define REASON(name)  ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 

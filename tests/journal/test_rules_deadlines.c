@@ -2,10 +2,10 @@
  * own time. */
 #include "base/civil_day.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 #define NO_REASON     ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_UNSPECIFIED
 

@@ -1,8 +1,8 @@
 /* Worked cases of a school's day, and schools at the edge of what there is. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 #define CODE(name)    ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 

@@ -1,20 +1,19 @@
 /* The rules of requests, answers, blocks and acts of destruction, and the calls that list them. */
 #include "journal/reads/watch_changes.h"
 #include "journal/rules/legal_days.h"
+#include "proto/short_names.h"
 #include "tests/lib/clock_reset.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-
-#define BLOCK      "{'texts_blocked': {'person': %d, 'categories': [%s], 'reason': 1}}"
-#define ERASE      "{'texts_erased': {'blocked': %s, 'act_number': '7'}}"
-#define ASK        "{'data_requested': {'person': %d, 'request_kind': %d, 'text_part': 1}}"
-#define ANSWER     "{'request_answered': {'request': %s, 'outcome': %d, 'text_part': %d}}"
-#define LEAVE      "{'pupil_left': {'pupil': %d, 'class_id': 110}}"
-#define NAME       "1"
-#define CONTACT    "2"
-#define NOTE       "3"
+#define BLOCK   "{'texts_blocked': {'person': %d, 'categories': [%s], 'reason': 1}}"
+#define ERASE   "{'texts_erased': {'blocked': %s, 'act_number': '7'}}"
+#define ASK     "{'data_requested': {'person': %d, 'request_kind': %d, 'text_part': 1}}"
+#define ANSWER  "{'request_answered': {'request': %s, 'outcome': %d, 'text_part': %d}}"
+#define LEAVE   "{'pupil_left': {'pupil': %d, 'class_id': 110}}"
+#define NAME    "1"
+#define CONTACT "2"
+#define NOTE    "3"
 
 enum { SEE = 1, TO_ERASE = 2, DONE = 1, REFUSED = 2 };
 enum { FATHER = 32, TWIN = 44, THURSDAY = 20261126, NEXT_MONDAY = 20261130 };

@@ -1,8 +1,7 @@
 /* Substitutes, excused absences, and what passes between school and home. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { SECOND_LESSON = LESSON + 1 };
 

@@ -1,8 +1,8 @@
 /* Final marks: one of a pupil, subject and period. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 #define MARK(name)    ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 #define REASON(name)  ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name

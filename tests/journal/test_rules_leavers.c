@@ -1,10 +1,10 @@
 /* What was recorded can still be set right where somebody has left, and who has left does not stay
  * by other means. Each test runs at the newest feature level, and at one before level 8. */
 #include "journal/facts/accounts.h"
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)       ZHURNAL__V1__ROLE__ROLE_##name
 #define REASON(name)     ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 #define ATTENDANCE(name) ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 

@@ -1,8 +1,8 @@
 /* What is recorded at a lesson: who may, what must stand first, and when it is late. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define IN_TIME(name) ZHURNAL__V1__TIMELINESS__TIMELINESS_##name
 
 static struct school_draft *begin(struct rules_fixture *f)

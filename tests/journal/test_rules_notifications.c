@@ -1,11 +1,10 @@
 /* Subscriptions, the progress of their delivery, and printed diaries. */
 #include "base/grpc_code.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name)    ZHURNAL__V1__ROLE__ROLE_##name
 #define CHANNEL(name) ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_##name
 #define TOPIC(name)   ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name
 

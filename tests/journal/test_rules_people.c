@@ -1,8 +1,7 @@
 /* Persons, roles, posts, pupils and guardians: who may be what, and when it ends. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { NEW = 5000, STRANGER = 999, DECEMBER = 20261201 };
 

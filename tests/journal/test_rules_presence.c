@@ -1,11 +1,9 @@
 /* Who is there on which day, where something was recorded for later. Each test runs at the newest
  * feature level, and at one before level 9. */
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 static int by_level(struct rules_fixture *f, int now, int before)
 {

@@ -1,11 +1,11 @@
 /* The protection and the cards of codes. A case whose name begins with "without" plays the attack
  * that would work without that rule. test_reports_access.c has what is only shown. */
 #include "journal/facts/cards.h"
+#include "proto/short_names.h"
 #include "tests/lib/access_fixture.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
-#define ROLE(name)       ZHURNAL__V1__ROLE__ROLE_##name
 #define BY_THE_HEAD      ACCESS_AS(HEAD, HEAD)
 #define BY_THE_DEPUTY    ACCESS_AS(DEPUTY, DEPUTY)
 #define BY_THE_SECRETARY ACCESS_AS(SECRETARY, SECRETARY)

@@ -1,9 +1,8 @@
 /* What refers to nothing is refused, and the refusal says in one sentence, in English and in
  * Russian, which event it is and what is missing. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { MISSING = 99, UNMARKED_SUBJECT = 5000, FIRST_GRADE, PUPIL, WORK };
 

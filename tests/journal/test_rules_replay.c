@@ -1,5 +1,6 @@
 /* Every node judges alike, wherever it stands; and a log that began at level 1 goes on at level 2.
  */
+#include "proto/short_names.h"
 #include "tests/lib/class_fixture.h"
 #include "tests/lib/test.h"
 
@@ -7,7 +8,6 @@
 #include <stdlib.h>
 #include <time.h>
 
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
 #define REASON(name) ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_##name
 #define CODE(name)   ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_##name
 

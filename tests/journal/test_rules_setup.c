@@ -1,8 +1,7 @@
 /* How a school and its years are set up: who starts it, and what must stand before the rest. */
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { OTHER_SCHOOL = 78, NEW = 5000, HOUR_MS = 60 * 60 * 1000 };
 

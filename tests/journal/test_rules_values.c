@@ -2,14 +2,13 @@
  * away, as refusals.txt, corrections.txt and voids.txt have them. Run from the project's root, as
  * make does. */
 #include "proto/codec/json.h"
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { LINE_SIZE = 1024, WORD_SIZE = 32 };
 

@@ -1,5 +1,5 @@
 /* The school of `make run`, through whole years. */
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "tests/lib/school/school.h"
 #include "tests/lib/school/school_calendar.h"
 #include "tests/lib/test.h"

@@ -2,15 +2,15 @@
 #include "journal/entry/entry.h"
 #include "proto/proof/erased.h"
 #include "proto/proof/tree_leaf.h"
+#include "proto/short_names.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define LIST       VIEWS_CALL(list_sessions, reads_list_sessions)
-#define DISOWN     "{'entries_disowned': {'session': %d, 'from_index': %" PRIu64 "}}"
+#define LIST   VIEWS_CALL(list_sessions, reads_list_sessions)
+#define DISOWN "{'entries_disowned': {'session': %d, 'from_index': %" PRIu64 "}}"
 
 enum { HERS = 501, HIS = 502, THIRD = 503, LOGIN = 7 };
 

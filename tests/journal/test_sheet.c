@@ -1,12 +1,12 @@
 /* Diaries of a week take what pupils have in common from the cache. They must say the same as those
  * that are read without it: as_of_index reads so. */
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #include <stdlib.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define DIARY      VIEWS_CALL(get_diary, reads_get_diary)
+#define DIARY VIEWS_CALL(get_diary, reads_get_diary)
 
 static const Zhurnal__V1__GetDiaryResponse *read_diary(
     struct rules_fixture *f, uint64_t pupil, uint64_t as_of)

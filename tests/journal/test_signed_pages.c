@@ -8,7 +8,7 @@
  *
  * ZHURNAL_SEED=n begins with that school, and ZHURNAL_SCHOOLS=n says how many there are. */
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/photos_fixture.h"
 #include "tests/lib/random_school.h"
@@ -19,9 +19,6 @@
 
 #include <inttypes.h>
 #include <sqlite3.h>
-
-#define ROLE(name)   ZHURNAL__V1__ROLE__ROLE_##name
-#define PERIOD(name) ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_##name
 
 enum { WHOLE_YEAR = QUARTER + 1, FIRST_QUARTER, OVERALL, PERIODS = 4, PAGES = 5, GROUP = 140 };
 enum { SCHOOLS = 12, MORE_SCHOOLS_MAX = 60, ENTRIES = 240, PRINTOUTS_AT_ONCE = 2 };

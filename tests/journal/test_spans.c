@@ -1,12 +1,10 @@
 /* Who is where: the stays and posts that GetPage, GetPerson and GetRoster give. */
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { GROUP = LESSON + 1, GROUP_PAGE, OWN_PAGE, TEXT_SIZE = 512 };
 

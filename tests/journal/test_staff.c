@@ -1,11 +1,11 @@
 /* Staff who leave and return, and the hours of substitutes. refusals.txt, corrections.txt and
  * voids.txt have the values of a dismissal. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define SLIP       ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
+#define SLIP ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
 
 enum { NEXT_MONDAY = 20261130 };
 

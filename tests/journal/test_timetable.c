@@ -1,10 +1,9 @@
 /* GetTimetable: what is planned, what changed it, and what was held. */
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 #include "tests/lib/views_fixture.h"
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { PLAN_TOPICS = 2, MINUTE = 60 };
 

@@ -3,6 +3,7 @@
 #include "journal/reports/reports.h"
 #include "journal/reports/totals/totals.h"
 #include "proto/codec/json.h"
+#include "proto/short_names.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
@@ -10,8 +11,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum {
     TOWN = 1,             /* Moscow time. Quarters, and half-years for a tenth grade of four. */

@@ -1,13 +1,12 @@
 /* R05: whoever changes a recorded entry is found, and the first changed index is named. */
 #include "journal/verifier.h"
+#include "proto/short_names.h"
 #include "tests/lib/rules_fixture.h"
 #include "tests/lib/test.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
 #include <stdio.h>
 #include <stdlib.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 struct verified {
     struct verifier verifier;

@@ -1,13 +1,11 @@
 #include "tests/lib/event_examples.h"
 
-#include "journal/entry/kind.h"
 #include "proto/codec/json.h"
+#include "proto/short_names.h"
 #include "tests/lib/photos_fixture.h"
 #include "tests/lib/test.h"
 
 #include <string.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 const struct example_author example_authors[EXAMPLE_AUTHORS] = {
     {"HEAD", HEAD, &ledger_front_end},

@@ -1,15 +1,14 @@
 #include "tests/lib/planted.h"
 
 #include "journal/entry/form.h"
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "tests/lib/report_fixture.h"
 #include "tests/lib/test.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
-#define SLIP       ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
+#define SLIP ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP
 
 enum { FAR_CLASS = 112, OWN_SUBJECT = 122, FAR_PAGE = 133, OWN_LESSON = 1001 };
 enum { OWN_WORK = 1101, OWN_REMARK = 1201, FAULT_SIZE = 512, PRINTED_MAX = 40 };

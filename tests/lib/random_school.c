@@ -1,11 +1,11 @@
 #include "tests/lib/random_school.h"
 
 #include "base/civil_day.h"
-#include "journal/entry/kind.h"
 #include "journal/entry/submission.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/json.h"
 #include "proto/codec/values.h"
+#include "proto/short_names.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/photos_fixture.h"
 #include "tests/lib/report_fixture.h"
@@ -15,8 +15,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <sys/time.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum {
     ATTEMPTS = 6, /* For one event, until the rules accept it. */

@@ -1,14 +1,13 @@
 #include "tests/lib/rules_fixture.h"
 
 #include "base/civil_day.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 enum { WHOLE = 1000, UTC_OFFSET_MINUTES = 180 };
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 /* ---- writing ---- */
 

@@ -1,6 +1,7 @@
 #include "tests/lib/story.h"
 
 #include "proto/codec/json.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 
 #include <inttypes.h>
@@ -8,8 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { TEXT_SIZE = 8 << 10, REF_SIZE = 80, LOGIN_SIZE = 32 };
 

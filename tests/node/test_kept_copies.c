@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define KIND(name) ZHURNAL__V1__COPY_KIND__COPY_KIND_##name
-#define OWN        "backups/zhurnal-a1-20261216T030000Z.backup"
+#define COPY_KIND(name) ZHURNAL__V1__COPY_KIND__COPY_KIND_##name
+#define OWN             "backups/zhurnal-a1-20261216T030000Z.backup"
 
 enum { EPOCH = 5, OLD_ERASURE = 40, ACT = 70 };
 
@@ -105,7 +105,7 @@ static void assert_only(const char *name, Zhurnal__V1__CopyKind kind, uint64_t s
     assert_string_equal(found.listed[0].path, tmpdir_path(&dir, name));
     assert_int_equal(found.listed[0].kind, kind);
     assert_int_equal(
-        kind == KIND(OWN_BACKUP) ? found.own_scrubbed : found.other_scrubbed, scrubbed);
+        kind == COPY_KIND(OWN_BACKUP) ? found.own_scrubbed : found.other_scrubbed, scrubbed);
     struct tmpdir copy = {0};
     memcpy(copy.path, found.listed[0].path, sizeof copy.path - 1);
     if (unlink(copy.path) != 0) {
@@ -133,15 +133,15 @@ static void a_backup_counts_whatever_its_name_is(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         put_backup(names[i], head_with(OLD_ERASURE));
-        assert_only(names[i], KIND(OTHER_BACKUP), OLD_ERASURE);
+        assert_only(names[i], COPY_KIND(OTHER_BACKUP), OLD_ERASURE);
     }
     put_backup("elsewhere/linked", head_with(0));
     assert_int_equal(symlink("../elsewhere/linked", tmpdir_path(&dir, "backups/link")), 0);
-    assert_only("backups/link", KIND(OTHER_BACKUP), 0);
+    assert_only("backups/link", COPY_KIND(OTHER_BACKUP), 0);
     put_backup(OWN, head_with(OLD_ERASURE));
-    assert_only(OWN, KIND(OWN_BACKUP), OLD_ERASURE);
+    assert_only(OWN, COPY_KIND(OWN_BACKUP), OLD_ERASURE);
     put_backup(OWN ".new", head_with(0));
-    assert_only(OWN ".new", KIND(OWN_BACKUP), 0);
+    assert_only(OWN ".new", COPY_KIND(OWN_BACKUP), 0);
 }
 
 static void a_backup_from_after_the_scrub_holds_nothing_back(void **state)
@@ -169,10 +169,10 @@ static void a_full_backup_is_listed_for_its_whole_chain(void **state)
     put_backup(increment, head);
     put_backup("backups/zhurnal-a1-20200103T000000Z.backup", head_with(ACT));
     put_backup("backups/zhurnal-a1-20200104T000000Z.backup", head_with(ACT));
-    assert_only(full, KIND(OWN_BACKUP), OLD_ERASURE);
+    assert_only(full, COPY_KIND(OWN_BACKUP), OLD_ERASURE);
     assert_int_equal(found.own_count, 3);
     assert_int_equal(found.own_clean_ms, full_ms + INT64_C(2) * 24 * 3600 * 1000);
-    assert_only(increment, KIND(OWN_BACKUP), OLD_ERASURE);
+    assert_only(increment, COPY_KIND(OWN_BACKUP), OLD_ERASURE);
 }
 
 static void the_scrubbed_index_of_another_log_counts_as_0(void **state)
@@ -181,13 +181,13 @@ static void the_scrubbed_index_of_another_log_counts_as_0(void **state)
     (void)state;
     head.epoch--;
     put_backup("backups/before", head);
-    assert_only("backups/before", KIND(OTHER_EPOCH), 0);
+    assert_only("backups/before", COPY_KIND(OTHER_EPOCH), 0);
     put_backup(OWN, head);
-    assert_only(OWN, KIND(OWN_BACKUP), 0);
+    assert_only(OWN, COPY_KIND(OWN_BACKUP), 0);
     head = head_with(ACT + 1);
     head.cluster[0]++;
     put_backup("backups/trial", head);
-    assert_only("backups/trial", KIND(OTHER_EPOCH), 0);
+    assert_only("backups/trial", COPY_KIND(OTHER_EPOCH), 0);
 }
 
 static void a_backup_is_promised_to_go_only_if_the_node_will_delete_it(void **state)
@@ -200,24 +200,24 @@ static void a_backup_is_promised_to_go_only_if_the_node_will_delete_it(void **st
     head.previous = (struct backup_previous){.links = 1, .full_id = {7}};
     head.node = 0xb7;
     put_backup(former, head);
-    assert_only(former, KIND(OWN_BACKUP), OLD_ERASURE);
+    assert_only(former, COPY_KIND(OWN_BACKUP), OLD_ERASURE);
     findings.at[0].reason = ZHURNAL__V1__LEFT_REASON__LEFT_REASON_OTHER_HISTORY;
     head.node = node.node;
     put_backup(OWN, head);
-    assert_only(OWN, KIND(OTHER_EPOCH), 0);
+    assert_only(OWN, COPY_KIND(OTHER_EPOCH), 0);
     head = head_with(OLD_ERASURE);
     head.number = 0; /* It was saved by hand. */
     put_backup(OWN, head);
-    assert_only(OWN, KIND(OTHER_BACKUP), OLD_ERASURE);
+    assert_only(OWN, COPY_KIND(OTHER_BACKUP), OLD_ERASURE);
 }
 
 static void what_cannot_be_read_may_hold_any_text(void **state)
 {
     (void)state;
     put_file("backups/journal.backup.gpg");
-    assert_only("backups/journal.backup.gpg", KIND(UNKNOWN_FILE), 0);
+    assert_only("backups/journal.backup.gpg", COPY_KIND(UNKNOWN_FILE), 0);
     put_file("backups/old/zhurnal-files/clear/77/00ff");
-    assert_only("backups/old/zhurnal-files", KIND(UNKNOWN_FILE), 0);
+    assert_only("backups/old/zhurnal-files", COPY_KIND(UNKNOWN_FILE), 0);
     put_file("backups/\xe0\xf0\xf5\xe8\xe2");
     find();
     assert_string_equal(found.listed[0].path, tmpdir_path(&dir, "backups/\?\?\?\?\?"));
@@ -227,11 +227,11 @@ static void a_log_that_was_put_aside_counts(void **state)
 {
     (void)state;
     put_file("data/log.damaged-1/ahead");
-    assert_only("data/log.damaged-1", KIND(ASIDE), 0);
+    assert_only("data/log.damaged-1", COPY_KIND(ASIDE), 0);
     put_file("data/log.tar.gz");
-    assert_only("data/log.tar.gz", KIND(ASIDE), 0);
+    assert_only("data/log.tar.gz", COPY_KIND(ASIDE), 0);
     put_file("data/saved/data.mdb");
-    assert_only("data/saved/data.mdb", KIND(ASIDE), 0);
+    assert_only("data/saved/data.mdb", COPY_KIND(ASIDE), 0);
 }
 
 static void a_copy_inside_the_folder_of_the_log_counts(void **state)
@@ -244,7 +244,7 @@ static void a_copy_inside_the_folder_of_the_log_counts(void **state)
     put_file("data/log/scrubbed");
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         put_file(names[i]);
-        assert_only(names[i], KIND(ASIDE), 0);
+        assert_only(names[i], COPY_KIND(ASIDE), 0);
     }
     put_file("data/log/homework/77/00ff");
     assert_int_equal(symlink("log/homework", tmpdir_path(&dir, "data/files")), 0);
@@ -278,10 +278,10 @@ static void one_directory_may_lie_in_the_other(void **state)
     (void)state;
     (void)snprintf(backups, sizeof backups, "%s/data/saved", dir.path);
     put_backup("data/saved/zhurnal-a1-20261216T030000Z.backup", head_with(0));
-    assert_only("data/saved/zhurnal-a1-20261216T030000Z.backup", KIND(OWN_BACKUP), 0);
+    assert_only("data/saved/zhurnal-a1-20261216T030000Z.backup", COPY_KIND(OWN_BACKUP), 0);
     search.backups = data;
     put_backup("data/zhurnal-a1-20261216T030000Z.backup", head_with(0));
-    assert_only("data/zhurnal-a1-20261216T030000Z.backup", KIND(OWN_BACKUP), 0);
+    assert_only("data/zhurnal-a1-20261216T030000Z.backup", COPY_KIND(OWN_BACKUP), 0);
     search.backups = dir.path;
     find();
     for (unsigned i = 0; i < found.count; i++) {

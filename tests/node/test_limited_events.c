@@ -3,11 +3,10 @@
  * walks the calls. */
 #include "journal/rules/event_table.h"
 #include "node/service/limited.h"
+#include "proto/short_names.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { LEVEL = JOURNAL_LEVEL_MAX, REQUEST_SIZE = 256, EVENTS = 2 };
 

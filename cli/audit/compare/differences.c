@@ -1,11 +1,11 @@
 #include "cli/audit/compare/differences.h"
 
-#include "journal/entry/kind.h"
 #include "journal/facts/people.h"
 #include "journal/facts/row.h"
 #include "journal/model/quote.h"
 #include "journal/model/results.h"
 #include "proto/codec/guard.h"
+#include "proto/short_names.h"
 
 #include <stdio.h>
 #include <string.h>

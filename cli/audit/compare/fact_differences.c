@@ -1,9 +1,9 @@
 /* Says which facts of a row of the views differ, and whom they are about. */
 #include "cli/audit/compare/differences.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/packed.h"
 #include "journal/facts/row.h"
 #include "journal/rules/event_table.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* Says which cell of a row in the tables of reports differs, and whom the row is about. */
 #include "cli/audit/compare/differences.h"
-#include "journal/entry/kind.h"
 #include "journal/reports/schema.h"
 #include "journal/reports/table_rows.h"
+#include "proto/short_names.h"
 
 #include <inttypes.h>
 #include <stdio.h>

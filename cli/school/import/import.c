@@ -15,8 +15,8 @@
 #include "documents/import/lists.h"
 #include "documents/tables/workbook.h"
 #include "journal/entry/entry.h"
-#include "journal/entry/kind.h"
 #include "journal/journal.h"
+#include "proto/short_names.h"
 
 #include <dirent.h>
 #include <errno.h>

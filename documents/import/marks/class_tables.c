@@ -289,7 +289,7 @@ static uint64_t find_page(
 {
     struct lists *l = t->l;
     uint64_t page = page_among(t, t->pupil, subject, day);
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(GROUP_JOINED), t->pupil, 0);
+    for (const struct lookup_item *at = holdings_all(l, KIND(GROUP_JOINED), t->pupil, 0);
          page == 0 && at != NULL; at = at->next) {
         page = page_among(t, holdings_key(l, held_event(at->thing)).b, subject, day);
     }
@@ -415,7 +415,7 @@ static struct old_work *work_of(
 static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
 {
     struct old_lesson *lesson = old_lesson_at(t->m, mark->place, page, mark->day, 1);
-    const bool is_absence = mark->kind == MARK_KIND_OF(UNSPECIFIED);
+    const bool is_absence = mark->kind == MARK_KIND(UNSPECIFIED);
     const unsigned slot = is_absence ? position_of(t, mark, lesson) + 1 : 1;
     const struct lookup_key other_kind =
         LOOKUP_KEY(is_absence ? OLD_COUNTED : OLD_MISSED, (uintptr_t)lesson, t->pupil);

@@ -66,7 +66,7 @@ bool first_day_plan(struct old_marks *m)
     if (!plan_needs_level(l, place, SAY(l, "importing old marks", "Перенос прежних отметок"))) {
         return false;
     }
-    const held_fact *started = holdings_find(l, EVENT_KIND(JOURNAL_STARTED), 0, 0);
+    const held_fact *started = holdings_find(l, KIND(JOURNAL_STARTED), 0, 0);
     if (started != NULL) {
         m->kept_from = held_event(started)->day;
         return true;

@@ -7,8 +7,7 @@
 
 #include "documents/import/marks/marks.h"
 #include "documents/import/model/shown.h"
-
-#define MARK_KIND_OF(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
+#include "proto/short_names.h"
 
 struct old_value {
     Zhurnal__V1__MarkKind kind; /* UNSPECIFIED: there is no mark. */

@@ -51,8 +51,8 @@ static void add_old(struct lists *l, struct planned *item)
 {
     /* The secretary may record these two kinds anyway, so hers are no copies, and the head could
      * not take them back. The command line therefore records them as the head. */
-    const bool is_secretarys = item->event->kind_case == EVENT_KIND(ABSENCE_EXCUSED) ||
-        item->event->kind_case == EVENT_KIND(MARKS_BROUGHT);
+    const bool is_secretarys = item->event->kind_case == KIND(ABSENCE_EXCUSED) ||
+        item->event->kind_case == KIND(MARKS_BROUGHT);
     item->rank = is_secretarys && l->options.person == 0 ? RANK_DEPUTY : RANK_OFFICE;
     (void)plan_add(l, item);
 }
@@ -87,13 +87,13 @@ static const char *mark_text(struct lists *l, const Zhurnal__V1__Mark *mark)
 
 static bool fits_scale(struct old_value value, const struct scale *scale, bool is_final)
 {
-    if (value.kind == MARK_KIND_OF(NUMBER)) {
+    if (value.kind == MARK_KIND(NUMBER)) {
         return scale != NULL && scales_has_number(scale, value.number);
     }
-    if (value.kind == MARK_KIND_OF(PASSED) || value.kind == MARK_KIND_OF(FAILED)) {
+    if (value.kind == MARK_KIND(PASSED) || value.kind == MARK_KIND(FAILED)) {
         return scale != NULL && scale->has_pass;
     }
-    return is_final == (value.kind != MARK_KIND_OF(DEBT));
+    return is_final == (value.kind != MARK_KIND(DEBT));
 }
 
 /* Where a mark is to stand. */
@@ -241,7 +241,7 @@ static void record_work(struct old_marks *m, const struct old_lesson *lesson,
 {
     struct planned *item = PLAN_MAKE(m->l, LESSONS, work->place, lesson->day, WORK_SET);
     Zhurnal__V1__WorkSet *set = item->event->work_set;
-    const struct standing standing = standing_at(m, HELD_AT_LESSON, work->id, EVENT_KIND(WORK_SET));
+    const struct standing standing = standing_at(m, HELD_AT_LESSON, work->id, KIND(WORK_SET));
     set->work = work->id;
     set->lesson = lesson->id;
     set->work_kind = work->kind;
@@ -315,7 +315,7 @@ static void record_homework(struct old_marks *m, const struct old_lesson *lesson
         set->text = put_text(m->l, item, cell.page, old->text, &set->text_part);
     }
     /* A lesson may have several. So that all are recorded or none, they stand in one entry. */
-    (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(HOMEWORK_SET)));
+    (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, KIND(HOMEWORK_SET)));
 }
 
 /* A roll call has one place for each pupil. Returns what stands in that place afterwards. */
@@ -412,7 +412,7 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
 {
     struct lists *l = m->l;
     const struct standing standing =
-        standing_at(m, HELD_AT_LESSON, lesson->id, EVENT_KIND(ATTENDANCE_TAKEN));
+        standing_at(m, HELD_AT_LESSON, lesson->id, KIND(ATTENDANCE_TAKEN));
     if (standing.fact == NULL && standing.was_there) {
         leave_lesson_out(m, lesson, false, taken_out(l));
         return;
@@ -499,7 +499,7 @@ static void name_missing_marks(
 {
     struct lists *l = m->l;
     LOOKUP_EACH (
-        at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_AT_LESSON, given_for, EVENT_KIND(MARK_SET)))) {
+        at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_AT_LESSON, given_for, KIND(MARK_SET)))) {
         const Zhurnal__V1__MarkSet *set = held_event(at->thing)->mark_set;
         if (held_is_in_force(at->thing) && ((const held_fact *)at->thing)->imported &&
             set->mark != NULL &&
@@ -576,14 +576,14 @@ static struct standing final_standing(
     struct standing standing = {0};
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_FINAL, final->pupil, final->period))) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
-        const bool is_brought = e->kind_case == EVENT_KIND(MARKS_BROUGHT);
+        const bool is_brought = e->kind_case == KIND(MARKS_BROUGHT);
         const Zhurnal__V1__PageOpened *page =
             is_brought ? NULL : holdings_page(m->l, e->final_mark_set->page);
         const bool closes = !is_brought || e->marks_brought->final_mark != NULL;
         if ((is_brought            ? e->marks_brought->subject
                     : page != NULL ? page->subject
                                    : 0) == subject &&
-            ((closes && final->value.kind != MARK_KIND_OF(UNSPECIFIED)) ||
+            ((closes && final->value.kind != MARK_KIND(UNSPECIFIED)) ||
                 (is_brought && final->is_brought))) {
             note_standing(&standing, at->thing);
         }
@@ -605,7 +605,7 @@ static void record_brought(
     brought->pupil = final->pupil;
     brought->subject = cell.page->subject;
     brought->period = final->period;
-    if (final->value.kind != MARK_KIND_OF(UNSPECIFIED) && may_have_mark(m, &cell, final->value)) {
+    if (final->value.kind != MARK_KIND(UNSPECIFIED) && may_have_mark(m, &cell, final->value)) {
         brought->final_mark = make_mark(m->l, final->value);
     }
     cell.is_final = false;
@@ -673,7 +673,7 @@ static void record_final(struct old_marks *m, const struct old_final *final)
     /* A pupil has one final mark of a subject, whatever the page. No lesson has the highest bit. */
     const uint64_t given_for =
         (page->subject * 0x9E3779B97F4A7C15U + final->period) | UINT64_C(1) << 63;
-    if (final->value.kind != MARK_KIND_OF(UNSPECIFIED) &&
+    if (final->value.kind != MARK_KIND(UNSPECIFIED) &&
         !is_first(m, &cell, given_for, &final->value)) {
         return;
     }
@@ -683,7 +683,7 @@ static void record_final(struct old_marks *m, const struct old_final *final)
     }
     const struct standing standing = final_standing(m, final, page->subject);
     const Zhurnal__V1__Event *e = standing.fact != NULL ? held_event(standing.fact) : NULL;
-    const bool is_brought = e != NULL && e->kind_case == EVENT_KIND(MARKS_BROUGHT);
+    const bool is_brought = e != NULL && e->kind_case == KIND(MARKS_BROUGHT);
     const Zhurnal__V1__Mark *held = e == NULL || standing.fact->veiled ? NULL
         : is_brought ? e->marks_brought->final_mark
                      : e->final_mark_set->mark;

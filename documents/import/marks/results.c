@@ -306,10 +306,10 @@ static bool read_value(struct row *row, const struct line_item *item, struct old
     const char *status = text_of(row, FIELD_SCORE_STATUS);
     *value = (struct old_value){
         (Zhurnal__V1__MarkKind)enum_of(row, FIELD_MARK_KIND, WORDS_MARK_KIND), 0};
-    if (value->kind > MARK_KIND_OF(NUMBER)) {
+    if (value->kind > MARK_KIND(NUMBER)) {
         return true;
     }
-    if (value->kind == MARK_KIND_OF(UNSPECIFIED) && status[0] != '\0' &&
+    if (value->kind == MARK_KIND(UNSPECIFIED) && status[0] != '\0' &&
         !value_is(status, "fully graded|graded|late")) {
         old_leave_out(row->m, whole(row), SAY(l, "scoreStatus is '%s'", "scoreStatus — «%s»"),
             notes_excerpt(&l->notes, status));
@@ -319,10 +319,10 @@ static bool read_value(struct row *row, const struct line_item *item, struct old
                 "баллы до %s — не отметки журнала"),
             notes_excerpt(&l->notes, item->top));
     } else if (value_is(score, "зач|зачёт|pass|passed|незач|незачёт|fail|failed")) {
-        value->kind = value_is(score, "зач*|pass*") ? MARK_KIND_OF(PASSED) : MARK_KIND_OF(FAILED);
+        value->kind = value_is(score, "зач*|pass*") ? MARK_KIND(PASSED) : MARK_KIND(FAILED);
         return true;
     } else if (value_number(score, &value->number)) {
-        value->kind = MARK_KIND_OF(NUMBER);
+        value->kind = MARK_KIND(NUMBER);
         return true;
     } else {
         old_leave_out(

@@ -14,7 +14,7 @@ bool school_file_old_fact(struct old_marks *m, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
     switch ((int)e->kind_case) {
-    case EVENT_KIND(LESSON_HELD):
+    case KIND(LESSON_HELD):
         file_fact(m, HELD_AT_SLOT, e->lesson_held->page,
             (uint64_t)e->day << 8 | e->lesson_held->slot, fact);
         if (!fact->imported && held_is_in_force(fact)) {
@@ -22,26 +22,26 @@ bool school_file_old_fact(struct old_marks *m, const held_fact *fact)
             file_fact(m, HELD_TAUGHT, 0, 0, fact);
         }
         return true;
-    case EVENT_KIND(WORK_SET):
+    case KIND(WORK_SET):
         file_fact(m, HELD_AT_LESSON, e->work_set->work, e->kind_case, fact);
         return true;
-    case EVENT_KIND(ATTENDANCE_TAKEN):
+    case KIND(ATTENDANCE_TAKEN):
         file_fact(m, HELD_AT_LESSON, e->attendance_taken->lesson, e->kind_case, fact);
         return true;
-    case EVENT_KIND(HOMEWORK_SET):
+    case KIND(HOMEWORK_SET):
         file_fact(m, HELD_AT_LESSON, e->homework_set->lesson, e->kind_case, fact);
         return true;
-    case EVENT_KIND(MARK_SET): /* Its lesson and its work have one place in the message. */
+    case KIND(MARK_SET): /* Its lesson and its work have one place in the message. */
         file_fact(m, HELD_MARK, e->mark_set->lesson, e->mark_set->pupil, fact);
         file_fact(m, HELD_AT_LESSON, e->mark_set->lesson, e->kind_case, fact);
         return true;
-    case EVENT_KIND(FINAL_MARK_SET):
+    case KIND(FINAL_MARK_SET):
         file_fact(m, HELD_FINAL, e->final_mark_set->pupil, e->final_mark_set->period, fact);
         return true;
-    case EVENT_KIND(MARKS_BROUGHT):
+    case KIND(MARKS_BROUGHT):
         file_fact(m, HELD_FINAL, e->marks_brought->pupil, e->marks_brought->period, fact);
         return true;
-    case EVENT_KIND(ABSENCE_EXCUSED):
+    case KIND(ABSENCE_EXCUSED):
         file_fact(m, HELD_EXCUSE, e->absence_excused->pupil, 0, fact);
         return true;
     default:
@@ -125,7 +125,7 @@ struct holdings *school_after_import(struct old_marks *m)
     for (const struct planned *item = l->plan->first; item != NULL; item = item->next) {
         const Zhurnal__V1__Event *e = item->event;
         const Zhurnal__V1__EventRef *ref =
-            e->kind_case == EVENT_KIND(ENTRY_VOIDED) ? e->entry_voided->ref : e->replaces;
+            e->kind_case == KIND(ENTRY_VOIDED) ? e->entry_voided->ref : e->replaces;
         if (ref != NULL) {
             lookup_add(l, &m->ended, holdings_key_of_ref(ref), item);
         }
@@ -139,7 +139,7 @@ struct holdings *school_after_import(struct old_marks *m)
     }
     for (const struct planned *item = l->plan->first; item != NULL; item = item->next) {
         assume_event(&a, item->event);
-        if (item->event->kind_case == EVENT_KIND(PUPIL_MOVED)) {
+        if (item->event->kind_case == KIND(PUPIL_MOVED)) {
             assume_groups_end(&a, item->event);
         }
     }
@@ -200,7 +200,7 @@ static bool is_in_group(const struct old_marks *m, uint64_t pupil, uint64_t grou
     bool is_in = false;
     uint32_t since = 0;
     uint32_t planned_day = 0;
-    LOOKUP_EACH (at, holdings_given(m->l, EVENT_KIND(GROUP_JOINED), pupil, group)) {
+    LOOKUP_EACH (at, holdings_given(m->l, KIND(GROUP_JOINED), pupil, group)) {
         const Zhurnal__V1__Span *s = at->thing;
         if (s->from_day <= day && (s->to_day == 0 || day <= s->to_day) &&
             lookup_first(&m->ended, holdings_key_of_ref(s->begun_by)) == NULL) {
@@ -210,7 +210,7 @@ static bool is_in_group(const struct old_marks *m, uint64_t pupil, uint64_t grou
     }
     HOLDINGS_EACH (at, m->l, GROUP_JOINED, pupil, group) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
-        const bool joins = e->kind_case == EVENT_KIND(GROUP_JOINED);
+        const bool joins = e->kind_case == KIND(GROUP_JOINED);
         if (is_planned(at->thing) && e->day >= since && (joins ? e->day <= day : e->day < day)) {
             is_in = joins;
             since = planned_day = e->day;
@@ -219,7 +219,7 @@ static bool is_in_group(const struct old_marks *m, uint64_t pupil, uint64_t grou
     HOLDINGS_EACH (at, m->l, PUPIL_ENROLLED, pupil, 0) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         const bool is_in_spans = planned_day == 0 && !is_planned(at->thing);
-        if (e->kind_case == EVENT_KIND(PUPIL_LEFT) && !is_in_spans && planned_day <= e->day &&
+        if (e->kind_case == KIND(PUPIL_LEFT) && !is_in_spans && planned_day <= e->day &&
             e->day < day) {
             return false;
         }

@@ -71,7 +71,7 @@ static void settle_year(struct tables *t)
                 said, year_text(l, usual)),
             .shared_by = said});
     t->year = NULL;
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(SCHOOL_YEAR_OPENED), 0, 0);
+    for (const struct lookup_item *at = holdings_all(l, KIND(SCHOOL_YEAR_OPENED), 0, 0);
          value != NULL && at != NULL; at = at->next) {
         const Zhurnal__V1__SchoolYearOpened *year = held_event(at->thing)->school_year_opened;
         t->year = year->first_day / YEAR == strtoul(value, NULL, DECIMAL) ? year : t->year;
@@ -138,7 +138,7 @@ static struct lacks lacks_of(const struct marks_table *table)
         lacks.pupil = mark->pupil == NULL ? mark : lacks.pupil;
         lacks.subject = mark->subject == NULL ? mark : lacks.subject;
         lacks.period = mark->day == 0 && !value_has_period(mark->period) ? mark : lacks.period;
-        lacks.has_numbers |= mark->kind == MARK_KIND_OF(NUMBER);
+        lacks.has_numbers |= mark->kind == MARK_KIND(NUMBER);
     }
     return lacks;
 }
@@ -187,8 +187,8 @@ static void settle_class(struct tables *t, const struct listed_mark *mark)
         has_pupils_of(t, class_tables_class_id(t, found->above.class_title))) {
         title = found->above.class_title;
     }
-    struct job_choice **choices = choices_of_year(t, EVENT_KIND(CLASS_FORMED));
-    LOOKUP_EACH (at, *choices == NULL ? holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0) : NULL) {
+    struct job_choice **choices = choices_of_year(t, KIND(CLASS_FORMED));
+    LOOKUP_EACH (at, *choices == NULL ? holdings_all(l, KIND(CLASS_FORMED), 0, 0) : NULL) {
         const Zhurnal__V1__ClassFormed *class = held_event(at->thing)->class_formed;
         if (class->year == t->year->year) {
             const char *name = holdings_class_name(l, class->class_id);
@@ -264,7 +264,7 @@ static bool settle_period(struct tables *t)
     const bool is_questioned = t->table.has_uncertain_finals;
     const struct value_period none = {0};
     const struct value_period said = is_questioned ? none : t->table.found->facts.period;
-    struct job_choice **choices = choices_of_year(t, EVENT_KIND(PERIOD_DEFINED));
+    struct job_choice **choices = choices_of_year(t, KIND(PERIOD_DEFINED));
     Zhurnal__V1__PeriodDefined named = ZHURNAL__V1__PERIOD_DEFINED__INIT;
     char text[WORDS_SIZE];
     named.period_kind = said.kind;

@@ -74,7 +74,7 @@ void table_numbers_check(struct tables *t)
     const char *columns = "";
     for (size_t i = 0; i < t->table.count; i++) {
         const struct listed_mark *at = &t->table.at[i];
-        if (at->kind == MARK_KIND_OF(NUMBER) && !table_numbers_hold_back(t, at)) {
+        if (at->kind == MARK_KIND(NUMBER) && !table_numbers_hold_back(t, at)) {
             compare_with_scale(t, at);
         }
     }

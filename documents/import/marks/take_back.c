@@ -6,17 +6,17 @@
 static uint64_t recorded_at(const Zhurnal__V1__Event *e)
 {
     switch ((int)e->kind_case) {
-    case EVENT_KIND(WORK_SET):
+    case KIND(WORK_SET):
         return e->work_set->lesson;
-    case EVENT_KIND(MARK_SET):
+    case KIND(MARK_SET):
         return e->mark_set->lesson; /* The work has the same place. */
-    case EVENT_KIND(ATTENDANCE_TAKEN):
+    case KIND(ATTENDANCE_TAKEN):
         return e->attendance_taken->lesson;
-    case EVENT_KIND(HOMEWORK_SET):
+    case KIND(HOMEWORK_SET):
         return e->homework_set->lesson;
-    case EVENT_KIND(COMMENT_ADDED):
+    case KIND(COMMENT_ADDED):
         return e->comment_added->lesson;
-    case EVENT_KIND(NOTE_ADDED):
+    case KIND(NOTE_ADDED):
         return e->note_added->lesson;
     default:
         return 0;
@@ -26,20 +26,20 @@ static uint64_t recorded_at(const Zhurnal__V1__Event *e)
 /* The id of a lesson or a work, or 0. */
 static uint64_t id_of(const Zhurnal__V1__Event *e)
 {
-    return e->kind_case == EVENT_KIND(LESSON_HELD) ? e->lesson_held->lesson
-        : e->kind_case == EVENT_KIND(WORK_SET)     ? e->work_set->work
-                                                   : 0;
+    return e->kind_case == KIND(LESSON_HELD) ? e->lesson_held->lesson
+        : e->kind_case == KIND(WORK_SET)     ? e->work_set->work
+                                             : 0;
 }
 
 static bool is_of_period(const Zhurnal__V1__Event *e)
 {
-    return e->kind_case == EVENT_KIND(FINAL_MARK_SET) || e->kind_case == EVENT_KIND(MARKS_BROUGHT);
+    return e->kind_case == KIND(FINAL_MARK_SET) || e->kind_case == KIND(MARKS_BROUGHT);
 }
 
 bool marks_has_kind(const Zhurnal__V1__Event *e)
 {
     return recorded_at(e) != 0 || id_of(e) != 0 || is_of_period(e) ||
-        e->kind_case == EVENT_KIND(ABSENCE_EXCUSED);
+        e->kind_case == KIND(ABSENCE_EXCUSED);
 }
 
 static void index_facts(struct old_marks *m)
@@ -67,9 +67,9 @@ static uint64_t page_of(const struct old_marks *m, const Zhurnal__V1__Event *e)
         const held_fact *at = lookup_first(&m->lookup, LOOKUP_KEY(HELD_BY_ID, recorded_at(e), 0));
         e = at != NULL ? held_event(at) : e;
     }
-    return e->kind_case == EVENT_KIND(LESSON_HELD)   ? e->lesson_held->page
-        : e->kind_case == EVENT_KIND(FINAL_MARK_SET) ? e->final_mark_set->page
-                                                     : 0;
+    return e->kind_case == KIND(LESSON_HELD)   ? e->lesson_held->page
+        : e->kind_case == KIND(FINAL_MARK_SET) ? e->final_mark_set->page
+                                               : 0;
 }
 
 /* `former` is what the fact has corrected, or NULL. */
@@ -78,14 +78,14 @@ static const char *why_it_stays(struct old_marks *m, const held_fact *fact, cons
     struct lists *l = m->l;
     const Zhurnal__V1__Event *e = held_event(fact);
     const uint64_t page = page_of(m, e);
-    const Zhurnal__V1__PeriodDefined *period = e->kind_case == EVENT_KIND(FINAL_MARK_SET)
+    const Zhurnal__V1__PeriodDefined *period = e->kind_case == KIND(FINAL_MARK_SET)
         ? holdings_period(m->l, e->final_mark_set->period)
         : NULL;
     if (former != NULL && (former->veiled || id_of(e) != 0)) {
         return SAY(l, "this correction can only be corrected again",
             "это исправление можно только исправить ещё раз");
     }
-    if (!fact->imported && l->options.role != ROLE_OF(SECRETARY)) {
+    if (!fact->imported && l->options.role != ROLE(SECRETARY)) {
         return SAY(l, "only the secretary can undo these", "их может отменить только секретарь");
     }
     if (e->day >= m->kept_from ||
@@ -122,11 +122,11 @@ static const struct {
     uint32_t kind;
     const char *english, *russian;
 } counted[] = {
-    {EVENT_KIND(LESSON_HELD), "lessons", "уроков"},
-    {EVENT_KIND(MARK_SET), "marks", "отметок"},
-    {EVENT_KIND(ATTENDANCE_TAKEN), "roll calls", "перекличек"},
-    {EVENT_KIND(FINAL_MARK_SET), "final marks", "итоговых отметок"},
-    {EVENT_KIND(ABSENCE_EXCUSED), "reasons of absences", "причин пропусков"},
+    {KIND(LESSON_HELD), "lessons", "уроков"},
+    {KIND(MARK_SET), "marks", "отметок"},
+    {KIND(ATTENDANCE_TAKEN), "roll calls", "перекличек"},
+    {KIND(FINAL_MARK_SET), "final marks", "итоговых отметок"},
+    {KIND(ABSENCE_EXCUSED), "reasons of absences", "причин пропусков"},
     {0, "other records", "других записей"},
 };
 enum { COUNTED = sizeof counted / sizeof *counted };
@@ -195,7 +195,7 @@ void marks_take_back(struct lists *l, const held_fact *const *facts, size_t coun
 {
     struct old_marks m = {.l = l};
     struct lookup corrected = {0};
-    const held_fact *started = holdings_find(l, EVENT_KIND(JOURNAL_STARTED), 0, 0);
+    const held_fact *started = holdings_find(l, KIND(JOURNAL_STARTED), 0, 0);
     m.kept_from = started != NULL ? held_event(started)->day : 0;
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
         const held_fact *fact = l->holdings->facts[i];

@@ -23,7 +23,7 @@ static struct run joined_from(struct planned *first)
     do {
         const struct planned *item = run.end;
         run.events++;
-        run.weight += item->event->kind_case == EVENT_KIND(PERSON_REMOVED) ? WEIGHT_OF_REMOVAL : 1;
+        run.weight += item->event->kind_case == KIND(PERSON_REMOVED) ? WEIGHT_OF_REMOVAL : 1;
         run.parts += item->part_count;
         run.bytes += zhurnal__v1__event__get_packed_size(item->event);
         for (size_t i = 0; i < item->part_count; i++) {
@@ -77,7 +77,7 @@ static Zhurnal__V1__Actor *actor_of(struct lists *l, enum plan_rank rank)
         actor->role = l->options.role;
     } else {
         actor->person = is_by_secretary(l, rank) ? l->plan->secretary : l->plan->head;
-        actor->role = is_by_secretary(l, rank) ? ROLE_OF(SECRETARY) : ROLE_OF(HEAD);
+        actor->role = is_by_secretary(l, rank) ? ROLE(SECRETARY) : ROLE(HEAD);
     }
     return actor;
 }
@@ -104,7 +104,7 @@ static Zhurnal__V1__Draft *draft_of(struct lists *l, const struct run *run, uint
     uint8_t *id = job_array(l, UUID_SIZE, 1);
     draft->entry_id = (ProtobufCBinaryData){.data = id, .len = UUID_SIZE};
     draft->events = job_array(l, run->events, sizeof *draft->events);
-    if (run->first->event->kind_case != EVENT_KIND(SCHOOL_REGISTERED)) {
+    if (run->first->event->kind_case != KIND(SCHOOL_REGISTERED)) {
         draft->school = l->roster->school;
     }
     if (run->rank == RANK_FOUNDER) {

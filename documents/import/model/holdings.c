@@ -30,38 +30,38 @@ enum {
 
 static struct lookup_key key_of_people(const struct lists *l, const Zhurnal__V1__Event *e)
 {
-#define KEY(kind, a, b) LOOKUP_KEY(EVENT_KIND(kind), a, b)
+#define KEY(kind, a, b) LOOKUP_KEY(KIND(kind), a, b)
 #define KEPT(id)        holdings_kept_id(l, id)
     switch ((int)e->kind_case) {
-    case EVENT_KIND(PERSON_REGISTERED):
+    case KIND(PERSON_REGISTERED):
         return KEY(PERSON_REGISTERED, e->person_registered->person, 0);
-    case EVENT_KIND(PERSON_UPDATED):
+    case KIND(PERSON_UPDATED):
         return KEY(PERSON_REGISTERED, e->person_updated->person, 0);
-    case EVENT_KIND(ROLE_GRANTED):
+    case KIND(ROLE_GRANTED):
         return KEY(ROLE_GRANTED, e->role_granted->person, e->role_granted->role);
-    case EVENT_KIND(ROLE_REVOKED):
+    case KIND(ROLE_REVOKED):
         return KEY(ROLE_GRANTED, e->role_revoked->person, e->role_revoked->role);
-    case EVENT_KIND(STAFF_DISMISSED):
+    case KIND(STAFF_DISMISSED):
         return KEY(STAFF_DISMISSED, e->staff_dismissed->person, 0);
-    case EVENT_KIND(PUPIL_ENROLLED):
+    case KIND(PUPIL_ENROLLED):
         return KEY(PUPIL_ENROLLED, KEPT(e->pupil_enrolled->pupil), 0);
-    case EVENT_KIND(PUPIL_MOVED):
+    case KIND(PUPIL_MOVED):
         return KEY(PUPIL_ENROLLED, KEPT(e->pupil_moved->pupil), 0);
-    case EVENT_KIND(PUPIL_LEFT):
+    case KIND(PUPIL_LEFT):
         return KEY(PUPIL_ENROLLED, KEPT(e->pupil_left->pupil), 0);
-    case EVENT_KIND(GUARDIAN_LINKED):
+    case KIND(GUARDIAN_LINKED):
         return KEY(
             GUARDIAN_LINKED, KEPT(e->guardian_linked->pupil), KEPT(e->guardian_linked->guardian));
-    case EVENT_KIND(GUARDIAN_UNLINKED):
+    case KIND(GUARDIAN_UNLINKED):
         return KEY(GUARDIAN_LINKED, KEPT(e->guardian_unlinked->pupil),
             KEPT(e->guardian_unlinked->guardian));
-    case EVENT_KIND(GROUP_JOINED):
+    case KIND(GROUP_JOINED):
         return KEY(GROUP_JOINED, KEPT(e->group_joined->pupil), e->group_joined->group);
-    case EVENT_KIND(GROUP_LEFT):
+    case KIND(GROUP_LEFT):
         return KEY(GROUP_JOINED, KEPT(e->group_left->pupil), e->group_left->group);
-    case EVENT_KIND(YEAR_DECIDED):
+    case KIND(YEAR_DECIDED):
         return KEY(YEAR_DECIDED, KEPT(e->year_decided->pupil), e->year_decided->year);
-    case EVENT_KIND(INDIVIDUAL_PLAN_SET):
+    case KIND(INDIVIDUAL_PLAN_SET):
         return KEY(INDIVIDUAL_PLAN_SET, KEPT(e->individual_plan_set->pupil),
             e->individual_plan_set->subject);
     default:
@@ -73,40 +73,40 @@ static struct lookup_key key_of_people(const struct lists *l, const Zhurnal__V1_
 struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *e)
 {
     switch ((int)e->kind_case) {
-    case EVENT_KIND(SCHOOL_YEAR_OPENED):
+    case KIND(SCHOOL_YEAR_OPENED):
         return KEY(SCHOOL_YEAR_OPENED, e->school_year_opened->year, 0);
-    case EVENT_KIND(PERIOD_DEFINED):
+    case KIND(PERIOD_DEFINED):
         return KEY(PERIOD_DEFINED, e->period_defined->period, 0);
-    case EVENT_KIND(HALF_YEAR_MARKS_SET):
+    case KIND(HALF_YEAR_MARKS_SET):
         return KEY(
             HALF_YEAR_MARKS_SET, e->half_year_marks_set->year, e->half_year_marks_set->grade);
-    case EVENT_KIND(CALENDAR_DAY_SET):
+    case KIND(CALENDAR_DAY_SET):
         return KEY(CALENDAR_DAY_SET, e->day, 0);
-    case EVENT_KIND(SUBJECT_DEFINED):
+    case KIND(SUBJECT_DEFINED):
         return KEY(SUBJECT_DEFINED, e->subject_defined->subject, 0);
-    case EVENT_KIND(CLASS_FORMED):
+    case KIND(CLASS_FORMED):
         return KEY(CLASS_FORMED, e->class_formed->class_id, 0);
-    case EVENT_KIND(CLASS_SHIFT_SET):
+    case KIND(CLASS_SHIFT_SET):
         return KEY(CLASS_SHIFT_SET, e->class_shift_set->class_id, 0);
-    case EVENT_KIND(CLASS_CLOSED):
+    case KIND(CLASS_CLOSED):
         return KEY(CLASS_CLOSED, e->class_closed->class_id, 0);
-    case EVENT_KIND(CLASS_TEACHER_ASSIGNED):
+    case KIND(CLASS_TEACHER_ASSIGNED):
         return KEY(CLASS_TEACHER_ASSIGNED, e->class_teacher_assigned->class_id,
             e->class_teacher_assigned->teacher);
-    case EVENT_KIND(CLASS_TEACHER_ENDED):
+    case KIND(CLASS_TEACHER_ENDED):
         return KEY(CLASS_TEACHER_ASSIGNED, e->class_teacher_ended->class_id,
             e->class_teacher_ended->teacher);
-    case EVENT_KIND(GROUP_FORMED):
+    case KIND(GROUP_FORMED):
         return KEY(GROUP_FORMED, e->group_formed->group, 0);
-    case EVENT_KIND(PAGE_OPENED):
+    case KIND(PAGE_OPENED):
         return KEY(PAGE_OPENED, e->page_opened->page, 0);
-    case EVENT_KIND(TEACHING_ASSIGNED):
+    case KIND(TEACHING_ASSIGNED):
         return KEY(TEACHING_ASSIGNED, e->teaching_assigned->page, e->teaching_assigned->teacher);
-    case EVENT_KIND(TEACHING_ENDED):
+    case KIND(TEACHING_ENDED):
         return KEY(TEACHING_ASSIGNED, e->teaching_ended->page, e->teaching_ended->teacher);
-    case EVENT_KIND(TIMETABLE_SET):
+    case KIND(TIMETABLE_SET):
         return KEY(TIMETABLE_SET, e->timetable_set->page, 0);
-    case EVENT_KIND(PAGE_SIGNED_OFF):
+    case KIND(PAGE_SIGNED_OFF):
         return KEY(PAGE_SIGNED_OFF, e->page_signed_off->period, 0);
     default:
         return key_of_people(l, e);
@@ -137,10 +137,10 @@ static void list_fact(struct lists *l, const held_fact *fact)
     if (key.b != 0) {
         lookup_add(l, lookup, key, fact);
     }
-    if (key.kind == EVENT_KIND(GUARDIAN_LINKED)) {
+    if (key.kind == KIND(GUARDIAN_LINKED)) {
         lookup_add(l, lookup, LOOKUP_KEY(CHILDREN, key.b, 0), fact);
     }
-    if (event->kind_case == EVENT_KIND(PAGE_OPENED) && held_is_in_force(fact)) {
+    if (event->kind_case == KIND(PAGE_OPENED) && held_is_in_force(fact)) {
         const uint64_t owner = event->page_opened->class_id; /* All owners have this place. */
         lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, 0), fact);
         lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, event->page_opened->subject), fact);
@@ -158,10 +158,10 @@ static void take_fact(struct lists *l, const held_fact *fact)
     if (import.is_last) {
         (void)lookup_claim(l, &h->lookup, LOOKUP_KEY(FINISHED, import.import, 0), fact);
     }
-    if (event->kind_case == EVENT_KIND(ROLE_GRANTED)) {
+    if (event->kind_case == KIND(ROLE_GRANTED)) {
         lookup_add(l, &h->lookup, LOOKUP_KEY(EVER_GRANTED, event->role_granted->person, 0), fact);
     }
-    if (event->kind_case == EVENT_KIND(PERSONS_MERGED) && held_is_in_force(fact)) {
+    if (event->kind_case == KIND(PERSONS_MERGED) && held_is_in_force(fact)) {
         lookup_add(l, &h->lookup, LOOKUP_KEY(KEPT_AS, event->persons_merged->dropped, 0), fact);
     }
     if (held_is_in_force(fact) || !import_id_read(fact->gone_by).takes_back) {
@@ -174,9 +174,9 @@ static void list_enrolment(struct lists *l, const Zhurnal__V1__Span *s)
 {
     struct lookup *spans = &l->holdings->spans;
     if (s->of_case == SPAN_OF(CLASS_ID)) {
-        lookup_add(l, spans, LOOKUP_KEY(EVENT_KIND(PUPIL_ENROLLED), s->person, 0), s);
+        lookup_add(l, spans, LOOKUP_KEY(KIND(PUPIL_ENROLLED), s->person, 0), s);
     } else if (s->of_case == SPAN_OF(GROUP)) {
-        lookup_add(l, spans, LOOKUP_KEY(EVENT_KIND(GROUP_JOINED), s->person, s->group), s);
+        lookup_add(l, spans, LOOKUP_KEY(KIND(GROUP_JOINED), s->person, s->group), s);
     }
 }
 
@@ -184,12 +184,11 @@ static void list_assignment(struct lists *l, const Zhurnal__V1__Span *s)
 {
     struct lookup *spans = &l->holdings->spans;
     if (s->of_case == SPAN_OF(ROLE)) {
-        const uint32_t kind =
-            s->is_acting ? EVENT_KIND(ACTING_HEAD_APPOINTED) : EVENT_KIND(ROLE_GRANTED);
+        const uint32_t kind = s->is_acting ? KIND(ACTING_HEAD_APPOINTED) : KIND(ROLE_GRANTED);
         lookup_add(l, spans, LOOKUP_KEY(kind, 0, s->role), s);
     } else {
-        const uint32_t kind = s->of_case == SPAN_OF(PAGE) ? EVENT_KIND(TEACHING_ASSIGNED)
-                                                          : EVENT_KIND(CLASS_TEACHER_ASSIGNED);
+        const uint32_t kind =
+            s->of_case == SPAN_OF(PAGE) ? KIND(TEACHING_ASSIGNED) : KIND(CLASS_TEACHER_ASSIGNED);
         /* The class has the same place as the page. */
         lookup_add(l, spans, LOOKUP_KEY(kind, s->page, s->person), s);
     }
@@ -257,7 +256,7 @@ void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *respon
 struct school_history holdings_history(struct lists *l)
 {
     static const uint32_t kinds[] = {
-        EVENT_KIND(SCHOOL_REGISTERED), EVENT_KIND(SCHOOL_RENAMED), EVENT_KIND(UTC_OFFSET_SET)};
+        KIND(SCHOOL_REGISTERED), KIND(SCHOOL_RENAMED), KIND(UTC_OFFSET_SET)};
     Zhurnal__V1__Fact **facts = NULL;
     size_t count = 0, room = 0;
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
@@ -423,13 +422,12 @@ static uint64_t find_holder(
 
 bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role)
 {
-    return person != 0 && find_holder(l, EVENT_KIND(ROLE_GRANTED), role, person, UINT32_MAX) != 0;
+    return person != 0 && find_holder(l, KIND(ROLE_GRANTED), role, person, UINT32_MAX) != 0;
 }
 
 bool holdings_is_head(const struct lists *l, uint64_t person)
 {
-    return person != 0 &&
-        find_holder(l, EVENT_KIND(ROLE_GRANTED), ROLE_OF(HEAD), person, l->today) != 0;
+    return person != 0 && find_holder(l, KIND(ROLE_GRANTED), ROLE(HEAD), person, l->today) != 0;
 }
 
 void holdings_note_office(struct lists *l, uint64_t person)
@@ -440,13 +438,13 @@ void holdings_note_office(struct lists *l, uint64_t person)
 bool holdings_is_left_to_head(const struct lists *l, const Zhurnal__V1__Event *e)
 {
     switch (l->holdings->is_protected ? (int)e->kind_case : 0) {
-    case EVENT_KIND(ROLE_GRANTED):
+    case KIND(ROLE_GRANTED):
         return true;
-    case EVENT_KIND(PERSON_UPDATED):
+    case KIND(PERSON_UPDATED):
         return (e->person_updated->surname_part | e->person_updated->given_name_part |
                    e->person_updated->patronymic_part) != 0 &&
             holdings_all(l, MARKED, holdings_kept_id(l, e->person_updated->person), 0) != NULL;
-    case EVENT_KIND(GUARDIAN_LINKED):
+    case KIND(GUARDIAN_LINKED):
         return holdings_all(l, OFFICE, holdings_kept_id(l, e->guardian_linked->guardian), 0) !=
             NULL;
     default:
@@ -461,12 +459,11 @@ bool holdings_had_role(const struct lists *l, uint64_t person)
 
 uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t wanted)
 {
-    uint64_t found = find_holder(l, EVENT_KIND(ROLE_GRANTED), role, wanted, l->today);
+    uint64_t found = find_holder(l, KIND(ROLE_GRANTED), role, wanted, l->today);
     if (found == 0) {
-        found = find_holder(l, EVENT_KIND(ROLE_GRANTED), role, 0, l->today);
+        found = find_holder(l, KIND(ROLE_GRANTED), role, 0, l->today);
     }
-    return found != 0 ? found
-                      : find_holder(l, EVENT_KIND(ACTING_HEAD_APPOINTED), role, 0, l->today);
+    return found != 0 ? found : find_holder(l, KIND(ACTING_HEAD_APPOINTED), role, 0, l->today);
 }
 
 /* ---- spans ---- */
@@ -484,14 +481,14 @@ void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_sp
 
 uint64_t holdings_class_in(const Zhurnal__V1__Event *e)
 {
-    return e->kind_case == EVENT_KIND(PUPIL_MOVED) ? e->pupil_moved->to_class
-        : e->kind_case == EVENT_KIND(PUPIL_LEFT)   ? e->pupil_left->class_id
-                                                   : e->pupil_enrolled->class_id;
+    return e->kind_case == KIND(PUPIL_MOVED) ? e->pupil_moved->to_class
+        : e->kind_case == KIND(PUPIL_LEFT)   ? e->pupil_left->class_id
+                                             : e->pupil_enrolled->class_id;
 }
 
 void holdings_add_move(struct lists *l, struct held_spans *enrolments, const Zhurnal__V1__Event *e)
 {
-    const bool leaves = e->kind_case == EVENT_KIND(PUPIL_LEFT);
+    const bool leaves = e->kind_case == KIND(PUPIL_LEFT);
     /* Who leaves before the day of a planned move does not come to that class. */
     while (leaves && enrolments->count > 1 && enrolments->at[enrolments->count - 1].from > e->day) {
         enrolments->count--;
@@ -533,7 +530,7 @@ static bool ends_by_leaving(const Zhurnal__V1__Span *enrolment, const struct loo
 
 struct held_spans holdings_enrolments(struct lists *l, uint64_t pupil)
 {
-    const struct lookup_item *all = holdings_given(l, EVENT_KIND(PUPIL_ENROLLED), pupil, 0);
+    const struct lookup_item *all = holdings_given(l, KIND(PUPIL_ENROLLED), pupil, 0);
     struct held_spans enrolments = {0};
     LOOKUP_EACH (at, all) {
         const Zhurnal__V1__Span *s = at->thing;

@@ -25,10 +25,8 @@
 #define DOCUMENTS_IMPORT_MODEL_HOLDINGS_H
 
 #include "documents/import/model/job.h"
+#include "proto/short_names.h"
 #include "proto/words/school_history.h"
-
-#define EVENT_KIND(name) ZHURNAL__V1__EVENT__KIND_##name
-#define ROLE_OF(name)    ZHURNAL__V1__ROLE__ROLE_##name
 
 typedef Zhurnal__V1__RosterFact held_fact;
 
@@ -60,11 +58,10 @@ struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *
 /* Its things are held_fact, in their recorded order. */
 const struct lookup_item *holdings_all(
     const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
-#define HOLDINGS_EACH(at, l, kind, a, b) LOOKUP_EACH (at, holdings_all(l, EVENT_KIND(kind), a, b))
+#define HOLDINGS_EACH(at, l, kind, a, b) LOOKUP_EACH (at, holdings_all(l, KIND(kind), a, b))
 /* Only those that are in force. */
-#define IN_FORCE_EACH(at, l, kind, a, b)                                  \
-    for (const struct lookup_item *(at) =                                 \
-             holdings_skip_gone(holdings_all(l, EVENT_KIND(kind), a, b)); \
+#define IN_FORCE_EACH(at, l, kind, a, b)                                                         \
+    for (const struct lookup_item *(at) = holdings_skip_gone(holdings_all(l, KIND(kind), a, b)); \
          (at) != NULL; (at) = holdings_skip_gone((at)->next))
 const struct lookup_item *holdings_skip_gone(const struct lookup_item *at);
 /* The newest fact of exactly this kind that is in force, or NULL. */
@@ -165,7 +162,7 @@ uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
 /* The event that has set up the thing of this id, or NULL. See the macros below. */
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id);
 #define HOLDINGS_THING(l, Message, KIND, id) \
-    ((const Zhurnal__V1__##Message *)holdings_thing(l, EVENT_KIND(KIND), id))
+    ((const Zhurnal__V1__##Message *)holdings_thing(l, KIND(KIND), id))
 #define holdings_year(l, id)    HOLDINGS_THING(l, SchoolYearOpened, SCHOOL_YEAR_OPENED, id)
 #define holdings_period(l, id)  HOLDINGS_THING(l, PeriodDefined, PERIOD_DEFINED, id)
 #define holdings_subject(l, id) HOLDINGS_THING(l, SubjectDefined, SUBJECT_DEFINED, id)

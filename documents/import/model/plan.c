@@ -10,19 +10,19 @@ enum { ID_BITS = 53 };
 enum plan_rank plan_rank_of(uint32_t kind)
 {
     switch (kind) {
-    case EVENT_KIND(SCHOOL_REGISTERED):
+    case KIND(SCHOOL_REGISTERED):
         return RANK_FOUNDER;
-    case EVENT_KIND(ROLE_GRANTED):
-    case EVENT_KIND(UTC_OFFSET_SET):
+    case KIND(ROLE_GRANTED):
+    case KIND(UTC_OFFSET_SET):
         return RANK_HEAD;
-    case EVENT_KIND(PERSON_REGISTERED):
-    case EVENT_KIND(PERSON_UPDATED):
-    case EVENT_KIND(PERSON_REMOVED):
-    case EVENT_KIND(PUPIL_ENROLLED):
-    case EVENT_KIND(PUPIL_MOVED):
-    case EVENT_KIND(PUPIL_LEFT):
-    case EVENT_KIND(GUARDIAN_LINKED):
-    case EVENT_KIND(GUARDIAN_UNLINKED):
+    case KIND(PERSON_REGISTERED):
+    case KIND(PERSON_UPDATED):
+    case KIND(PERSON_REMOVED):
+    case KIND(PUPIL_ENROLLED):
+    case KIND(PUPIL_MOVED):
+    case KIND(PUPIL_LEFT):
+    case KIND(GUARDIAN_LINKED):
+    case KIND(GUARDIAN_UNLINKED):
         return RANK_OFFICE;
     default:
         return RANK_DEPUTY;
@@ -70,8 +70,7 @@ void plan_replace(struct planned *item, const held_fact *fact)
 struct planned *plan_void(
     struct lists *l, enum plan_thing thing, struct place place, const held_fact *fact)
 {
-    struct planned *item =
-        plan_make(l, thing, place, held_event(fact)->day, EVENT_KIND(ENTRY_VOIDED));
+    struct planned *item = plan_make(l, thing, place, held_event(fact)->day, KIND(ENTRY_VOIDED));
     item->event->entry_voided->ref = fact->fact->ref;
     item->event->entry_voided->reason = ZHURNAL__V1__CORRECTION_REASON__CORRECTION_REASON_SLIP;
     return item;
@@ -93,15 +92,15 @@ bool plan_may(const struct lists *l, enum plan_rank rank)
 {
     if (rank == RANK_HEAD_HERSELF) {
         return l->options.person == 0
-            ? holdings_is_head(l, holdings_holder(l, ROLE_OF(HEAD), l->plan->head))
-            : l->options.role == ROLE_OF(HEAD) && holdings_is_head(l, l->options.person);
+            ? holdings_is_head(l, holdings_holder(l, ROLE(HEAD), l->plan->head))
+            : l->options.role == ROLE(HEAD) && holdings_is_head(l, l->options.person);
     }
     if (l->options.person == 0) {
         return l->options.founds || rank != RANK_FOUNDER;
     }
-    return l->options.role == ROLE_OF(HEAD)  ? rank <= RANK_HEAD
-        : l->options.role == ROLE_OF(DEPUTY) ? rank <= RANK_DEPUTY
-                                             : rank == RANK_OFFICE;
+    return l->options.role == ROLE(HEAD)  ? rank <= RANK_HEAD
+        : l->options.role == ROLE(DEPUTY) ? rank <= RANK_DEPUTY
+                                          : rank == RANK_OFFICE;
 }
 
 bool plan_add(struct lists *l, struct planned *item)
@@ -114,7 +113,7 @@ bool plan_add(struct lists *l, struct planned *item)
         plan->withheld[item->thing]++;
         return false;
     }
-    if (item->event->kind_case == EVENT_KIND(ROLE_GRANTED)) {
+    if (item->event->kind_case == KIND(ROLE_GRANTED)) {
         holdings_note_office(l, item->event->role_granted->person);
     }
     if (l->options.founds && item->rank != RANK_FOUNDER) {
@@ -266,9 +265,9 @@ uint64_t plan_new_id(const struct lists *l)
 {
     for (;;) {
         const uint64_t id = random_id() >> (64 - ID_BITS);
-        if (id != 0 && holdings_all(l, EVENT_KIND(PERSON_REGISTERED), id, 0) == NULL &&
-            holdings_all(l, EVENT_KIND(CLASS_FORMED), id, 0) == NULL &&
-            holdings_all(l, EVENT_KIND(GROUP_FORMED), id, 0) == NULL) {
+        if (id != 0 && holdings_all(l, KIND(PERSON_REGISTERED), id, 0) == NULL &&
+            holdings_all(l, KIND(CLASS_FORMED), id, 0) == NULL &&
+            holdings_all(l, KIND(GROUP_FORMED), id, 0) == NULL) {
             return id;
         }
     }

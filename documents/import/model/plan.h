@@ -59,8 +59,7 @@ struct list_plan {
 };
 
 /* Makes an event with an empty message of this kind. It is not in the plan yet. */
-#define PLAN_MAKE(l, thing, place, day, kind) \
-    plan_make(l, THING_##thing, place, day, EVENT_KIND(kind))
+#define PLAN_MAKE(l, thing, place, day, kind) plan_make(l, THING_##thing, place, day, KIND(kind))
 struct planned *plan_make(
     struct lists *l, enum plan_thing thing, struct place place, uint32_t day, uint32_t kind);
 /* A text about a person, beside the event. Returns its number, or 0 for an empty text. */

@@ -206,7 +206,7 @@ static struct job_choice *classes_to_choose(struct lists *l, bool may_be_none)
     if (may_be_none) {
         shown_offer(l, &choices, "-", SAY(l, "no class", "Без класса"));
     }
-    for (const struct lookup_item *at = holdings_all(l, EVENT_KIND(CLASS_FORMED), 0, 0); at != NULL;
+    for (const struct lookup_item *at = holdings_all(l, KIND(CLASS_FORMED), 0, 0); at != NULL;
          at = at->next) {
         const char *name = holdings_class_name(l, held_event(at->thing)->class_formed->class_id);
         shown_offer(l, &choices, name, name);

@@ -119,7 +119,7 @@ static const held_fact *assignment_to_void(
         last = at->thing;
     }
     const bool is_assignment =
-        last != NULL && held_event(last)->kind_case == EVENT_KIND(TEACHING_ASSIGNED);
+        last != NULL && held_event(last)->kind_case == KIND(TEACHING_ASSIGNED);
     return is_assignment && held_event(last)->teaching_assigned->from_day >= import->day ? last
                                                                                          : NULL;
 }
@@ -129,8 +129,8 @@ static bool can_end_assignments(
 {
     bool can = true;
     for (size_t i = 0; i < page->teachers.count; i++) {
-        const struct held_spans spans = holdings_spans(
-            import->l, EVENT_KIND(TEACHING_ASSIGNED), page->id, page->teachers.at[i]->id);
+        const struct held_spans spans =
+            holdings_spans(import->l, KIND(TEACHING_ASSIGNED), page->id, page->teachers.at[i]->id);
         can = can && spans.count > 0 &&
             (spans.at[spans.count - 1].from < import->day ||
                 assignment_to_void(import, page->id, page->teachers.at[i]->id) != NULL);
@@ -389,7 +389,7 @@ static void plan_shift(
     struct lists *l = import->l;
     const unsigned listed = class->listed_shifts == 1U << 2 ? 2 : class->listed_shifts == 1U << 1;
     unsigned shift = listed != 0 && import->has_second_shift ? listed : class->shift;
-    const held_fact *held = holdings_find(l, EVENT_KIND(CLASS_FORMED), class->id, 0);
+    const held_fact *held = holdings_find(l, KIND(CLASS_FORMED), class->id, 0);
     if (import->speaks_of_shifts && class->has_hours) {
         shift = ask_shift(import, class, shift, place);
     }

@@ -82,13 +82,13 @@ void timetable_learn_names(struct timetable_import *import)
     for (size_t i = 0; i < holdings->fact_count; i++) {
         const Zhurnal__V1__Event *event = held_event(holdings->facts[i]);
         uint32_t kind = held_is_in_force(holdings->facts[i]) ? (uint32_t)event->kind_case : 0;
-        if (kind == EVENT_KIND(CLASS_FORMED) && event->class_formed->year == import->year->year) {
+        if (kind == KIND(CLASS_FORMED) && event->class_formed->year == import->year->year) {
             learn_class(import, event->class_formed);
-        } else if (kind == EVENT_KIND(SUBJECT_DEFINED)) {
+        } else if (kind == KIND(SUBJECT_DEFINED)) {
             (void)learn_subject(
                 import, event->subject_defined->subject, event->subject_defined->name);
             import->had_subjects = true;
-        } else if (kind == EVENT_KIND(GUARDIAN_LINKED)) {
+        } else if (kind == KIND(GUARDIAN_LINKED)) {
             keep(import, TIMETABLE_GUARDIAN, event->guardian_linked->guardian, event);
         }
     }
@@ -97,7 +97,7 @@ void timetable_learn_names(struct timetable_import *import)
     }
     HOLDINGS_EACH (at, import->l, TEACHING_ASSIGNED, 0, 0) {
         const Zhurnal__V1__Event *event = held_event(at->thing);
-        struct timetable_teacher *teacher = event->kind_case == EVENT_KIND(TEACHING_ASSIGNED)
+        struct timetable_teacher *teacher = event->kind_case == KIND(TEACHING_ASSIGNED)
             ? timetable_find(import, TIMETABLE_TEACHER_BY_ID, event->teaching_assigned->teacher)
             : NULL;
         if (teacher != NULL) {

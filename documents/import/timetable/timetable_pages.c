@@ -84,15 +84,14 @@ static void learn_groups(struct timetable_import *import)
 {
     struct lists *l = import->l;
     for (size_t i = 0; i < l->holdings->fact_count; i++) {
-        const Zhurnal__V1__Event *event = timetable_event_in_force(l, i, EVENT_KIND(GROUP_JOINED));
+        const Zhurnal__V1__Event *event = timetable_event_in_force(l, i, KIND(GROUP_JOINED));
         const Zhurnal__V1__GroupJoined *joined = event != NULL ? event->group_joined : NULL;
         if (joined != NULL &&
-            lasts(import,
-                holdings_spans(l, EVENT_KIND(GROUP_JOINED), joined->pupil, joined->group))) {
+            lasts(import, holdings_spans(l, KIND(GROUP_JOINED), joined->pupil, joined->group))) {
             link_group(import, joined->group,
                 timetable_find(import, TIMETABLE_CLASS_BY_ID, holdings_class_of(l, joined->pupil)));
         }
-        event = timetable_event_in_force(l, i, EVENT_KIND(GROUP_FORMED));
+        event = timetable_event_in_force(l, i, KIND(GROUP_FORMED));
         for (size_t k = 0; event != NULL && k < event->group_formed->n_class_ids; k++) {
             link_group(import, event->group_formed->group,
                 timetable_find(import, TIMETABLE_CLASS_BY_ID, event->group_formed->class_ids[k]));
@@ -157,7 +156,7 @@ void timetable_learn_pages(struct timetable_import *import)
     IN_FORCE_EACH (at, l, TEACHING_ASSIGNED, 0, 0) {
         const struct lookup_key assignment = holdings_key(l, held_event(at->thing));
         struct timetable_page *page = timetable_find(import, TIMETABLE_PAGE_BY_ID, assignment.a);
-        if (held_event(at->thing)->kind_case == EVENT_KIND(TEACHING_ASSIGNED) && page != NULL &&
+        if (held_event(at->thing)->kind_case == KIND(TEACHING_ASSIGNED) && page != NULL &&
             lasts(import, holdings_spans(l, assignment.kind, assignment.a, assignment.b))) {
             timetable_add_teacher(l, &page->teachers,
                 timetable_find(import, TIMETABLE_TEACHER_BY_ID, holdings_kept_id(l, assignment.b)));
@@ -187,7 +186,7 @@ void timetable_take_load_hours(
 
 const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page)
 {
-    const held_fact *held = holdings_find(l, EVENT_KIND(PAGE_OPENED), page->id, 0);
+    const held_fact *held = holdings_find(l, KIND(PAGE_OPENED), page->id, 0);
     const unsigned old = held != NULL ? held_event(held)->page_opened->two_week_hours : 0;
     if (page->two_week_hours == 0 || page->two_week_hours == old) {
         return "";

@@ -2,19 +2,19 @@
 
 #include "base/civil_day.h"
 #include "base/time_units.h"
-#include "journal/entry/kind.h"
 #include "journal/facts/department.h"
 #include "journal/model/quote.h"
 #include "journal/reports/totals/school_name.h"
 #include "journal/reports/totals/totals_reply.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/deadlines.h"
+#include "proto/short_names.h"
 #include "storage/crash_note.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define ROLE(name) (1U << ZHURNAL__V1__ROLE__ROLE_##name)
+#define ROLE_BIT(name) (1U << ZHURNAL__V1__ROLE__ROLE_##name)
 
 enum { FIRST_DAY = 20000101, EARLIEST_ZONE_HOURS = 14 };
 
@@ -68,7 +68,8 @@ static bool may_ask(struct reading *reading)
         return caller->n_schools == 0;
     }
     return department_find_naming(&reading->source.facts) != NULL &&
-        read_rights_to_report(&reading->access, ROLE(HEAD) | ROLE(DEPUTY) | ROLE(SECRETARY), 0);
+        read_rights_to_report(
+            &reading->access, ROLE_BIT(HEAD) | ROLE_BIT(DEPUTY) | ROLE_BIT(SECRETARY), 0);
 }
 
 int totals_check_request(const struct journal_reader *reader, struct totals_call *call)

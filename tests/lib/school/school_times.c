@@ -1,4 +1,4 @@
-#include "journal/entry/kind.h"
+#include "proto/short_names.h"
 #include "tests/lib/school/school_model.h"
 
 /* What the regulation says about the time of each entry, computed apart from the journal's own

@@ -1,12 +1,11 @@
 #include "tests/lib/seeded/record.h"
 
+#include "proto/short_names.h"
 #include "tests/lib/story.h"
 #include "tests/lib/test.h"
 
 #include <stdio.h>
 #include <stdlib.h>
-
-#define ROLE(name) ZHURNAL__V1__ROLE__ROLE_##name
 
 enum { TOPICS = 48 }; /* More than a page can have lessons. */
 
