@@ -79,6 +79,11 @@ uint32_t civil_day_of_number(int64_t number)
     return (uint32_t)(year * YEAR + month * DAY + of_month);
 }
 
+uint32_t civil_day_add(uint32_t day, int64_t days)
+{
+    return civil_day_of_number(civil_day_number(day) + days);
+}
+
 unsigned civil_day_weekday(uint32_t day)
 {
     int64_t since_monday = (civil_day_number(day) + EPOCH_WEEKDAY) % DAYS_IN_WEEK;

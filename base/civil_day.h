@@ -13,6 +13,10 @@ bool civil_day_exists(uint32_t day);
 int64_t civil_day_number(uint32_t day);
 uint32_t civil_day_of_number(int64_t number);
 
+/* Returns the day that is so many days later, or earlier if they are negative. The day must exist.
+ */
+uint32_t civil_day_add(uint32_t day, int64_t days);
+
 /* 1 is Monday, 7 is Sunday. The day must exist. */
 unsigned civil_day_weekday(uint32_t day);
 

@@ -522,7 +522,7 @@ static void leave_groups(
             people_group_is_of_class(e->facts, fact->move.to, moved->from_class, head->day)) {
             left[count] = *head;
             left[count].kind = KIND(GROUP_LEFT);
-            left[count].day = civil_day_of_number(civil_day_number(head->day) - 1);
+            left[count].day = civil_day_add(head->day, -1);
             left[count].move.pupil = moved->pupil;
             left[count++].move.from = fact->move.to;
         }

@@ -144,7 +144,7 @@ static void add_revocation(struct handover *h, uint64_t person)
     change->event.role_revoked = &change->revoked;
     change->revoked.person = person;
     change->revoked.role = HEAD;
-    change->revoked.last_day = civil_day_of_number(civil_day_number(h->today) - 1);
+    change->revoked.last_day = civil_day_add(h->today, -1);
 }
 
 /* A role that begins today or later cannot end yesterday, and the founder cannot void. So a

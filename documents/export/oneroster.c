@@ -131,9 +131,7 @@ void oneroster_add(
 
 uint32_t oneroster_end(uint32_t last_day)
 {
-    return civil_day_exists(last_day) && last_day < LAST_DAY
-        ? civil_day_of_number(civil_day_number(last_day) + 1)
-        : 0;
+    return civil_day_exists(last_day) && last_day < LAST_DAY ? civil_day_add(last_day, 1) : 0;
 }
 
 /* ---- the set ---- */

@@ -11,8 +11,8 @@
 static bool check_decider(struct validation *j, uint64_t person, uint32_t last_day)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
-    const enum people_rank rank = people_rank_to_dismiss(
-        j->facts, person, civil_day_of_number(civil_day_number(last_day) + 1));
+    const enum people_rank rank =
+        people_rank_to_dismiss(j->facts, person, civil_day_add(last_day, 1));
     if (rank == RANK_OF_HEAD && j->replaced == NULL) {
         return validator_refuse(j, RULE_MAY_NOT_DISMISS);
     }

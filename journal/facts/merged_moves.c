@@ -29,8 +29,7 @@ static bool is_move(const struct fact *fact)
 /* Level 1 accepted days that are not in the calendar. */
 static uint32_t day_beside(uint32_t day, int step)
 {
-    return civil_day_exists(day) ? civil_day_of_number(civil_day_number(day) + step)
-                                 : day + (uint32_t)step;
+    return civil_day_exists(day) ? civil_day_add(day, step) : day + (uint32_t)step;
 }
 
 /* Whoever leaves is still there on the day of the event. */

@@ -97,7 +97,7 @@ bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     uint32_t end = end_of_absence(facts, list, from_day);
     while (end != 0 && end < to_day) { /* Who stays away longer gets another event. */
-        end = end_of_absence(facts, list, civil_day_of_number(civil_day_number(end) + 1));
+        end = end_of_absence(facts, list, civil_day_add(end, 1));
     }
     return end != 0 && to_day != 0;
 }
@@ -220,8 +220,8 @@ enum { MARGIN_DAYS = 14 };
 
 bool people_assignment_is_near(uint32_t from_day, uint32_t to_day, uint32_t today)
 {
-    return from_day <= civil_day_of_number(civil_day_number(today) + MARGIN_DAYS) &&
-        (to_day == 0 || to_day >= civil_day_of_number(civil_day_number(today) - MARGIN_DAYS));
+    return from_day <= civil_day_add(today, MARGIN_DAYS) &&
+        (to_day == 0 || to_day >= civil_day_add(today, -MARGIN_DAYS));
 }
 
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)

@@ -28,7 +28,7 @@ bool excuses_is_reported(struct source *source, uint64_t pupil, uint32_t day, ui
     struct fact_list list;
     bool is_found = false;
     facts_walk_open(&walk, &source->facts, ROW_MESSAGES, pupil,
-        fact_month(civil_day_of_number(civil_day_number(day) - ABSENCES_AHEAD_DAYS)));
+        fact_month(civil_day_add(day, -ABSENCES_AHEAD_DAYS)));
     while (!is_found && facts_walk_next(&walk, &row, &list)) {
         FOR_EACH_FACT_IN (report, &source->facts, list, KIND(ABSENCE_REPORTED)) {
             is_found = is_found ||

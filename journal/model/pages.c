@@ -22,8 +22,7 @@ bool pages_counts_absences(struct source *source, const struct fact *opened)
 
 uint32_t pages_day_beside(uint32_t day, int step)
 {
-    return civil_day_exists(day) ? civil_day_of_number(civil_day_number(day) + step)
-                                 : day + (uint32_t)step;
+    return civil_day_exists(day) ? civil_day_add(day, step) : day + (uint32_t)step;
 }
 
 static uint32_t last_day(uint32_t to_day)

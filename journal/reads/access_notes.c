@@ -98,7 +98,7 @@ bool access_notes_add(struct reading *reading, Zhurnal__V1__GetPersonResponse *o
         return true;
     }
     const struct unusual_search search = {.source = found.source,
-        .since_day = civil_day_of_number(civil_day_number(access->today) - ACCESS_NOTES_DAYS),
+        .since_day = civil_day_add(access->today, -ACCESS_NOTES_DAYS),
         .each = keep_action,
         .arg = &found};
     unusual_actions_find(&search, access->person);

@@ -195,7 +195,7 @@ static void note_family(struct response *r)
 static bool read_beyond(struct response *r, uint64_t pupil, struct pupil_difference *found)
 {
     Zhurnal__V1__ChangedDaysQuery query = *r->query;
-    query.day = civil_day_of_number(civil_day_number(query.day) + PUPIL_PLANS_DAYS);
+    query.day = civil_day_add(query.day, PUPIL_PLANS_DAYS);
     r->has_beyond = r->has_beyond || day_differences_open(&r->beyond, &r->reading->source, &query);
     return r->has_beyond && day_differences_of(&r->beyond, pupil, found);
 }

@@ -31,7 +31,7 @@ struct hours {
 
 static uint32_t days_later(uint32_t day, int64_t count)
 {
-    return civil_day_of_number(civil_day_number(day) + count);
+    return civil_day_add(day, count);
 }
 
 static struct schedule schedule_of(struct hours *h, const struct fact *opened)

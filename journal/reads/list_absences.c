@@ -32,7 +32,7 @@ struct listing {
 
 static uint32_t days_after(uint32_t day, int64_t count)
 {
-    return civil_day_of_number(civil_day_number(day) + count);
+    return civil_day_add(day, count);
 }
 
 /* ---- what the school has said ---- */

@@ -221,7 +221,7 @@ static uint32_t last_day_of(const struct fact *fact)
     }
     return fact->text.due_day != 0 || !civil_day_exists(fact->day)
         ? fact->text.due_day
-        : civil_day_of_number(civil_day_number(fact->day) + DAYS_IN_WEEK);
+        : civil_day_add(fact->day, DAYS_IN_WEEK);
 }
 
 /* Whether the day begins before the lesson that the draft is about. The slots do not always say

@@ -223,8 +223,7 @@ static bool add_days(struct child *c, uint32_t after, Zhurnal__V1__Outlook *outl
     const uint32_t school_day = c->diary.next_school_day;
     const bool names_day_off = c->with_days && !is_day_off(c, after);
     const struct day_span days = {pages_day_beside(after, 1),
-        school_day != 0 ? school_day
-                        : civil_day_of_number(civil_day_number(after) + DAYS_WITHOUT_TIMETABLE)};
+        school_day != 0 ? school_day : civil_day_add(after, DAYS_WITHOUT_TIMETABLE)};
     bool ok =
         read_diary(c, days, false) && planned_works_of_pupil(c->source, c->pupil, days, &c->works);
     for (uint32_t day = days.from; ok && day <= days.to; day = pages_day_beside(day, 1)) {
@@ -258,7 +257,7 @@ bool outlooks_put_tasks(struct source *source, uint64_t pupil, Zhurnal__V1__DayC
 {
     struct child c = {.source = source, .pupil = pupil, .wants_lost_works = true};
     const uint32_t day = change->after->day;
-    const struct day_span days = {day, civil_day_of_number(civil_day_number(day) + CARRIED_DAYS)};
+    const struct day_span days = {day, civil_day_add(day, CARRIED_DAYS)};
     bool ok = read_diary(&c, days, false) &&
         planned_works_of_pupil(source, pupil, (struct day_span){day, day}, &c.works) &&
         read_day(&c, day);

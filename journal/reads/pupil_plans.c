@@ -24,7 +24,7 @@ bool pupil_plans_open(
     /* The entry that has raised the level still bears the old one. The upgrade changes no day. */
     plans->source.level = journal_progress(now->reader->views, now->reader->journal).level;
     for (int i = 0; i < PUPIL_PLANS_DAYS; i++) {
-        plans->dates[i] = civil_day_of_number(civil_day_number(first_day) + i);
+        plans->dates[i] = civil_day_add(first_day, i);
     }
     return bells_open(&plans->bells, &plans->source);
 }

@@ -60,8 +60,7 @@ static bool put_due_time(
         find_first_lesson(&schedule, due_day, &first) &&
         (first != NULL || schedule_has_lost_lesson(&schedule, due_day, homework->index, &is_lost));
     for (int i = 1; ok && is_lost && first == NULL && i <= NEXT_LESSON_DAYS; i++) {
-        ok = find_first_lesson(
-            &schedule, civil_day_of_number(civil_day_number(due_day) + i), &first);
+        ok = find_first_lesson(&schedule, civil_day_add(due_day, i), &first);
     }
     ok = ok && (first == NULL || schedule_find_time(&schedule, first->day, first->slot, &time));
     out->due_at_ms = moment_ms(s->source, first != NULL ? first->day : due_day,
@@ -304,8 +303,7 @@ bool works_to_hand_in_of_diary(struct reading *reading, uint64_t pupil, struct d
     const uint32_t today = s.source->facts.as_of == 0
         ? reading->access.today
         : deadlines_day_at(&s.source->facts, source_index_ms(s.source));
-    const struct day_span lately = {
-        civil_day_of_number(civil_day_number(today) - WORKS_TO_HAND_IN_RETURNED_DAYS), today};
+    const struct day_span lately = {civil_day_add(today, -WORKS_TO_HAND_IN_RETURNED_DAYS), today};
     struct page_list pages = {0};
     days.to = reply->next_day != 0 ? reply->next_day - 1 : days.to;
     const struct day_span both = {days.from < lately.from ? days.from : lately.from,

@@ -173,7 +173,7 @@ uint32_t deadlines_last_checking_day(struct facts *facts, const struct deadline_
     bool is_long = work->is_composition &&
         (work->of_any_grade || is_senior_page(facts, work->page, work->day));
     uint32_t days = is_long ? policy.composition_days : policy.checking_days;
-    return civil_day_of_number(civil_day_number(work->day) + days);
+    return civil_day_add(work->day, days);
 }
 
 /* ---- the next day ---- */

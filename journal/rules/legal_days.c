@@ -30,7 +30,7 @@ static bool may_be_working_saturday(uint32_t day)
         may |= day == listed[i];
     }
     for (int i = 1; i <= DAYS_BEFORE && (day < LISTED_FROM || day > LISTED_TO); i++) {
-        may |= is_holiday(civil_day_of_number(civil_day_number(day) + i));
+        may |= is_holiday(civil_day_add(day, i));
     }
     return may;
 }

@@ -200,7 +200,7 @@ static void put_time(struct ical *ical, const Zhurnal__V1__DiaryHour *hour)
             hour->begins_at_ms + (int64_t)(hour->to_minute - hour->from_minute) * MS_IN_MINUTE);
     } else {
         put_day(ical, "DTSTART;VALUE=DATE", hour->day);
-        put_day(ical, "DTEND;VALUE=DATE", civil_day_of_number(civil_day_number(hour->day) + 1));
+        put_day(ical, "DTEND;VALUE=DATE", civil_day_add(hour->day, 1));
         put_line(ical, "TRANSP", "TRANSPARENT");
     }
 }

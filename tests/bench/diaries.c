@@ -132,7 +132,7 @@ static void ask_report(struct load *load)
     Zhurnal__V1__Argument day = ZHURNAL__V1__ARGUMENT__INIT;
     Zhurnal__V1__Argument *arguments[] = {&day};
     day.name = parameter;
-    day.value = civil_day_of_number(civil_day_number(load->request.from_day) + 4);
+    day.value = civil_day_add(load->request.from_day, 4);
     request.school = load->request.school;
     request.name = name;
     request.arguments = arguments;
@@ -168,7 +168,7 @@ int main(int argc, char **argv)
     load.request.actor = &actor;
     load.request.school = numbers[SCHOOL];
     load.request.from_day = (uint32_t)numbers[FROM_DAY];
-    load.request.to_day = civil_day_of_number(civil_day_number(load.request.from_day) + 6);
+    load.request.to_day = civil_day_add(load.request.from_day, 6);
     list_pupils(&load, &pupils);
     for (uint64_t i = 0; i < numbers[REPORTS]; i++) {
         ask_report(&load);

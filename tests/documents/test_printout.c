@@ -109,7 +109,7 @@ static void fill_page(struct nodes *nodes, unsigned lessons, unsigned mark)
         "], \"results\": [{\"pupil\": 41, \"period\": 101, \"mean\": 367, \"finalMark\": "
         "{\"markKind\": 1, \"number\": 4}}], \"lessons\": [");
     for (unsigned i = 0; i < lessons; i++) {
-        uint32_t day = civil_day_of_number(civil_day_number(20261105) + i);
+        uint32_t day = civil_day_add(20261105, i);
         add(text,
             "%s{\"lesson\": %u, \"day\": %u, \"slot\": 1, \"number\": %u, \"topic\": \"Тема %u\", "
             "\"homework\": [{\"text\": \"<b>§ 14</b>\"}]",

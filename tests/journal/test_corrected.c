@@ -200,8 +200,7 @@ static void act_as_office(struct life *life, struct rules_fixture *f, unsigned s
         ended->teacher = TEACHER;
         ended->page = PAGE;
         ended->last_day = life->today;
-        rules_assign(
-            draft, OTHER_TEACHER, PAGE, civil_day_of_number(civil_day_number(life->today) + 1));
+        rules_assign(draft, OTHER_TEACHER, PAGE, civil_day_add(life->today, 1));
     } else if (step == STEPS * 7 / 10) {
         Zhurnal__V1__PageSignedOff *signed_off = DRAFT_ADD(draft, page_signed_off, PAGE_SIGNED_OFF);
         signed_off->page = PAGE;
@@ -233,7 +232,7 @@ static void go_on(struct life *life, unsigned step)
 {
     bool is_new_day = step % (STEPS / 10) == STEPS / 20;
     if (is_new_day) {
-        life->today = civil_day_of_number(civil_day_number(life->today) + 1);
+        life->today = civil_day_add(life->today, 1);
     }
     for (enum form form = 0; form < FORMS; form++) {
         if (is_new_day) {

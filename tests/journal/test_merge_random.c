@@ -26,7 +26,7 @@ static const int pages[PAGES] = {PAGE, 132, 133}; /* Of CLASS, of OTHER_CLASS, a
 
 static uint32_t day_of(int n)
 {
-    return civil_day_of_number(civil_day_number(FIRST_DAY) + n);
+    return civil_day_add(FIRST_DAY, n);
 }
 
 /* ---- a history ---- */

@@ -455,7 +455,7 @@ static void withdraw(struct school *s)
 
 static void next_day(struct school *s)
 {
-    s->day = civil_day_of_number(civil_day_number(s->day) + 1);
+    s->day = civil_day_add(s->day, 1);
     rules_wait_until(s->f, s->day, AT(9, random_below(&s->random, 600)));
 }
 

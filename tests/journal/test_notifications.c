@@ -322,7 +322,7 @@ static const Zhurnal__V1__Subscription *read_subscription(struct rules_fixture *
 static void an_address_rests_for_a_week_or_until_it_is_subscribed_anew(void **state)
 {
     struct rules_fixture *f = *state;
-    const uint32_t week_later = civil_day_of_number(civil_day_number(MONDAY) + 7);
+    const uint32_t week_later = civil_day_add(MONDAY, 7);
     const uint64_t first = read_subscription(f)->index;
     assert_int_equal(read_subscription(f)->rests_until_day, 0);
     assert_int_equal(rest_address(f, first), 0);

@@ -181,7 +181,7 @@ static void a_credential_lists_the_sessions_that_have_ended_under_it(void **stat
 
 static uint32_t days_after_monday(int days)
 {
-    return civil_day_of_number(civil_day_number(MONDAY) + days);
+    return civil_day_add(MONDAY, days);
 }
 
 static void an_ending_is_listed_for_as_long_as_a_cookie_lasts(void **state)

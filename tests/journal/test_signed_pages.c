@@ -96,7 +96,7 @@ static uint64_t hash_days_at_home(const Zhurnal__V1__PagePupil *pupil, struct da
 {
     uint64_t hash = 0;
     for (uint32_t day = days.from; pupil->n_plans > 0 && day <= days.to;
-         day = civil_day_of_number(civil_day_number(day) + 1)) {
+         day = civil_day_add(day, 1)) {
         hash += covers(pupil->plans, pupil->n_plans, day) && is_there(pupil, day) ? mix(0, day) : 0;
     }
     return hash;
@@ -273,8 +273,7 @@ static bool plans_day_off_page(
         days = day_span_common(
             days, (struct day_span){plan->from_day, plan->to_day != 0 ? plan->to_day : days.to});
     }
-    for (uint32_t day = days.from; day <= days.to;
-         day = civil_day_of_number(civil_day_number(day) + 1)) {
+    for (uint32_t day = days.from; day <= days.to; day = civil_day_add(day, 1)) {
         if (page->n_pupils == 0 || !is_there(page->pupils[0], day)) {
             return true;
         }

@@ -89,7 +89,7 @@ static void choose_question(struct random_school *s, Zhurnal__V1__MessageSent *s
     }
     const bool asks = sent->class_id != 0 && sent->reply_to == NULL && below(s, 2) == 0;
     sent->n_choices = asks ? CHOICES : 0;
-    sent->answer_by_day = asks ? civil_day_of_number(civil_day_number(s->fields.today) + 30) : 0;
+    sent->answer_by_day = asks ? civil_day_add(s->fields.today, 30) : 0;
     sent->choices = arena_alloc(&s->arena, CHOICES * sizeof(void *));
     for (uint32_t i = 0; i < sent->n_choices; i++) {
         sent->choices[i] = arena_alloc(&s->arena, sizeof **sent->choices);

@@ -57,7 +57,7 @@ static int tear_down(void **state)
 
 static uint32_t later(uint32_t day, int days)
 {
-    return civil_day_of_number(civil_day_number(day) + days);
+    return civil_day_add(day, days);
 }
 
 static struct read_line diary(uint32_t day, int64_t ms, uint64_t reader, uint64_t pupil)

@@ -470,7 +470,7 @@ uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t
 
 uint32_t holdings_day_after(uint32_t day, int days)
 {
-    return civil_day_exists(day) ? civil_day_of_number(civil_day_number(day) + days) : day;
+    return civil_day_exists(day) ? civil_day_add(day, days) : day;
 }
 
 void holdings_add_span(struct lists *l, struct held_spans *spans, struct held_span span)

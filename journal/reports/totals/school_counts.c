@@ -129,7 +129,7 @@ static int count_all(void *arg, const char *path, struct reading *reading, struc
     struct counting *c = arg;
     struct school_counts *counts = c->counts;
     const uint32_t day = c->day;
-    const uint32_t week_ago = civil_day_of_number(civil_day_number(day) - DAYS_IN_WEEK);
+    const uint32_t week_ago = civil_day_add(day, -DAYS_IN_WEEK);
     const uint32_t from = civil_day_of_number(civil_day_number(day) - TOTALS_JOURNAL_DAYS + 1);
     c->path = path;
     c->reading = reading;

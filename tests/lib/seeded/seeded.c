@@ -22,7 +22,7 @@ const char *const seeded_subjects[MODEL_PAGES] = {"Алгебра", "Биоло�
 
 uint32_t seeded_date(unsigned day)
 {
-    return civil_day_of_number(civil_day_number(FIRST_MONDAY) + day);
+    return civil_day_add(FIRST_MONDAY, day);
 }
 
 unsigned seeded_day(uint32_t date)
