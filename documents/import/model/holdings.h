@@ -161,8 +161,8 @@ struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uin
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
 /* The event that has set up the thing of this id, or NULL. See the macros below. */
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id);
-#define HOLDINGS_THING(l, Message, KIND, id) \
-    ((const Zhurnal__V1__##Message *)holdings_thing(l, KIND(KIND), id))
+#define HOLDINGS_THING(l, Message, NAME, id) \
+    ((const Zhurnal__V1__##Message *)holdings_thing(l, KIND(NAME), id))
 #define holdings_year(l, id)    HOLDINGS_THING(l, SchoolYearOpened, SCHOOL_YEAR_OPENED, id)
 #define holdings_period(l, id)  HOLDINGS_THING(l, PeriodDefined, PERIOD_DEFINED, id)
 #define holdings_subject(l, id) HOLDINGS_THING(l, SubjectDefined, SUBJECT_DEFINED, id)
