@@ -18,6 +18,8 @@ echo 'fdatasync(fd);' >>node/main.c
 echo '#include "base/wall_clock.h"' >>journal/rules/deadlines.c
 echo '#include "base/steady_clock.h"' >>journal/rules/legal_days.c
 printf 'struct arena {\n};\nint hex_encode(void);\n' >>storage/log.h
+echo 'int on_paper, JUDGED, mend_row, gestures, refill, is_calm;' >>base/uuid.c
+echo 'char *amended = "paper"; /* judge */ bool quiet = status->refills;' >>base/base64.c
 touch rpc/tls/unlisted.c
 seq 1001 >rpc/long.c
 seq 1000 >rpc/fits.c
@@ -53,6 +55,7 @@ for offence in \
     'check:\( storage\| journal\)\{2\} .*circle' \
     'check: cli portal .*a program' \
     'check: documents node .*a program' \
+    base/uuid.c:.\*{on_paper,JUDGED,mend_row,gestures,refill,is_calm}': write' \
     'unlisted' \
     'rpc/long.c .*1,000 lines'; do
     if grep -q "$offence" <<<"$said"; then
@@ -62,7 +65,7 @@ for offence in \
         failed=$((failed + 1))
     fi
 done
-if grep 'rpc/fits.c .*1,000 lines' <<<"$said"; then
+if grep -E 'rpc/fits.c .*1,000 lines|base/base64.c' <<<"$said"; then
     failed=$((failed + 1))
 fi
 echo "$passed passed, $failed failed"
