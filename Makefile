@@ -5,7 +5,7 @@
 # make lint       checks format, style and layers           make format   formats the C files
 # make compile_commands.json   is for editors               make install [DESTDIR=] [PREFIX=/usr/local]
 # make deb        makes the package for Debian              make bundle   makes a tarball for other systems
-# make clients    makes the packages for front ends in Python and Node.js
+# make clients    makes the packages for front ends         make docs     builds the manual as a site
 #
 # tests/tests.mk has the targets for tests, campaigns and benchmarks, .ci/lint.mk those for lint, deploy/install.mk
 # those that install, and deploy/packages.mk those for packages.
@@ -104,7 +104,7 @@ PROGRAMS := $(addprefix $(B)/,zhurnald zhurnalctl zhurnal-portal)
 Q := $(if $(V),,@)
 say = $(if $(V),,@printf '  %-7s %s\n' $(1) $(2))
 
-.PHONY: FORCE all deps deps-test deps-lint deps-node deps-fuzz clean
+.PHONY: FORCE all deps deps-test deps-lint deps-node deps-fuzz deps-docs clean
 .DELETE_ON_ERROR:
 all: $(PROGRAMS)
 
@@ -113,14 +113,15 @@ all: $(PROGRAMS)
 goal   = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
 NEEDED = build $(call goal,test test-% sanitize campaign lint lint-c,test) $(call goal,format lint lint-%,lint) \
           $(call goal,pictures first-pages,browser node) $(call goal,bench-here,bench)
-LATER  = $(call goal,lint lint-quick lint-proto lint-scripts,node) $(call goal,fuzz,test fuzz)
+LATER  = $(call goal,lint lint-quick lint-proto lint-scripts,node) $(call goal,fuzz,test fuzz) \
+          $(call goal,docs lint lint-quick lint-site,docs)
 deps:
 ifneq ($(DEPS),none)
 	$(Q)deploy/deps $(NEEDED) -- $(LATER)
 endif
 	$(Q)$(PKG_CONFIG) --exact-version=$(RAFT) raft || \
 	    { echo "libraft must be exactly $(RAFT), this is $$($(PKG_CONFIG) --modversion raft): make deps" >&2; exit 1; }
-deps-test deps-lint deps-node deps-fuzz: deps-%: $(if $(filter none,$(DEPS)),,deps)
+deps-test deps-lint deps-node deps-fuzz deps-docs: deps-%: $(if $(filter none,$(DEPS)),,deps)
 ifneq ($(DEPS),none)
 	$(Q)deploy/deps $*
 endif

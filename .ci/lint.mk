@@ -1,5 +1,5 @@
 # The part of the Makefile that checks the sources. C files are checked only if they or their headers have changed.
-.PHONY: format lint lint-quick layers lint-format lint-c lint-cppcheck lint-proto lint-scripts lint-man
+.PHONY: format lint lint-quick layers lint-format lint-c lint-cppcheck lint-proto lint-scripts lint-man lint-site
 
 FORMATTED = $(call below,$(LAYERS) tests,[ch])
 LINTED  = $(patsubst %.c,$(O)/lint/%.ok,$(filter %.c,$(FORMATTED)))
@@ -12,7 +12,7 @@ lint: deps deps-lint deps-test
 	$(Q)$(MAKE) --no-print-directory -k lint-quick lint-cppcheck lint-c
 
 # All that needs no compiler.
-lint-quick: layers lint-format lint-proto lint-scripts lint-man
+lint-quick: layers lint-format lint-proto lint-scripts lint-man lint-site
 
 lint-format: deps-lint
 	$(Q)clang-format --dry-run --Werror $(FORMATTED)
@@ -47,6 +47,9 @@ lint-scripts: $(LINT_NPM)/installed $(WEB_MADE) $(API_TYPES) deps-lint
 
 lint-man: deps-lint
 	$(Q)mandoc -Tlint -Wwarning $(call below,docs,[18])
+
+lint-site: deps-docs
+	$(Q)deploy/site/make-site $(O)/lint/site
 
 # banned.h is left out here, because it could hide a missing include. gcc's analyzer finds most at -Og. Neither
 # analyzer checks tests: they do not know that a failed cmocka assertion ends the function.

@@ -1,5 +1,5 @@
 # The part of the Makefile that installs the programs. deploy/packages.mk makes packages of the same files.
-.PHONY: install install-files install-programs install-units install-docs
+.PHONY: install install-files install-programs install-units install-docs docs
 
 PREFIX  ?= /usr/local
 # systemd reads units from /usr/lib and /usr/local/lib. With another PREFIX, set SYSTEMD to one of them.
@@ -59,3 +59,8 @@ install-docs:
 	page=$$(deploy/make-man $(O)/$(SHIPPED)/zhurnalctl) && printf '%s\n' "$$page" | \
 	    $(INSTALL) -D -m 644 /dev/stdin $(TO)/share/man/man1/zhurnalctl.1
 	$(INSTALL) -D -m 644 -t $(TO)/share/man/man8 $(call below,docs,8)
+
+docs: deps-docs
+	$(Q)deploy/site/make-site $(O)/site
+	@echo "Open $(abspath $(O))/site/index.html. To search the manual, serve it and open http://127.0.0.1:8000/ instead:"
+	@echo "    python3 -m http.server --bind 127.0.0.1 --directory $(O)/site"
