@@ -116,7 +116,7 @@ test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
 # They also read the journal through papers, digests and calendars. The linker needs what they use once more after them.
-WITH_PORTAL := $(addprefix $(B)/tests/journal/test_,timetable_random days_random day_notices signed_pages)
+WITH_PORTAL := $(addprefix $(B)/tests/journal/test_,timetable_random days_random day_notifications signed_pages)
 $(WITH_PORTAL): $(call archives,$(USES_portal))
 $(WITH_PORTAL): private TEST_LIBS += $(call archives,$(USES_portal)) $(LIBS)
 # A browser computes more than it waits, and so does a node under a sanitizer. So fewer of these tests run at a time.

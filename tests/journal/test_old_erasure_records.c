@@ -120,5 +120,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             who_reads_an_act_is_recorded_for_its_person, rules_set_up, rules_tear_down),
     };
-    return cmocka_run_group_tests_name("journal/old_acts", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("journal/old_erasure_records", tests, NULL, NULL);
 }

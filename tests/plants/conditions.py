@@ -17,7 +17,7 @@ from collections.abc import Iterator
 TOKEN = re.compile(r"""(?P<skip>/\*.*?\*/|//[^\n]*|^\#(?:\\\n|[^\n])*)|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'"""
                    r"|\w+|&&|\|\||->|[-+*/%&|^!=<>]=|\S", re.S | re.M)
 ENDS_EXPRESSION = {";", ",", "?", ":", "{", "return", "else", "=", "+=", "-=", "|=", "&="}
-# Functions with these types store a fact, or say who reads it. They judge nothing.
+# Functions with these types store a fact, or say who reads it. They validate nothing.
 NOT_OF_RULES = re.compile(r"struct (derivation|fact_rows|event_scope)\b")
 
 # A statement with one of these words is about a right or a lock.
