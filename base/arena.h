@@ -37,8 +37,8 @@ struct arena {
 /* limit is in bytes. No memory is allocated yet. */
 void arena_init(struct arena *arena, size_t limit);
 
-/* The same, but the first allocations take the caller's memory, mostly on its stack. So a short use
- * needs no malloc(). `start` is borrowed until arena_reset(). */
+/* Like arena_init(), but the first allocations use the caller's memory, usually on its stack. So a
+ * short use needs no malloc(). `start` is borrowed until arena_reset(). */
 struct arena_start {
     alignas(max_align_t) uint8_t bytes[8 << 10];
 };
@@ -54,21 +54,21 @@ void arena_reuse(struct arena *arena);
 /* Returns zeroed memory that is aligned for any type and valid until arena_reset(). Returns NULL if
  * the limit or the system's memory is used up. */
 void *arena_alloc(struct arena *arena, size_t size);
-/* The same, but the memory holds anything: for a caller that fills all of it. */
+/* Like arena_alloc(), but the memory is not zeroed: for a caller that fills all of it. */
 static inline void *arena_take(struct arena *arena, size_t size);
 
-/* Room for one more item after `count` of them: items, or a larger copy. *room is for how many
- * there is room, 0 at first. NULL: no memory, and nothing has changed. */
+/* Returns an array with space for count + 1 items: `items` itself, or a larger copy. *room is the
+ * capacity in items, 0 at first. Returns NULL without memory, and then changes nothing. */
 void *arena_grow(struct arena *arena, void *items, size_t count, size_t item_size, size_t *room);
 
-/* The same three, but `counted` bytes count against the limit in place of the real size. So the
- * limit is reached at the same place although a struct has grown. */
+/* Like the three functions above, but `counted` bytes count against the limit, not the real size.
+ * So the limit is reached at the same allocation even after a struct has grown. */
 void *arena_alloc_as(struct arena *arena, size_t size, size_t counted);
 static inline void *arena_take_as(struct arena *arena, size_t size, size_t counted);
 void *arena_grow_as(struct arena *arena, void *items, size_t count, size_t item_size,
     size_t item_counted, size_t *room);
 
-/* Takes back all that was allocated and counted since the mark. */
+/* A position in the arena. arena_return() undoes all allocations and charges made after it. */
 struct arena_mark {
     struct arena_block *block;
     uint8_t *next;
@@ -78,7 +78,7 @@ struct arena_mark {
 struct arena_mark arena_mark(const struct arena *arena);
 void arena_return(struct arena *arena, const struct arena_mark *mark);
 
-/* Counts memory that the caller has elsewhere against the limit. False: the limit is reached. */
+/* Counts memory outside the arena against its limit. Returns false if the limit is reached. */
 bool arena_charge(struct arena *arena, size_t size);
 
 /* Returns a copy of data with a NUL after it, or NULL. */
@@ -86,7 +86,7 @@ char *arena_copy(struct arena *arena, const void *data, size_t size);
 
 /* ---- private: decoding an entry allocates dozens of times, so arena_take() is inline ---- */
 
-/* Adds a block. False: arena->status says why not. */
+/* Adds a block of memory. If it returns false, arena->status has the reason. */
 bool arena_make_room(struct arena *arena, size_t size, size_t counted);
 
 static inline bool arena_allows(const struct arena *arena, size_t size)

@@ -15,7 +15,7 @@ void *array_grow(void *items, size_t needed, size_t item_size, size_t *room)
     if (needed > PTRDIFF_MAX / 2 / item_size) {
         return NULL;
     }
-    /* The room doubles, so that adding item by item takes linear time. */
+    /* The capacity doubles, so that adding item by item takes linear time. */
     size_t wanted = item_size < FIRST_BYTES ? FIRST_BYTES / item_size : 1;
     while (wanted < needed) {
         wanted *= 2;

@@ -4,9 +4,9 @@
 
 #include <stddef.h>
 
-/* Returns room for `needed` items: items itself, or a larger array that takes its place. The caller
- * frees it. *room is for how many there is room; it is not read if items is NULL.
- * NULL: there is not so much memory, and nothing has changed. */
+/* Returns an array with space for `needed` items: `items` itself, or a larger array that replaces
+ * it. The caller frees it. *room is the capacity in items; it is not read if items is NULL. Returns
+ * NULL if there is not enough memory, and then changes nothing. */
 void *array_grow(void *items, size_t needed, size_t item_size, size_t *room)
     __attribute__((warn_unused_result));
 

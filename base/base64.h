@@ -11,8 +11,8 @@
 /* Without padding. out must hold BASE64_SIZE(data.size) characters. Returns how many were written.
  */
 size_t base64_encode(struct bytes data, char *out);
-/* With or without padding, in the usual or the URL-safe alphabet. out must hold text.size bytes.
- * False: the text is not base64. */
+/* Decodes base64, with or without padding, in the usual or the URL-safe alphabet. out must hold
+ * text.size bytes. Returns false if the text is not base64. */
 bool base64_decode(struct bytes text, uint8_t *out, size_t *size);
 
 #endif

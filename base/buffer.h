@@ -23,7 +23,7 @@ struct buffer {
 void buffer_init(struct buffer *buffer);
 /* Frees the memory. The buffer is then empty and can be used again. */
 void buffer_deinit(struct buffer *buffer);
-/* The same for keys: erases the memory first. */
+/* Like buffer_deinit(), but erases the memory first. Use it for secret keys. */
 void buffer_wipe(struct buffer *buffer);
 
 /* The contents, borrowed until the buffer next changes. */

@@ -1,4 +1,4 @@
-/* A pointer to bytes that somebody else owns. Whoever returns one says how long it is valid. */
+/* A pointer to borrowed bytes. A function that returns one documents how long it is valid. */
 #ifndef BASE_BYTES_H
 #define BASE_BYTES_H
 

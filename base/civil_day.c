@@ -46,8 +46,8 @@ static int64_t month_begins(int64_t month_from_march)
     return (153 * month_from_march + 2) / 5;
 }
 
-/* An event may name the first or the last day that exists, and rules count on from there. So this
- * takes back every result of civil_day_of_number(), also one beyond the ends of the calendar. */
+/* An event may name the first or the last valid day, and rules add days to it. So this function
+ * accepts every result of civil_day_of_number(), even one beyond the ends of the calendar. */
 int64_t civil_day_number(uint32_t day)
 {
     assert(day > MARCH * DAY && is_in_its_month(day));

@@ -8,13 +8,12 @@
 /* False for numbers that are no date, such as 0 and 20261332. */
 bool civil_day_exists(uint32_t day);
 
-/* Days since 1 January 1970, and back. The day must exist; the number lies in the years 1 to 9999.
- * Algorithm: https://howardhinnant.github.io/date_algorithms.html */
+/* Convert a day to the days since 1 January 1970, and back. The day must exist; the number must be
+ * in the years 1 to 9999. Algorithm: https://howardhinnant.github.io/date_algorithms.html */
 int64_t civil_day_number(uint32_t day);
 uint32_t civil_day_of_number(int64_t number);
 
-/* Returns the day that is so many days later, or earlier if they are negative. The day must exist.
- */
+/* Returns the day that is `days` later, or earlier if `days` is negative. `day` must exist. */
 uint32_t civil_day_add(uint32_t day, int64_t days);
 
 /* 1 is Monday, 7 is Sunday. The day must exist. */

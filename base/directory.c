@@ -60,8 +60,8 @@ static int make_in(const char *parent, const char *path, mode_t mode, struct err
         int status = errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
         return error_set(err, status, "cannot make directory %s: %s", path, strerrordesc_np(errno));
     }
-    /* The process that made the directory may have been killed before it flushed the name. It was
-     * not this program where we have no right to read here. */
+    /* The process that made the directory may have been killed before it flushed the name. But if
+     * we may not read the parent, then this program did not make the directory. */
     return directory_sync(parent) == STATUS_OK || (!made && errno == EACCES)
         ? STATUS_OK
         : error_set(err, STATUS_IO, "cannot flush the directory above %s: %s", path,

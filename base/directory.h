@@ -17,10 +17,10 @@ enum { DIRECTORY_PATH_SIZE = 4096 };
  * did. */
 int directory_make(const char *path, struct error *err);
 
-/* The same for path alone: the directory above it must exist. */
+/* Like directory_make(), but makes only path itself: the directory above it must exist. */
 int directory_make_one(const char *path, struct error *err);
 
-/* Makes and flushes only those that are missing. The umask says who may read them. */
+/* Makes and flushes only the directories that are missing. The umask decides who may read them. */
 int directory_make_by_umask(const char *path, struct error *err);
 
 /* Flushes the names in the directory. After a failure errno says why. */
@@ -30,7 +30,7 @@ int directory_sync_fd(int fd);
 /* Flushes the name of path itself, in the directory that holds it. */
 int directory_sync_parent(const char *path);
 
-/* Writes the directory that holds path to out, and returns out. It is empty if it does not fit. */
+/* Writes the parent directory of path to out, and returns out. out is empty if it is too small. */
 const char *directory_parent(const char *path, char out[DIRECTORY_PATH_SIZE]);
 
 /* Writes path/name to out. STATUS_TOO_LARGE if it does not fit. */

@@ -7,9 +7,9 @@
 
 enum { DURATION_SIZE = 32 };
 
-/* Rounded, in the largest unit that fits twice: 47 h are not shown as 2 d. The sign is left out. */
+/* Formats a duration without its sign, rounded, in the largest unit that fits twice: 47 h. */
 const char *duration_text(int64_t ms, char text[DURATION_SIZE]);
-/* A number from 1 to 99999 and one of these units, such as "24 h" or "24h". */
+/* Parses a number from 1 to 99999 and a unit (d, h, min or s), such as "24 h" or "24h". */
 bool duration_parse(const char *text, int64_t *ms);
 
 #endif

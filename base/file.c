@@ -24,8 +24,7 @@ int file_error(struct error *err, const char *verb, const char *path)
     return set_error(err, errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO, verb, path);
 }
 
-/* A file system on the network may report a failed write only here. errno keeps the first reason.
- */
+/* A network file system may report a failed write only at close(). errno keeps the first error. */
 static bool close_after(int fd, bool is_done)
 {
     const int why = errno;
@@ -171,7 +170,7 @@ int file_create(const char *path, struct bytes contents, enum file_access access
 int file_replace_through(const char *path, const char *draft, struct bytes contents,
     enum file_access access, struct error *err)
 {
-    (void)unlink(draft); /* A crash may have left one, even of another user. */
+    (void)unlink(draft); /* A crash may have left this file, even one of another user. */
     const int fd = open_new(draft, access);
     if (fd < 0) {
         return file_error(err, "write", path);
@@ -220,7 +219,7 @@ int file_replace_tail(const char *path, size_t offset, struct bytes tail, struct
             fd, ftruncate(fd, (off_t)offset) == 0 && file_write_all(fd, tail) && fsync(fd) == 0)) {
         return file_error(err, "write", path);
     }
-    /* The name of a longer file was flushed with its first bytes. */
+    /* If offset is not 0, the name was already flushed when the first bytes were written. */
     return offset > 0 ? STATUS_OK : flush_name(path, err);
 }
 

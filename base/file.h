@@ -13,7 +13,7 @@
 /* Who may read a new file. */
 enum file_access {
     FILE_PRIVATE, /* 0600. */
-    /* The same, but root gives it to the owner of the directory, such as a service. */
+    /* 0600 too, but root gives the file to the owner of the directory, such as a service. */
     FILE_OF_DIRECTORY_OWNER,
     FILE_PUBLIC, /* 0644, whatever the umask is. */
     FILE_BY_UMASK,
@@ -37,10 +37,10 @@ int file_create(
 /* Writes PATH.new and renames it. So a failure or a crash leaves the old file or the new one. */
 int file_replace(
     const char *path, struct bytes contents, enum file_access access, struct error *err);
-/* The same, with another path in that directory in place of PATH.new. */
+/* Like file_replace(), but writes `draft`, a path in the same directory, instead of PATH.new. */
 int file_replace_through(const char *path, const char *draft, struct bytes contents,
     enum file_access access, struct error *err);
-/* Keeps a file that has these contents and this mode. For FILE_PRIVATE and FILE_PUBLIC. */
+/* Replaces the file unless it has these contents and this mode. For FILE_PRIVATE, FILE_PUBLIC. */
 int file_replace_if_changed(
     const char *path, struct bytes contents, enum file_access access, struct error *err);
 
@@ -49,13 +49,13 @@ int file_replace_if_changed(
 int file_replace_tail(const char *path, size_t offset, struct bytes tail, struct error *err);
 int file_write_unflushed(const char *path, struct bytes contents, struct error *err);
 
-/* A file that is not there is no error. */
+/* Removes a file. A missing file is no error. */
 int file_remove(const char *path, struct error *err);
 
 /* ---- for a file that the caller has opened. False: errno says why ---- */
 
 bool file_write_all(int fd, struct bytes data);
-/* Also flushes the contents, but not the directory. */
+/* Writes the data and flushes the file's contents, but not its directory. */
 bool file_write_and_flush(int fd, struct bytes data);
 /* Flushes the contents and the directory. */
 bool file_flush_with_name(int fd, const char *path);

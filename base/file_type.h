@@ -1,11 +1,11 @@
-/* The type of a file, by its first bytes. Its name says nothing, because a user has chosen it.
- * Pure; any thread. */
+/* Detects the type of a file by its first bytes. Its name is not trusted, because a user has chosen
+ * it. Pure; any thread. */
 #ifndef BASE_FILE_TYPE_H
 #define BASE_FILE_TYPE_H
 
 #include "base/bytes.h"
 
-/* The media type of a raster picture, such as "image/jpeg"; static. NULL: it is none. */
+/* Returns the media type of a raster picture, such as "image/jpeg" (static), or else NULL. */
 const char *file_type_of_picture(struct bytes file);
 
 /* Whether it is a JPEG, PNG or PDF file. */

@@ -1,7 +1,7 @@
 /* How many bytes a disk has left for a user who is not root.
  *
- * A filesystem that does not tell gives FREE_SPACE_UNKNOWN, which is enough for everything: the
- * write will show it then. Threads: any. A call may wait for the disk. */
+ * If the filesystem does not report it, the result is FREE_SPACE_UNKNOWN, which passes every check:
+ * the write itself then detects a full disk. Threads: any. A call may wait for the disk. */
 #ifndef BASE_FREE_SPACE_H
 #define BASE_FREE_SPACE_H
 

@@ -28,8 +28,8 @@ enum grpc_code {
 /* "INVALID_ARGUMENT"; static text. "UNKNOWN" for numbers that are no code. */
 const char *grpc_code_name(int code);
 
-/* The fault may be that of the node alone, so another node may answer. The outcome of a write is
- * unknown then. */
+/* Returns true if the failure may be limited to one node, so that another node may answer. The
+ * outcome of a write is then unknown. */
 bool grpc_code_is_of_node(enum grpc_code code);
 
 #endif

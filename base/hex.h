@@ -12,7 +12,7 @@ char *hex_encode(const void *data, size_t size, char *out);
 /* Returns false unless text has exactly 2 * size digits. Accepts upper case. */
 bool hex_decode(const char *text, void *out, size_t size);
 
-/* The id of a node. It is written with 16 digits; 1 to 16 are accepted. 0 is not an id. */
+/* Write and parse a node's id. It is written with 16 digits; 1 to 16 are accepted. 0 is no id. */
 char *hex_id(uint64_t id, char out[HEX_ID_SIZE]);
 bool hex_parse_id(const char *text, uint64_t *id);
 

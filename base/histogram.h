@@ -11,7 +11,7 @@ enum { HISTOGRAM_BOUNDS = 16 };
 extern const uint64_t histogram_bounds_us[HISTOGRAM_BOUNDS];
 
 struct histogram {
-    /* [i]: longer than the bound before, and at most bound i. The last: longer than all bounds. */
+    /* counts[i]: durations above bound i - 1, up to bound i. The last: above all bounds. */
     uint64_t counts[HISTOGRAM_BOUNDS + 1];
     uint64_t sum_us;
 };

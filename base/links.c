@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* docs/limits.md states these. */
+/* docs/limits.md documents these values. */
 enum { FAST_ELECTION_MS = 1000, SLOW_ELECTION_MS = 5000 };
 enum { FAST_HEARTBEAT_MS = 100, SLOW_HEARTBEAT_MS = 500, SLOW_REST_MS = 1500 };
 enum { FAST_CONNECT_MS = 2000, SLOW_CONNECT_MS = 10000 };

@@ -8,27 +8,27 @@
 
 struct links_timers {
     const char *name; /* The value of the key. */
-    /* A follower stands for election after a silence of one to two times this. */
+    /* A follower starts an election after a silence of one to two times this. */
     unsigned election_ms;
     unsigned heartbeat_ms;
     unsigned rest_ms; /* Between heartbeats while nothing is written and nobody is behind. */
-    /* A ping is sent after so long a silence, and its answer may take so long. */
+    /* The silence after which a ping is sent, and the time that its answer may take. */
     unsigned keepalive_ms, keepalive_timeout_ms;
     unsigned connect_ms;
-    unsigned pull_silence_ms; /* Then a fetch of entries goes on at another member. */
+    unsigned pull_silence_ms; /* After this silence, entries are fetched from another member. */
     unsigned call_ms;         /* For a short call to a member, which may have to connect first. */
-    unsigned patrol_ms;       /* Between two rounds in which members compare their orders. */
-    unsigned fresh_ms;        /* So long a read waits for fresh data. An election takes less. */
+    unsigned patrol_ms;       /* Between two rounds in which members compare signed settings. */
+    unsigned fresh_ms;        /* How long a read waits for fresh data. An election takes less. */
     unsigned silent_ms;       /* A member that is silent for longer is reported. */
-    unsigned probe_ms; /* So often a portal asks each node whether its data is younger than this. */
-    /* Bytes of entries in one message, and on their way to one member. A member hears nothing of
-     * the sender before a message is whole. 0: as many as the protocol allows. */
+    unsigned probe_ms; /* A portal checks this often that each node's data is younger than this. */
+    /* Limits for the bytes of entries in one message, and in flight to one member. A member hears
+     * nothing from the sender until a message is complete. 0: as many as the protocol allows. */
     unsigned message_bytes, flight_bytes;
 };
 
 const struct links_timers *links_timers(bool slow);
 
-/* Takes the value of the key. False: it names no set. */
+/* Parses the value of the key `links`. Returns false if it names neither set. */
 bool links_parse(const char *name, bool *slow);
 
 #endif

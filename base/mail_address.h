@@ -8,7 +8,7 @@
 
 enum { MAIL_ADDRESS_SIZE = 255, MAIL_LINK_SIZE = 900 };
 
-/* All that may stand in a part of an address. None of it ends a command or a header. */
+/* The characters allowed in a part of an address. None of them ends a command or a header. */
 #define MAIL_ADDRESS_LETTERS                                         \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789" \
     ".-_+%=&'*!#$/?^`{|}~:"
@@ -17,13 +17,13 @@ enum { MAIL_ADDRESS_SIZE = 255, MAIL_LINK_SIZE = 900 };
  * before the @ must be ASCII already: few servers take anything else. */
 bool mail_address_to_ascii(const char *address, char out[MAIL_ADDRESS_SIZE]);
 
-/* The form in which two spellings of one address are equal: as above, in lower case, and without
- * the spaces that a phone puts after a full stop. If it is no address, out is empty. */
+/* Normalises an address, so that two spellings of it are equal: ASCII, lower case, and without the
+ * spaces that a phone puts after a full stop. If `typed` is no address, out is empty. */
 bool mail_address_to_plain(const char *typed, char out[MAIL_ADDRESS_SIZE]);
 void mail_address_drop_spaces(char *typed);
 
-/* The ASCII form of a link such as https://журнал.рф/s/77/. Returns false if it cannot stand in a
- * header. */
+/* Writes the ASCII form of a link such as https://журнал.рф/s/77/. Returns false if the link cannot
+ * be used in a mail header. */
 bool mail_link_to_ascii(const char *link, char out[MAIL_LINK_SIZE]);
 
 #endif

@@ -9,7 +9,7 @@
 
 enum { NODE_NAME_SIZE = 20, NODE_NAME_DIGITS = 8 };
 
-/* Its hexadecimal digits, the first eight of a long one, or "-" for 0. Returns out. */
+/* Writes the id in hexadecimal: only eight digits of a long id, and "-" for 0. Returns out. */
 static inline const char *node_name(uint64_t node, char out[NODE_NAME_SIZE])
 {
     snprintf(out, NODE_NAME_SIZE, "%" PRIx64, node);

@@ -13,7 +13,7 @@
 
 enum { SHA256_SIZE = SHA256_DIGEST_SIZE, SHA256_HELD = 4 * SHA256_BLOCK_SIZE };
 
-/* Private. A copy goes on from the same point. */
+/* Private. A copy of this struct continues the hash from the same point. */
 struct sha256 {
     struct sha256_ctx context;
     size_t held; /* Short pieces wait in the buffer, because a call of nettle costs more. */
@@ -26,7 +26,7 @@ void sha256_update_u8(struct sha256 *sha, uint8_t value);
 /* Big-endian. */
 void sha256_update_u32(struct sha256 *sha, uint32_t value);
 void sha256_update_u64(struct sha256 *sha, uint64_t value);
-/* The hash of all that it has got. It can go on after that. */
+/* Writes the hash of all data so far. More data may be added afterwards. */
 void sha256_so_far(struct sha256 *sha, uint8_t out[SHA256_SIZE]);
 /* Ends the hash. Call sha256_init() before using sha again. */
 void sha256_final(struct sha256 *sha, uint8_t out[SHA256_SIZE]);

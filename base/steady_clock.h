@@ -10,7 +10,7 @@ uint64_t steady_clock_ns(void);
 uint64_t steady_clock_us(void);
 uint64_t steady_clock_ms(void);
 
-/* This one also counts while the machine sleeps. */
+/* These two clocks also count while the machine sleeps. */
 uint64_t steady_clock_boot_us(void);
 uint64_t steady_clock_boot_ms(void);
 

@@ -1,4 +1,4 @@
-/* Tells systemd how a server stands (sd_notify(3), Type=notify). Without systemd it does nothing.
+/* Reports a server's state to systemd (sd_notify(3), Type=notify). Without systemd it does nothing.
  * Threads: the loop's. */
 #ifndef BASE_SYSTEMD_H
 #define BASE_SYSTEMD_H

@@ -17,9 +17,9 @@ enum time_format {
     TIME_AS_DIGITS,     /* 20261217140311 */
 };
 
-/* Every number has a text. Returns text. */
+/* Formats the time. Any value of unix_ms is accepted. Returns text. */
 const char *time_text(int64_t unix_ms, enum time_format format, char text[TIME_TEXT_SIZE]);
-/* The same for seconds. The text is "?" if they are too many to count in milliseconds. */
+/* Like time_text(), for seconds. The text is "?" if they overflow as milliseconds. */
 const char *time_text_of_s(int64_t unix_s, enum time_format format, char text[TIME_TEXT_SIZE]);
 
 #endif

@@ -12,7 +12,7 @@ static int64_t lesser(int64_t a, int64_t b)
 
 /* ---- following the clocks ---- */
 
-/* Without room the two oldest jumps become one, in a way that makes no entry look older. */
+/* If the list is full, the two oldest jumps are merged in a way that makes no entry look older. */
 static void add_jump(struct trusted_time *time, struct trusted_time_jump jump)
 {
     struct trusted_time_jump *jumps = time->jumps;
@@ -174,8 +174,8 @@ static bool goes_back(const struct trusted_time *time, unsigned jump)
     return after_ms < time->jumps[jump].offset_before_ms;
 }
 
-/* A member that was stopped notes a jump back late or never, and its list makes entries look too
- * old. By its run time a jump may be later only by the time that `time` has lost. */
+/* A member that was stopped records a backward jump late or never, so its list makes entries look
+ * too old. `told` must have each such jump of `time`, at most lost_ms later by its run time. */
 static bool has_seen_jumps_back(const struct trusted_time *told, const struct trusted_time *time)
 {
     const int64_t lost_ms = time->began_boot_ms - told->began_boot_ms;

@@ -1,13 +1,12 @@
-/* The time by which things are deleted. Clocks that are wrong for less than a week never move it
- * ahead, however often they jump. With right clocks it is simply the time.
+/* The trusted time, by which old data is deleted. Clocks that are wrong for less than a week never
+ * move it ahead, however often they jump. With right clocks it is simply the time.
  *
- * The calendar is compared with CLOCK_BOOTTIME, which nobody can set. Their difference is called
- * the offset, and a jump of the calendar changes it. The sure time goes by the lowest offset of at
- * least a week, because the clocks were right at some moment of that week.
+ * The wall clock is compared with CLOCK_BOOTTIME, which nobody can set. Their difference is called
+ * the offset, and a jump of the wall clock changes it. The trusted time uses the lowest offset of
+ * at least a week, because the clocks were right at some moment of that week.
  *
  * A machine cannot measure how long it is switched off, so that time counts as a jump too. But the
- * members tell each other what they have seen, and each takes the list of jumps that covers most
- * time.
+ * members exchange their lists of jumps, and each takes the list that covers the most time.
  *
  * Pure: the caller reads the clocks. Threads: one. */
 #ifndef BASE_TRUSTED_TIME_H
@@ -19,45 +18,45 @@
 enum {
     TRUSTED_TIME_WAIT_MS = 7 * 24 * 3600 * 1000,
     TRUSTED_TIME_JUMP_MS = 60000, /* A smaller change of the offset is no jump. */
-    /* A late message makes the time look early for a moment. A jump back must last so long. */
+    /* A delayed message looks like a jump back for a moment. So a jump back must last this long. */
     TRUSTED_TIME_BACK_MS = 15000,
-    TRUSTED_TIME_LONGER_MS = 10000, /* Another member's list must cover so much more time. */
+    TRUSTED_TIME_LONGER_MS = 10000, /* Another member's list must cover this much more time. */
     TRUSTED_TIME_JUMPS_MAX = 16,
     TRUSTED_TIME_SIZE = 8 * (6 + 3 * TRUSTED_TIME_JUMPS_MAX),
 };
 
 struct trusted_time_reading {
-    int64_t shown_ms; /* By the calendar, since 1970 UTC. */
+    int64_t shown_ms; /* By the wall clock, since 1970 UTC. */
     int64_t boot_ms;  /* CLOCK_BOOTTIME. */
 };
 
 struct trusted_time_jump {
     int64_t run_ms;
     int64_t offset_before_ms;
-    uint64_t index; /* Of the last entry before it. */
+    uint64_t index; /* The index of the last entry before the jump. */
 };
 
 /* Private. Zeroed at first. The run time is the time since the first reading, without the time in
- * which the machine was off. An offset is a time of the calendar less the run time. */
+ * which the machine was off. An offset is a time of the wall clock minus the run time. */
 struct trusted_time {
-    int64_t began_boot_ms; /* CLOCK_BOOTTIME less the run time. */
+    int64_t began_boot_ms; /* CLOCK_BOOTTIME minus the run time. */
     int64_t offset_ms;     /* Since the last jump. */
     int64_t trusted_offset_ms;
-    int64_t uncertain_run_ms; /* Since then the offset has been above the sure one, */
-    int64_t least_offset_ms;  /* and at least this one. */
+    int64_t uncertain_run_ms; /* Since this run time the offset has been above the trusted one. */
+    int64_t least_offset_ms;  /* The lowest offset since uncertain_run_ms. */
     unsigned jump_count;      /* The first reading counts as a jump. */
     struct trusted_time_jump jumps[TRUSTED_TIME_JUMPS_MAX];
 };
 
-/* Call it often. `index` is that of the newest entry. */
+/* Records a reading of the clocks. Call it often. `index` is that of the newest entry. */
 void trusted_time_note(struct trusted_time *time, struct trusted_time_reading now, uint64_t index);
-/* The clocks have gone back, but give no reading. The week of a jump ahead begins anew. */
+/* Call it if the clocks went back but give no reading. The week's wait after a jump restarts. */
 void trusted_time_note_back(struct trusted_time *time);
 /* CLOCK_BOOTTIME has begun anew, or is that of another machine. The old one was last seen at
  * last_boot_ms. */
 void trusted_time_reboot(struct trusted_time *time, int64_t last_boot_ms, int64_t boot_ms);
 
-/* Never later than now.shown_ms. The first reading is believed. */
+/* Returns the trusted time. It is never later than now.shown_ms. The first reading is trusted. */
 int64_t trusted_time_ms(const struct trusted_time *time, struct trusted_time_reading now);
 /* True after the first week. From then on a wrong first reading has no effect. */
 bool trusted_time_is_proven(const struct trusted_time *time, int64_t boot_ms);
@@ -67,15 +66,15 @@ bool trusted_time_is_proven(const struct trusted_time *time, int64_t boot_ms);
 int64_t trusted_time_age_ms(
     const struct trusted_time *time, uint64_t index, int64_t recorded_ms, int64_t boot_ms);
 
-/* Each member of the struct as a little-endian u64. False: these bytes are no such struct. */
+/* Each field is stored as a little-endian u64. Decoding returns false for invalid bytes. */
 void trusted_time_encode(const struct trusted_time *time, uint8_t out[TRUSTED_TIME_SIZE]);
 bool trusted_time_decode(struct trusted_time *time, const uint8_t in[TRUSTED_TIME_SIZE]);
 
-/* The same bytes for another member, as if CLOCK_BOOTTIME were 0 now. A delay on the way only makes
- * things look younger. */
+/* Encodes `time` for another member, as if CLOCK_BOOTTIME were 0 now. A delay in the network only
+ * makes data look younger. */
 void trusted_time_tell(
     const struct trusted_time *time, int64_t boot_ms, uint8_t out[TRUSTED_TIME_SIZE]);
-/* Takes such bytes in place of `time`, if their member has watched the clocks for longer. */
+/* Replaces `time` by another member's bytes, if that member has watched the clocks for longer. */
 void trusted_time_hear(
     struct trusted_time *time, int64_t boot_ms, const uint8_t in[TRUSTED_TIME_SIZE]);
 

@@ -4,5 +4,5 @@
 #define ZHURNAL_COMMIT ""
 #endif
 
-/* Each release has its own number: status tells by it that an upgrade is not finished. */
+/* Each release has its own number: `zhurnalctl status` uses it to detect an unfinished upgrade. */
 const char zhurnal_version[] = "0.5.0" ZHURNAL_COMMIT;

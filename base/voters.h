@@ -1,5 +1,5 @@
-/* How many voters a cluster needs. Changes of membership and the judgement of its health must
- * agree on it. */
+/* How many voters a cluster needs. Changes of membership and the health check must use the same
+ * number. */
 #ifndef BASE_VOTERS_H
 #define BASE_VOTERS_H
 

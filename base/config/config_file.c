@@ -63,7 +63,7 @@ uint64_t config_section_number(const char *section)
     return digits[0] >= '1' && digits[0] <= '9' && *end == '\0' && errno == 0 ? number : 0;
 }
 
-/* "school N" in the table stands for [school 77] in a file. */
+/* "school N" in the table matches [school 77] in a file. */
 static bool is_section(const char *of_table, const char *section)
 {
     size_t word = strcspn(of_table, " ");
@@ -72,7 +72,7 @@ static bool is_section(const char *of_table, const char *section)
             strncmp(of_table, section, word) == 0 && config_section_number(section) != 0);
 }
 
-/* Returns NULL if there is none. name NULL: the first key of the section. */
+/* Returns the key's row, or NULL. If name is NULL, returns the first row of the section. */
 static const struct config_key *find(
     const struct config_key *keys, const char *section, const char *name)
 {
@@ -85,7 +85,7 @@ static const struct config_key *find(
     return NULL;
 }
 
-/* Lists the keys of a section, or with NULL the sections. */
+/* Lists the keys of a section. If section is NULL, lists the sections. */
 static const char *list_names(
     const struct config_key *keys, const char *section, char names[NAMES_SIZE])
 {
@@ -250,7 +250,7 @@ static const char *list_homes(
     return homes;
 }
 
-/* advice ends the message about a name that no section has. */
+/* Reports an unknown or misplaced key. advice is appended if no section has a key of this name. */
 static void refuse_name(struct config_file *file, const struct ini_line *line, const char *advice)
 {
     char names[NAMES_SIZE];
@@ -270,7 +270,7 @@ static void refuse_name(struct config_file *file, const struct ini_line *line, c
     }
 }
 
-/* For a value that was refused. */
+/* Returns advice to append to the message about a refused value, or "". */
 static const char *value_advice(const struct config_key *key, const char *value)
 {
     if (strchr(value, '#') != NULL) {
@@ -295,7 +295,7 @@ static bool is_repeated(const struct config_key *key, const void *config)
     return false;
 }
 
-/* A directory such as "/srv/disk #2" must not be taken for "/srv/disk" with a remark. */
+/* A directory such as "/srv/disk #2" must not be read as "/srv/disk" and a comment. */
 static const char *path_of(struct config_file *file, const struct ini_line *line)
 {
     if (line->with_remark == NULL || access(line->with_remark, F_OK) != 0) {
@@ -339,7 +339,7 @@ static void take_setting(
     *before = line.number;
 }
 
-/* Returns false if the program has no such section. One without settings does no harm. */
+/* Returns false if the program has no such section. An unknown section is harmless if empty. */
 static bool take_section(
     struct config_file *file, const struct ini_line *line, bool is_empty, const char *advice)
 {
@@ -385,7 +385,7 @@ static void take_lines(struct config_file *file, const struct ini *ini, void *co
     }
 }
 
-/* Of a key that stands twice, the last line holds. */
+/* Fills file->configured. If a key occurs twice, its last line counts. */
 static void list_keys(struct config_file *file, const struct ini *ini)
 {
     file->configured[0] = '\0';

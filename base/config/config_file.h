@@ -17,25 +17,25 @@ enum { CONFIG_KEYS_MAX = 48, CONFIG_EXPIRY_WARN_DAYS = 30 };
 /* The type of a value, and of the field that holds it. */
 enum config_type {
     CONFIG_TEXT,     /* An array of char. */
-    CONFIG_PATH,     /* The same. It may contain " #" if such a file exists. */
+    CONFIG_PATH,     /* An array of char. It may contain " #" if such a file exists. */
     CONFIG_NUMBER,   /* uint64_t, from low to high. */
     CONFIG_DURATION, /* int64_t milliseconds, written as "24 h". Also "0", if low is 0. */
-    CONFIG_PARSED,   /* What the row's function makes of it. */
+    CONFIG_PARSED,   /* Whatever the row's parse() function stores. */
 };
 
 struct config_key {
-    /* The rows of a section stand together. "school N" takes [school 77] with any number. */
+    /* The rows of a section must be adjacent. "school N" matches [school 77] with any number. */
     const char *section;
-    const char *name; /* NULL: every name, and the function reads it. */
+    const char *name; /* NULL matches every name, and parse() reads the name. */
     enum config_type type;
-    size_t offset, size; /* Of the field: use CONFIG_FIELD() or CONFIG_LIST(). */
-    size_t count_offset; /* Of the `unsigned` that counts the values of a list. */
-    unsigned most;       /* A list has at most so many values. 0: the key is no list. */
+    size_t offset, size; /* The field's place: use CONFIG_FIELD() or CONFIG_LIST(). */
+    size_t count_offset; /* The offset of the `unsigned` that counts the values of a list. */
+    unsigned most;       /* The maximum number of values in a list. 0: the key is not a list. */
     bool is_required;
     bool is_secret;        /* The value may hold a password, so it never leaves the machine. */
-    const char *otherwise; /* The default, as a file would say it. A list has none. */
+    const char *otherwise; /* The default, as it would be written in a file. A list has none. */
     uint64_t low, high;
-    uint64_t unit; /* The field holds the number times this. 0 is 1. */
+    uint64_t unit; /* The field gets the number multiplied by this. 0 means 1. */
     /* Fills one field, or returns false. */
     bool (*parse)(const struct ini_line *line, void *field);
     const char *needs; /* What parse() accepts. It completes the sentence "log needs …". */
@@ -56,27 +56,27 @@ struct config_file {
     bool is_read; /* False: the file could not be read at all. */
     const struct config_key *keys;
     int lines[CONFIG_KEYS_MAX];        /* For each key, the last line that names it, or 0. */
-    char configured[CONFIG_KEYS_SIZE]; /* See config_keys.h. A list has no values there. */
+    char configured[CONFIG_KEYS_SIZE]; /* See config_keys.h. The values of lists are left out. */
 };
 
 /* Sets the fields that have a default. The last row of keys is {0}. */
 void config_set_defaults(const struct config_key *keys, void *config);
 
-/* Takes one value from elsewhere, such as the command line. The key must be in the table. Returns
- * STATUS_INVALID with a sentence. */
+/* Sets one value from another source, such as the command line. The key must be in the table.
+ * Returns STATUS_INVALID with a message if the value is wrong. */
 int config_set(
     const struct config_key *keys, const struct ini_line *line, void *config, struct error *err);
 
-/* Reads the file over the defaults. A value with a fault leaves its field as it was. */
+/* Reads the file, whose values replace the defaults. A wrong value leaves its field unchanged. */
 void config_file_read(struct config_file *file, const struct config_key *keys, void *config);
 
-/* The number of a section such as [school 77]. 0: it has none. */
+/* Returns the number of a section such as [school 77], or 0 if the section has none. */
 uint64_t config_section_number(const char *section);
 
 /* The last line that names the key, or 0 if the file does not name it. */
 int config_line(const struct config_file *file, const char *section, const char *name);
 
-/* Print and count a message. With a fault the program does not start. line may be 0. */
+/* Both print and count a message. A fault prevents the program from starting. line may be 0. */
 void config_fault(struct config_file *file, int line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void config_warn(struct config_file *file, int line, const char *format, ...)

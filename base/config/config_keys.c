@@ -5,7 +5,7 @@
 
 enum { HEAD_SIZE = 48, VALUES_END = CONFIG_KEYS_SIZE / 2 };
 
-/* What follows the name in the key's line. NULL: there is no such line. */
+/* Returns the text after the name in the key's line, or NULL if there is no such line. */
 static const char *find(const char *text, const char *section, const char *name)
 {
     char head[HEAD_SIZE];

@@ -20,7 +20,7 @@ void config_keys_add(
 
 bool config_keys_have(const char *text, const char *section, const char *name);
 
-/* Copies the value of the key. False: it has none, or out is too small. */
+/* Copies the value of the key. Returns false if the key has no value, or out is too small. */
 bool config_keys_value(
     const char *text, const char *section, const char *name, char *out, size_t size);
 

@@ -12,7 +12,7 @@ enum { ARENA_LIMIT = 256 << 20 };
 
 /* ---- the encoding ---- */
 
-/* Without a byte order mark, the NUL in the first letter tells. */
+/* Without a byte order mark, UTF-16 is recognised by the zero byte in the first character. */
 static bool is_utf16(struct bytes content, bool *is_big_endian)
 {
     if (content.size < 2) {
@@ -36,8 +36,8 @@ static size_t put_letter(uint32_t letter, char *out)
     return size;
 }
 
-/* Returns a copy that is not in UTF-16 and has a NUL after it, or NULL. iconv(3) would load modules
- * that a minimal system may lack. */
+/* Returns a NUL-terminated copy of the content, converted to UTF-8 if it is UTF-16, or NULL.
+ * iconv(3) is not used, because it would load modules that a minimal system may lack. */
 static char *decode(struct bytes content, struct arena *arena, size_t *size)
 {
     bool big = false;
@@ -96,7 +96,7 @@ static char *trim(char *text)
     return start;
 }
 
-/* Ends the text before the first `sign` that follows a space. Returns whether there was one. */
+/* Cuts off a comment: a `sign` that follows a space. Returns whether there was one. */
 static bool cut_remark(char *text, char sign)
 {
     for (char *at = text; *at != '\0'; at++) {
@@ -144,8 +144,8 @@ static void read_section(char *text, struct ini_line *line)
     line->value = rest[0] == '#' || rest[0] == ';' ? "" : rest;
 }
 
-/* text begins with no space and is no remark. above is the setting that the line could continue, or
- * NULL. Returns false without memory. */
+/* text begins with neither a space nor a comment. above is the setting that the line could
+ * continue, or NULL. Returns false without memory. */
 static bool read_line(
     char *text, const struct ini_line *above, struct ini_line *line, struct arena *arena)
 {
@@ -178,8 +178,8 @@ static bool read_line(
     return true;
 }
 
-/* Makes a string of the line, so that a NUL byte hides no part of it. Returns whether it had one.
- */
+/* Turns the line into a C string, so that no NUL byte inside hides a part of it. Returns whether
+ * the line had such a byte. */
 static bool end_line(char *text, char *stop)
 {
     bool has_nul = false;
@@ -218,7 +218,7 @@ static bool add_line(struct ini *ini, char *text, char *stop, int number, size_t
         return false;
     }
     if (above != NULL && line.continues && above->value[0] == '\0') {
-        line.continues = false; /* The name stands alone, and its first value below it. */
+        line.continues = false; /* The name is alone on its line, and its first value is below. */
         ini->count--;
     }
     struct ini_line *lines = arena_grow(&ini->arena, ini->lines, ini->count, sizeof line, room);

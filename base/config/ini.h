@@ -1,8 +1,8 @@
 /* The syntax of configuration files and founding files. It knows no key: config_file.h does.
  *
- *     # A remark. It may also begin with a semicolon.
+ *     # A comment. It may also begin with a semicolon.
  *     [section]
- *     name = value      # A remark after a value needs a space before its # or ;.
+ *     name = value      # A comment after a value needs a space before its # or ;.
  *     name: value
  *     list = first
  *         second        # An indented line that is no setting repeats the name above it.
@@ -20,7 +20,7 @@ enum { INI_FILE_MAX = 1 << 20 };
 enum ini_kind {
     INI_SECTION,
     INI_SETTING,
-    INI_NONSENSE, /* The line is neither, or has a NUL byte inside. `value` holds it. */
+    INI_NONSENSE, /* Not a section or setting, or has a NUL byte. `value` has the line. */
 };
 
 struct ini_line {
@@ -28,14 +28,14 @@ struct ini_line {
     int number;          /* The first line of the file is 1. */
     const char *section; /* In lower case. It is "" before the first section. */
     const char *name;    /* In lower case. Only settings have one. */
-    const char *value;   /* For a section: what stands after its bracket, if that is no remark. */
-    /* The value together with its # remark, or NULL if it has none. A path may contain " #". */
+    const char *value;   /* For a section: the text after its bracket, unless that is a comment. */
+    /* The value together with its # comment, or NULL if it has none. A path may contain " #". */
     const char *with_remark;
     bool continues;    /* The line is indented and has no name of its own. */
     bool lacks_indent; /* With an indent it would continue the line above. */
 };
 
-/* The lines of a file, without empty lines and remarks. */
+/* The lines of a file, without empty lines and comments. */
 struct ini {
     struct ini_line *lines;
     size_t count;
@@ -49,7 +49,7 @@ int ini_split(struct ini *ini, struct bytes content, struct error *err);
 int ini_load(struct ini *ini, const char *path, struct error *err);
 void ini_close(struct ini *ini);
 
-/* Of a key that stands twice, the last line holds. Returns `absent` if no line sets it. */
+/* Returns the key's value, or `absent` if no line sets it. Of two lines, the last one counts. */
 const char *ini_value(
     const struct ini *ini, const char *section, const char *name, const char *absent);
 

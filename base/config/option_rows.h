@@ -12,14 +12,14 @@
 struct option_row {
     const char *name;   /* "school" is --school, "o" is -o. */
     bool *flag;         /* The option takes no value. */
-    bool ends;          /* What follows this flag is not read, as after --help. */
-    bool is_long;       /* Its one letter is written with two dashes. */
+    bool ends;          /* The arguments after this flag are not read, as after --help. */
+    bool is_long;       /* The name has one letter, but is written with two dashes. */
     const char **text;  /* The value as it was given. */
     uint64_t *number;   /* Decimal, or hexadecimal with 0x. */
     uint64_t low, high; /* Limits of the number. high 0: no limit. */
     uint64_t *node;     /* A node's id: hexadecimal. */
     uint32_t *day;      /* YYYYMMDD */
-    /* Anything else. Returns false after it has said what is wrong. */
+    /* Parses any other kind of value. If the value is wrong, prints why and returns false. */
     bool (*take)(void *arg, const char *text);
     void *arg;
 };
@@ -27,7 +27,7 @@ struct option_row {
 struct option_rows {
     /* The last row of each is {0}. Either may be NULL. A name in `own` hides that in `common`. */
     const struct option_row *own, *common;
-    bool stops_at_operand; /* Otherwise options may also stand after the operands. */
+    bool stops_at_operand; /* If false, options may also come after the operands. */
     const char *command;   /* For the advice "see 'zhurnalctl status --help'". */
 };
 
@@ -37,7 +37,7 @@ struct option_rows {
 int option_rows_read(
     const struct option_rows *rows, int argc, char **argv, int *operands, struct error *err);
 
-/* Reads the value of the option `name` as a row's number is read. */
+/* Parses the value of the option `name` in the same way as the `number` of a row. */
 int option_rows_number(const char *name, const char *text, uint64_t low, uint64_t high,
     uint64_t *out, struct error *err);
 
