@@ -17,7 +17,7 @@ struct api_method {
     const ProtobufCMessageDescriptor *request, *response;
 };
 
-/* Methods are counted from 0. False: there are not so many. */
+/* Gets the method with this number, counted from 0. Returns false after the last method. */
 bool api_method_at(unsigned number, struct api_method *method);
 /* name is "GetPage" or "JournalService/GetPage". False: there is none. */
 bool api_method_find(const char *name, struct api_method *method);

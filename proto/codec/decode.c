@@ -11,8 +11,8 @@
 
 enum {
     TAG_MAX = 2, /* The longest tag of the plain form. */
-    /* protobuf-c notes where each member of a message stands: the first 16 on its stack, then 32 in
-     * allocated memory, then 64, and so on. */
+    /* protobuf-c notes the position of each member of a message: the first 16 on its stack, then 32
+     * in allocated memory, then 64, and so on. */
     NOTES_FIRST = 16,
     NOTE_SIZE = 32,
     LOW_NUMBERS = 64,
@@ -79,7 +79,7 @@ WIRE_INLINE bool put_number(ProtobufCType type, uint64_t number, void *member)
     }
 }
 
-/* False also if the field has another type than the wire says. */
+/* Decodes one value. Also returns false if the wire type does not match the field's type. */
 WIRE_INLINE bool take_value(struct decoder *d, const ProtobufCFieldDescriptor *field,
     enum wire_type wire, struct wire_reader *in, void *member)
 {
@@ -110,7 +110,7 @@ size_t decode_item_size(ProtobufCType type)
     return field_value_size(type);
 }
 
-/* Room for the items of a repeated field. NULL: count is 0, or there is no memory. */
+/* Allocates the items of a repeated field. Returns NULL if count is 0, or there is no memory. */
 static uint8_t *make_list(
     struct decoder *d, uint8_t *message, const ProtobufCFieldDescriptor *field, size_t count)
 {
@@ -141,7 +141,7 @@ static bool put_numbers(
         count += packed.data[i] < 0x80;
     }
     uint8_t *list = make_list(d, message, field, count);
-    /* protobuf-c has room for as many truth values as there are bytes. */
+    /* protobuf-c allocates one boolean for each byte, so the two counts must be equal. */
     bool ok = list != NULL && (field->type != PROTOBUF_C_TYPE_BOOL || count == packed.size);
     for (size_t i = 0; ok && i < count; i++) {
         ok = take_value(d, field, WIRE_VARINT, &in, list + i * size);
@@ -149,7 +149,7 @@ static bool put_numbers(
     return ok && in.rest.size == 0;
 }
 
-/* 0: there is none in plain form. */
+/* Reads the next tag. Returns 0 if there is no tag in plain form. */
 WIRE_INLINE uint32_t take_tag(struct wire_reader *in)
 {
     const uint8_t *at = in->rest.data;
@@ -164,12 +164,12 @@ WIRE_INLINE uint32_t take_tag(struct wire_reader *in)
     return (at[0] & 0x7FU) | (uint32_t)at[1] << 7;
 }
 
-/* What a list takes on the wire, after its first tag. members 0: it is not in plain form. */
+/* The extent of a list on the wire, after its first tag. members 0: it is not in plain form. */
 struct extent {
     size_t members, size;
 };
 
-/* Texts, byte strings or messages, each behind a tag of its own. */
+/* Decodes a list of texts, byte strings or messages. Each item has a tag of its own. */
 static struct extent take_items(
     struct decoder *d, uint8_t *message, const ProtobufCFieldDescriptor *field, struct bytes rest)
 {
@@ -206,7 +206,7 @@ static struct extent take_list(
 
 /* ---- messages ---- */
 
-/* False: another field of the oneof was chosen before. */
+/* Selects this field of its oneof. Returns false if a field of the oneof was selected before. */
 static bool choose(uint8_t *message, const ProtobufCFieldDescriptor *field)
 {
     uint32_t *chosen = (void *)(message + field->quantifier_offset);
@@ -215,7 +215,7 @@ static bool choose(uint8_t *message, const ProtobufCFieldDescriptor *field)
     return is_first;
 }
 
-/* Returns how many members it has on the wire. 0: it is not in plain form. */
+/* Decodes a field. Returns its number of members on the wire, or 0 if it is not in plain form. */
 WIRE_INLINE size_t take_field(struct decoder *d, uint8_t *message,
     const ProtobufCFieldDescriptor *field, enum wire_type wire, struct wire_reader *in)
 {
@@ -231,7 +231,7 @@ WIRE_INLINE size_t take_field(struct decoder *d, uint8_t *message,
     return list.members;
 }
 
-/* What protobuf-c would take for its notes. */
+/* Returns the bytes that protobuf-c would allocate to note the positions of the members. */
 size_t decode_notes_size(size_t members)
 {
     size_t room = NOTES_FIRST;
@@ -246,7 +246,7 @@ static bool take_fields(struct decoder *d, const ProtobufCMessageDescriptor *typ
 {
     struct wire_reader in = wire_reader_of(encoded);
     size_t members = 0;
-    /* A bit for each low number. The others must ascend, as encoders write them. */
+    /* `seen` has a bit for each low field number. Higher ones must ascend, as encoders write. */
     uint64_t seen = 0;
     uint32_t highest = 0;
     while (in.rest.size > 0) {

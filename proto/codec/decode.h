@@ -1,4 +1,4 @@
-/* Decodes messages in their plain form, in one pass: all fields are known, each stands there once,
+/* Decodes messages in their plain form, in one pass: all fields are known, each occurs only once,
  * lists of numbers are packed, and the items of other lists follow each other. All encoders write
  * this form.
  *
@@ -19,8 +19,8 @@ struct frozen_type;
 ProtobufCMessage *decode_plain(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena);
 
-/* For frozen.h: the same by its sizes; what an item of a list counts; and what a message counts for
- * having so many members on the wire. */
+/* For frozen.h: decode_plain() with frozen sizes; the bytes that an item of a list counts in the
+ * arena; and the bytes that a message counts for its number of members on the wire. */
 ProtobufCMessage *decode_plain_frozen(
     const struct frozen_type *type, struct bytes encoded, struct arena *arena);
 size_t decode_item_size(ProtobufCType type);
@@ -31,7 +31,7 @@ size_t decode_notes_size(size_t members);
 static inline const ProtobufCFieldDescriptor *decode_find_field(
     const ProtobufCMessageDescriptor *type, uint32_t number)
 {
-    const ProtobufCIntRange *ranges = type->field_ranges; /* One more ends the last. */
+    const ProtobufCIntRange *ranges = type->field_ranges; /* One extra range marks the end. */
     for (unsigned i = 0; i < type->n_field_ranges; i++) {
         uint32_t place = number - (uint32_t)ranges[i].start_value;
         if (place < ranges[i + 1].orig_index - ranges[i].orig_index) {

@@ -5,7 +5,7 @@
 #include "base/uuid.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* Its parts point to each other, so it must not be moved. */
+/* The fields point to each other, so the struct must not be moved. */
 struct draft_builder {
     Zhurnal__V1__AppendRequest request;
     Zhurnal__V1__Draft draft;

@@ -8,7 +8,7 @@
 
 enum { ROOM_FIRST = 4 << 10 };
 
-/* What is written stands at the end of the room. */
+/* The output grows backwards: the bytes written so far are at the end of `room`. */
 struct output {
     struct arena *arena;
     uint8_t *room; /* NULL: there is no memory. */
@@ -18,7 +18,7 @@ struct output {
 
 /* ---- bytes ---- */
 
-/* False: there is no memory, now and at each later call. */
+/* Enlarges the output. Returns false without memory, and then at each later call too. */
 static bool grow(struct output *out, size_t size)
 {
     size_t written = out->size - out->left;
@@ -40,7 +40,7 @@ static inline bool has_room(struct output *out, size_t size)
     return size <= out->left || grow(out, size);
 }
 
-/* Before what is written. */
+/* Puts the data in front of the bytes written so far. */
 static void put_bytes(struct output *out, const void *data, size_t size)
 {
     if (size > 0 && has_room(out, size)) {
@@ -158,7 +158,7 @@ static bool is_set(const ProtobufCFieldDescriptor *field, const void *at)
     }
 }
 
-/* Of a oneof, the field that was chosen is there even where it is zero; but no message is none. */
+/* The chosen field of a oneof is written even if it is zero, but not if its pointer is unset. */
 static bool is_chosen(const ProtobufCFieldDescriptor *field, uint32_t chosen, const void *at)
 {
     bool is_pointer =

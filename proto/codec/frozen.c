@@ -15,7 +15,7 @@ struct making {
     struct frozen_list list;
     uint32_t level;
     struct arena *arena;
-    struct frozen_type *made; /* A message may stand in several others, and in itself. */
+    struct frozen_type *made; /* A message may occur in several others, and in itself. */
 };
 
 static bool holds(
@@ -25,7 +25,7 @@ static bool holds(
         strcmp(row->message, type->short_name) == 0;
 }
 
-/* 0: the level does not know the message. */
+/* Returns the frozen size of the message, or 0 if the feature level does not know it. */
 static size_t size_of(const struct making *m, const ProtobufCMessageDescriptor *type)
 {
     size_t size = 0;
@@ -52,7 +52,7 @@ static bool is_known(const struct making *m, const ProtobufCMessageDescriptor *t
     return false;
 }
 
-/* Fields are found by the runs of their numbers. One more range ends the last. */
+/* protobuf-c finds fields by ranges of consecutive numbers. One extra range marks the end. */
 static bool add_ranges(ProtobufCMessageDescriptor *type, struct arena *arena)
 {
     ProtobufCIntRange *ranges = arena_alloc(arena, (type->n_fields + 1) * sizeof *ranges);
@@ -148,7 +148,7 @@ static size_t count_list(const ProtobufCFieldDescriptor *field, struct bytes enc
 
 static size_t count_message(const struct frozen_type *type, struct bytes encoded);
 
-/* field NULL: it is unknown. */
+/* Returns the bytes that a value counts in the arena. field is NULL for an unknown field. */
 static size_t count_value(const ProtobufCFieldDescriptor *field, const struct wire_field *wire)
 {
     if (field == NULL) {

@@ -1,8 +1,8 @@
 /* Messages as one version of the contract knows them, with a frozen size for each.
  *
  * A verdict may depend on how much memory an entry takes, and on which of its fields are known. The
- * generated code changes both whenever a .proto file grows. So the judge decodes by copies of the
- * descriptors. They have only the fields of its feature level, and sizes that come from a list.
+ * generated code changes both whenever a .proto file grows. So the validator decodes by copies of
+ * the descriptors. They have only the fields of its feature level, and sizes that come from a list.
  *
  * What a message counts in its arena, each part rounded up to ARENA_ALIGNMENT:
  *
@@ -20,7 +20,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 
-/* From this level on a message has these fields, and counts so much more. */
+/* From this feature level on, the message has these fields and counts `size` more bytes. */
 struct frozen_row {
     const char *message; /* Its short name. */
     uint32_t level;
@@ -40,13 +40,13 @@ struct frozen_type {
     struct frozen_type *next; /* Private. */
 };
 
-/* The type as that level knows it. A field that no row names up to that level is unknown. So is one
- * whose message has no such row. It lives in the arena. NULL: no memory. */
+/* Returns the type as this feature level knows it, in the arena, or NULL without memory. A field is
+ * unknown if no row up to that level names it, or if its message has no such row. */
 const struct frozen_type *frozen_make(const ProtobufCMessageDescriptor *type,
     struct frozen_list list, uint32_t level, struct arena *arena);
 
-/* As guard_decode(). Fields that the level does not know stay empty in the message. *is_plain: it
- * has the form of decode.h. NULL: arena->status says why; STATUS_OK there: it does not decode. */
+/* As guard_decode(). Fields that the level does not know stay empty. *is_plain: the message has the
+ * form of decode.h. After NULL, arena->status says why; STATUS_OK means invalid bytes. */
 ProtobufCMessage *frozen_decode(
     const struct frozen_type *type, struct bytes encoded, struct arena *arena, bool *is_plain);
 

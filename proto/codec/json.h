@@ -16,28 +16,28 @@ enum { JSON_NESTING_MAX = 16 };
 
 struct json_t; /* jansson's. */
 
-/* The caller releases it by json_decref(). NULL: out of memory. */
+/* Returns the message as JSON, or NULL without memory. The caller calls json_decref(). */
 struct json_t *json_of(const ProtobufCMessage *message);
 
-/* One line without control characters, which are escaped: a terminal can show it. The caller frees
- * it. NULL: json is NULL, or out of memory. */
+/* Returns the JSON as one line that a terminal can show: control characters are escaped. The caller
+ * frees it. NULL: json is NULL, or out of memory. */
 char *json_line(const struct json_t *json);
 
 /* json_line() of the message. err may be NULL. */
 int json_encode(const ProtobufCMessage *message, char **text, struct error *err);
 
-/* All of text. *message is in the arena. STATUS_INVALID, with the path, or STATUS_NO_MEMORY. */
+/* Decodes text into *message, in the arena. STATUS_INVALID (with the path) or STATUS_NO_MEMORY. */
 int json_decode(const ProtobufCMessageDescriptor *type, const char *text, size_t size,
     struct arena *arena, ProtobufCMessage **message, struct error *err);
 
-/* One object after another. */
+/* A file with a sequence of JSON objects. */
 struct json_source {
     FILE *file;
     int line, column; /* Of what was read last; 0 before the first. */
 };
 
-/* The next of them. STATUS_NOT_FOUND: there is none, or the file does not read. What is not JSON is
- * named by its place in the file. */
+/* Decodes the next object. STATUS_NOT_FOUND: there is none, or the file cannot be read. For invalid
+ * JSON, err names the position in the file. */
 int json_decode_next(const ProtobufCMessageDescriptor *type, struct json_source *source,
     struct arena *arena, ProtobufCMessage **message, struct error *err);
 

@@ -33,7 +33,7 @@ static int no_memory(struct decoder *d)
     return error_set(d->err, STATUS_NO_MEMORY, "it is too large");
 }
 
-/* Returns what to give to leave(). */
+/* Appends name to the path for error messages. Returns the old length, which leave() takes. */
 static size_t enter(struct decoder *d, const char *name)
 {
     size_t before = d->path_size;
@@ -88,7 +88,7 @@ static bool append_digit(uint64_t *number, int digit)
         !__builtin_add_overflow(*number, (unsigned)digit, number);
 }
 
-/* "e-2", "E+2", or nothing. */
+/* Parses an exponent such as "e-2" or "E+2", or an empty text. */
 static bool parse_exponent(const char *text, long *exponent)
 {
     enum { DIGITS_MAX = 3 };
@@ -114,7 +114,7 @@ static bool parse_text(const char *text, struct whole *out)
     if (before == 0 || !parse_exponent(end, &exponent)) {
         return false;
     }
-    long places = (long)before + exponent; /* So many digits stand before the point. */
+    long places = (long)before + exponent; /* The number of digits before the decimal point. */
     for (; at < end || places > 0; places--) {
         at += at < end && *at == '.';
         int digit = at < end ? *at++ - '0' : 0;
@@ -132,7 +132,7 @@ static bool parse_whole(const json_t *json, struct whole *out)
     }
     int64_t number = json_integer_value(json);
     if (json_is_real(json)) {
-        /* From here on a double may be another number than the one that was written. */
+        /* From 2^53 on, a double may differ from the number that was written. */
         const double inexact = 0x1p53;
         double real = json_real_value(json);
         if (real <= -inexact || real >= inexact || (double)(int64_t)real != real) {
@@ -219,8 +219,8 @@ static int read_string(struct decoder *d, const json_t *json, void *out)
     return copy != NULL ? STATUS_OK : no_memory(d);
 }
 
-/* As people read and copy it, with hyphens or without. In base64 so many digits would be 24 bytes,
- * which no entry id has. */
+/* Parses an entry id in hexadecimal, as people copy it, with or without hyphens. It cannot be
+ * confused with base64, where 32 digits would be 24 bytes, which no entry id has. */
 static bool read_id(const char *text, uint8_t id[UUID_SIZE])
 {
     char digits[2 * UUID_SIZE + 1] = "";
@@ -363,7 +363,7 @@ static const ProtobufCFieldDescriptor *find_field(
     return NULL;
 }
 
-/* Under both its names; under one of them jansson has refused it. */
+/* Whether the field occurs under both of its names. jansson itself refuses a repeated name. */
 static bool is_there_twice(const json_t *json, const ProtobufCFieldDescriptor *field)
 {
     char camel[FIELD_JSON_NAME_SIZE];
@@ -417,7 +417,7 @@ static int read_message(struct decoder *d, const ProtobufCMessageDescriptor *typ
 
 /* ---- texts ---- */
 
-/* json's reference is taken. NULL: source, where there is one, stands where *why says. */
+/* Decodes json and releases it. If json is NULL, reports the syntax error in *why. */
 static int decode(struct decoder *d, const ProtobufCMessageDescriptor *type, json_t *json,
     const json_error_t *why, ProtobufCMessage **message)
 {
@@ -450,7 +450,7 @@ static int take(struct json_source *source)
     return c;
 }
 
-/* One at a time: what stands behind the object is the next one's. */
+/* Gives jansson one byte at a time, because the bytes after this object belong to the next one. */
 static size_t take_one(void *buffer, size_t size, void *data)
 {
     int c = take(data);
@@ -459,7 +459,7 @@ static size_t take_one(void *buffer, size_t size, void *data)
     return c != EOF;
 }
 
-/* What the next object begins with, or EOF. A byte order mark is skipped as spaces are. */
+/* Returns the first byte of the next object, or EOF. Skips spaces and a byte order mark. */
 static int peek(struct json_source *source)
 {
     int c = getc(source->file);

@@ -20,7 +20,7 @@ struct text {
     bool failed;
 };
 
-/* Room for so many more characters; NULL: there is none. */
+/* Returns space for `size` more characters, or NULL after a failure. */
 static inline char *reserve(struct text *text, size_t size)
 {
     if (!text->failed && (text->at == NULL || size > text->room - text->size)) {
@@ -50,7 +50,7 @@ static void put_words(struct text *text, const char *words)
     put(text, words, strlen(words));
 }
 
-/* The caller frees it. NULL: something failed. */
+/* Returns the finished text, which the caller frees, or NULL after a failure. */
 static char *end(struct text *text)
 {
     put_char(text, '\0');
@@ -63,7 +63,7 @@ static char *end(struct text *text)
 
 /* ---- strings ---- */
 
-/* Whether it is certain that no character to escape begins here. Most text is of such. */
+/* Returns true if this byte cannot begin a character that needs escaping, as most bytes cannot. */
 static bool is_plain(uint8_t c)
 {
     bool may_be_control = c < ' ' || c == 0x7F || c == 0xC2 || c == 0xE2;
@@ -86,7 +86,7 @@ static void put_control(struct text *text, uint32_t character)
 /* is_json: quotes and backslashes are escaped already. */
 static void put_escaped(struct text *text, const char *string, size_t size, bool is_json)
 {
-    size_t begin = 0; /* Of what is not written yet. */
+    size_t begin = 0; /* The start of the part that is not written yet. */
     for (size_t i = 0; i < size; i++) {
         uint32_t character;
         if (is_plain((uint8_t)string[i])) {
@@ -168,7 +168,7 @@ static void put_enum(struct text *text, const ProtobufCEnumDescriptor *type, int
     }
 }
 
-/* The contract has no fractions. */
+/* Writes an integer. The API has no floating-point fields. */
 static void put_number(struct text *text, ProtobufCType type, const void *at)
 {
     switch ((int)type) {
@@ -230,7 +230,7 @@ static size_t count_of(const ProtobufCMessage *message, const ProtobufCFieldDesc
     return *(const size_t *)(const void *)((const uint8_t *)message + field->quantifier_offset);
 }
 
-/* Whether a field has anything to say. */
+/* Whether the field has a value to write. Fields with their default value are left out. */
 static bool is_set(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
 {
     static const uint8_t zeros[sizeof(uint64_t)];
@@ -325,7 +325,7 @@ json_t *json_of(const ProtobufCMessage *message)
     return json;
 }
 
-/* jansson escapes C0 alone. */
+/* jansson escapes only the C0 control characters, so the others are escaped here. */
 char *json_line(const json_t *json)
 {
     enum { DIGITS = 15 }; /* With more, 9.8 would be written 9.8000000000000007. */

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* How many letters to change, to leave out or to put in, to make one of the other. */
+/* The edit distance: how many letters must be changed, deleted or inserted to turn a into b. */
 static size_t distance(const char *a, const char *b)
 {
     size_t row[FIELD_JSON_NAME_SIZE];
@@ -30,7 +30,7 @@ const char *json_hint_field(
     const ProtobufCMessageDescriptor *type, const char *name, char out[JSON_HINT_SIZE])
 {
     char camel[FIELD_JSON_NAME_SIZE] = "";
-    size_t least = strlen(name) / 2 + 2; /* Whatever is farther is another word. */
+    size_t least = strlen(name) / 2 + 2; /* A name at a greater distance is no typing error. */
     snprintf(out, JSON_HINT_SIZE, "there is no such field");
     for (unsigned i = 0; i < type->n_fields; i++) {
         size_t far = distance(name, field_json_name(type->fields[i].name, camel));

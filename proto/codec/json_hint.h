@@ -1,4 +1,4 @@
-/* What may have been meant by a name in JSON that is none of ours. Pure. */
+/* Suggests what an unknown name of a field or an enum value in JSON may have meant. Pure. */
 #ifndef PROTO_CODEC_JSON_HINT_H
 #define PROTO_CODEC_JSON_HINT_H
 
@@ -6,7 +6,7 @@
 
 enum { JSON_HINT_SIZE = 240 };
 
-/* Part of a sentence. Returns out. */
+/* Both write a part of an error message, and return out. */
 const char *json_hint_field(
     const ProtobufCMessageDescriptor *type, const char *name, char out[JSON_HINT_SIZE]);
 const char *json_hint_value(

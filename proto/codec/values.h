@@ -4,16 +4,16 @@
 
 #include <protobuf-c/protobuf-c.h>
 
-/* One after the other. A field that is not repeated has one value, unless it is a missing message,
+/* An array of values. A field that is not repeated has one value, unless it is a missing message,
  * or another member of its oneof is set. */
 struct values {
     const uint8_t *at;
     size_t count, size;
 };
 struct values values_of(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field);
-/* Of a field with ids, numbers, flags or an enum. */
+/* Returns value i of a field with ids, numbers, flags or an enum. */
 uint64_t values_number(struct values values, size_t i);
-/* Of a field with messages or strings. */
+/* Returns value i of a field with messages or strings. */
 const void *values_pointer(struct values values, size_t i);
 
 /* The number in the field of this name. 0: there is no such field, or it has not exactly one value.

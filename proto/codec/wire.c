@@ -24,8 +24,7 @@ struct wire_number wire_number_of(struct bytes bytes)
     if (ends == 0) {
         return read_bytewise(bytes);
     }
-    word &=
-        ends ^ (ends - 1); /* The bytes up to the first end. Then their groups of bits close up. */
+    word &= ends ^ (ends - 1); /* Keep the first varint's bytes, then join their 7-bit groups. */
     word = (word & 0x007F007F007F007F) | (word & 0x7F007F007F007F00) >> 1;
     word = (word & 0x00003FFF00003FFF) | (word & 0x3FFF00003FFF0000) >> 2;
     word = (word & 0x000000000FFFFFFF) | (word & 0x0FFFFFFF00000000) >> 4;

@@ -40,8 +40,8 @@ enum {
     WIRE_NUMBER_MAX = (1 << 29) - 1,
 };
 
-/* The compiler would call these functions. Then the reader stands in memory, where each step waits
- * for the one before. */
+/* Without forced inlining, the compiler would call these functions. The reader would then be in
+ * memory, not in registers, and each step would wait for the one before. */
 #define WIRE_INLINE static inline __attribute__((always_inline))
 
 /* The number that the bytes begin with. size 0: it is cut off, or exceeds 64 bits. */
@@ -71,7 +71,7 @@ WIRE_INLINE bool wire_varint(struct wire_reader *r, size_t size_max, uint64_t *v
     return number.size > 0 && number.size <= size_max;
 }
 
-/* Reads bytes behind their number. */
+/* Reads a length, and then that many bytes. */
 WIRE_INLINE bool wire_bytes(struct wire_reader *r, struct bytes *bytes)
 {
     uint64_t size;
@@ -133,13 +133,13 @@ WIRE_INLINE bool wire_next(struct wire_reader *r, struct wire_field *field)
  * STATUS_MALFORMED if the field occurs twice, has another type, or the message is invalid. */
 int wire_slice(struct bytes message, uint32_t number, struct bytes *slice);
 
-/* The same for a message that was checked before: stops at the first occurrence. */
+/* Like wire_slice(), for a message that was checked before. Stops at the first occurrence. */
 bool wire_first(struct bytes message, uint32_t number, struct bytes *slice);
 
 /* Returns the last occurrence of a scalar field, or `otherwise` if there is none. */
 uint64_t wire_scalar(struct bytes message, uint32_t number, uint64_t otherwise);
 
-/* Returns where the next byte goes. */
+/* Writes a varint, and returns the position after it. */
 static inline uint8_t *wire_put_varint(uint8_t *at, uint64_t value)
 {
     for (; value > 0x7F; value >>= 7) {
@@ -149,8 +149,8 @@ static inline uint8_t *wire_put_varint(uint8_t *at, uint64_t value)
     return at + 1;
 }
 
-/* Writes what stands before the bytes of a length-delimited field: its tag and their number.
- * Returns where they go. At most WIRE_HEAD_MAX bytes. */
+/* Writes the tag and the length of a length-delimited field, in at most WIRE_HEAD_MAX bytes.
+ * Returns the position for the field's bytes. */
 enum { WIRE_HEAD_MAX = 10 };
 uint8_t *wire_put_head(uint8_t *at, uint32_t number, size_t size);
 

@@ -14,7 +14,7 @@ struct app_setting {
     char quiet[APP_SETTING_VALUE_SIZE]; /* "21:00-08:00" */
 };
 
-/* Returns what is wrong, as a static text, and sets *key to the name of the key. NULL: nothing. */
+/* Returns a static error text and sets *key to the wrong key's name, or returns NULL if valid. */
 const char *app_setting_fault(const struct app_setting *app, bool has_provider, const char **key);
 
 #endif

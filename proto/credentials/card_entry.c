@@ -6,7 +6,7 @@
 void card_entry_fill_event(
     Zhurnal__V1__Event *event, Zhurnal__V1__CardIssued *issued, uint64_t person)
 {
-    static const uint64_t id_max = (UINT64_C(1) << 53) - 1; /* The journal takes no larger one. */
+    static const uint64_t id_max = (UINT64_C(1) << 53) - 1; /* The journal's largest id. */
     zhurnal__v1__card_issued__init(issued);
     issued->person = person;
     issued->nonce = random_id() % id_max + 1;

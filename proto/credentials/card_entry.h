@@ -8,20 +8,20 @@
 
 #include <stdio.h>
 
-/* Its parts point to each other, so it must not be moved. */
+/* The fields point to each other, so the struct must not be moved. */
 struct card_entry {
     struct draft_builder builder; /* A front end of the school sends its request. */
     struct keys_card card;
     Zhurnal__V1__CardIssued issued;
 };
 
-/* The entry is in the head's own name. */
+/* Makes the entry that issues a card. The head is its actor. */
 void card_entry_make(struct card_entry *entry, const struct keys_owner *head);
 /* Makes the event a CardIssued with a new nonce. The event borrows issued. */
 void card_entry_fill_event(
     Zhurnal__V1__Event *event, Zhurnal__V1__CardIssued *issued, uint64_t person);
 
-/* In Russian, at most 80 columns wide, for one sheet of A4. */
+/* Prints the card in Russian, at most 80 columns wide, for one sheet of A4. */
 void card_entry_print(const struct keys *keys, const struct keys_card *card, FILE *out);
 
 #endif

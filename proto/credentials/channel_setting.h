@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-/* The district has decided to send nothing this way. A key that is missing may only be lost. */
+/* "off" means that the district chose not to use the channel. A missing key may be a mistake. */
 static inline bool channel_setting_is_off(const char *value)
 {
     return strcmp(value, "off") == 0;

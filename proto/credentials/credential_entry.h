@@ -17,7 +17,7 @@ struct new_credential {
     int64_t expires_ms; /* 0: never. */
 };
 
-/* Its parts point to each other, so it must not be moved. */
+/* The fields point to each other, so the struct must not be moved. */
 struct credential_entry {
     struct draft_builder builder;  /* A front end of the school sends its request. */
     char sealed[KEYS_SEALED_SIZE]; /* What GetCredential returns as the secret. */
@@ -27,11 +27,11 @@ struct credential_entry {
     uint8_t login[KEYS_LOGIN_SIZE];
 };
 
-/* keys: those of the school. False: out of memory. */
+/* Makes the entry with the keys of the school. Returns false if there is no memory. */
 bool credential_entry_make(
     struct credential_entry *entry, const struct keys *keys, const struct new_credential *new);
 
-/* Today by the time zone of this machine, for the events of accounts. No rule judges their day. */
+/* Returns today in this machine's time zone, for events of accounts. No rule checks their day. */
 uint32_t credential_entry_day(void);
 
 #endif

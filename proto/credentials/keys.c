@@ -109,7 +109,7 @@ void keys_derive(struct keys *keys, const uint8_t key[KEYS_KEY_SIZE])
 {
     enum { KIB = 1024, MAIL_KEY = 5 };
     int started = sodium_init();
-    assert(started >= 0); /* It fails only if a mutex cannot be locked. */
+    assert(started >= 0); /* sodium_init() fails only if a mutex cannot be locked. */
     *keys = (struct keys){0};
     (void)crypto_kdf_derive_from_key(keys->login_key, KEYS_KEY_SIZE, 1, "zhportal", key);
     (void)crypto_kdf_derive_from_key(keys->seal_key, KEYS_KEY_SIZE, 2, "zhportal", key);
@@ -284,7 +284,7 @@ void keys_browser_key(
     key[base64_encode(bytes_of(mac, sizeof mac), key)] = '\0';
 }
 
-/* Each use of the browser key has an input of another size, so none can stand for another. */
+/* Each use of the browser key has an input of a different size, so no result fits another use. */
 void keys_device_token(
     const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE])
 {
@@ -339,7 +339,7 @@ bool keys_is_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE],
 uint64_t keys_browser_of(
     const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark)
 {
-    static const uint64_t id_max = (UINT64_C(1) << 53) - 1; /* The journal takes no larger one. */
+    static const uint64_t id_max = (UINT64_C(1) << 53) - 1; /* The journal's largest id. */
     uint64_t known = mark != NULL && keys_is_mark(keys, login, mark) ? number_of_mark(mark) : 0;
     return known != 0 && known <= id_max ? known : random_id() % id_max + 1;
 }

@@ -25,7 +25,7 @@ enum {
     KEYS_BROWSER_KEY_SIZE = 45, /* 32 bytes in base64, with the NUL. */
     KEYS_CALENDAR_SIZE = 16,
     KEYS_CARD_CODES = 300,
-    /* One for each day of a month. Their numbers follow the others. */
+    /* One reserve code for each day of a month. They are numbered after the other codes. */
     KEYS_CARD_RESERVE_CODES = 31,
     KEYS_CARD_CODE_SIZE = 9, /* "48219930" */
     KEYS_MARK_SIZE = 60,     /* 16 digits, 32 bytes in base64, and the NUL. */
@@ -41,7 +41,7 @@ struct keys {
     uint8_t unsubscribe_key[KEYS_KEY_SIZE];
     uint8_t card_key[KEYS_KEY_SIZE];
     uint8_t push_key[KEYS_KEY_SIZE];   /* Browsers subscribe to its public half (RFC 8292). */
-    char nobodys_hash[KEYS_HASH_SIZE]; /* Of a password that nobody knows. */
+    char nobodys_hash[KEYS_HASH_SIZE]; /* The hash of a password that nobody knows. */
 };
 
 /* Writes a new key to a new file that only its owner can read. STATUS_EXISTS: the file is there. */
@@ -53,16 +53,16 @@ int keys_open(struct keys *keys, const char *path, struct error *err);
 int keys_write(const char *path, const uint8_t key[KEYS_KEY_SIZE], struct error *err);
 /* STATUS_INVALID: the file is missing, holds no key, or others may read it. */
 int keys_read(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err);
-/* The same for a caller that only warns of the mode. */
+/* Like keys_read(), but accepts any file mode: for a caller that only warns about the mode. */
 int keys_read_any_mode(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err);
-/* The key of one school, from the key of a portal that serves all schools. A school's own portal
- * gets this one alone: it tells nothing about the keys of the others. */
+/* Derives the key of one school from the key of a portal that serves all schools. A school's own
+ * portal gets only this key, which reveals nothing about the keys of other schools. */
 void keys_of_school(
     const uint8_t district[KEYS_KEY_SIZE], uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
-/* key: that of one school. */
+/* Derives all keys of struct keys from the key of one school. */
 void keys_derive(struct keys *keys, const uint8_t key[KEYS_KEY_SIZE]);
 
-/* Whose account a sealed hash belongs to: in another's it does not open. */
+/* The account to which an encrypted hash belongs. It cannot be decrypted for another account. */
 struct keys_owner {
     uint64_t school, person;
 };
@@ -74,28 +74,28 @@ bool keys_is_bound(const char *login);
 /* The login as people see it, without that byte. */
 const char *keys_login_name(const char *login);
 
-/* The same for «Иванова  Анна» and «иванова анна»: case, ё and repeated spaces do not count. In a
- * bound login they do, because a provider may give such names to different people. */
+/* Hashes a login. Case, ё and repeated spaces are ignored: «Иванова  Анна» is «иванова анна». In a
+ * bound login they matter, because a provider may give such names to different people. */
 void keys_login(
     const struct keys *keys, uint64_t school, const char *login, uint8_t out[KEYS_LOGIN_SIZE]);
 
-/* Twelve digits in three groups: they are read out, printed and typed in any keyboard layout. */
+/* Makes a code of twelve digits in three groups. Digits can be read out and typed in any layout. */
 void keys_make_code(char code[KEYS_CODE_SIZE]);
-/* Without the spaces and hyphens between the groups. */
+/* Removes the spaces and hyphens between the groups of a code. */
 void keys_clean_code(char *code);
 
-/* False: out of memory. */
+/* Hashes a password or code with argon2id. Returns false if there is no memory. */
 bool keys_hash(const char *secret, char hash[KEYS_HASH_SIZE]);
 bool keys_verify(const char *hash, const char *secret);
 
 void keys_seal(const struct keys *keys, const struct keys_owner *owner,
     const char hash[KEYS_HASH_SIZE], char sealed[KEYS_SEALED_SIZE]);
-/* False: it was sealed under another key, or for another account. */
+/* Returns false if the hash was encrypted with another key, or for another account. */
 bool keys_unseal(const struct keys *keys, const struct keys_owner *owner, const char *sealed,
     char hash[KEYS_HASH_SIZE]);
 
-/* The code that proves that a person reads what is sent to this address: always the same. channel
- * is a zhurnal.v1.NoticeChannel. */
+/* Derives the code by which a person proves that she reads this address. It is always the same.
+ * channel is a zhurnal.v1.NoticeChannel. */
 void keys_address_code(const struct keys *keys, const struct keys_owner *owner, unsigned channel,
     const char *address, char code[KEYS_ADDRESS_CODE_SIZE]);
 
@@ -112,7 +112,7 @@ struct keys_card {
     struct keys_owner owner;
     uint64_t nonce;
 };
-/* number counts from 1. */
+/* Derives the code with this number on the card. number counts from 1. */
 void keys_card_code(const struct keys *keys, const struct keys_card *card, unsigned number,
     char code[KEYS_CARD_CODE_SIZE]);
 /* Spaces and hyphens in what was typed do not count. */
@@ -122,12 +122,12 @@ bool keys_is_card_code(
 void keys_card_sign(
     const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE]);
 
-/* A key for what a person's browser keeps while it has no network: always the same for the same
- * person, and known only while he is signed in. */
+/* Derives the key for the data that a person's browser stores for use without a network. It is
+ * always the same for one person, and the browser knows it only while that person is signed in. */
 void keys_browser_key(
     const struct keys *keys, const struct keys_owner *owner, char key[KEYS_BROWSER_KEY_SIZE]);
 
-/* Signs the hash of what an own device keeps of its session. */
+/* Signs the hash of what a personal device stores about its session. */
 void keys_device_token(
     const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE]);
 
@@ -135,12 +135,12 @@ void keys_device_token(
 void keys_calendar(const struct keys *keys, const struct keys_owner *owner, uint64_t pupil,
     int64_t made_at_ms, uint8_t secret[KEYS_CALENDAR_SIZE]);
 
-/* What a browser keeps after somebody has signed in there by this login. It proves that later, to
- * each portal of the school. browser: a number that no other browser has. */
+/* Makes the token ("mark") that a browser stores after a sign-in with this login. It later proves
+ * that sign-in to each portal of the school. browser: a number that no other browser has. */
 void keys_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], uint64_t browser,
     char mark[KEYS_MARK_SIZE]);
 bool keys_is_mark(const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark);
-/* The number in a right mark, or else a new one. mark may be NULL. */
+/* Returns the browser's number from a valid mark, or else a new number. mark may be NULL. */
 uint64_t keys_browser_of(
     const struct keys *keys, const uint8_t login[KEYS_LOGIN_SIZE], const char *mark);
 

@@ -55,7 +55,7 @@ static struct bytes trim(const uint8_t *data, size_t size)
     return bytes_of(data, size);
 }
 
-/* Returns what is wrong with the line. NULL: nothing. */
+/* Parses one line. Returns what is wrong with it, or NULL if it is valid. */
 static const char *take_line(struct mail_setting *mail, struct bytes line)
 {
     if (line.size == 0 || line.data[0] == '#') {
@@ -89,7 +89,7 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
            "sms_refusal, sms_quiet, app_name, app_hint, app_quiet";
 }
 
-/* The port stands behind the last colon of the host, unless that is of a login or of IPv6. */
+/* The port follows the last colon of the host, unless that colon is part of a login or of IPv6. */
 static bool has_wrong_port(const char *url)
 {
     enum { DECIMAL = 10 };
@@ -128,7 +128,7 @@ uint64_t mail_setting_daily_limit(const struct mail_setting *mail)
     return limit >= MAIL_SETTING_LIMIT_MIN && limit <= MAIL_SETTING_LIMIT_MAX ? limit : 0;
 }
 
-/* Returns what is wrong. NULL: nothing. A portal also asks libcurl whether it takes the URLs. */
+/* Returns what is wrong, or NULL if valid. A portal also asks libcurl whether it takes the URLs. */
 static const char *fault_of(const struct mail_setting *mail)
 {
     char ascii[MAIL_ADDRESS_SIZE];
@@ -176,7 +176,7 @@ static const char *fault_of(const struct mail_setting *mail)
 
 int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct error *err)
 {
-    static const char MARK[] = "\xef\xbb\xbf"; /* Editors of Windows begin a file with it. */
+    static const char MARK[] = "\xef\xbb\xbf"; /* Windows editors may begin a file with it. */
     *mail = (struct mail_setting){0};
     if (!guard_is_text(text)) {
         return error_set(err, STATUS_INVALID, "this is not UTF-8 text: save it as such");
@@ -196,7 +196,7 @@ int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct erro
     return fault == NULL ? STATUS_OK : error_set(err, STATUS_INVALID, "%s", fault);
 }
 
-/* ---- the seal ---- */
+/* ---- encryption ---- */
 
 /* Each setting has a key of its own, so that none can pass for another. */
 enum subkey { OF_MAIL = 1, OF_ADMIN = 2 };
@@ -205,11 +205,11 @@ static void derive(
     const uint8_t district[KEYS_KEY_SIZE], enum subkey subkey, uint8_t key[KEYS_KEY_SIZE])
 {
     int started = sodium_init();
-    assert(started >= 0); /* It fails only if a mutex cannot be locked. */
+    assert(started >= 0); /* sodium_init() fails only if a mutex cannot be locked. */
     (void)crypto_kdf_derive_from_key(key, KEYS_KEY_SIZE, subkey, "zhsettin", district);
 }
 
-/* It wipes the text. */
+/* Encrypts the text into `sealed`, and wipes the text. */
 static void seal(char *text, size_t size, const uint8_t district[KEYS_KEY_SIZE], enum subkey subkey,
     uint8_t *sealed)
 {
@@ -293,7 +293,7 @@ int mail_setting_parse_admin(
     return STATUS_OK;
 }
 
-/* A zero byte stands between the addresses, so that a portal of 0.4.0 reads only the first. */
+/* A zero byte separates the addresses, so that a portal of 0.4.0 reads only the first. */
 int mail_setting_seal_admin(const char *list, const uint8_t district[KEYS_KEY_SIZE],
     uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE], struct error *err)
 {

@@ -1,6 +1,6 @@
-/* The setting `mail`: where notices and codes go. It is one value, so that a password never meets
- * another server than its own. It is sealed under a key that is derived from the district's
- * portal.key, so nodes, auditors and the portal of one school cannot open it.
+/* The setting `mail`: where notifications and codes are sent. It is one value, so that a password
+ * is never sent to the wrong server. It is encrypted with a key derived from the district's
+ * portal.key, so nodes, auditors and the portal of one school cannot read it.
  *
  * No error quotes the text. Wipe a struct and a text after use. Threads: any. */
 #ifndef PROTO_CREDENTIALS_MAIL_SETTING_H
@@ -15,7 +15,7 @@ enum {
     MAIL_SETTING_VALUE_SIZE = 256,
     MAIL_SETTING_LIMIT_MIN = 10,
     MAIL_SETTING_LIMIT_MAX = 10000000,
-    MAIL_SETTING_TEXT_SIZE = 1280, /* Each text is padded to this, so the size tells nothing. */
+    MAIL_SETTING_TEXT_SIZE = 1280, /* Each text is padded to this size, to hide its length. */
     MAIL_SETTING_SEALED_SIZE = 24 + MAIL_SETTING_TEXT_SIZE + 16,
     MAIL_SETTING_ADMIN_SEALED_SIZE = 24 + MAIL_SETTING_VALUE_SIZE + 16,
 };
@@ -31,11 +31,11 @@ struct mail_setting {
     struct app_setting of_app;
 };
 
-/* 0: there is none, or it is no number within the bounds. */
+/* Returns the daily limit, or 0 if it is not set or is no number within the bounds. */
 uint64_t mail_setting_daily_limit(const struct mail_setting *mail);
 
-/* Reads lines "name = value". Unlike in a configuration file, only a whole line can be a remark,
- * because a password may have any sign. Returns STATUS_INVALID with a sentence. */
+/* Reads lines "name = value". Unlike in a configuration file, only a whole line can be a comment,
+ * because a password may have any character. Returns STATUS_INVALID with a message. */
 int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct error *err);
 
 /* district: the key of a portal for all schools. Returns STATUS_INVALID if the values are too long
@@ -51,7 +51,7 @@ int mail_setting_open(struct mail_setting *mail, const uint8_t district[KEYS_KEY
  * sentence. */
 int mail_setting_parse_admin(
     char addresses[MAIL_SETTING_VALUE_SIZE], const char *list, struct error *err);
-/* Errors are as above. */
+/* These two fail as mail_setting_seal() and mail_setting_open() do. */
 int mail_setting_seal_admin(const char *list, const uint8_t district[KEYS_KEY_SIZE],
     uint8_t sealed[MAIL_SETTING_ADMIN_SEALED_SIZE], struct error *err);
 int mail_setting_open_admin(char addresses[MAIL_SETTING_VALUE_SIZE],

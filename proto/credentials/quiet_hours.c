@@ -6,7 +6,7 @@
 
 #define DIGITS "0123456789"
 
-/* "08:00", as milliseconds since midnight. Negative: it is no time. */
+/* Parses "08:00" into milliseconds since midnight. Negative: the text is not a time. */
 static int64_t read_time(const char *text)
 {
     enum { DECIMAL = 10, HOURS = 24, MINUTES = 60 };

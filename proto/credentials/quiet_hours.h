@@ -9,7 +9,7 @@
     "two different times below 24:00, with leading zeros and no spaces: 21:00-08:00"
 
 bool quiet_hours_are_valid(const char *hours);
-/* Whether this time of the school's clocks lies in the hours. An empty text has none. */
+/* Whether this local time of the school is within the quiet hours. An empty text sets none. */
 bool quiet_hours_include(const char *hours, int64_t school_time_ms);
 
 #endif

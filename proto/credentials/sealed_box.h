@@ -14,7 +14,7 @@ struct sealed_box_keys {
 
 void sealed_box_make_keys(struct sealed_box_keys *keys);
 
-/* Both append to out. False: there is no memory, or the key does not fit. */
+/* Both append to out. They return false if there is no memory, or the key is wrong. */
 bool sealed_box_seal(
     const uint8_t public_key[SEALED_BOX_KEY_SIZE], struct bytes clear, struct buffer *out);
 bool sealed_box_open(const struct sealed_box_keys *keys, struct bytes sealed, struct buffer *out);

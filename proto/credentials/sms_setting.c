@@ -32,7 +32,7 @@ static void put(struct writing *w, const char *text, size_t size)
     w->lacks_memory |= w->out != NULL && buffer_append(w->out, text, size) != STATUS_OK;
 }
 
-/* RFC 3986, section 2.3, and RFC 8259, section 7. */
+/* Writes a value, escaped by RFC 3986, section 2.3, or for JSON by RFC 8259, section 7. */
 static void put_value(struct writing *w, const char *value)
 {
     char escape[sizeof "\\u0000"];
@@ -51,7 +51,7 @@ static void put_value(struct writing *w, const char *value)
     }
 }
 
-/* The size of a name in braces that begins here. 0: none does. */
+/* Returns the size of the placeholder, such as {text}, that begins at `at`, or 0 if none does. */
 static size_t measure_field(const char *at)
 {
     const size_t letters = *at == '{' ? strspn(at + 1, SMALL_LETTERS "_") : 0;
@@ -68,8 +68,7 @@ static size_t find_word(const char *text, size_t size, const char *const *words,
     return i;
 }
 
-/* The size of the escape of JSON that begins here. 0: it is broken. A value must not complete it.
- */
+/* Returns the size of the JSON escape here, or 0 if it is broken: a value must not complete it. */
 static size_t measure_escape(const char *at)
 {
     enum { HEX_DIGITS = 4 };
@@ -79,7 +78,7 @@ static size_t measure_escape(const char *at)
     return is_one_of(at[1], "\"\\/bfnrt") ? 2 : 0;
 }
 
-/* Writes the sign at `at`, or its escape, and returns the size. 0: it may not stand there. */
+/* Writes the template's character or escape at `at`. Returns its size, or 0 if it is invalid. */
 static size_t put_own(struct writing *w, const char *at, bool *is_in_string)
 {
     size_t size = 1;

@@ -29,11 +29,11 @@ struct sms_values {
     const char *text, *id;
 };
 
-/* Returns what is wrong, as a static text, and sets *key to the name of the key. NULL: nothing. */
+/* Returns a static error text and sets *key to the wrong key's name, or returns NULL if valid. */
 const char *sms_setting_fault(const struct sms_setting *sms, bool has_provider, const char **key);
 
-/* Appends the query or the body, and a NUL. No value can end the field in which it stands. Returns
- * SMS_FORMATS if the template has a fault, or memory is missing. */
+/* Appends the query or the body, and a NUL. Values are escaped, so none can end its field. Returns
+ * SMS_FORMATS if the template is invalid, or there is no memory. */
 enum sms_format sms_setting_write_request(
     const struct sms_setting *sms, const struct sms_values *values, struct buffer *out);
 

@@ -10,7 +10,7 @@
  *     <the three lines of the checkpoint that the witness was shown>
  *
  * It is the text of a signed note, and is signed like a cosignature. Its second line is no number,
- * so nobody can take it for a checkpoint. A witness signs it anew at each look. An alarm is in
+ * so nobody can take it for a checkpoint. A witness signs it anew at each check. An alarm is in
  * force unless the same witness has made a cosignature with a later time.
  *
  * Times are seconds since 1970. Pure; any thread. */
@@ -34,7 +34,7 @@ struct witness_alarm {
 
 /* Returns out. */
 char *alarm_text(const struct witness_alarm *alarm, char out[ALARM_TEXT_SIZE]);
-/* The reverse. It takes only what alarm_text() writes. */
+/* The reverse of alarm_text(). It accepts only what that function writes. */
 bool alarm_parse_text(struct bytes text, struct witness_alarm *alarm);
 
 /* Writes the signed note to `note`, which must be empty. STATUS_OK or STATUS_NO_MEMORY. */

@@ -26,9 +26,9 @@ struct checkpoint {
 /* "zhurnal/<cluster>", the name of the keys that sign a cluster's checkpoints. Returns out. */
 char *checkpoint_key_name(const uint8_t cluster[UUID_SIZE], char out[CHECKPOINT_KEY_NAME_SIZE]);
 
-/* The three lines. Returns out. */
+/* Writes the three lines of the checkpoint. Returns out. */
 char *checkpoint_text(const struct checkpoint *checkpoint, char out[CHECKPOINT_TEXT_SIZE]);
-/* The reverse. It takes only what checkpoint_text() writes. */
+/* The reverse of checkpoint_text(). It accepts only what that function writes. */
 bool checkpoint_parse_text(struct bytes text, struct checkpoint *checkpoint);
 
 /* Writes the signed note to `note`, which must be empty. STATUS_OK or STATUS_NO_MEMORY. */
@@ -42,7 +42,7 @@ int checkpoint_parse(struct bytes note, struct checkpoint *checkpoint, struct er
  * caller checks that the cluster and the school are the ones that it asked for. */
 int checkpoint_open(struct bytes note, const struct note_keys *log_keys,
     struct checkpoint *checkpoint, struct error *err);
-/* The same for the cosignature of one witness. *time gets its time, in seconds since 1970. */
+/* Like checkpoint_open(), for a witness's cosignature. *time gets its time, in Unix seconds. */
 int checkpoint_open_cosigned(struct bytes note, const struct note_key *witness,
     struct checkpoint *checkpoint, int64_t *time, struct error *err);
 

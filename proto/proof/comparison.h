@@ -1,4 +1,4 @@
-/* How a witness compares the history of a school that it holds with the one that it is shown.
+/* How a witness compares its stored ("held") history of a school with the one that a node shows.
  * Pure; any thread. */
 #ifndef PROTO_PROOF_COMPARISON_H
 #define PROTO_PROOF_COMPARISON_H
@@ -19,7 +19,7 @@ struct proof_history {
     size_t recovery_count;
 };
 
-/* From the mildest to the gravest. */
+/* The results of a comparison, from the least to the most serious. */
 enum witness_word {
     WITNESS_SAME,    /* Every entry that is held is shown. */
     WITNESS_BEHIND,  /* The last ones are not shown, and no recovery explains that. */
@@ -36,8 +36,8 @@ struct proof_comparison {
     uint64_t limit;     /* See comparison_limit(). */
 };
 
-/* So many entries must be the same in both histories: the least `kept` of the recoveries that only
- * one of them has, or COMPARISON_NO_LIMIT. It reads no leaves. */
+/* Returns how many entries must be equal in both histories: the least `kept` of the recoveries that
+ * only one of them has, or COMPARISON_NO_LIMIT. It reads no leaves. */
 uint64_t comparison_limit(const struct proof_history *held, const struct proof_history *shown);
 
 struct proof_comparison comparison_of(

@@ -19,7 +19,7 @@ const uint8_t *erased_first_hash(struct bytes payload)
                                                                    : NULL;
 }
 
-/* False: an erased record has none. */
+/* Finds the hash of the original payload. Returns false if an erased record lacks it. */
 static bool find_first_hash(struct bytes payload, bool is_erased, uint8_t hash[SHA256_SIZE])
 {
     if (!is_erased) {
@@ -64,7 +64,7 @@ static int count_covered(const struct erased_plan *plan, size_t *count)
         }
         *count += form == TREE_PART_CLEAR;
     }
-    /* Field 12 would become a piece of what does not parse, and the tree hashes that. */
+    /* An appended field 12 would become part of the malformed rest, which the tree hashes. */
     return reader.malformed && *count > 0 ? STATUS_MALFORMED : STATUS_OK;
 }
 

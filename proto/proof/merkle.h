@@ -24,7 +24,7 @@ void merkle_parent(
 
 /* ---- a tree that is read once, from its first leaf ---- */
 
-/* It needs no memory but its own. A zeroed struct is the empty tree. */
+/* Computes a root leaf by leaf, without allocating. A zeroed struct is the empty tree. */
 struct merkle_stream {
     uint64_t size;
     uint8_t peaks[MERKLE_LEVELS][SHA256_SIZE]; /* By level, for each bit that is set in size. */
@@ -59,7 +59,7 @@ int merkle_prove_consistency(
 
 /* ---- checking proofs, which may come from anybody ---- */
 
-/* Appends a hash. False: it has not 32 bytes, or no proof is so long. */
+/* Appends a hash. Returns false if it does not have 32 bytes, or the proof would be too long. */
 bool merkle_proof_add(struct merkle_proof *proof, struct bytes hash);
 
 bool merkle_is_included(const uint8_t leaf[SHA256_SIZE], uint64_t position, uint64_t size,

@@ -7,16 +7,16 @@
 #include "base/base64.h"
 
 bool proof_take_word(struct bytes *rest, const char *word);
-/* All before the first `end`, and that character too. */
+/* Sets *piece to the bytes before the first `end`, and removes them and that character. */
 bool proof_take_until(struct bytes *rest, char end, struct bytes *piece);
 /* A decimal number without leading zeros, and the character `end` after it. */
 bool proof_take_number(struct bytes *rest, char end, uint64_t *value);
 
 /* Standard base64 with padding. out must hold BASE64_SIZE(size) + 1 characters. Returns out. */
 char *proof_base64(const void *data, size_t size, char *out);
-/* The reverse. False unless the text is exactly what proof_base64() writes for `size` bytes. */
+/* Decodes base64. False unless the text is exactly what proof_base64() writes for `size` bytes. */
 bool proof_unbase64(struct bytes text, uint8_t *out, size_t size);
-/* The same for lower-case hexadecimal digits. */
+/* Like proof_unbase64(), for lower-case hexadecimal digits. */
 bool proof_unhex(struct bytes text, uint8_t *out, size_t size);
 
 #endif

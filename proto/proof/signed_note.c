@@ -247,7 +247,7 @@ struct signature_line {
 
 static bool take_line(struct bytes *rest, struct signature_line *line)
 {
-    enum { HEAD = 8 }; /* So many characters of base64 hold the id. */
+    enum { HEAD = 8 }; /* The first 8 characters of base64 contain the id. */
     uint8_t head[HEAD];
     size_t size = 0;
     line->whole = *rest;

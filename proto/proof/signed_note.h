@@ -76,7 +76,7 @@ int signed_note_parse(struct bytes whole, struct signed_note *note, struct error
  * a line names it, and the signature is wrong. *time gets the time of a witness's signature, in
  * seconds since 1970, and 0 for a log's; time may be NULL. */
 int signed_note_verify(const struct signed_note *note, const struct note_key *key, int64_t *time);
-/* The same for several keys, with a sentence: one has signed, and no signature of them is wrong. */
+/* Verifies with several keys: one must have signed, and none of their signatures may be wrong. */
 int signed_note_verify_any(
     const struct signed_note *note, const struct note_keys *keys, struct error *err);
 

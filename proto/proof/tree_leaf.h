@@ -26,8 +26,7 @@ struct tree_entry {
     const uint8_t *verdict_hash; /* 32 bytes. */
 };
 
-/* True if the payload is bare as it stands. Its tree leaf is then the leaf of the running digest.
- */
+/* True if the payload is already bare. Its tree leaf then equals the leaf of the running digest. */
 bool tree_leaf_is_bare(struct bytes payload);
 
 enum tree_part {
@@ -55,7 +54,7 @@ struct tree_head {
     struct sha256 sha;
     size_t size;
 };
-/* As tree_leaf_of(), for a caller that has hashed these bytes already. It uses the head up. */
+/* As tree_leaf_of(), for a caller that has hashed the first bytes. head cannot be used again. */
 void tree_leaf_after(
     struct tree_head *head, const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE]);
 

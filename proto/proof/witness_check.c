@@ -101,10 +101,10 @@ static int fetch(const struct witness_check *check, struct witness_school *kept,
     return status;
 }
 
-/* ---- judging ---- */
+/* ---- comparing ---- */
 
-/* Finds out whether an open case has reported this history already. The witness goes on watching
- * that history, so that an alarm gives no cover for a second change. */
+/* Finds out whether an open alarm has reported this history already. The witness goes on watching
+ * that history, so that an alarm cannot hide a second change. */
 static int is_reported(const struct witness_check *check, const struct witness_school *kept,
     const struct witness_copy *shown, enum witness_word word, bool *reported, struct error *err)
 {
@@ -120,7 +120,7 @@ static int is_reported(const struct witness_check *check, const struct witness_s
         if (status == STATUS_OK) {
             struct proof_history then = witness_copy_history(&earlier);
             uint64_t differs = comparison_of(&then, &now).entry;
-            /* A node that lags shows nothing new. But nobody accepts a cut that he has not seen. */
+            /* A lagging node is no news. But a person may only accept a cut that was reported. */
             *reported = differs == 0 || (differs > shown->checkpoint.size && !check->accept);
             if (differs == 0 && now.leaves.size > then.leaves.size) {
                 status =

@@ -1,7 +1,7 @@
-/* One look of a witness at one school: it fetches what is new, compares it with what it holds, and
- * stores it or raises an alarm. `zhurnalctl witness` and the portal both run this code.
+/* One witness check of one school: it fetches the new leaves, compares them with the stored
+ * history, and stores them or raises an alarm. `zhurnalctl witness` and the portal both run it.
  *
- * While an alarm is in force, the witness holds on to its old history and cosigns nothing.
+ * While an alarm is in force, the witness keeps its old history and cosigns nothing.
  *
  * The call waits for the disk and for `ask`. Any thread, but one at a time for a school. */
 #ifndef PROTO_PROOF_WITNESS_CHECK_H
@@ -9,9 +9,9 @@
 
 #include "proto/proof/witness_dir.h"
 
-enum { WITNESS_BEHIND_SECONDS = 3600 }; /* After so long, "behind" is an alarm. */
+enum { WITNESS_BEHIND_SECONDS = 3600 }; /* After this time, "behind" raises an alarm. */
 
-/* What GetProof has answered. It is borrowed until the next question. */
+/* The answer of GetProof. It is borrowed until the next call of `ask`. */
 struct witness_answer {
     struct bytes checkpoint;
     struct proof_history
@@ -24,8 +24,8 @@ struct witness_check {
     const struct note_keys *log_keys;
     const struct note_signer *signer; /* NULL: this witness cosigns nothing. */
     int64_t now;                      /* Seconds since 1970. */
-    /* A person ends the alarms that earlier looks have raised, and the witness holds what it is
-     * shown. If this look finds something new, it raises an alarm for that and ends none. */
+    /* A person ends the alarms of earlier checks, and the witness stores the history that it is
+     * shown. If this check finds a new difference, it raises an alarm for that and ends none. */
     bool accept;
     /* Calls GetProof for the school. leaves_from counts from 1, and may be past the last leaf. */
     int (*ask)(
@@ -34,12 +34,12 @@ struct witness_check {
 };
 
 struct witness_finding {
-    struct proof_comparison comparison; /* Of what was held before the look with what was shown. */
+    struct proof_comparison comparison; /* Of the history stored before with the one shown. */
     struct checkpoint shown;
-    uint64_t added;       /* So many entries are held now that were not before. */
+    uint64_t added;       /* The number of entries that this check has newly stored. */
     int64_t behind_since; /* For WITNESS_BEHIND. */
-    bool raised;          /* This look has opened a case. */
-    bool accepted;        /* This look has ended the open cases. */
+    bool raised;          /* This check has raised an alarm. */
+    bool accepted;        /* This check has ended the open alarms. */
 };
 
 /* `kept` comes from witness_school_read_end(), and is up to date afterwards: ask

@@ -93,7 +93,7 @@ static int read_recoveries(const char *folder, struct buffer *recoveries, struct
     return status == STATUS_NOT_FOUND ? damaged(folder, "recoveries", err) : status;
 }
 
-/* Reads those after the copy's blocks. */
+/* Reads the leaves that follow the copy's blocks. */
 static int read_leaves(const char *folder, struct witness_copy *copy, struct error *err)
 {
     /* After a crash, the file may have more leaves than the checkpoint. */
@@ -264,7 +264,7 @@ int witness_school_not_behind(const struct witness_school *kept, struct error *e
     return witness_file_remove(kept->path, "behind", err);
 }
 
-/* ---- cases ---- */
+/* ---- alarms, in the folder `cases` ---- */
 
 static int case_folder(const struct witness_school *kept, unsigned number, const char *below,
     char out[WITNESS_PATH_SIZE], struct error *err)
@@ -286,7 +286,7 @@ static int add_case(struct witness_school *kept, const struct witness_case *one,
     return STATUS_OK;
 }
 
-/* STATUS_NOT_FOUND: there is no further case. */
+/* Reads the next alarm. STATUS_NOT_FOUND: there is no further one. */
 static int read_next_case(struct witness_school *kept, struct error *err)
 {
     struct witness_case one = {.number = (unsigned)kept->case_count + 1};
@@ -433,7 +433,7 @@ static int read_school(
     whole = whole || witness_school_alarm(kept) != NULL;
     status = read_copy(kept->path, &kept->held, whole ? NULL : &kept->turn, err);
     if (status == STATUS_NOT_FOUND && witness_school_alarm(kept) != NULL) {
-        /* A crash came while the leaves were replaced. The newest case has the old ones. */
+        /* A crash came while the leaves were replaced. The newest alarm has the old ones. */
         status = read_case_copy(kept, (unsigned)kept->case_count, "/held", &kept->held, err);
     } else if (status == STATUS_NOT_FOUND) {
         bool had_one = witness_file_exists(kept->path, "checkpoints");

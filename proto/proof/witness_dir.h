@@ -27,7 +27,7 @@
 #include "proto/proof/witness_files.h"
 
 enum {
-    /* Of one school. They bound the memory and the disk that a node can claim. */
+    /* Limits for one school. They bound the memory and disk that a node can make a witness use. */
     WITNESS_ENTRIES_MAX = 1 << 24,
     WITNESS_RECOVERIES_MAX = 4096,
     WITNESS_BLOCK = 4096, /* Leaves. */
@@ -37,16 +37,16 @@ enum {
 struct witness_copy {
     struct buffer note; /* The signed checkpoint. Empty: there is none. */
     struct checkpoint checkpoint;
-    /* The roots of the first blocks, which stand in the place of their leaves. Empty, except after
+    /* The roots of the first blocks, which replace their leaves. Empty, except after
      * witness_school_read_end(). */
     struct buffer blocks;
     struct buffer leaves;     /* Those after the blocks. Together they give checkpoint.root. */
     struct buffer recoveries; /* An array of struct proof_recovery. */
 };
 
-/* Borrowed until the copy changes. It lacks the leaves of the blocks. */
+/* Returns the history without the leaves of the blocks. It is valid until the copy changes. */
 struct proof_history witness_copy_history(const struct witness_copy *copy);
-/* How many leaves the blocks stand for. */
+/* Returns the number of leaves that the roots in `blocks` replace. */
 uint64_t witness_copy_skipped(const struct witness_copy *copy);
 /* True if blocks and leaves give the checkpoint's root. */
 bool witness_copy_fits(const struct witness_copy *copy);
@@ -55,7 +55,7 @@ void witness_copy_free(struct witness_copy *copy);
 struct witness_case {
     unsigned number;
     struct witness_alarm alarm;
-    int64_t accepted; /* 0: the case is open. */
+    int64_t accepted; /* When a person ended the alarm. 0: it is open. */
 };
 
 struct witness_school {
@@ -75,8 +75,8 @@ int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, stru
  * witness_school_free() whatever it returns. */
 int witness_school_read(
     struct witness_school *kept, const char *dir, uint64_t school, struct error *err);
-/* The same for a look, with work that does not grow with the history. It reads the newest leaves,
- * and checks one block of the older ones, each time the next. During an alarm it reads all. */
+/* As witness_school_read(), but the work does not grow with the history. It reads the newest
+ * leaves, and checks one older block, each time the next. During an alarm it reads all leaves. */
 int witness_school_read_end(
     struct witness_school *kept, const char *dir, uint64_t school, struct error *err);
 /* Reads the leaves that witness_school_read_end() has left out. After a failure `kept` is as
@@ -84,29 +84,29 @@ int witness_school_read_end(
 int witness_school_read_rest(struct witness_school *kept, struct error *err);
 void witness_school_free(struct witness_school *kept);
 
-/* The alarm that is in force: of the open cases, the oldest with the gravest word. NULL: none. */
+/* Returns the alarm in force: the oldest of the most serious open alarms. NULL: none is open. */
 const struct witness_case *witness_school_alarm(const struct witness_school *kept);
 
 /* ---- for witness_check.c ---- */
 
-/* Makes `copy` the one that is held, and leaves `copy` empty. With a signer, it cosigns the
- * checkpoint after the leaves are on the disk. It replaces held leaves only while a case is open.
- */
+/* Stores `copy` as the held history, and leaves `copy` empty. With a signer, it cosigns the
+ * checkpoint after the leaves are on the disk. It replaces held leaves only while an alarm is
+ * open. */
 int witness_school_hold(struct witness_school *kept, struct witness_copy *copy,
     const struct note_signer *signer, int64_t now, struct error *err);
-/* Notes that the school is behind at `now`. *since gets the time since which it is. */
+/* Notes that the school is behind at `now`. *since gets the time since which it has been behind. */
 int witness_school_behind(
     const struct witness_school *kept, int64_t now, int64_t *since, struct error *err);
 int witness_school_not_behind(const struct witness_school *kept, struct error *err);
 int witness_school_open_case(struct witness_school *kept, const struct witness_alarm *alarm,
     const struct witness_copy *shown, struct error *err);
-/* What the witness was shown in a case. Call witness_copy_free() whatever it returns. */
+/* Reads the history that was shown in alarm `number`. Always call witness_copy_free() after it. */
 int witness_school_read_shown(const struct witness_school *kept, unsigned number,
     struct witness_copy *shown, struct error *err);
-/* Replaces that by a longer history. `stored` is the size of the shorter one's leaves, in bytes. */
+/* Replaces that shown history by a longer one. `stored` is the size of the old leaves, in bytes. */
 int witness_school_extend_shown(const struct witness_school *kept, unsigned number,
     const struct witness_copy *shown, size_t stored, struct error *err);
-/* Ends all open cases. */
+/* Ends all open alarms. */
 int witness_school_accept(struct witness_school *kept, int64_t now, struct error *err);
 
 #endif

@@ -60,7 +60,7 @@ int witness_file_replace(
     char path[WITNESS_PATH_SIZE];
     char draft[WITNESS_PATH_SIZE];
     int status = witness_file_path(path, folder, name, err);
-    /* A hidden name, so that nobody takes what a crash has left for a checkpoint. */
+    /* The temporary name is hidden, so that nobody mistakes a crash's leftover for a checkpoint. */
     status = status != STATUS_OK ? status : witness_file_path(draft, folder, ".new", err);
     status = status != STATUS_OK ? status : directory_make_by_umask(folder, err);
     return status != STATUS_OK ? status

@@ -12,13 +12,13 @@ enum { WITNESS_PATH_SIZE = 4096 };
 int witness_file_path(
     char out[WITNESS_PATH_SIZE], const char *folder, const char *name, struct error *err);
 bool witness_file_exists(const char *folder, const char *name);
-/* 0 also if there is no such file. */
+/* Returns the size of the file, or 0 if there is no such file. */
 size_t witness_file_size(const char *folder, const char *name);
 
 /* Appends the first `most` bytes of the file to `out`. STATUS_NOT_FOUND: there is no such file. */
 int witness_file_read(
     const char *folder, const char *name, size_t most, struct buffer *out, struct error *err);
-/* The same, from this offset on. */
+/* Like witness_file_read(), from this offset on. */
 int witness_file_read_at(const char *folder, const char *name, size_t offset, size_t most,
     struct buffer *out, struct error *err);
 

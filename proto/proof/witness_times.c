@@ -11,10 +11,10 @@
 enum {
     LINE_SIZE = 72, /* Three numbers. */
     FILE_MAX = 256 << 20,
-    END_SIZE = 4096, /* Most looks need only so many bytes at the end of a file. */
+    END_SIZE = 4096, /* Most witness checks need only this many bytes at the end of a file. */
 };
 
-/* Where the end of the file begins. It is mostly in the middle of a line. */
+/* Returns the offset of the file's last END_SIZE bytes. It is usually in the middle of a line. */
 static size_t end_of(const struct witness_school *kept, const char *name)
 {
     size_t all = witness_file_size(kept->path, name);
@@ -35,7 +35,7 @@ static bool find_seen(
         is_cut = rest.data[0] != '\n';
     }
     *first = 0;
-    /* A smaller size follows an accepted alarm. The entry with this number is another one then. */
+    /* After an accepted alarm the size may fall. This entry number then means another entry. */
     while (proof_take_number(&rest, ' ', &time) && proof_take_number(&rest, '\n', &size)) {
         if (size < entry || *first == 0) {
             *first = size < entry ? 0 : time;

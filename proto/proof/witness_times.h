@@ -5,7 +5,7 @@
 
 #include "proto/proof/witness_dir.h"
 
-/* At this time the school was seen with so many entries. */
+/* At this time the school was seen with `size` entries. */
 struct witness_time {
     int64_t time;
     uint64_t size;

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-/* Writes it in quotes. What would be a formula gets an apostrophe before it. */
+/* Writes the text in quotes. A text that would be read as a formula gets an apostrophe first. */
 void csv_text_write(const char *text, FILE *out);
 
 #endif

@@ -125,7 +125,7 @@ bool fold_begins(const char *name, const char *typed)
 {
     char whole[FOLD_SIZE];
     char part[FOLD_SIZE];
-    /* The loose folding finds all that the other does, but a lone Ӏ leaves nothing of it. */
+    /* Loose folding matches all that strict folding does, but it turns a lone Ӏ into no text. */
     bool is_loose = fold(typed, true, part)[0] != '\0';
     if (!is_loose) {
         (void)fold(typed, false, part);

@@ -23,7 +23,7 @@ static inline bool promotion_has_exams(uint32_t grade, uint32_t top_grade)
     return grade == PROMOTION_BASIC || promotion_ends_school(grade, top_grade);
 }
 
-/* Nobody enters the next stage with a debt. */
+/* A pupil who has failed a subject cannot be promoted conditionally into the next stage. */
 static inline bool promotion_may_be_conditional(uint32_t grade, uint32_t top_grade)
 {
     return grade != PROMOTION_PRIMARY && !promotion_has_exams(grade, top_grade);

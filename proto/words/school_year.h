@@ -4,7 +4,7 @@
 
 #include "base/civil_day.h"
 
-/* With its first and its last day. Verdicts depend on this number, so it never changes. */
+/* Including the first and the last day. Verdicts depend on this number, so it never changes. */
 enum { SCHOOL_YEAR_DAYS_MAX = 500 };
 
 /* A day that does not exist has no distance from another one, so it never fits. */

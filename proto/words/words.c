@@ -63,7 +63,7 @@ const char *words_hidden_name(bool is_erased, uint64_t number, char out[WORDS_SI
     return out;
 }
 
-/* ---- on paper ---- */
+/* ---- for printouts ---- */
 
 const char *words_day(uint32_t day, char out[WORDS_SIZE])
 {

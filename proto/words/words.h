@@ -1,4 +1,4 @@
-/* The words of words.def, and days, marks, periods and names as they stand on paper. Texts go to
+/* The words of words.def, and days, marks, periods and names as printouts show them. Texts go to
  * buffers of the caller. Pure; any thread. */
 #ifndef PROTO_WORDS_WORDS_H
 #define PROTO_WORDS_WORDS_H
@@ -58,7 +58,7 @@ const char *words_hidden_text(bool is_erased);
  * takes all of it for the surname, and keeps it whole. */
 const char *words_hidden_name(bool is_erased, uint64_t number, char out[WORDS_SIZE]);
 
-/* ---- on paper ---- */
+/* ---- for printouts ---- */
 
 /* "17.12" and "17.12.2026". */
 const char *words_day(uint32_t day, char out[WORDS_SIZE]);
@@ -77,7 +77,7 @@ const char *words_initials(const char *name, char out[WORDS_NAME_SIZE]);
 const char *words_first(const char *name, unsigned count, char out[WORDS_NAME_SIZE]);
 /* "каб. " before a number, or else "". */
 const char *words_before_room(const char *room);
-/* Where the buffer was too small: without the beginning of a character at its end. */
+/* Removes an incomplete UTF-8 character from the end of a text that was cut to fit the buffer. */
 const char *words_cut(char out[WORDS_NAME_SIZE]);
 
 /* The end of a text that an answer has shortened. A portal records no text that has it. */
