@@ -24,7 +24,7 @@ enum {
 };
 
 static const char NAME[] = "zhurnal backup 1";
-/* A release that knows no increments stops at this name. It would skip a field of the head. */
+/* A release without increments refuses this name. It would ignore a new field in the head. */
 static const char INCREMENT_NAME[] = "zhurnal follow 1";
 enum { NAME_SIZE = sizeof NAME - 1 };
 static_assert(sizeof INCREMENT_NAME == sizeof NAME, "format");
@@ -39,7 +39,7 @@ static bool is_name(const uint8_t name[NAME_SIZE])
     return memcmp(name, NAME, NAME_SIZE) == 0 || memcmp(name, INCREMENT_NAME, NAME_SIZE) == 0;
 }
 
-/* What an encrypted block is bound to. */
+/* Returns the associated data with which an encrypted block is authenticated. */
 static struct bytes bind(const uint8_t hash[SHA256_SIZE], const uint8_t *block, uint8_t *out)
 {
     memcpy(out, hash, SHA256_SIZE);
@@ -49,7 +49,7 @@ static struct bytes bind(const uint8_t hash[SHA256_SIZE], const uint8_t *block, 
 
 /* ---- writing ---- */
 
-/* NULL: an increment can follow. */
+/* Returns the reason why no increment can follow `last`, or NULL if one can. */
 static const char *why_not_follow(
     const struct backup_head *head, const struct backup_head *last, const struct log *log)
 {
@@ -202,7 +202,7 @@ static uint8_t *put_records(
     return out;
 }
 
-/* A block of these records; the end of the backup without any. */
+/* Makes a block of these records. A block without records ends the backup. */
 static int make_block(struct backup_writer *writer, const struct record *records, size_t count,
     uint8_t **data, size_t *size)
 {
@@ -256,7 +256,7 @@ static int make_records(
         return error_set(err, status, "the log cannot be read at index %" PRIu64 ": %s",
             writer->next, status_text(status));
     }
-    /* A mended record may bring a text back, and the scrubbed index falls before it is written. */
+    /* A repair may bring an erased text back. It resets the scrubbed index before it writes. */
     if (log_scrubbed(writer->log) < writer->head.scrubbed_index) {
         free(records);
         return error_set(err, STATUS_PRECONDITION,
@@ -298,7 +298,7 @@ static int damaged(const struct backup *backup, const char *what, struct error *
         backup->at, what);
 }
 
-/* Reads exactly so many bytes. */
+/* Reads exactly `size` bytes. */
 static int read_bytes(
     const struct backup *backup, uint8_t *out, size_t size, const char *what, struct error *err)
 {

@@ -1,6 +1,6 @@
 /* One file of a backup, encrypted or not. A full backup has the records 1 to last_index of a log.
  * An increment has only those behind another file, which its head names. A full backup and its
- * increments are the links of a chain: storage/backup_chain.h reads them as one journal.
+ * increments form a backup chain: storage/chain/backup_chain.h reads them as one journal.
  * docs/internals/formats.md describes the file for programs that read it without this code.
  * Integers are little-endian:
  *
@@ -31,15 +31,15 @@
 #include <stdio.h>
 
 enum {
-    BACKUP_BLOCK_BYTES = 1 << 20, /* A block ends when its records have so many. */
+    BACKUP_BLOCK_BYTES = 1 << 20, /* A block ends when its records have this many bytes. */
     BACKUP_BLOCK_MAX = 4 << 20,
     BACKUP_VERSION_SIZE = 32,
 };
 
-/* What comes before an increment. All zero in a full backup. */
+/* Describes the backups before an increment. All zero in a full backup. */
 struct backup_previous {
-    uint32_t links; /* So many come before it, the full backup included. */
-    /* From the head of the link just before it. */
+    uint32_t links; /* The number of earlier backups in the chain, including the full one. */
+    /* From the head of the previous backup. */
     uint8_t id[SHA256_SIZE];
     int64_t made_at_ms;
     uint64_t last_index;
@@ -54,7 +54,7 @@ struct backup_head {
     uint8_t cluster[UUID_SIZE];
     uint64_t epoch;
     uint32_t group;
-    uint64_t node; /* It made the backup. */
+    uint64_t node; /* The node that made the backup. */
     char version[BACKUP_VERSION_SIZE];
     int64_t made_at_ms;
     uint64_t last_index, last_term; /* The last record. It is committed. */
@@ -64,9 +64,9 @@ struct backup_head {
     bool sealed;             /* Encrypted for this recipient. */
     uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
     struct backup_previous previous;
-    bool has_list; /* A list of files belongs beside it, even if that is empty. */
-    /* Of a backup that a node has made by itself. Older releases wrote neither. */
-    uint64_t number;   /* The order of making in its directory. */
+    bool has_list; /* A list of homework files must be beside the backup, even an empty one. */
+    /* The next two fields are only for automatic backups. Older releases wrote neither. */
+    uint64_t number;   /* The sequence number of the backup in its directory. */
     int64_t agreed_ms; /* made_at_ms by the clocks of the members. 0: they did not agree. */
 };
 
@@ -82,7 +82,7 @@ static inline bool backup_is_increment(const struct backup_head *head)
     return head->previous.links > 0;
 }
 
-/* The id of the full backup. It is the same for all links of a chain. */
+/* The id of the full backup. It is the same for all backups of a chain. */
 static inline const uint8_t *backup_full_id(const struct backup_head *head)
 {
     return backup_is_increment(head) ? head->previous.full_id : head->id;
@@ -155,8 +155,8 @@ bool backup_is_readable(const struct backup *backup);
 
 /* Reads the next block and verifies it. count 0: the backup ends here, and is whole. */
 int backup_next(struct backup *backup, struct error *err);
-/* Goes on at a block that an earlier reading has reached: at its byte, and with its first record.
- * Not after backup_unseal(), because an encrypted block opens only after the one before it. */
+/* Continues at a block that was reached before, given its offset and its first record. Do not call
+ * it after backup_unseal(): an encrypted block can only be decrypted after the one before it. */
 int backup_seek(struct backup *backup, uint64_t at, uint64_t first, struct error *err);
 /* The next record of the block. False: there is none, and err->status is STATUS_OK, or err says why
  * it cannot be read. The record is valid until backup_next(). */

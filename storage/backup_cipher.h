@@ -20,7 +20,7 @@ enum {
         crypto_secretstream_xchacha20poly1305_KEYBYTES + crypto_box_SEALBYTES,
     BACKUP_CIPHER_HEADER_SIZE = crypto_secretstream_xchacha20poly1305_HEADERBYTES,
     BACKUP_CIPHER_MORE =
-        crypto_secretstream_xchacha20poly1305_ABYTES, /* A block grows by so much. */
+        crypto_secretstream_xchacha20poly1305_ABYTES, /* The bytes that a block grows by. */
 };
 
 /* Makes a key pair and writes the private key to path, for its owner alone. STATUS_EXISTS: a file
@@ -35,7 +35,7 @@ int backup_cipher_key_public(
     const char *path, uint8_t public_key[BACKUP_CIPHER_KEY_SIZE], struct error *err);
 /* The key of an older example configuration. Nobody has its private key. */
 bool backup_cipher_is_example(const uint8_t key[BACKUP_CIPHER_KEY_SIZE]);
-/* False for that key, and for one for which nothing can be encrypted. */
+/* Returns false for the example key, and for a key for which nothing can be encrypted. */
 bool backup_cipher_is_recipient(const uint8_t key[BACKUP_CIPHER_KEY_SIZE]);
 
 struct backup_cipher {
@@ -46,14 +46,14 @@ struct backup_cipher {
 int backup_cipher_begin(struct backup_cipher *seal, const uint8_t recipient[BACKUP_CIPHER_KEY_SIZE],
     uint8_t sealed_key[BACKUP_CIPHER_SEALED_KEY_SIZE], uint8_t header[BACKUP_CIPHER_HEADER_SIZE],
     struct error *err);
-/* Begins to decrypt. STATUS_DENIED: it is not sealed to this key. */
+/* Begins to decrypt. STATUS_DENIED: the backup was not encrypted for this key. */
 int backup_cipher_open(struct backup_cipher *seal,
     const uint8_t private_key[BACKUP_CIPHER_KEY_SIZE],
     const uint8_t sealed_key[BACKUP_CIPHER_SEALED_KEY_SIZE],
     const uint8_t header[BACKUP_CIPHER_HEADER_SIZE], struct error *err);
 
-/* Encrypts a block into out, which has BACKUP_CIPHER_MORE bytes more. `with` is not encrypted, but
- * the block opens only with the same. */
+/* Encrypts a block into out, which has BACKUP_CIPHER_MORE bytes more. `with` is associated data: it
+ * is not encrypted, but decryption needs the same bytes. */
 void backup_cipher_push(
     struct backup_cipher *seal, struct bytes block, struct bytes with, bool last, uint8_t *out);
 /* Decrypts a block into out, which has BACKUP_CIPHER_MORE bytes less. False: it is not the block

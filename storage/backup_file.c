@@ -46,13 +46,13 @@ int backup_file_create(struct backup_file *file, const char *path, struct error 
     }
     file->fd = open(file->fresh, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, S_IRUSR | S_IWUSR);
     if (file->fd >= 0 && !is_ours(file)) {
-        file->fresh[0] = '\0'; /* So nobody removes it. */
+        file->fresh[0] = '\0'; /* Keeps backup_file_abandon() from removing it. */
         return error_set(err, STATUS_LOCKED, "another process writes %s", path);
     }
     return file->fd >= 0 && ftruncate(file->fd, 0) == 0 ? STATUS_OK : fail(file, "make", err);
 }
 
-/* The file leaves the page cache to the log and the views. */
+/* Also drops the file from the page cache, which the log and the views need. */
 static bool flush(int fd)
 {
     bool flushed = fdatasync(fd) == 0;

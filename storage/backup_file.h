@@ -23,9 +23,9 @@ struct backup_file {
 int backup_file_create(struct backup_file *file, const char *path, struct error *err);
 /* Flushes now and then. Otherwise the last flush of a large file would delay those of the log. */
 int backup_file_add(struct backup_file *file, struct bytes data, struct error *err);
-/* From now on reads of the file come from the disk, not from memory. */
+/* Flushes the file. Later reads of it come from the disk, not from the page cache. */
 int backup_file_flush(struct backup_file *file, struct error *err);
-/* Never replaces a file: STATUS_EXISTS. Flushed when it returns. */
+/* Renames the file to PATH, and flushes that. If PATH exists, it fails with STATUS_EXISTS. */
 int backup_file_install(struct backup_file *file, struct error *err);
 /* Removes PATH.new. Does nothing after backup_file_install(). */
 void backup_file_abandon(struct backup_file *file);

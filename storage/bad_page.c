@@ -125,7 +125,7 @@ static void mark_log(char path[PATH_MAX])
     if (at + sizeof BAD_PAGE_FILE <= PATH_MAX) {
         memcpy(path + at, BAD_PAGE_FILE, sizeof BAD_PAGE_FILE);
         int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-        (void)fsync(fd); /* If it is lost, the same happens again. */
+        (void)fsync(fd); /* If the file is lost, the node only meets the page again. */
     }
 }
 
@@ -201,8 +201,8 @@ static void be_the_first(void)
     is_first = true;
 }
 
-/* Returns if no file is mapped there, and the crash can be blamed: a wild pointer has met one of
- * the kernel's own pages. */
+/* Ends the process after a SIGBUS at this address. Returns only if no file is mapped there and the
+ * crash can be attributed to some work: a wild pointer has met one of the kernel's own pages. */
 static void end_at(const void *address)
 {
     static char path[PATH_MAX];
@@ -216,14 +216,14 @@ static void end_at(const void *address)
     }
 }
 
-/* The cause may be a fault of this program. So the calls are named, for a report. */
+/* Prints a backtrace for a bug report, because the cause may be a bug in this program. */
 static void name_calls(void)
 {
     void *frames[FRAMES_MAX];
     backtrace_symbols_fd(frames, backtrace(frames, FRAMES_MAX), STDERR_FILENO);
 }
 
-/* The walk through a damaged stack may crash too, so the note comes first, and only once. */
+/* A backtrace of a damaged stack may crash too, so the crash note is written first, and once. */
 static void note_crash(void)
 {
     static bool is_noted;
@@ -287,12 +287,12 @@ static void on_signal(int number, siginfo_t *info, void *context)
         note_crash();
     }
     (void)sigaction(number, &earlier[number], NULL);
-    if (!is_fault) { /* A fault comes again by itself, with its address. */
+    if (!is_fault) { /* A real fault recurs by itself, with its address. */
         (void)raise(number);
     }
 }
 
-/* A sanitizer has given the thread such a stack already. */
+/* If a sanitizer has already given the thread a signal stack, that stack is kept. */
 void bad_page_use_stack(void)
 {
     static _Thread_local char bytes[64 << 10];
@@ -314,7 +314,7 @@ void bad_page_catch(const char *program, bool is_node)
     program_name = program;
     heals = is_node;
     if (is_node) {
-        (void)backtrace(&frame, 1); /* Its first call loads a library, which a handler may not. */
+        (void)backtrace(&frame, 1); /* The first call loads a library, which a handler may not. */
         bad_page_use_stack();
     }
     for (size_t i = 0; i < sizeof caught / sizeof *caught; i++) {

@@ -20,15 +20,15 @@
 #include <stdbool.h>
 
 #define BAD_PAGE_FILE "unreadable"
-/* The file gets this name when a start tries the log again, until that start has written it. */
+/* BAD_PAGE_FILE gets this name when a start tries the log again, until it has written the log. */
 #define BAD_PAGE_TRIED "tried"
 
 enum bad_page_end {
-    BAD_PAGE_REFUSED = 1, /* Somebody must act. */
-    BAD_PAGE_AGAIN = 3,   /* A node ends so, to be started again. */
+    BAD_PAGE_REFUSED = 1, /* Exit code: an operator must act. */
+    BAD_PAGE_AGAIN = 3,   /* Exit code: the node is to be started again. */
 };
 
-/* Call it once at the start of the program. program stands at the beginning of the message; it must
+/* Installs the signal handlers. Call it once at the start. `program` begins each message, and must
  * stay valid. */
 void bad_page_catch(const char *program, bool is_node);
 
@@ -36,15 +36,15 @@ void bad_page_catch(const char *program, bool is_node);
  * nothing. */
 void bad_page_use_stack(void);
 
-/* Calls work(arg). False: it met a page that cannot be read, and was left there. So it may hold
- * nothing that must be given back, unless arg knows of it. Not inside itself. */
+/* Calls work(arg). Returns false if work met an unreadable page and was abandoned there. So work
+ * must hold no resource that the caller cannot release through arg. Calls must not be nested. */
 bool bad_page_try(void (*work)(void *arg), void *arg);
 
 /* From here on, a crash of this thread counts as damage of the database in that directory. NULL: of
  * none. The text is borrowed until the next call. Returns the one from before. */
 const char *bad_page_blame(const char *directory);
 
-/* LMDB has found a damaged page in this file: the same happens as with one that cannot be read. */
+/* Call it when LMDB has found a damaged page in this file. It is handled like an unreadable one. */
 _Noreturn void bad_page_found(const char *path);
 
 #endif

@@ -61,7 +61,7 @@ static enum crash_fate fate_of(const struct crash_note *note)
     return note == NULL ? CRASH_NOTED : note->index != 0 ? entry_fate : note->fate;
 }
 
-/* A time far ahead is that of a wrong clock. */
+/* Whether the note is still in force. A time far in the future comes from a wrong clock. */
 static bool holds(const struct crash_note *note)
 {
     const int64_t now_ms = wall_clock_ms();
@@ -126,7 +126,7 @@ static bool decode(const uint8_t in[NOTE_SIZE], struct crash_note *note, uint32_
     return true;
 }
 
-/* The note of an entry never gives its place away. */
+/* Stores a note in memory. The note about an entry is never displaced from a full list. */
 static void keep(const struct crash_note *note)
 {
     struct crash_note *place = find(note->kind, note->school);
@@ -161,8 +161,7 @@ static size_t parse(struct bytes file)
     return others;
 }
 
-/* Leaves out the notes that no longer hold. If a failure loses the others, the node crashes again.
- */
+/* Rewrites the file without expired notes. If a failure loses the rest, the node crashes again. */
 static void shorten_file(struct bytes old)
 {
     static uint8_t file[CRASH_NOTES_MAX * NOTE_SIZE];
@@ -189,7 +188,7 @@ static void append(const struct crash_note *note, int flags)
     }
 }
 
-/* A repaired program may have the same version, so its file counts too. */
+/* A fixed program may have the same version, so the size and time of its file count too. */
 static uint32_t identify_build(void)
 {
     struct stat program = {0};
@@ -222,7 +221,7 @@ void crash_note_name(const char *kind)
     named = kind;
 }
 
-/* The disk is asked only about work that is refused. */
+/* Only for refused work does this check on the disk whether the file was deleted. */
 bool crash_note_refuses(const char *kind, uint64_t school)
 {
     if (fate_of(find(kind, school)) != CRASH_REFUSED) {
@@ -341,7 +340,6 @@ bool crash_note_keeps_views(void)
     return path[0] != '\0' && applying_index != 0 && (!is_node_alone || is_second_at_entry());
 }
 
-/* If the note is lost, the node crashes once more. */
 void crash_note_blame_sender(void)
 {
     working = NULL;
@@ -349,6 +347,7 @@ void crash_note_blame_sender(void)
     named = "a signal of another process";
 }
 
+/* If the note is lost, the node crashes once more. */
 bool crash_note_write(void)
 {
     const struct crash_work *work = working;

@@ -35,9 +35,9 @@
 #define CRASH_NOTE_REFUSAL STATUS_INTERNAL
 
 enum {
-    CRASH_NOTES_MAX = 1024, /* A further one takes the place of the oldest. */
+    CRASH_NOTES_MAX = 1024, /* If the list is full, a new note replaces the oldest. */
     CRASH_KIND_SIZE = 64,
-    /* So long a crash is reported, and the next one counts as the second. It covers a weekend. */
+    /* For this time a crash is reported, and the next counts as the second. It covers a weekend. */
     CRASH_NOTE_KEPT_MS = 3 * MS_IN_DAY,
 };
 
@@ -58,13 +58,13 @@ struct crash_note {
  * builds it has forgotten. */
 size_t crash_note_open(const char *data);
 
-/* Gives the notes that hold now, one by one. *at begins with 0. False: there are no more. */
+/* Iterates over the notes that are in force. *at begins at 0. Returns false at the end. */
 bool crash_note_next(size_t *at, struct crash_note *note);
 
 /* ---- work ---- */
 
-/* Names work of this thread that is never refused. kind is borrowed until the next call, and may be
- * NULL. Like each kind, it is a text of the program in ASCII, and never one of a caller. */
+/* Names this thread's work, which is never refused. kind is borrowed until the next call, and may
+ * be NULL. Like every kind, it must be an ASCII text of the program, never text from a client. */
 void crash_note_name(const char *kind);
 
 struct crash_work { /* Private. */
@@ -82,21 +82,21 @@ bool crash_note_refuses(const char *kind, uint64_t school);
 
 /* ---- entries ---- */
 
-/* A crash of this thread is one at this record from now on. Index 0: it applies nothing. */
+/* From now on, a crash of this thread is attributed to this record. Index 0: to no record. */
 void crash_note_applying(uint64_t index, uint64_t term);
-/* It now commits the records from first to that one, and any of them may cause a crash. */
+/* The thread now commits the records from `first` to that record. Any of them may cause a crash. */
 void crash_note_committing(uint64_t first);
 
 /* The index of the last crash. 0: there was none, or that entry has been applied since. */
 uint64_t crash_note_index(void);
-/* The same for the first record that may have caused it. */
+/* Like crash_note_index(), but returns the first record that may have caused the crash. */
 uint64_t crash_note_first(void);
 /* crash_note_index() if the node must stop before it, and 0 otherwise. */
 uint64_t crash_note_stop(void);
 /* A leader may have crashed at a record that was never committed, so the term counts too. */
 bool crash_note_stops_at(uint64_t index, uint64_t term);
 
-/* Ends the stop if its entry is applied now, or if somebody has deleted the file. */
+/* Lets the node apply again if the entry of the crash is applied now, or the file was deleted. */
 void crash_note_review(uint64_t applied);
 
 bool crash_note_awaits_others(void);

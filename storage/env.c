@@ -17,13 +17,13 @@
 enum {
     ROOM_MIN = 1 << 20, /* A disk with less free space counts as full. */
     /* LMDB never changes a page that readers may see. So a change takes a new page for the row, one
-     * for the page above it, and one more if the row finds no room. What pages higher up take, and
-     * the list of free pages, finds room in the reserve. */
+     * for the page above it, and one more if the row does not fit. The pages higher up, and the
+     * list of free pages, fit into the reserve. */
     CHANGE_PAGES = 3,
-    /* A commit without a flush takes less time than reading a longer list of free pages. Its
-     * checksum then waits for env_close(). */
+    /* For a longer list of free pages, the checksum would take longer than a commit without a
+     * flush. So it is written only by env_close(). */
     NOTED_PAGES_MAX = 8,
-    TABLE_OF_TABLES = 1, /* Its MDB_dbi. */
+    TABLE_OF_TABLES = 1, /* The MDB_dbi of LMDB's table that lists all tables. */
     FIRST_TABLE = 2,     /* LMDB numbers the named ones from here on, as they are opened. */
 };
 
@@ -102,8 +102,8 @@ static bool keeps_space(int fd)
         fallocate(fd, FALLOC_FL_KEEP_SIZE, 0, 1) == 0;
 }
 
-/* Returns the size of the database file; 0: it is new. LMDB gives a file that is written through
- * the map the size of the map, so this looks at it first. */
+/* Returns the size of the database file, or 0 if it is new. This runs before LMDB opens the file,
+ * because LMDB extends a file that is written through the map to the size of the map. */
 static uint64_t examine_file(struct env *env, const char *path)
 {
     char file[DIRECTORY_PATH_SIZE];
@@ -112,7 +112,7 @@ static uint64_t examine_file(struct env *env, const char *path)
         ? open(file, O_RDWR | O_CREAT | O_CLOEXEC, 0600)
         : -1;
     if (fd < 0 || fstat(fd, &st) != 0) {
-        st.st_size = 0; /* LMDB will say why. */
+        st.st_size = 0; /* LMDB will report the error. */
     }
     env->reserve.is_mapped = env->options.ahead > 0 && fd >= 0 && keeps_space(fd);
     if (fd >= 0) {
@@ -121,7 +121,7 @@ static uint64_t examine_file(struct env *env, const char *path)
     return (uint64_t)st.st_size;
 }
 
-/* Of mdb_env_set_assert(). */
+/* The callback for mdb_env_set_assert(): LMDB has found a damaged page. */
 static void on_damage(MDB_env *mdb, const char *text)
 {
     char file[DIRECTORY_PATH_SIZE];
@@ -277,8 +277,8 @@ void env_close(struct env *env)
     }
 }
 
-/* The order that LMDB has by itself, so any program can read the file. But LMDB calls memcmp(),
- * which is made for long strings, and an entry needs more than a hundred comparisons. */
+/* Compares keys in LMDB's default order, so any program can read the file. It is faster than LMDB's
+ * memcmp(), which is made for long strings; an entry needs over a hundred comparisons. */
 static int compare_keys(const MDB_val *left, const MDB_val *right)
 {
     const uint8_t *a = left->mv_data;
@@ -403,8 +403,8 @@ void txn_begin_write(struct txn *txn, struct env *env)
     }
 }
 
-/* Calls options.fault, and makes room for a change with a value of so many bytes. False if txn
- * has failed. */
+/* Calls options.fault, and makes room for a change with a value of `size` bytes. Returns false if
+ * txn has failed. */
 static bool may_write(struct txn *txn, size_t size)
 {
     struct env *env = txn->env;
@@ -427,7 +427,7 @@ static MDB_cursor **kept_for(struct txn *txn, struct env_table table)
     return place < ENV_TABLES_KEPT ? &txn->kept[place][table.region] : NULL;
 }
 
-/* Sets *value to where LMDB has put it. */
+/* Stores a row, and sets *value to the place where LMDB has put the value. */
 static void put(
     struct txn *txn, struct env_table table, struct bytes key, MDB_val *value, unsigned flags)
 {
@@ -436,7 +436,7 @@ static void put(
     if (may_write(txn, value->mv_size)) {
         MDB_val k = val_of(key);
         MDB_cursor **kept = kept_for(txn, table);
-        /* A cursor that has seen the end would append to the page where it stands. */
+        /* A cursor that has reached the end would append to the page that it is on. */
         int rc = kept != NULL && *kept != NULL && (flags & MDB_APPEND) == 0
             ? mdb_cursor_put(*kept, &k, value, flags)
             : mdb_put(txn->mdb, table.dbi, &k, value, flags);
@@ -574,7 +574,7 @@ static void txn_end(struct txn *txn)
     }
 }
 
-/* LMDB gives no number to a commit that changes nothing. So it is asked for the last one. */
+/* LMDB gives no number to a commit that changes nothing, so this asks LMDB for the last number. */
 static void note_commit(struct env *env)
 {
     MDB_envinfo info;

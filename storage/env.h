@@ -29,7 +29,7 @@
 
 enum env_op { ENV_OP_BEGIN, ENV_OP_PUT, ENV_OP_COMMIT, ENV_OP_SYNC };
 
-enum { ENV_KEY_MAX = 511 }; /* A key has 1 to so many bytes. */
+enum { ENV_KEY_MAX = 511 }; /* The maximum size of a key in bytes. The minimum is 1. */
 
 struct env_options {
     /* The largest size of the file. It takes address space at once, and disk space as it grows. */
@@ -55,9 +55,8 @@ struct env {
     struct free_list free_list; /* It also has the path of the directory. */
     bool is_free_list_damaged;  /* txn_begin_write() fails with STATUS_CORRUPT. */
     uint64_t last_commit;       /* Of this process; 0: none. */
-    /* Sees each transaction that has begun before its caller does, and may make it fail. NULL:
-     * none. `progress` is what the owner of the guard had stored here before the transaction began.
-     */
+    /* Is called for each new transaction before its caller gets it, and may make it fail. May be
+     * NULL. `progress` is what the guard's owner had stored here before the transaction began. */
     void (*guard)(void *arg, struct txn *txn, uint64_t progress);
     void *guard_arg;
     _Atomic uint64_t progress;
@@ -66,8 +65,8 @@ struct env {
 /* A named table of an environment. */
 struct env_table {
     MDB_dbi dbi;
-    /* Who works at several places of a table in turn gives each a number below ENV_REGIONS. Each
-     * then has its own cursor in txn.kept. It changes only the speed. */
+    /* Code that works at several places of a table in turn gives each place a number below
+     * ENV_REGIONS. Each then has its own cursor in txn.kept. This changes only the speed. */
     unsigned region;
 };
 
@@ -79,9 +78,9 @@ struct txn {
     MDB_txn *mdb;
     bool writes;
     int status;     /* The first failure, or STATUS_OK. */
-    bool glances;   /* It begins as false, and belongs to the owner of the tables. */
+    bool glances;   /* False at first. journal/facts/checked.c sets it to skip checksums. */
     uint64_t used;  /* env_used() when it began to write. */
-    uint64_t takes; /* By so much its changes may extend the file, at most. */
+    uint64_t takes; /* The most bytes by which its changes may extend the file. */
     /* For each table and region the cursor that was used last. The next search is mostly near it,
      * and then need not begin at the root. NULL: none. */
     MDB_cursor *kept[ENV_TABLES_KEPT][ENV_REGIONS];
@@ -120,12 +119,12 @@ void txn_begin_write(struct txn *txn, struct env *env);
 /* The key must be greater than all others in the table, or txn fails with STATUS_EXISTS. Leaves no
  * free space in pages (MDB_APPEND). */
 void txn_append(struct txn *txn, struct env_table table, struct bytes key, struct bytes value);
-/* The same for a value of `size` bytes. The caller writes them to the place that is returned,
- * before its next call on txn. NULL if txn failed. */
+/* Like txn_append(), for a value of `size` bytes. The caller writes them to the returned address,
+ * before its next call on txn. Returns NULL if txn failed. */
 uint8_t *txn_append_room(struct txn *txn, struct env_table table, struct bytes key, size_t size);
 /* Replaces any earlier value. */
 void txn_put(struct txn *txn, struct env_table table, struct bytes key, struct bytes value);
-/* The same with a value that the caller writes in place, as for txn_append_room(). */
+/* Like txn_put(), with a value that the caller writes in place, as for txn_append_room(). */
 uint8_t *txn_put_room(struct txn *txn, struct env_table table, struct bytes key, size_t size);
 /* Does nothing if there is no such key. */
 void txn_delete(struct txn *txn, struct env_table table, struct bytes key);
@@ -140,8 +139,8 @@ bool txn_get(struct txn *txn, struct env_table table, struct bytes key, struct b
  * and does not wait for them. An empty `to` is the end of the table. */
 void txn_read_ahead(struct txn *txn, const char *name, struct bytes from, struct bytes to);
 
-/* Transactions that write are numbered. One that reads has the number of the last one that it sees.
- * 0: it failed to begin. */
+/* Write transactions are numbered. A read transaction has the number of the last write that it
+ * sees. Returns 0 if the transaction failed to begin. */
 uint64_t txn_number(const struct txn *txn);
 
 /* The number of rows in the table. */
@@ -160,7 +159,7 @@ struct cursor {
     struct txn *txn;
     MDB_cursor *mdb;
     struct env_table table;
-    bool is_placed; /* Otherwise it stands before the first row. */
+    bool is_placed; /* If false, the cursor is before the first row. */
 };
 void cursor_open(struct cursor *cursor, struct txn *txn, struct env_table table);
 /* Goes to the first key that is not less than `from`. False if there is none. */

@@ -124,7 +124,7 @@ int founding_membership(const struct founding *founding, uint8_t **payload, size
 
 /* ---- a data directory ---- */
 
-/* A name that cannot be checked counts as there, so that nothing is written over it. */
+/* Whether dir has this name. A name that cannot be checked counts, so nothing overwrites it. */
 static bool holds(const char *dir, const char *name)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -176,8 +176,8 @@ static int check_vacant(const char *dir, struct error *err)
 
 static bool is_expected(const char *name, const char *also)
 {
-    /* `files` may be a disk of its own. The node removes the copies there that its log lacks.
-     * The record of reads outlives any log. */
+    /* `files` may be a disk of its own. The node removes the copies there that its log lacks. The
+     * access log (`reads`) outlives any log. */
     static const char *const expected[] = {".", "..", "lock", "lost+found", "tls", "state.new",
         "log", "orders", "files", "reads", FOUNDING_READ_ONLY_FILE};
     for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
@@ -239,7 +239,7 @@ static int clear_log(const char *path, struct error *err)
     return STATUS_OK;
 }
 
-/* Removes state.new last: it says that no node has run on the log. */
+/* Removes state.new last, because that file proves that no node has run on the log. */
 static void clear(const struct founding_site *site)
 {
     char fresh[DIRECTORY_PATH_SIZE];

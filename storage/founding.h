@@ -26,7 +26,7 @@
 #include "storage/log.h"
 #include "storage/state.h"
 
-/* A data directory with this file is a copy for looking into an old state. */
+/* A data directory with this file is a read-only restore. */
 #define FOUNDING_READ_ONLY_FILE "look-only"
 
 enum {
@@ -57,7 +57,7 @@ int founding_add(struct founding *founding, uint64_t node, const char *address, 
  * wrong. */
 int founding_read(struct founding *founding, const char *path, struct error *err);
 
-/* Never replaces a file: STATUS_EXISTS. */
+/* Writes a founding file. It never replaces a file, but fails with STATUS_EXISTS. */
 int founding_write(const struct founding *founding, const char *path, struct error *err);
 
 /* True for a host name, an IPv4 address or an IPv6 address in brackets, with a port. */
@@ -100,7 +100,7 @@ struct founding_site {
  * dir is borrowed. site may not move. */
 int founding_begin(struct founding_site *site, const char *dir,
     const struct state_identity *identity, uint64_t term, size_t map_size, struct error *err);
-/* Writes `state`: from now on a node may run here. After a failure nothing is left. */
+/* Installs the file `state`, after which a node may run here. After a failure nothing is left. */
 int founding_end(struct founding_site *site, struct error *err);
 /* Removes all that was made. */
 void founding_abandon(struct founding_site *site);

@@ -28,7 +28,7 @@ static int refuse(struct reading *reading, const char *reason, const char *what)
         reading->err, STATUS_INVALID, "%s:%d: %s '%s'", reading->path, reading->line, reason, what);
 }
 
-/* A number from 1. `reason` says what it must be. */
+/* Parses a number that is at least 1. `reason` is the error message for another value. */
 static int read_number(
     struct reading *reading, const char *value, const char *reason, uint64_t *number)
 {

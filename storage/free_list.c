@@ -61,7 +61,7 @@ static uint8_t *take_pages(struct walk *walk, uint64_t first, uint64_t count)
     return room;
 }
 
-/* A row has a count, and so many pages in falling order. More room may follow. */
+/* A row has a count, and that many page numbers in descending order. Unused bytes may follow. */
 static bool walk_row(struct walk *walk, struct bytes row)
 {
     if (row.size == 0 || row.size % NUMBER_SIZE != 0 ||
@@ -186,8 +186,8 @@ void free_list_close(struct free_list *list)
     }
 }
 
-/* A database that has gone back, or was made anew, will come to the note's number again, with
- * another list. So such a note is removed for good. */
+/* A database that went back or was made anew will reach the transaction number in free.sum again,
+ * with another list. So a free.sum that is ahead of the database is removed for good. */
 static bool fits_note(const struct free_list *list, const struct walk *walk)
 {
     uint8_t found[NOTE_SIZE];
@@ -230,8 +230,8 @@ int free_list_check(const struct free_list *list, uint64_t txn, uint64_t from, u
     if (!pages_read_meta(list->file, txn, &walk.meta)) {
         return STATUS_CORRUPT;
     }
-    /* A wrong last page could ask for any memory. Behind the end of a sound file are free pages
-     * alone, and the file has a number for each. */
+    /* A damaged last_page could ask for any amount of memory. In a sound database only free pages
+     * lie beyond the end of the file, and the file has a number for each. */
     if (walk.meta.last_page / list->file.page_size > from + PAGES_META) {
         return STATUS_CORRUPT;
     }

@@ -32,7 +32,7 @@ struct free_list {
 int free_list_check(const struct free_list *list, uint64_t txn, uint64_t from, uint64_t *beyond);
 
 /* Writes free.sum after the commit of `txn`, unless the list takes more than pages_max pages. A
- * failure is harmless: the file then counts for nothing. */
+ * failure is harmless: the file is then ignored. */
 void free_list_note(struct free_list *list, uint64_t txn, uint64_t pages_max);
 
 void free_list_close(struct free_list *list);

@@ -142,7 +142,7 @@ int log_set_aside(const char *path, struct error *err)
         : error_set(err, STATUS_IO, "cannot flush the directory that holds %s", path);
 }
 
-/* ---- what to say of it ---- */
+/* ---- error messages ---- */
 
 int log_explain(const struct log *log, uint64_t index, int status, struct error *err)
 {

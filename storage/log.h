@@ -7,7 +7,7 @@
  * - Records up to bounds.committed are never changed or removed, and committed never becomes
  *   smaller. Only a scrub takes texts out of them, while the log is closed (storage/log_scrub.h).
  * - Every write also stores the bounds. So after a power cut the node knows what is committed, and
- *   notices a log that does not end where the bounds say.
+ *   detects a log that does not end where the bounds say.
  *
  * All logs of a node are in one directory. A batch is first written to the write-ahead file `ahead`
  * (storage/write_ahead.h), with one flush. Many batches later LMDB gets them, in one transaction.
@@ -62,13 +62,13 @@ struct log_files {
     void (*found)(void *arg, const struct log_found *found);
     void *found_arg;
     bool recovered;     /* The frames that LMDB lacks are in memory. */
-    unsigned fills_due; /* So often LMDB must still be filled before a frame may be written. */
+    unsigned fills_due; /* How many more fills of LMDB must come before a frame may be written. */
     uint64_t filled;    /* LMDB has all frames before this number. */
-    size_t waiting;     /* LMDB needs about so many bytes for those that it lacks. */
+    size_t waiting;     /* About how many bytes LMDB needs for the frames that it lacks. */
     size_t group_count;
     struct log_group *groups[LOG_GROUPS_MAX];
     _Atomic uint64_t scrubbed; /* See log_scrubbed(). */
-    pthread_mutex_t lock;      /* For what readers see of the groups. */
+    pthread_mutex_t lock;      /* Protects what readers see of the groups. */
 };
 
 struct log_options {
@@ -98,7 +98,7 @@ struct log {
     struct log_files *files;
     uint32_t group;
     struct env_table records; /* Private, like the next. */
-    struct log_group *state;  /* What the thread that writes knows, and readers see. */
+    struct log_group *state;  /* The state of the writer, and what readers see. */
 };
 
 /* Makes the directory and an empty database if there is none. STATUS_CORRUPT: the database is
@@ -121,20 +121,20 @@ int log_open(struct log *log, struct log_files *files, uint32_t group, struct er
  * batch, and that may have been acknowledged. It can be read, but until log_resume() a write fails
  * with STATUS_PRECONDITION, because it would erase the only sign of this. */
 bool log_is_uncertain(const struct log *log);
-/* For a tool that judges a log. STATUS_CORRUPT: it is in doubt, and err says what that means. */
+/* For a tool that checks a log. STATUS_CORRUPT: its end is uncertain, and err explains that. */
 int log_check_end(const struct log *log, struct error *err);
 
 /* How many blocks of the write-ahead file were found with one bad copy, although they had been
  * flushed. Nothing is lost, but the disk has failed. */
 uint64_t log_bad_copies(const struct log *log);
 
-/* Writes what only the write-ahead file holds to the database. After a flush that failed it may
- * stand in the page cache alone: the node would act on it, and a power cut would take it. So this
- * is due before the node acts on the log. Fails as log_write() does. */
+/* Writes to the database what only the write-ahead file holds. After a failed flush, that data may
+ * be only in the page cache: the node would act on it, and a power cut would lose it. So call this
+ * before the node acts on the log. Fails as log_write() does. */
 int log_renew(struct log *log);
-/* log_renew() for a node's start. A doubt is noted first, by state_begin_uncertainty(). Then the
- * database is filled, and then the garbage is blanked. So wherever the process ends, the next start
- * learns of the doubt from one of the two files. */
+/* log_renew() for a node's start. An uncertain end is noted first, by state_begin_uncertainty().
+ * Then the database is filled, and then the garbage is blanked. So wherever the process ends, the
+ * next start finds the uncertainty in one of the two files. */
 int log_resume(struct log *log, struct state *state);
 
 /* Renames the directory of a closed database, so that a new one can be made in its place and the
@@ -146,7 +146,7 @@ int log_set_aside(const char *path, struct error *err);
  * is what reading it returned. Returns status. */
 int log_explain(const struct log *log, uint64_t index, int status, struct error *err);
 
-/* Calls fatal with that sentence, for a record that the process cannot do without. */
+/* Calls fatal with the message of log_explain(), for a record that the process must have. */
 void log_fail(const struct log *log, uint64_t index, int status,
     void (*fatal)(void *arg, int status, const char *why), void *arg);
 
@@ -171,9 +171,9 @@ struct log_write {
     const struct record *records;
     size_t count;
     uint64_t committed;        /* Ignored if it is less than the present value. */
-    uint64_t membership_index; /* The same. */
-    int64_t last_stamp_ms;     /* The same. */
-    uint64_t write_term;       /* The same. */
+    uint64_t membership_index; /* As `committed`. */
+    int64_t last_stamp_ms;     /* As `committed`. */
+    uint64_t write_term;       /* As `committed`. */
 };
 
 /* The most that the records of one batch may take on disk. This is half of what the reserve
@@ -201,12 +201,12 @@ int log_batch_commit(struct log_batch *batch);
 /* Writes one change as a batch of its own. */
 int log_write(const struct log *log, const struct log_write *write);
 
-/* Stores committed records once more, of which the disk has damaged some. Readers find the new ones
- * from then on. Records that can still be read stay as they are. Before it stores any, it deletes
- * the scrubbed index, because the source may have texts that are erased here. Flushed when
+/* Repairs committed records that the disk has damaged, by storing them again. Readers find the new
+ * ones from then on. Records that can still be read stay as they are. Before it stores any, it
+ * deletes the scrubbed index, because the source may have texts that are erased here. Flushed when
  * it returns. Fails as log_batch_begin() does. */
 int log_repair(const struct log *log, const struct record *records, size_t count);
-/* How many records were stored once more. */
+/* Returns the number of records that log_repair() has stored. */
 uint64_t log_repaired(const struct log *log);
 
 /* ---- reading ---- */
@@ -268,9 +268,9 @@ int log_read_from(const struct log *log, uint64_t first, size_t count, size_t by
 /* Reads the whole log. Returns the first index that cannot be read. 0: there is none. */
 uint64_t log_find_damaged(const struct log *log);
 
-/* The scrubbed index: no file of the log has a text that an act of erasure up to this index
- * covers. 0: the log was never scrubbed, or was mended since. It falls to 0 before a reader can
- * find a mended record. */
+/* The scrubbed index: no file of the log has a text that an erasure record up to this index covers.
+ * 0: the log was never scrubbed, or was repaired since. It falls to 0 before a reader can find a
+ * repaired record. */
 uint64_t log_scrubbed(const struct log *log);
 
 /* What the database of the log takes on the disk, in bytes. */

@@ -159,7 +159,7 @@ static size_t decode_records(
     return used;
 }
 
-/* Says after which index the file is damaged. */
+/* Sets err for an unreadable frame. For damage, it names the index after which the damage is. */
 static int refuse_frame(const struct log_files *files, int status, struct error *err)
 {
     const struct log_group *group = files->group_count > 0 ? files->groups[0] : NULL;

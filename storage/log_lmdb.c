@@ -197,7 +197,7 @@ static struct bytes repaired_key(const struct log *log, uint64_t index, struct r
     return bytes_of(key->data, sizeof key->data);
 }
 
-/* Mostly there are none. Then the table has a row for each group, and one more. */
+/* Usually no record is repaired. The table `bounds` then has a row for each group, and one more. */
 uint64_t log_count_repaired(struct txn *txn, const struct log *log)
 {
     uint64_t rows = txn_count(txn, log->files->bounds);

@@ -15,8 +15,8 @@ enum {
 struct log_group {
     struct log log;
     struct log_view flushed; /* What readers see. Under log_files.lock. */
-    struct log_view staged;  /* The same with the batch that is being written. For the writer. */
-    uint64_t changed_from;   /* The records of the two differ from this index on. */
+    struct log_view staged;  /* `flushed` plus the batch being written. For the writer. */
+    uint64_t changed_from;   /* `flushed` and `staged` differ from this index on. */
     bool is_new;             /* LMDB has nothing of it. */
     bool is_repaired;        /* Since it was opened. Under log_files.lock. */
 };
@@ -49,7 +49,7 @@ int log_fill(struct log_files *files, uint64_t next);
 
 /* ---- log_stage.c ---- */
 
-/* False if the change breaks an order that always holds. */
+/* Returns false if the change would break an invariant of the log (storage/log.h). */
 bool log_fits(const struct log_group *group, const struct log_write *write);
 /* Adds a change that fits to what is staged. */
 int log_stage(struct log_group *group, const struct log_write *write);
@@ -70,7 +70,7 @@ int log_group_get(struct log_files *files, uint32_t number, bool may_create,
 
 /* The size of a frame with all that is staged. 0: nothing has changed. */
 size_t log_frame_size(const struct log_files *files);
-/* Writes and flushes it. */
+/* Writes and flushes a frame with all that is staged. */
 int log_frame_write(struct log_files *files, size_t size);
 /* Stages and publishes all frames that LMDB lacks. The caller wants to open this group. */
 int log_recover(struct log_files *files, uint32_t group, struct error *err);
@@ -90,7 +90,7 @@ void log_file_path(const struct log_files *files, const char *name, char path[DI
 void log_scrubbed_load(struct log_files *files, uint64_t committed);
 /* For a directory without a scrubbed index. Flushes the file, but not its name. */
 int log_scrubbed_write(const struct log_files *files, uint64_t index, uint64_t frame);
-/* Flushed when it returns. */
+/* Deletes the scrubbed index, and flushes the deletion. */
 int log_scrubbed_delete(struct log_files *files);
 
 /* ---- log_write.c ---- */

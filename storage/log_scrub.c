@@ -65,7 +65,7 @@ int log_scrub_clear(const char *path, struct error *err)
 
 /* ---- before the copy ---- */
 
-/* A rename would replace only the link, and the old file would keep its texts. */
+/* Refuses a symbolic link: a rename would replace only the link, and its target keeps the texts. */
 static int check_file(const struct log_files *files, const char *name, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -310,7 +310,7 @@ int log_scrub_install(const char *path, struct error *err)
 {
     char folder[DIRECTORY_PATH_SIZE];
     int status = join(folder, path, LOG_SCRUB_FOLDER, err);
-    /* This note speaks of the old database. The new one could be taken for damaged by it. */
+    /* free.sum describes the old database. It could make the new one look damaged. */
     if (status == STATUS_OK) {
         status = delete_file(path, FREE_LIST_NOTE, err);
     }

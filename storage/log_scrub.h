@@ -26,7 +26,7 @@ struct log_scrub {
     /* Sees each record, in order, and may give it another kind and payload. That payload is
      * borrowed until the next call. A failure ends the copy. */
     int (*change)(void *arg, struct record *record, struct error *err);
-    /* Is told every few megabytes how many records are copied. May be NULL. */
+    /* Is called every few megabytes with the number of copied records. May be NULL. */
     void (*progress)(void *arg, uint64_t done, uint64_t total);
     void *arg;
 };
@@ -41,9 +41,9 @@ int log_scrub_copy(struct log *log, const struct log_scrub *scrub, struct error 
  * but may have its old scrubbed index. */
 int log_scrub_install(const char *path, struct error *err);
 
-/* Sets the scrubbed index of an open log whose files have never held the texts up to that act. Any
- * thread may call it. STATUS_PRECONDITION: a record was mended, or the log does not know the act as
- * committed. */
+/* Sets the scrubbed index of an open log whose files have never held the texts erased up to that
+ * erasure record. Any thread may call it. STATUS_PRECONDITION: a record was repaired, or the log
+ * does not know the erasure record as committed. */
 int log_scrub_note_clean(const struct log *log, uint64_t erasure_record);
 
 /* Deletes what an interrupted scrub has left in this directory. */

@@ -2,7 +2,7 @@
  *
  *     offset  size  field
  *          0     4  format, 1
- *          4     8  the index of the newest act of erasure that is carried out
+ *          4     8  the index of the newest erasure record that is carried out
  *         12     8  the next frame that the scrubbed database named at first
  *         20     4  CRC-32C over all before it
  *
@@ -71,8 +71,8 @@ int log_scrubbed_delete(struct log_files *files)
     return directory_sync_parent(path);
 }
 
-/* Earlier states of this database were clean too, so the file names the frame 0. The lock keeps a
- * mend waiting, which then deletes the file. Readers wait for this one flush too. */
+/* Earlier states of this database were clean too, so the file names the frame 0. A repair waits for
+ * the lock, and then deletes the file. Readers wait for this one flush too. */
 int log_scrub_note_clean(const struct log *log, uint64_t erasure_record)
 {
     struct log_files *files = log->files;

@@ -5,7 +5,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* Items. Mostly LMDB is filled before there are more, so that no tail has to be copied. */
+/* In items. LMDB is usually filled before there are more, so that no tail has to be copied. */
 enum { TAIL_ROOM = 4096 };
 
 const struct log_item *log_item_at(const struct log_view *view, uint64_t index)
@@ -63,7 +63,7 @@ static int find_term(const struct log_group *group, uint64_t index, uint64_t *te
     return reader.txn.status;
 }
 
-/* Readers know of the records in `flushed`. So they are not removed from a tail that it shares. */
+/* Readers may use the records in `flushed`, so they are not removed from a tail shared with it. */
 static int truncate(struct log_group *group, uint64_t from)
 {
     struct log_view *view = &group->staged;

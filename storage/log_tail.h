@@ -28,8 +28,8 @@ struct log_tail {
 /* A tail with copies of the first `count` items of another one, which may be NULL, and room for
  * more. NULL: out of memory. */
 struct log_tail *log_tail_copy(const struct log_tail *tail, size_t count, size_t more);
-void log_tail_ref(struct log_tail *tail);   /* NULL is allowed, as in the next. */
-void log_tail_unref(struct log_tail *tail); /* The last one frees it. */
+void log_tail_ref(struct log_tail *tail);   /* Both functions accept NULL. */
+void log_tail_unref(struct log_tail *tail); /* Frees the tail with its last reference. */
 
 /* Adds an item, for which there must be room. The caller writes its data. NULL: out of memory. */
 struct log_item *log_tail_push(struct log_tail *tail, size_t size);

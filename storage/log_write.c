@@ -4,7 +4,7 @@
 #include <assert.h>
 
 enum {
-    /* LMDB is filled when it lacks so much. This is rare, and short enough for a write to wait. */
+    /* LMDB is filled when it lacks this many bytes: rarely, and fast enough for a write to wait. */
     FILL_BYTES = 1 << 20,
     /* LMDB also writes the pages above those with records, and the list of free pages. */
     FILL_MORE = 256 << 10,
@@ -155,7 +155,7 @@ int log_batch_begin(struct log_batch *batch, struct log_files *files)
     return much ? fill(files) : STATUS_OK;
 }
 
-/* For the first change of a batch. */
+/* Makes space in the ring for the first change of a batch, by filling LMDB if necessary. */
 static int make_space(struct log_files *files, size_t room)
 {
     if (!write_ahead_is_open(&files->ahead) || frame_blocks(room) <= quarter(files)) {

@@ -18,7 +18,7 @@ struct draft {
     uint64_t *removed; /* With room for one more. */
 };
 
-/* ---- looking ---- */
+/* ---- queries ---- */
 
 static size_t find(const Zhurnal__Peer__V1__Membership *m, uint64_t node)
 {
@@ -146,7 +146,7 @@ static int add(struct draft *draft, const struct members_change *change, struct 
         return error_set(err, STATUS_PRECONDITION,
             "there are %d members, and no more are possible: remove one first", MEMBERS_MAX);
     }
-    /* A voter that waited to replace it is no longer needed. */
+    /* A voter that was waiting to replace the same node no longer replaces it. */
     forget_replacement(m, change->replaces);
     Zhurnal__Peer__V1__Member *added = &draft->copies[m->n_members];
     zhurnal__peer__v1__member__init(added);
@@ -236,8 +236,8 @@ static int begin(
         return error_set(err, STATUS_CORRUPT, "the present membership cannot be read");
     }
     draft->next = *present;
-    draft->next.level = 0;         /* Of index 1 alone. */
-    draft->next.certain_index = 0; /* Of the first record of an epoch alone. */
+    draft->next.level = 0;         /* Only index 1 has this field. */
+    draft->next.certain_index = 0; /* Only the first record of an epoch has this field. */
     draft->next.members = draft->members;
     for (size_t i = 0; i < MEMBERS_MAX; i++) {
         draft->members[i] = &draft->copies[i];

@@ -57,8 +57,8 @@ struct members_change {
 int members_next(struct bytes present, const struct members_change *change, uint8_t **payload,
     size_t *size, struct error *err);
 
-/* The number of a later epoch is the time of its beginning in milliseconds, and then so many random
- * bits. Release 0.1.0 drew all bits at random. */
+/* The number of a later epoch is the time of its beginning in milliseconds, followed by this many
+ * random bits. Release 0.1.0 drew all bits at random. */
 enum { MEMBERS_FIRST_EPOCH = 1, MEMBERS_EPOCH_RANDOM_BITS = 16 };
 
 /* One node that goes on alone: after a restore, or when most of the others are lost. */

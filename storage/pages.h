@@ -35,7 +35,7 @@ struct pages_meta {
     uint64_t last_page, txn;
 };
 
-/* False: the disk does not give these bytes. It was asked twice. */
+/* Reads bytes from this page on. Returns false if two attempts have failed. */
 bool pages_read(struct pages_file file, uint64_t page, void *data, size_t size);
 bool pages_read_meta(struct pages_file file, uint64_t txn, struct pages_meta *meta);
 struct pages_tree pages_tree_of(const uint8_t record[PAGES_TREE_SIZE]);
@@ -48,7 +48,7 @@ struct page {
     size_t count; /* Of nodes. */
 };
 
-/* Reads it into room of the size of a page. False: it is no page of this number and kind. */
+/* Reads a page into `room`, a page-sized buffer. False: it has not this number and kind. */
 bool page_read(struct page *page, struct pages_file file, uint64_t number, enum pages_kind kind,
     uint8_t *room);
 
@@ -58,10 +58,10 @@ struct page_node {
     struct bytes value; /* In a leaf. Of a large value only the size. */
 };
 
-/* False: it does not fit into the page. */
+/* Gets a node of the page. Returns false if the node does not fit into the page. */
 bool page_node(const struct page *page, size_t index, struct page_node *node);
 
-/* The number of pages in the run that begins with this head. 0: it is no head of that page. */
+/* Returns the number of pages in the run that this head begins, or 0 if it is no such head. */
 uint64_t page_run(const uint8_t head[PAGES_HEAD], uint64_t number);
 
 /* Asks the kernel to read the leaves with the keys from `from` up to `to`, and does not wait for

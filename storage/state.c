@@ -41,7 +41,7 @@ static uint64_t slot_of(uint64_t sequence)
     return (sequence - 1) % STATE_SLOTS;
 }
 
-/* The oldest format that can say it, so that only versions which would misread it refuse it. */
+/* Returns the oldest format that fits the state, so only versions that would misread it refuse. */
 static uint32_t format_of(const struct state *state)
 {
     if (state->is_uncertain) {
@@ -175,7 +175,7 @@ int state_begin_epoch(struct state *state, uint64_t epoch, uint64_t term)
     state->identity.epoch = epoch;
     state->term = term;
     state->vote = 0;
-    state->loss = STATE_WHOLE; /* The others, who have the rest, do not belong to it any more. */
+    state->loss = STATE_WHOLE; /* The members that have the lost data are not in this epoch. */
     return write_slots(state);
 }
 

@@ -7,13 +7,13 @@
  * promise that the node acted on. If both verify and differ, the one with the greater sequence
  * was being written when the power failed. Either is safe, and the newer one is taken.
  *
- * Each write of a slot counts the sequence up, and sequence s stands in slot (s - 1) mod 2. Both
+ * Each write of a slot counts the sequence up, and sequence s is in slot (s - 1) mod 2. Both
  * slots are written in full when the file is made, so later writes need no room on the disk. All is
  * little-endian:
  *
  *     offset  size  field
  *          0     8  "zhurnal" and a NUL
- *          8     4  format: 1, 2, or 3 while the node is in doubt about the end of its log
+ *          8     4  format: 1, 2, or 3 while the node is uncertain about the end of its log
  *         12     4  group
  *         16     8  sequence, from 1
  *         24    16  cluster
@@ -54,12 +54,12 @@ struct state_identity {
     uint32_t group;
 };
 
-/* What a node knows to have lost. It takes no part until it has it back from the other members. */
+/* What a node knows that it has lost. It takes no part in Raft until other members restore that. */
 enum state_loss {
     STATE_WHOLE = 0,
     STATE_LOG_LOST = 1,      /* Flushed entries are missing. */
     STATE_PROMISES_LOST = 2, /* Terms and votes: `state` is gone, or an old copy was put back. */
-    STATE_LOG_DAMAGED = 4,   /* The log is still to be set aside. */
+    STATE_LOG_DAMAGED = 4,   /* The damaged log must still be set aside. */
 };
 
 struct state {
@@ -93,8 +93,8 @@ void state_close(struct state *state);
 /* Reads only whose file it is; a node may be running on it. Fails as state_open() does. */
 int state_identify(const char *path, struct state_identity *identity);
 
-/* The same over any io. state_format() writes both slots. term 0: the node knows who it is, and
- * nothing of what it has promised. */
+/* Like state_prepare() and state_open(), over any io. state_format() writes both slots. term 0: the
+ * node knows who it is, but not what it has promised. */
 int state_format(struct state *state, const struct file_io *io,
     const struct state_identity *identity, uint64_t term);
 int state_load(struct state *state, const struct file_io *io);
@@ -105,15 +105,14 @@ int state_note_identity(const char *path, const struct state_identity *identity)
  * is kept as <path>.damaged. Fails as state_identify() does. */
 int state_replace(const char *path, const char *identity_path);
 
-/* Writes what was loaded to both slots again. After a flush that failed it may stand in the page
- * cache alone: the node would act on it, and a power cut would take it. Fails as state_save() does.
- */
+/* Writes the loaded state to both slots again. After a failed flush it may be only in the page
+ * cache: the node would act on it, and a power cut would lose it. Fails as state_save() does. */
 int state_renew(struct state *state);
 
-/* On stable storage, twice, when it returns STATUS_OK. After any failure nothing is known of the
- * file: the process must end. */
+/* Stores the term and the vote in both slots, and flushes them. After any failure the contents of
+ * the file are unknown: the process must end. */
 int state_save(struct state *state, uint64_t term, uint64_t vote);
-/* The same for what was lost. */
+/* Like state_save(), but stores what was lost (enum state_loss). */
 int state_mark(struct state *state, unsigned loss);
 
 /* Notes that the log may have lost its last frame, and enters the next term, in one write. The old

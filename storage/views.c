@@ -27,7 +27,7 @@ enum {
     /* The row of the table `stamp` begins with the index. */
     ROW_AT_TXN = 8,
     ROW_SIZE = 16,
-    /* The log's flushes share the disk, and wait for at most so much of the views. */
+    /* The log's flushes share the disk, and wait for at most this many bytes of the views. */
     WRITE_BACK_STEP = 16 << 20,
 };
 
@@ -149,7 +149,7 @@ static int write_stamp(struct views *views, bool clean)
     return status;
 }
 
-/* NULL: they are trusted. Sets views->may_be_clean. */
+/* Returns why the views cannot be trusted, or NULL if they can. Sets views->may_be_clean. */
 static const char *why_untrusted(struct views *views, const struct stamp *now)
 {
     struct stamp found;
@@ -213,7 +213,7 @@ static int drop(struct views *views, struct error *err)
 }
 
 /* The row also has the number of its transaction. If that is not the last one, the disk has lost a
- * write of the page that names all tables. They may look sound, but stand on free pages. */
+ * write of the page that names all tables. The tables may look sound, but use freed pages. */
 static int read_index(struct views *views, uint64_t *index, struct error *err)
 {
     struct txn txn;
@@ -380,9 +380,9 @@ int views_open(struct views *views, const char *path, const struct views_options
     return STATUS_OK;
 }
 
-/* ---- calm and busy ---- */
+/* ---- flushed and unflushed views ---- */
 
-/* With the lock held, like the next two. */
+/* The caller holds the lock, as for the next two functions. */
 static void distrust(struct views *views)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -395,7 +395,7 @@ static void distrust(struct views *views)
     }
 }
 
-/* flushed: what came of the flushes before this one. */
+/* `flushed` is the status of the earlier flushes. */
 static int become_flushed(struct views *views, int flushed)
 {
     if (flushed != STATUS_OK || env_sync(&views->env) != STATUS_OK) {

@@ -10,11 +10,11 @@
  *   flag.
  *
  * The clean flag says that the disk holds a whole transaction, whenever the power fails. Views are
- * calm or busy. Calm ones have the clean flag, and LMDB flushes each commit. Busy ones have
- * neither.
+ * flushed or unflushed. Flushed views have the clean flag, and LMDB flushes each commit. Unflushed
+ * views have neither.
  *
- *     to become calm   flush the database; before the next commit set the flag and let LMDB flush
- *     to become busy   remove the clean flag and flush that; only then let LMDB stop flushing
+ *     become flushed    flush the database; before the next commit set the flag and let LMDB flush
+ *     become unflushed  remove the clean flag and flush that; only then let LMDB stop flushing
  *
  * Flushing now and then would not do: LMDB soon uses the pages of the flushed state again. A clean
  * stop sets the clean flag too. After a flush that has failed nobody knows what is on the disk, and
@@ -31,7 +31,7 @@
  *                          device u64, inode u64, clean u32, boot id 40 bytes, CRC-32C u32
  *     stamp.damaged        the stamp of views in which damage was found; it is never read
  *
- * Threads: the apply thread writes; any thread reads. Any thread may call views_calm(),
+ * Threads: the apply thread writes; any thread reads. Any thread may call views_make_flushed(),
  * views_hurry(), views_are_flushed() and views_distrust() meanwhile. */
 #ifndef STORAGE_VIEWS_H
 #define STORAGE_VIEWS_H
@@ -46,10 +46,10 @@ enum {
     VIEWS_BOOT_ID_SIZE = 40,
     VIEWS_AHEAD = 32 << 20, /* Disk space kept ahead of the database. */
     VIEWS_LITTLE_ROOM = 1 << 30,
-    VIEWS_SCAN_ROOM = 4 << 20, /* Of txn.takes: some forty usual entries. */
+    VIEWS_SCAN_ROOM = 4 << 20, /* In txn.takes: about forty usual entries. */
 };
 
-/* A read transaction of a check that nobody waits for. */
+/* The read transaction of a background scan. */
 struct views_scan {
     struct txn txn;
     uint64_t taken; /* Private, like the next fields: views.taken when it began. */
@@ -69,11 +69,11 @@ struct views {
     bool flushes;            /* LMDB flushes each commit. */
     bool is_distrusted;      /* No stamp is written any more. */
     atomic_bool is_flushed;  /* The clean flag is certain. */
-    atomic_bool hurries;     /* views_hurry() was called after the last views_calm() began. */
-    const char *why_dropped; /* By views_open(), for the log. Static text. NULL: none were. */
+    atomic_bool hurries;     /* views_hurry() came after the last views_make_flushed() began. */
+    const char *why_dropped; /* Why views_open() dropped the views (static text), or NULL. */
     _Atomic uint64_t taken;  /* The sum of txn.takes of all commits. */
-    atomic_bool awaits_scan; /* views_begin_write() does. */
-    /* Their owner sets it while it writes much, so that work in the background can pause. */
+    atomic_bool awaits_scan; /* views_begin_write() is waiting for a scan to end. */
+    /* The owner sets this while it writes much, so that background work can pause. */
     atomic_bool is_under_load;
     pthread_mutex_t scans_lock;
     pthread_cond_t scan_ended;
@@ -93,7 +93,7 @@ struct views_options {
 int views_open(struct views *views, const char *path, const struct views_options *options,
     uint64_t *index, struct error *err);
 
-/* True if views_open() has dropped them for an upgrade, or for a power cut while they were busy.
+/* True if views_open() dropped the views for an upgrade, or a power cut while they were unflushed.
  * Every other cause may be damage, or somebody who has deleted or copied files. */
 bool views_dropped_harmlessly(const struct views *views);
 
@@ -105,16 +105,16 @@ void views_end_scan(struct views_scan *scan, struct views *views);
 void views_begin_write(struct txn *txn, struct views *views);
 
 /* Ends each write transaction, as txn_commit() does. index is the last one that it applies. Unless
- * the views are calm, it first removes the clean flag. */
+ * the views are flushed, it first removes the clean flag. */
 int views_commit(struct txn *txn, struct views *views, uint64_t index);
 
-/* Makes the views calm: from now on they survive a power cut. They are not when they are opened.
- * It takes long if much was written before, but holds up commits only for its last step.
- * STATUS_VIEWS_DAMAGED: the flush has failed, and the views must not be used any more. After any
- * other failure they stay busy: views_hurry() was called meanwhile, or the stamp has no room. */
+/* Makes the views flushed, so that they survive a power cut. Newly opened views are unflushed. It
+ * takes long if much was written before, but holds up commits only for its last step.
+ * STATUS_VIEWS_DAMAGED: the flush has failed, and the views must not be used any more. After other
+ * failures they stay unflushed: views_hurry() was called meanwhile, or the stamp has no room. */
 int views_make_flushed(struct views *views);
 
-/* The next commit makes the views busy. It does not wait for the disk. */
+/* Tells the next commit to make the views unflushed. This call does not wait for the disk. */
 void views_hurry(struct views *views);
 
 bool views_are_flushed(const struct views *views);
@@ -122,7 +122,7 @@ bool views_are_flushed(const struct views *views);
 /* Less than VIEWS_LITTLE_ROOM is left on the disk or in the map. For the thread that writes. */
 bool views_have_little_room(struct views *views);
 
-/* Makes the next views_open() drop them as damaged. Until then they can still be read. */
+/* Makes the next views_open() drop the views as damaged. Until then they can still be read. */
 void views_distrust(struct views *views);
 
 /* Flushes the views and sets the clean flag. broken: the next views_open() drops them instead. */

@@ -163,8 +163,8 @@ int write_ahead_format(struct write_ahead *ahead)
     return status == STATUS_OK ? ahead->io.flush(ahead->io.arg) : status;
 }
 
-/* Past the page cache, which costs more and helps nobody here. Not every file system can do so with
- * pages of 4 KiB, so it is tried by reading one. */
+/* Bypasses the page cache, which costs time and has no use here. Not every file system allows
+ * O_DIRECT with pages of 4 KiB, so this tries it by reading one page. */
 static void write_directly(struct write_ahead *ahead)
 {
     /* Each direct write would have to drop the pages that the start has read. */

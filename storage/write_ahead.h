@@ -19,10 +19,10 @@
  * A frame is begun only after the one before it was flushed, and numbers are never used twice
  * (write_ahead_skip()). So the first frame that is not whole means one of three things:
  *
- *     Damage   The file has a sound, marked block with a higher number.
- *     The end  Or else a missing block has a sound copy with another number: it was not written.
- *     Doubt    Or else all copies of the missing blocks are garbage. A power cut can do that to a
- *              frame that nobody has acknowledged, and a bad disk to one that was acknowledged.
+ *     Damage     The file has a sound, marked block with a higher number.
+ *     The end    Or else a missing block has a sound copy with another number: it was not written.
+ *     Uncertain  Or else all copies of the missing blocks are garbage. A power cut can do that to a
+ *                frame that nobody has acknowledged, and a bad disk to one that was acknowledged.
  *
  * An older layout has one ring over the whole file, and no marks. There garbage is damage. Such a
  * file is only read, and has today's layout from write_ahead_skip() on.
@@ -52,7 +52,7 @@ struct write_ahead {
     /* The blocks that are being filled. The first one gets the number `next`. */
     uint8_t *buffer;
     uint64_t first; /* The number of this frame's first block. */
-    size_t used;    /* So many bytes of content. */
+    size_t used;    /* Bytes of content in the buffer. */
     int status;     /* The first failure of this frame. */
     /* What write_ahead_read() has found. */
     bool is_uncertain;
@@ -71,7 +71,7 @@ static inline uint64_t write_ahead_ring(const struct write_ahead *ahead)
  * killed may have left a frame that is not on the disk yet. size must be the size that it was made
  * with. STATUS_NOT_FOUND, STATUS_CORRUPT: it has another size. */
 int write_ahead_open(struct write_ahead *ahead, const char *path, uint64_t size, bool no_flush);
-/* The same over any io. */
+/* Like write_ahead_open(), over any io. */
 int write_ahead_open_io(struct write_ahead *ahead, const struct file_io *io, uint64_t size);
 /* Does nothing if it is closed or all zeros. */
 void write_ahead_close(struct write_ahead *ahead);
@@ -86,12 +86,12 @@ int write_ahead_format(struct write_ahead *ahead);
  * frame of a process: it may not use the numbers of a torn frame again. */
 void write_ahead_skip(struct write_ahead *ahead);
 
-/* Overwrites the garbage that write_ahead_read() has found, so that no later start doubts because
- * of it. No frame may be needed any more, and a doubt must be noted elsewhere. Flushed when it
- * returns. */
+/* Overwrites the garbage that write_ahead_read() has found, so that it makes no later start
+ * uncertain. No frame may be needed any more, and an uncertain end must be noted elsewhere. Flushed
+ * when it returns. */
 int write_ahead_blank(struct write_ahead *ahead);
 
-/* So many blocks are needed for a frame with `size` bytes of data. */
+/* Returns the number of blocks for a frame with `size` bytes of data. */
 uint64_t write_ahead_blocks(size_t size);
 
 /* Write one frame. `size` is the size of all data that write_ahead_put() will get. After
@@ -101,9 +101,9 @@ void write_ahead_begin(struct write_ahead *ahead, size_t size);
 void write_ahead_put(struct write_ahead *ahead, const void *data, size_t size);
 int write_ahead_end(struct write_ahead *ahead);
 
-/* Reads the frame at ahead->next and goes on to the next one. *data is the caller's to free; bytes
- * are its contents. STATUS_NOT_FOUND: there is none, the log ends here, and in_doubt is set or
- * cleared. STATUS_CORRUPT: it is damaged. STATUS_UNIMPLEMENTED: a newer version wrote it. */
+/* Reads the frame at ahead->next and goes on to the next one. The caller frees *data; bytes are its
+ * contents. STATUS_NOT_FOUND: the log ends here, and is_uncertain is set or cleared.
+ * STATUS_CORRUPT: the frame is damaged. STATUS_UNIMPLEMENTED: a newer version wrote it. */
 int write_ahead_read(struct write_ahead *ahead, uint8_t **data, struct bytes *bytes);
 
 #endif

@@ -21,7 +21,7 @@ enum {
 /* In the number of a frame's first block. */
 #define WRITE_AHEAD_FIRST_MARK (UINT64_C(1) << 63)
 
-/* How many of `count` blocks stand before the end of the ring. The others are at its start. */
+/* Returns how many of `count` blocks fit before the end of the ring. The rest are at its start. */
 static inline uint64_t write_ahead_before_end(
     const struct write_ahead *ahead, uint64_t number, uint64_t count)
 {
@@ -29,7 +29,7 @@ static inline uint64_t write_ahead_before_end(
     return count < left ? count : left;
 }
 
-/* Where a copy of a block stands in the file, in bytes. */
+/* Returns the offset in the file of one copy of a block, in bytes. */
 static inline uint64_t write_ahead_offset(
     const struct write_ahead *ahead, uint64_t number, unsigned copy)
 {

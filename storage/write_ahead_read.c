@@ -74,7 +74,7 @@ static int read_piece(const struct write_ahead *ahead, uint64_t number, uint64_t
         some |=
             read_pages(io, write_ahead_offset(ahead, number, copy), block_at(ahead, copy, 0), size);
     }
-    /* If so much fails in both copies, then the disk is away. That says nothing about the log. */
+    /* If a whole piece fails in both copies, the disk is unavailable. The log may be intact. */
     return some || *count < PIECE_BLOCKS ? STATUS_OK : STATUS_IO;
 }
 
@@ -123,7 +123,7 @@ static int take_blocks(struct write_ahead *ahead, struct frame *frame)
     return STATUS_OK;
 }
 
-/* Reads what stands at ahead->next. frame->content is the caller's to free. */
+/* Reads the frame at ahead->next. The caller frees frame->content. */
 static int take_frame(struct write_ahead *ahead, struct frame *frame)
 {
     uint8_t content[CONTENT_SIZE] = {0};
@@ -190,7 +190,7 @@ static int search_later_frame(struct write_ahead *ahead)
     return STATUS_OK;
 }
 
-/* The frame at ahead->next is not whole. */
+/* Decides between damage, the end and an uncertain end, if the next frame is not whole. */
 static int check_end(struct write_ahead *ahead, enum finding finding)
 {
     if (ahead->copies == 1) {

@@ -136,7 +136,7 @@ void backup_catalogue_free(struct backup_catalogue *catalogue)
     *catalogue = (struct backup_catalogue){0};
 }
 
-/* The id alone would do for what a node has written. But anybody can write a head. */
+/* Comparing ids would be enough for heads that a node wrote. But anybody can write a head. */
 static bool follows(const struct backup_head *head, const struct backup_head *before)
 {
     const struct backup_previous *previous = &head->previous;

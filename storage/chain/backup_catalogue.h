@@ -17,7 +17,7 @@ struct backup_link {
     bool is_cut; /* Its end is not there. Other damage is found only by reading all of it. */
 };
 
-/* Zeroed at first. Adding to it moves the links. */
+/* Zeroed at first. Adding a backup may move the array `links`. */
 struct backup_catalogue {
     struct backup_link *links; /* In the order in which they were added. */
     size_t count;
@@ -44,12 +44,12 @@ int backup_catalogue_add_beside(
     struct backup_catalogue *catalogue, const char *path, struct error *err);
 void backup_catalogue_free(struct backup_catalogue *catalogue);
 
-/* The link that this increment follows. Of several copies it is the first that is not cut, if there
- * is one. NULL: it is missing, or `link` is a full backup. */
+/* Returns the backup that this increment follows. Of several copies it prefers the first that is
+ * not cut short. NULL: it is missing, or `link` is a full backup. */
 const struct backup_link *backup_catalogue_previous(
     const struct backup_catalogue *catalogue, const struct backup_link *link);
-/* Goes back from `last`. Returns the first link that is cut, or whose predecessor is missing. NULL:
- * the chain is there, back to its full backup. */
+/* Goes back from `last`. Returns the first backup that is cut short, or whose predecessor is
+ * missing. NULL: the chain is complete, back to its full backup. */
 const struct backup_link *backup_catalogue_break(
     const struct backup_catalogue *catalogue, const struct backup_link *last);
 

@@ -11,7 +11,7 @@ static void close_file(struct backup_chain *chain)
     chain->is_open = false;
 }
 
-/* ---- finding the links ---- */
+/* ---- finding the backups of the chain ---- */
 
 static int say_broken(const struct backup_link *link, struct error *err)
 {
@@ -30,7 +30,7 @@ int backup_chain_take(struct backup_chain *chain, const struct backup_link *last
 {
     chain->last = last;
     chain->count = chain->at = 0;
-    /* The reader says better what is wrong with a single file. */
+    /* A full backup alone is not checked here: reading it gives a more exact error message. */
     chain->broken =
         backup_is_increment(&last->head) ? backup_catalogue_break(&chain->catalogue, last) : NULL;
     if (chain->broken != NULL) {

@@ -1,5 +1,5 @@
 /* Reads a full backup and its increments as one journal, from record 1 on. A full backup alone is a
- * chain of one link. Whatever needs the records of a backup reads them here.
+ * chain of one file. All code that needs the records of a backup reads them here.
  *
  *     backup_chain_open(), or fill the catalogue and backup_chain_take()  →  backup_chain_unseal()
  *     →  backup_chain_next() and backup_record(&chain.file, …)  →  backup_chain_close()
@@ -12,25 +12,25 @@
 
 /* Zeroed at first. Close it also after a failure. */
 struct backup_chain {
-    struct backup_catalogue catalogue; /* Where the links were found. */
-    size_t chosen_from; /* For the owner: `last` was chosen from so many of its first links. */
-    size_t unreadable;  /* For the owner: so many more were named, but have no head. */
+    struct backup_catalogue catalogue; /* The backups in which the chain was found. */
+    size_t chosen_from; /* For the caller: how many first catalogue items `last` is chosen from. */
+    size_t unreadable;  /* For the caller: this many more files were named, but have no head. */
     const struct backup_link **links; /* The full backup comes first. */
     size_t count;
     const struct backup_link *last;   /* Its head describes the whole journal. */
-    const struct backup_link *broken; /* After a failure: the link that caused it, or NULL. */
-    size_t at;                        /* The link that is read. */
-    struct backup file;               /* That link, at the present block. */
+    const struct backup_link *broken; /* After a failure: the backup that caused it, or NULL. */
+    size_t at;                        /* The position in `links` that is being read. */
+    struct backup file;               /* That backup, open at the present block. */
     bool has_key;
     uint8_t private_key[BACKUP_CIPHER_KEY_SIZE];
     bool is_open; /* Private. */
 };
 
-/* Finds the chain that ends with this file. The other links must lie beside it. A full backup may
+/* Finds the chain that ends with this file. The other backups must be beside it. A full backup may
  * be a pipe, which can be read once. Fails as backup_open() and backup_chain_take() do. */
 int backup_chain_open(struct backup_chain *chain, const char *path, struct error *err);
-/* Finds the chain that ends with this link of the catalogue, in the place of any that it had.
- * STATUS_NOT_FOUND: the link before `broken` is missing. STATUS_CORRUPT: `broken` is cut short. */
+/* Finds the chain that ends with this backup of the catalogue, in place of any earlier chain.
+ * STATUS_NOT_FOUND: the one before `broken` is missing. STATUS_CORRUPT: `broken` is cut short. */
 int backup_chain_take(
     struct backup_chain *chain, const struct backup_link *last, struct error *err);
 void backup_chain_close(struct backup_chain *chain);

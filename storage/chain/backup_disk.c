@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* It goes by the device, because systemd mounts each directory that a service may write to. */
+/* Compares devices, because systemd also mounts each directory that a service may write to. */
 static bool is_mounted(const char *path)
 {
     char above[DIRECTORY_PATH_SIZE];
@@ -23,7 +23,7 @@ static bool is_mounted(const char *path)
         here.st_dev != there.st_dev;
 }
 
-/* The root is never missing, so it holds nothing here. */
+/* Whether path is at or below the mount point. False for "/", which is always mounted. */
 static bool holds(const char *point, const char *path)
 {
     size_t size = strlen(point);
@@ -43,7 +43,7 @@ static int check_fstab(const struct backup_disk *disk, const char *directory, st
         return STATUS_OK;
     }
     while (status == STATUS_OK && getmntent_r(table, &entry, line, sizeof line) != NULL) {
-        /* A bound directory may be of the same device. */
+        /* A bind mount may be on the same device, so it cannot be checked. */
         bool is_bound = hasmntopt(&entry, "bind") != NULL || hasmntopt(&entry, "rbind") != NULL;
         if (!is_bound && holds(entry.mnt_dir, directory) && !is_mounted(entry.mnt_dir)) {
             status = error_set(err, STATUS_UNAVAILABLE,
@@ -114,7 +114,7 @@ int backup_disk_check(const struct backup_disk *disk, struct error *err)
             note);
     }
     find_point(directory);
-    /* Without the disk of its data the node does not run at all. */
+    /* The disk of the data directory is not noted: without it the node does not run at all. */
     if (directory[0] != '\0' && strcmp(directory, noted) != 0 &&
         !is_on_one_device(directory, disk->data)) {
         write_note(note, directory);

@@ -1,4 +1,4 @@
-/* Notices that the disk of the backups is not mounted. Its mount point is then an ordinary
+/* Detects that the disk of the backups is not mounted. Its mount point is then an ordinary
  * directory, and backups would silently fill the disk below it.
  *
  * A disk is expected where /etc/fstab names one above the directory, and where the node has once

@@ -60,7 +60,7 @@ uint64_t backup_name_node(const char *name)
         : 0;
 }
 
-/* Without a number, only the time tells it from a backup that somebody has named in this way. */
+/* If the head has no number, only the time distinguishes the backup from one named by hand. */
 bool backup_name_is_automatic(const char *name, const struct backup_head *head)
 {
     const int64_t at_ms = backup_name_time(head->node, name);

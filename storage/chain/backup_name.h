@@ -15,15 +15,15 @@ enum { BACKUP_NAME_SIZE = 64 };
 /* False: the time is out of range. */
 bool backup_name_make(uint64_t node, int64_t at_ms, char name[BACKUP_NAME_SIZE]);
 bool backup_name_make_increment(uint64_t node, int64_t at_ms, char name[BACKUP_NAME_SIZE]);
-/* When the full backup or increment of this name was made. 0: it is none of this node, or it is
- * unfinished. */
+/* Returns the time in the name of a full or incremental backup. Returns 0 if it is not a name of
+ * this node, or the backup is unfinished. */
 int64_t backup_name_time(uint64_t node, const char *name);
 /* The node that a name claims. 0: none. */
 uint64_t backup_name_node(const char *name);
 /* Whether a node has made this backup by itself, and it still has a name of that node. */
 bool backup_name_is_automatic(const char *name, const struct backup_head *head);
 bool backup_name_is_increment(const char *name);
-/* Whether this node writes a backup of either kind under this name until it is whole. */
+/* Whether this is the temporary name of a full or incremental backup that this node writes. */
 bool backup_name_is_unfinished(uint64_t node, const char *name);
 
 #endif

@@ -19,8 +19,8 @@ static bool may_go(const struct backup_retention *retention, const struct own_ch
     return chain > retention->present && is_continued(chain) && may_count(retention->present);
 }
 
-/* The sure time begins chains, and it can only jump back. Without chains the machine's own clock
- * begins each backup. */
+/* Whether a clock jumped before this chain. Chains begin by the trusted time, which can only jump
+ * back. If the owner makes no chains, each backup begins by the machine's own clock. */
 static bool follows_jump(const struct backup_retention *retention, const struct own_chain *chain)
 {
     const struct own_chain *before = chain + 1;
@@ -44,8 +44,8 @@ static bool is_pushed_out(
     return kept >= retention->keep;
 }
 
-/* The sure time lags for a week after a power cut. So the later time of the maker's clock counts,
- * as soon as the sure time has reached it. */
+/* The trusted time lags for a week after a power cut. So the later time of the maker's clock
+ * counts, as soon as the trusted time has reached it. */
 static int64_t began_ms(const struct backup_retention *retention, const struct own_chain *chain)
 {
     const int64_t shown_ms = chain->agreed_ms + chain->ahead_ms;
@@ -54,7 +54,7 @@ static int64_t began_ms(const struct backup_retention *retention, const struct o
         : chain->agreed_ms;
 }
 
-/* When the chain goes because of what it may hold. */
+/* Returns the time at which the chain is deleted because it may hold erased texts. */
 static int64_t outdated_ms(const struct backup_retention *retention, const struct own_chain *chain)
 {
     int64_t first_ms = INT64_MAX - BACKUP_AFTER_SCRUB_MS;

@@ -1,16 +1,15 @@
-/* Which chains of backups go, and when. A chain can go only if it is ours, the log continues its
- * history, and the present chain is newer and was just read back whole. Then it goes
- *
+/* Decides which backup chains are deleted, and when. A chain can be deleted only if it is ours, the
+ * log continues its history, and the present chain is newer and was just read back whole. Then it
+ * is deleted
  * - when `keep` newer ones of that kind were just read back whole, or
- * - if it may hold erased texts and its owner makes chains: seven days after the first chain that
- *   does not.
+ * - if it may hold erased texts and its owner makes chains: 7 days after the first without them.
  *
- * All times are sure ones (base/trusted_time.h). A jump of a clock may still begin a chain early.
- * Such a chain pushes out only those that are old enough for `keep` chains at the usual pace.
+ * All times are trusted times (base/trusted_time.h). A jump of a clock may still begin a chain
+ * early. Such a chain displaces only those that are old enough for `keep` chains at the usual pace.
  *
- * A chain for the key of a former authority stays until somebody deletes it.
+ * A chain that is encrypted for the key of a former CA stays until somebody deletes it.
  *
- * A node and a copy in another building both ask here. Pure. */
+ * Nodes and off-site backup copies both use this module. Pure. */
 #ifndef STORAGE_CHAIN_BACKUP_RETENTION_H
 #define STORAGE_CHAIN_BACKUP_RETENTION_H
 
@@ -24,14 +23,14 @@ enum { BACKUP_AFTER_SCRUB_DAYS = 7 };
 enum chain_history { HISTORY_CONTINUED, HISTORY_UNKNOWN, HISTORY_OTHER };
 
 struct own_chain {
-    size_t last;  /* The place of its last link in the owner's list. */
-    bool is_ours; /* It was not saved by hand, and nobody else answers for it. */
+    size_t last;  /* The position of its last backup in the owner's list. */
+    bool is_ours; /* It was not saved by hand, and nobody else is responsible for it. */
     enum chain_history history;
     bool is_damaged;
-    bool has_former_key; /* Of an authority that was replaced. Whoever knows the orders sets it. */
+    bool has_former_key; /* Its key is of a replaced CA. The caller sets it from signed settings. */
     bool is_read;        /* It was just read back whole. */
-    int64_t agreed_ms;   /* The earliest of its heads. 0: none has one. */
-    int64_t ahead_ms;    /* By so much its maker's clock was ahead of that time. */
+    int64_t agreed_ms;   /* The earliest agreed_ms of its heads. 0: none has one. */
+    int64_t ahead_ms;    /* How far its maker's clock was ahead of agreed_ms. */
     uint64_t scrubbed;   /* How far it is scrubbed. 0 also if it is of another epoch. */
 };
 
@@ -45,12 +44,12 @@ struct backup_retention {
     int64_t agreed_ms;         /* The time on which the members agree. */
 };
 
-/* The next chain that must be read back before another one can go. NULL: there is none. */
+/* Returns the next chain that must be read back before another can be deleted, or NULL. */
 struct own_chain *backup_retention_to_read(const struct backup_retention *retention);
-/* Why the chain goes, for the owner's log. NULL: it stays. */
+/* Returns the reason to delete the chain, for the owner's log lines, or NULL if it is kept. */
 const char *backup_retention_goes(
     const struct backup_retention *retention, const struct own_chain *chain);
-/* The first time at which a chain goes because of a scrub. It may be past. INT64_MAX: never. */
+/* The first time at which a scrub causes a chain's deletion. It may be past. INT64_MAX: never. */
 int64_t backup_retention_next_ms(const struct backup_retention *retention);
 
 #endif

@@ -11,7 +11,7 @@
 /* crc is 0 for the first piece, and the last result for each further one. */
 uint32_t crc32c(uint32_t crc, const void *data, size_t size);
 
-/* The same without that instruction. crc32c() uses it if the processor has none. */
+/* CRC-32C in plain C. crc32c() uses it if the processor has no instruction for it. */
 uint32_t crc32c_portable(uint32_t crc, const void *data, size_t size);
 
 #endif

@@ -1,4 +1,4 @@
-/* What messages about damaged or lost data end with. */
+/* The advice at the end of messages about damaged or lost data. */
 #ifndef STORAGE_DISK_DAMAGE_H
 #define STORAGE_DISK_DAMAGE_H
 

@@ -16,8 +16,8 @@ struct file_io {
     void *arg;
 };
 
-/* A real file. fd must stay where it is. STATUS_CORRUPT: the file ends before what is read.
- * STATUS_FULL: the disk has no room. STATUS_IO. */
+/* Returns the io of a real file. *fd must not move. STATUS_CORRUPT: the file ends before the bytes
+ * to read. STATUS_FULL: the disk has no room. STATUS_IO. */
 struct file_io file_io_of(int *fd);
 
 #endif

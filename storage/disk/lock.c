@@ -35,7 +35,7 @@ int lock_take(struct file_lock *lock, const char *dir, struct error *err)
         (void)close(fd);
         return status;
     }
-    /* Only for the message above. If this fails, the lock is held all the same. */
+    /* The pid is only for the error message above. If this write fails, the lock is still held. */
     if (ftruncate(fd, 0) == 0) {
         (void)dprintf(fd, "%ld\n", (long)getpid());
     }

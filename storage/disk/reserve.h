@@ -21,7 +21,7 @@ struct reserve {
     /* The file is written through a memory map. So it has no holes, and its size is what is
      * reserved. Otherwise its size does not change. */
     bool is_mapped;
-    uint64_t warm; /* reserve_warm() has come so far. */
+    uint64_t warm; /* The offset up to which reserve_warm() has loaded pages. */
 };
 
 /* The file must exist. ahead 0: RESERVE_AHEAD. Allocates nothing yet. */

@@ -47,12 +47,12 @@ static long submit(
     }
     long taken = syscall(SYS_io_submit, twice->context, (long)PLACES, list);
     if (taken < 0 && errno != EAGAIN && errno != EINTR) {
-        write_twice_close(twice); /* It would be refused again. */
+        write_twice_close(twice); /* The kernel would refuse the next call too. */
     }
     return taken > 0 ? taken : 0;
 }
 
-/* Waits for all that were taken, also after a failure: the kernel still reads the caller's data. */
+/* Waits for all submitted writes, even after a failure: the kernel still reads their data. */
 static int await(struct write_twice *twice, long taken, size_t size, bool done[PLACES])
 {
     int status = STATUS_OK;

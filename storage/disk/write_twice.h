@@ -9,7 +9,7 @@
 
 #include <linux/aio_abi.h>
 
-/* All zeros: it writes in turn. */
+/* A zeroed struct writes the two places one after the other. */
 struct write_twice {
     aio_context_t context;
     int fd;
@@ -21,8 +21,8 @@ void write_twice_open(struct write_twice *twice, int fd);
 /* Takes some milliseconds if it was open. */
 void write_twice_close(struct write_twice *twice);
 
-/* io is the same file. It writes whatever the kernel has not taken, or not finished. Nothing is
- * flushed. Fails as io does. */
+/* Writes the data at both offsets. io is the same file, and is used for whatever the kernel has not
+ * accepted or not finished. Nothing is flushed. Fails as io does. */
 int write_twice(struct write_twice *twice, const struct file_io *io, const uint64_t offsets[2],
     const void *data, size_t size);
 

@@ -23,7 +23,7 @@ enum {
     ROW_SIZE = NAME_SIZE + 8,
     LIST_MAX = 1 << 30,
     RECIPIENT_DIGITS = 16,
-    NAMES_SIZE = 160, /* Of all that stands behind the directory in a path. */
+    NAMES_SIZE = 160, /* The part of a path after the directory. */
 };
 
 static const char copy_magic[] = "zhurnal sealed 1";
@@ -105,7 +105,7 @@ bool backup_copy_is_whole(bool sealed, const struct stored_file *file, struct by
                   : stored_file_is(file, copy);
 }
 
-/* The copy is whole. NULL: it does not open, or is another file. */
+/* Decrypts a whole copy. Returns NULL if that fails, or if the result is another file. */
 static uint8_t *unseal(const struct stored_file *file, struct bytes copy, const uint8_t *key)
 {
     struct backup_cipher seal;
@@ -324,7 +324,7 @@ static bool add_list(struct roots *roots, const struct backup_copies *copies)
         keep_list(roots, strrchr(copies->list, '/') + 1);
 }
 
-/* False: it is not known what this entry of the directory needs. */
+/* Adds the files that this entry of the directory needs. Returns false if they are not known. */
 static bool add_needs(void *arg, const char *name)
 {
     struct roots *roots = arg;

@@ -23,13 +23,13 @@ struct backup_copies {
     bool sealed, has_list; /* As in its head. */
 };
 
-/* It touches no disk. STATUS_TOO_LARGE: the path is too long. */
+/* Computes the paths, without access to the disk. STATUS_TOO_LARGE: the path is too long. */
 int backup_copies_init(struct backup_copies *copies, const char *backup_path,
     const struct backup_head *head, struct error *err);
 
 /* ---- one copy ---- */
 
-/* What a copy of so many bytes takes. */
+/* Returns the size of the copy of a file that has `size` bytes. */
 size_t backup_copy_size(bool sealed, uint64_t size);
 /* Writes backup_copy_size(true, …) bytes to `out`. A copy that is not encrypted is the file. */
 int backup_copy_seal(const struct stored_file *file, struct bytes data,
@@ -39,14 +39,14 @@ bool backup_copy_is_whole(bool sealed, const struct stored_file *file, struct by
 
 enum backup_copy_state { COPY_GOOD, COPY_MISSING, COPY_DAMAGED, COPY_DELETED, COPY_STATES };
 
-/* Looks only at the size. */
+/* Returns the state of the copy. It checks only the size, not the contents. */
 enum backup_copy_state backup_copies_inspect(
     const struct backup_copies *copies, const struct stored_file *file);
 /* Reads the copy from the disk. With a private key, or if it is not encrypted, the file's hash is
  * checked too, and *data gets its bytes, which the caller frees. Both pointers may be NULL. */
 enum backup_copy_state backup_copies_read(const struct backup_copies *copies,
     const struct stored_file *file, const uint8_t *private_key, uint8_t **data);
-/* `leaves` as for blob_write(). */
+/* Writes a copy. `leaves` is the disk space that must stay free, as for blob_write(). */
 int backup_copies_write(const struct backup_copies *copies, const struct stored_file *file,
     struct bytes copy, uint64_t leaves, struct error *err);
 
@@ -58,8 +58,8 @@ int backup_copies_write_list(
  * STATUS_CORRUPT: it is lost or damaged. Or STATUS_IO or STATUS_NO_MEMORY. */
 int backup_copies_read_list(const struct backup_copies *copies, struct stored_files *files);
 
-/* A head has deleted the file, or an erasure takes it: empties its copies in this directory of
- * backups, for all recipients. False: a copy could be neither emptied nor removed. */
+/* Empties the file's copies in this directory of backups, for all recipients, after a head has
+ * deleted it or an erasure covers it. False: a copy could be neither emptied nor removed. */
 bool backup_copies_purge(const char *directory, const struct stored_file *file);
 
 /* Removes the lists of backups that are not in the directory any more, and the copies that no other

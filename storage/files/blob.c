@@ -32,8 +32,8 @@ static void parent_of(const char *path, char parent[DIRECTORY_PATH_SIZE])
         slash != NULL ? path : ".");
 }
 
-/* Keeps a removal from coming between a look at a file's time and a new write. Closing the
- * descriptor ends it. Network filesystems may have no locks. */
+/* Locks the file's directory, so that a write cannot come between the check of a file's time and
+ * its removal. Closing the descriptor unlocks it. Network filesystems may have no locks. */
 static int lock_parent(const char *path)
 {
     char parent[DIRECTORY_PATH_SIZE];
@@ -72,7 +72,7 @@ static int fail(const char *path, struct error *err)
         "cannot write %s: %s", path, strerrordesc_np(errno));
 }
 
-/* By the clock that blob_remove_older() is asked with: a network filesystem has another one. */
+/* Sets the file's time by our clock, as blob_remove_older() needs: a file server has its own. */
 static bool stamp(int fd)
 {
     const struct timespec now = {.tv_sec = (time_t)(wall_clock_ms() / MS_IN_S)};
@@ -96,7 +96,7 @@ static bool fill(int fd, struct bytes data)
     return stamp(fd) && fsync(fd) == 0;
 }
 
-/* The second look at the disk sees the room that other writers have taken meanwhile. */
+/* The free space is checked a second time, because other writers may have used some meanwhile. */
 static int write_fresh(
     const char *parent, const char *fresh, struct bytes data, uint64_t leaves, struct error *err)
 {

@@ -11,21 +11,20 @@
 /* No file of homework takes the last GiB of a disk. The journal needs it. */
 enum { BLOB_LEAVES = 1 << 30 };
 
-/* STATUS_FULL: fewer than `leaves` bytes of the directory's disk would be left after `size`. */
+/* Returns STATUS_FULL if writing `size` bytes would leave less than `leaves` bytes on that disk. */
 int blob_check_room(const char *directory, uint64_t size, uint64_t leaves, struct error *err);
 
 /* Makes or replaces the file, for its owner alone, and the directories above it. After a power cut
  * it is whole or as before. It is flushed when this returns. `leaves` as above. */
 int blob_write(const char *path, struct bytes data, uint64_t leaves, struct error *err);
 
-/* The caller frees *data. STATUS_NOT_FOUND; STATUS_CORRUPT: it is longer than `most`, or the disk
- * cannot read it. from_disk: what the page cache has of it does not count, and does not stay. */
+/* Reads the file. The caller frees *data. STATUS_NOT_FOUND; STATUS_CORRUPT: it is longer than
+ * `most`, or unreadable. from_disk: the file is dropped from the page cache before and after. */
 int blob_read(const char *path, size_t most, bool from_disk, uint8_t **data, size_t *size);
 
 /* Removes the file if nobody has written or touched it since that time. */
 bool blob_remove_older(const char *path, int64_t before_ms);
-/* Counts as a write for that function, and flushes the file and its name. False: it is not there.
- */
+/* Updates the time for blob_remove_older(), and flushes the file and its name. False: no file. */
 bool blob_touch(const char *path);
 
 /* Gives the name of each entry of a directory. False: the directory exists and cannot be read, or
@@ -35,7 +34,7 @@ bool blob_each(const char *directory, bool (*each)(void *arg, const char *name),
 /* Writes DIRECTORY/SCHOOL/HASH, and ".GENERATION" behind it if that is not 0. False: too long. */
 bool blob_path(
     char path[DIRECTORY_PATH_SIZE], const char *directory, const struct stored_file *file);
-/* Adds a file with nothing but its school for each directory of a school there. */
+/* For each school's folder in the directory, adds an item in which only `school` is set. */
 bool blob_schools(const char *directory, struct stored_files *schools);
 /* Adds the files of one school that have such a name, without their sizes. It removes what a killed
  * blob_write() has left there long ago. */

@@ -13,10 +13,10 @@ struct file_store {
     char path[DIRECTORY_PATH_SIZE];
 };
 
-/* It touches no disk. STATUS_TOO_LARGE: the path of the data directory is too long. */
+/* Computes the path, without access to the disk. STATUS_TOO_LARGE: `data` is too long. */
 int file_store_init(struct file_store *store, const char *data, struct error *err);
 
-/* The caller has checked the hash. STATUS_FULL: the last GiB of the disk would be touched. */
+/* Stores a copy. The caller has checked the hash. STATUS_FULL: it would use the disk's last GiB. */
 int file_store_write(const struct file_store *store, const struct stored_file *file,
     struct bytes data, struct error *err);
 
@@ -24,7 +24,7 @@ int file_store_write(const struct file_store *store, const struct stored_file *f
  * STATUS_IO or STATUS_NO_MEMORY. from_disk: as for blob_read(). */
 int file_store_read(
     const struct file_store *store, const struct stored_file *file, bool from_disk, uint8_t **data);
-/* The same without the bytes. */
+/* Like file_store_read(), but does not return the bytes. */
 int file_store_check(
     const struct file_store *store, const struct stored_file *file, bool from_disk);
 /* Reads a piece, unchecked. False: the copy does not have it. */

@@ -21,7 +21,7 @@ struct stored_file {
     uint64_t size;
 };
 
-/* Orders two struct stored_file by school and hash, for qsort() and its like. */
+/* Compares two struct stored_file by school and hash, for qsort() and similar functions. */
 int stored_file_compare(const void *left, const void *right);
 
 /* Whether these are the bytes of the file. */
