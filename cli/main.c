@@ -86,7 +86,7 @@ static void print_help(void)
     (void)fputs(TAIL, stdout);
 }
 
-/* Says so if there is none. */
+/* Returns the command with this name. If there is none, prints an error and returns NULL. */
 static const struct command *find(const char *name)
 {
     for (size_t i = 0; i < COMMAND_COUNT; i++) {
@@ -137,7 +137,7 @@ const struct command version_command = {
     .run = run_version,
 };
 
-/* Commands that do so only in some of their forms call present_nodes_find() themselves. */
+/* A command that asks every node only in some of its forms calls present_nodes_find() itself. */
 static bool asks_every_node(const struct command *command)
 {
     return command == &status_command || command == &check_command || command == &reads_command ||
@@ -147,7 +147,7 @@ static bool asks_every_node(const struct command *command)
 /* argv[0] is the command's name. */
 static int run(struct context *context, int argc, char **argv)
 {
-    static char program[] = "zhurnalctl"; /* getopt_long() begins its sentences with it. */
+    static char program[] = "zhurnalctl"; /* getopt_long() begins its messages with this name. */
     const struct command *command = find(argv[0]);
     int operands;
     if (command == NULL) {
@@ -169,7 +169,7 @@ static int run(struct context *context, int argc, char **argv)
     }
 }
 
-/* A reader that has left, as head(1) does, is no error. */
+/* Flushes standard output. It is no error if the reader has closed the pipe, as head(1) does. */
 static int end(int code)
 {
     bool written = fflush(stdout) == 0 && !ferror(stdout);

@@ -25,14 +25,13 @@ enum {
 struct context {
     char endpoints[ENDPOINTS_MAX][ENDPOINT_SIZE]; /* host:port */
     unsigned endpoint_count;
-    bool own_endpoints;          /* The command line names them, not the environment. */
+    bool own_endpoints;          /* The endpoints are from the command line, not the environment. */
     const char *ca, *cert, *key; /* NULL: not given. */
     const char *tls, *as;
-    /* Without --as, a directory that has ENDPOINTS_FILE calls as this one. NULL: as the operator.
-     */
+    /* The certificate to use without --as, if the directory has ENDPOINTS_FILE. NULL: operator. */
     const char *usual;
     bool json;
-    const char *settings; /* The file of orders. NULL: that in the directory of --tls. */
+    const char *settings; /* The signed settings' file. NULL: the one in the --tls directory. */
     uint64_t timeout_s;
 };
 
@@ -41,7 +40,7 @@ struct command {
     const char *summary;              /* One line. */
     const char *help;                 /* Usage and options. */
     const struct option_row *options; /* The last row is {0}. NULL: it has none of its own. */
-    const struct option_row *shared;  /* Those of another command, which it takes too. */
+    const struct option_row *shared;  /* Options of another command, which this one takes too. */
     bool has_home;    /* Its first operand is a directory, which may hold its certificate. */
     int operands_max; /* Arguments that are no options. */
     int wrong_use;    /* The exit code for wrong options. 0: EXIT_WRONG_USE. */

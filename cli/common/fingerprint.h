@@ -12,11 +12,11 @@
 
 enum { FINGERPRINT_SIZE = 20, FINGERPRINT_TEXT_SIZE = FINGERPRINT_SIZE / 2 * 5 };
 
-/* Ten groups of four hexadecimal digits. Returns text. */
+/* Writes the fingerprint as ten groups of four hexadecimal digits. Returns text. */
 const char *fingerprint_text(
     const uint8_t fingerprint[FINGERPRINT_SIZE], char text[FINGERPRINT_TEXT_SIZE]);
 
-/* The case of letters, hyphens, colons and spaces do not count. */
+/* Parses a fingerprint. Letter case, hyphens, colons and spaces are ignored. */
 bool fingerprint_parse(const char *text, uint8_t fingerprint[FINGERPRINT_SIZE]);
 
 #endif

@@ -31,7 +31,7 @@ int json_out_print(json_t *object)
     return EXIT_OK;
 }
 
-/* 0: the text does not begin with a character of UTF-8. */
+/* Returns the size in bytes, or 0 if the text does not begin with a valid UTF-8 character. */
 static size_t first_character_size(const char *text)
 {
     for (size_t size = 1; size <= CHARACTER_SIZE_MAX && text[size - 1] != '\0'; size++) {

@@ -11,12 +11,12 @@
 /* Writes one line without control characters, and frees the object. STATUS_OK, STATUS_IO, or
  * STATUS_NO_MEMORY, also if the object is NULL. */
 int json_out_write(json_t *object, FILE *out);
-/* The same on standard output, whose errors main() reports. Says any other failure, and returns an
- * exit code. */
+/* Like json_out_write() to standard output, whose errors main() reports. Prints any other failure,
+ * and returns an exit code. */
 int json_out_print(json_t *object);
 
-/* For a path, an argument, or a sentence that may be cut. JSON holds only UTF-8, so each other byte
- * becomes '?'. NULL gives null. */
+/* Makes a JSON string of a path, an argument, or a message that may have been cut. JSON holds only
+ * UTF-8, so each other byte becomes '?'. NULL gives null. */
 json_t *json_out_text(const char *text);
 /* A decimal string. jansson's numbers have 63 bits, and those of many readers only 53. */
 json_t *json_out_decimal(uint64_t number);

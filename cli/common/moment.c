@@ -7,7 +7,7 @@
 #include <string.h>
 #include <time.h>
 
-/* Moves *text behind a number of exactly so many digits. */
+/* Parses a number of exactly `digits` digits, and moves *text past it. */
 static bool take_number(const char **text, int digits, int *number)
 {
     *number = 0;
@@ -20,7 +20,7 @@ static bool take_number(const char **text, int digits, int *number)
     return true;
 }
 
-/* Takes what stands behind the time: nothing, Z, UTC or +03:00. False: there is something else. */
+/* Parses the text after the time: nothing, Z, UTC or +03:00. Returns false for anything else. */
 static bool parse_offset(const char *text, int *offset_s)
 {
     enum { HOURS_MAX = 14 };
@@ -41,7 +41,7 @@ static bool parse_offset(const char *text, int *offset_s)
     return hours <= HOURS_MAX && minutes < S_IN_MINUTE;
 }
 
-/* Moves *text behind milliseconds such as .123. -1: there are none. */
+/* Parses milliseconds such as .123, and moves *text past them. Returns -1 if there are none. */
 static int take_fraction(const char **text)
 {
     const char *at = *text;
@@ -57,7 +57,7 @@ bool moment_parse(const char *text, int64_t *unix_ms)
 {
     static const struct {
         const char *format;
-        int length_s; /* From this moment to the end of what the text names. */
+        int length_s; /* The length of the period that the text names, such as a minute. */
     } forms[] = {{"%Y-%m-%dT%H:%M:%S", 1}, {"%Y-%m-%d %H:%M:%S", 1},
         {"%Y-%m-%dT%H:%M", S_IN_MINUTE}, {"%Y-%m-%d %H:%M", S_IN_MINUTE}, {"%Y-%m-%d", S_IN_DAY}};
     for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {

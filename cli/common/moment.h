@@ -13,7 +13,7 @@
  * it. */
 bool moment_parse(const char *text, int64_t *unix_ms);
 
-/* Takes 2026-12-17, 17.12.2026 or 20261217, and gives the last. It is a day of no time zone. */
+/* Parses 2026-12-17, 17.12.2026 or 20261217 into the number 20261217. No time zone applies. */
 bool moment_parse_day(const char *text, uint32_t *day);
 
 #endif

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A row in the making: cells with tabs between them. */
+/* A row that is being built: cells with tabs between them. */
 struct row {
     char *text;
     size_t size;
@@ -33,7 +33,7 @@ static void end(struct row *row, struct cli_table *table)
     free(row->text);
 }
 
-/* Strings as they are, anything else as JSON. A tab would begin another cell. */
+/* Writes a string as it is, and other values as JSON. Tabs become spaces: a tab ends a cell. */
 static void put_value(const json_t *value, FILE *out)
 {
     const char *text = json_string_value(value);
@@ -69,7 +69,7 @@ static void add_column(struct columns *columns, const char *name)
     }
 }
 
-/* The fields that any of the objects has, because fields with their default value are left out. */
+/* Collects the fields of all objects, because an object omits fields that have their default. */
 static void find_columns(const json_t *list, struct columns *columns)
 {
     size_t i;
@@ -120,7 +120,7 @@ static void add_value(struct cli_table *table, const char *path, const json_t *v
     end(&row, table);
 }
 
-/* Messages are at most this deep in each other. */
+/* The size of a value's path, such as lesson.marks.1.mark. No message is nested deeper. */
 enum { PATH_SIZE = 512 };
 
 static void add_values(struct cli_table *table, const char *path, const json_t *value)

@@ -1,4 +1,4 @@
-/* The command line. Every function that returns false has said why. */
+/* Parses the command line. Every function that returns false has printed the reason. */
 #ifndef CLI_COMMON_OPTIONS_H
 #define CLI_COMMON_OPTIONS_H
 
@@ -8,10 +8,10 @@
 /* Reads ZHURNAL_ENDPOINTS, ZHURNAL_TLS and ZHURNAL_AS. */
 bool options_from_environment(struct context *context);
 
-/* If nothing has named an endpoint, this reads those of the directory of --tls. options_read() has
- * done so, unless the command chooses that directory itself. */
+/* If no endpoint is set yet, reads the endpoints from the directory of --tls. options_read() has
+ * already done so, unless the command chooses that directory itself. */
 bool options_from_directory(struct context *context);
-/* Writes the file that this reads into `dir`. Returns an exit code, and has said what is wrong. */
+/* Writes ENDPOINTS_FILE into `dir`. Prints any error, and returns an exit code. */
 int options_save_endpoints(const char *dir, const struct context *endpoints);
 
 enum options_result { OPTIONS_READ, OPTIONS_HELP, OPTIONS_WRONG };
@@ -21,17 +21,17 @@ enum options_result { OPTIONS_READ, OPTIONS_HELP, OPTIONS_WRONG };
 enum options_result options_read(
     struct context *context, const struct command *command, int argc, char **argv, int *operands);
 
-/* The same, but stops at the first argument that is no option. */
+/* Like options_read(), but stops at the first argument that is no option. */
 enum options_result options_read_first(
     struct context *context, const struct command *command, int argc, char **argv, int *operands);
 
-/* high 0: no limit. */
+/* Parses the value of the option `name` as a number from low to high. high 0: no upper limit. */
 bool options_number(const char *name, const char *text, uint64_t low, uint64_t high, uint64_t *out);
 
 /* For rows of struct option_row: "head" is ROLE_HEAD. arg is the Zhurnal__V1__Role. */
 bool options_take_role(void *arg, const char *text);
 
-/* The rows of the person for whom a command reads. */
+/* The options --person and --role: the person on whose behalf a command reads. */
 #define OPTIONS_ACTOR(actor)                                            \
     {.name = "person", .number = &(actor).person, .low = 1},            \
     {                                                                   \

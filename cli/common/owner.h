@@ -5,7 +5,7 @@
 
 #include "base/status.h"
 
-/* If this process is root's, it becomes that of the directory's owner for good. */
+/* If this process runs as root, it switches permanently to the owner of the directory. */
 int owner_become(const char *dir, struct error *err);
 
 #endif

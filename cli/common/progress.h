@@ -18,7 +18,7 @@ struct progress {
 
 void progress_begin(struct progress *progress, const char *what, uint64_t total);
 void progress_at(struct progress *progress, uint64_t done);
-/* Call it before anything else is printed. */
+/* Removes the progress line. Call it before anything else is printed. */
 void progress_end(struct progress *progress);
 
 #endif

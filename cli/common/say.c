@@ -46,7 +46,7 @@ void say(const char *format, ...)
     (void)fputc('\n', stderr);
 }
 
-/* What a field of the API is called here; NULL: none begins at text. */
+/* If text begins with a term of the API, returns it with its command-line term. Otherwise NULL. */
 static const char *const *word_at(const char *text)
 {
     static const char *const words[][2] = {{"in actor.person", "by --person and --role"},

@@ -1,4 +1,4 @@
-/* What zhurnalctl says on standard error. */
+/* The messages that zhurnalctl prints on standard error. */
 #ifndef CLI_COMMON_SAY_H
 #define CLI_COMMON_SAY_H
 
@@ -17,12 +17,12 @@ void say_also_to(FILE *copy);
 /* The beginning of what say() has printed last. */
 const char *say_last(void);
 
-/* Says why a call failed. Returns the exit code. The code of a write must come from rpc/outcome.h:
- * that of its last attempt does not tell whether it was refused. */
+/* Prints why a call failed, and returns the exit code. For a write, `code` must come from
+ * rpc/outcome.h: the code of the last attempt does not show whether the write was refused. */
 int say_failure(enum grpc_code code, const char *sentence);
 int say_error(const struct error *err);
-/* Warns if other users may read this private key. That is no reason to refuse it: the keys of a
- * district often lie on a stick, whose file system knows no modes. */
+/* Warns if other users may read this private key. The key is not refused, because the keys of a
+ * district are often on a memory stick, whose file system has no permissions. */
 void say_if_key_is_open(const char *path);
 
 /* True after a write to standard output failed because its reader has closed the pipe, as head(1)

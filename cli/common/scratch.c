@@ -8,11 +8,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static char newest[CLI_PATH_SIZE]; /* Empty: it is removed. */
+static char newest[CLI_PATH_SIZE]; /* The newest directory. Empty after it was removed. */
 static char renamed[CLI_PATH_SIZE + sizeof "-ended"];
 
-/* A handler may not walk a directory, because that allocates. Other threads go on meanwhile, and
- * could make new files. They cannot once the directory has another name. */
+/* A signal handler may not walk a directory, because that allocates, so a child runs rm. The
+ * directory is renamed first, because other threads still run and could make new files in it. */
 static void remove_and_end(int number)
 {
     const pid_t child = newest[0] != '\0' ? _Fork() : -1;

@@ -42,7 +42,7 @@ void text_write(const char *text, size_t size, FILE *out)
     }
 }
 
-/* Counts the spaces that text begins with, or the other characters. */
+/* Counts the leading spaces of text, or, if `spaces` is false, the bytes before the first space. */
 static size_t run_of(bool spaces, const char *text, size_t size)
 {
     size_t count = 0;

@@ -9,10 +9,10 @@
 /* Returns how many columns a text takes. Combining accents take none. */
 size_t text_width(const char *text, size_t size);
 
-/* Returns the width of the terminal, or 80 if out is none. */
+/* Returns the width of the terminal, or 80 if out is not a terminal. */
 size_t text_columns(FILE *out);
 
-/* Writes a space instead of each control character, so that no text steers the terminal. */
+/* Writes a space instead of each control character, so that no text can control the terminal. */
 void text_write(const char *text, size_t size, FILE *out);
 
 /* Writes a line and breaks it between words where it exceeds width. hang: the indent of the lines

@@ -4,7 +4,7 @@
 
 #include "base/buffer.h"
 
-/* It ends the program if there is no memory. */
+/* Appends formatted text. Ends the program if there is no memory. */
 void text_buffer_add(struct buffer *text, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

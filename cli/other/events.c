@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-static const char *form; /* NULL: as the option before the command says. */
+static const char *form; /* The output format. NULL: use the -o before the command's name. */
 
 static bool take_form(void *arg, const char *text)
 {

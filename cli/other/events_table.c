@@ -13,7 +13,7 @@ enum { TEXT_SIZE = 512 };
 
 /* ---- words ---- */
 
-/* By the bits of enum event_by. */
+/* The names of those who may record an event, indexed by the bits of enum event_by. */
 static const char *const who[] = {NULL, "head", "deputy", "subject teacher", "class teacher",
     "substitute", "secretary", "tech", "pupil", "guardian", "auditor", "system", "founder",
     "operator", "node"};
@@ -56,7 +56,7 @@ static bool is_choice(const ProtobufCFieldDescriptor *field)
     return (field->flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0;
 }
 
-/* "a, b / c" where one of b and c is set. */
+/* Lists the event's fields as "a, b / c", where only one of b and c can be set. */
 static const char *list_fields(const struct event_row *row, char text[TEXT_SIZE])
 {
     const ProtobufCMessageDescriptor *message = message_of(row);
@@ -121,7 +121,7 @@ int events_table_write_json(FILE *out)
     char fields[TEXT_SIZE];
     for (size_t i = 0; i < events_count; i++) {
         const struct event_row *row = events_table[i];
-        /* The newest level knows every event, so none has a last one. */
+        /* The newest feature level knows every event, so last_level is always 0. */
         json_t *object = json_pack("{si ss si si si so ss ss ss ss}", "number", row->kind, "event",
             event_table_name(row->kind), "level", row->level, "last_level", 0, "gap_until",
             row->gap_until, "recorded_by", names_of(row), "fields", list_fields(row, fields),
@@ -162,7 +162,7 @@ static const char INTRODUCTION[] =
     "`zhurnalctl events -o markdown` writes this page, from the table that the rules read. Do "
     "not edit it by hand.\n";
 
-/* Each begins with this event. */
+/* The sections of the page. Each begins with the event of this kind. */
 static const struct {
     uint16_t kind;
     const char *title;

@@ -1,4 +1,4 @@
-/* Prints all kinds of events, from the table that the judge reads. */
+/* Prints all kinds of events, from the table that the validator reads. */
 #ifndef CLI_OTHER_EVENTS_TABLE_H
 #define CLI_OTHER_EVENTS_TABLE_H
 
@@ -12,7 +12,7 @@
 int events_table_write(FILE *out);
 /* One object a line. */
 int events_table_write_json(FILE *out);
-/* docs/api/events.md, as it is. */
+/* Writes the exact contents of docs/api/events.md. */
 int events_table_write_markdown(FILE *out);
 
 #endif
