@@ -73,7 +73,7 @@ static rlim_t raise_descriptor_limit(void)
 {
     struct rlimit limit;
     if (getrlimit(RLIMIT_NOFILE, &limit) != 0) {
-        return RLIM_INFINITY; /* A sandbox may forbid the question. */
+        return RLIM_INFINITY; /* A sandbox may forbid getrlimit(). */
     }
     const struct rlimit most = {.rlim_cur = limit.rlim_max, .rlim_max = limit.rlim_max};
     bool raised = limit.rlim_cur < limit.rlim_max && setrlimit(RLIMIT_NOFILE, &most) == 0;
@@ -233,7 +233,7 @@ static unsigned connections_max(const struct node_config *config)
     return most;
 }
 
-/* The backups of a copy would push the real ones out of their directory. */
+/* The backups of a read-only restore would push the real ones out of their directory. */
 static bool makes_backups(const struct daemon *d)
 {
     return d->config->backup.directory[0] != '\0' && !d->is_read_only;
@@ -500,9 +500,9 @@ static void run_loop(struct daemon *d)
     (void)rc;
 }
 
-/* If the disk is full or fails, the node is started again: by then it may have room or work. So it
- * is after a damaged row of the views, which the next start rebuilds, and where the machine has no
- * network yet. */
+/* If the disk is full or fails, the node is restarted: by then the disk may have space or work. It
+ * is also restarted after a damaged row of the views, which the next start rebuilds, and if the
+ * machine has no network yet. */
 static int exit_code(int status)
 {
     switch (status) {

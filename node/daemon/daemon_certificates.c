@@ -66,7 +66,7 @@ static void use(struct daemon *d)
     const struct daemon_certificates *certificates = &d->certificates;
     d->service.certificate = certificates->choice.of_certificate;
     d->service.authority = certificates->choice.of_authority;
-    /* The node works also if the orders have no room for them. */
+    /* The node works even if the signed settings have no room for these certificates. */
     (void)signed_settings_add_pem(
         d->settings_store.settings, buffer_bytes(&certificates->choice.certificate), NULL);
     (void)signed_settings_add_pem(
@@ -84,8 +84,8 @@ static void use(struct daemon *d)
     }
 }
 
-/* An old file may have been copied by mistake. With an expired certificate the node starts, but
- * does not give up a valid one for it. */
+/* An old file may have been copied by mistake. The node starts with an expired certificate, but
+ * does not replace a valid certificate by an expired one. */
 static int check_dates(const struct daemon *d, int64_t ends_s, struct error *err)
 {
     int64_t now_s = (int64_t)time(NULL);

@@ -1,4 +1,4 @@
-/* zhurnald --check: looks at the files that the configuration names. It takes no lock, writes
+/* zhurnald --check: examines the files that the configuration names. It takes no lock, writes
  * nothing and opens no port, so the node may be running. */
 #include "node/daemon/daemon_private.h"
 #include "rpc/cluster/signed_settings/settings_file.h"
@@ -69,7 +69,7 @@ static void check_tls(
     int line = config_line(file, "tls", "certificate");
     struct signed_settings *settings = NULL;
     char path[DIRECTORY_PATH_SIZE];
-    /* The orders may have a longer certificate. A fault of the authority's file is named below. */
+    /* The signed settings may have a renewed certificate. A bad CA file is reported below. */
     if (signed_settings_create_for(&settings, config->authority, NULL) == STATUS_OK &&
         directory_join(path, config->data, SIGNED_SETTINGS_FILE) == STATUS_OK) {
         (void)signed_settings_load(settings, path, NULL, NULL);
@@ -85,8 +85,8 @@ static void check_tls(
     daemon_free_certificates(&certificates);
 }
 
-/* A node works without this key, so a bad file is only a warning. A missing one is none: the nodes
- * of an earlier release have no such file. */
+/* A node works without this key, so a bad file is only a warning. A missing file is not reported,
+ * because the nodes of an earlier release have none. */
 static void check_log_key(
     const struct node_config *config, struct config_file *file, const struct state_identity *own)
 {
@@ -148,7 +148,7 @@ void daemon_check(const struct node_config *config, struct config_file *file)
     bool is_known = config->data[0] != '\0' && check_data(config, file, &own);
     unsigned faults = file->faults;
     check_tls(config, file, is_known ? &own : NULL);
-    /* Beside a wrong certificate stands a wrong log.key, which needs no line of its own. */
+    /* If the certificate is wrong, log.key is wrong too, and needs no message of its own. */
     if (is_known && file->faults == faults) {
         check_log_key(config, file, &own);
     }

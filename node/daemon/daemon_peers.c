@@ -97,9 +97,9 @@ static void on_removed(void *arg)
     }
 }
 
-/* An emptied data directory has lost what this node had confirmed. Were most nodes emptied and
- * founded again, they could elect a leader and begin the journal anew, although another node still
- * has it. Once this journal has a school too, the other node may be the one that is wrong. */
+/* An emptied data directory has lost what this node had confirmed. If most nodes were emptied and
+ * set up again, they could elect a leader and begin a new journal, although another node still has
+ * the old one. Once this journal has a school too, the other node may be the wrong one. */
 static void on_replaced(void *arg, uint64_t node)
 {
     struct daemon *d = arg;
@@ -115,7 +115,7 @@ static void on_replaced(void *arg, uint64_t node)
     }
 }
 
-/* A new leader may be a stranger to a node that was off when it became a member. */
+/* A node does not know a new leader that became a member while this node was off. */
 static void on_stranger(void *arg, uint64_t node)
 {
     struct daemon *d = arg;
@@ -203,8 +203,8 @@ const struct peers_hooks daemon_peers_hooks = {
 
 /* ---- members ---- */
 
-/* From the log of this node, or newer ones that another member has told. What was told before the
- * cluster was recovered does not count any more. */
+/* Returns the members from this node's log, or a newer list that another member has sent. A list
+ * from before a recovery of the cluster is ignored. */
 static unsigned newest_members(struct daemon *d, struct peers_member *members)
 {
     struct driver_member own[DRIVER_MEMBERS_MAX];
@@ -227,9 +227,9 @@ static unsigned newest_members(struct daemon *d, struct peers_member *members)
     return count;
 }
 
-/* The configuration may name another address than the log: where the members move all at once, the
- * log cannot change. It may also name members that joined while this node was off, when it knows
- * nobody else who could tell it. Returns the new count. */
+/* The configuration may override an address in the log: if all members move at once, the log cannot
+ * change. It may also name members that joined while this node was off, for a node that knows no
+ * other member to ask. Returns the new count. */
 static unsigned use_configured(struct daemon *d, struct peers_member *members, unsigned count)
 {
     const struct node_config *config = d->config;
@@ -262,7 +262,7 @@ static bool is_told(const struct daemon *d, const struct peers_member *members, 
     return true;
 }
 
-/* Only a node that has its log knows better than the file. */
+/* Updates the file `members`, but only if the log is complete. Otherwise the file knows more. */
 static void note_members(struct daemon *d)
 {
     const Zhurnal__Peer__V1__Membership *membership;

@@ -63,7 +63,7 @@ struct daemon_logged {
 
 struct daemon_certificates {
     struct tls_context *server, *client;
-    struct settings_choice choice; /* The files, or longer certificates from the orders. */
+    struct settings_choice choice; /* The files, or renewals from the signed settings. */
     uint64_t poll_ms;              /* When to check their expiry again. */
 };
 
@@ -93,12 +93,11 @@ struct daemon {
     struct settings_store settings_store;
     struct patrol patrol;
     struct crash_check crash_check;
-    size_t signed_settings_followed; /* The signed_settings_version() when
-                                        daemon_follow_signed_settings() last acted. */
-    bool has_read_epochs;            /* The lineage of the orders has all earlier epochs. */
+    size_t signed_settings_followed; /* The version of the signed settings last applied. */
+    bool has_read_epochs; /* The lineage of the signed settings has all earlier epochs. */
     uint64_t settings_poll_ms;
     bool is_read_only;
-    bool has_crashed; /* Before this start, while it applied an entry. */
+    bool has_crashed; /* The node crashed while it applied an entry, before this start. */
     struct metrics metrics;
     struct metrics_http *scrape; /* NULL: no metrics are asked for. */
     int port;                    /* The port of the first listener. */
@@ -142,9 +141,8 @@ unsigned daemon_connections_max(unsigned wanted);
 /* daemon_certificates.c */
 /* Returns STATUS_INVALID if other users can read the key. */
 int daemon_check_key(const char *path, struct error *err);
-/* Reads the files of [tls], and takes longer certificates from the orders, which may be NULL. They
- * must belong to the node `own`, unless that is NULL. Free the certificates also after a failure.
- */
+/* Reads the files of [tls], and takes certificates that are valid longer from `settings`, which may
+ * be NULL. They must belong to the node `own`, if given. Free them even after a failure. */
 int daemon_read_certificates(const struct node_config *config, const struct state_identity *own,
     const struct signed_settings *settings, struct daemon_certificates *certificates,
     struct error *err);
@@ -155,19 +153,19 @@ void daemon_free_certificates(struct daemon_certificates *certificates);
 void daemon_warn_of_expiry(struct daemon *daemon, uint64_t now_ms);
 
 /* daemon_signed_settings.c */
-/* Why this caller is refused, as the end of a sentence. NULL: he is not. */
+/* Returns why this caller is refused, as the end of a sentence. NULL: it is not refused. */
 const char *daemon_refusal(const struct daemon *daemon, const struct identity *identity);
 /* Call it first in each turn of the loop. So the connections of a revoked caller end before the
  * group applies what was recorded after the revocation. */
 void daemon_follow_signed_settings(struct daemon *daemon, uint64_t now_ms);
-/* Puts the cluster's settings into the configuration, where its file is silent. Before the group is
- * made it takes all of them, and later those that need no restart. */
+/* Copies the cluster's settings into the configuration, unless its file sets them. Before the group
+ * is created it takes all of them, and later only those that need no restart. */
 void daemon_follow_settings(struct daemon *daemon);
-/* The same for a new node that has no data yet, by the orders that pairing has brought. */
+/* The same for a new node without data. It uses the signed settings received in pairing. */
 void daemon_preview_settings(struct daemon *daemon);
 /* Logs each `refuse` of the configuration that matches no known certificate. */
 void daemon_warn_of_refusals(const struct daemon *daemon);
-/* For SIGHUP: reads refuse and recipient, and the orders beside the authority's certificate. */
+/* For SIGHUP: reads refuse and recipient, and the signed settings beside the CA's certificate. */
 void daemon_reload(struct daemon *daemon);
 
 /* daemon_world.c */
@@ -179,7 +177,7 @@ void daemon_applied(void *arg, const struct apply_piece *piece, int status);
 void daemon_check_views(struct daemon *daemon);
 /* Most voters have computed something else up to this index. Ends the process. */
 void daemon_differs(struct daemon *daemon, uint64_t index) __attribute__((noreturn));
-/* A record cannot be read. It is copied from another member. */
+/* Called if a record cannot be read. The record is copied from another member. */
 void daemon_log_damaged(void *arg, uint64_t index, int status);
 /* Ends the process. status and why are those of struct driver_hooks. */
 void daemon_fatal(void *arg, int status, const char *why) __attribute__((noreturn));

@@ -1,4 +1,4 @@
-/* The settings of the cluster, as a node takes them up. */
+/* Applies the settings of the cluster to a node. */
 #include "base/links.h"
 #include "node/daemon/daemon_private.h"
 #include "rpc/cluster/signed_settings/settings.h"
@@ -6,8 +6,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* Whether the cluster decides this key. Then wanted has its value, or the default if it is unset or
- * has a value of a later version. */
+/* Whether the cluster decides this key. If so, `wanted` gets its value, or the default if the key
+ * is unset or has a value of a later version. */
 static bool take(const struct daemon *d, enum setting_id id, struct node_config *wanted)
 {
     const struct signed_setting *item =
@@ -21,7 +21,7 @@ static bool take(const struct daemon *d, enum setting_id id, struct node_config 
     return true;
 }
 
-/* Connections and timers are made by it, so it cannot change while the node runs. */
+/* Connections and timers are created with this setting, so a change needs a restart. */
 static void follow_links(struct daemon *d, bool slow)
 {
     if (d->group == NULL) {
@@ -39,7 +39,7 @@ void daemon_follow_settings(struct daemon *d)
     struct node_config *config = d->config;
     struct node_config *wanted = malloc(sizeof *wanted);
     if (wanted == NULL) {
-        return; /* The orders are looked at again within a minute. */
+        return; /* The signed settings are checked again within a minute. */
     }
     config_init(wanted);
     if (take(d, SETTING_LINKS, wanted)) {

@@ -1,4 +1,4 @@
-/* What follows from the node's orders and from its configuration: whom it refuses, for whom it
+/* Applies the signed settings and the configuration: which callers the node refuses, for whom it
  * encrypts backups, and which certificate it shows. */
 #include "journal/facts/epochs.h"
 #include "node/daemon/daemon_private.h"
@@ -7,12 +7,12 @@
 #include <strings.h>
 #include <time.h>
 
-/* A certificate of the orders may not have begun yet, so they are looked at again. */
+/* A certificate in the signed settings may not be valid yet, so they are checked again. */
 enum { POLL_AGAIN_MS = 60000 };
 enum { EPOCHS_ARENA = 1 << 20 };
 
-/* Membership goes by the log alone. A removed node is served nothing (peers_admit()), and learns
- * from that refusal that it must stop. */
+/* Only the log decides which nodes are members. A removed node is served nothing (peers_admit()),
+ * and learns from that refusal that it must stop. */
 static bool is_revoked(const struct daemon *d, const struct identity *identity)
 {
     return identity->kind != IDENTITY_NODE &&
@@ -76,9 +76,9 @@ static bool read_epochs(struct daemon *d, struct arena *arena, Zhurnal__V1__Line
     return is_read;
 }
 
-/* What the node cannot tell now stays as its file has it. The members of an earlier epoch, which a
- * new node meets in the log, must not count: their machines may be stolen. The members are
- * compared each time, because a new leader may put another membership at the same index. */
+/* Parts of the lineage that the node cannot determine now stay as in its file. The members of an
+ * earlier epoch, which a new node meets in the log, must not count: their machines may be stolen.
+ * Members are compared each time, because a new leader may put others at the same index. */
 static void follow_lineage(struct daemon *d)
 {
     const Zhurnal__V1__Lineage *known = signed_settings_lineage(d->settings_store.settings);

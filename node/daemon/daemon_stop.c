@@ -123,9 +123,9 @@ static void part(struct daemon *d)
     }
 }
 
-/* A school of many years is scanned in one piece, which a slow disk needs longer for than for any
- * other read. So are its computed tables of reports, which also have a low priority. The alarm
- * still limits the stop. */
+/* A school with many years of data is scanned in one piece, and on a slow disk that takes longer
+ * than any other read. The same is true of its computed tables of reports, which also have a low
+ * priority. The alarm still limits the time of the stop. */
 static bool is_scanning_views(const struct daemon *d)
 {
     return d->views_check.reads || d->pool.lanes[POOL_REPORTS].active > 0 ||

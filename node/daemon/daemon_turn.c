@@ -13,7 +13,7 @@
 
 enum {
     ROUNDS_MAX = 16,
-    REBUILD_LOGGED = 2000, /* Fewer entries are no rebuild. */
+    REBUILD_LOGGED = 2000, /* A rebuild of fewer entries is not logged. */
     /* The agreed time may be off now, and may have been off when an entry was recorded. */
     AGE_MARGIN_MS = 3 * CLOCK_TOLERANCE_MS,
 };
@@ -37,7 +37,7 @@ static void follow_health(struct daemon *d, const struct group_status *status)
 
 /* ---- the log ---- */
 
-/* Says why an election comes. A leader that hands over, or is killed, has just been heard. */
+/* Logs why an election begins. After a handover or a kill, the leader was heard just now. */
 static void log_silence(const struct daemon *d, uint64_t leader)
 {
     const int64_t silent_ms = d->peers != NULL ? peers_standing(d->peers, leader).heard_ms_ago : 0;
@@ -151,7 +151,7 @@ static void log_clock(struct daemon *d, const struct group_status *status)
     }
 }
 
-/* It goes on all the same: docs/internals/consensus.md, "Two clusters after a recovery". */
+/* The node keeps running: docs/internals/consensus.md, "Two clusters after a recovery". */
 static void log_epoch(struct daemon *d)
 {
     uint64_t newer = d->peers != NULL ? peers_newer_epoch(d->peers) : 0;
@@ -284,9 +284,9 @@ static bool is_voter(const struct daemon *d)
     return false;
 }
 
-/* A voter that catches up has old data, as any node may. A new node has never had all, so it
- * answers no reads until it has what it knows to be committed. After a restart it may be told of no
- * snapshot, but it still knows the membership by which it joined. */
+/* A voter that catches up has old data, as any node may. A new node has never had all data, so it
+ * answers no reads until it has all that it knows to be committed. After a restart it may hear of
+ * no snapshot, but it still knows the membership with which it joined. */
 static void follow_first_copy(struct daemon *d, uint64_t install_to)
 {
     uint64_t committed = install_to > d->known.index ? install_to : d->known.index;
@@ -365,7 +365,7 @@ static void follow_crash(struct daemon *d, uint64_t now_ms)
     }
 }
 
-/* Not by the timer: while messages come, it is always put off. */
+/* Runs in the turn and not on the timer, which is always postponed while messages arrive. */
 static void look_at_disk(struct daemon *d)
 {
     uint64_t now_ms = daemon_hooks.now_ms(d);
@@ -381,7 +381,7 @@ static void look_at_disk(struct daemon *d)
         failures_poll(&d->service);
         time_file_poll(&d->time_file, &d->pool, now_ms);
         d->service.damaged_index = d->log_check.lost_index;
-        d->service.mended_records = d->log_check.repaired;
+        d->service.repaired_records = d->log_check.repaired;
         d->service.compared_ms = d->log_check.compared_ms;
         copied_log_turn(&d->copied_log, &d->service);
         d->backups.waits_for_log = d->copied_log.is_pending;
@@ -407,7 +407,7 @@ void daemon_on_turn(uv_prepare_t *prepare)
     if (d->peers != NULL) {
         peers_turn(d->peers);
     }
-    /* Only now, when the followers have the entries: the thread may take this processor. */
+    /* Wake the applier only after the entries are sent: its thread may take this processor. */
     if (d->gave_early) {
         d->gave_early = false;
         applier_wake(d->applier);

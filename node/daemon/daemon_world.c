@@ -244,7 +244,7 @@ static void on_pull(void *arg, uint64_t from, uint64_t to, uint64_t to_term)
 {
     struct daemon *d = arg;
     if (d->peers != NULL) {
-        if (to_term > 0) { /* Otherwise they are damaged, and this was logged. */
+        if (to_term > 0) { /* Otherwise the entries are damaged, which was already logged. */
             log_info("this node fetches the entries that it lacks: from=%" PRIu64 " to=%" PRIu64,
                 from, to);
         }

@@ -1,7 +1,7 @@
 /* Who may read which school, and the name under which a write is recorded. Both follow from the
  * caller's certificate alone.
  *
- * Writes are not checked here. The journal judges them, so that a refusal is recorded too. Pure. */
+ * Writes are not checked here: the journal validates them, and records a refusal too. Pure. */
 #ifndef NODE_SERVICE_ACCESS_H
 #define NODE_SERVICE_ACCESS_H
 
@@ -23,10 +23,10 @@ int access_read_schools(const struct identity *identity, const Zhurnal__V1__Acto
  * school. Others read only those of the schools whose entries they may read. */
 int access_read_proofs(const struct identity *identity, uint64_t school, struct error *err);
 
-/* Accounts are read by front ends of the school alone: a person who signs in is nobody yet. */
+/* Only the school's front ends read accounts. There is no actor yet while a person signs in. */
 int access_read_accounts(const struct identity *identity, uint64_t school, struct error *err);
 
-/* Who may read the school may learn that it has new entries. That needs no actor. */
+/* A caller who may read the school may learn that it has new entries. That needs no actor. */
 int access_watch_school(const struct identity *identity, uint64_t school, struct error *err);
 
 #endif

@@ -121,7 +121,7 @@ static void refuse_field(struct rpc_call *call, const struct group_answer *answe
     buffer_deinit(&details);
 }
 
-/* No verdict exists, because the entry was not judged. The client gets one all the same, so that it
+/* No verdict exists, because the entry was not validated. The client still gets one, so that it
  * finds the index in the same place. */
 static void refuse_taken(struct rpc_call *call, const struct group_answer *answer)
 {
@@ -213,7 +213,7 @@ static bool forward(struct append *append)
 
 /* ---- to the group ---- */
 
-/* The log of the schools does not hold this attempt, so the log of the node names the caller. */
+/* The journal does not record this attempt, so a log line of the node names the caller. */
 static void note_turned_away(struct rpc_call *call, const struct verdict *verdict)
 {
     const struct identity *identity = rpc_call_identity(call);
@@ -289,8 +289,8 @@ static void submit(struct append *append)
 
 /* ---- after a start ---- */
 
-/* The group looks into the views on the loop. The first look at a school scans its part of them,
- * which takes seconds for many years: long enough to lose an election. So the pool does that, while
+/* The group reads the views on the loop. The first access to a school scans its part of them. With
+ * many years of data that takes seconds: long enough to lose an election. So the pool scans, while
  * the write waits. Later writes of the same caller wait behind it, to keep their order. */
 
 static struct unchecked_writes *unchecked_of(struct pool_job *job)
@@ -429,7 +429,7 @@ void append_take(struct service *service, struct rpc_call *call, struct bytes ra
     }
 }
 
-/* As access_principal() makes one. Each entry stores its principal, so its size has a limit. */
+/* Whether access_principal() could have made it. Each entry stores one, so its size is limited. */
 static bool is_principal(const Zhurnal__V1__Principal *principal)
 {
     return principal != NULL && (int)principal->kind >= IDENTITY_NODE &&

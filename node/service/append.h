@@ -12,7 +12,7 @@
 
 enum {
     APPEND_FORWARD_MS = 60000, /* The longest wait for the leader. */
-    APPEND_TURN_MS = 10,       /* After so long the loop does its other work. */
+    APPEND_TURN_MS = 10,       /* After this time the loop does its other work. */
 };
 
 /* Refuses auditors and nodes, who write nothing by this call, before the request takes memory. */

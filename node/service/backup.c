@@ -26,7 +26,7 @@ struct backup_read {
     struct backup_head head;
     struct backup_digest digest;
     struct hash_check hashes;
-    bool is_comparing; /* The head is that of an increment, but the digest is not through yet. */
+    bool is_comparing; /* The backup is incremental, and its digest is not yet compared. */
     struct backup_writer writer; /* log NULL: not begun. */
     uint8_t *block;              /* NULL: none waits to be sent. */
     size_t size;
@@ -137,7 +137,7 @@ static bool stop_walk(void *arg, uint64_t index, const struct stored_file *file)
     return false;
 }
 
-/* Until the first upload, a backup is whole as one file. */
+/* Whether a file was ever uploaded. Until then, a backup needs no files beside it. */
 static bool has_had_files(const struct journal_reader *reader)
 {
     struct facts facts;
@@ -312,7 +312,7 @@ int backup_check_caller(
 
 static void start(struct read *read)
 {
-    read->has_end = true; /* The first block chooses it. */
+    read->has_end = true; /* The first block chooses the last index. */
     read_use(read);
     rpc_call_take_up(read->call);       /* The node may be rebuilding its views. */
     if (rpc_call_is_open(read->call)) { /* Otherwise there was no memory. */

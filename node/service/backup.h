@@ -13,13 +13,13 @@ struct backup_recipient {
     uint8_t key[BACKUP_CIPHER_KEY_SIZE];
 };
 
-/* A copy of the present one, for another thread. Call it on the loop. */
+/* Returns a copy of the present recipient, for another thread. Call it on the loop. */
 struct backup_recipient backup_recipient_of(const struct service *service);
 
 /* backup_copy.c, for service_backup_register(). */
 int backup_copy_register(struct service *service, struct rpc_server *server);
 
-/* Whether the caller may have a backup. STATUS_PRECONDITION: he may, but there is no recipient. */
+/* Whether the caller may have a backup. STATUS_PRECONDITION: yes, but there is no recipient. */
 int backup_check_caller(
     const struct service *service, const struct identity *identity, bool clear, struct error *err);
 
@@ -29,14 +29,14 @@ int backup_describe(const struct state_identity *own, const struct log *log,
     struct backup_head *head);
 
 /* After each block of a full backup: compares its records with the digest and with the trees of the
- * schools. `check` begins as zeros. A difference is noted in `differs`, and one that is known there
- * fails it too. Any thread. */
+ * schools. `check` begins as zeros. A difference is noted in `differs`. The call also fails if
+ * `differs` already has one. Any thread. */
 int backup_compare_hashes(struct hash_check *check, const struct backup_writer *writer,
     const struct journal_reader *reader, struct log_differs *differs, struct error *err);
 
-/* The digest at the end of a chain, on its way through the records of the next increment. It shows
- * whether the chain is of this journal. Terms alone do not, because an old copy of a node may have
- * used a term a second time. Any thread. */
+/* The digest at the end of a chain, while it is extended by the records of the next incremental
+ * backup. It shows whether the chain belongs to this journal. Terms alone do not, because an old
+ * copy of a node may have used a term a second time. Any thread. */
 struct backup_digest {
     uint64_t index;
     uint8_t value[SHA256_SIZE];
@@ -46,7 +46,7 @@ struct backup_digest backup_digest_of(const struct backup_head *last);
 /* Does some milliseconds of the work. Call it until `index` is the last one of the head. */
 int backup_digest_extend(struct backup_digest *digest, const struct backup_head *head,
     const struct journal_reader *reader, struct error *err);
-/* After that. STATUS_PRECONDITION: the increment would not fit to the chain. */
+/* Call it when the digest is complete. STATUS_PRECONDITION: the backup would not fit the chain. */
 int backup_digest_compare(
     const struct backup_digest *digest, const struct backup_head *head, struct error *err);
 

@@ -1,5 +1,5 @@
-/* What a copy in another building calls beside the backups themselves: CompareBackup before it
- * deletes a chain, and ReportCopy after each run. */
+/* The calls of an off-site backup copy, other than those that fetch backups: CompareBackup before
+ * it deletes a chain, and ReportCopy after each run. */
 #include "base/wall_clock.h"
 #include "node/service/backup.h"
 #include "node/service/read.h"

@@ -58,7 +58,7 @@ static bool is_frontend(const caller_status *caller)
     return (int)caller->principal->kind == IDENTITY_FRONTEND;
 }
 
-/* The position of the certificate, or callers->count. order may be NULL. */
+/* The position of the certificate, or callers->count. item may be NULL. */
 static size_t find(
     const struct callers *callers, const struct identity *identity, const uint8_t *item)
 {
@@ -265,10 +265,10 @@ int callers_note_copy(struct callers *callers, const struct identity *copy,
     return STATUS_OK;
 }
 
-/* ---- senders of notices ---- */
+/* ---- senders of notifications ---- */
 
-/* A portal of all schools reports by one certificate, and has another for each school. Without this
- * check a portal of one school could hold up the notices of all others. */
+/* A portal of all schools reports with one certificate, and has another for each school. Without
+ * this check a portal of one school could delay the notifications of all others. */
 static bool is_certified(const struct callers *callers, const char *name, uint64_t school)
 {
     for (size_t i = 0; i < callers->count; i++) {
@@ -283,8 +283,8 @@ static bool is_certified(const struct callers *callers, const char *name, uint64
     return false;
 }
 
-/* A portal that lacks a channel cannot send its notices. A push service that refuses everybody does
- * so at all portals, so its pause does not count. */
+/* A portal that lacks a channel cannot send that channel's notifications. A push service that
+ * refuses everybody does so at all portals, so its pause does not count. */
 static bool can_send(
     const Zhurnal__V1__PortalReport *report, const Zhurnal__V1__PortalSchool *wanted)
 {

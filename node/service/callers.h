@@ -1,15 +1,15 @@
 /* The certificates that callers have shown to this node, and what portals have reported with them.
- * `zhurnalctl check` judges the certificates in use by this, and notices silent portals.
+ * `zhurnalctl check` uses this to check the certificates in use, and to find silent portals.
  *
- * Times are milliseconds since 1970 UTC, by this machine's clock. Threads: the loop's. Without
- * memory a caller goes unnoted. */
+ * Times are milliseconds since 1970 UTC, by this machine's clock.
+ * Threads: the loop's. Without memory a caller is not noted. */
 #ifndef NODE_SERVICE_CALLERS_H
 #define NODE_SERVICE_CALLERS_H
 
 #include "rpc/cluster/signed_settings/signed_setting.h"
 
 enum {
-    CALLERS_MAX = 512, /* Then the one that has been away for the longest time is forgotten. */
+    CALLERS_MAX = 512, /* Beyond this, the caller that was away longest is forgotten. */
     CALLERS_REPORT_SCHOOLS_MAX = 256,
     CALLERS_REPORT_VERSION_MAX = 64,
     CALLERS_REPORT_PROBES_MAX = 16,
@@ -39,12 +39,12 @@ void callers_note_expired(
 int callers_note_report(struct callers *callers, const struct identity *portal,
     const Zhurnal__V1__PortalReport *report, int64_t now_ms, struct error *err);
 
-/* The same for a copy in another building. report may be NULL. */
+/* The same for an off-site backup copy. report may be NULL. */
 int callers_note_copy(struct callers *callers, const struct identity *copy,
     const Zhurnal__V1__CopyReport *report, int64_t now_ms, struct error *err);
 
-/* Whether a portal other than this one has just reported that it sends the school's notices, on all
- * of these channels and without a pause. */
+/* Whether a portal other than this one has just reported that it sends the school's notifications,
+ * on all of these channels and without a pause. */
 bool callers_have_other_sender(const struct callers *callers, const struct identity *portal,
     const Zhurnal__V1__PortalSchool *wanted, int64_t now_ms);
 
@@ -57,8 +57,8 @@ size_t callers_list_mailboxes(const struct callers *callers,
 /* Sets last_ms of all that are connected. Call it before reading the list. */
 void callers_refresh(struct callers *callers, int64_t now_ms);
 
-/* Keeps what the file of a node or a portal sets. NULL: its version does not tell. Returns
- * STATUS_INVALID with a sentence if that is too long. */
+/* Stores which keys the configuration file of a node or a portal sets. NULL: its version does not
+ * report them. Returns STATUS_INVALID with a sentence if the list is too long. */
 int callers_note_configured(struct callers *callers, const struct identity *identity,
     const Zhurnal__V1__Configured *configured, int64_t now_ms, struct error *err);
 

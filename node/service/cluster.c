@@ -77,7 +77,7 @@ static void fill_group(
     out->damaged_index = service->damaged_index;
     out->differs_index = log_differs_index(service->log_differs);
     out->compared_ms = service->compared_ms;
-    out->mended_records = service->mended_records;
+    out->mended_records = service->repaired_records;
     if (status->parked != STATUS_OK) {
         out->parked = (char *)group_parked_text(status->parked);
     }
@@ -164,7 +164,7 @@ static void name_awaited(const struct answer *answer, const char *rest, char tex
     }
 }
 
-/* A doubt is not worth a word beside a loss. */
+/* If data is lost, an uncertain end of the log is not mentioned as well. */
 static void fill_resync(struct answer *answer)
 {
     const struct driver_status *driver = &answer->status.driver;
@@ -369,10 +369,10 @@ static void on_status(struct rpc_call *call, const ProtobufCMessage *message, st
     if (!service_admits(service, call) || !epoch_admit(call, request->epoch)) {
         return;
     }
-    /* Whoever finds this node behind asks again, and must not find it still gathering. */
+    /* A caller that finds this node behind asks again, so apply the gathered entries now. */
     (void)group_catch_up(service->group);
-    /* Portals and copies have no business with the other callers. Their names would tell an
-     * auditor of some schools of the others. */
+    /* Portals and backup copies need not know the other callers. An auditor of some schools would
+     * learn of the other schools from the callers' names. */
     const bool audits_some = caller != NULL && identity_audits_some(caller);
     const bool whole = caller != NULL && caller->kind != IDENTITY_FRONTEND &&
         caller->kind != IDENTITY_WITNESS && !audits_some;

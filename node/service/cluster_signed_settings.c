@@ -83,7 +83,7 @@ static bool is_left_behind(
             certificate_life_is_long(of_node->not_after_s - of_node->not_before_s));
 }
 
-/* Whether a portal has lately reported that follows no revocation which names its epoch. */
+/* Whether a portal has recently reported whose version ignores revocations that name an epoch. */
 static bool has_old_portal(const struct filling *f, const struct callers *callers)
 {
     static const char FIRST_THAT_FOLLOWS[] = "0.4.0";
@@ -138,7 +138,7 @@ static void look_at_certificate(struct filling *f, const struct signed_setting *
     }
 }
 
-/* Whether its holder has got one that lasts longer, also for a new key. */
+/* Whether the certificate's owner has got another that is valid longer, even for a new key. */
 static bool is_renewed(
     const struct signed_settings *settings, const struct certificate *certificate)
 {
@@ -298,7 +298,7 @@ static void look_at_settings(struct filling *f, const struct service *service, u
         !settings_confirmed(f->settings, SETTINGS_PREFIX_MAIL, epoch);
 }
 
-/* Programs count on it that `callers` has no node that only exchanges orders. */
+/* Programs rely on `callers` having no node that only exchanges signed settings. */
 static void look_at_callers(
     struct filling *f, const struct callers *callers, Zhurnal__V1__StatusResponse *out)
 {
@@ -314,8 +314,8 @@ static void look_at_callers(
     }
 }
 
-/* A copy counts until it is retired, because its disk outlives its certificate. So one that has
- * reported counts also without a certificate among the orders. */
+/* A backup copy counts until it is retired, because its disk outlives its certificate. So one that
+ * has reported counts even without a certificate in the signed settings. */
 static void look_at_copies(struct filling *f, const struct callers *callers)
 {
     Zhurnal__V1__OrdersStatus *out = f->out;

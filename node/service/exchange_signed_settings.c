@@ -1,4 +1,4 @@
-/* ClusterService.ExchangeOrders: takes the caller's orders, and gives him those that he lacks. */
+/* ClusterService.ExchangeOrders: takes the caller's signed items, and returns those it lacks. */
 #include "base/wall_clock.h"
 #include "node/service/service.h"
 #include "rpc/cluster/signed_settings/exchange.h"
@@ -11,7 +11,7 @@ enum {
     TIME_MAX_MS = 30000,
 };
 
-/* A call whose answer waits until its orders are on the disk. */
+/* A call whose answer waits until its signed items are on the disk. */
 struct exchanging {
     struct settings_store_wait wait; /* First. */
     bool waits;

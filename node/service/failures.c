@@ -29,7 +29,7 @@ static int note_complete(void *arg, const char *path, struct reading *reading, s
     return STATUS_OK;
 }
 
-/* The caller's rights may have ended since, so it asks as an auditor. Nobody gets the answer. */
+/* Repeats the report as an auditor: the caller's rights may have ended. Nobody gets the answer. */
 static void ask_for_report(struct pool_job *job, const struct journal_reader *of_node)
 {
     struct failure *failure = (struct failure *)job;
@@ -61,7 +61,7 @@ static void repeat_report(struct pool_job *job)
     read_for_node(failure->service, failure->clock_ms, ask_for_report, job);
 }
 
-/* No real file has a hash of zeros. After a crash this one goes like that of any failed upload. */
+/* No real file has a hash of zeros. After a crash this file is removed like any failed upload. */
 static void repeat_upload(struct pool_job *job)
 {
     struct failure *failure = (struct failure *)job;

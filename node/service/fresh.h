@@ -15,7 +15,7 @@ struct fresh_wish fresh_wish(uint64_t now, uint64_t max_age_ms);
 
 enum fresh_step {
     FRESH_GO_ON,  /* What is applied is new enough. */
-    FRESH_APPLY,  /* It is so once fresh.index is applied. */
+    FRESH_APPLY,  /* The data will be new enough once fresh.index is applied. */
     FRESH_ASK,    /* A leader must confirm a newer stamp. */
     FRESH_REFUSE, /* The node is cut off, or does not keep up. */
 };
@@ -27,8 +27,8 @@ struct fresh_node {
     bool copies; /* It fetches entries in bulk, which may take hours. */
 };
 
-/* No read waits for longer than fresh_ms of base/links.h, and none waits at all at a node
- * that has had no confirmation for so long. */
+/* No read waits for longer than fresh_ms of base/links.h. No read waits at all at a node that has
+ * had no confirmation for that long. */
 enum fresh_step fresh_step(const struct fresh_node *node, struct fresh_wish wish);
 
 /* Rounded up. UINT64_MAX if stamp is 0, which is unknown. */

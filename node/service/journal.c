@@ -59,8 +59,7 @@ static void read_take_checkers(
     }
 }
 
-/* An operator carries out erasures, so he may list them. The answers leave out all names for him.
- */
+/* An operator carries out erasures, and so may list them. The answers then contain no names. */
 static void read_take_erasers(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -83,7 +82,7 @@ static void read_take_anybody(
     }
 }
 
-/* Whoever may save a backup learns from it how many files each school has. */
+/* A caller who may save a backup may ask: a backup shows how many files each school has. */
 static void read_take_backups(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -107,7 +106,7 @@ static void read_take_backups(
     }
 }
 
-/* Each listener of ListChanges is checked as his own watch would be. */
+/* Each listener of ListChanges is checked as if it had called WatchChanges itself. */
 static void read_take_listeners(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {

@@ -4,7 +4,7 @@
  *
  * - A call needs a row LIMITED in journal/reads/calls.def, and the certificate's `calls` must allow
  *   it. Only Status, health and reflection are always open, because clients choose a node by them.
- * - Each actor of a request has one of the certificate's roles, or none. What he then reads is cut
+ * - Each actor of a request has one of the certificate's roles, or none. What it then reads is cut
  *   down by read_rights_limit().
  * - The certificate's `events` must allow each event, and none is EVENT_IS_OF_ACCOUNT.
  *

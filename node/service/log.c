@@ -438,7 +438,7 @@ static void start(struct read *read)
      * them. */
     uint64_t end = status.driver.commit_index > status.applied.index ? status.driver.commit_index
                                                                      : status.applied.index;
-    /* The epoch goes first: after a restore the reader's index may be behind the end. */
+    /* The epoch is checked first: after a restore the reader's index may be beyond the end. */
     if (!epoch_admit(read->call, request->epoch)) {
         return;
     }

@@ -61,7 +61,7 @@ static void durations(
         name, count, name, (double)histogram->sum_us / us_in_s, name, count);
 }
 
-/* ---- what it says ---- */
+/* ---- the metrics ---- */
 
 static void write_log(FILE *out, const struct group_status *status)
 {
@@ -207,7 +207,7 @@ static void write_erasure(FILE *out, const Zhurnal__V1__ErasureStatus *erasure)
         is_open ? (double)erasure->open_ms / ms_in_s : 0);
 }
 
-/* As zhurnalctl check would judge them if only this node answered. */
+/* Counts the callers as zhurnalctl check would if only this node answered. */
 static void write_callers(FILE *out, const struct service *service)
 {
     struct health_callers found = {0};

@@ -1,6 +1,6 @@
-/* How the node stands, as text for Prometheus. docs/man/zhurnald.8 has the list.
- *
- * The text holds no names of persons and none of callers. Threads: the loop's. */
+/* The state of the node, as text for Prometheus. docs/man/zhurnald.8 has the list. The text holds
+ * no names of persons and none of callers.
+ * Threads: the loop's. */
 #ifndef NODE_SERVICE_METRICS_H
 #define NODE_SERVICE_METRICS_H
 

@@ -17,8 +17,8 @@ struct proof_read {
     struct cosignatures cosignatures; /* Empty, unless the request asks for them. */
 };
 
-/* What stands behind the draft names the session, and the persons of the texts. A portal lets
- * everybody who has signed in call GetProof, so only the entry's own actor gets it. */
+/* The bytes after the draft name the session, and the persons of the texts. A portal lets everybody
+ * who has signed in call GetProof, so only the entry's own actor gets them. */
 static int find_added(struct proof_read *own, struct bytes payload, const Zhurnal__V1__Actor *asker)
 {
     enum { ENTRY_DRAFT = 1, DRAFT_ACTOR = 3, ACTOR_PERSON = 1, ACTOR_ROLE = 2 };
@@ -249,7 +249,7 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
         own->answer.checkpoint.epoch = identity->epoch;
         own->answer.arena = &own->read.arena;
         own->answer.err = &own->read.err;
-        /* Without memory for them the receipt has no cosignatures, and is a receipt still. */
+        /* Without memory the receipt gets no cosignatures, but is still valid. */
         if (request->with_cosignatures &&
             statements_copy_cosignatures(&service->statements, service->settings_store->settings,
                 request->school, &own->read.arena, &own->cosignatures) != STATUS_OK) {

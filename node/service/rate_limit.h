@@ -15,7 +15,7 @@ enum {
     /* Regained in a second. That is 5 GiB a day, so there is time to see the disks fill up. */
     RATE_LIMIT_BYTES_PER_S = 64 << 10,
     RATE_LIMIT_CALLERS =
-        64, /* That have written faster than this lately. Others are not counted. */
+        64, /* Callers that recently wrote faster than that. Others are not counted. */
 };
 
 struct rate_limits {

@@ -84,8 +84,8 @@ struct read {
     const struct read_hooks *hooks;
     LIST_ENTRY(read) open; /* For calls that stay open: in one of the service's lists. */
     unsigned users;
-    int64_t now_ms;    /* As the nodes agree. */
-    int64_t unsure_ms; /* As group_untrusted_ms() says of it. */
+    int64_t now_ms;    /* The time on which the nodes agree. */
+    int64_t unsure_ms; /* group_untrusted_ms() of now_ms. */
     uint64_t fresh;    /* Its data has all that was acknowledged before this stamp. 0: unknown. */
     /* While it waits in read_start(). */
     void (*start)(struct read *read);
@@ -105,7 +105,7 @@ struct read {
     const ProtobufCMessage *request;
     struct arena arena;
     struct error err;
-    /* For the record of reads, where the request does not say enough. `run` may set them. */
+    /* For the access log, where the request does not say enough. `run` may set them. */
     const struct read_objects *objects; /* In the arena. */
     uint64_t school;
 };
@@ -121,14 +121,14 @@ void read_count_as(struct read *read, const void *caller);
 /* For struct query, on the pool. arg is the read. */
 bool read_is_wanted(void *arg);
 
-/* STATUS_BUSY: as many calls as `most` are in the list, or a quarter with this caller's
- * certificate. Operators always find room. */
+/* STATUS_BUSY: the list has `most` calls, or a quarter of that with this caller's certificate.
+ * Operators are never refused. */
 int read_check_room(
     const struct read_list *open, unsigned most, const struct rpc_call *call, struct error *err);
 
 /* Calls start when this node's data is as new as the call's header zhurnal-max-age-ms demands, and
  * the entries of group_catch_up() are applied. If the data stays too old, the call fails. The read
- * may be freed when this returns. Call it after read_begin(), and look at no index of this node
+ * may be freed when this returns. Call it after read_begin(), and use no index of this node
  * before start. */
 void read_start(struct read *read, void (*start)(struct read *read));
 /* The same with this age in place of the header's. */
@@ -154,8 +154,8 @@ void read_on_done(struct rpc_call *call);
 
 /* ---- the age of the data: read_age.c ---- */
 
-/* The views that hooks->run saw last have all that was acknowledged so long before now. With
- * has_end, this holds of the log up to that end. RPC_AGE_UNKNOWN: no leader has confirmed any. */
+/* The views that hooks->run saw last have all that was acknowledged this many ms ago. With has_end,
+ * this is true of the log up to that end. RPC_AGE_UNKNOWN: no leader has confirmed any. */
 uint64_t read_age_ms(const struct read *read);
 
 /* For each turn of the loop, after the group's: lets waiting reads go on, or refuses them. If it

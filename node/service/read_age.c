@@ -48,7 +48,7 @@ static struct fresh_node look(struct service *service)
     return node;
 }
 
-/* The details let a client that finds no better node choose among the bad ones. */
+/* With the details, a client that finds no fresh node can choose the best of the stale ones. */
 static void refuse(struct read *read, const struct journal_progress *applied, const char *sentence)
 {
     const struct status_number numbers[] = {{STATUS_TOO_OLD_INDEX, applied->index},

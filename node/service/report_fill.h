@@ -1,5 +1,5 @@
-/* The first fill of many years may take longer than its caller waits. Then it goes on here, so that
- * the caller finds the tables ready when he asks again.
+/* The first fill of the tables of reports, for many years, may take longer than its caller waits.
+ * It then continues here, so that the tables are ready for the next call.
  *
  * Threads: the loop. Each piece is one job of the pool. */
 #ifndef NODE_SERVICE_REPORT_FILL_H

@@ -12,9 +12,9 @@
  *     ReportService    report.c    ListReports, RunReport, ExportPerson
  *                      totals_service.c   GetTotals
  *     ViewsService     views_service.c   HashRows, ListRows
- *     AccountService   account.c   GetCredential, SampleCredentials,
+ *     AccountService   journal.c   GetCredential, SampleCredentials,
  *                                  and ListSchools of ClusterService
- *     NoticeService    account.c   ListNotices, ListSubscriptions
+ *     NoticeService    journal.c   ListNotices, ListSubscriptions
  *     BackupService    backup.c    SaveBackup
  *     WitnessService   witness.c   PutStatement
  *     for Prometheus   metrics.c
@@ -65,15 +65,15 @@ static_assert(SUBMISSION_REQUEST_MAX + SUBMISSION_PARTS_MAX * SERVICE_PART_OVERH
 
 /* What Status and the metrics say about the files of homework. node/files/ counts them. */
 struct file_counts {
-    bool compared; /* With the fields up to backup_failure as in zhurnal.v1.FilesStatus. */
+    bool compared; /* The fields up to backup_failure mean the same as in zhurnal.v1.FilesStatus. */
     size_t missing, unfetched, backup_missing;
     struct error failure, backup_failure;
     uint64_t uploads, repaired, removed; /* Since the start. */
-    /* No file that an act up to this index takes is left here, or beside the backups. */
+    /* No file that was erased up to this index is left here, or beside the backups. */
     uint64_t erased_index;
 };
 
-/* What Status and the metrics say about the record of reads. node/access_log/ counts them. */
+/* What Status and the metrics say about the access log. node/access_log/ counts them. */
 struct read_counts {
     uint64_t lost;             /* Reads since the start that could not be recorded. */
     struct error failure;      /* Why lines cannot be written now. */
@@ -116,9 +116,9 @@ struct service {
     struct disk_space disk;
     char disk_clear[DISK_CRYPT_TEXT_SIZE]; /* Why the disk does not seem encrypted. Empty: it is. */
     uint64_t damaged_index;                /* This record of the log cannot be read. 0: all can. */
-    uint64_t repaired;          /* So often damaged records were copied from another member. */
+    uint64_t repaired;          /* How often damaged records were copied from another member. */
     int64_t compared_ms;        /* As in struct log_check. */
-    uint64_t mended_records;    /* So many the log has, also from before the start. */
+    uint64_t repaired_records;  /* Repaired records in the log, also from before the start. */
     int64_t backup_every_ms;    /* 0: the node makes no backups by itself. */
     int64_t backup_ms;          /* When it made the newest one. 0: there is none. */
     const char *backup_failure; /* Why the last attempt failed. Empty or NULL: it did not. */
@@ -126,11 +126,11 @@ struct service {
      * copy. */
     const uint8_t *backup_recipient;
     const struct backup_findings *backup_findings; /* May be NULL. */
-    unsigned clear_backups;                        /* So many in the directory are not encrypted. */
-    size_t forwards; /* Writes that were passed to the leader and have no answer yet. */
+    unsigned clear_backups; /* How many in the directory are not encrypted. */
+    size_t forwards;        /* Writes that were passed to the leader and have no answer yet. */
     struct read_list replays, watches;
-    uint64_t watched_index, watched_ms;    /* Of the last turn that has looked at the watches. */
-    LIST_HEAD(, report_fill) report_fills; /* Tables that are filled for nobody (report_fill.h). */
+    uint64_t watched_index, watched_ms;    /* Of the last turn that has checked the watches. */
+    LIST_HEAD(, report_fill) report_fills; /* Fills without a waiting caller (report_fill.h). */
     int32_t zone_minutes;                  /* Of the schools (night.h), if has_zone. */
     bool has_zone;
     struct read_list waiting; /* Reads for which the data is too old yet (read_age.c). */
@@ -170,8 +170,8 @@ int service_witness_register(struct service *service, struct rpc_server *server)
  * node that is neither a member nor this one. */
 bool service_admits(const struct service *service, struct rpc_call *call);
 
-/* Appends the encoded answer to Status. whole: with orders and callers. Returns STATUS_OK or
- * STATUS_NO_MEMORY. */
+/* Appends the encoded answer to Status. whole: with signed settings and callers. Returns STATUS_OK
+ * or STATUS_NO_MEMORY. */
 int service_status(const struct service *service, bool whole, struct buffer *out);
 
 /* For each turn of the loop, after the group's: wakes the watches of schools with new entries, and

@@ -11,7 +11,7 @@
 
 enum {
     RETRY_MS = 10000,
-    CALLERS_EVERY_MS = 3600 * 1000, /* So old may the times in the file `callers` be. */
+    CALLERS_EVERY_MS = 3600 * 1000, /* The greatest age of the times in the file `callers`. */
     CALLERS_FILE_MAX = 4 << 20,
 };
 
@@ -203,7 +203,7 @@ void settings_store_note_caller(
         signed_settings_find(
             settings_store->settings, bytes_of(shown.signed_sha256, SHA256_SIZE)) == NULL) {
         (void)signed_settings_add_der(
-            settings_store->settings, certificate, NULL); /* A full set refuses nobody. */
+            settings_store->settings, certificate, NULL); /* A full set is no reason to refuse. */
     }
     if (shown.identity.kind != IDENTITY_NODE) {
         callers_note(&settings_store->callers, &shown, present, wall_clock_ms());

@@ -1,7 +1,7 @@
-/* Keeps a node's orders and callers, in the files `orders` and `callers` of its data directory.
+/* Keeps a node's signed settings and callers, in the files `orders` and `callers` of its data.
  *
- * An order is in force as soon as it is in the set. The files are written on the pool, so a slow
- * disk holds up nothing but the answer to whoever brought the order.
+ * A signed item is in force as soon as it is in the set. The files are written on the pool, so a
+ * slow disk delays only the answer to the caller that brought the item.
  *
  * Threads: the loop's. */
 #ifndef NODE_SERVICE_SETTINGS_STORE_H
@@ -52,10 +52,10 @@ void settings_store_turn(struct settings_store *settings_store, struct pool *poo
 
 /* Returns false if there is nothing to wait for; done is then never called. */
 bool settings_store_wait(struct settings_store *settings_store, struct settings_store_wait *wait);
-/* Only for one that still waits. */
+/* Cancels a wait. Call it only before `done` was called. */
 void settings_store_unwait(struct settings_store_wait *wait);
 
-/* A connection with this certificate, as DER, has begun or ended. It becomes an order. */
+/* A connection with this certificate (DER) has begun or ended. Adds it to the signed settings. */
 void settings_store_note_caller(
     struct settings_store *settings_store, struct bytes certificate, bool present);
 /* This certificate was refused, because it has expired. */

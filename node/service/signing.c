@@ -30,8 +30,8 @@ static void explain(struct error *failure, int status, const struct error *why)
         status == STATUS_NOT_FOUND ? "" : why->text);
 }
 
-/* If the key that was given is damaged, the one beside the certificate may be a stolen one that it
- * has replaced. So the node then signs nothing. */
+/* If the key from SetLogKey is damaged, the key beside the certificate may be a stolen one that was
+ * replaced. So the node then signs nothing. */
 int signing_read(
     struct signing *signing, const struct node_config *config, const uint8_t cluster[UUID_SIZE])
 {

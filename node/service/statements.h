@@ -19,8 +19,8 @@
 
 enum {
     STATEMENT_NOTE_MAX = 1024,
-    STATEMENTS_OF_WITNESS_MAX = 1024, /* Schools. */
-    STATEMENTS_OF_SCHOOL_MAX = 16,    /* Witnesses that are not revoked. */
+    STATEMENTS_OF_WITNESS_MAX = 1024, /* The most schools of one witness. */
+    STATEMENTS_OF_SCHOOL_MAX = 16,    /* The most witnesses, without revoked ones. */
     /* A statement from a clock that is further ahead would keep out the later ones. */
     STATEMENT_AHEAD_SECONDS = 600,
 };

@@ -52,7 +52,7 @@ static void leave_queue(struct read *read)
     own->step = CHECKING;
     TAILQ_REMOVE(&all->queue, own, link);
     struct totals_read *next = TAILQ_FIRST(&all->queue);
-    /* One whose call is over leaves by itself, and passes the turn on. */
+    /* A caller whose call has ended leaves the queue by itself, and passes the turn on. */
     if (had_turn && next != NULL && rpc_call_is_open(next->read.call)) {
         read_at(&next->read, 0);
     }

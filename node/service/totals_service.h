@@ -1,6 +1,6 @@
 /* GetTotals. One caller at a time counts, one school in each job of the pool. So the department
  * never takes more than one thread, and several callers never count the same school twice. After
- * TOTALS_TURN_MS a caller gets what there is, and the next one has his turn.
+ * TOTALS_TURN_MS a caller gets what is counted so far, and the next caller's turn begins.
  *
  * Threads: the loop. */
 #ifndef NODE_SERVICE_TOTALS_SERVICE_H

@@ -1,26 +1,26 @@
-/* WatchChanges tells a front end what to read again. It looks at each entry of its school once that
- * has been applied, sends what the actor may know of it, and sleeps until the school has another.
- * WatchSchool only says that there is one. Its caller then asks ListChanges who hears of it. */
+/* WatchChanges tells a front end what to read again. It examines each applied entry of its school,
+ * sends what the actor may know of it, and sleeps until the school has another entry. WatchSchool
+ * only says that there is one. Its caller then asks ListChanges who may be told. */
 #include "journal/model/recorded.h"
 #include "journal/reads/watch_changes.h"
 #include "node/service/access.h"
 #include "node/service/epoch.h"
 #include "node/service/read.h"
 
-/* Entries that are looked at in one piece, and the memory at which a piece ends. */
+/* The most entries of one piece, and the memory at which a piece ends. */
 enum { PIECE_ENTRIES = 500, PIECE_BYTES = 8 << 20 };
 enum { PROGRESS_MS = 5000, TURN_MS = 250 };
 
 struct news {
     Zhurnal__V1__WatchChangesResponse response;
-    const struct read_objects *objects; /* Whom it tells of. NULL for WatchSchool. */
+    const struct read_objects *objects; /* Whose data it is about. NULL for WatchSchool. */
 };
 
 struct watch {
     struct read read;
     /* For WatchSchool it has only the school. */
     Zhurnal__V1__WatchChangesRequest request;
-    uint64_t after;       /* All entries up to this index have been looked at. */
+    uint64_t after;       /* All entries up to this index have been examined. */
     bool has_more;        /* The next piece need not wait for a new entry. */
     uint64_t progress_ms; /* When a sign of life is due, by uv_now(). */
     /* The piece in memory: those entries that changed something for the actor. */
@@ -106,7 +106,7 @@ static int send_response(struct watch *watch, Zhurnal__V1__WatchChangesResponse 
     return rpc_call_send(watch->read.call, &response->base);
 }
 
-/* Each message may be about another pupil, so the record of reads must hear of each. */
+/* Each message may be about another pupil, so each one is reported to the access log. */
 static int send_news(struct watch *watch, struct news *news)
 {
     watch->read.objects = news->objects;
@@ -141,7 +141,7 @@ static void read_news(struct watch *watch, const struct group_status *group)
     }
     send_progress(watch, applied);
     if (rpc_call_is_open(read->call) && (has_news || group->parked != STATUS_OK)) {
-        read_at(read, has_news ? applied : applied + 1); /* A node that has parked refuses. */
+        read_at(read, has_news ? applied : applied + 1); /* A paused node refuses this. */
     }
 }
 

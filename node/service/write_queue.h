@@ -16,8 +16,8 @@ enum {
     QUEUE_WRITES_MAX = 256,
     QUEUE_ALONE_BYTES = 2 << 20,   /* The same in bytes. A single write may be larger. */
     QUEUE_SHARED_BYTES = 16 << 10, /* While others write too: one to three milliseconds of work. */
-    QUEUE_SHARED_MS = 1000,        /* So long after another caller's write. */
-    QUEUE_WRITE = 512,             /* What a write counts beside its own bytes. */
+    QUEUE_SHARED_MS = 1000,        /* How long that limit lasts after another caller's write. */
+    QUEUE_WRITE = 512,             /* Bytes that are counted for a write in addition to its own. */
     QUEUE_CALLERS = 256,           /* If more write at the same time, some share a place. */
 };
 
