@@ -145,7 +145,7 @@ static bool is_unfinished(struct bytes last)
 int day_file_scan(int fd, uint64_t from, day_line_cb each, void *arg, uint64_t *end)
 {
     uint8_t *piece = malloc(PIECE_SIZE);
-    bool is_inside = false; /* Of a line that is longer than a piece, which only damage makes. */
+    bool is_inside = false; /* Inside a line that is longer than a piece, and so is damaged. */
     ssize_t got = 0;
     *end = from;
     while (piece != NULL && (got = pread(fd, piece, PIECE_SIZE, (off_t)from)) > 0) {

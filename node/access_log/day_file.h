@@ -1,8 +1,8 @@
-/* The files of the record of reads: one for each day in UTC, named YYYYMMDD, and beside a large one
- * its index. Lines are only ever appended. A torn line is skipped, and any other wrong one is
- * damage.
+/* The files of the access log: one for each day in UTC, named YYYYMMDD. A large file has an index
+ * beside it. Lines are only appended. A partly written ("torn") line is skipped, and any other
+ * invalid line counts as damage.
  *
- * Threads: any, but only one appends. All of it waits for the disk, so not the loop. */
+ * Threads: any, but only one appends. All functions wait for the disk, so not the loop. */
 #ifndef NODE_ACCESS_LOG_DAY_FILE_H
 #define NODE_ACCESS_LOG_DAY_FILE_H
 
@@ -16,7 +16,7 @@
 #define DAY_INDEX_SUFFIX ".index"
 
 enum {
-    /* No line is written with less free space. The log and the views need it for their reserves. */
+    /* No line is written with less free space: the log and the views need it as a reserve. */
     DAY_FILES_LEAVE = 256 << 20,
     DAY_INDEX_FROM = 256 << 10, /* A smaller file is read faster than an index. */
 };
@@ -42,18 +42,18 @@ int day_files_check_room(const char *path, uint64_t size, struct error *err);
 
 /* Appends whole lines of one day, and flushes them. Makes the folder if it is missing. */
 int day_file_append(const char *folder, uint32_t day, struct bytes lines, struct error *err);
-/* The same for a copy: it takes any bytes, puts nothing before them, and makes no folder. */
+/* Appends any bytes to a copy of a day. It repairs no torn line, and makes no folder. */
 int day_file_extend(const char *folder, uint32_t day, struct bytes data, struct error *err);
 
 /* offset is where the line begins in its file. line is NULL for damage. */
 typedef void (*day_line_cb)(void *arg, const struct read_line *line, uint64_t offset);
 
-/* Gives each line that begins at `from` or later. *end: where the last whole line ends. */
+/* Calls `each` for the lines that begin at `from` or later. *end is the last whole line's end. */
 int day_file_scan(int fd, uint64_t from, day_line_cb each, void *arg, uint64_t *end);
 
 /* ---- the index: day_index.c ---- */
 
-/* What a line can be found by. Different things may have the same key. */
+/* The search keys of a line. Different things may have the same key. */
 uint32_t day_key_of_object(uint64_t school, enum read_object_kind kind, uint64_t id);
 uint32_t day_key_of_person(uint64_t person);
 uint32_t day_key_of_certificate(const char *certificate);
@@ -69,8 +69,8 @@ struct day_search {
     void *arg;
 };
 
-/* Gives each line that has one of the keys once, and may give other lines too. It reads the whole
- * file if the index is missing or damaged. A missing file has no lines. */
+/* Calls search->each once for each line that has one of the keys, and maybe for other lines. Reads
+ * the whole file if the index is missing or damaged. A missing file has no lines. */
 int day_file_search(
     const char *folder, uint32_t day, const struct day_search *search, struct error *err);
 

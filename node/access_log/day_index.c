@@ -19,7 +19,7 @@ enum {
     BUCKET_BITS = 11,
     BUCKETS = 1 << BUCKET_BITS,
     HALF = 32,
-    COVERED_MAX = 512 << 20, /* A larger file gets no index, because that is made in memory. */
+    COVERED_MAX = 512 << 20, /* A larger file gets no index: an index is built in memory. */
 };
 
 #define MAGIC UINT64_C(0x7A68726561640002)
@@ -29,8 +29,8 @@ struct head {
     uint32_t covered;             /* The index knows the lines before this offset. */
     uint32_t starts[BUCKETS + 1]; /* The number of each bucket's first entry. */
     uint32_t crcs[BUCKETS];       /* Of each bucket's entries. */
-    uint32_t last_crc;            /* Of the file's last covered bytes: it is still the same file. */
-    uint32_t crc;                 /* Of all that stands before it. */
+    uint32_t last_crc;            /* Of the last covered bytes, to detect a replaced file. */
+    uint32_t crc;                 /* Of all the fields above. */
 };
 
 /* ---- keys ---- */
@@ -139,7 +139,7 @@ static void add_entry(struct making *making, uint32_t key, uint64_t offset)
 
 static void add_line(void *arg, const struct read_line *line, uint64_t offset)
 {
-    if (line == NULL) { /* Each search asks for gaps, and so comes upon the damage. */
+    if (line == NULL) { /* Every search asks for the key of gaps, and so finds the damage. */
         add_entry(arg, day_key_of_gaps(), offset);
         return;
     }

@@ -1,6 +1,6 @@
-/* What a search in the record of reads has found: the newest lines, or a summary of all. Lines come
- * in any order, from files and from other members. A line that comes twice counts once, so a copy
- * of a file does no harm.
+/* The result of a search in the access log: the newest lines, or a summary of all lines.
+ * Lines come in any order, from files and from other members. A line that comes twice counts once,
+ * so a copy of a file does no harm.
  *
  * Threads: one at a time. */
 #ifndef NODE_ACCESS_LOG_FINDINGS_H
@@ -13,11 +13,11 @@ enum {
     FOUND_PAGE_MAX = 1000,
     FOUND_LIMIT_MAX = FOUND_PAGE_MAX + 1, /* The last line shows that another page follows. */
     FOUND_GROUPS_MAX = 4000,
-    FOUND_DAYS = 2048, /* A summary knows so many days before its newest read. */
+    FOUND_DAYS = 2048, /* A summary lists at most this many days before its newest read. */
 };
 
 struct found_read {
-    struct read_line line; /* Of a summary: the newest. */
+    struct read_line line; /* In a summary: the newest line of the row. */
     uint64_t hash;         /* Of the line. */
     uint64_t group;        /* A hash of what the lines of a summary's row have in common. */
     int64_t last_day;      /* Counted from 1970. */
@@ -29,7 +29,7 @@ struct found_reads {
     struct found_read *at;
     size_t count;
     uint64_t lost;                      /* Reads of the period that were not recorded. */
-    uint32_t first_day;                 /* Of the record. */
+    uint32_t first_day;                 /* The first day of the access log. */
     uint32_t damaged_days, damaged_day; /* How many in the period, and the newest. */
     int status;                         /* STATUS_NO_MEMORY, or STATUS_TOO_LARGE for a summary. */
     size_t room;                        /* Private, like the next field. */
@@ -42,9 +42,9 @@ bool found_filter_is_valid(const Zhurnal__Peer__V1__ScanReadsRequest *filter);
 void found_init(struct found_reads *found, const Zhurnal__Peer__V1__ScanReadsRequest *filter);
 void found_deinit(struct found_reads *found);
 
-/* Takes the line if the filter asks for it. */
+/* Adds the line if it matches the filter. */
 void found_add(struct found_reads *found, const struct read_line *line);
-/* Takes the reads of a member's answer. */
+/* Adds the reads from a member's answer. */
 void found_add_answer(
     struct found_reads *found, const Zhurnal__Peer__V1__ScanReadsResponse *answer);
 

@@ -19,8 +19,8 @@
 
 /* ---- the sizes of days ---- */
 
-/* How long each day of a folder must be. A file that was cut or removed looks like a quiet day, so
- * the node notes the sizes in the folder's file `sizes`. */
+/* The least size that the file of a day must have. A file that was cut or removed looks like a day
+ * with few reads, so the node saves the sizes in the folder's file `sizes`. */
 
 struct day_size {
     uint32_t day;
@@ -78,8 +78,8 @@ static bool add_noted(struct day_sizes *sizes, const char *folder)
     return ok;
 }
 
-/* Adds the days that the folder has or has noted. Each gets the greatest size that is known. A
- * note that is missing or damaged adds nothing. */
+/* Adds the days that have a file in the folder or are listed in `sizes`, each with its greatest
+ * known size. If `sizes` is missing or damaged, it is ignored. */
 static int day_sizes_add(struct day_sizes *sizes, const char *folder, struct error *err)
 {
     struct day_files days;
@@ -92,7 +92,7 @@ static int day_sizes_add(struct day_sizes *sizes, const char *folder, struct err
     return ok ? status : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
-/* Notes the days in the folder, without the first `skipped` ones. */
+/* Writes the folder's file `sizes`, without the first `skipped` days. */
 static int day_sizes_save(
     const struct day_sizes *sizes, size_t skipped, const char *folder, struct error *err)
 {
@@ -166,7 +166,7 @@ static int each_below(
     return status;
 }
 
-/* The node's own copy is left out: it goes with the node's own folder. */
+/* Skips the node's own copy, which is handled together with the node's own folder. */
 static int each_folder(
     const struct reads_folders *folders, folder_cb each, void *arg, struct error *err)
 {
@@ -240,8 +240,8 @@ static bool is_off_page(struct found_reads *found, uint32_t day)
             day < day_file_day(found->at[found->count - 1].line.time_ms));
 }
 
-/* Takes the lines of the file and of its copy, which may be NULL. Lines have no checksums, so a
- * changed digit in one of them shows only by the other. */
+/* Searches the file of a day and its copy, which may be NULL. Lines have no checksums, so a changed
+ * digit in one file can be noticed only through the other file. */
 static void search_day(
     struct search *search, const char *folder, const char *copy, struct day_size wanted)
 {
@@ -251,10 +251,10 @@ static void search_day(
     uint64_t lost = lost_before;
     bool is_whole = false;
     struct day_search asked = search->day;
-    /* Each page names the gaps of the whole period. */
+    /* Every page of results reports the gaps of the whole period. */
     asked.key_count = is_off_page(found, wanted.day) ? 1 : asked.key_count;
     for (size_t i = 0; i < 2 && places[i] != NULL; i++) {
-        found->lost = lost_before; /* Both have the same gaps. */
+        found->lost = lost_before; /* The file and its copy have the same gaps. */
         search->is_damaged = day_file_size(places[i], wanted.day) < wanted.size;
         const int status = day_file_search(places[i], wanted.day, &asked, NULL);
         found->status = status == STATUS_NO_MEMORY ? status : found->status;
@@ -279,7 +279,7 @@ static int search_folder(void *arg, const char *folder, struct error *err)
     struct day_sizes days = {0};
     int status = day_sizes_add(&days, folder, err);
     if (copy != NULL) {
-        (void)day_sizes_add(&days, copy, NULL); /* The node's own files may be whole without it. */
+        (void)day_sizes_add(&days, copy, NULL); /* The node's own files may be intact. */
     }
     if (days.count > 0 && (found->first_day == 0 || days.at[0].day < found->first_day)) {
         found->first_day = days.at[0].day;
@@ -350,7 +350,7 @@ static bool is_too_old(const struct reads_round *round, uint32_t day)
         civil_day_number(round->trusted_day) - civil_day_number(day) > READS_KEPT_DAYS;
 }
 
-/* The note of sizes goes first, so that no search takes these days for lost. */
+/* Updates the file `sizes` first, so that no search reports the removed days as lost. */
 static void remove_old(const struct reads_round *round, const char *folder)
 {
     struct day_sizes days = {0};
@@ -375,7 +375,7 @@ static void remove_old(const struct reads_round *round, const char *folder)
     free(days.at);
 }
 
-/* A disk that refuses the note refuses lines and copies too, and those report it. */
+/* Ignores errors: if the disk fails, the writing of lines and copies reports that. */
 static void note_sizes(const char *folder)
 {
     struct day_sizes days = {0};
@@ -451,7 +451,7 @@ static bool has_backups(const struct reads_folders *folders)
     return count > 0;
 }
 
-/* It makes no directory above these two, for the same reason. */
+/* Creates no parent directories, because the disk of the backups may be unmounted. */
 static int make_copy(const struct reads_folders *folders, struct error *err)
 {
     const char *const paths[] = {folders->copies, folders->copy};

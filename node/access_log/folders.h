@@ -1,4 +1,4 @@
-/* Where a node finds reads: its own record, and the records of earlier nodes.
+/* Where a node finds reads: its own access log, and those of earlier nodes.
  *
  *     DATA/reads/               its own
  *     BACKUPS/reads/NAME/       a copy, named after the node and its data directory
@@ -18,31 +18,31 @@
 
 enum {
     READS_KEPT_DAYS = 3 * 365 + 1,
-    /* Of one folder in one round. So a wrong clock cannot remove the whole record at once. */
+    /* Days removed per folder and round. So a wrong clock cannot remove all days at once. */
     READS_REMOVED_MAX = 2,
 };
 
 struct reads_folders {
     char own[DIRECTORY_PATH_SIZE];
     char copies[DIRECTORY_PATH_SIZE]; /* BACKUPS/reads. Empty: the node saves no backups. */
-    char copy[DIRECTORY_PATH_SIZE];   /* Its own in there. */
+    char copy[DIRECTORY_PATH_SIZE];   /* This node's folder in `copies`. */
 };
 
-/* Optional for the next two functions. They stop early when it says false. */
+/* Optional for the next two functions. They stop early when is_wanted returns false. */
 struct reads_wish {
     bool (*is_wanted)(void *arg);
     void *arg;
 };
 
-/* Adds all that the filter of `found` asks for, and sorts it. It counts a day as damaged unless the
- * file or its copy is whole. */
+/* Adds all lines that match the filter of `found`, and sorts them. A day counts as damaged unless
+ * its file or the copy of that file is intact. */
 int reads_folders_search(const struct reads_folders *folders, struct found_reads *found,
     struct reads_wish wish, struct error *err);
 
 struct reads_round {
     uint32_t today;       /* In UTC. */
-    uint32_t trusted_day; /* The same by the sure time. 0: there is none, and no day goes. */
-    bool copies;          /* The disk of the backups is there. */
+    uint32_t trusted_day; /* Today by the trusted time. 0: unknown, and no day is removed. */
+    bool copies;          /* The disk of the backups is available. */
     struct reads_wish wish;
 };
 
@@ -51,8 +51,8 @@ struct reads_round {
 int reads_folders_keep(
     const struct reads_folders *folders, const struct reads_round *round, struct error *err);
 
-/* The newest day that a search finds damaged or lost, of those that are still kept. An operator
- * accepts a loss by a file of the day's name and READS_LOST_SUFFIX. 0: there is no other one. */
+/* Returns the newest kept day that is damaged or lost, or 0. It skips a day whose loss an operator
+ * has accepted, by creating a file with the day's name and READS_LOST_SUFFIX. */
 uint32_t reads_folders_find_lost(
     const struct reads_folders *folders, const struct reads_round *round);
 

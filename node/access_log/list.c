@@ -222,7 +222,7 @@ void readers_turn_listings(struct readers *readers)
     }
 }
 
-/* A silent member must leave time to say that it is silent. */
+/* The timeout for a member leaves time to tell the caller that the member did not answer. */
 static uint64_t time_for_member_ms(const struct listing *listing)
 {
     const uint64_t now_ms = uv_now(listing->read.service->loop);
@@ -260,7 +260,7 @@ static void ask_member(struct listing *listing, struct member *member)
     }
 }
 
-/* This node is the first one, also if it is no member any more. */
+/* Lists this node first, even if it is no longer a member. */
 static void list_members(struct listing *listing)
 {
     const struct service *service = listing->read.service;
@@ -279,7 +279,7 @@ static void list_members(struct listing *listing)
     }
 }
 
-/* Nobody can ask a removed member, so the answer must not look complete without a word about it. */
+/* A removed member cannot be asked, so the answer names it to show that reads may be missing. */
 static void list_removed(struct listing *listing)
 {
     const Zhurnal__Peer__V1__Membership *membership;

@@ -1,5 +1,5 @@
-/* Turns an answer into lines. The server tells of every call, so a call is recorded unless its
- * row in journal/reads/calls.def is UNRECORDED. */
+/* Turns an answered call into lines of the access log. The server reports every call, so a call is
+ * recorded unless its row in journal/reads/calls.def is UNRECORDED. */
 #include "base/integer.h"
 #include "base/time_units.h"
 #include "journal/reports/catalogue.h"
@@ -15,7 +15,7 @@ enum { SEEN_FIRST = 1 << 10, SEEN_MAX = 1 << 20 };
 
 #define PUBLIC "/zhurnal.v1."
 
-/* The other services are those of gRPC itself, and that between members. */
+/* The services of gRPC itself and the service between members are not recorded. */
 static bool is_recorded(const char *path)
 {
     static const char *const others[] = {
@@ -36,7 +36,7 @@ static bool is_recorded(const char *path)
     return true;
 }
 
-/* The caller has got nothing, and was refused nothing: it may try again. */
+/* With these codes the caller got neither data nor a refusal, and may try again. */
 static bool is_no_answer(enum grpc_code code)
 {
     return code == GRPC_UNAVAILABLE || code == GRPC_DEADLINE_EXCEEDED ||
@@ -47,7 +47,7 @@ int64_t readers_now_ms(const struct readers *readers)
 {
     struct group *group = readers->service->group;
     const struct group_status status = group_status(group);
-    /* Under clocks that are behind, a line would go into a day that soon counts as too old. */
+    /* If the clocks are behind, the line would go into a day that is soon removed as too old. */
     const int64_t newest_ms = status.applied.last_stamp_ms;
     const int64_t past_ms = newest_ms - group_untrusted_ms(group, newest_ms);
     const int64_t now_ms = status.clock_ms < past_ms - CLOCK_BEHIND_MS ? past_ms : status.clock_ms;
@@ -148,7 +148,7 @@ static void write_line(struct readers *readers, const struct note *note, struct 
     readers_write(readers, line);
 }
 
-/* A key with one role can ask in no other, also when it is refused. */
+/* A certificate with only one role can use no other, so that is the role even of a refusal. */
 static uint32_t role_of(const struct note *note)
 {
     const uint32_t roles = limited_roles(note->caller) & ~1U;
@@ -174,7 +174,7 @@ static void note_school(struct readers *readers, const struct note *note, uint64
         line.kind =
             is_wrong && object->kind == READ_OBJECT_SCHOOL ? READ_OBJECT_NONE : object->kind;
         line.object = object->id;
-        /* The past of a page may show other pupils than its present. */
+        /* An earlier state of a page may show other pupils than its present state. */
         const uint64_t numbers[] = {(uintptr_t)note->path, note->caller->kind, school, line.person,
             line.role, line.status, line.kind, line.object, object->version,
             object->version != 0 ? note->as_of : 0};
@@ -207,8 +207,8 @@ static const char *report_of(const ProtobufCMessage *request)
     return name != NULL && catalogue_find(name, &report) ? name : "";
 }
 
-/* Whether an object stands for a parameter that the report declares. It ignores other arguments, so
- * they must not make a read of the whole school look like a narrow one. */
+/* Whether one of the objects comes from a parameter that the report declares. A report ignores
+ * other arguments, so those must not make a read of the whole school look like a narrow one. */
 static bool is_narrowed(const char *name, const struct read_objects *objects)
 {
     struct report report;
@@ -227,7 +227,7 @@ static bool is_narrowed(const char *name, const struct read_objects *objects)
     return false;
 }
 
-/* Operators get no entry of a school. */
+/* An operator's replay gets no entries of a school, so its line names no object. */
 static void note_replay(
     struct readers *readers, struct note *note, const Zhurnal__V1__ReplayRequest *request)
 {

@@ -1,4 +1,4 @@
-/* One line of the record of reads (node/access_log/README.md). It holds numbers, and words of this
+/* One line of the access log (node/access_log/README.md). It holds numbers, and words of this
  * program or of a certificate. So no caller can put a text about a person, a tab or a line end
  * there.
  *
@@ -17,8 +17,8 @@ enum {
 
 #define READ_LINE_TIME_MAX INT64_C(253402214399999) /* 30 December 9999. */
 
-/* The call of a line that stands for reads which could not be recorded. Its `session` is their
- * number, and its `index` the time of the last one. */
+/* The `call` of a line that reports reads which could not be recorded. Its `session` is the number
+ * of those reads, and its `index` is the time of the last one. */
 #define READ_LINE_GAP "Gap"
 
 struct read_line {
@@ -40,7 +40,7 @@ size_t read_line_format(const struct read_line *line, char text[READ_LINE_SIZE])
 
 /* text has no line end. False: it is not what read_line_format() writes. */
 bool read_line_parse(struct bytes text, struct read_line *line);
-/* Whether the text may be the beginning of a line, as a write leaves it that was cut off. */
+/* Whether the text may be the beginning of a line, left by an interrupted write. */
 bool read_line_is_torn(struct bytes text);
 
 /* Equal lines have equal hashes on every node. It orders lines of the same millisecond. */
@@ -50,7 +50,7 @@ uint64_t read_line_hash(const struct read_line *line);
 uint64_t read_line_mix(uint64_t hash, uint64_t number);
 uint64_t read_line_mix_word(uint64_t hash, const char *word);
 
-/* "portal" of "frontend/portal". */
+/* Returns "portal" for "frontend/portal". */
 const char *read_line_name(const char *certificate);
 bool read_line_is_gap(const struct read_line *line);
 

@@ -24,7 +24,7 @@ static int name_folders(struct readers *readers)
     (void)snprintf(
         name, sizeof name, "%s-%s", node, hex_encode(own->directory, DIRECTORY_BYTES, directory));
     int status = directory_join(folders->own, service->store->path, DAY_FILES_FOLDER);
-    /* A copy for looking into an old state must not touch the backups of the cluster. */
+    /* A read-only restore must not touch the backups of the cluster. */
     if (status == STATUS_OK && backups[0] != '\0' && !service->is_read_only) {
         status = directory_join(folders->copies, backups, DAY_FILES_FOLDER);
         status =

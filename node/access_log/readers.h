@@ -1,4 +1,4 @@
-/* The record of reads on a node. README.md says how its parts work together.
+/* The access log of a node. README.md says how its parts work together.
  *
  * Threads: the loop. All work with the disk runs on the pool. */
 #ifndef NODE_ACCESS_LOG_READERS_H

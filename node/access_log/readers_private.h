@@ -15,7 +15,7 @@ enum {
     READERS_ANSWER_MS = 20000,     /* For each member's part of ListReads. */
 };
 
-/* Reads that could not be recorded, until a line says so. */
+/* Counts reads that could not be recorded, until a line that reports them is written. */
 struct reads_gap {
     uint64_t count;
     int64_t first_ms, last_ms;
@@ -39,15 +39,15 @@ struct reads_writing {
     LIST_HEAD(, flush_waiter) waiters;
     /* The job owns these while it runs. */
     struct buffer lines;
-    struct reads_gap told; /* The gap that it writes. What is left of it was not written. */
-    struct reads_gap lost; /* Of the lines. */
+    struct reads_gap told; /* The gap to write. The job leaves here what it could not write. */
+    struct reads_gap lost; /* The lines that could not be written. */
     struct error err;
 };
 
 struct reads_keeping {
     struct pool_job job;
     struct flush_waiter waiter;
-    bool is_running; /* Also while it waits. */
+    bool is_running; /* Also true while the round waits for a flush. */
     bool lacks_time; /* The last round had no agreed time, as after a start. */
     uint64_t due_ms;
     int64_t backup_ms; /* The newest backup that was noticed. */
@@ -72,14 +72,14 @@ struct readers {
     struct reads_seen seen;
     struct reads_writing writing;
     struct reads_keeping keeping;
-    unsigned searches;             /* That are on the pool. The address stands for them there. */
+    unsigned searches;             /* How many run on the pool. Its address is their `caller`. */
     LIST_HEAD(, listing) listings; /* Calls of ListReads that wait for this node's own search. */
 };
 
 /* note.c */
-/* The time for a line, as the nodes agree. */
+/* Returns the time for a new line, by the clock on which the nodes agree. */
 int64_t readers_now_ms(const struct readers *readers);
-/* Each read gets a line again. */
+/* Forgets which reads have a line in this hour, so that each read gets a line again. */
 void readers_forget(struct readers *readers);
 
 /* writing.c */
@@ -89,8 +89,8 @@ void readers_turn_writing(struct readers *readers);
 void readers_await_flush(struct readers *readers, struct flush_waiter *waiter);
 
 /* scan.c */
-/* One search of this node's folders. It belongs to the readers until `done`, which may run before
- * readers_scan() returns. Then deinit `found`. */
+/* One search of this node's folders. This module owns the struct until it calls `done`, which may
+ * happen before readers_scan() returns. Then the caller must deinit `found`. */
 struct reads_scan {
     struct pool_job job; /* Private, like the next two fields. */
     struct flush_waiter waiter;

@@ -1,4 +1,4 @@
-/* Searches this node's part of the record, for ListReads here and for other members. */
+/* Searches this node's access log, for ListReads on this node and for other members. */
 #include "node/access_log/readers_private.h"
 #include "node/service/read.h"
 

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* On a nearly full disk only gaps are written, and so seldom that they take no room to speak of. */
+/* On a nearly full disk only gaps are written, and so rarely that they take almost no space. */
 enum { GAP_EVERY_MS = 60000, DECIMAL = 10 };
 
 static void add_gap(struct reads_gap *gap, struct reads_gap more)
@@ -107,7 +107,7 @@ static void set_failure(struct readers *readers, const struct error *err)
         log_warn("reads are answered, but not recorded in the access log: %s", err->text);
     } else if (failure->status != STATUS_OK && err->status == STATUS_OK) {
         log_info("reads are recorded again: lost=%" PRIu64, readers->service->read_counts.lost);
-        readers_forget(readers); /* The lines that were lost must not stand for later reads. */
+        readers_forget(readers); /* A read whose line was lost must get a new line. */
     }
     *failure = *err;
 }
@@ -155,7 +155,7 @@ static void done(struct pool_job *job)
     struct readers *readers = readers_of(job);
     struct reads_writing *writing = &readers->writing;
     const bool has_lost = writing->lost.count > 0;
-    /* Without lines it is not known whether a disk that has failed works again. */
+    /* Only a flush with lines shows whether a disk that has failed works again. */
     if (writing->lines.size > 0 || readers->service->read_counts.failure.status == STATUS_FULL) {
         set_failure(readers, &writing->err);
     }
