@@ -31,14 +31,14 @@ int backup_lists_check(
     return STATUS_OK;
 }
 
-/* Adds what the links before this one list. Returns the index up to which that is complete. */
+/* Adds the files that the earlier backups list. Returns the index up to which none is missing. */
 static uint64_t read_earlier_lists(
     const struct own_backups *own, const struct own_backup *link, struct stored_files *files)
 {
     uint64_t listed_to = link->previous != NULL ? link->previous->head.last_index : 0;
     while ((link = link->previous) != NULL) {
         struct backup_copies copies;
-        /* A link of an older release does not say whether it had a list. */
+        /* A backup of an older release does not say whether it had a list. */
         if (copies_of(own, link, &copies, NULL) != STATUS_OK ||
             backup_copies_read_list(&copies, files) != STATUS_OK) {
             listed_to = 0;
@@ -70,7 +70,7 @@ static bool add_change(void *arg, uint64_t index, const struct stored_file *file
     return !file_is_deleted_by_head(&state) || stored_files_add(listing->deleted, &state.file);
 }
 
-/* After an index other than 0 only the changes are read, and not all files that there ever were. */
+/* If `after` is not 0, reads only the changes after that index, and not all files. */
 static int ask_journal(struct listing *listing, uint64_t after, struct error *err)
 {
     struct facts facts;
@@ -90,7 +90,7 @@ static int ask_journal(struct listing *listing, uint64_t after, struct error *er
     return error_set(err, status, "%s", status_text(status));
 }
 
-/* Lists those of `kept` that `listed` lacks, and adds them there. */
+/* Writes a list of the files that are in `kept` but not in `listed`, and adds them to `listed`. */
 static int write_list(const struct backup_copies *copies, struct stored_files *listed,
     struct stored_files *kept, struct error *err)
 {

@@ -1,5 +1,5 @@
-/* The lists of files of homework that belong to the links of a chain. The list of an increment
- * names only the files that the lists of the earlier links lack.
+/* Each backup of a chain has a list of its homework files. The list of an incremental backup names
+ * only the files that are not in the lists of the earlier backups.
  *
  * Threads: any. It waits for a disk, so not the loop. */
 #ifndef NODE_BACKUP_BACKUP_LISTS_H
@@ -11,15 +11,15 @@
 
 /* Zeroed at first. The owner frees the two `at`. */
 struct chain_files {
-    struct stored_files listed;  /* By all links. */
-    struct stored_files deleted; /* By a head, so no copy of them may stay. */
+    struct stored_files listed;  /* Listed by any backup of the chain. */
+    struct stored_files deleted; /* Deleted by a school's head: no copy may remain. */
 };
 
-/* Reads the lists up to this link. If its own list is missing or damaged, it writes that one. */
+/* Reads the chain's lists up to `link`. Writes the list of `link` if it is missing or damaged. */
 int backup_lists_complete(const struct own_backups *own, const struct own_backup *link,
     struct journal *journal, struct chain_files *files, struct error *err);
 
-/* STATUS_CORRUPT: the list of this link or of an earlier one is lost or damaged. */
+/* STATUS_CORRUPT: the list of this backup or of an earlier one is lost or damaged. */
 int backup_lists_check(
     const struct own_backups *own, const struct own_backup *link, struct error *err);
 

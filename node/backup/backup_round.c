@@ -15,12 +15,12 @@
 
 #define LEFT(name) ZHURNAL__V1__LEFT_REASON__LEFT_REASON_##name
 
-enum { MIB = 1 << 20, GROWTH_PARTS = 8 /* A full backup may be larger than its chain by one. */ };
+enum { MIB = 1 << 20, GROWTH_PARTS = 8 /* A full backup may exceed its chain by 1/8. */ };
 
 typedef int (*journal_step)(
     struct backup_round *round, const struct journal_reader *reader, struct error *err);
 
-/* No step waits for the disk of the backups while the journal is open, because it may hang. */
+/* The disk of the backups may hang, so no step waits for it while the journal is open. */
 static int with_journal(struct backup_round *round, journal_step step, struct error *err)
 {
     struct txn views;
@@ -196,7 +196,7 @@ static void conclude(struct backup_round *round)
 
 /* ---- deleting ---- */
 
-/* The backup of this round, if older ones may go for it. */
+/* Returns the backup of this round if it allows older ones to be deleted, and otherwise NULL. */
 static const struct own_backup *find_made(const struct backup_round *round)
 {
     const struct own_backup *last = own_backups_last(&round->own, round->moment.clock_ms);
@@ -235,7 +235,7 @@ static void read_back(struct backup_round *round)
     }
 }
 
-/* The newest links go first. So what a kill leaves of a chain can still be restored. */
+/* Deletes the newest backups of a chain first. So after a kill the rest can still be restored. */
 static int delete_link(struct backup_round *round, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -265,7 +265,7 @@ static int delete_link(struct backup_round *round, struct error *err)
 
 /* ---- a full backup or an increment ---- */
 
-/* How many bytes the disk lacks, if so many are to be written. */
+/* Returns how much more free space the disk needs before `bytes` can be written. */
 static uint64_t room_lacking(const struct backup_round *round, uint64_t bytes)
 {
     const uint64_t free_bytes = free_space_at_path(round->own.directory);
@@ -353,7 +353,7 @@ static int name_broken_link(
         why, STATUS_CORRUPT, "a backup of the last chain is missing or damaged: %s", path);
 }
 
-/* Makes the head that of an increment, or says why the backup is a full one. */
+/* Makes the new backup an incremental one, or sets why_full to the reason for a full one. */
 static int follow(struct backup_round *round, const struct own_backup *last)
 {
     struct error *why = &round->why_full;
@@ -430,7 +430,7 @@ static int write_block(struct backup_round *round, struct error *err)
     return status;
 }
 
-/* The journal is saved also if its list cannot be. Its chain is then not whole. */
+/* The backup is saved even if its list of files cannot be. Its chain is then incomplete. */
 static void write_list(struct backup_round *round)
 {
     const struct own_backup link = {.head = round->writer.head, .previous = round->follows};
@@ -541,8 +541,8 @@ int backup_round_step(struct backup_round *round, struct error *err)
     return status;
 }
 
-/* An older chain goes after a backup. If it could not be deleted then, the backups that are due
- * anyway try again. */
+/* An older chain is deleted after a backup. If that deletion fails, no early backup is made: the
+ * regular backups try it again. */
 bool backup_round_is_outdated(const struct backup_round *round, const struct backup_moment *moment)
 {
     const struct backup_head *last = &round->last.head;

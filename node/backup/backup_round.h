@@ -1,11 +1,11 @@
-/* One round of work in the directory of the backups, in short steps. It saves a backup and then
- * deletes those that may go, or it only looks at what is there.
+/* One round of work in the backup directory, in short steps. A round saves a backup and then
+ * deletes those that are no longer needed, or it only checks what the directory contains.
  *
- * A backup gets its name only when it was flushed, read again and verified. With `full_every` it is
- * an increment to the last one, unless something speaks for a full one: the age of the chain, what
- * backup_follow() refuses, or what chain_check.h finds. A full one recomputes all hashes.
+ * A backup gets its name only after it was flushed, read again and verified. With `full_every` it
+ * is incremental, unless a full one is needed: the chain is too old, backup_follow() refuses, or
+ * chain_check.h finds a fault. A full backup recomputes all hashes.
  *
- * It reads no clock and asks no member, so a test can lead it through years.
+ * A round reads no clock and asks no member, so a test can simulate years.
  *
  * Threads: one at a time. It waits for disks, so not the loop. */
 #ifndef NODE_BACKUP_BACKUP_ROUND_H
@@ -31,25 +31,25 @@ enum backup_stage {
     BACKUP_DELETE,
 };
 
-/* All of it is borrowed. */
+/* All pointers are borrowed. */
 struct backup_place {
     const struct config_backup *config;
     const struct state_identity *node;
     const char *data; /* The data directory. */
     struct journal *journal;
     const struct log *log;
-    struct log_differs *differs; /* While it does, no backup goes, and no full one is added. */
+    struct log_differs *differs; /* If the log differs: no deletion and no further full backup. */
 };
 
-/* How things stand when a round begins. */
+/* The state of the node when a round begins. */
 struct backup_moment {
-    bool saves;         /* Otherwise the round only looks, and deletes nothing. */
+    bool saves;         /* If false, the round only checks, and deletes nothing. */
     bool is_up_to_date; /* The node is not catching up. */
-    int64_t clock_ms;   /* Of this machine. It gives only names. */
-    int64_t agreed_ms;  /* The sure time. 0: the members do not agree, and nothing is deleted. */
+    int64_t clock_ms;   /* This machine's clock. It is used only for file names. */
+    int64_t agreed_ms;  /* The trusted time. 0: the members disagree, so nothing is deleted. */
     struct backup_recipient recipient;
     struct other_members others;
-    /* Only under an authority that has replaced another one: the recipients that it has named. */
+    /* Only if the CA has replaced another CA: the recipients that the new CA has named. */
     unsigned own_key_count;
     uint8_t own_keys[BACKUP_OWN_KEYS_MAX][BACKUP_CIPHER_KEY_SIZE];
 };
@@ -59,7 +59,7 @@ struct backup_round {
     /* ---- of the last step ---- */
     const struct own_backup *deleted; /* NULL: none. */
     const char *why_deleted;
-    struct error trouble; /* It ends nothing, but the administrator should know. */
+    struct error trouble; /* A problem that does not end the round, but must be reported. */
     /* ---- of the last round ---- */
     struct backup_moment moment;
     struct backup_head head;
@@ -68,23 +68,23 @@ struct backup_round {
     struct error put_off;  /* Why the full backup that is due is not made. */
     /* ---- of the directory, when a round has ended well ---- */
     struct backup_findings findings;
-    struct own_backup last; /* That this node has made. Zeros: there is none. */
-    bool is_broken;         /* No increment can follow it. */
+    struct own_backup last; /* The last backup that this node has made. Zeros: none. */
+    bool is_broken;         /* No incremental backup can follow `last`. */
     int64_t goes_ms;        /* As backup_retention_next_ms() says. */
-    unsigned clear_count;   /* So many of this node's backups are not encrypted. */
+    unsigned clear_count;   /* How many of this node's backups are not encrypted. */
     /* ---- private ---- */
     struct backup_place place;
     struct timespec changed; /* The directory's time when the backups were last opened. */
-    bool is_known;           /* What was found then still holds, if that time is the same. */
-    bool was_measured;       /* They were compared with the log then. */
-    bool had_no_room;        /* The last full backup failed for that reason. */
-    bool waits_to_save; /* It looks first, because the backups may show that the log was changed. */
+    bool is_known;           /* The findings are valid while that time is unchanged. */
+    bool was_measured;       /* The backups were then compared with the log. */
+    bool had_no_room;        /* The last full backup failed for lack of space. */
+    bool waits_to_save;      /* The round checks first: the backups may show a changed log. */
     bool deletes;
     struct own_backups own;
-    struct own_backup *follows; /* The link before the increment. */
+    struct own_backup *follows; /* The backup before the new incremental one. */
     struct own_chains chains;
     struct own_chain *reading;
-    size_t next_link; /* To be deleted, if it may go. */
+    size_t next_link; /* The next backup to consider for deletion. */
     struct chain_check chain;
     struct backup_writer writer;
     struct hash_check hashes;
@@ -100,9 +100,9 @@ void backup_round_begin(struct backup_round *round, const struct backup_moment *
  * disk is not mounted. */
 int backup_round_step(struct backup_round *round, struct error *err);
 
-/* Whether a backup should be made before its time: the last one is for another recipient, or is
- * older than a scrub or a restore. With chains also if no increment can follow it, and when an
- * older chain must go. It touches no disk. */
+/* Whether a backup should be made early: the last one is for another recipient, or is older than a
+ * scrub or a restore. With chains, also if no incremental backup can follow the last one, or an
+ * older chain is due for deletion. Does not access the disk. */
 bool backup_round_is_outdated(const struct backup_round *round, const struct backup_moment *moment);
 
 #endif

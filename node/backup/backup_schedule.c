@@ -82,8 +82,8 @@ static bool is_due(const struct backup_schedule *schedule, const struct backup_m
         backup_round_is_outdated(&schedule->round, moment);
 }
 
-/* A node that was off hears from the leader first, and then learns how much it lacks. So it must
- * still be up to date a moment later. It may need longer to hear the other clocks. */
+/* A node that was off first hears from the leader, and only then learns how far behind it is. So it
+ * must still be up to date a moment later. It may need longer to learn the other clocks. */
 static bool may_save(
     struct backup_schedule *schedule, const struct backup_moment *moment, uint64_t now_ms)
 {
@@ -154,7 +154,7 @@ static void end_save(struct backup_schedule *schedule, uint64_t now_ms)
     log_error("this node's backup failed, and will be tried again: %s", schedule->err.text);
     schedule->failure = schedule->err;
     schedule->is_out_of_reach = schedule->err.status == STATUS_UNAVAILABLE;
-    /* Status reports the failure until the next attempt, so that is not later than a usual one. */
+    /* Status reports the failure until the next attempt, so retry within the usual interval. */
     const int64_t every_ms = schedule->round.place.config->every_ms;
     schedule->save_ms =
         now_ms + (every_ms < BACKUP_RETRY_MS ? (uint64_t)every_ms : BACKUP_RETRY_MS);
@@ -172,7 +172,7 @@ static void end_poll(struct backup_schedule *schedule)
         schedule->failure = (struct error){0};
         schedule->save_ms = 0;
     }
-    /* Otherwise it is known already, also if somebody has taken that backup away. */
+    /* Otherwise newest_ms is already known, even if somebody has removed that backup. */
     if (schedule->newest_ms == 0 || was_out_of_reach) {
         schedule->newest_ms = schedule->round.last.at_ms;
     }

@@ -1,8 +1,8 @@
-/* Begins the rounds of backup_round.h: one that saves at the times that the configuration sets, and
- * between them those that look whether the disk is mounted and what has changed on it.
+/* Starts the rounds of backup_round.h. At the configured times a round saves a backup. Between
+ * them, rounds check whether the disk is mounted and what has changed on it.
  *
- * The work is done on the pool, a step at a time, with a pause after each. So it takes at most
- * half of one thread, and clients do not notice it.
+ * The work is done on the pool, a step at a time, with a pause after each. So it takes at most half
+ * of one thread, and clients do not notice it.
  *
  * Threads: the loop's. */
 #ifndef NODE_BACKUP_BACKUP_SCHEDULE_H
@@ -17,16 +17,16 @@ struct backup_schedule {
     /* When the last verified backup was made, in milliseconds since 1970 UTC. 0: there is none. */
     int64_t newest_ms;
     struct error failure; /* Of the last attempt. Its text is empty if that did not fail. */
-    unsigned clear_count; /* So many of this node's backups in the directory are not encrypted. */
+    unsigned clear_count; /* How many of this node's backups in the directory are not encrypted. */
     struct backup_findings findings;
     bool waits_for_log; /* The owner sets it while the scrubbed index is not known yet. */
     /* Private. */
     struct pool_job job;
     const struct service *service;
     bool running, stopping;
-    bool is_out_of_reach; /* The last look at the directory has failed. */
+    bool is_out_of_reach; /* The last check of the directory has failed. */
     /* In uv_now(): when the step began, since when a backup could begin (0: it cannot), and the
-     * earliest times of the next look and of the next backup. */
+     * earliest times of the next check and of the next backup. */
     uint64_t step_ms, ready_ms, poll_ms, save_ms;
     /* The thread writes these. */
     struct backup_round round;

@@ -12,11 +12,11 @@
 #include "node/backup/own_backups.h"
 #include "node/service/backup.h"
 
-enum { CHAIN_CHECK_BYTES = 32 << 20 }; /* Of the increments, and as many of the full backup. */
+enum { CHAIN_CHECK_BYTES = 32 << 20 }; /* Limit for the increments, and for the full backup. */
 
 /* Zeroed at first. */
 struct chain_check {
-    struct own_backup *link; /* The one to read next. NULL: the check has ended. */
+    struct own_backup *link; /* The backup to read next. NULL: the check has ended. */
     /* Private. */
     const struct own_backups *own;
     const struct backup_head *head;
@@ -36,8 +36,8 @@ struct chain_check {
  * itself only the files are checked, and a step needs no journal and no log. */
 void chain_check_begin(struct chain_check *check, const struct own_backups *own,
     struct own_backup *last, const struct backup_head *head, uint64_t bytes_max);
-/* Does some milliseconds of the work. After a failure, err says why the chain must not go on,
- * and a link that could not be read is marked as damaged. */
+/* Does some milliseconds of the work. After a failure, err says why the chain must not be extended,
+ * and a backup that could not be read is marked as damaged. */
 int chain_check_step(
     struct chain_check *check, struct journal *journal, const struct log *log, struct error *err);
 /* May be called at any time. */

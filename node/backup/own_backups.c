@@ -41,7 +41,7 @@ static bool add(void *arg, const char *name)
     char path[DIRECTORY_PATH_SIZE];
     struct stat st;
     const char *dot = strrchr(name, '.');
-    /* To open a pipe would wait for ever. */
+    /* Only regular files are read: opening a pipe would block for ever. */
     if ((dot != NULL && strcmp(dot, ".new") == 0) ||
         own_backups_path(own, name, path, NULL) != STATUS_OK || stat(path, &st) != 0 ||
         !S_ISREG(st.st_mode)) {

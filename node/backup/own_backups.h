@@ -15,7 +15,7 @@ struct own_backup {
     uint64_t maker;          /* The node that has made it by itself. 0: it was saved by hand. */
     int64_t at_ms;           /* From the name that a node has given, so in whole seconds. */
     struct timespec changed; /* When the file was last written. */
-    bool is_damaged;         /* Whoever reads it sets this. It lasts until the file changes. */
+    bool is_damaged;         /* Set by a reader that finds damage, until the file changes. */
     /* The rest is zero if the head cannot be read. */
     bool has_head, has_end;
     uint64_t size;
@@ -39,18 +39,18 @@ void own_backups_free(struct own_backups *own);
 int own_backups_path(const struct own_backups *own, const char *name,
     char path[DIRECTORY_PATH_SIZE], struct error *err);
 
-/* The one that this node has made last. NULL: there is none. The time counts only for a file
- * without a head, which has nothing but its name. */
+/* Returns the backup that this node has made last, or NULL. The time matters only for a file
+ * without a readable head, of which only the name is known. */
 struct own_backup *own_backups_last(const struct own_backups *own, int64_t now_ms);
-/* Goes back from `last`. Returns the first link that is cut or damaged, or whose predecessor is
- * missing. NULL: the chain is there, back to its full backup. */
+/* Follows the chain back from `last`. Returns the first backup that is truncated or damaged, or
+ * whose predecessor is missing. NULL: the chain is complete, back to its full backup. */
 const struct own_backup *own_backups_break(const struct own_backup *last);
-/* The bytes of all links up to this one. A full backup in their place takes about as many. */
+/* Returns the size of the chain up to `last`. A new full backup needs about as many bytes. */
 uint64_t own_backups_bytes(const struct own_backup *last);
-/* For the head of the next backup. */
+/* Returns the number for the head of the next backup. */
 uint64_t own_backups_next_number(const struct own_backups *own);
 
-/* An earlier process may have been killed while it wrote. */
+/* Removes the files of an earlier process that was killed while it wrote a backup. */
 void own_backups_remove_unfinished(const struct own_backups *own);
 
 #endif

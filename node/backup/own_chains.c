@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- which link belongs to which chain ---- */
+/* ---- which backup belongs to which chain ---- */
 
 static bool is_member(const struct other_members *others, uint64_t node)
 {
@@ -18,7 +18,7 @@ static bool is_member(const struct other_members *others, uint64_t node)
     return is_found;
 }
 
-/* Whether a later link says that the file without a head comes before it. */
+/* Whether the head of a later backup names the file without a head as an earlier backup. */
 static bool names(const struct own_backup *later, const struct own_backup *headless)
 {
     const struct backup_previous *previous = &later->head.previous;
@@ -28,7 +28,7 @@ static bool names(const struct own_backup *later, const struct own_backup *headl
             previous->full_made_at_ms / MS_IN_S == headless->at_ms / MS_IN_S);
 }
 
-/* chains->count: the link belongs to no chain so far. */
+/* Returns chains->count if the backup belongs to no chain so far. */
 static size_t find_chain(const struct own_chains *chains, const struct own_backup *link)
 {
     for (size_t i = 0; !link->has_head && i < chains->own->count; i++) {
@@ -116,8 +116,8 @@ void own_chains_free(struct own_chains *chains)
 
 /* ---- the histories ---- */
 
-/* For a link with other records than the log. A restore explains that by its new epoch. So does an
- * old copy of the node that was put back: its entries in their place were recorded later. */
+/* Whether nothing explains why a backup has other records than the log. A restore explains it by a
+ * new epoch. An old copy of the node that was put back does too: its entries there are newer. */
 static bool is_unexplained(
     const struct state_identity *node, const struct backup_head *head, struct log_reader *log)
 {
@@ -126,8 +126,8 @@ static bool is_unexplained(
         log_reader_status(log) == STATUS_OK;
 }
 
-/* Each link is compared with the next newer one that is proven, so no record is hashed twice.
- * False: it needs another step. */
+/* Each backup is compared with the next newer one that is proven, so no record is hashed twice.
+ * False: the comparison needs another step. */
 static bool compare_link(struct own_chains *chains, const struct own_backup *link,
     const struct journal_reader *reader, enum chain_history *history)
 {
@@ -156,7 +156,7 @@ static bool compare_link(struct own_chains *chains, const struct own_backup *lin
     return true;
 }
 
-/* A link that was added by hand counts too: it needs the earlier links of its chain. */
+/* A backup that was added by hand counts too, because it needs the earlier ones of its chain. */
 bool own_chains_compare(struct own_chains *chains, const struct journal_reader *reader)
 {
     bool has_worked = false;
@@ -166,7 +166,7 @@ bool own_chains_compare(struct own_chains *chains, const struct journal_reader *
         if (chain->history != HISTORY_CONTINUED || !link->has_head) {
             continue;
         }
-        /* An increment was compared with the link before it when it was made. */
+        /* An incremental backup was compared with its predecessor when it was made. */
         has_worked = chains->newer == NULL || chains->newer->previous != link;
         if (has_worked && !compare_link(chains, link, reader, &chain->history)) {
             return true;

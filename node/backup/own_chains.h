@@ -12,29 +12,29 @@
 #include "node/service/backup.h"
 #include "storage/chain/backup_retention.h"
 
-/* The other members. They answer for their own backups. The rest is zeros. */
+/* The other members, which manage their own backups. Unused elements are 0. */
 struct other_members {
     uint64_t nodes[DRIVER_MEMBERS_MAX];
 };
 
-/* Zeroed at first. Links that were added by hand are never the `last` of an automatic chain. */
+/* Zeroed at first. A backup that was added by hand is never the `last` of an automatic chain. */
 struct own_chains {
     struct own_chain *at; /* Those that nodes have made come first, and the newest first. */
     size_t count;
     size_t *of_link; /* For each backup of the list: the place of its chain. */
     bool is_early;   /* A backup has records that the node has not applied yet. */
     const struct own_backup
-        *changed; /* The log has changed since this link was saved. NULL: none. */
+        *changed; /* The log has changed since this backup was saved. NULL: none. */
     /* Private. */
     const struct own_backups *own;
-    size_t next;                      /* The link that is compared. */
+    size_t next;                      /* The backup that is being compared. */
     const struct backup_head *proven; /* The oldest one that the log is known to continue. */
-    const struct own_backup *newer;   /* Its link. */
+    const struct own_backup *newer;   /* The backup of `proven`. */
     struct backup_digest digest;
 };
 
-/* `present` describes the journal as it is. NULL: the log is no measure now, and all histories stay
- * unknown. It and `own` are borrowed. False: there is no memory. */
+/* `present` describes the journal as it is. If it is NULL, the log cannot be compared now, and all
+ * histories stay unknown. `present` and `own` are borrowed. False: out of memory. */
 bool own_chains_begin(struct own_chains *chains, const struct own_backups *own,
     const struct other_members *others, const struct backup_head *present);
 /* Does some milliseconds of the work. Only when it has returned false are the histories valid. */
