@@ -10,16 +10,16 @@
 
 enum { BACKUP_FINDINGS_MAX = 64 };
 
-/* Any chain but a sound one of this node, or one of another member. */
+/* Describes a chain, unless it is an intact one of this node or belongs to another member. */
 struct backup_finding {
-    char name[NAME_MAX + 1]; /* Of its last link. UTF-8. */
+    char name[NAME_MAX + 1]; /* Of the chain's last backup. UTF-8. */
     uint8_t full_id[SHA256_SIZE];
     uint64_t last_index;
-    Zhurnal__V1__LeftReason reason; /* UNSPECIFIED: it is a sound one of a removed member. */
+    Zhurnal__V1__LeftReason reason; /* UNSPECIFIED: an intact chain of a removed member. */
 };
 
 struct backup_findings {
-    uint64_t version; /* It grows with each look at the backups. */
+    uint64_t version; /* It grows with each check of the backups. */
     unsigned count;
     struct backup_finding at[BACKUP_FINDINGS_MAX];
 };

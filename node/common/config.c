@@ -118,7 +118,7 @@ const struct config_key node_config_keys[] = {
     /* Enough for ten years of 40 schools. */
     {"limits", "reports_gib", CONFIG_NUMBER, FIELD(reports_disk), .low = 1, .high = 4096,
         .unit = GIB, .otherwise = "20"},
-    /* Beside a copy at full speed, writes would wait too long. */
+    /* During a copy at full speed, writes would wait too long. */
     {"limits", "copy_mib", CONFIG_NUMBER, FIELD(copy_rate), .low = 1, .high = 10000, .unit = MIB,
         .otherwise = "16"},
 
@@ -150,7 +150,7 @@ int node_config_add(
     return config_set(node_config_keys, &line, config, err);
 }
 
-/* The reader cannot tell that a2 and 00a2 are one key. */
+/* Merges the lines of one peer: the file's parser does not know that a2 and 00a2 are one id. */
 static void merge_peers(struct node_config *config, struct config_file *file)
 {
     unsigned kept = 0;
@@ -170,7 +170,7 @@ static void merge_peers(struct node_config *config, struct config_file *file)
     config->peer_count = kept;
 }
 
-/* Files that were copied from an older example have this key. They must keep starting. */
+/* Only a warning: configurations that were copied from an older example must keep working. */
 static void warn_of_example_key(const struct config_backup *backup, struct config_file *file)
 {
     if (backup_cipher_is_example(backup->recipient)) {
@@ -202,7 +202,7 @@ bool config_refuses(const struct node_config *config, const struct identity *ide
     return false;
 }
 
-/* ---- what nobody said ---- */
+/* ---- defaults ---- */
 
 static int default_path(const struct node_config *config, char path[DIRECTORY_PATH_SIZE],
     const char *name, struct error *err)

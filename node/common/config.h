@@ -47,7 +47,7 @@ struct config_backup {
 };
 
 struct node_config {
-    /* There is a configuration file. Such a node never founds a cluster at its start. */
+    /* There is a configuration file. Such a node never creates a cluster at its start. */
     bool from_file;
     const char *path;                  /* Of that file; borrowed. */
     char configured[CONFIG_KEYS_SIZE]; /* What that file set at the start: see config_keys.h. */

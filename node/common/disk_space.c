@@ -11,7 +11,7 @@ static void run(struct pool_job *job)
     if (statvfs(space->path, &found) == 0) {
         space->asked_size = (uint64_t)found.f_blocks * found.f_frsize;
         space->asked_left = (uint64_t)found.f_bavail * found.f_frsize;
-        /* A filesystem without a limit, such as btrfs, counts none. */
+        /* A file system without a limit of inodes, such as btrfs, reports f_files as 0. */
         space->asked_lacks_inodes = found.f_files != 0 && found.f_favail < INODES_MIN;
     }
 }
@@ -31,7 +31,7 @@ void disk_space_poll(struct disk_space *space, struct pool *pool, const char *pa
         return;
     }
     space->asking = true;
-    /* Somebody may be making room just now. */
+    /* A nearly full disk is checked more often, because somebody may be freeing space. */
     space->next_ms = now_ms + (space->left < 2 * DISK_SPACE_LITTLE ? SHORT_PAUSE_MS : PAUSE_MS);
     space->path = path;
     space->job = (struct pool_job){.run = run, .done = done, .kind = "the check of disk space"};

@@ -1,9 +1,9 @@
 /* Whether the log was found to differ from its hashes: somebody has changed a record or a hash, and
- * has made the checksum right.
+ * has corrected the checksum.
  *
- * The file log/differs holds the index, in decimal. It lies beside the log, so it goes only with
- * that log. No later comparison removes it, because views that are rebuilt from a changed log have
- * the hashes of that log.
+ * The file log/differs holds the index, in decimal. It is in the log's folder, so it is removed
+ * only with that log. No later comparison removes it, because views that are rebuilt from a changed
+ * log have the hashes of that log.
  *
  * Threads: any, after log_differs_open(). */
 #ifndef NODE_COMMON_LOG_DIFFERS_H

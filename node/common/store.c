@@ -18,12 +18,12 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-/* root could read and write the directory of anybody. */
+/* Permissions are not enough: root could read and write any user's directory. */
 int store_check_owner(const char *path, struct error *err)
 {
     struct stat st;
     if (stat(path, &st) != 0 || st.st_uid == geteuid()) {
-        return STATUS_OK; /* What is missing is reported later. */
+        return STATUS_OK; /* A missing directory is reported later. */
     }
     return error_set(err, STATUS_DENIED,
         "%s belongs to the user with the id %u, and this process runs as %u: start it as the owner "
@@ -39,7 +39,7 @@ int store_lock(struct store *store, const char *path, struct error *err)
     return status == STATUS_OK ? lock_take(&store->lock, path, err) : status;
 }
 
-/* ---- is it whole? ---- */
+/* ---- is the directory complete? ---- */
 
 int store_refuse_empty(const char *path, struct error *err)
 {
@@ -161,7 +161,7 @@ static bool can_be_read(const char *path)
     return size == 0;
 }
 
-/* The process before has ended in a page of the log (storage/bad_page.h). The disk or the memory
+/* The previous process crashed on a page of the log (storage/bad_page.h). The disk or the memory
  * may have failed only for a moment, so the log is tried once more. */
 static int check_last_end(const struct store *store, struct error *err)
 {
@@ -188,7 +188,7 @@ static int check_last_end(const struct store *store, struct error *err)
         : error_set(err, STATUS_IO, "cannot rename %s: %s", bad_page, strerrordesc_np(errno));
 }
 
-/* This start has filled LMDB, so the next crash is a first one again. */
+/* This start has filled LMDB, so the next crash on a page counts as the first one again. */
 static void forget_last_end(const struct store *store)
 {
     char tried[DIRECTORY_PATH_SIZE];
@@ -257,7 +257,7 @@ static int open_views(struct store *store, size_t map_size, struct error *err)
     if (views_dropped_harmlessly(&store->journal.views)) {
         table_files_forget_made(path);
     } else if (store->applied == 0) {
-        /* What has cost the views may have harmed the tables of reports too. */
+        /* The fault that destroyed the views may have damaged the tables of reports too. */
         table_files_clear(path);
     }
     return STATUS_OK;
@@ -285,7 +285,7 @@ static int check_applied(
         store->path, bounds->last_index, store->applied, DAMAGED_LOG_ADVICE);
 }
 
-/* A full disk keeps no node from starting: it can still be read, and hands leadership over. */
+/* A full disk does not prevent the start: the node still answers reads, and hands over the lead. */
 static int renew(struct store *store, struct error *err)
 {
     int status = log_resume(&store->log, &store->state);
@@ -366,7 +366,7 @@ int store_reopen_log(struct store *store, struct error *err)
     return status == STATUS_OK ? renew(store, err) : status;
 }
 
-/* What a failed start says of the data. STATE_WHOLE: nothing. */
+/* Returns which data is lost, given the status of a failed start. STATE_WHOLE: none. */
 static unsigned loss_of(const struct store *store, int status)
 {
     if (!has(store, "log/data.mdb")) {
@@ -375,12 +375,12 @@ static unsigned loss_of(const struct store *store, int status)
     if (status == STATUS_CORRUPT) {
         return STATE_LOG_LOST | STATE_LOG_DAMAGED;
     }
-    /* check_promises() */
+    /* STATUS_PRECONDITION comes from check_promises(). */
     return status == STATUS_PRECONDITION ? STATE_LOG_LOST | STATE_PROMISES_LOST : STATE_WHOLE;
 }
 
-/* A doubt needs a term above all in which the node has promised anything. A node that has lost its
- * promises knows none, so it counts the end of its log as lost. */
+/* An uncertain end of the log needs a term above all terms in which the node has promised anything.
+ * A node that has lost its promises knows no such term, so it counts the end as lost. */
 static int lose_end(struct store *store, struct error *err)
 {
     int status = state_mark(&store->state, store->state.loss | STATE_LOG_LOST);
@@ -424,7 +424,7 @@ static int open_or_resync(
     }
     status = open_incomplete(store, options, err);
     if (status == STATUS_CORRUPT && store_lose(store, STATE_LOG_DAMAGED)) {
-        status = open_incomplete(store, options, err); /* It was damaged while it was filled. */
+        status = open_incomplete(store, options, err); /* The log was damaged during the resync. */
     }
     return status;
 }

@@ -10,7 +10,7 @@
  * A node that has lost its state has forgotten what it promised to the others, and does not start.
  * A node that has lost its log, or whose log is damaged, starts with an incomplete one if it has
  * other members: state.loss is then not 0, and node/consensus/driver_resync.c fetches the log.
- * A node that may have lost only the end of its log keeps the log: state.in_doubt is then true.
+ * A node that may have lost only the end of its log keeps the log: state.is_uncertain is then true.
  *
  * Threads: the loop. The log and the journal have their own rules. */
 #ifndef NODE_COMMON_STORE_H
@@ -54,7 +54,7 @@ int store_lock(struct store *store, const char *path, struct error *err);
 /* Returns STATUS_DENIED if the directory belongs to another user than that of this process. */
 int store_check_owner(const char *path, struct error *err);
 
-/* Opens a locked directory. Refuses one that was not founded, is not complete or is damaged; err
+/* Opens a locked directory. Refuses one that was never set up, is incomplete or is damaged; err
  * says what to do. A refused start changes neither state nor log. After a failure only the lock is
  * still held. */
 int store_open(struct store *store, const struct store_options *options, struct error *err);
@@ -69,17 +69,17 @@ int store_reopen_log(struct store *store, struct error *err);
 /* Notes what was lost, so that the node gets it back from the other members. Returns false if there
  * are none, or if nothing was lost. */
 bool store_lose(struct store *store, unsigned loss);
-/* Says in the node's log what is wrong with the write-ahead file. STATUS_DENIED: the end of the log
- * is in doubt, and no other voter can settle that. */
+/* Logs what is wrong with the write-ahead file. STATUS_DENIED: the end of the log is uncertain, and
+ * there is no other voter to resolve that. */
 int store_check_end(const struct store *store, struct error *err);
 /* Renames a damaged log, so that a new one can be made in its place. */
 int store_set_log_aside(struct store *store, struct error *err);
-/* Puts the file `identity` in the place of a lost state: the node knows who it is, but not what it
- * has promised. Returns false if it has no such file, or no other members who could tell. */
+/* Replaces a lost state from the file `identity`: the node knows who it is, but not its term and
+ * vote. Returns false without that file, or if there are no other members to ask. */
 bool store_forget(struct store *store);
-/* Notes who this node is. */
+/* Saves who this node is in the file `identity`. */
 void store_note_identity(const struct store *store);
-/* Notes who the members are. A node without a log asks them. */
+/* Saves the members in the file `members`, so that a node that loses its log can ask them. */
 void store_note_members(struct store *store, const Zhurnal__Peer__V1__Membership *membership);
 
 /* Closes everything and releases the lock, also if only the lock is held. broken: the next start

@@ -1,5 +1,5 @@
-/* What is done with the files when a log was lost or is in doubt. Nothing depends on the file
- * `members` while the log is whole. */
+/* Handles the files when a log was lost or its end is uncertain. Nothing depends on the file
+ * `members` while the log is intact. */
 #include "base/file.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
@@ -17,7 +17,7 @@
 
 void store_note_members(struct store *store, const Zhurnal__Peer__V1__Membership *membership)
 {
-    /* Only a node that loses its log later needs it. */
+    /* A failure is only logged: the file is needed only if the node later loses its log. */
     if (!members_file_write(store->path, membership)) {
         log_warn("the list of members cannot be written: data=%s", store->path);
     }
@@ -62,10 +62,9 @@ static bool has_other_voters(struct store *store)
         epoch == own->epoch;
 }
 
-/* ---- doubting ---- */
+/* ---- an uncertain end ---- */
 
-/* The log is asked, and not the file `members`: the node waits for the voters that its log names.
- */
+/* Reads the log, and not the file `members`: the node waits for the voters that its log names. */
 static int check_uncertainty(const struct store *store, struct error *err)
 {
     struct log_reader reader;
@@ -133,8 +132,8 @@ bool store_lose(struct store *store, unsigned loss)
         state_mark(&store->state, store->state.loss | loss) == STATUS_OK;
 }
 
-/* The newest damaged log may have entries that no other member has kept. If it is an unfinished
- * copy, the first one may. Those between them go, or a bad machine would fill its disk. */
+/* Keeps two damaged logs. The newest may have entries that no other member has. If the newest is an
+ * unfinished copy, the first may. The others are deleted, or a bad machine would fill its disk. */
 static int put_away(const char *path, struct error *err)
 {
     static const char *const files[] = {LOG_FILE_NAMES};

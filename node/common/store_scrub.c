@@ -1,5 +1,5 @@
-/* Scrubs the log while the node starts, if an act of erasure is newer than the log's scrubbed
- * index. A scrub that fails keeps no node from starting. */
+/* Scrubs the log while the node starts, if an erasure record is newer than the log's scrubbed
+ * index. The node starts even if the scrub fails. */
 #include "base/steady_clock.h"
 #include "base/systemd.h"
 #include "journal/erasure/scrub.h"
@@ -41,9 +41,9 @@ static void tell(void *arg, uint64_t done, uint64_t total)
 
 /* ---- before the scrub ---- */
 
-/* Only the views know whether an act was accepted. After a power cut or a restore they are empty,
- * and the node would need a second start. Where apply parks or the log is damaged, the running node
- * meets the same, and says so. */
+/* Only the views know whether an erasure record was accepted. After a power cut or a restore they
+ * are empty, so they are updated first, or the scrub would need a second start. If apply pauses or
+ * the log is damaged, the running node meets the same problem and reports it. */
 static int catch_up(struct store *store, struct error *err)
 {
     struct stage stage = {.what = "the views are being updated before a scrub"};
@@ -67,7 +67,7 @@ static int catch_up(struct store *store, struct error *err)
     return STATUS_OK;
 }
 
-/* A copy in which LMDB has ended the process would end each later start too. */
+/* Removes an unfinished copy. If LMDB has crashed in it, each later start would crash too. */
 static int clear(const char *path, struct error *why)
 {
     char bad_page[DIRECTORY_PATH_SIZE];
