@@ -32,7 +32,7 @@ enum {
     DRIVER_SNAPSHOT_EACH = 20000,
     /* Seconds of a busy day. A follower that is further behind gets entries from the disk. */
     DRIVER_TAIL_BYTES = 4 << 20,
-    /* So much stays although nobody lacks it. A follower needs it when it becomes the leader. */
+    /* Bytes kept even if nobody lacks them: a follower needs them when it becomes the leader. */
     DRIVER_TAIL_MIN_BYTES = 64 << 10,
     DRIVER_MEMBERS_MAX = 16,
     DRIVER_PREFER_DOUBLINGS = 6, /* Of prefer_after_ms, after attempts that have failed. */
@@ -48,7 +48,7 @@ struct driver_options {
     bool slow_links;
     unsigned election_timeout_ms;
     unsigned heartbeat_ms;
-    /* A leader hands over to this member when it has been fit for so long. 0: to none. */
+    /* A leader hands over to this member when it has been fit for this time. 0: to none. */
     uint64_t prefer, prefer_after_ms;
     unsigned inflight_entries;
     unsigned snapshot_each;
@@ -96,7 +96,7 @@ struct driver_hooks {
     void (*moved)(void *arg);
     /* Notes what this node has lost (enum state_loss, combined) on stable storage. */
     int (*mark)(void *arg, unsigned loss);
-    /* Notes on stable storage that the log is no longer in doubt. */
+    /* Notes on stable storage that the end of the log is no longer uncertain. */
     int (*end_uncertainty)(void *arg);
     /* The process must end and be started again, to get back what it has lost, or because it has it
      * back. `why` is borrowed until the hook returns. */
@@ -207,12 +207,12 @@ void driver_prefer(struct driver *driver, uint64_t node);
  * place of a slow leader. */
 void driver_tell_unwell(struct driver *driver, bool unwell);
 
-/* So long committed entries have just waited for apply. */
+/* Reports how long committed entries have just waited for apply. */
 void driver_tell_apply_time(struct driver *driver, uint64_t ms);
 /* How long this node usually needs for each step of a write. */
 struct driver_slowness {
     uint32_t log_ms, apply_ms, loop_ms;
-    uint64_t hand_overs; /* So often it has begun to hand over because it was slow. */
+    uint64_t hand_overs; /* How often it has begun to hand over because it was slow. */
 };
 struct driver_slowness driver_slowness(const struct driver *driver);
 

@@ -8,12 +8,12 @@
 #include "node/consensus/driver_private.h"
 
 enum {
-    MUCH_SLOWER_MS = 500, /* A leader hands over if it needs so much longer, and twice as long, */
+    MUCH_SLOWER_MS = 500, /* A leader hands over if it needs this much longer, and twice as long, */
     SLOW_FOR_MS = 20000,  /* for this time. */
     SLOW_DOUBLINGS_MAX = 6,
-    REMEMBERED_MS = 600000, /* Afterwards it tells its delay as a leader for so long. */
+    REMEMBERED_MS = 600000, /* How long it then keeps reporting its delay as a leader. */
     FORGOTTEN_MS = 24 * 60 * 60 * 1000,
-    /* So many of its measurements must be newer than the first slow one. Then the followers have
+    /* This many of its measurements must be newer than the first slow one. Then the followers have
      * measured too, if they have become slow at the same time. */
     NEW_SAMPLES_MIN = DRIVER_DELAY_SAMPLES / 2 + 1,
 };

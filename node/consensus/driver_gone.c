@@ -21,7 +21,7 @@ static uint64_t turn_ms(const struct driver *d)
     return d->options.heartbeat_ms / TURNS_IN_HEARTBEAT;
 }
 
-/* So many voters have their turns before this one. Node 0 comes after all. */
+/* Returns how many voters have their turns before this one. Node 0 comes after all. */
 static unsigned place_of(const struct driver *d, uint64_t node)
 {
     const struct raft_configuration *c = &d->raft.configuration;

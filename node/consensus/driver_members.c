@@ -188,7 +188,7 @@ struct payload *driver_committed_members(const struct driver *d, uint64_t *index
 /* ---- changes ---- */
 
 /* Whether most of the next voters have answered lately. Without them nothing would ever be
- * committed again, not even the change that mends it. */
+ * committed again, not even the change that would correct the membership. */
 static bool majority_answers(struct driver *d, const struct raft_configuration *next)
 {
     uint64_t now_ms = d->hooks->now_ms(d->arg);

@@ -10,7 +10,7 @@
  * votes only for a log that is behind none of them, as after any start (driver_promises.c). Unlike
  * any start, it waits for all of them, however long that takes.
  *
- * A leader has all that is committed, so a log that equals the leader's ends the doubt too. */
+ * A leader has all that is committed, so a log that equals the leader's is certain too. */
 #include "node/consensus/driver_private.h"
 
 bool driver_asks_again(const struct driver *d, const struct driver_peer *peer)

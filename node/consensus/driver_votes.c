@@ -9,10 +9,10 @@
 enum {
     /* One stall of a disk must not delay the next election for minutes. */
     WRITE_COUNTED_MAX_MS = 5000,
-    /* A node without a leader waits longer by so many times its last write of a vote. */
+    /* A node without a leader waits longer by this factor times its last write of a vote. */
     WRITES_WAITED_MIN = 2,
     WRITES_WAITED_MAX = 10,
-    /* So long a voter waits with its candidate for slower voters. */
+    /* How long a voter waits with its candidate for slower voters. */
     VOTER_WAITS_MS = 5000,
 };
 

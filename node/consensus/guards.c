@@ -144,7 +144,7 @@ static bool promise_can_be(const struct raft *raft, const Zhurnal__Peer__V1__Fra
         index_can_be(frame->flushed_index);
 }
 
-/* What a member remembers of this node, and says of its own log. A node that refills its log writes
+/* What a member remembers of this node, and says of its own log. A node that resyncs its log writes
  * the term to disk. */
 static bool answer_can_be(const struct raft *raft, const Zhurnal__Peer__V1__Remembered *answer)
 {

@@ -19,7 +19,7 @@ struct memberships {
     uint64_t *newer;
     size_t room;
     unsigned count;     /* Of `newer`. */
-    unsigned confirmed; /* So many of `newer` the core knows to be committed. */
+    unsigned confirmed; /* How many of `newer` the core knows to be committed. */
 };
 
 /* Forgets all records but this one, and frees `newer`. */

@@ -93,8 +93,8 @@ bool outbox_next(struct consensus_outbox *outbox, uint64_t term, struct outbox_i
 
 /* The message of outbox_next() was sent. */
 void outbox_sent_message(struct consensus_outbox *outbox);
-/* So many entries of the range of outbox_next() were sent; the last of them has the term last_term.
- */
+/* Notes how many entries of the range of outbox_next() were sent. The last of them has the term
+ * last_term. */
 void outbox_sent_range(struct consensus_outbox *outbox, uint64_t count, uint64_t last_term,
     size_t bytes, uint64_t now_ms);
 
