@@ -33,7 +33,7 @@ static void done(struct pool_job *job)
     }
 }
 
-/* A node that applies nothing more must not hold its backups back. */
+/* A node that is paused after a crash counts as caught up, so that its backups are not delayed. */
 static bool has_caught_up(const struct service *service)
 {
     const struct group_status status = group_status(service->group);

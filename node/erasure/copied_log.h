@@ -1,4 +1,4 @@
-/* Finds out how far the log is scrubbed that a new node has copied from the others. Its files have
+/* Finds the scrubbed index of a log that a new node has copied from the others. Its files have
  * never held anything but these records, so reading them proves as much as a scrub.
  *
  * Threads: the loop's. The log is read on the pool, a piece at a time. */
@@ -15,7 +15,7 @@ struct copied_log {
     bool reads;
     const struct log *log;
     struct journal *journal;
-    /* The thread has these while it runs. */
+    /* The pool's thread owns these while the job runs. */
     struct scrub_search search;
     int status;
 };

@@ -189,7 +189,7 @@ void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log
             progress->findings = *service->backup_findings;
             progress->backups_erasure = 0;
         }
-        /* Otherwise `check` would warn of old acts after each start. */
+        /* Unknown indexes are ignored, or `check` would warn of old erasures after each start. */
         progress->own_index = least(waits_for_log ? UINT64_MAX : out->log_index,
             service->file_counts.compared ? out->files_index : UINT64_MAX);
         progress->job = (struct pool_job){.run = run,

@@ -1,8 +1,8 @@
-/* Keeps what service->erasure points to up to date: how far the acts of erasure have reached this
- * node's log, its files of homework, its backups and its other copies.
+/* Keeps service->erasure up to date: how far the erasure records have been carried out in this
+ * node's log, its homework files, its backups and its other copies.
  *
- * The disks are searched only if the journal has an act. Until the first search has ended, the node
- * claims nothing.
+ * The disks are searched only if the journal has an erasure record. Until the first search has
+ * ended, the node reports nothing as erased.
  *
  * Threads: the loop's. The search runs on the pool. */
 #ifndef NODE_ERASURE_ERASURE_PROGRESS_H
@@ -15,14 +15,14 @@
 enum {
     ERASURE_PROGRESS_EVERY_MS = 10000,
     ERASURE_PROGRESS_SOON_MS =
-        1000, /* While entries come, or an act is open: somebody may wait for it. */
+        1000, /* While entries come, or an erasure is open: somebody may be waiting. */
 };
 
 /* What one search has found. */
 struct erasure_progress_found {
     struct kept_copies copies;
     uint64_t act_index;
-    struct coverage_erasure open; /* The oldest act that this node has not carried out. */
+    struct coverage_erasure open; /* The oldest erasure that this node has not finished. */
 };
 
 /* Private but for the first field. It must stay until no job of the pool runs. */
@@ -35,10 +35,10 @@ struct erasure_progress {
     uint64_t looked_ms, looked_applied;
     struct erasure_progress_found shown;
     Zhurnal__V1__KeptCopy listed[KEPT_COPIES_LISTED], *list[KEPT_COPIES_LISTED];
-    /* The thread has these while it runs. */
+    /* The pool's thread owns these while the job runs. */
     struct erasure_progress_found found;
     uint64_t own_index;            /* The lesser scrubbed index of the log and the files. */
-    struct kept_copies in_backups; /* It is valid for this fingerprint and this act. */
+    struct kept_copies in_backups; /* Valid for the next two values. */
     uint32_t fingerprint;
     uint64_t backups_erasure;
 };
@@ -49,11 +49,11 @@ void erasure_progress_init(struct erasure_progress *progress, struct service *se
  * yet. */
 void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log, uint64_t now_ms);
 
-/* When the schedule deletes a backup of which there are so many newer ones: milliseconds since 1970
- * UTC. newest_ms is the time of the newest one. Pure. */
+/* Returns when the schedule deletes a backup that has `newer` newer ones, in milliseconds since
+ * 1970 UTC. newest_ms is the time of the newest backup. Pure. */
 int64_t erasure_progress_backup_goes_ms(
     const struct config_backup *config, int64_t newest_ms, unsigned newer);
-/* The latest time for a chain, if the first clean backup was made at clean_ms. 0: none is yet. */
+/* When an old chain is deleted at the latest. clean_ms: the first clean backup's time, or 0. */
 int64_t erasure_progress_chain_goes_ms(int64_t clean_ms, int64_t now_ms);
 
 #endif

@@ -1,6 +1,5 @@
-/* GetAct. The pool finds the act with the caller's rights. Then the loop asks all members for their
- * scrubbed indexes. No answer of a member is kept, because its scrubbed index may fall at any time.
- */
+/* GetAct. The pool finds the erasure record with the caller's rights. Then the loop asks all
+ * members for their scrubbed indexes. No answer is cached, because such an index may fall. */
 #include "node/erasure/get_act.h"
 
 #include "base/hex.h"
@@ -218,7 +217,7 @@ static void end_call(struct erasure_record_read *own)
     read_release(&own->read);
 }
 
-/* The scrubbed indexes of another epoch are about another log, in which this act may be missing. */
+/* Scrubbed indexes of another epoch describe another log, which may lack this erasure record. */
 static void take_status(struct member_call *call, struct bytes encoded)
 {
     struct read *read = &call->own->read;
@@ -275,7 +274,7 @@ static void ask_members(struct read *read)
     struct erasure_record_read *own = (struct erasure_record_read *)read;
     struct driver_member members[DRIVER_MEMBERS_MAX];
     own->count = driver_members(group_driver(read->service->group), members);
-    own->open_calls = 1; /* This function, until all calls are on their way. */
+    own->open_calls = 1; /* Counts this function, until it has started all calls. */
     read_use(read);
     for (unsigned i = 0; i < own->count; i++) {
         own->calls[i].own = own;
@@ -302,7 +301,7 @@ static void on_get(struct rpc_call *call, const ProtobufCMessage *message, struc
         read_fail(call, message, &err);
         return;
     }
-    /* A copy is the only member of its cluster, and would call every act complete. */
+    /* A read-only restore is its cluster's only member, so every erasure would seem complete. */
     if (service->is_read_only) {
         error_set(&err, STATUS_PRECONDITION,
             "this node is a read-only restore of an old state: ask the cluster for the erasure "

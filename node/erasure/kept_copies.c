@@ -26,7 +26,7 @@ void kept_copies_init(struct kept_copies *copies)
     *copies = (struct kept_copies){.own_scrubbed = UINT64_MAX, .other_scrubbed = UINT64_MAX};
 }
 
-/* What an administrator must delete comes before what goes by itself. */
+/* Copies that an administrator must delete come before those that the node deletes itself. */
 static bool comes_before(const struct kept_copy *a, const struct kept_copy *b)
 {
     bool a_goes = a->kind == ZHURNAL__V1__COPY_KIND__COPY_KIND_OWN_BACKUP;
@@ -168,8 +168,8 @@ static void note(struct walk *walk, const FTSENT *entry)
     walk->fingerprint = crc32c(walk->fingerprint, facts, sizeof facts);
 }
 
-/* A disk of its own has the folder lost+found, which only root may read. A file that is gone since
- * it was listed holds nothing. */
+/* Ignores lost+found, which a separate disk has and only root may read. Also ignores a file that
+ * was removed after it was listed. */
 static void take_failure(struct walk *walk, const FTSENT *entry)
 {
     if (entry->fts_errno != ENOENT && strcmp(entry->fts_name, "lost+found") != 0) {
@@ -270,7 +270,7 @@ static bool has_full(const FTSENT *entry, const struct backup_head *head)
         stat(path, &st) == 0 && st.st_size > 0;
 }
 
-/* An old copy of a node goes on in the same epoch, so the epoch alone does not tell. */
+/* The epoch is not enough to decide: an old copy of a node continues in the same epoch. */
 static bool is_of_this_log(const struct kept_search *search, const struct backup_head *head)
 {
     const struct backup_finding *found = finding_of(search, "", head);
@@ -314,7 +314,7 @@ static void add_backup(struct walk *walk, const FTSENT *entry, bool may_be_own)
 
 /* ---- the data directory ---- */
 
-/* node/files/ answers for the files of homework. The other folders hold no texts. */
+/* node/files/ is responsible for the homework files. The other folders hold no texts. */
 static const char *const NODE_FOLDERS[] = {"views", "files", "reads", "tls", NULL};
 static const char *const LOG_KEYS[] = {"log.key", "log.pub", "log.key.new", "log.pub.new", NULL};
 

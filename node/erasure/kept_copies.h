@@ -1,6 +1,6 @@
 /* Finds the copies of the journal that a node's machine keeps beside its log: everything in the
  * backup directory, and what was put aside in the data directory. Each copy has a scrubbed index,
- * which is the index of the newest act of erasure that has reached it.
+ * which is the index of the newest erasure record that was carried out in it.
  *
  * Whatever cannot be read or recognised has the scrubbed index 0, because it may hold any text. The
  * search changes and deletes nothing.
@@ -20,8 +20,8 @@ struct kept_copy {
     Zhurnal__V1__CopyKind kind;
     uint64_t scrubbed;
     int64_t made_ms;   /* Of a whole backup of this node, from its name. */
-    bool is_increment; /* The same. */
-    bool has_full;     /* Then it is not listed: the full backup stands for its chain. */
+    bool is_increment; /* Also only of such a backup. */
+    bool has_full;     /* If so, it is not listed: the full backup represents its chain. */
     char failure[KEPT_FAILURE_SIZE]; /* Why a directory cannot be seen. */
 };
 
@@ -35,7 +35,7 @@ struct kept_copies {
     unsigned count, more;
     /* All whole and full backups of this node, with any scrubbed index. */
     unsigned own_count;
-    /* The time of its newest backup, and of the first one that the act has reached. 0: none. */
+    /* The times of its newest backup, and of its first one without the erased texts. 0: none. */
     int64_t own_newest_ms, own_clean_ms;
 };
 
@@ -43,14 +43,14 @@ struct kept_search {
     const struct state_identity *node;
     const char *data;    /* The data directory. */
     const char *backups; /* The backup directory. NULL: there is none. */
-    uint64_t act_index;  /* The newest act. */
+    uint64_t act_index;  /* The index of the newest erasure record. */
     int64_t now_ms;
     const struct backup_findings *findings; /* May be NULL. */
 };
 
 void kept_copies_init(struct kept_copies *copies);
 void kept_copies_add(struct kept_copies *copies, uint64_t act_index, const struct kept_copy *copy);
-/* Adds a directory that nobody can look into. */
+/* Adds a directory that cannot be read. */
 void kept_copies_add_unseen(
     struct kept_copies *copies, uint64_t act_index, const char *path, const char *why);
 

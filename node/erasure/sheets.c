@@ -232,8 +232,8 @@ static void add_system(struct writer *writer)
             hex(writer, writer->facts->cluster, UUID_SIZE)));
 }
 
-/* Nobody notes when the last copy went. All that is known is that it went after the decision, and
- * not later than today, when all members confirm it. */
+/* The time when the last copy was deleted is not recorded. It is only known to be after the
+ * decision, and not later than today, when all members confirm the erasure. */
 static void add_reason_and_date(struct writer *writer)
 {
     const struct sheets_facts *facts = writer->facts;
