@@ -15,7 +15,7 @@
 
 enum {
     STEP_FILES = 256,
-    /* About so much of the older copies is read again for each backup, each time another part. */
+    /* About this many bytes of older copies are verified per backup, each time another part. */
     REREAD_BYTES = 1 << 30,
 };
 
@@ -32,7 +32,7 @@ static int begin_with(
     struct beside *beside = &files->beside;
     struct chain_files found = {.listed = beside->files};
     beside->head = newest->head;
-    /* The next full backup needs its room before the oldest one goes. */
+    /* The next full backup needs space before the oldest one is deleted. */
     beside->leaves = BLOB_LEAVES + 2 * own_backups_bytes(newest);
     int status = own_backups_path(own, newest->name, beside->path, &beside->failure);
     if (status == STATUS_OK) {
@@ -47,7 +47,7 @@ static int begin_with(
         (void)backup_copies_purge(beside->copies.directory, &found.deleted.at[i]);
     }
     free(found.deleted.at);
-    /* A chain of an older release may have lost a list unnoticed. Its next link makes up for it. */
+    /* A chain of an older release may have lost a list unnoticed. Its next backup repairs that. */
     if (status == STATUS_OK && newest->head.number != 0) {
         beside->removed = backup_copies_clean(&beside->copies);
     }
@@ -67,7 +67,7 @@ static int begin(struct files *files)
     beside->files.count = beside->next = beside->written = beside->missing = 0;
     (void)own_backups_read(&own, NULL);
     const struct own_backup *newest = own_backups_last(&own, beside->backup_ms);
-    /* Status tells of a backup that is gone, and it needs no files. */
+    /* If the backup is gone, Status reports that, and there are no files to copy. */
     int status = newest != NULL && newest->has_head ? begin_with(files, &own, newest) : STATUS_OK;
     own_backups_free(&own);
     return status;
@@ -123,7 +123,7 @@ static int renew_copy(struct files *files, const struct stored_file *file, struc
         status = write_copy(files, &state.file, err);
         beside->written += status == STATUS_OK;
     }
-    /* The head may have deleted it while it was written. */
+    /* The school's head may have deleted the file while it was being copied. */
     if (state_of(files, file, &state) == STATUS_OK && file_is_deleted_by_head(&state)) {
         return backup_copies_write(&beside->copies, file, bytes_of(NULL, 0), 0, err);
     }

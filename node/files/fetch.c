@@ -15,7 +15,7 @@
 enum {
     FETCHES_MAX = 256,
     PIECE_MIN = 2 << 10,
-    PIECE_DELAY_US = 50 * 1000, /* A piece may occupy the line for so long. */
+    PIECE_DELAY_US = 50 * 1000, /* The longest time that a piece may occupy the connection. */
     PIECE_TIMEOUT_MS = 20 * 1000,
     LINE_FORGOTTEN_MS = 10 * 1000,
 };
@@ -72,7 +72,7 @@ static void give_up_source(struct fetch *fetch, const char *why)
         fetch->tried[fetch->tried_count++] = fetch->source;
     }
     fetch->source = 0;
-    fetch->got = 0; /* Its pieces may be damaged. */
+    fetch->got = 0; /* The pieces from that member may be damaged. */
     fetch->files->fetches_wait = true;
 }
 

@@ -97,7 +97,7 @@ int files_keep(
     if (status != STATUS_OK) {
         return status;
     }
-    /* The view is opened after the write. A deletion that it lacks will find the copy. */
+    /* The view is opened after the write, so a deletion that it does not see removes the copy. */
     files_view_open(&view, files);
     bool is_deleted = files_view_state(&view, file).file.generation > file->generation;
     if (files_view_close(&view) == STATUS_OK && is_deleted) {
@@ -141,7 +141,7 @@ void files_turn(struct files *files, bool stops)
     uint64_t now_ms = uv_now(files->service->loop);
     files->fetches_wait = files->fetches_wait || stops;
     files->stops = stops;
-    /* A copy for looking has no members, and must not touch the backups of the cluster. */
+    /* A read-only restore has no other members, and must not touch the cluster's backups. */
     if (!stops && !files->service->is_read_only) {
         sweep_turn(files, now_ms);
         repair_turn(files, now_ms);

@@ -31,7 +31,7 @@ bool files_hold(struct files *files, struct files_hold *hold, struct rpc_call *c
 void files_let_go(struct files_hold *hold);
 
 /* The status with which a failed write refuses an upload. A disk may stay full for weeks, so the
- * client must not take that for a busy node, and hold its entries back until the file is in. */
+ * client must not mistake that for a busy node, and delay its entries until the file is stored. */
 static inline int files_refusal(int status)
 {
     return status == STATUS_FULL ? STATUS_PRECONDITION : status;
@@ -63,7 +63,7 @@ struct fetch_line {
 int fetch_join(struct files *files, const struct stored_file *file, uint64_t first,
     struct fetch_waiter *waiter);
 void fetch_turn(struct files *files);
-/* The size of the next piece, after one of line->piece bytes took so long. */
+/* Chooses the size of the next piece, after a piece of line->piece bytes took took_us. */
 void fetch_pace(struct fetch_line *line, uint64_t took_us);
 /* The message borrows from the file. */
 Zhurnal__Peer__V1__PeerFile fetch_name(const struct stored_file *file);
@@ -103,28 +103,28 @@ struct sweep {
     enum sweep_step step;  /* The one that runs. */
     enum sweep_step round; /* SWEEP_COPIES, SWEEP_ROWS, or SWEEP_NONE between two rounds. */
     bool is_running, is_recording, may_expire;
-    bool knows_ages;   /* The time holds for files that are older than this node, too. */
+    bool knows_ages;   /* The time is valid even for files that are older than this node. */
     uint64_t began_ms; /* Of the step. */
     uint64_t poll_ms, follow_ms, round_ms, room_ms, scan_ms; /* When each is due. */
     int64_t
         round_stamp_ms; /* The log's time, and the term that this node led, at the last round. */
     uint64_t round_term;
     uint64_t round_index; /* The node had applied this index when the round began. */
-    uint64_t again_ms;    /* The last pause after a round that had left something. */
+    uint64_t again_ms;    /* The last pause after a round with has_left. */
     int64_t trusted_ms;   /* Of the step: group_trusted_ms(). */
     bool has_lacked_time; /* A step of the last round had no agreed time. */
     bool began_alone;     /* This node was the only member when the round began. */
     /* The thread writes the rest. */
     int status;
-    uint64_t followed; /* All changes up to this index were acted on. 0: no round has begun. */
+    uint64_t followed; /* All changes up to this index are handled. 0: no round has begun. */
     bool has_ended;    /* The step has come to the end of its walk. */
     struct stored_file round_at, scan_at;
-    uint64_t room_school; /* The last one that was looked at. */
+    uint64_t room_school; /* The last school that was checked. */
     uint64_t scanned_bytes;
     struct stored_files lacking, expired;  /* The expired ones are of one school. */
-    bool is_for_erasure[SWEEP_STEP_FILES]; /* Of each expired one. */
-    uint64_t act_index;                    /* Of the newest act of destruction. */
-    bool has_left; /* The round has found a file that must go, and may still be here. */
+    bool is_for_erasure[SWEEP_STEP_FILES]; /* For each file of `expired`. */
+    uint64_t act_index;                    /* Of the newest erasure record. */
+    bool has_left; /* The round has found a file that must be deleted, and may still be here. */
     uint64_t seen_index;
     uint32_t day;
     size_t removed;
@@ -160,8 +160,8 @@ struct files {
     struct file_store store;
     struct identity self;
     bool stops;
-    /* Their addresses stand for two callers of the pool. So files never take the threads of the
-     * front end that asks for them, and its pages do not wait. */
+    /* Their addresses identify two callers of the pool. So work on files never takes the threads of
+     * the front end that asks for them, and its pages do not wait. */
     char writing, reading;
     /* One portal serves the families of many schools, and they must not hold up its teachers. */
     struct rate_limits allowances, family_allowances;
@@ -191,7 +191,7 @@ struct file_state files_view_state(struct files_view *view, const struct stored_
 int files_view_status(const struct files_view *view);
 int files_view_close(struct files_view *view);
 
-/* Writes this node's copy, on the pool. If the file was deleted meanwhile, the copy goes again. */
+/* Writes this node's copy, on the pool. Removes it again if the file was deleted meanwhile. */
 int files_keep(const struct files *files, const struct stored_file *file, struct bytes data,
     struct error *err);
 
@@ -204,7 +204,7 @@ bool files_is_up_to_date(const struct files *files);
  * school's quota or the uploader's daily limit is used up, and otherwise says that another attempt
  * may succeed. */
 typedef void (*files_recorded_cb)(void *arg, uint64_t index, const struct error *err);
-/* Gives the draft an id, and the entry to the leader. `recorded` may run inside this function. */
+/* Gives the draft an id, and submits it to the leader. `recorded` may run inside this function. */
 void files_record(
     struct files *files, struct draft_builder *builder, files_recorded_cb recorded, void *arg);
 

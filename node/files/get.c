@@ -59,7 +59,7 @@ static int seal(struct get *get)
     return status;
 }
 
-/* It runs a second time after a fetch, so a deletion meanwhile counts. */
+/* Runs a second time after a fetch, so that a deletion during the fetch is noticed. */
 static int load(struct read *read, const struct journal_reader *reader)
 {
     struct get *get = (struct get *)read;

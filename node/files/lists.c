@@ -6,7 +6,7 @@
 
 enum { FILES_OF_MESSAGE = 512 };
 
-/* Whoever may save a backup learns from it how many files each school has. */
+/* A caller who may save a backup may list files: a backup shows how many each school has. */
 static int check_caller(const struct rpc_call *call, struct error *err)
 {
     int status = backup_check_caller(rpc_call_context(call), rpc_call_identity(call), false, err);

@@ -83,7 +83,7 @@ static void on_recorded(void *arg, uint64_t index, const struct error *err)
     read_release(&put->read);
 }
 
-/* It borrows from the upload. */
+/* The event borrows from the upload. */
 static Zhurnal__V1__FileStored event_of(struct put *put)
 {
     Zhurnal__V1__FileStored stored = ZHURNAL__V1__FILE_STORED__INIT;
@@ -111,7 +111,7 @@ static void record(struct put *put)
 
 /* ---- the other members ---- */
 
-/* By the newest membership, which may have changed since the members were asked. */
+/* Counts by the newest membership, which may have changed since the members were asked. */
 static bool has_majority(const struct put *put)
 {
     const struct service *service = put->files->service;
@@ -207,8 +207,9 @@ static void on_written(struct read *read)
 
 /* ---- this node's copy, on the pool ---- */
 
-/* The quota is looked at only after the hash: a file that the school has needs no room, and nobody
- * without the bytes may learn that. The judge counts again, with the uploads of other nodes. */
+/* The quota is checked after the hash: a file that the school already has needs no space, and
+ * nobody without its bytes may learn that. The validator counts again, with other nodes'
+ * uploads. */
 static int check(struct put *put, struct reading *reading)
 {
     struct facts *facts = &reading->source.facts;
@@ -371,7 +372,7 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     }
 }
 
-/* A deletion that this node has not applied would make the judge refuse the upload. */
+/* The validator would refuse the upload after a deletion that this node has not applied. */
 static void start(struct read *read)
 {
     uint64_t committed = group_status(read->service->group).driver.commit_index;

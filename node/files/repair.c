@@ -16,7 +16,7 @@ struct lacking {
     struct lacking *next; /* In its bucket. */
 };
 
-/* Where the file stands in its bucket, or would stand. */
+/* Returns the place in its bucket where the file is, or would be inserted. */
 static struct lacking **place_of(struct repair *repair, const struct stored_file *file)
 {
     struct lacking **at = &repair->buckets[get_u32_le(file->sha256) % REPAIR_BUCKETS];
@@ -32,7 +32,7 @@ void repair_add(struct files *files, const struct stored_file *file)
     struct lacking **place = place_of(repair, file);
     struct lacking *lacking = *place == NULL ? malloc(sizeof *lacking) : NULL;
     if (lacking == NULL) {
-        return; /* It is known already, or the next round finds it again. */
+        return; /* The file is already listed, or the next round finds it again. */
     }
     *lacking = (struct lacking){.file = *file};
     *place = lacking;

@@ -6,8 +6,8 @@
  *     room     on the leader: expires checked works early in a school that is near its quota
  *     scan     reads all copies from the disk, slowly and without end, and checks their hashes
  *
- * An act of destruction begins a round too. The leader lets the files that it takes expire. Rounds
- * follow each other until one finds nothing left of them, and only then the node reports the act.
+ * An erasure record begins a round too. The leader lets the erased files expire. Rounds repeat
+ * until one finds nothing left of them, and only then the node reports the erasure.
  *
  * No step begins unless this node is up to date. */
 #include "base/time_units.h"
@@ -31,11 +31,11 @@ enum {
     /* After a round that has found something left of an erasure. The pause doubles each time. */
     AGAIN_MS = 500,
     AGAIN_MAX_MS = 10 * 60 * MS_IN_S,
-    /* The log names a copy within the time of a call, or never. */
+    /* A copy that the log does not name after this time will never be named. */
     UNNAMED_MS = 24 * 3600 * MS_IN_S,
     STEP_FILES = SWEEP_STEP_FILES,
     ROOM_MS = 5 * MS_IN_S,
-    ROOM_PAUSE_FACTOR = 10, /* The pause after a step is longer by so many times its own time. */
+    ROOM_PAUSE_FACTOR = 10, /* The pause after a step grows by this many times its duration. */
     SCAN_BYTES_A_SECOND = 1 << 20,
     SCAN_FILE_MS = 20,
     SCAN_PAUSE_MS = 10 * MS_IN_S,
@@ -97,8 +97,8 @@ static bool is_erased(struct step *step, const struct file_state *state)
         is_good(step);
 }
 
-/* Below a disk that is not mounted a purge finds nothing, and would look done. A step asks before
- * its first purge and after its last one, because the disk may come or go meanwhile. */
+/* If the backup disk is not mounted, a purge finds nothing and would seem complete. A step checks
+ * before its first purge and after its last one, because that may change meanwhile. */
 static void check_backup_disk(struct step *step)
 {
     const struct service *service = step->files->service;
@@ -111,7 +111,7 @@ static void check_backup_disk(struct step *step)
     }
 }
 
-/* A file that has only expired stays beside the backups that list it, unless an act takes it. */
+/* A file that has only expired stays beside the backups that list it, unless it is erased. */
 static void purge_backups(struct step *step, const struct file_state *state)
 {
     const char *directory = step->files->service->config->backup.directory;
@@ -209,7 +209,7 @@ static void walk_copies(struct step *step)
     free(found.at);
 }
 
-/* Sets the reader's time to the log's, unless that is ahead of the sure time. */
+/* Sets the reader's time to the log's time, or to the trusted time if that is earlier. */
 static int64_t set_time(struct step *step)
 {
     const int64_t log_ms = step->progress.last_stamp_ms;
@@ -338,7 +338,7 @@ static void run(struct pool_job *job)
     facts_init(&step.all, &step.view.views, journal->facts, &step.view.arena, 0);
     sweep->act_index = coverage_newest_erasure(&step.view.views, journal);
     if (sweep->followed == 0) {
-        sweep->followed = step.progress.index; /* The first round sees all before it. */
+        sweep->followed = step.progress.index; /* The first round covers earlier changes. */
     }
     if (sweep->step == SWEEP_FOLLOW) {
         follow(&step);
@@ -368,7 +368,7 @@ static void on_expiry_recorded(void *arg, uint64_t index, const struct error *er
     }
 }
 
-/* The judge refuses the entry if one of its files was uploaded or named since it was looked at. */
+/* The validator refuses the entry if one of its files was uploaded or named since the check. */
 static void record_expiry(struct files *files)
 {
     struct sweep *sweep = &files->sweep;
@@ -474,8 +474,8 @@ static bool is_alone(const struct files *files)
     return driver_members(group_driver(files->service->group), members) == 1;
 }
 
-/* Also after an act, when this node has become the leader, when the log's time has leapt, and when
- * the clocks agree again. */
+/* A round is also due after an erasure record, when this node has become the leader, when the log's
+ * time has jumped, and when the clocks agree again. */
 static void begin_round_if_due(
     struct files *files, const struct group_status *status, uint64_t now_ms)
 {
