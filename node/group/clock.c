@@ -25,8 +25,8 @@ static const struct clock_peer *find(const struct clock *clock, uint64_t node)
     return NULL;
 }
 
-/* The member's place. A new member takes a free one, or that of the member that was heard least
- * lately. */
+/* Returns the member's slot. A new member takes a free one, or that of the member that has been
+ * silent for the longest time. */
 static struct clock_peer *place_of(struct clock *clock, uint64_t node)
 {
     struct clock_peer *oldest = &clock->peers[0];
@@ -69,7 +69,7 @@ void clock_told(struct clock *clock, int64_t agreed_ms, int64_t boot_ms)
     }
 }
 
-/* The clock of a voter less CLOCK_BOOTTIME. False: it has not been heard. */
+/* The clock of a voter minus CLOCK_BOOTTIME. False: the voter has not been heard. */
 static bool offset_of(
     const struct clock *clock, uint64_t node, struct clock_reading now, int64_t *offset_ms)
 {
@@ -102,7 +102,7 @@ bool clock_ahead(const struct clock *clock, uint64_t node, struct clock_reading 
 
 /* ---- the time ---- */
 
-/* What the voters' clocks show, each less CLOCK_BOOTTIME, in ascending order. */
+/* What the voters' clocks show, each minus CLOCK_BOOTTIME, in ascending order. */
 struct shown {
     int64_t offset_ms[CLOCK_VOTERS_MAX];
     unsigned count;
@@ -203,7 +203,7 @@ struct clock_time clock_now(struct clock *clock, const struct clock_question *qu
     return time;
 }
 
-/* One voter is a majority by itself, also where it has standbys. */
+/* Whether two clocks show this time. A single voter is a majority even if there are standbys. */
 static bool is_shown_twice(const struct clock *clock, struct clock_reading now, int64_t ms)
 {
     unsigned near = is_near(now.wall_ms, ms);

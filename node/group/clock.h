@@ -2,8 +2,8 @@
  * clocks agrees. So one wrong clock changes no entry's time.
  *
  * Clocks are compared by their distance from CLOCK_BOOTTIME, which nobody can set. Each message of
- * a member carries its wall clock. Delay can only make that clock look too early, so the latest
- * look of ten seconds counts.
+ * a member carries its wall clock. Delay can only make that clock seem too early, so the greatest
+ * value of ten seconds counts.
  *
  *   - The lower median is the time while a majority of all voters is within two seconds of it.
  *   - Without such a majority, time is counted on from the last agreement.
@@ -22,9 +22,9 @@ enum {
     CLOCK_TOLERANCE_MS = 2000,
     /* Writes are refused while time is so far behind the newest entry. */
     CLOCK_BEHIND_MS = 60000,
-    /* So long a new leader waits for a majority of clocks to agree. */
+    /* How long a new leader waits for a majority of clocks to agree. */
     CLOCK_WAIT_MS = 2000,
-    /* After so long a voter that is alone believes that its clock was set on purpose. */
+    /* After this time a voter that is alone believes that its clock was set on purpose. */
     CLOCK_SETTLED_MS = 600000,
     CLOCK_WINDOW_S = 10,
     CLOCK_VOTERS_MAX = 16,
@@ -35,11 +35,11 @@ struct clock_reading {
     int64_t boot_ms; /* CLOCK_BOOTTIME. */
 };
 
-/* The clock of another member: its wall clock less this machine's CLOCK_BOOTTIME. */
+/* The clock of another member: its wall clock minus this machine's CLOCK_BOOTTIME. */
 struct clock_peer {
     uint64_t node; /* 0: the place is free. */
     int64_t heard_s;
-    /* The latest look of each second, and the second that it is from. */
+    /* The greatest offset that was measured in each second, and that second. */
     int64_t offset_ms[CLOCK_WINDOW_S];
     int64_t second[CLOCK_WINDOW_S];
 };
@@ -47,7 +47,7 @@ struct clock_peer {
 struct clock {
     uint64_t self;
     struct clock_peer peers[CLOCK_VOTERS_MAX];
-    /* The last agreement: time less CLOCK_BOOTTIME, and when that was. */
+    /* The last agreement: the time minus CLOCK_BOOTTIME, and when it was reached. */
     bool has_agreed;
     int64_t offset_ms;
     int64_t agreed_boot_ms;
@@ -66,7 +66,7 @@ struct clock_question {
     unsigned voter_count;
     unsigned standby_count; /* Members that do not vote. */
     int64_t newest_ms;      /* The time of the newest entry. */
-    int64_t leads_ms;       /* For so long this node has been the leader. */
+    int64_t leads_ms;       /* For how long this node has been the leader. */
 };
 
 enum clock_source {
@@ -86,8 +86,8 @@ void clock_start(struct clock *clock, uint64_t self);
 /* A member's message has arrived. A time that no clock shows is ignored. */
 void clock_heard(struct clock *clock, uint64_t node, int64_t wall_ms, int64_t boot_ms);
 
-/* A follower hears only the leader's clock, so the leader tells it the agreed time. That holds for
- * ten seconds. 0 is ignored. */
+/* A follower hears only the leader's clock, so the leader sends it the agreed time. That time is
+ * valid for ten seconds. 0 is ignored. */
 void clock_told(struct clock *clock, int64_t agreed_ms, int64_t boot_ms);
 
 struct clock_time clock_now(struct clock *clock, const struct clock_question *question);
@@ -96,8 +96,8 @@ struct clock_time clock_now(struct clock *clock, const struct clock_question *qu
  * at the moment, or it is a minute behind the newest entry. */
 bool clock_agreed(struct clock *clock, const struct clock_question *question, int64_t *ms);
 
-/* The time for a ClockReset: the operator's word is that the clocks are right now. So a voter that
- * is alone need not wait until a jump has settled. False: no majority of clocks agrees. */
+/* The time for a ClockReset, by which the operator confirms that the clocks are correct. So a voter
+ * that is alone need not wait until a jump has settled. False: no majority agrees. */
 bool clock_reset(struct clock *clock, const struct clock_question *question, int64_t *ms);
 
 /* By how much a member's clock is ahead of ms. False: it has not been heard for ten seconds. */

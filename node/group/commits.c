@@ -7,7 +7,7 @@
  *     a leader     stops flushing, if it has another voter and has applied all that it found
  *     a follower   gathers entries for up to a second, and flushes each commit
  *
- * Nobody may see that a follower gathers for so long. A read waits for what was held back
+ * Nobody may see that a follower gathers for that long. A read waits for what was held back
  * (group_catch_up()). The follower gathers only briefly while it is watched, and while an entry
  * waits that is about the cluster, such as the revocation of a certificate.
  *
@@ -27,16 +27,16 @@ enum {
     SLOWEST_MS = 40,
     FLUSH_RETRY_MS = 2000,
 
-    GATHER_ENTRIES = APPLY_PIECE_RECORDS, /* A follower gathers at most so many, */
-    GATHER_HEAVY_ENTRIES = APPLY_FLUSHED_TIMES * GATHER_ENTRIES, /* or so many under load. */
-    GATHER_PAUSE_MS = 150,     /* It stops when no entry has come for so long. */
-    LATE_ENTRIES = 2000,       /* A follower that lacks so many is late, */
-    LATE_HEAVY_ENTRIES = 10000 /* or so many under load. */
+    GATHER_ENTRIES = APPLY_PIECE_RECORDS, /* The most entries that a follower gathers. */
+    GATHER_HEAVY_ENTRIES = APPLY_FLUSHED_TIMES * GATHER_ENTRIES, /* The same under load. */
+    GATHER_PAUSE_MS = 150,     /* Gathering stops after this time without a new entry. */
+    LATE_ENTRIES = 2000,       /* A follower that lacks this many entries is late. */
+    LATE_HEAVY_ENTRIES = 10000 /* The same under load. */
 };
 
 /* ---- the load ---- */
 
-/* Only the entries that come from now on are looked at, so none of the earlier ones may wait. */
+/* Only entries that come from now on are checked for urgency, so no earlier one may wait long. */
 void group_gather_briefly(struct group *g)
 {
     g->gathering.urgent_index = driver_status(g->driver).last_index;
@@ -80,7 +80,7 @@ void group_note_load(struct group *g, const struct apply_piece *piece)
     const uint64_t passed = now - load->at_ms;
     const uint64_t took_ms = piece->commit_ms < SLOWEST_MS ? piece->commit_ms : SLOWEST_MS;
     if (piece->count == 0) {
-        return; /* It was called off or has failed, or it has only records of Raft. */
+        return; /* The piece was cancelled or has failed, or has only Raft's own records. */
     }
     const uint64_t value = (load->value > passed ? load->value - passed : 0) + LOAD_OF_COMMIT +
         LOAD_OF_ENTRY * piece->count + LOAD_OF_MS * took_ms;
@@ -146,7 +146,7 @@ void group_note_urgent(struct group *g, const Zhurnal__Peer__V1__Frame *frame)
     }
 }
 
-/* Somebody waits for an entry that can be applied. */
+/* Whether somebody waits for an entry that can be applied. */
 static bool is_hurried(const struct group *g, uint64_t applicable)
 {
     return g->watches.next->index <= applicable || g->gathering.wanted_index > g->applied.index;
@@ -197,7 +197,7 @@ void group_note_applicable(struct group *g, const struct driver_status *status, 
         gathering->newest_ms = now;
     }
     if (status->install_to > gathering->urgent_index) {
-        gathering->urgent_index = status->install_to; /* Fetched entries are not looked at. */
+        gathering->urgent_index = status->install_to; /* Fetched entries may be urgent too. */
     }
 }
 

@@ -44,7 +44,7 @@ static unsigned count(struct group *g, enum comparison result, unsigned *voters)
     return n;
 }
 
-/* Followers hear only their leader. It hears all of them, and tells each that differs from most. */
+/* Followers hear only the leader. So the leader tells each one that differs from the majority. */
 static void tell(struct group *g, const struct compared *compared)
 {
     unsigned voters;

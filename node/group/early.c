@@ -1,9 +1,9 @@
-/* A leader judges its entries while the others flush them. So the answer is ready when an entry is
- * committed. Until then nobody sees anything of it, and if another leader takes over, nothing is
- * left. */
+/* A leader validates its entries while the others flush them. So the answer is ready when an entry
+ * is committed. Until then the result is invisible, and it is discarded if another leader takes
+ * over. */
 #include "node/group/group_private.h"
 
-/* The longest time that committed entries wait for later ones that are judged with them. */
+/* The longest time that committed entries wait for later ones that are validated with them. */
 enum { EARLY_WAIT_MS = 50 };
 
 void group_validate_early(struct group *g)

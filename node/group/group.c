@@ -149,7 +149,7 @@ static void follow_leadership(struct group *g)
     }
 }
 
-/* For how long an index has stood still, although it is behind its goal. */
+/* Returns for how long an index has not advanced, although it is behind its goal. */
 static uint64_t stands_ms(struct standstill *last, uint64_t index, uint64_t goal, uint64_t now)
 {
     if (index != last->index || !last->is_behind) {
@@ -160,7 +160,7 @@ static uint64_t stands_ms(struct standstill *last, uint64_t index, uint64_t goal
     return last->is_behind ? now - last->since_ms : 0;
 }
 
-/* The others have flushed entries that this disk has not, and it flushes nothing. */
+/* The others have flushed entries that this node has not, and its disk makes no progress. */
 static bool is_log_stalled(struct group *g, uint64_t now)
 {
     const struct driver_status status = driver_status(g->driver);
@@ -209,7 +209,7 @@ static bool cannot_record(const struct group *g)
     return g->full != STATUS_OK || g->parked != STATUS_OK || is_revoked(g);
 }
 
-/* A member must not get a lead that it would pass on again. A leader makes no offer. */
+/* Tells the leader not to hand over to this node, which would only pass the leadership on again. */
 static void tell_unwell(struct group *g)
 {
     if (g->led_term == 0) {
@@ -218,8 +218,8 @@ static void tell_unwell(struct group *g)
 }
 
 /* A leader that cannot record entries hands over to any voter. One that cannot apply them needs a
- * voter that has applied more: if the same holds all nodes, elections would only disturb the reads.
- * It tries again later, because the successor may be as unfit, or may not have been reachable. */
+ * voter that has applied more: if all nodes are stuck, elections would only disturb the reads. It
+ * tries again later, because the successor may be equally unfit, or may have been unreachable. */
 static void pass_leadership_on(struct group *g)
 {
     uint64_t now = g->hooks.now_ms(g->world.arg);
@@ -355,7 +355,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
 
 /* ---- watches ---- */
 
-/* Most wait for the next entry, so their place is in front. */
+/* Most watches wait for the next entry, so the search for a place begins at the front. */
 void group_watch(struct group *g, struct group_watch *watch)
 {
     assert(watch->next == NULL);
@@ -455,7 +455,7 @@ uint64_t group_deadline(const struct group *g)
 void group_tick(struct group *g)
 {
     driver_tick(g->driver);
-    (void)group_now(g); /* Notes on what the clocks agree, also while nothing is written. */
+    (void)group_now(g); /* Notes the agreed time, even while nothing is written. */
     pass_leadership_on(g);
     g->world.wake(g->world.arg);
 }
@@ -502,7 +502,7 @@ bool group_is_quiet(const struct group *g)
     return g->pending.count == 0 && g->held_count == 0 && !hands_over;
 }
 
-/* ---- how it stands ---- */
+/* ---- status ---- */
 
 const char *group_parked_text(int parked)
 {

@@ -30,13 +30,13 @@ enum {
     GROUP_UNCOMMITTED_MAX = 64 << 20, /* Bytes that wait; then STATUS_BUSY. */
     GROUP_BATCH_BYTES = 4 << 20,      /* Of one call of driver_submit(). */
     GROUP_BATCH_ENTRIES = 1024,
-    /* A new leader applies so many entries in about a second, while writes wait. */
+    /* A new leader applies this many entries in about a second, while writes wait. */
     GROUP_BEHIND_MAX = 20000,
-    /* Certificates that callers have only shown wait so long for others, to share an entry. */
+    /* How long certificates that callers have only shown wait for others, to share an entry. */
     GROUP_CERTIFICATES_WAIT_MS = 10 * 60 * 1000,
-    GROUP_GATHER_MS = 50,         /* So long a follower gathers entries for one commit, */
-    GROUP_GATHER_HEAVY_MS = 1000, /* or so long under a heavy load, if nobody can notice it. */
-    GROUP_CATCH_UP_MS = 2000,     /* So long a read waits for gathered entries, at most. */
+    GROUP_GATHER_MS = 50,         /* How long a follower gathers entries for one commit. */
+    GROUP_GATHER_HEAVY_MS = 1000, /* The same under a heavy load, if nobody can notice it. */
+    GROUP_CATCH_UP_MS = 2000,     /* The longest time that a read waits for gathered entries. */
     GROUP_LIGHT_AFTER_MS = 2000,  /* A heavy load counts as ended after this time. */
 };
 
@@ -51,13 +51,13 @@ struct group_world {
      * it. There is never a second request before that. patient: nobody waits for it, so the rest of
      * the machine's work goes first. */
     void (*apply)(void *arg, uint64_t from, uint64_t to, bool patient);
-    /* The same for records that are not committed yet, so that they are judged while they are
+    /* The same for records that are not committed yet, so that they are validated while they are
      * replicated. settle() says later whether they are committed: if not, nothing may be left of
-     * them. group_applied() follows in both cases. The records stay until then. */
+     * them. group_applied() follows in both cases. The records stay valid until then. */
     void (*validate)(void *arg, const struct record *records, size_t count);
     void (*settle)(void *arg, bool committed);
-    /* flushes: asks for views_calm(). group_views_flushed() reports it, and there is no second such
-     * request before that. Otherwise: views_hurry(). */
+    /* If `flushes`, asks for views_make_flushed(). group_views_flushed() reports the result, and
+     * there is no second such request before that. Otherwise asks for views_hurry(). */
     void (*flush_views)(void *arg, bool flushes);
     void *arg; /* The first argument of all these functions and of the driver's hooks. */
 };
@@ -69,16 +69,16 @@ struct group_options {
     uint64_t applied;       /* The index that journal_open() gave. */
     bool are_views_flushed; /* As views_are_flushed() says. */
     uint64_t term, vote;
-    unsigned loss; /* With in_doubt and members as in struct driver_world. */
+    unsigned loss; /* With is_uncertain and members, as in struct driver_world. */
     bool is_uncertain;
     struct bytes members;
     uint64_t behind_max; /* 0: GROUP_BEHIND_MAX. For tests. */
-    /* Borrowed. The group adds the orders that it applies, and records those that others add. It
-     * takes no write of a revoked caller. NULL: it does none of that. */
+    /* Borrowed. The group adds the signed settings that it applies, and records those that others
+     * add. It accepts no write of a revoked caller. NULL: it does none of that. */
     struct signed_settings *settings;
-    /* Borrowed. The group shows it the agreed time. NULL: that time counts as sure at once. */
+    /* Borrowed. The group gives it the agreed time. NULL: the agreed time is trusted at once. */
     struct trusted_time *trusted;
-    /* Entries are judged only when they are committed. One that crashes the node earlier may not
+    /* Entries are validated only after their commit. One that crashes the node earlier may not
      * reach the log, and its client would send it again for ever, each time for another index. */
     bool validates_late;
     bool is_read_only; /* The log is a read-only restore of an old state, and accepts no writes. */
@@ -90,7 +90,7 @@ int group_create(struct group **group, const struct group_options *options,
  * reached the log. NULL is a no-op. */
 void group_destroy(struct group *group);
 
-/* driver_receive(), and the member's clock is noted. */
+/* Calls driver_receive(), and notes the member's clock. */
 int group_receive(
     struct group *group, uint64_t from, const Zhurnal__Peer__V1__Frame *frame, struct error *err);
 
@@ -144,7 +144,7 @@ void group_views_flushed(struct group *group, int status);
 /* why is STATUS_FULL or STATUS_MAP_FULL if the log cannot grow, and STATUS_OK when it can again. A
  * leader whose log cannot grow hands leadership over. */
 void group_set_full(struct group *group, int why);
-/* The node has a trouble that the group does not see. It is then not handed the lead as the
+/* The node has a problem that the group does not see. It then does not get the leadership as the
  * preferred member. */
 void group_set_unwell(struct group *group, bool unwell);
 /* As driver_prefer(). */
@@ -159,13 +159,13 @@ bool group_is_quiet(const struct group *group);
 /* The last write before the log is closed: how far it is committed. */
 void group_note_commit(struct group *group);
 
-/* ---- orders ---- */
+/* ---- signed settings ---- */
 
-/* Orders are recorded in the name of this node. Call it before the first turn, and after a renewal.
- */
+/* Signed settings are recorded in the name of this node. Call this before the first turn, and after
+ * a renewal. */
 void group_set_identity(struct group *group, const struct identity *self);
-/* A leader records statements at once. After this call it does so with the
- * certificates too that it has now. */
+/* A leader records signed items other than certificates at once. After this call it also records at
+ * once the certificates that it has now. */
 void group_hurry_signed_settings(struct group *group);
 /* How many revocations, recipients and settings are not in the log, as far as it is applied. */
 size_t group_unrecorded_statements(const struct group *group);
@@ -190,18 +190,18 @@ uint64_t group_catch_up(struct group *group);
 bool group_has_other_voter(const struct group *group);
 /* Whether somebody must learn of each new entry soon. */
 void group_set_watched(struct group *group, bool is_watched);
-/* Since the start, no entry of the school was applied after this index. It is mostly that of the
- * school's newest entry, but some schools share it. */
+/* Since the start, no entry of the school was applied after this index. It is usually that of the
+ * school's newest entry, but some schools share one value. */
 uint64_t group_school_index(const struct group *group, uint64_t school);
 
 /* A reader waits for an entry of which it was told that it is committed. A follower that does not
  * know this yet asks its leader, who would tell it only with the next entry or heartbeat. */
 void group_expect_commit(struct group *group, uint64_t index);
-/* As driver_hurry(), but one question at a time. It serves all who came before it. False: the last
- * one is not answered yet, so call again after the next event. */
+/* As driver_hurry(), but one question at a time. The answer serves all who came before the
+ * question. False: the last one is not answered yet, so call again after the next event. */
 bool group_hurry(struct group *group);
 
-/* ---- how it stands ---- */
+/* ---- status ---- */
 
 struct group_status {
     struct driver_status driver;
@@ -223,7 +223,7 @@ struct group_status {
 struct group_status group_status(struct group *group);
 /* The sentence for group_status.parked. Static text. */
 const char *group_parked_text(int parked);
-/* For how long apply has not returned. 0: it has nothing to do, or is parked. */
+/* For how long apply has not returned. 0: it has nothing to do, or is paused. */
 uint64_t group_apply_hangs_ms(struct group *group);
 /* The index at which most voters have computed something else than this node; 0: there is none.
  * Then the memory or the processor of this machine is at fault, or its disk. */
@@ -231,13 +231,13 @@ uint64_t group_differs(struct group *group);
 /* The time on which the members agree, since 1970 UTC, on a follower too. 0: there is none now, as
  * just after a start. */
 int64_t group_agreed_ms(struct group *group);
-/* The same without the jumps of the last week (base/trusted_time.h). 0: there is none now. Whatever
- * a node deletes by age, it deletes by this time, or not at all. */
+/* The trusted time: the agreed time without the jumps of the last week (base/trusted_time.h). 0:
+ * there is none now. A node deletes by age only according to this time. */
 int64_t group_trusted_ms(struct group *group);
-/* The same for what may be older than this node. 0 also in the first week of a node that has come
- * to an old log, because the clocks may have been wrong before it came. */
+/* The same for data that may be older than this node. It is also 0 in the first week of a node that
+ * has joined an old log, because the clocks may have been wrong before it joined. */
 int64_t group_trusted_for_old_ms(struct group *group);
-/* By how much `ms` is ahead of the sure time, also while the members do not agree. At least 0. */
+/* By how much `ms` is ahead of the trusted time, even while the members disagree. At least 0. */
 int64_t group_untrusted_ms(struct group *group, int64_t ms);
 /* By how much the clock of a member is ahead of the time for a stamp. False: it was not heard. */
 bool group_clock_ahead(struct group *group, uint64_t node, int64_t *ahead_ms);

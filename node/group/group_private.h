@@ -19,7 +19,7 @@ struct compared {
 
 enum { EARLY_MAX = 256 };
 
-/* Entries of this leader that are judged while they are replicated. */
+/* Entries of this leader that are validated while they are replicated. */
 struct early {
     size_t count; /* 0: none are. */
     uint64_t term, since_ms;
@@ -28,14 +28,14 @@ struct early {
     struct payload *payloads[EARLY_MAX];
 };
 
-/* Which orders the log has, and the recording of the others. */
+/* Which signed items the log has, and the state of recording the others. */
 struct settings_log {
-    const struct signed_setting **recorded; /* Of options.orders, sorted by id. */
+    const struct signed_setting **recorded; /* Of options.settings, sorted by id. */
     size_t count;
     size_t room;
-    uint64_t taken_index; /* The orders up to this entry are taken. */
+    uint64_t taken_index; /* The items up to this entry are in the set. */
     struct identity self;
-    size_t seen_count; /* Of options.orders, when they were last looked at. */
+    size_t seen_count; /* Of options.settings, at the last check. */
     bool is_hurried, is_recording;
     size_t count_before; /* count, when the entry that is on its way was made. */
     uint64_t due_ms;     /* When certificates are recorded without a hurry. 0: none waits. */
@@ -102,7 +102,7 @@ struct group {
     struct early early;
     struct settings_log settings_log;
     int parked;
-    uint64_t retry_ms;   /* When apply is tried again after it has parked. */
+    uint64_t retry_ms;   /* When apply is tried again after it has paused. */
     uint64_t pass_on_ms; /* Leadership is not handed over again before this time. */
     uint64_t passed_to;  /* The voter that it was last handed to. 0: any. */
     struct standstill storing, validating; /* Of the stored index, and of the applied one. */
@@ -121,7 +121,7 @@ struct clock_time group_now(struct group *group);
 /* By how many milliseconds time is behind the newest entry, if this leader refuses writes because
  * of that; otherwise 0. */
 int64_t group_clock_lag(struct group *group, struct clock_time now);
-/* For each turn: passes the agreed time on to the followers, and to the sure time. */
+/* For each turn: passes the agreed time on to the followers, and to the trusted time. */
 void group_follow_time(struct group *g);
 /* Fill in time and clock epoch of a write, or of a ClockReset that will be accepted.
  * STATUS_PRECONDITION: the clocks do not allow it. */
@@ -151,17 +151,17 @@ uint64_t group_gathers_until_ms(const struct group *group, const struct driver_s
 bool group_has_time(const struct group *group, const struct driver_status *status);
 
 /* early.c */
-/* Has entries judged that are on their way to the others. */
+/* Starts the validation of entries that are being replicated. */
 void group_validate_early(struct group *group);
 /* Says whether they are committed, once that is known. */
 void group_settle_early(struct group *group);
-/* Apply has reported them, or never will. */
-/* When they are called off, because committed ones among them wait. UINT64_MAX: none do. */
+/* When their early validation is cancelled because committed ones wait. UINT64_MAX: none wait. */
 uint64_t group_early_deadline(const struct group *group);
+/* Call it when apply has reported those entries, or never will. */
 void group_end_early(struct group *group);
 
 /* signed_settings.c */
-/* Takes the orders of the entries that were applied since the last call. */
+/* Adds the signed items of the entries that were applied since the last call. */
 int group_take_signed_settings(struct group *group);
 void group_record_signed_settings(struct group *group);
 

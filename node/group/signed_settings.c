@@ -1,5 +1,5 @@
-/* Orders and the log: the group takes those that it applies, and its leader records those that the
- * log lacks. rpc/cluster/signed_settings/README.md has the rules. */
+/* Signed settings and the log: the group adds the items that it applies, and its leader records
+ * those that the log lacks. rpc/cluster/signed_settings/README.md has the rules. */
 #include "base/array.h"
 #include "base/integer.h"
 #include "journal/facts/setting_entries.h"
@@ -16,9 +16,9 @@ enum {
     RETRY_MS = 1000,
 };
 
-/* ---- which orders the log has ---- */
+/* ---- which signed items the log has ---- */
 
-/* The position of the order in the list, or where it belongs. */
+/* The position of the item in the list, or where it belongs. */
 static size_t position_of(const struct settings_log *log, const struct signed_setting *item)
 {
     size_t low = 0;
@@ -65,8 +65,8 @@ static bool is_same_field(ProtobufCBinaryData a, ProtobufCBinaryData b)
     return bytes_equal(bytes_of(a.data, a.len), bytes_of(b.data, b.len));
 }
 
-/* A known order counts as recorded only with a valid signature. Otherwise a stolen member could
- * keep a revocation out of the backups, by recording it with a false one. */
+/* A known item counts as recorded only with a valid signature. Otherwise a stolen member could keep
+ * a revocation out of the backups, by recording it with a false signature. */
 static int take_signed_setting(struct group *g, struct bytes encoded)
 {
     struct signed_settings *settings = g->options.settings;
@@ -93,8 +93,8 @@ static int take_signed_setting(struct group *g, struct bytes encoded)
         : status;
 }
 
-/* Forged orders are passed over. So is a damaged record: the file has its orders, and a leader
- * records them again. */
+/* Forged items are skipped. So is a damaged record: its items are in the file `orders`, and a
+ * leader records them again. */
 static int take_entry(struct group *g, uint64_t index)
 {
     struct log_reader reader;
@@ -171,7 +171,7 @@ static void on_recorded(void *arg, const struct group_answer *answer)
     struct group *g = arg;
     bool is_accepted = answer->status == STATUS_OK && answer->verdict->outcome == VERDICT_ACCEPTED;
     g->settings_log.is_recording = false;
-    /* If nothing has come back from the log, recording again at once would fill it. */
+    /* If the entry added no item, repeating it at once would fill the log. */
     bool has_effect = is_accepted && g->settings_log.count > g->settings_log.count_before;
     uint64_t pause_ms = has_effect ? 0 : is_accepted ? GROUP_CERTIFICATES_WAIT_MS : RETRY_MS;
     g->settings_log.retry_ms = g->hooks.now_ms(g->world.arg) + pause_ms;
@@ -207,7 +207,7 @@ static void gather(const struct group *g, bool statements, struct recording *rec
     }
 }
 
-/* A UUIDv7 from the group's own clock and chance, so that a simulation can repeat it. */
+/* A UUIDv7 from the group's own clock and random numbers, so that a simulation can repeat it. */
 static void make_entry_id(struct group *g, uint8_t id[ENTRY_ID_SIZE])
 {
     enum { TIME_SIZE = 6, VERSION_AT = 6, VARIANT_AT = 8 };
@@ -248,7 +248,7 @@ static void submit(struct group *g, struct recording *recording)
     free(raw);
 }
 
-/* Looks at the orders only when there are new ones. */
+/* Goes through the signed items only when there are new ones. */
 static bool is_due(struct group *g, uint64_t now_ms)
 {
     struct settings_log *log = &g->settings_log;

@@ -145,8 +145,8 @@ struct held {
 };
 
 /* A new leader may have found a ClockReset in its log. It knows the clock epoch and the newest time
- * when it has applied all that it found. A ClockReset waits until nothing is on its way, and holds
- * up all later writes. */
+ * when it has applied all that it found. A ClockReset waits until no write is pending, and delays
+ * all later writes. */
 static bool is_too_early(struct group *g, bool resets)
 {
     g->resetting = g->resetting && g->pending.count > 0;

@@ -97,7 +97,7 @@ static struct group_answer answer_of(const struct found *found, char sentence[SE
         .status = STATUS_ENTRY_ID_TAKEN, .sentence = sentence, .taken_index = found->index};
 }
 
-/* Returns true if the entry was recorded before, and this has answered. */
+/* Returns true if the entry was recorded before. The caller then has its answer. */
 static bool answer_from_journal(struct call *call)
 {
     struct found found = {0};
@@ -121,8 +121,8 @@ static bool answer_from_journal(struct call *call)
 
 /* ---- a new entry ---- */
 
-/* A new level changes how later entries are judged. It is refused before it reaches the log if some
- * members could not follow it. */
+/* A new feature level changes how later entries are validated. It is refused before it reaches the
+ * log if some member does not know it. */
 static bool admit_level(const struct call *call)
 {
     const Zhurnal__V1__Draft *draft = call->submission.draft;
@@ -200,8 +200,8 @@ static bool join(struct call *call)
     return true;
 }
 
-/* A ClockReset holds up all other writes, so only an operator's is treated as one. That of anybody
- * else is refused when it is judged, as any other event without a right. */
+/* A ClockReset delays all other writes, so only an operator's is treated as one. The validator
+ * refuses that of anybody else, like any other event without the right. */
 static bool names_clock_reset(const struct call *call)
 {
     const Zhurnal__V1__Draft *draft = call->submission.draft;
@@ -235,8 +235,8 @@ static bool is_block_young(struct group *g, uint64_t school, const Zhurnal__V1__
     return log_reader_close(&log) != STATUS_OK || age_ms < BLOCKS_WAIT_MS - TRUSTED_TIME_JUMP_MS;
 }
 
-/* The judge knows only the times of entries, so a jump of the clocks would shorten the 72 hours of
- * a block. Returns the number of a TextsErased for which they have not really passed, or 0. */
+/* The validator knows only the times of entries, so a jump of the clocks would shorten a block's 72
+ * hours. Returns the number of a TextsErased for which they have not really passed, or 0. */
 static uint32_t find_early_erasure(const struct call *call)
 {
     const Zhurnal__V1__Draft *draft = call->submission.draft;
@@ -264,7 +264,7 @@ static int check(struct call *call, struct verdict *verdict)
     return status;
 }
 
-/* What the judge refuses anyway is left to it. Returns true if this has answered. */
+/* An entry that the validator refuses anyway is left to it. Returns true if it has answered. */
 static bool refuse_early_erasure(struct call *call)
 {
     struct verdict verdict;
@@ -301,8 +301,8 @@ static void answer_check(struct call *call)
     call->request->answer(call->request->arg, &answer);
 }
 
-/* A ClockReset that is refused changes nothing, so it gets its time as any other write. Nothing is
- * on its way now, so this verdict is the one that it will get. */
+/* A ClockReset that is refused changes nothing, so it gets its time as any other write. No write is
+ * pending now, so this check gives the verdict that the entry will get. */
 static int stamp_time(struct call *call, struct entry_stamp *stamp, struct error *err)
 {
     struct verdict verdict;
