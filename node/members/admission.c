@@ -102,9 +102,9 @@ bool admission_is_journal_new(const struct admission *admission)
     return is_empty || own->node != admission->self->node || !own->settled;
 }
 
-/* ---- looking ---- */
+/* ---- checking ---- */
 
-/* Checks it against the entries that are applied by now. */
+/* Checks the directory against the entries that are applied by now. */
 static int look_at(struct directory_seen *seen)
 {
     struct admission *admission = seen->owner;

@@ -80,7 +80,7 @@ static int copy_record(struct rpc_channel *channel, uint32_t group, uint64_t ind
 {
     const struct rpc_stream_options call = {.path = "/zhurnal.peer.v1.PeerService/Pull",
         .response = &zhurnal__peer__v1__pull_response__descriptor,
-        .timeout_ms = links_timers(true)->call_ms /* It has just answered. */};
+        .timeout_ms = links_timers(true)->call_ms /* The member has just answered. */};
     Zhurnal__Peer__V1__PullRequest request = ZHURNAL__PEER__V1__PULL_REQUEST__INIT;
     request.group = group;
     request.from_index = request.to_index = index;
@@ -97,7 +97,7 @@ static int copy_record(struct rpc_channel *channel, uint32_t group, uint64_t ind
     return STATUS_OK;
 }
 
-/* The members of today. The first record may name only nodes that are gone. */
+/* Copies the present membership. The first record may name only nodes that are gone. */
 static int copy_members(const struct joining *joining, struct rpc_channel *channel, uint32_t group,
     uint64_t index, struct error *err)
 {
@@ -206,7 +206,7 @@ static bool may_change(int status)
     return status == STATUS_DENIED || status == STATUS_UNAVAILABLE;
 }
 
-/* Asks each member once. Of all answers, one that speaks of the membership counts most. */
+/* Asks each member once. An answer about the membership takes priority over the other answers. */
 static int ask_all(struct joining *joining, struct error *err)
 {
     int status = STATUS_UNAVAILABLE;

@@ -40,7 +40,7 @@ void known_members_open(struct known_members *known, const char *directory)
     buffer_deinit(&file);
 }
 
-/* A file that is cut short does not verify, and the members tell it again. */
+/* A truncated file fails its checksum, and the members then send the membership again. */
 static void write_file(const char *path, uint64_t index, struct bytes payload)
 {
     uint8_t head[HEAD_SIZE];

@@ -33,7 +33,7 @@ void known_members_close(struct known_members *known);
  * not decode. If it cannot be written, it is known until the next start. */
 bool known_members_take(struct known_members *known, uint64_t index, struct bytes payload);
 
-/* The log of this node is as new: removes the file. */
+/* Removes the file. Call it when this node's log has an equally new membership. */
 void known_members_forget(struct known_members *known);
 
 #endif

@@ -19,7 +19,7 @@
 static const enum identity_kind clients[] = {
     IDENTITY_FOUNDER, IDENTITY_OPERATOR, IDENTITY_AUDITOR, IDENTITY_FRONTEND};
 
-/* What all certificates of one founding share. */
+/* What all certificates of a new cluster share. */
 struct founder {
     const struct authority *authority;
     const char *tls;
@@ -121,7 +121,7 @@ static int clear_tls(const char *tls, struct error *err)
         : error_set(err, STATUS_IO, "cannot remove %s: %s", tls, strerrordesc_np(errno));
 }
 
-/* ---- founding ---- */
+/* ---- creating the cluster ---- */
 
 /* The address is only shown to people. No other node connects to it. */
 static int install(const struct founder *founder, const struct founding *from,
@@ -209,7 +209,7 @@ static int take_vacant(struct store *store, const struct node_config *config, st
     if (status == STATUS_OK) {
         status = store_lock(store, config->data, err);
     }
-    /* Another process may have founded the node meanwhile. */
+    /* Another process may have created the node meanwhile. */
     return status == STATUS_OK && !founding_stands(config->data) ? found_anew(config, err) : status;
 }
 

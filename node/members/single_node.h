@@ -17,11 +17,11 @@
 #include "node/common/store.h"
 
 /* Locks the directory, as store_lock() does. If it is empty and there is no configuration file,
- * founds a cluster in it. Refuses these, and changes nothing then: a directory with other files, a
+ * creates a cluster in it. Refuses these, and changes nothing then: a directory with other files, a
  * certificate without a node's data, an address beyond loopback for a node that runs alone. */
 int single_node_take(struct store *store, const struct node_config *config, struct error *err);
 
-/* True if the node was founded in this way: the authority's key is in tls/. */
+/* True if the node was created in this way: the CA's key is in tls/. */
 bool single_node_is(const struct store *store);
 
 /* Prints how to call this node, which listens on host and port. */
