@@ -85,8 +85,8 @@ static void on_status(struct rpc_stream *stream, const struct rpc_result *result
     free(forward);
 }
 
-/* A connection outlives a process that hangs, while the others elect a new leader. On fast links a
- * busy leader may be silent for as long, so it is waited for until another one leads. */
+/* A connection stays open when a process hangs, while the others elect a new leader. On fast links
+ * a busy leader may be silent just as long, so this node waits until another one leads. */
 static bool is_silent(const struct link *link, uint64_t leader)
 {
     const struct peers *peers = link->peers;

@@ -162,8 +162,8 @@ static void note_refusal(struct peers *peers, struct link *link, const struct er
     }
 }
 
-/* The first hello after each start comes before the address was asked. A refusal would cost the
- * member a pause. Returns false if the hello cannot wait. */
+/* The first hello after a start comes before the member's address was checked (place.c). A refusal
+ * would cost the member a pause, so the hello waits. Returns false if it cannot. */
 static bool hold_hello(struct peer_place *place, struct rpc_call *call, struct bytes encoded)
 {
     if (encoded.size == 0 || place->call != NULL) {

@@ -11,7 +11,7 @@
 
 static const char raft_path[] = "/zhurnal.peer.v1.PeerService/Raft";
 
-/* ---- noting ---- */
+/* ---- logging ---- */
 
 static void tell(const struct link *link, const char *what, const char *why)
 {
@@ -232,7 +232,7 @@ struct rpc_channel *link_bulk(struct link *link)
     return link->bulk;
 }
 
-/* On a thin line acknowledgements queue behind a large frame, so each byte of that counts. */
+/* On a slow line acknowledgements wait behind a large frame, so any byte is a sign of life. */
 static bool is_overdue(const struct link *link)
 {
     const struct rpc_call *call = link->incoming.call;

@@ -35,7 +35,7 @@ struct peers_options {
     const struct trusted_time *trusted; /* For the hello. Borrowed. May be NULL. */
     struct log *log;                    /* For answers to Pull. */
     bool slow_links;                    /* Chooses the timers of base/links.h. */
-    /* After so long a silence another member is asked; 0: as those timers say. */
+    /* After this long a silence another member is asked; 0: as those timers say. */
     unsigned pull_silence_ms;
 };
 
@@ -131,9 +131,9 @@ void peers_pull(struct peers *peers, uint64_t from, uint64_t to, uint64_t to_ter
  * continues at the index that hooks.wants_pull returns. */
 void peers_pull_on(struct peers *peers);
 
-/* Fetches at most so many bytes a second, so that a node which copies a long log leaves room on the
- * line for others. The share of the first seconds may come at once, so a node that was off for a
- * while is not held back. 0: as fast as possible. */
+/* Limits a fetch to bytes_a_second, so that a node which copies a long log leaves bandwidth for
+ * others. The bytes of the first seconds may come at once, so a node that was off for a while is
+ * not slowed down. 0: as fast as possible. */
 enum { PEERS_PULL_AHEAD_MS = 4000 };
 void peers_limit_pull(struct peers *peers, uint64_t bytes_a_second);
 

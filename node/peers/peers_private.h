@@ -12,7 +12,7 @@ enum {
     PEERS_WHY_SIZE = 320,
     PEERS_TICK_MS = 100,
     PEERS_RETRY_MS = 500,      /* The pause after a stream has ended. */
-    PEERS_RETRY_DOUBLINGS = 4, /* Each refusal doubles the pause, at most so many times. */
+    PEERS_RETRY_DOUBLINGS = 4, /* Each refusal doubles the pause, at most this many times. */
     PEERS_STEADY_MS = 1000,    /* A stream of this age is accepted for good. */
     /* The low bits of a session number count the streams of one process. */
     PEERS_SESSION_BITS = 20,
@@ -22,8 +22,7 @@ enum {
     PEERS_PIECE_RECORDS = 4000,
 };
 
-/* Details in the status of a refusal that no waiting ends. The value is the epoch, 8 bytes,
- * big-endian. */
+/* Details in the status of a permanent refusal. The value is the epoch, 8 bytes, big-endian. */
 #define PEERS_REMOVED  "type.googleapis.com/zhurnal.peer.v1.Removed"
 #define PEERS_REPLACED "type.googleapis.com/zhurnal.peer.v1.Replaced"
 /* This one only says in which epoch the refusing node is. */
@@ -152,7 +151,7 @@ void place_serve(struct rpc_call *call, const ProtobufCMessage *message, struct 
 /* incoming.c, serve_pull.c */
 extern const struct rpc_method peers_methods[];
 extern const size_t peers_method_count;
-/* The member's address has answered or cannot be asked, so the hello that waits is judged. */
+/* Checks the waiting hello, after the member's address has answered or cannot be asked. */
 void incoming_resume(struct link *link);
 /* Returns the caller if it is a member. Otherwise returns NULL and ends the call. */
 const struct identity *peers_caller(struct rpc_call *call);

@@ -10,8 +10,8 @@
 
 enum {
     PROBE_SILENCE_MS = 150, /* A heartbeat is overdue, and the pings begin. */
-    /* Within this time and so many round trips, TCP has repeated a lost segment, and a delayed
-     * acknowledgement of it has come. */
+    /* Within this time plus PROBE_ROUND_TRIPS round trips, TCP has repeated a lost segment, and a
+     * delayed acknowledgement of it has come. */
     PROBE_WAIT_MS = 300,
     PROBE_ROUND_TRIPS = 4,
 };
