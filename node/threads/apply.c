@@ -195,7 +195,7 @@ enum settled { NOT_YET, COMMITTED, CALLED_OFF };
 struct applier {
     struct worker worker;
     struct applier_options options;
-    /* Only for the thread. journal is NULL where nothing is judged early. */
+    /* Only for the thread. Its journal is NULL unless records are being validated early. */
     struct apply_validated validated;
     /* For both threads, under the worker's lock. */
     uint64_t from, to;          /* from is 0 where there is nothing to do. */

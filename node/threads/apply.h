@@ -1,13 +1,13 @@
-/* Apply: reads committed records from the log, judges them, and writes verdicts and views. Each
+/* Apply: reads committed records from the log, validates them, and writes verdicts and views. Each
  * record is applied once, in order.
  *
  * apply_run() applies one piece of the log in one transaction of the views. A piece has the limits
  * below, and ends early if its changes take much disk space: on a disk that is nearly full, a small
- * transaction still finds room. It also ends with an entry that has orders, so that the loop takes
- * a revocation before anything later can be read. struct applier is the thread that does this for
- * the daemon.
+ * transaction still finds room. It also ends with an entry that has signed items, so that the loop
+ * takes a revocation before anything later can be read. struct applier is the thread that does this
+ * for the daemon.
  *
- * Apply parks, and says why, if it cannot go on now: the log needs a newer version of this
+ * Apply pauses, and says why, if it cannot go on now: the log needs a newer version of this
  * program (a feature level or a kind of record), the views have no space, or the node has crashed
  * at the next record (storage/crash_note.h).
  *
@@ -27,8 +27,8 @@ enum {
     /* A few more usual entries would reach the next limit, and be read in vain. */
     APPLY_PIECE_RECORDS = 200,
     APPLY_PIECE_ROOM = VIEWS_AHEAD / 2, /* Of txn.takes. Only the last entry may exceed it. */
-    /* A flush writes each changed page again. So views that are flushed take pieces with so many
-     * times the records and the room, and with more bytes. Such a piece also ends after a time. */
+    /* A flush writes each changed page again. So flushed views take pieces with this many times the
+     * records and the room, and with more bytes. Such a piece also has a time limit. */
     APPLY_FLUSHED_TIMES = 20,
     APPLY_FLUSHED_BYTES = 12 << 20,
     APPLY_FLUSHED_MS = 1000,
@@ -52,7 +52,7 @@ struct apply_piece {
     int status;
     bool log_failed;    /* status is about the log: it cannot be read at upto + 1. */
     bool has_settings;  /* Its last entry has an OrderRecorded. */
-    uint64_t commit_ms; /* So long the commit of the views took. */
+    uint64_t commit_ms; /* How long the commit of the views took. */
     struct apply_result *results;
     size_t count;
     struct journal_progress progress; /* After upto. */
@@ -103,7 +103,7 @@ int applier_start(struct applier **applier, uv_loop_t *loop, const struct applie
 /* Gives the next range to the thread. Only one at a time of all that have this journal: wait for
  * `done` first. */
 void applier_give(struct applier *applier, uint64_t from, uint64_t to);
-/* The same for records that are not committed yet. They are judged from applier_wake() on.
+/* The same for records that are not committed yet. Their validation begins at applier_wake().
  * applier_settle() then says whether they are committed, and `done` follows. The records are
  * borrowed until then. */
 void applier_give_early(struct applier *applier, const struct record *records, size_t count);

@@ -1,10 +1,10 @@
 /* How soon a thread runs on a busy machine.
  *
- * Linux lets a thread go on for some milliseconds before another one that has just woken. Who asks
- * for short turns waits less, and gets no more time in all. Kernels before 6.12 ignore the wish.
+ * Linux lets a thread run for some milliseconds before another one that has just woken. A thread
+ * that asks for short turns waits less, but gets no more time. Kernels before 6.12 ignore this.
  *
- * A patient thread mostly runs when no other wants the processor. It has long turns, so any other
- * thread that wakes interrupts it. No thread can become less patient again without a privilege. */
+ * A "patient" (low-priority) thread mostly runs when no other wants the processor. It has long
+ * turns, so any other thread that wakes interrupts it. Only a privilege can undo that. */
 #ifndef NODE_THREADS_PACE_H
 #define NODE_THREADS_PACE_H
 

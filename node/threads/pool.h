@@ -54,11 +54,11 @@ struct pool {
 struct pool_job {
     void (*run)(struct pool_job *job);  /* On a thread of the pool. */
     void (*done)(struct pool_job *job); /* On the loop; may free the job. */
-    const void *caller; /* Any pointer that stands for the caller; NULL: the node itself. */
+    const void *caller; /* Any pointer that identifies the caller; NULL: the node itself. */
     const char *what;   /* What it works on, for a warning. NULL: the data directory. */
     const char *kind;   /* What it does, for the note of a crash (storage/crash_note.h). */
-    /* The node can go on without it, so two crashes refuse it. Its owner must not give it while
-     * crash_note_refuses(kind, 0). */
+    /* The node can work without this job, so it is disabled after two crashes. Its owner must not
+     * submit it while crash_note_refuses(kind, 0). */
     bool is_optional;
     /* It reads a few rows, and a write may wait for it. So it does not wait behind slow jobs. */
     bool is_quick;

@@ -38,7 +38,7 @@ struct worker_hooks {
      * milliseconds to sleep until the next call, WORKER_GO_ON, or WORKER_SLEEP: until
      * worker_wake(). */
     int (*work)(struct worker *worker);
-    /* On the loop, after worker_tell(). One call may stand for several. */
+    /* On the loop, after worker_tell(). Several of those may cause only one call. */
     void (*told)(struct worker *worker);
     /* On the thread, when it ends. May be NULL. */
     void (*leave)(struct worker *worker);
@@ -46,8 +46,8 @@ struct worker_hooks {
     void (*ended)(struct worker *worker);
 };
 
-/* hooks must stay. STATUS_INTERNAL: the system gives no thread. hooks->ended is called after a
- * failure too, now or when the loop runs on. */
+/* hooks must remain valid. STATUS_INTERNAL: the thread cannot be created. hooks->ended is called
+ * after a failure too, now or when the loop runs on. */
 int worker_start(
     struct worker *worker, uv_loop_t *loop, const struct worker_hooks *hooks, enum pace pace);
 
