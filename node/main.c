@@ -11,7 +11,7 @@ int main(int argc, char **argv)
     static char program[] = "zhurnald";
     static struct node_config config;
     struct config_file file = {.program = program, .messages = stderr};
-    argv[0] = program; /* getopt_long() begins its sentences with it. */
+    argv[0] = program; /* getopt_long() begins its messages with argv[0]. */
     switch (command_line_parse(argc, argv, &config, &file)) {
     case COMMAND_HELP:
         return fputs(command_line_help(), stdout) < 0;

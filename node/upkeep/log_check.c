@@ -14,7 +14,7 @@
 
 #define WORK "the check of the log"
 
-enum { TRIES = 10 }; /* Another member mostly has the record, and it is copied at once. */
+enum { TRIES = 10 }; /* Another member usually has the record, and it is copied at once. */
 enum { PAUSE_MS = 1000, PIECE_BYTES = 1 << 20, PIECE_RECORDS = 4000 };
 
 static int read_one(const struct log *log, uint64_t index)
@@ -26,7 +26,7 @@ static int read_one(const struct log *log, uint64_t index)
     return status;
 }
 
-/* ---- the place ---- */
+/* ---- the saved position ---- */
 
 enum { INDEX_AT = 8, LEAVES_AT = 16, DIGEST_AT = 24, BEGAN_AT = 56, COMPARED_AT = 64 };
 enum { CRC_AT = 72, PLACE_SIZE = 76 };
@@ -62,7 +62,7 @@ static void load_place(struct log_check *check)
     (void)close(fd);
 }
 
-/* The file is not flushed. An older place, or none, only makes the node read some records again. */
+/* The file is not flushed. With an old position, or none, some records are only read again. */
 static void save_place(const struct log_check *check)
 {
     uint8_t place[PLACE_SIZE];

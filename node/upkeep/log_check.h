@@ -24,8 +24,8 @@ struct log_check {
     /* The record at index cannot be read. status is that of log_read_from(). */
     void (*damaged)(void *arg, uint64_t index, int status);
     void *arg;
-    uint64_t lost_index;    /* A record that nobody has put back for ten seconds. 0: none. */
-    uint64_t repaired;      /* So many records were damaged, and were stored once more. */
+    uint64_t lost_index;    /* A record that is still not repaired after ten seconds. 0: none. */
+    uint64_t repaired;      /* How many records were damaged, and were stored again. */
     int64_t compared_ms;    /* When the last round began that has compared all. 0: none has. */
     uint64_t damaged_index; /* Private, like the next fields. It is tried again each second. */
     unsigned tries;

@@ -229,6 +229,6 @@ int metrics_http_port(const struct metrics_http *scrape)
     if (uv_tcp_getsockname(&scrape->tcp, (struct sockaddr *)&address, &size) != 0) {
         return 0;
     }
-    /* The port stands in the same place for IPv4 and IPv6. */
+    /* The port is at the same offset for IPv4 and IPv6. */
     return ntohs(((const struct sockaddr_in *)&address)->sin_port);
 }

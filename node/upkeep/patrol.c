@@ -9,13 +9,13 @@
 #include <stdlib.h>
 
 enum {
-    PAUSE_MS = 100,   /* Between two rounds, however fast new orders come. */
-    ASKED_MS = 60000, /* So long after a portal's call the cluster is still judged. */
+    PAUSE_MS = 100,   /* Between two rounds, however fast new signed items come. */
+    ASKED_MS = 60000, /* For how long after a portal's call the cluster is checked. */
     CONFIRM_MS = 2000,
     VALIDATION_ARENA = 64 << 20,
 };
 
-/* ---- judging ---- */
+/* ---- checking the cluster's health ---- */
 
 static bool is_well(struct patrol *patrol, struct health *health, struct arena *arena)
 {
@@ -34,8 +34,8 @@ static bool is_well(struct patrol *patrol, struct health *health, struct arena *
     return health->problems == 0 && health->line_count == 0;
 }
 
-/* A verdict stands until the next round, which may be longer than an alert waits. So a worse one
- * counts only if an extra round confirms it, and the next round is not one of the rare ones. */
+/* A result is valid until the next round, which may be longer than an alert waits. So a worse one
+ * counts only if an extra round confirms it, and the next round comes at the usual interval. */
 static void pass_on(struct patrol *patrol, const struct health *health)
 {
     struct check_result result;
@@ -50,7 +50,7 @@ static void pass_on(struct patrol *patrol, const struct health *health)
     }
 }
 
-/* One bad round may be an election or a restart, which is nothing for the head of a school. */
+/* One bad round may be an election or a restart, of which a school's head need not be told. */
 static void validate(struct patrol *patrol)
 {
     struct arena arena;

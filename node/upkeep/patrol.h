@@ -1,10 +1,9 @@
-/* Calls the other members every patrol_ms of base/links.h, and at once when this node has new
- * orders.
+/* Calls the other members every patrol_ms (base/links.h), and at once after a new signed item.
  *
- * It exchanges orders with each. So an order that only a follower has got reaches the leader, which
- * records it, and orders travel also while there is no leader or the feature level is too low.
+ * It exchanges signed settings with each. So an item that only a follower has reaches the leader,
+ * which records it. Items also spread while there is no leader or the feature level is too low.
  *
- * While portals ask, it also judges the cluster as `zhurnalctl check` does, and sets
+ * While portals ask, it also checks the cluster as `zhurnalctl check` does, and sets
  * service->needs_attention and service->alerts.result for them.
  *
  * Threads: the loop's. */
@@ -35,9 +34,9 @@ struct patrol {
     bool has_missed;   /* The last round has missed a member, or its verdict was worse. */
     uint64_t began_ms; /* Of the last round that was due. 0: there was none. */
     uint64_t pause_until_ms;
-    uint64_t confirm_ms; /* Then an extra round judges again. 0: none is wanted. */
+    uint64_t confirm_ms; /* When an extra round checks again. 0: none is wanted. */
     bool confirms;       /* This is that round. */
-    size_t told_count;   /* The number of orders when the last round began. */
+    size_t told_count;   /* The number of signed items when the last round began. */
 };
 
 /* For each turn of the loop while the node runs. */

@@ -13,7 +13,7 @@ enum {
     PAUSE_MS = 1000,
     PAUSE_MAX_MS = 30000,
     REST_PER_WORK = 100,
-    /* After a start or a jump of the clocks, the portals get this time to take the notices over. */
+    /* After a start or a jump of the clocks, the portals get this time to take over the sending. */
     CONFIRM_MS = 5000,
 };
 

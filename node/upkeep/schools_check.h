@@ -1,5 +1,5 @@
-/* Reads what Status says of each school: its protection, and its overdue notices. The node does so
- * itself, because the fault may be that no portal sends.
+/* Reads what Status says of each school: its two-factor sign-in, and its overdue notifications. The
+ * node does this itself, because the fault may be that no portal sends them.
  *
  * Threads: the loop's. It reads on the pool. */
 #ifndef NODE_UPKEEP_SCHOOLS_CHECK_H

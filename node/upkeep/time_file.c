@@ -14,7 +14,7 @@ enum {
     BOOT_ID_AT = TRUSTED_TIME_SIZE,
     BOOT_MS_AT = BOOT_ID_AT + VIEWS_BOOT_ID_SIZE,
     CRC_AT = BOOT_MS_AT + sizeof(uint64_t),
-    SAVE_MS = 5 * MS_IN_MINUTE, /* A reboot loses at most so much of the run time. */
+    SAVE_MS = 5 * MS_IN_MINUTE, /* A reboot loses at most this much of the run time. */
 };
 
 static void load(struct time_file *file, const uint8_t bytes[TIME_FILE_SIZE])
@@ -45,7 +45,7 @@ void time_file_open(struct time_file *file, const struct store *store)
     buffer_deinit(&found);
 }
 
-/* A disk that refuses this file refuses the log too, and that is reported. */
+/* Ignores errors: a disk that cannot write this file cannot write the log, which is reported. */
 static void run(struct pool_job *job)
 {
     const struct time_file *file = (const struct time_file *)job;

@@ -1,9 +1,9 @@
-/* Keeps the node's sure time (base/trusted_time.h) in the file `time`, so that a restart under a
+/* Keeps the node's trusted time (base/trusted_time.h) in the file `time`, so that a restart under a
  * wrong clock deletes nothing. The file is little-endian:
  *
- *     struct sure_time ‖ the machine's boot id ‖ CLOCK_BOOTTIME in ms u64 ‖ CRC-32C u32
+ *     struct trusted_time ‖ the machine's boot id ‖ CLOCK_BOOTTIME in ms u64 ‖ CRC-32C u32
  *
- * An old file only lets things stay longer. Without a whole one the node begins as a new one does.
+ * An old file only delays deletions. Without an intact one the node begins as a new one does.
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_TIME_FILE_H

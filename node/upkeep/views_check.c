@@ -72,7 +72,7 @@ bool views_check_delays_jobs(const struct views_check *check, uint64_t now_ms)
     return now_ms - check->progress_ms < POOL_STUCK_MS;
 }
 
-/* Small views are checked before anybody could wonder. */
+/* Logs only for large views: small ones are checked too quickly for anybody to notice. */
 static void log_first_round(struct views_check *check, uint64_t now_ms)
 {
     const size_t left = check->unchecked;

@@ -10,7 +10,7 @@ static void run(struct pool_job *job)
     struct views_flush *views_flush = (struct views_flush *)job;
     errno = 0;
     views_flush->status = views_make_flushed(&views_flush->journal->views);
-    /* This status stands for most errors of the system, such as a lack of descriptors. */
+    /* STATUS_IO covers most system errors, such as a lack of descriptors, so errno says more. */
     views_flush->reason = views_flush->status == STATUS_IO && errno != 0
         ? strerrordesc_np(errno)
         : status_text(views_flush->status);

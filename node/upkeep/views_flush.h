@@ -18,7 +18,7 @@ struct views_flush {
     const char *reason; /* The status in words. Static text. */
 };
 
-/* Calls views_calm(), and then group_views_flushed(). A flush that fails also shows in
+/* Calls views_make_flushed(), and then group_views_flushed(). A flush that fails also shows in
  * journal_is_damaged(). */
 void views_flush_begin(struct views_flush *views_flush, struct pool *pool, struct group *group);
 
