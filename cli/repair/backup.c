@@ -1,4 +1,4 @@
-/* Reads, judges and prints a backup, for all parts of `zhurnalctl backup`. */
+/* Reads, validates and prints a backup, for all parts of `zhurnalctl backup`. */
 #include "cli/repair/backup.h"
 
 #include "base/hex.h"
@@ -66,7 +66,7 @@ int backup_say_failure(struct backup_chain *chain, const struct error *err)
     return code;
 }
 
-/* The records of the present block. */
+/* Passes the records of the current block to pass->take. */
 static int take_block(struct backup_chain *chain, const struct backup_pass *pass, struct error *err)
 {
     struct backup *backup = &chain->file;
@@ -101,7 +101,7 @@ int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct err
     return status;
 }
 
-/* ---- judging ---- */
+/* ---- validating ---- */
 
 struct validating {
     struct backup_chain *chain;
@@ -110,7 +110,7 @@ struct validating {
     uint64_t compare_at;
 };
 
-/* All records of the present link are judged. */
+/* Call this when all records of the current backup file are validated. */
 static int check_digest(struct validating *validating, struct error *err)
 {
     const struct backup *link = &validating->chain->file;
@@ -169,7 +169,7 @@ static int validate_all(struct validating *validating, struct error *err)
     struct backup_pass pass = {.take = validate_records, .arg = validating};
     progress_begin(&pass.progress, "validating", validating->chain->last->head.last_index);
     int status = backup_pass(validating->chain, &pass, err);
-    /* The last link may have no records. */
+    /* The last backup of the chain may have no records. */
     return status == STATUS_OK ? check_digest(validating, err) : status;
 }
 
@@ -217,7 +217,7 @@ static int print_json(const struct backup_chain *chain, const struct backup_file
     for (size_t i = 0; i < chain->count; i++) {
         const struct backup_link *link = chain->links[i];
         bytes += link->size;
-        /* A name that is no UTF-8 gives null. */
+        /* A file name that is not UTF-8 becomes null. */
         (void)json_array_append_new(links,
             json_pack("{so? sI sI sI}", "file", json_string(link->path), "made_at_ms",
                 (json_int_t)link->head.made_at_ms, "last_index", (json_int_t)link->head.last_index,
@@ -279,7 +279,7 @@ static void print_others(const struct backup_others *others, bool is_compared)
                           : "Without the private key, a different history may go undetected");
 }
 
-/* The log of the backup is whole. The exit code is that of this chain, whatever lies beside it. */
+/* The log was found intact. Other backups beside the chain do not affect the exit code. */
 static int verify_files(const struct context *context, const struct backup_chain *chain,
     struct backup_files *files, struct backup_others *others)
 {
@@ -318,7 +318,7 @@ static int verify_chain(const struct context *context, const char *key, struct b
     return code;
 }
 
-/* Who names a directory means its newest backup, but a careless copy puts that one level down. */
+/* A directory means its newest backup, but a careless copy may put that one in a subdirectory. */
 static void warn_of_newer(const struct backup_head *head, struct backup_paths paths)
 {
     struct later_state later = {

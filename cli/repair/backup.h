@@ -22,7 +22,7 @@ struct backup_options {
 int backup_save(
     const struct context *context, const struct backup_options *options, const char *path);
 /* Writes an encrypted backup of this node into a file that was just created, and reads it back.
- * `after` is the link that it should follow, or NULL. */
+ * `after` is the backup that the new one should follow in its chain, or NULL. */
 int backup_receive(
     struct cli_session *session, unsigned endpoint, const char *after, struct backup_file *file);
 int backup_verify(
@@ -32,7 +32,7 @@ int backup_restore(
     const struct context *context, const struct backup_options *options, struct backup_paths paths);
 int backup_repair(
     const struct context *context, const struct backup_options *options, struct backup_paths paths);
-/* text NULL: prints the recipient. */
+/* If text is NULL, prints the current recipient (the public key that encrypts backups). */
 int backup_recipient(
     const struct context *context, const struct backup_options *options, const char *text);
 
@@ -40,32 +40,32 @@ int backup_recipient(
  * backup.key in the directory of --tls. */
 int backup_make_readable(
     struct backup_chain *chain, const struct context *context, const char *key, struct error *err);
-/* Says why a backup could not be read, and what to do. Returns the exit code. */
+/* Prints why a backup could not be read, and what to do. Returns the exit code. */
 int backup_say_failure(struct backup_chain *chain, const struct error *err);
 
-/* One passage through all records of a backup. */
+/* One pass through all records of a backup. */
 struct backup_pass {
     struct progress progress;
-    /* Takes the records of each block. NULL: only the blocks are verified. */
+    /* Gets the records of each block. If NULL, only the blocks are verified. */
     int (*take)(void *arg, const struct record *records, size_t count, struct error *err);
     void *arg;
     struct backup_files *files; /* For backup_validate(), which fills its list. May be NULL. */
     uint64_t compare_at; /* For backup_validate(): the first index for backup_find_compare(). */
-    struct backup_others *others; /* Another history is noted here. NULL: it ends the judging. */
+    struct backup_others *others; /* Notes another history. If NULL, one ends the validation. */
 };
-/* Reads a backup from its first record to its end. It must be readable if there is a taker. */
+/* Reads a backup from its first record to its end. With `take`, the backup must be readable. */
 int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct error *err);
 
-/* Judges all records anew, and compares the digest with that of each head. `also` takes them too,
- * if it is not NULL. The tables that this needs are made in the empty directory `views`, and stay
- * there for a node. NULL: in a temporary one. */
+/* Validates all records again, and compares the digest with that of each header. `also`, if not
+ * NULL, gets the records too. The views that this needs are made in the empty directory `views`,
+ * and are left there for a node. If `views` is NULL, a temporary directory is used. */
 int backup_validate(struct backup_chain *chain, const struct backup_pass *also, const char *views,
     struct error *err);
 
 /* Prints what a backup holds, in one line or as JSON. `others` may be NULL. */
 int backup_print(const struct context *context, const struct backup_chain *chain,
     const struct backup_files *files, const struct backup_others *others);
-/* Prints a line about the links of a chain, and nothing for a full backup. */
+/* Prints a line about the backups of a chain, and nothing for a single full backup. */
 void backup_print_links(const struct backup_chain *chain);
 
 #endif

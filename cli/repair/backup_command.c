@@ -7,7 +7,7 @@
 static struct backup_options given;
 static bool has_evidence;
 
-/* With --against the command `verify` does the work. This gives it an option. */
+/* With --against, the command `verify` does the work. This passes one option to that command. */
 static bool hand_to_verify(const char *name, const char *text)
 {
     const struct option_row *row = verify_command.options;

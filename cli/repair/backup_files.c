@@ -29,7 +29,7 @@ void backup_files_count(struct backup_files *files, const struct stored_file *fi
     }
 }
 
-/* ---- beside the links ---- */
+/* ---- the folders of files beside the backups ---- */
 
 static int copies_of(
     const struct backup_link *link, struct backup_copies *copies, struct error *err)
@@ -48,8 +48,8 @@ bool backup_files_are_beside(const struct backup_chain *chain)
     return found;
 }
 
-/* The links may lie in several directories, each with a folder of files. The newest folder is asked
- * first, because it knows best what was deleted. */
+/* The backups of a chain may be in several directories, each with a folder of files. The newest
+ * folder is read first, because it has the latest information on what was deleted. */
 static enum backup_copy_state read_copy(
     const struct backup_chain *chain, const struct stored_file *file, uint8_t **data)
 {
@@ -68,8 +68,8 @@ static enum backup_copy_state read_copy(
     return state;
 }
 
-/* The list of an increment names only what the earlier lists lack. If that is nothing, a link of an
- * older release has no list. */
+/* The list of an incremental backup has only the files that the earlier lists lack. If there are no
+ * such files, an older release wrote no list. */
 static int read_lists(struct backup_files *files, const struct backup_chain *chain)
 {
     struct backup_copies copies;
@@ -142,7 +142,7 @@ struct restoring {
     struct progress progress;
 };
 
-/* NULL: the node would remove a copy. A file that was uploaded anew has another generation. */
+/* Returns NULL if the node would remove a copy. A file uploaded again has another generation. */
 static const struct stored_file *as_named(
     const struct stored_files *named, const struct stored_file *file)
 {

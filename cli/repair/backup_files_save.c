@@ -1,5 +1,4 @@
-/* backup save gets the files of homework too. The node encrypts them, and this writes what comes.
- */
+/* backup save also downloads the homework files. The node encrypts them, and this stores them. */
 #include "base/buffer.h"
 #include "cli/common/progress.h"
 #include "cli/repair/backup_files.h"
@@ -11,13 +10,13 @@
 struct pulling {
     struct backup_files *files;
     const struct backup_chain *chain;
-    const struct backup_head *head; /* Of its last link. */
+    const struct backup_head *head; /* The header of the chain's last backup. */
     struct backup_copies copies;
     struct cli_session *session;
     unsigned endpoint;
     struct progress progress;
-    /* Of the call that runs. */
-    size_t most; /* Bytes that the copy may have. */
+    /* The state of the running call. */
+    size_t most; /* The size limit of the copy, in bytes. */
     struct buffer copy;
     bool is_lost;
     struct session_stream stream;
@@ -74,7 +73,7 @@ static bool is_same_directory(const char *one, const char *other)
         a.st_ino == b.st_ino;
 }
 
-/* What the earlier links in this directory have listed. Links elsewhere keep no copy here. */
+/* Returns the files listed by earlier backups of the chain. Only those in this directory count. */
 static struct stored_files listed_before(const struct pulling *p)
 {
     struct stored_files listed = {0};
@@ -139,7 +138,7 @@ static bool on_piece(void *arg, const ProtobufCMessage *message, struct bytes en
         buffer_append(&p->copy, data.data, data.len) == STATUS_OK;
 }
 
-/* *why: the reason, if the copy is missing. */
+/* If the copy is missing, sets *why to the reason. */
 static enum backup_copy_state pull_copy(
     struct pulling *p, const struct stored_file *file, struct error *why)
 {
@@ -172,7 +171,7 @@ static enum backup_copy_state pull_copy(
     return COPY_GOOD;
 }
 
-/* A copy that is there is read again, as the backup itself is. */
+/* An existing copy is verified by reading it again, as the backup itself is. */
 static void pull_copies(struct pulling *p)
 {
     progress_begin(&p->progress, "saving", p->files->list.count);

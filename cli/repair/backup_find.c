@@ -28,7 +28,7 @@ static bool is_same_link(const struct backup_link *a, const struct backup_link *
     return memcmp(a->head.id, b->head.id, SHA256_SIZE) == 0;
 }
 
-/* Clocks may have been wrong, so times decide only between links with the same records. */
+/* Clocks may have been wrong, so times decide only between backups with the same records. */
 static bool is_further(const struct backup_link *link, const struct backup_link *other)
 {
     const struct backup_head *a = &link->head;
@@ -57,7 +57,7 @@ static const char *newest_entry(const struct backup_head *head, char text[TIME_T
                                 : "an unknown time";
 }
 
-/* Why `other` is no link of the chain that ends with `last`. */
+/* Returns why `other` is not part of the chain that ends with `last`. */
 static const char *why_apart(const struct backup_head *other, const struct backup_head *last)
 {
     return !is_same_cluster(other, last) ? "from another cluster"
@@ -76,7 +76,7 @@ static const char *name_in(const char *path)
 
 /* ---- a broken chain ---- */
 
-/* The link of this epoch that reaches furthest, of those whose chain is there. Each link that
+/* Returns the backup of this epoch that reaches furthest and has a complete chain. Each backup that
  * turns out to be useless is marked as cut, so no broken chain is walked twice. */
 static const struct backup_link *furthest_whole(
     struct backup_catalogue *catalogue, const struct backup_head *like)
@@ -113,7 +113,7 @@ static void say_what_is_left(struct backup_chain *chain)
         left->path, left->head.last_index, wanted->last_index, newest_entry(&left->head, time));
 }
 
-/* A file that is named and lies in a named directory is in the catalogue twice. */
+/* A file that is specified both by name and by its directory is in the catalogue twice. */
 static bool is_same_file(const char *a, const char *b)
 {
     struct stat one;
@@ -152,7 +152,7 @@ void backup_find_advise(struct backup_chain *chain)
     say_what_is_left(chain);
 }
 
-/* A file under the name of the missing link is damaged, or is another backup. */
+/* A file with the name of the missing backup is either damaged or another backup. */
 static void say_about_name(const struct backup_link *after, const char *name)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -172,7 +172,7 @@ static void say_about_name(const struct backup_link *after, const char *name)
     backup_close(&backup);
 }
 
-/* The nearest link of the chain that is there, before the gap. NULL: there is none. */
+/* Returns the nearest existing backup of the chain before the gap, or NULL if there is none. */
 static const struct backup_link *before_gap(
     const struct backup_catalogue *catalogue, const struct backup_head *after)
 {
@@ -237,7 +237,7 @@ static bool is_taken(const struct backup_chain *chain, const struct backup_link 
     return place < chain->count && is_same_link(link, chain->links[place]);
 }
 
-/* A named link of which the heads alone show that it has records that the chain lacks. */
+/* Returns a specified backup whose header alone shows that it has records that the chain lacks. */
 static const struct backup_link *find_apart(const struct backup_chain *chain)
 {
     for (size_t i = 0; i < chain->chosen_from; i++) {
@@ -391,7 +391,7 @@ static bool is_directory(const char *path)
     return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
-/* A file that cannot be read stays behind for say_unreadable(). */
+/* A file that cannot be read is skipped here. say_unreadable() reports it later. */
 static int add_named(struct backup_catalogue *catalogue, const char *path, struct error *err)
 {
     if (is_directory(path)) {
@@ -408,8 +408,8 @@ struct unreadable {
     bool may_be_newer;
 };
 
-/* Only its name can say that such a file is older than the last link. A link with a date in the
- * future was made under a wrong clock, so then the name says nothing. */
+/* Only its name can show that an unreadable file is older than the last backup. If that backup has
+ * a date in the future, the clock was wrong, and then the name proves nothing. */
 static void say_unreadable(struct unreadable *search, const char *path)
 {
     struct backup backup;
@@ -442,7 +442,7 @@ static bool look_at_entry(void *arg, const char *name)
     return true;
 }
 
-/* Nobody must get an old state and take it for the newest. */
+/* An unreadable file may be a newer backup. The user must not take an old state for the newest. */
 static bool may_hide_newer(
     struct backup_paths paths, const struct backup_link *last, size_t *unreadable)
 {
@@ -459,7 +459,7 @@ static bool may_hide_newer(
     return search.may_be_newer;
 }
 
-/* The first `named` links of the catalogue are those that the paths name. */
+/* The first `named` backups of the catalogue are those that the paths specify. */
 static int choose_last(struct backup_chain *chain, size_t named, struct backup_paths paths,
     const struct backup_link **last)
 {
@@ -488,7 +488,7 @@ static int choose_last(struct backup_chain *chain, size_t named, struct backup_p
     return EXIT_OK;
 }
 
-/* One line for each chain, because a node keeps dozens of links. */
+/* Prints only one line for each chain, because a node keeps dozens of backups. */
 static void say_left_out(const struct backup_chain *chain, size_t named)
 {
     const struct backup_link *links = chain->catalogue.links;

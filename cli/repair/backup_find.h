@@ -1,5 +1,5 @@
-/* Finds the backup that somebody has named: a full backup, the last link of a chain, a directory,
- * or several of these. It explains a chain that is broken.
+/* Finds the backup that the user has specified: a full backup, the last backup of a chain, a
+ * directory, or several of these. If the chain is broken, it explains why.
  *
  * Threads: one. */
 #ifndef CLI_REPAIR_BACKUP_FIND_H
@@ -10,34 +10,33 @@
 struct backup_paths {
     const char *const *at;
     size_t count;
-    bool is_quiet; /* Says nothing about the backups that are left out. */
+    bool is_quiet; /* Do not print which backups are left out. */
 };
 
-/* One file means the chain up to that file. Otherwise it is the chain that reaches furthest. Other
- * links may lie beside the named files. Returns an exit code, after it has said what is wrong.
- * `chain` is zeroed, and must be closed in any case. */
+/* One file means the chain up to that file. Otherwise the chain that reaches furthest is chosen.
+ * Other backups of the chain may be beside the given files. Prints any error, and returns an exit
+ * code. `chain` is zeroed, and must be closed in any case. */
 int backup_find(struct backup_chain *chain, struct backup_paths paths);
-/* Says what backup_find() keeps back with is_quiet. */
+/* Prints the messages that backup_find() omits with is_quiet. */
 void backup_find_say_left_out(const struct backup_chain *chain);
 
-/* Whether the chain has all records of the other backups that were named. Call it with the running
- * digest at each index that *next gives, beginning with 0 and NULL. *next 0: there is no further
- * one. STATUS_PRECONDITION: there is more than one history, it has shown their ends, and *next is
- * 0. */
+/* Checks that the chain has all records of the other specified backups. Call it with the running
+ * digest at each index that *next gives, beginning with 0 and NULL. *next 0: no index is left.
+ * STATUS_PRECONDITION: there is more than one history, their ends were printed, and *next is 0. */
 int backup_find_compare(
     const struct backup_chain *chain, uint64_t *next, const uint8_t *digest, struct error *err);
 
-/* The backups that were named, and are no links of the chain. */
+/* The backups that were specified, but are not part of the chain. */
 struct backup_others {
     size_t count;
-    size_t damaged; /* Or the link before it is missing. */
+    size_t damaged; /* Also counts those whose previous backup is missing. */
     bool has_other_history;
 };
-/* Reads their blocks, counts them, and names the damage. */
+/* Reads the blocks of the other backups, counts these backups, and prints any damage. */
 void backup_find_read_others(const struct backup_chain *chain, struct backup_others *others);
 
-/* After a chain could not be read and the reason was said: says what can be had without the link
- * that is damaged. The chain cannot be read afterwards. */
+/* Call this after the error of an unreadable chain was printed. It prints what can be restored
+ * without the damaged backup. The chain cannot be read afterwards. */
 void backup_find_advise(struct backup_chain *chain);
 
 #endif

@@ -1,4 +1,4 @@
-/* zhurnalctl backup recipient: an order that names the key for which backups are encrypted. */
+/* zhurnalctl backup recipient: signs the setting with the public key that encrypts backups. */
 #include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
 #include "cli/repair/backup.h"
@@ -9,8 +9,8 @@
 enum { KEY_TEXT_SIZE = 2 * SIGNED_RECIPIENT_SIZE + 1 };
 static_assert((int)SIGNED_RECIPIENT_SIZE == (int)BACKUP_CIPHER_KEY_SIZE, "an order holds the key");
 
-/* The private key of the directory looks like a public one. As a recipient it would be published,
- * and nobody could read the backups. */
+/* The directory's private key looks like a public one. If it were given as the recipient, it would
+ * be published, and nobody could read the backups. */
 static int check_against_directory(const char *directory, const uint8_t key[SIGNED_RECIPIENT_SIZE])
 {
     char path[CLI_PATH_SIZE];
@@ -69,7 +69,7 @@ static void print_recipient(const struct settings_round *round)
     }
     for (unsigned i = 0; recipient != NULL && i < ENDPOINTS_MAX; i++) {
         const Zhurnal__V1__StatusResponse *status = round->status[i];
-        /* The answer may be older than the order, so it is also compared with the node's orders. */
+        /* The answer may predate the new setting, so the signed recipient is compared too. */
         if (status != NULL && status->orders != NULL && status->backup_recipient.len > 0 &&
             !is_key(
                 status->backup_recipient, bytes_of(recipient->recipient, SIGNED_RECIPIENT_SIZE)) &&

@@ -22,7 +22,7 @@ static struct {
     uint64_t same_upto; /* The newest record that is the same in both. */
 } repair;
 
-/* ---- the two passages ---- */
+/* ---- the two passes ---- */
 
 static bool equal(const struct record *a, const struct record *b)
 {
@@ -106,7 +106,7 @@ static int validate_log(struct verifier *verifier, uint64_t last, struct error *
     return status;
 }
 
-/* Lists the files of the node's log. False: it is no newer than the backup, or cannot tell. */
+/* Lists the files of the node's log. False: the log is no newer than the backup, or this failed. */
 static bool list_named(struct stored_files *named)
 {
     const struct backup_head *head = &repair.chain.last->head;
@@ -133,7 +133,7 @@ static bool list_named(struct stored_files *named)
     return status == STATUS_OK;
 }
 
-/* Only the judged log says under which generation a copy must stand. */
+/* Only validating the log shows under which generation a copy must be stored. */
 static int repair_files(const struct context *context, const struct backup_options *options)
 {
     struct backup_chain *chain = &repair.chain;

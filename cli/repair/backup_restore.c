@@ -1,9 +1,8 @@
 /* zhurnalctl backup restore: makes a data directory from a backup.
  *
- * The backup is read twice. First it is verified, and its orders and the end are found. Then its
- * records are judged anew and written, in one passage. The node can start only if their digest is
- * that of the backup.
- */
+ * The backup is read twice. The first pass verifies it, and finds its signed settings and the last
+ * record to restore. The second pass validates the records again and writes them. The node can
+ * start only if their digest is that of the backup. */
 #include "base/array.h"
 #include "base/directory.h"
 #include "base/duration.h"
@@ -42,28 +41,28 @@
 #include <time.h>
 #include <unistd.h>
 
-/* ---- the orders ---- */
+/* ---- the signed settings ---- */
 
-/* The orders of a restored node: those of the whole backup, also beyond --until, and those of the
- * directory of --tls. They are in its file before it first starts, so it never admits a caller who
- * was revoked after the point that is restored. */
+/* A restored node gets the signed settings of the whole backup, also beyond --until, and those of
+ * the directory of --tls. They are in its file before it first starts, so it never admits a caller
+ * who was revoked after the point that is restored. */
 
-/* Zeroed at first. */
+/* Zero this struct before use. */
 struct restored_settings {
-    /* Without ca.pem of this cluster, district.orders trusts the first authority in the backup, and
-     * is NULL until there is one. It then serves only for printing: the node gets every order, and
-     * checks them itself. */
+    /* Without ca.pem of this cluster, district.settings trusts the first CA in the backup, and is
+     * NULL until there is one. It then serves only for printing: the node gets every signed item,
+     * and checks the items itself. */
     struct district_settings district;
     bool has_directory;
     struct buffer unchecked; /* As the lines of a file. */
     uint8_t cluster[UUID_SIZE];
-    /* Of the directory's authority. */
+    /* These fields describe the directory's CA. */
     uint8_t key_sha256[SHA256_SIZE];
     bool is_new;               /* It waits for its first setup. */
-    bool has_signed;           /* The backup has an order of it. */
+    bool has_signed;           /* The backup has an item that it signed. */
     bool is_stranger;          /* It has no right to this backup yet. Known at the end. */
-    int64_t replaced_ms;       /* When the backup says that it was replaced. 0: it does not. */
-    struct later_state *later; /* It is told of each setting in the backup. */
+    int64_t replaced_ms;       /* When it was replaced, by the backup. 0: it was not. */
+    struct later_state *later; /* Gets each setting found in the backup. */
 };
 
 enum {
@@ -78,7 +77,7 @@ static int no_memory(struct error *err)
     return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
 }
 
-/* ---- the orders of --tls ---- */
+/* ---- the signed settings of --tls ---- */
 
 /* Reads the directory, if it is that of the backup's cluster. Returns an exit code. Call
  * restored_settings_close() in every case. */
@@ -115,7 +114,7 @@ static void restored_settings_close(struct restored_settings *restored)
     buffer_deinit(&restored->unchecked);
 }
 
-/* ---- the orders of the backup ---- */
+/* ---- the signed settings of the backup ---- */
 
 static int keep_unchecked(
     struct restored_settings *restored, const struct signed_setting *item, struct error *err)
@@ -128,7 +127,7 @@ static int keep_unchecked(
     }
     int status = signed_settings_append_text(item, &restored->unchecked);
     if (item->kind == SIGNED_TAKEOVER && !restored->has_directory) {
-        /* The certificate of the new authority is recorded after its statements. */
+        /* The certificate of a new CA is recorded after the statements that it has signed. */
         district_settings_close(&restored->district);
     }
     if (status == STATUS_OK && restored->district.settings == NULL &&
@@ -143,8 +142,8 @@ static int keep_unchecked(
     return status == STATUS_NO_MEMORY ? no_memory(err) : STATUS_OK;
 }
 
-/* The directory cannot check what its successor has signed. So that counts on the word of a member,
- * and only until the directory's own orders go on: a stolen member must not end an authority. */
+/* The directory cannot verify what a successor CA has signed. So that counts if a member recorded
+ * it, but only until more items of the directory's CA follow: a stolen member must not end a CA. */
 static int take_checked(struct restored_settings *restored, const struct signed_setting *item,
     bool by_node, struct error *err)
 {
@@ -163,7 +162,7 @@ static int take_checked(struct restored_settings *restored, const struct signed_
     return status;
 }
 
-/* Forged orders are passed over. */
+/* Items with a forged signature are skipped. */
 static int take_signed_setting(
     struct restored_settings *restored, struct bytes encoded, bool by_node, struct error *err)
 {
@@ -178,8 +177,8 @@ static int take_signed_setting(
     return status == STATUS_INVALID || status == STATUS_FULL ? STATUS_OK : status;
 }
 
-/* Give it every record of the backup, and then call restored_settings_end().
- * Only the signature counts, so the verdict of the entry is not needed. */
+/* Call this for every record of the backup, and then call restored_settings_end(). Only the
+ * signature counts, so the verdict of the entry is not needed. */
 static int restored_settings_take(
     struct restored_settings *restored, const struct record *record, struct error *err)
 {
@@ -207,8 +206,8 @@ static int restored_settings_take(
     return status;
 }
 
-/* A restore takes all revocations. One that names its epoch would be ignored if its machine had the
- * id of the restored node. */
+/* A restore applies all revocations. A revocation that names its epoch would be ignored if the
+ * revoked machine had the id of the restored node. */
 static int check_id(const struct signed_settings *settings, uint64_t node, struct error *err)
 {
     char id[HEX_ID_SIZE];
@@ -227,7 +226,7 @@ static int check_id(const struct signed_settings *settings, uint64_t node, struc
     return STATUS_OK;
 }
 
-/* Fails if this node's id is revoked, or the directory's authority was replaced. */
+/* Fails if this node's id is revoked, or the directory's CA was replaced. */
 static int restored_settings_end(
     struct restored_settings *restored, uint64_t node, struct error *err)
 {
@@ -242,7 +241,7 @@ static int restored_settings_end(
             "new one. If that is lost too, make another by zhurnalctl cert init --cluster",
             time_text(restored->replaced_ms, TIME_AS_DAY, day));
     }
-    /* A successor may restore a backup from before its time. */
+    /* A successor CA may restore a backup that was made before its takeover. */
     restored->is_stranger = restored->has_directory && !restored->has_signed &&
         signed_settings_takeover(settings) == NULL &&
         (restored->unchecked.size > 0 || restored->is_new);
@@ -269,7 +268,7 @@ static int restored_settings_write(
         : STATUS_OK;
 }
 
-/* ---- printing the orders ---- */
+/* ---- printing the signed settings ---- */
 
 static bool is_listed(
     const struct signed_settings *settings, const struct signed_setting *item, bool revoked)
@@ -303,7 +302,7 @@ static bool find_next(
     return next[0] != '\0';
 }
 
-/* Those who are admitted, or those who are revoked. The caller frees the list. NULL: no memory. */
+/* Returns the admitted or the revoked callers, as a list that the caller frees. NULL: no memory. */
 static json_t *restored_settings_json(const struct restored_settings *restored, bool revoked)
 {
     char last[CALLER_SIZE] = "";
@@ -319,7 +318,7 @@ static json_t *restored_settings_json(const struct restored_settings *restored, 
     return names;
 }
 
-/* head is printed before the first name. Returns how many there are. */
+/* Prints the names, with `head` before the first one. Returns their number. */
 static unsigned print_names(const struct signed_settings *settings, bool revoked, const char *head)
 {
     char last[CALLER_SIZE] = "";
@@ -332,7 +331,7 @@ static unsigned print_names(const struct signed_settings *settings, bool revoked
     return count;
 }
 
-/* If the directory's authority is not that of the backup, says how it becomes that. */
+/* If the directory's CA is not that of the backup, prints how to make it the cluster's CA. */
 static void restored_settings_advise(const struct restored_settings *restored, FILE *out)
 {
     char id[2 * UUID_SIZE + 1];
@@ -391,7 +390,7 @@ static struct {
     struct new_epoch_restore certainty;
 } restore;
 
-/* ---- what it loses ---- */
+/* ---- what the restore loses ---- */
 
 static void print_age(const struct backup_head *head)
 {
@@ -436,8 +435,8 @@ static void disprove_by(const struct record *record)
     }
 }
 
-/* Whoever names a point that the backup reaches means to lose what follows it. A date in the future
- * does not tell which times the backup reaches. */
+/* With an --until that the backup reaches, the user intends to lose what follows. If the backup's
+ * date is in the future, it does not show which times the backup reaches. */
 static bool is_loss_meant(const struct backup_head *head)
 {
     const bool ends_before_time =
@@ -465,7 +464,7 @@ static int confirm_loss(const struct backup_head *head, struct error *err)
         : error_set(err, STATUS_PRECONDITION, "nothing was restored");
 }
 
-/* ---- the end ---- */
+/* ---- the last record to restore ---- */
 
 static int look_at(void *arg, const struct record *records, size_t count, struct error *err)
 {
@@ -620,7 +619,7 @@ static int write_records(void *arg, const struct record *records, size_t count, 
 
 /* ---- the views ---- */
 
-/* Judging makes the views that the node needs. They are those of the whole backup. */
+/* Validation makes the views that the node needs. They are those of the whole backup. */
 static void remove_views(void)
 {
     char views[CLI_PATH_SIZE];
@@ -651,7 +650,7 @@ static int validate_and_write(const struct backup_head *head, struct error *err)
 
 /* ---- the directory ---- */
 
-/* A restore that was killed may have left the mark, so it is also removed. */
+/* A killed restore may have left the read-only marker file, so an unwanted one is removed. */
 static int mark_as_copy(bool is_copy, struct error *err)
 {
     static const char TEXT[] =
@@ -668,8 +667,8 @@ static int mark_as_copy(bool is_copy, struct error *err)
         : error_set(err, STATUS_IO, "cannot remove %s: %s", path, strerrordesc_np(errno));
 }
 
-/* So setup can tell which schools are missing before it starts the node. It may have a newer
- * directory than this command. */
+/* With this file, setup can tell which schools are missing before it starts the node. setup may
+ * have a newer district's directory than this command. */
 static int write_content(struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -753,7 +752,7 @@ static int make_directory(const struct backup_head *head, struct error *err)
 
 /* ---- the command ---- */
 
-/* No backup knows what was erased after it, but the head of a later one beside it may tell. */
+/* A backup cannot know of later erasures, but the header of a later one beside it may show them. */
 static void warn_of_erasures(const struct backup_head *head)
 {
     const struct backup_catalogue *catalogue = &restore.chain.catalogue;
@@ -778,7 +777,7 @@ static void warn_of_erasures(const struct backup_head *head)
     }
 }
 
-/* A backup holds no configuration file, so this cannot tell which portals have that section. */
+/* A backup has no configuration file, so this cannot tell which portals send notifications. */
 static void warn_of_notifications(void)
 {
     const struct signed_settings *settings = restore.settings.district.settings;
@@ -796,7 +795,7 @@ static void warn_of_notifications(void)
         out);
 }
 
-/* A revocation ends a name, so it cannot end only one of two keys with the same id. */
+/* A revocation applies to a name, so it cannot revoke only one of two keys with the same id. */
 static void warn_of_used_id(void)
 {
     const struct signed_settings *settings = restore.settings.district.settings;
@@ -876,7 +875,7 @@ static int restore_chain(void)
     status = status == STATUS_OK ? find_end(head, &err) : status;
     status = status == STATUS_OK ? make_directory(head, &err) : status;
     int code = status == STATUS_OK ? report(head) : backup_say_failure(&restore.chain, &err);
-    /* The directory may be an old copy. If it cannot be written, the node gives the orders back. */
+    /* The directory may be an old copy. If saving fails, it gets the items from the node later. */
     if (status == STATUS_OK && restore.settings.has_directory) {
         (void)district_settings_save(&restore.settings.district);
     }
@@ -901,7 +900,7 @@ int backup_restore(
         return EXIT_WRONG_USE;
     }
     restore.paths = paths;
-    restore.paths.is_quiet = true; /* The backup's date comes first. */
+    restore.paths.is_quiet = true; /* The backup's date is printed first. */
     int code = backup_find(&restore.chain, restore.paths);
     code = code == EXIT_OK ? restore_chain() : code;
     backup_chain_close(&restore.chain);

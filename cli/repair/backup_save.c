@@ -1,4 +1,4 @@
-/* zhurnalctl backup save: the node encrypts, and this writes what comes. */
+/* zhurnalctl backup save: the node encrypts the backup, and this writes it to a file. */
 #include "cli/client/session.h"
 #include "cli/repair/backup.h"
 #include "storage/backup_file.h"
@@ -13,23 +13,23 @@
 
 /* The first block of a backup and the last have no records. */
 enum { EMPTY_BLOCKS = 2 };
-/* No head that a node writes is longer. */
+/* The longest header that a node writes. */
 enum { BEGINNING_MAX = 1024 };
 
 struct saving {
     struct cli_session *session;
     unsigned endpoint;
     struct backup_file *file;
-    struct backup_chain chain;        /* That of --after, and at last that of the saved file. */
-    uint8_t beginning[BEGINNING_MAX]; /* Of the last link of --after. */
+    struct backup_chain chain;        /* The chain of --after, later that of the saved file. */
+    uint8_t beginning[BEGINNING_MAX]; /* The header of the last backup of --after. */
     size_t beginning_size;            /* 0: a full backup is wanted. */
     struct progress progress;
-    uint64_t end;     /* So many records have come. */
-    unsigned empty;   /* Blocks that brought none. */
+    uint64_t end;     /* How many records were received. */
+    unsigned empty;   /* How many blocks had no records. */
     struct error err; /* Why the file could not be written, or why a received block is invalid. */
 };
 
-/* It is said at once, because a full backup may take hours on a slow link. */
+/* This is printed at once, because a full backup may take hours on a slow network. */
 static void say_if_full(const struct saving *saving, struct bytes beginning, const char *why)
 {
     struct backup_head head;
@@ -61,8 +61,8 @@ static bool take_block(void *arg, const ProtobufCMessage *message, struct bytes 
     return status == STATUS_OK;
 }
 
-/* The node that has applied most, of those that know a leader, if there are any: a node that has
- * lost a part of its log knows none. Sets *records to how much. */
+/* Returns the node that has applied most, and sets *records to that number. Nodes that know a
+ * leader are preferred, because a node that has lost a part of its log knows none. */
 static unsigned choose_node(struct saving *saving, uint64_t *records)
 {
     unsigned chosen = 0;
@@ -111,7 +111,7 @@ static int receive(struct saving *saving, bool clear, uint64_t records)
     return stream.code == GRPC_OK ? EXIT_OK : say_failure(stream.code, stream.sentence);
 }
 
-/* ---- the link before ---- */
+/* ---- the previous backup ---- */
 
 static int read_beginning(struct saving *saving, const char *path, struct error *err)
 {
@@ -131,8 +131,8 @@ static int read_beginning(struct saving *saving, const char *path, struct error 
                                           : error_set(err, STATUS_IO, "cannot read %s", path);
 }
 
-/* The command may run unattended, and a full backup is better than none. But a path that is not
- * there is a mistake that would cost a full backup every day. */
+/* If --after is unusable, a full backup is saved, because the command may run unattended. But a
+ * missing path is refused: that mistake would cost a full backup every day. */
 static int find_last(struct saving *saving, const char *after)
 {
     struct error err;
@@ -172,7 +172,7 @@ static int verify_fresh(struct saving *saving)
     return status;
 }
 
-/* Gives the file its name, and makes it the last link of saving->chain. */
+/* Gives the file its name, and makes it the last backup of saving->chain. */
 static int install(struct saving *saving)
 {
     struct backup_chain *chain = &saving->chain;
@@ -186,7 +186,7 @@ static int install(struct saving *saving)
         : status;
 }
 
-/* Looks for the earlier links as a restore of this file would. */
+/* Searches for the earlier backups of the chain as a restore of this file would. */
 static void say_if_apart(const struct backup_chain *saved)
 {
     struct backup_chain found = {0};
@@ -199,7 +199,7 @@ static void say_if_apart(const struct backup_chain *saved)
     backup_chain_close(&found);
 }
 
-/* The journal is saved by now, also if its files cannot be. */
+/* The journal is already saved at this point, even if its homework files cannot be saved. */
 static int add_files(struct saving *saving, const struct context *context)
 {
     struct backup_files files = {0};

@@ -13,20 +13,20 @@ enum { UNTIL_PLACES_MAX = 64 };
 
 struct backup_until {
     int64_t time_ms; /* The time to find. */
-    /* What was found: places where the journal has come to this time. */
+    /* The result: the places where the journal reaches this time. */
     struct {
         uint64_t index;  /* The last record to keep. */
         int64_t time_ms; /* When its newest entry was recorded. */
     } places[UNTIL_PLACES_MAX];
     unsigned count;
     /* Private. */
-    uint64_t last;   /* The last record that was looked at. */
+    uint64_t last;   /* The last record that was inspected. */
     int64_t last_ms; /* When its newest entry was recorded. 0: there was none. */
 };
 
-/* Looks at the next record. */
+/* Call this for each record, in order. */
 void backup_until_inspect(struct backup_until *until, const struct record *record);
-/* After the last record. */
+/* Call this after the last record. */
 void backup_until_end(struct backup_until *until);
 
 #endif

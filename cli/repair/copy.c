@@ -36,7 +36,7 @@ static void find_copies(struct health_copies *copies)
             .status = signed_round.status[i],
             .error = ""};
     }
-    health_check(&health, nodes, count, 0, 0); /* It finds the nodes from before a recovery. */
+    health_check(&health, nodes, count, 0, 0); /* Finds the nodes from before a recovery. */
     health_find_copies(copies, nodes, count);
 }
 
@@ -80,7 +80,7 @@ static int issue(const struct copy_paths *paths, const char *name, struct error 
     const struct certificate_request request = {
         .kind = IDENTITY_WITNESS, .name = name, .days = AUTHORITY_DAYS};
     struct issued issued;
-    /* Of two machines with one name, the reports of one would hide the other. */
+    /* If two machines had one name, the reports of one would hide those of the other. */
     if (signed_settings_certify(district->settings, IDENTITY_WITNESS, name)) {
         return error_set(err, STATUS_EXISTS,
             "there is a copy of this name: choose another name. If that copy is gone, or was never "
@@ -166,7 +166,7 @@ static int add(const char *name, const char *short_name)
 
 /* ---- copy retire ---- */
 
-/* The last report of a machine that has burned says that all went well. */
+/* Silence counts as a failure, because the last report of a destroyed machine shows no error. */
 static bool has_failed(const struct health_copy *copy)
 {
     return copy->report == NULL || copy->report->failure[0] != '\0' ||

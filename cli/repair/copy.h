@@ -10,14 +10,14 @@
 
 int copy_pull(const struct context *context, const char *home);
 
-/* One run of a copy with one node. */
+/* One run of an off-site copy with one node. */
 struct copy_run {
     /* Set by the caller. */
     const char *directory; /* Of the backups. */
     const struct signed_settings *settings;
     struct cli_session *session;
     unsigned endpoint;
-    const Zhurnal__V1__StatusResponse *node; /* From before the run. */
+    const Zhurnal__V1__StatusResponse *node; /* Its status before the run. */
     void (*report_now)(struct copy_run *run);
     /* The results. */
     Zhurnal__V1__CopyReport report; /* Its texts are the next two. */
@@ -25,7 +25,7 @@ struct copy_run {
     bool has_new_link;
 };
 
-/* Saves a backup with its files, verifies it, and deletes the chains that may go. */
+/* Saves a backup with its files, verifies it, and deletes the chains that are no longer needed. */
 int copy_run(struct copy_run *run);
 /* Makes the last sentence of say() the failure of the run, unless it has one. Returns `code`. */
 int copy_run_fail(struct copy_run *run, int code);

@@ -1,4 +1,4 @@
-/* zhurnalctl copy pull: finds the members, runs with the best of them, and reports to all. */
+/* zhurnalctl copy pull: finds the members, saves a backup from the best one, and reports to all. */
 #include "base/directory.h"
 #include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
@@ -20,8 +20,8 @@ static struct {
     struct context context;
     struct cli_session session;
     struct rpc_answer answers[ENDPOINTS_MAX];
-    const node_status *status[ENDPOINTS_MAX]; /* NULL: it gives no backup. */
-    unsigned reported;                        /* So many nodes have taken the last report. */
+    const node_status *status[ENDPOINTS_MAX]; /* NULL: the node gives no backup. */
+    unsigned reported;                        /* How many nodes accepted the last report. */
     char directory[DIRECTORY_PATH_SIZE];
     struct signed_settings *settings;
     struct copy_run run;
@@ -67,7 +67,7 @@ static uint64_t scrubbed_of(const node_status *status)
     return status->erasure != NULL ? status->erasure->log_index : 0;
 }
 
-/* The members scrub in turn, and each change between them would begin a chain. */
+/* The members scrub one after another, and each switch between them would begin a new chain. */
 static bool is_better(const node_status *a, const node_status *b)
 {
     if ((a->groups[0]->leader != 0) != (b->groups[0]->leader != 0)) {
@@ -113,8 +113,8 @@ static bool has_answered(uint64_t node)
     return false;
 }
 
-/* This machine may reach a member by another address than the members do. So a silent address goes
- * only when all members have answered elsewhere. */
+/* This machine may reach a member by another address than the members do. So an address that does
+ * not answer is removed only when all members have answered at other addresses. */
 static int follow_members(const char *home, const Zhurnal__V1__GroupStatus *group)
 {
     static struct context kept;
@@ -262,7 +262,7 @@ int copy_pull(const struct context *context, const char *home)
     if (owner_become(home, &err) != STATUS_OK) {
         return say_error(&err);
     }
-    /* The directory itself is locked by whoever saves its orders. */
+    /* The directory itself is locked while signed settings are saved, so lock a file instead. */
     char path[DIRECTORY_PATH_SIZE];
     const int lock = directory_join(path, home, COPY_CERTIFICATE) == STATUS_OK
         ? open(path, O_RDONLY | O_CLOEXEC)

@@ -24,17 +24,17 @@
 
 /* ---- the backups of the directory, sorted into chains ---- */
 
-/* Zeroed at first. */
+/* Zero this struct before use. */
 struct copy_chains {
-    struct backup_catalogue catalogue; /* The newest link is first: by index, never by date. */
-    struct own_chain *at;              /* The same. Their histories are unknown at first. */
+    struct backup_catalogue catalogue; /* Newest backup first: by index, never by date. */
+    struct own_chain *at;              /* Newest first. The histories start as unknown. */
     size_t count;
-    size_t *of_link;            /* For each link: the place of its chain. */
+    size_t *of_link;            /* For each backup: the position of its chain. */
     char unknown[NAME_MAX + 1]; /* A file that cannot be read as a backup. Empty: none. */
 };
 
-/* The name that a copy gives to a backup. It deletes no chain that has a link of another name.
- * The id makes the name unique, whatever the clocks do. */
+/* Makes the name that a copy gives to a backup. A chain with a backup of another name is never
+ * deleted. The id makes the name unique, whatever the clocks do. */
 static void copy_chains_name(const struct backup_head *head, char name[NAME_MAX + 1])
 {
     enum { ID_BYTES = 4 };
@@ -60,7 +60,7 @@ static bool add_file(void *arg, const char *name)
         strcmp(name, ".") == 0 || strcmp(name, "..") == 0) {
         return true;
     }
-    /* To open a pipe would wait for ever. */
+    /* Only regular files are read, because opening a pipe would block forever. */
     if (directory_join(path, listing->directory, name) != STATUS_OK || lstat(path, &st) != 0 ||
         !S_ISREG(st.st_mode) ||
         backup_catalogue_add_file(&listing->chains->catalogue, path, &err) != STATUS_OK) {
@@ -109,7 +109,7 @@ static void add_link(struct copy_chains *chains, size_t place, const struct stat
     chains->of_link[place] = i;
     copy_chains_name(head, name);
     chain->is_ours &= strcmp(strrchr(links[place].path, '/') + 1, name) == 0;
-    /* An older node names no sure time. The members had agreed on that of the newest entry. */
+    /* An older node gives no trusted time. The members had agreed on the newest entry's time. */
     const int64_t own_ms = head->made_at_ms > head->newest_ms ? head->made_at_ms : head->newest_ms;
     const int64_t made_ms = head->agreed_ms != 0 ? head->agreed_ms : own_ms;
     if (chain->agreed_ms == 0 || made_ms < chain->agreed_ms) {
@@ -125,7 +125,7 @@ static void copy_chains_free(struct copy_chains *chains)
     *chains = (struct copy_chains){0};
 }
 
-/* Replaces the lists by what is in the directory. Acts count only in the epoch of `cluster`. */
+/* Reads the directory again into the lists. Erasure records count only in `cluster`'s epoch. */
 static int copy_chains_read(struct copy_chains *chains, const char *directory,
     const struct state_identity *cluster, struct error *err)
 {
@@ -149,7 +149,7 @@ static int copy_chains_read(struct copy_chains *chains, const char *directory,
     return STATUS_OK;
 }
 
-/* Whether no other link follows this one. A chain with a gap has several such links. */
+/* Returns whether no other backup follows this one. A chain with a gap has several such backups. */
 static bool copy_chains_is_end(const struct copy_chains *chains, size_t link)
 {
     const struct backup_link *links = chains->catalogue.links;
@@ -168,7 +168,7 @@ static bool copy_chains_is_end(const struct copy_chains *chains, size_t link)
 enum {
     COPY_KEEP = 2,
     COPY_FULL_DAYS = 30,
-    GROWTH_PARTS = 8, /* A full backup may be larger than its chain by one. */
+    GROWTH_PARTS = 8, /* A full backup may exceed its chain by one such part. */
     ASKS_MAX = 4,
     MIB = 1 << 20,
 };
@@ -177,9 +177,9 @@ struct running {
     struct copy_run *run;
     struct state_identity cluster;
     struct copy_chains chains;
-    int64_t agreed_ms;         /* 0: the cluster has named none. */
-    struct error silence;      /* Why it confirms no history. */
-    struct own_chain *present; /* The chain of the new link. */
+    int64_t agreed_ms;         /* 0: the cluster gave no trusted time. */
+    struct error silence;      /* Why the cluster confirms no history. */
+    struct own_chain *present; /* The chain of the new backup. */
 };
 
 int copy_run_fail(struct copy_run *run, int code)
@@ -195,7 +195,7 @@ static const struct backup_link *last_of(const struct running *r, const struct o
     return &r->chains.catalogue.links[chain->last];
 }
 
-/* A node that encrypts for a key of its own file makes no chain a former one. */
+/* A key that this CA has signed is not a former key, even if the node's own file names another. */
 static bool has_former_key(const struct copy_run *run, const struct backup_head *head)
 {
     const struct bytes key = bytes_of(head->recipient, BACKUP_CIPHER_KEY_SIZE);
@@ -247,7 +247,7 @@ static enum chain_history ask_once(
     return history;
 }
 
-/* An election takes a moment, and the next run is half a day away. */
+/* Retries, because an election takes only a moment, and the next run is half a day away. */
 static enum chain_history ask_history(struct running *r, const struct backup_head *head)
 {
     struct error why;
@@ -265,7 +265,7 @@ static enum chain_history ask_history(struct running *r, const struct backup_hea
     return HISTORY_UNKNOWN;
 }
 
-/* The node has compared each increment with the link before it, so the ends tell all. */
+/* The node has compared each increment with the backup before it, so only the ends are checked. */
 static void find_history(struct running *r, struct own_chain *chain)
 {
     chain->history = HISTORY_CONTINUED;
@@ -278,7 +278,7 @@ static void find_history(struct running *r, struct own_chain *chain)
 
 /* ---- reading back ---- */
 
-/* Says what is wrong. The caller closes the chain. */
+/* Prints any error. The caller closes the chain. */
 static bool has_whole_links(struct backup_chain *chain, const struct backup_link *last)
 {
     struct backup_pass pass = {0};
@@ -329,7 +329,7 @@ static int save_files(const struct running *r, const struct backup_chain *chain)
     return code;
 }
 
-/* A run that was killed may have left the last link without its list. */
+/* A run that was killed may have left the last backup without its list of files. */
 static bool can_follow(const struct running *r, const struct backup_link *last)
 {
     struct backup_chain chain = {0};
@@ -386,7 +386,7 @@ static struct own_chain *find_newest(struct running *r)
     return NULL;
 }
 
-/* *after NULL: a full backup is wanted. */
+/* Sets *after to the backup that the new one follows, or to NULL if a full backup is wanted. */
 static int choose_link(struct running *r, const char **after)
 {
     const Zhurnal__V1__StatusResponse *node = r->run->node;
@@ -396,14 +396,14 @@ static int choose_link(struct running *r, const char **after)
     if (last == NULL) {
         return EXIT_OK;
     }
-    /* Otherwise each run would add a full backup that has less than the chain. */
+    /* Without this refusal, each run would add a full backup with fewer records than the chain. */
     if (chain->history == HISTORY_UNKNOWN &&
         node->groups[0]->applied_index < last->head.last_index) {
         say("the node has fewer entries than this copy, and no majority confirms it: %s",
             r->silence.text);
         return EXIT_UNREACHABLE;
     }
-    /* Erased texts are about to come back, and this run may never reach its report. */
+    /* Erased texts are about to come back. Report that now, because this run may never finish. */
     if (node->erasure == NULL || node->erasure->log_index < chain->scrubbed) {
         r->run->report_now(r->run);
     }
@@ -417,7 +417,7 @@ static int choose_link(struct running *r, const char **after)
 
 /* ---- saving ---- */
 
-/* Only the head tells the name. */
+/* The file gets its name only now, because the name is made from the header. */
 static int install(const struct running *r, struct backup_file *file, struct error *err)
 {
     char name[NAME_MAX + 1];
@@ -504,7 +504,7 @@ static void read_back(const struct running *r)
     }
 }
 
-/* The newest links go first. So what a kill leaves of a chain can still be restored. */
+/* Deletes the newest backups of a chain first. So after a kill, the rest can still be restored. */
 static int prune(struct running *r)
 {
     const struct backup_retention retention = retention_of(r);
@@ -546,7 +546,7 @@ static bool stays(const struct running *r, const struct backup_retention *retent
     return r->agreed_ms == 0 || backup_retention_goes(retention, chain) == NULL;
 }
 
-/* The report names only one file, so this most urgent kind is looked for first. */
+/* The report names only one file, so this most urgent kind is searched for first. */
 static void name_lost_entries(const struct running *r, const struct backup_retention *retention)
 {
     for (size_t i = 0; i < r->chains.count; i++) {
@@ -587,7 +587,7 @@ static void conclude(const struct running *r)
                 run, name, "was saved or renamed by hand: delete its chain when nobody needs it");
         }
     }
-    /* Chains that have just gone are of the past. */
+    /* The deletion time of chains that were just deleted is in the past, and is not reported. */
     const int64_t goes_ms = backup_retention_next_ms(&retention);
     run->report.goes_ms = goes_ms != INT64_MAX && goes_ms > r->agreed_ms ? goes_ms : 0;
     run->report.clean_index = clean;
@@ -603,7 +603,7 @@ static int save_and_prune(struct running *r)
         return code;
     }
     read_back(r);
-    /* A file that only an earlier link needs cannot be fetched again. */
+    /* A file that only an earlier backup of the chain needs cannot be downloaded again. */
     if (r->present->is_damaged && backup_is_increment(&last_of(r, r->present)->head)) {
         say("files of the last chain are missing or damaged, so check the disk");
         (void)copy_run_fail(r->run, EXIT_REFUSED);
@@ -638,7 +638,7 @@ int copy_run(struct copy_run *run)
         .run = run, .cluster = {.epoch = run->node->epoch, .group = run->node->groups[0]->group}};
     memcpy(r.cluster.cluster, tls_context_identity(run->session->tls)->cluster, UUID_SIZE);
     run->report.epoch = run->node->epoch;
-    /* A run that was killed has left this. */
+    /* A run that was killed may have left this file. */
     (void)snprintf(path, sizeof path, "%s/" INCOMING ".new", run->directory);
     (void)file_remove(path, NULL);
     const int code = save_and_prune(&r);

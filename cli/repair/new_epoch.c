@@ -21,7 +21,7 @@ uint64_t new_epoch_number(uint64_t before, int64_t now_ms)
     enum { RANDOM_BITS = MEMBERS_EPOCH_RANDOM_BITS };
     uint64_t some = random_id();
     uint64_t epoch = (uint64_t)now_ms << RANDOM_BITS | some >> (64 - RANDOM_BITS);
-    /* The clock may be wrong, and older versions drew any number. */
+    /* The clock may be wrong, and older versions chose a random number as the epoch. */
     return epoch > before ? epoch : before + 1 + (some >> 32);
 }
 
@@ -83,7 +83,7 @@ void new_epoch_restore_see(struct new_epoch_restore *restore, const struct recor
     }
 }
 
-/* If the epochs differ, the node had not come to its own recovery, which may doubt any record. */
+/* If the epochs differ, the node had not reached its own recovery, so no record is certain. */
 uint64_t new_epoch_certain_of_backup(const struct new_epoch_restore *restore, uint64_t node_epoch)
 {
     return restore->epoch == node_epoch ? restore->certain : 0;
@@ -98,7 +98,7 @@ void new_epoch_explain(const struct new_epoch *new_epoch)
         new_epoch->epoch, new_epoch->certain_index);
 }
 
-/* NULL: it was no member. */
+/* Returns NULL if the node was not a member. */
 static const char *address_of(const Zhurnal__Peer__V1__Membership *membership, uint64_t node)
 {
     for (size_t i = 0; membership != NULL && i < membership->n_members; i++) {

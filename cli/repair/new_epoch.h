@@ -8,7 +8,7 @@
 
 enum { NEW_EPOCH_WHO_SIZE = 64 };
 
-/* The reasons that are recorded without --why. They stand in logs, so they must not be reworded. */
+/* The reasons that are recorded without --why. They are stored in logs, so do not reword them. */
 #define NEW_EPOCH_WHY_RECOVERED "recovered: a majority was lost for good"
 #define NEW_EPOCH_WHY_RESTORED(time, index) \
     "restored from the backup of " time ", up to index " index
@@ -16,8 +16,8 @@ enum { NEW_EPOCH_WHO_SIZE = 64 };
 struct new_epoch {
     uint64_t node;
     uint64_t epoch; /* Of new_epoch_number(). */
-    /* Up to here the log is what the epoch before had committed. Readers of a feed keep what they
-     * have up to it, so it may be too small, but never too large. */
+    /* Up to this index, the log equals what the previous epoch had committed. Readers of a feed
+     * keep their data up to it, so it may be too small, but never too large. */
     uint64_t certain_index;
     uint64_t term;       /* Greater than all before. */
     const char *address; /* host:port. NULL: the one that the log has. */
@@ -28,7 +28,7 @@ struct new_epoch {
 /* A new epoch: greater than the one before, and greater than those that began earlier. */
 uint64_t new_epoch_number(uint64_t before, int64_t now_ms);
 
-/* What a membership record says of its epoch. */
+/* These two return the epoch and the certain index of a membership record. */
 uint64_t new_epoch_number_in(const struct record *membership);
 uint64_t new_epoch_certain_in(const struct record *membership);
 /* The reason that was given by --why, as a part of the payload. Empty: there was none. */
@@ -41,7 +41,7 @@ struct bytes new_epoch_typed_why_in(struct bytes payload);
 uint64_t new_epoch_certain_of_log(
     const struct record *membership, uint64_t committed, uint64_t node_epoch);
 
-/* For `restore`. It shows every record of the backup, in order, also those that it leaves out. */
+/* For `restore`, which passes in every record of the backup in order, also those that it omits. */
 struct new_epoch_restore {
     uint64_t until;   /* The last record to restore. */
     uint64_t epoch;   /* Of the newest membership so far. */

@@ -31,7 +31,7 @@ static struct {
     struct later_state later;
 } recover;
 
-/* ---- what is there ---- */
+/* ---- what the data directory contains ---- */
 
 struct found {
     struct log_bounds bounds;
@@ -117,7 +117,7 @@ static bool note_revocation(void *arg, const struct signed_setting *item)
     return false;
 }
 
-/* It only leads to a warning, so the signatures are not checked. directory may be NULL. */
+/* The signatures are not checked, because the result is only a warning. directory may be NULL. */
 static bool is_revoked_in(const char *directory)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -129,7 +129,7 @@ static bool is_revoked_in(const char *directory)
     return is_revoked;
 }
 
-/* It calls as this node, because the district's directory is seldom on a server. */
+/* Calls with this node's certificate, because the district's directory is seldom on a server. */
 static void ask_others(const struct context *context, const struct found *found)
 {
     char beside[DIRECTORY_PATH_SIZE];
@@ -153,7 +153,7 @@ static void ask_others(const struct context *context, const struct found *found)
 
 /* ---- the question ---- */
 
-/* A node that was off when it was replaced has never heard of that. */
+/* A node that was off when it was replaced does not know that it is revoked. */
 static void warn_of_revocation(const struct context *context, const struct found *found)
 {
     const bool is_revoked = is_revoked_in(recover.data) || is_revoked_in(context->tls);
@@ -207,7 +207,7 @@ static void explain(const struct found *found)
         found->others);
 }
 
-/* The beginning of the cluster's id must be typed. */
+/* To confirm, the user must type the beginning of the cluster's id. */
 static bool is_confirmed(void)
 {
     char cluster[2 * UUID_SIZE + 1];
@@ -242,9 +242,9 @@ static struct new_epoch plan(const struct found *found)
         .why = recover.why != NULL ? recover.why : NEW_EPOCH_WHY_RECOVERED};
 }
 
-/* `state` goes first. If this is interrupted, the node has a new epoch and no majority: it can only
- * be recovered again. The other way round it would lead alone in the old epoch. A doubt ends last,
- * so that a node without other voters does not start in between either. */
+/* `state` is written first. If this is interrupted, the node has a new epoch and no majority: it
+ * can only be recovered again. In the opposite order it would lead alone in the old epoch. The
+ * uncertainty is cleared last, so that a node without other voters does not start midway either. */
 static int go_alone(const struct new_epoch *alone, struct error *err)
 {
     struct state *state = &recover.node.state;

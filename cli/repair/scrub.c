@@ -27,10 +27,10 @@ static struct {
     .turn_s = 60,
     .wait_s = 1800};
 
-/* What the last look has found. */
+/* The result of the last poll of the nodes. */
 struct scene {
     struct context context;
-    bool answers; /* The own node does. Otherwise only `why` is new. */
+    bool answers; /* This machine's node answers. If not, only `why` is new. */
     uint64_t node, erasure_record, scrubbed;
     char name[MACHINE_NAME_SIZE];
     int64_t uptime_ms;
@@ -56,7 +56,7 @@ static void note(struct scene *scene, const struct scrub_view *view)
     scene->next_turn_ms = scrub_turn_next(view, turn_ms, view->ended_ms);
 }
 
-/* Returns EXIT_OK, or an exit code after it has said what is wrong. */
+/* Returns EXIT_OK, or an exit code after printing any error. */
 static int look_around(struct scene *scene)
 {
     static struct survey survey;
@@ -83,7 +83,7 @@ static int look_around(struct scene *scene)
     return EXIT_OK;
 }
 
-/* The timer comes each hour. A scrub that fails must cost only one restart in a night. */
+/* The timer runs this every hour. A scrub that fails must cause only one restart in a night. */
 static bool waits_for_night(const struct scene *scene)
 {
     return given.at_night && scene->erasure_record > scene->scrubbed &&
@@ -129,7 +129,7 @@ static int await_turn(struct scene *scene)
     }
 }
 
-/* Its output goes to standard error, so that the result stands alone. */
+/* The restart command prints to standard error, so that standard output has only the result. */
 static bool run_restart(void)
 {
     const char *argv[] = {"sh", "-c", given.restart, NULL};
@@ -147,7 +147,7 @@ static bool run_restart(void)
     return has_run && WIFEXITED(result) && WEXITSTATUS(result) == 0;
 }
 
-/* The command may return before the node has even stopped, so the node's uptime tells. */
+/* The restart command may return before the node has even stopped, so this checks the uptime. */
 static int await_return(struct scene *scene, int64_t restarted_ms)
 {
     const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;

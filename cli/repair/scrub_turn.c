@@ -3,7 +3,7 @@
 #include "rpc/cluster/health/machine_name.h"
 
 /* A decision falls within a third of a turn, and clocks differ by at most a sixth. So half a turn
- * is left for the node to stop before the next member looks at it. */
+ * is left for the node to stop before the next member polls it. */
 enum { DECISION_PARTS = 3, CLOCK_PARTS = 6 };
 
 static const Zhurnal__V1__GroupStatus *own_group(const struct scrub_view *view)
@@ -17,8 +17,7 @@ uint64_t scrub_turn_erasure_record(const struct scrub_view *view)
     for (unsigned i = 0; i < view->count; i++) {
         const Zhurnal__V1__StatusResponse *status = view->nodes[i].status;
         if (status != NULL && status->erasure != NULL && !view->nodes[i].is_old) {
-            /* A node that has just started names its scrubbed index before it has looked for acts.
-             */
+            /* A just started node reports its scrubbed index before it finds erasure records. */
             erasure_record = status->erasure->act_index > erasure_record
                 ? status->erasure->act_index
                 : erasure_record;
@@ -54,7 +53,7 @@ int64_t scrub_turn_next(const struct scrub_view *view, int64_t turn_ms, int64_t 
     return last_turn(view, turn_ms, now_ms) + round_of(view, turn_ms);
 }
 
-/* ---- who is well ---- */
+/* ---- which members are healthy ---- */
 
 static const Zhurnal__V1__StatusResponse *answer_of(const struct scrub_view *view, uint64_t node)
 {
@@ -68,8 +67,8 @@ static const Zhurnal__V1__StatusResponse *answer_of(const struct scrub_view *vie
     return NULL;
 }
 
-/* NULL: the member is well. Only what keeps it from carrying writes counts. A backup that fails, or
- * a certificate that expires next month, must not hold up an erasure. */
+/* Returns NULL if the member is healthy. Only faults that keep it from handling writes count. A
+ * backup that fails, or a certificate that expires next month, must not delay an erasure. */
 static const char *trouble_of(
     const struct scrub_view *view, const Zhurnal__V1__StatusResponse *status, int64_t turn_ms)
 {

@@ -18,14 +18,14 @@ struct scrub_view {
     int64_t began_ms, ended_ms; /* By the clock of this machine, since 1970 UTC. */
 };
 
-/* The newest act of erasure that any member has applied. 0: there is none. */
+/* Returns the index of the newest erasure record that any member has applied. 0: there is none. */
 uint64_t scrub_turn_erasure_record(const struct scrub_view *view);
 
 /* When the own node's next turn begins: after now_ms. */
 int64_t scrub_turn_next(const struct scrub_view *view, int64_t turn_ms, int64_t now_ms);
 
-/* STATUS_OK: the own node may be restarted at once. STATUS_BUSY: all is well, but the look was not
- * within the first third of its turn. STATUS_UNAVAILABLE: err says which member is not well. */
+/* STATUS_OK: this machine's node may be restarted at once. STATUS_BUSY: all are healthy, but the
+ * poll was not in the first third of its turn. STATUS_UNAVAILABLE: err names the faulty member. */
 int scrub_turn_check(const struct scrub_view *view, int64_t turn_ms, struct error *err);
 
 #endif

@@ -15,14 +15,13 @@ struct stopped {
     struct log log;
 };
 
-/* STATUS_CORRUPT: the log is damaged, or the node had lost it. stopped_close() is due in any case.
- */
+/* STATUS_CORRUPT: the log is damaged, or the node had lost it. Call stopped_close() in any case. */
 int stopped_open(struct stopped *stopped, const char *data, struct error *err);
 
-/* True if the log may have lost its end: it shows that, or the state has noted it. */
+/* Returns true if the log may have lost its end, according to the log itself or to the state. */
 bool stopped_uncertain(const struct stopped *stopped);
-/* Makes a log in doubt ready for writes. The doubt stays noted until state_end_uncertainty(). The
- * views are dropped, because they may have applied entries that the log has lost. */
+/* Makes a log with an uncertain end ready for writes. It remains marked so until
+ * state_end_uncertainty(). The views are dropped: they may have applied entries that were lost. */
 int stopped_accept_end(struct stopped *stopped, const char *data, struct error *err);
 
 void stopped_close(struct stopped *stopped);
