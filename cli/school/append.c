@@ -27,7 +27,7 @@ struct append_report {
     bool json, progress, check_only;
     FILE *acknowledged; /* Of --acknowledged, or NULL. */
     uint64_t accepted, refused, unanswered, retries;
-    uint64_t listed;        /* How many accepted entries have got a line. */
+    uint64_t listed;        /* How many accepted entries were printed. */
     uint32_t *latencies_us; /* Of the accepted entries. */
     size_t latency_count, latency_capacity;
     uint64_t begun_us, last_us, longest_gap_us;
@@ -174,7 +174,7 @@ static void append_report_refusal(struct append_report *report, const struct app
     show_progress(report, false);
 }
 
-/* code and sentence: the last failure. */
+/* `code` and `sentence` describe the last failure. */
 static void append_report_unanswered(struct append_report *report, const struct append_item *item,
     enum grpc_code code, const char *sentence, bool may_be_recorded)
 {
@@ -242,7 +242,7 @@ static void summarize(struct append_report *report)
     show_speed(report, out);
 }
 
-/* Prints the summary. stopped: the run ended before its source did. Returns the exit code. */
+/* Prints the summary, and returns the exit code. stopped: the run ended before the end of input. */
 static int append_report_end(struct append_report *report, bool stopped)
 {
     show_progress(report, true);
@@ -256,7 +256,7 @@ static int append_report_end(struct append_report *report, bool stopped)
     return report->refused > 0 ? EXIT_REFUSED : EXIT_OK;
 }
 
-/* ---- entries on their way ---- */
+/* ---- entries in flight ---- */
 
 enum { IN_FLIGHT_MAX = 1024, RETRY_S = 60, PAUSE_MS = 50, ATTEMPT_MS = 10000 };
 enum { RATE_MAX = 1000000, RETRY_MAX_S = 86400 };
@@ -276,7 +276,7 @@ struct flight {
     uv_timer_t timer; /* The pause between two attempts. */
     bool busy;
     bool repeated; /* It was sent again. */
-    /* An attempt had an unknown outcome. Only a verdict says more about it, no later error. */
+    /* An attempt had an unknown outcome. Only a verdict can settle it. A later error cannot. */
     bool may_be_recorded;
 };
 
@@ -285,9 +285,9 @@ struct append {
     struct append_source source;
     struct append_report report;
     struct flight *flights;
-    uint64_t in_flight; /* How many entries may be on their way. */
-    uint64_t busy;      /* How many are. */
-    /* How many of these were sent again. New ones wait for them, since they may refer to them. */
+    uint64_t in_flight; /* How many entries may be in flight. */
+    uint64_t busy;      /* How many are in flight. */
+    /* How many of these were sent again. New entries may refer to them, and so wait for them. */
     uint64_t repeated;
     uint64_t retry_s;
     uint64_t rate; /* Entries a second; 0: no limit. */
@@ -308,7 +308,7 @@ static void send_again(uv_timer_t *timer);
 
 /* ---- one request ---- */
 
-/* The entry that has been on its way for longest; NULL: none is. */
+/* Returns the entry that has been in flight for longest, or NULL if there is none. */
 static struct flight *first_of(struct append *append)
 {
     struct flight *first = NULL;

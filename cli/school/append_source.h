@@ -11,7 +11,7 @@ struct append_source {
     struct json_source json; /* json.file is the source in both forms. */
     const char *name;
     bool delimited;
-    bool check_only; /* Sets it in every request. */
+    bool check_only; /* Set this flag in every request. */
     uint64_t count;
 };
 

@@ -36,7 +36,7 @@ static void show_progress(const void *export, struct progress *progress)
     }
 }
 
-/* Writes the zip to `out`. Returns the exit code, after it has said what is wrong. */
+/* Writes the zip to `out`. Returns the exit code, after printing any error. */
 static int export_zip_write(struct cli_session *session,
     const struct school_export_options *options, FILE *out, struct school_export_counts *counts)
 {
@@ -126,7 +126,7 @@ static int ask_registration(struct error *err)
     return code;
 }
 
-/* School 0 tells when the school was registered. */
+/* Also reads school 0, which has the registration of the school. */
 static int read_school(struct error *err)
 {
     uint64_t schools[] = {export.school, 0};
@@ -180,7 +180,7 @@ static int write_file(void)
     return EXIT_OK;
 }
 
-/* The school's facts stand in a temporary directory meanwhile. */
+/* During the export, the school's facts are stored in a temporary directory. */
 static int export_school(void)
 {
     char path[CLI_PATH_SIZE];

@@ -28,7 +28,7 @@ static Zhurnal__V1__Actor *actor(void)
     return asked.actor.person != 0 ? &asked.actor : NULL;
 }
 
-/* Without a taker the answer is printed as it is. */
+/* If taker is NULL, the answer is printed as it is. */
 static int call(const struct context *context, const ProtobufCMessage *request,
     const struct method_taker *taker)
 {
@@ -48,7 +48,7 @@ static int write_table(struct cli_table *table)
     return status == STATUS_OK || reader_has_left() ? EXIT_OK : EXIT_REFUSED;
 }
 
-/* ---- the use of all schools ---- */
+/* ---- the disk usage of all schools ---- */
 
 static int print_use(void *arg, const ProtobufCMessage *message)
 {
@@ -178,7 +178,7 @@ static int put(const struct context *context, char *path)
 
 /* ---- get ---- */
 
-/* As sha256sum prints it, or as JSON has it. */
+/* Accepts hexadecimal, as sha256sum prints it, or base64, as JSON has it. */
 static bool parse_hash(const char *text, uint8_t sha256[SHA256_SIZE])
 {
     uint8_t decoded[BASE64_SIZE((size_t)SHA256_SIZE)];

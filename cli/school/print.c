@@ -32,7 +32,7 @@ static bool write_document(const char *directory, struct bytes html)
     return file_write_unflushed(path, html, NULL) == STATUS_OK;
 }
 
-/* Returns its exit code; -1: there is no program of that name. What it prints is of no use here. */
+/* Returns the program's exit code, or -1 if there is no such program. Its output is not needed. */
 static int run_program(const char *program, char *const arguments[])
 {
     posix_spawn_file_actions_t files;
@@ -64,7 +64,7 @@ static int run_browser(const char *directory, const char *path)
     static char plain[] = "--no-pdf-header-footer";
     static char offline[] = "--disable-background-networking";
     static char no_gpu[] = "--disable-gpu";
-    static char no_sandbox[] = "--no-sandbox"; /* Chromium has none for root. */
+    static char no_sandbox[] = "--no-sandbox"; /* Chromium has no sandbox for root. */
     char profile[ARGUMENT_SIZE];
     char output[ARGUMENT_SIZE];
     char document[ARGUMENT_SIZE];
@@ -80,7 +80,7 @@ static int run_browser(const char *directory, const char *path)
     return code;
 }
 
-/* The browser's exit code does not prove that the disk has taken all. */
+/* The browser's exit code does not prove that the whole file was written. */
 static bool is_whole(const char *path)
 {
     static const char end[] = "%%EOF";
@@ -99,7 +99,7 @@ static bool is_whole(const char *path)
 static int pdf_write(struct bytes html, const char *path, struct error *err)
 {
     char directory[CLI_PATH_SIZE];
-    char written[ARGUMENT_SIZE]; /* Takes the place of a former file only when it is whole. */
+    char written[ARGUMENT_SIZE]; /* Replaces a former file only when it is complete. */
     if (!scratch_make(directory)) {
         return error_set(err, STATUS_IO, "cannot create a temporary directory for the document");
     }
@@ -109,7 +109,7 @@ static int pdf_write(struct bytes html, const char *path, struct error *err)
             error_set(err, STATUS_IO, "cannot write in %s: %s", directory, strerrordesc_np(errno));
     } else {
         snprintf(written, sizeof written, "%s.new", path);
-        (void)unlink(written); /* A file there afterwards is this document. */
+        (void)unlink(written); /* So a file found there later is this document. */
         int code = run_browser(directory, written);
         status = code < 0 ? STATUS_NOT_FOUND
             : code == 0 && is_whole(written) && rename(written, path) == 0
@@ -121,7 +121,7 @@ static int pdf_write(struct bytes html, const char *path, struct error *err)
     return status;
 }
 
-/* ---- what is asked ---- */
+/* ---- the options ---- */
 
 enum { DECIMAL = 10 };
 
@@ -144,7 +144,7 @@ static int write_file(const char *path, struct bytes text)
     return file_write_unflushed(path, text, &err) == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
-/* Without a browser there is HTML under the same name, which any browser prints. */
+/* Without a browser, writes an HTML file of the same name, which any browser can print. */
 static int write_pdf(const char *path, struct bytes html)
 {
     char other[CLI_PATH_SIZE];

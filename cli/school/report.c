@@ -1,4 +1,4 @@
-/* zhurnalctl report: what a head, a deputy or an inspector asks for now and then. */
+/* zhurnalctl report: runs the reports for a head, a deputy or an inspector. */
 #include "cli/client/method.h"
 #include "cli/client/names.h"
 #include "cli/client/session.h"
@@ -117,7 +117,7 @@ static int take_answer(void *arg, const ProtobufCMessage *message)
 }
 
 /* Asks until all is there, and writes it to standard output. With is_html, `format` is not read.
- * Returns the exit code, after it has said what is wrong. */
+ * Returns the exit code, after printing any error. */
 static int report_person(struct cli_session *session, Zhurnal__V1__ExportPersonRequest *request,
     enum report_format format, bool is_html)
 {
@@ -144,7 +144,7 @@ static int report_person(struct cli_session *session, Zhurnal__V1__ExportPersonR
     return code;
 }
 
-/* ---- what is asked ---- */
+/* ---- the options ---- */
 
 enum { ARGUMENTS_MAX = 16, DECIMAL = 10 };
 
@@ -214,7 +214,7 @@ static int find_name(struct cli_session *session, enum names_of of, const char *
     return code;
 }
 
-/* Cuts "from=20260901" in two. Returns the exit code, after it has said what is wrong. */
+/* Cuts "from=20260901" in two. Returns the exit code, after printing any error. */
 static int take_argument(struct cli_session *session, char *text, Zhurnal__V1__Argument *argument)
 {
     char *equals = strchr(text, '=');

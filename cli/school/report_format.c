@@ -78,7 +78,7 @@ static bool copy_keys(json_t **keys, char *const *texts, size_t count)
     return ok;
 }
 
-/* Where headings are data, programs go through all keys, and would take a name for a subject. */
+/* Names are added only if all columns have one: programs would mistake a name for a subject. */
 static bool copy_columns(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part)
 {
     const size_t count = part->n_column_names;
@@ -133,7 +133,7 @@ static bool write_json(struct report_writer *writer, const Zhurnal__V1__RunRepor
 
 /* ---- a table ---- */
 
-/* A tab would begin another cell. */
+/* Replaces tabs, because a tab would begin another cell. */
 static void put_cell_text(const char *text, FILE *out)
 {
     for (; *text != '\0'; text++) {
@@ -212,7 +212,7 @@ static bool add_to_table(struct report_writer *writer, const Zhurnal__V1__RunRep
     return ok;
 }
 
-/* ---- any ---- */
+/* ---- all formats ---- */
 
 int report_writer_add(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part)
 {

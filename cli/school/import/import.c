@@ -1,4 +1,4 @@
-/* zhurnalctl import: loads a school's lists by documents/import/, or takes a load back. */
+/* zhurnalctl import: imports a school's lists with documents/import/, or undoes an import. */
 #include "cli/school/import/import.h"
 
 #include "base/arena.h"
@@ -47,8 +47,8 @@ static int say_unreadable(const char *path)
     return EXIT_REFUSED;
 }
 
-/* Reads a little more than `most` bytes, by which the reader knows that the file is too large. It
- * may be a pipe, so its size is not asked. */
+/* Reads one byte more than `most`, so that the parser can see that the file is too large. The file
+ * may be a pipe, so its size is not queried. */
 static int read_bytes(struct lists_file *file, struct buffer *buffer, size_t most)
 {
     const int code = file_read_part(file->name, 0, most + 1, buffer, NULL) == STATUS_OK
@@ -125,7 +125,7 @@ static int read_directory(struct import_files *files, const char *path, size_t f
     return code;
 }
 
-/* `path` is borrowed. Returns an exit code, after it has said what is wrong. Call
+/* `path` is borrowed. Returns an exit code, after printing any error. Call
  * import_files_free() in every case. */
 static int import_files_read(struct import_files *files, const char *path, bool is_large)
 {
@@ -176,7 +176,7 @@ static int import_status(int status)
 
 /* ---- reading ---- */
 
-/* The last ones who were appointed. */
+/* The most recently appointed heads. */
 struct heads {
     uint64_t at[HEADS_MAX];
     size_t count;
@@ -225,7 +225,7 @@ static int find_heads(
     return code;
 }
 
-/* Sets *is_denied, and says nothing, if the request's person may not read the roster. */
+/* Sets *is_denied, and prints nothing, if the request's person may not read the roster. */
 static int read_page(struct cli_session *session, struct lists *lists, bool *is_denied)
 {
     struct rpc_answer answer;
@@ -291,8 +291,8 @@ static int import_read_journal(struct cli_session *session, struct lists *lists,
 
 /* ---- recording ---- */
 
-/* The founder may not read the journal, but may ask for a verdict: whether it has this already. */
-static bool import_stands(struct cli_session *session, const struct lists_entry *entry)
+/* The founder may not read the journal. So a check-only request asks whether it has this entry. */
+static bool import_is_recorded(struct cli_session *session, const struct lists_entry *entry)
 {
     Zhurnal__V1__AppendRequest request = *entry->request;
     struct rpc_answer answer;
@@ -303,7 +303,7 @@ static bool import_stands(struct cli_session *session, const struct lists_entry 
     return code == GRPC_ALREADY_EXISTS;
 }
 
-/* The verdict names the event at fault, if it is one. */
+/* Prints the place in the file. If one event is at fault, the verdict names it. */
 static void say_place(const struct lists_entry *entry, bool is_unknown, struct rpc_answer *answer)
 {
     struct verdict verdict = {0};
@@ -329,7 +329,7 @@ static int import_record(
         uv_sleep(tries > 0 ? PAUSE_MS : 0);
         code = session_call_again(session, &entry->request->base, &outcome, &answer);
         if (draft->actor == NULL && code == GRPC_ALREADY_EXISTS) {
-            code = GRPC_OK; /* The node that import_stands() has asked was behind. */
+            code = GRPC_OK; /* The node that import_is_recorded() has asked was behind. */
         }
         if (code != GRPC_OK && (code != GRPC_UNAVAILABLE || tries + 1 == RETRIES)) {
             say_place(entry, outcome.is_unknown, &answer);
@@ -346,7 +346,7 @@ static int import_record(
     return result;
 }
 
-/* ---- what is asked ---- */
+/* ---- the options ---- */
 
 enum { ANSWERS_MAX = 4096, MARKUPS_SIZE_MAX = 1 << 20 };
 
@@ -386,7 +386,7 @@ static int take_markups(struct import *import)
     return is_taken ? EXIT_OK : EXIT_REFUSED;
 }
 
-/* It replaces a markup of the same name. */
+/* Replaces a saved markup of the same name, if there is one. */
 static int save_markup(struct import *import, const json_t *preview)
 {
     const char *name = import->request.save_markup;
@@ -425,7 +425,7 @@ static int take_answers(struct import *import)
     for (size_t i = 0; i < import->request.answer_count; i++) {
         const char *text = import->request.answers[i];
         const char *value = strchr(text, '=');
-        if (value != NULL) { /* Among gestures the later one wins, also over its own key. */
+        if (value != NULL) { /* The later markup edit wins, also if its key was used before. */
             (void)json_object_deln(import->answers, text, (size_t)(value - text));
         }
         if (value == NULL ||
@@ -438,7 +438,7 @@ static int take_answers(struct import *import)
     return import->request.markups != NULL ? take_markups(import) : EXIT_OK;
 }
 
-/* Begins anew. founds: without the journal. */
+/* Starts the import from scratch. With `founds`, the journal is not used. */
 static int begin(struct import *import, bool founds)
 {
     const struct import_request *request = &import->request;
@@ -538,15 +538,15 @@ static int found(struct import *import)
     int code = EXIT_OK;
     for (size_t i = 0; i < count && code == EXIT_OK; i++) {
         const struct lists_entry *entry = lists_entry(import->lists, i);
-        const bool stands = import_stands(&import->session, entry);
-        if (i == 0) { /* It registers the school. The others appoint heads. */
-            is_new = !stands;
+        const bool is_recorded = import_is_recorded(&import->session, entry);
+        if (i == 0) { /* The first entry registers the school. The others appoint heads. */
+            is_new = !is_recorded;
         } else if (!is_new && !lists_founding(import->lists)->names_head) {
-            import->head = stands ? import->head : 0; /* A class list appoints no second head. */
+            import->head = is_recorded ? import->head : 0; /* A class list adds no second head. */
             break;
         }
         progress.wanted = progress.events + 1;
-        code = stands || import->request.dry_run
+        code = is_recorded || import->request.dry_run
             ? EXIT_OK
             : import_record(&import->session, entry, &progress);
     }
@@ -600,7 +600,7 @@ static int former(struct import *import)
 {
     const struct import_request *request = &import->request;
     int code = begin(import, false);
-    /* Without a file any id will do, until the log has told the head's. */
+    /* Without a file, any id will do until the head's id is found in the log. */
     code = code == EXIT_OK ? import_read_journal(&import->session, import->lists,
                                  import->head != 0 ? import->head : UINT64_MAX)
                            : code;

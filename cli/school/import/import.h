@@ -1,4 +1,4 @@
-/* The import, for other commands. Functions return an exit code, and have said what is wrong. */
+/* The import, for other commands. Functions return an exit code, and have printed any error. */
 #ifndef CLI_SCHOOL_IMPORT_IMPORT_H
 #define CLI_SCHOOL_IMPORT_IMPORT_H
 
@@ -13,13 +13,13 @@ struct import_request {
     uint64_t school;  /* 0: that of the file. */
     bool found, dry_run, large, all_notes;
     bool undo, lists_imports;
-    uint64_t former; /* To take back. 0: the newest. */
-    bool quiet;      /* It prints nothing on standard output. */
+    uint64_t former; /* The import to undo. 0: the newest. */
+    bool quiet;      /* Print nothing on standard output. */
     const char *const *answers;
     size_t answer_count;
     const char *markups;     /* The file of saved markups. Optional. */
     const char *save_markup; /* The name under which this one is saved there. Optional. */
-    uint64_t *head_out;      /* Optional. It gets the head's id. */
+    uint64_t *head_out;      /* Optional. Receives the head's id. */
 };
 
 /* What a file says of its school. All is 0 or empty if it says nothing. */

@@ -13,7 +13,7 @@
 #include <time.h>
 
 enum { FAULTS_SAID = 20, LINE_SIZE = 8192, COLUMNS_AT_ONCE = 8, PEOPLE_SAID = 8 };
-/* A section with so few notes is said in full. */
+/* A section with at most NOTES_FEW notes is printed in full. */
 enum { NOTES_FEW = 5, NUMBER_SIZE = 20 };
 
 static const char *text_of(const json_t *object, const char *key)
@@ -43,13 +43,13 @@ static const char *line_of(const json_t *note, char line[LINE_SIZE])
 
 /* ---- standard error ---- */
 
-/* `count` has this note, and the others of its kind for which it stands. */
+/* `count` includes this note and the others of its kind that it represents. */
 static void say_note(const json_t *note, const char *kind, long long count)
 {
     char line[LINE_SIZE];
     char more[sizeof " (and  more like this: --all-notes lists them)" + NUMBER_SIZE] = "";
     const char *where = text_of(note, "where");
-    /* Such a note says itself what becomes of its values. */
+    /* A note that begins with "left out:" already says what becomes of its values. */
     kind = strncmp(line_of(note, line), "left out:", strlen("left out:")) == 0 ? "" : kind;
     if (count > 1) {
         (void)snprintf(
@@ -66,7 +66,7 @@ static void say_section(const json_t *preview, const char *section, const char *
     }
 }
 
-/* Whether a word of the text begins as one of the name does. */
+/* Returns whether a word of the text begins like a word of the name. */
 static bool is_like_name(const char *text, const char *name)
 {
     char word[VALUE_WORD_SIZE];
@@ -140,7 +140,7 @@ static void say_with_choices(const json_t *note, const char *kind, long long cou
     }
 }
 
-/* A saved markup answers many questions about texts, and these are no doubts. */
+/* A saved markup answers many questions about texts. Those answered questions are not printed. */
 static bool is_said(const json_t *note)
 {
     return text_of(note, "about")[0] == '\0' || !json_is_true(json_object_get(note, "answered"));
@@ -154,7 +154,7 @@ static const char *kind_to_fold(const json_t *notes, const json_t *note)
     return is_own ? NULL : json_string_value(json_object_get(note, "kind"));
 }
 
-/* The first note of each kind stands for the others. Without memory, all are said. */
+/* The first note of each kind represents the others. If memory runs out, all are printed. */
 static void say_kinds(const json_t *preview, const char *section, const char *prefix, bool folds)
 {
     const json_t *notes = json_object_get(preview, section);

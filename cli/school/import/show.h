@@ -6,8 +6,8 @@
 
 #include <stdbool.h>
 
-/* On standard error: faults, questions, warnings, and what is missing, kept or not read. If it
- * `folds`, one line stands for many notes of one kind. */
+/* Prints to standard error: faults, questions, warnings, and what is missing, kept or not read.
+ * With `folds`, many notes of one kind are summarized in one line. */
 void import_show_questions(const json_t *preview, bool takes_back, bool folds);
 /* On standard output: what will be recorded, by name and in numbers. Returns an exit code. */
 int import_show_plan(const json_t *preview, bool takes_back);
