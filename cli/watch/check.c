@@ -1,4 +1,4 @@
-/* zhurnalctl check: the same judgement as `status`, for Nagios, cron and the like. */
+/* zhurnalctl check: the same health check as `status`, for Nagios, cron and the like. */
 #include "cli/client/revoked_nodes.h"
 #include "cli/watch/survey.h"
 
@@ -29,8 +29,8 @@ static bool has(const struct health *health, enum health_level level)
     return false;
 }
 
-/* Many monitors show only the first line, so the worst stands there. Notices are left out: cron
- * mails each line that does not begin with OK. */
+/* Many monitors show only the first line, so the worst problem comes first. Hints are left out,
+ * because cron mails each line that does not begin with OK. */
 static int report(const struct survey *survey)
 {
     const struct health *health = &survey->health;

@@ -1,5 +1,5 @@
-/* zhurnalctl erasures: the blocks and acts, which members an act has not reached, and the act for
- * print. */
+/* zhurnalctl erasures: lists processing blocks, erasure records, and the members that have not
+ * finished erasing. It also prints an erasure record. */
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "base/time_text.h"
@@ -60,11 +60,11 @@ static void check(const struct erasures *erasures, const Zhurnal__V1__Erasure *e
 
 /* ---- why a member is missing ---- */
 
-/* Gets each sentence. path is NULL unless it is about a file. */
+/* `take` gets each reason as a sentence. path is NULL unless the reason is about a file. */
 struct reasons {
     void (*take)(void *arg, const char *kind, const char *path, const char *text);
     void *arg;
-    int64_t due_ms; /* When the act must be complete. */
+    int64_t due_ms; /* When the erasure must be complete. */
 };
 
 static const char *own_advice(
@@ -302,7 +302,7 @@ static void print_reason(void *arg, const char *kind, const char *path, const ch
     print_line("  %s%s%s", path != NULL ? path : "", path != NULL ? ": " : "", text);
 }
 
-/* What keeps an older act open keeps the newest one open too, so each reason is printed once. */
+/* Whatever delays an older erasure also delays the newest one, so each reason is printed once. */
 static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Erasure *newest,
     const Zhurnal__V1__Erasure *oldest)
 {
@@ -333,7 +333,7 @@ static void show_missing(const struct erasures *erasures, const Zhurnal__V1__Era
     }
 }
 
-/* A table, and then who is missing and what to do. */
+/* Prints a table, then the members that have not finished erasing, and what to do. */
 static int erasures_show(const struct erasures *erasures)
 {
     const Zhurnal__V1__Erasure *newest = NULL;
@@ -437,7 +437,7 @@ static int erasures_show_json(const struct erasures *erasures)
     return EXIT_OK;
 }
 
-/* ---- the act ---- */
+/* ---- the erasure record ---- */
 
 static void print_wrapped(int indent, const char *text, const char *end)
 {
@@ -478,7 +478,7 @@ static void print_sheet(const Zhurnal__V1__ActSheet *sheet)
     print_wrapped(0, sheet->footer, "");
 }
 
-/* The act and its extract from the log, as plain text. */
+/* Prints the erasure record and its extract from the log, as plain text. */
 static int erasures_show_record(const Zhurnal__V1__GetActResponse *erasure_record)
 {
     for (size_t i = 0; i < erasure_record->n_sheets; i++) {
@@ -490,7 +490,7 @@ static int erasures_show_record(const Zhurnal__V1__GetActResponse *erasure_recor
     return EXIT_OK;
 }
 
-/* ---- what is asked ---- */
+/* ---- the options ---- */
 
 enum { ARENA_LIMIT = 256 << 20 };
 
@@ -603,8 +603,8 @@ static void ask_members(void)
     own.found.node_count = asked;
 }
 
-/* The scrubbed indexes say nothing about the acts of an older epoch, so the list must be of the
- * newest one. */
+/* The scrubbed indexes say nothing about the erasure records of an older epoch, so the list must
+ * come from the newest epoch. */
 static void choose_endpoint(void)
 {
     const Zhurnal__V1__StatusResponse *best = NULL;
@@ -620,7 +620,7 @@ static void choose_endpoint(void)
     }
 }
 
-/* ---- the act ---- */
+/* ---- the erasure record ---- */
 
 static int print_record(const Zhurnal__V1__Erasure *erasure)
 {
@@ -647,7 +647,7 @@ static int print_record(const Zhurnal__V1__Erasure *erasure)
     return EXIT_OK;
 }
 
-/* One entry may hold several acts. */
+/* One entry may contain several erasure records. */
 static int print_records(void)
 {
     unsigned printed = 0;

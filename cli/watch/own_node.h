@@ -1,4 +1,4 @@
-/* Lets commands that only look run on a node's machine without options: they call as that node.
+/* Lets read-only commands run on a node's machine without options: they use its certificate.
  *
  * Threads: one. */
 #ifndef CLI_WATCH_OWN_NODE_H
@@ -9,7 +9,7 @@
 #define OWN_NODE_CONFIG "/etc/zhurnal/zhurnald.conf"
 
 /* Sets the certificates, and the node's own address unless there are endpoints, from the node's
- * configuration. The paths are static. Returns false after it has said what is wrong. */
+ * configuration. The paths are static. Returns false after printing any error. */
 bool own_node_read(struct context *context, const char *config);
 
 /* The same if the configuration is that of this data directory, and its key can be read. Otherwise
@@ -19,7 +19,7 @@ bool own_node_read_if_of(struct context *context, const char *config, const char
 /* Whether nothing names a certificate, and OWN_NODE_CONFIG is of a node that is set up. */
 bool own_node_is_meant(const struct context *context);
 
-/* For commands that only look: own_node_read() if own_node_is_meant(). */
+/* For read-only commands: calls own_node_read() if own_node_is_meant(). */
 static inline bool own_node_take(struct context *context)
 {
     return !own_node_is_meant(context) || own_node_read(context, OWN_NODE_CONFIG);

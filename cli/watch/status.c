@@ -31,7 +31,7 @@ static enum finding_key role_of(Zhurnal__V1__NodeRole role)
     }
 }
 
-/* 0: the node knows none. */
+/* Returns 0 if the node knows no leader. */
 static uint64_t leader_of(const Zhurnal__V1__StatusResponse *status)
 {
     return status->n_groups > 0 ? status->groups[0]->leader : 0;
@@ -51,7 +51,7 @@ static int exit_code(const struct survey *survey)
     return good ? EXIT_OK : EXIT_REFUSED;
 }
 
-/* On a node, the command calls that node by an address that names no machine. */
+/* On a node's machine, the address called names no machine, so the member's address is shown. */
 static const char *endpoint_of(const struct survey *survey, const struct health_node *node)
 {
     const Zhurnal__V1__GroupStatus *group = node->status->groups[0];
@@ -162,8 +162,8 @@ static json_t *hints_to_json(const struct health *health)
     return hints;
 }
 
-/* Programs count on one line for each endpoint, so each line has the notices of the whole cluster.
- * They read standard output, so problems go to standard error. */
+/* Programs expect one line for each endpoint, so each line has the hints of the whole cluster. They
+ * read standard output, so problems go to standard error. */
 static int show_json(const struct survey *survey)
 {
     for (unsigned i = 0; i < survey->session.context->endpoint_count; i++) {

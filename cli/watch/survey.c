@@ -29,7 +29,7 @@ static void ask_one(struct survey *survey, unsigned i)
 static void ask_all(struct survey *survey)
 {
     const struct cli_session *session = &survey->session;
-    unsigned hurried = 0; /* So many were asked before any node said that the links are slow. */
+    unsigned hurried = 0; /* How many were asked before a node reported slow links. */
     for (unsigned i = 0; i < session->context->endpoint_count; i++) {
         hurried += !session->slow_links;
         ask_one(survey, i);
@@ -47,7 +47,7 @@ static bool is_pending(
     const struct survey *survey, const struct survey_patience *patience, uint64_t waited_ms)
 {
     const struct health *health = &survey->health;
-    /* Under load, a node may lack the newest entries for so long. */
+    /* Under load, a node may lack the newest entries for this length of time. */
     uint64_t behind_ms = 2 * (uint64_t)links_timers(survey->session.slow_links)->election_ms;
     uint64_t limit_ms = health->behind > 0 ? behind_ms : 0;
     if (patience->well_s > 0) {

@@ -1,4 +1,4 @@
-/* Asks every endpoint for its status, and judges the cluster: for `status` and `check`. */
+/* Asks every endpoint for its status, and checks the cluster's health: for `status` and `check`. */
 #ifndef CLI_WATCH_SURVEY_H
 #define CLI_WATCH_SURVEY_H
 
@@ -17,8 +17,8 @@ struct survey {
     bool is_on_node; /* The first endpoint is the node of this machine. */
 };
 
-/* For how long to ask again, in seconds: until all is well, or until there is a leader. With 0 for
- * both a node may be behind for a moment. */
+/* How long to keep asking, in seconds: until all is well, or until there is a leader. If both are
+ * 0, the survey still waits briefly for a node that is behind. */
 struct survey_patience {
     uint64_t well_s, leader_s;
 };
@@ -26,7 +26,7 @@ struct survey_patience {
 /* config: the configuration of the node as which to call. NULL: that of this machine, if the
  * context names no certificate.
  *
- * Returns EXIT_OK, or an exit code after it has said what is wrong. Then do not call survey_end().
+ * Returns EXIT_OK, or an exit code after printing any error. Then do not call survey_end().
  */
 int survey_take(struct survey *survey, const struct context *context, const char *config,
     const struct survey_patience *patience);
