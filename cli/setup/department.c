@@ -26,8 +26,7 @@
 
 /* ---- department add and withdraw ---- */
 
-/* Both may be repeated, and return an exit code after they
- * have said what is wrong. */
+/* Both commands may be repeated. They print any error, and return an exit code. */
 
 /* Lower numbers are left to the schools that have them in their names. */
 enum { USUAL_NUMBER = 1000 };
@@ -35,7 +34,7 @@ enum { USUAL_NUMBER = 1000 };
 /* What the journal has before the command. */
 struct found {
     uint64_t department; /* 0: there is none. */
-    uint64_t named;      /* The school with the wanted number or, without one, name. 0: none. */
+    uint64_t named;      /* The school with the wanted number, or else name. 0: none. */
     uint64_t free_number;
 };
 
@@ -137,7 +136,7 @@ static int department_add(const struct context *context, const struct school_wis
     return code;
 }
 
-/* school 0: whichever is the department. */
+/* If school is 0, withdraws whichever school is the department. */
 static int department_withdraw(const struct context *context, uint64_t school)
 {
     static struct district_directory district;
@@ -233,7 +232,7 @@ static int print_json(const Zhurnal__V1__GetTotalsResponse *table)
 
 /* ---- for a terminal ---- */
 
-/* The headings would make it far wider than a terminal, so its columns have numbers. */
+/* Columns are numbered, because their headings would make the table far wider than a terminal. */
 static void put_head(FILE *line, const Zhurnal__V1__GetTotalsResponse *table,
     const Zhurnal__V1__TotalsSection *section)
 {

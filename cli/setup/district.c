@@ -48,7 +48,7 @@ int district_enter(
             context->tls, strerrordesc_np(errno));
         return EXIT_REFUSED;
     }
-    /* This file is never replaced. The directory's own lock is that of signed_settings_save(). */
+    /* Locks ca.key, which is never replaced. signed_settings_save() locks the directory itself. */
     district->lock = open(district_path(district, "ca.key", path), O_RDONLY | O_CLOEXEC);
     if (district->lock >= 0 && flock(district->lock, LOCK_EX | LOCK_NB) != 0 &&
         errno == EWOULDBLOCK) {
@@ -83,8 +83,8 @@ void district_leave(struct district_directory *district)
     }
 }
 
-/* The inventory comes first. Otherwise an interruption would leave certificates of a machine that a
- * repetition does not know, and check would warn of them. */
+/* The inventory is written first. Otherwise an interruption would leave certificates of a machine
+ * that the repeated command does not know, and `check` would warn of them. */
 int district_save(struct district_directory *district)
 {
     char path[CLI_PATH_SIZE];
@@ -104,7 +104,7 @@ static void list_members(const struct leader_search *cluster, struct context *co
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
     context->endpoint_count = 0;
     for (size_t i = 0; group != NULL && i < group->n_members && i < ENDPOINTS_MAX; i++) {
-        /* A restored node has the address of a burned machine, until setup has moved it. */
+        /* A restored node has the address of a lost machine, until setup has moved it. */
         bool is_reached = group->members[i]->node == group->leader && group->n_members == 1 &&
             !cluster->context.own_endpoints;
         const char *address =
@@ -160,7 +160,7 @@ int district_await_leader(struct district_directory *district)
     return EXIT_OK;
 }
 
-/* Through a tunnel, the addresses of the members are of no use here. */
+/* If the nodes are called through a tunnel, the members' own addresses are of no use here. */
 static struct context context_of_members(const struct district_directory *district)
 {
     struct context members = district->context;
@@ -239,7 +239,7 @@ int district_connect(struct district_directory *district)
     int code = leader_open(&district->cluster, &district->context);
     district->is_connected = code == EXIT_OK;
     code = code == EXIT_OK ? district_share(district) : code;
-    /* The cluster may have told that a caller of this copy is revoked. */
+    /* The cluster may have reported that a caller of this copy of the directory is revoked. */
     code = code == EXIT_OK ? district_complete(district) : code;
     if (code == EXIT_OK) {
         district_learn_portals(district);

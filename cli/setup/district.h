@@ -1,7 +1,7 @@
 /* The district's directory, and the cluster that belongs to it. docs/operating/install.md lists its
  * files. One command at a time works with a directory.
  *
- * Functions return an exit code, and have said what is wrong. Threads: one. */
+ * Functions return an exit code, and have printed any error. Threads: one. */
 #ifndef CLI_SETUP_DISTRICT_H
 #define CLI_SETUP_DISTRICT_H
 
@@ -10,13 +10,13 @@
 #include "cli/setup/inventory.h"
 #include "rpc/certs/district_name.h"
 
-/* It is large, so make it static. */
+/* This struct is large, so make it static. */
 struct district_directory {
     struct context context; /* A copy. It calls as the operator. */
     int lock;               /* -1: the directory has no authority yet. */
     bool has_inventory;
     struct inventory inventory;
-    struct district_settings settings; /* .orders NULL: the directory has no authority yet. */
+    struct district_settings settings; /* .settings NULL: the directory has no CA yet. */
     struct leader_search cluster;
     bool is_connected;
 };
@@ -34,16 +34,16 @@ const char *district_path(
     const struct district_directory *district, const char *name, char path[CLI_PATH_SIZE]);
 bool district_has(const struct district_directory *district, const char *name);
 
-/* Writes the orders and the inventory. */
+/* Writes the signed settings and the inventory. */
 int district_save(struct district_directory *district);
 
 /* Opens `cluster`, and calls district_share(), district_complete() and district_learn_portals(). */
 int district_connect(struct district_directory *district);
 /* Gets the leader's status anew. It waits for a leader as long as --timeout says. */
 int district_await_leader(struct district_directory *district);
-/* Brings `endpoints` up to date, saves, and exchanges the orders with all members that answer. */
+/* Updates `endpoints`, saves, and exchanges the signed settings with all members that answer. */
 int district_share(struct district_directory *district);
-/* Asks all members, and says which settings their round trips call for, and which do not hold. */
+/* Asks all members. Prints the settings that their round trips need, and those not in force. */
 void district_advise(struct district_directory *district);
 
 /* From now on only this node is called, until it names others. */
@@ -57,11 +57,11 @@ int district_note_members(const struct leader_search *cluster, const char *dir);
 /* Whether that pairing has made a portal which is not revoked. */
 bool district_has_portal(
     const struct district_directory *district, const struct paired_machine *machine);
-/* Whether its node is revoked or, if it has made none, its portal. */
+/* Returns whether the machine's node is revoked or, if its pairing made no node, its portal. */
 bool district_has_ended(
     const struct district_directory *district, const struct paired_machine *machine);
-/* The newest portal of this school alone, or else the newest one of all schools. Of those, one with
- * a sub-name comes first. NULL: there is none. */
+/* Returns the newest portal of only this school, or else the newest one of all schools. Among the
+ * latter, one with a sub-name is preferred. NULL: there is none. */
 const struct paired_machine *district_portal(
     const struct district_directory *district, uint64_t school);
 
@@ -74,29 +74,29 @@ void district_learn_portals(struct district_directory *district);
 /* Makes the directory and its authority, if they are missing. */
 int district_make(struct district_directory *district);
 /* Makes the certificates of operator, founder and auditor, and portal.key, if they are missing.
- * Before the founding it makes log.key too. */
+ * Before the cluster is created, it makes log.key too. */
 int district_complete(struct district_directory *district);
-/* Unless the orders name a recipient of the backups, names backup.key. may_create: that key is made
- * if it is missing. */
+/* Makes backup.key the recipient of the backups, unless the signed settings already have one.
+ * may_create: that key is made if it is missing. */
 int district_encrypt(struct district_directory *district, bool may_create);
 
 /* Whether backup.key is there, and belongs to this public key. Empty: to any. */
 bool district_opens_backups(const struct district_directory *district, struct bytes recipient);
 
-/* Makes NAME.pem and NAME.key for one who calls from this directory, if they are missing or
+/* Makes NAME.pem and NAME.key for a caller that uses this directory, if they are missing or
  * revoked. */
 int district_make_caller(struct district_directory *district, const char *name,
     enum identity_kind kind, uint64_t school);
 
-/* Signs a certificate that lasts as long as the authority, and adds it to the orders. der is
- * optional, and gets it too. */
+/* Signs a certificate that lasts as long as the CA, and adds it to the signed settings. If der is
+ * not NULL, it gets the certificate too. */
 int district_certify(struct district_directory *district, const struct certificate_request *request,
     struct bytes public_key, struct buffer *der);
 
-/* Where the key of a school lies that had a portal of its own before. Returns name. */
+/* Returns in `name` the key file of a school that had a portal of its own before. */
 enum { DISTRICT_FILE_NAME_SIZE = 48 };
 const char *district_older_key(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
-/* The key of the school's logins and passwords. school 0: the district's portal.key. */
+/* Gets the key of the school's logins and passwords. school 0: the district's portal.key. */
 int district_vault_key(
     const struct district_directory *district, uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
 

@@ -1,6 +1,5 @@
-/* The keys and certificates of the district's directory. Each file appears whole or not at all, and
- * a key before its certificate, so an interrupted command leaves nothing that its repetition trips
- * over. */
+/* The keys and certificates of the district's directory. Each file is written atomically, and a key
+ * before its certificate, so an interrupted command can be repeated. */
 #include "base/directory.h"
 #include "base/file.h"
 #include "cli/common/fingerprint.h"
@@ -103,7 +102,7 @@ static int put(const struct district_directory *district, const char *name, cons
     return file_replace_if_changed(path, buffer_bytes(contents), FILE_PRIVATE, err);
 }
 
-/* A revocation ends a name for good, so the next one is district-2. */
+/* A revocation ends a name permanently, so the next name is district-2. */
 static int issue_caller(struct district_directory *district, const char *file,
     enum identity_kind kind, uint64_t school, struct error *err)
 {
@@ -187,8 +186,8 @@ static int make_secret(const struct district_directory *district, const char *na
     return exit_code_of(status, &err);
 }
 
-/* Until the cluster is founded no node has such a key, so what an interrupted setup has left of one
- * is of no use. A cluster that runs gets its key by `cert log-key`, which asks the nodes first. */
+/* No node has this key before the cluster is created, so any remains of an interrupted setup are
+ * removed. A running cluster gets its key by `cert log-key`, which asks the nodes first. */
 static int make_log_key(const struct district_directory *district)
 {
     struct error err;

@@ -1,4 +1,4 @@
-/* Which portals and machines there are now, by the orders and the cluster. */
+/* Finds the current portals and machines, from the signed settings and from the cluster. */
 #include "base/config/config_keys.h"
 #include "cli/setup/district.h"
 #include "cli/setup/former_members.h"
@@ -7,7 +7,7 @@
 #include <assert.h>
 #include <stdio.h>
 
-/* ---- what the orders say ---- */
+/* ---- from the signed settings ---- */
 
 bool district_has_portal(
     const struct district_directory *district, const struct paired_machine *machine)
@@ -46,7 +46,7 @@ const struct paired_machine *district_portal(
     return found;
 }
 
-/* ---- what the cluster says ---- */
+/* ---- from the cluster ---- */
 
 static struct paired_machine *find_noted(struct inventory *inventory, const char *name)
 {
@@ -84,7 +84,7 @@ static bool read_site(const char *configured, char site[ASSIGNMENT_NAME_SIZE])
     return assignment_name_is_valid(site);
 }
 
-/* The portal's file may have been changed since the pairing, so its word wins. */
+/* The portal's configuration may have been changed since the pairing, so it takes precedence. */
 static void read_sub_names(const char *configured, struct paired_machine *portal)
 {
     char site[ASSIGNMENT_NAME_SIZE];
@@ -105,7 +105,7 @@ static void read_sub_names(const char *configured, struct paired_machine *portal
     }
 }
 
-/* The code of its pairing is not known, so the hash of its name stands for the pin. */
+/* The portal's pairing code is not known, so the hash of its name is used as the pin. */
 static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;

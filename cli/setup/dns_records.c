@@ -64,7 +64,7 @@ bool dns_is_private(const char *address)
     return is_in(address, PRIVATE) || dns_is_loopback(address);
 }
 
-/* An address of the machine that this one should have been. NULL: it may be the machine's. */
+/* Returns the machine's address that `address` should have been. NULL: `address` may be right. */
 static const char *expected_for(const struct dns_machine *machine, const char *address)
 {
     for (size_t i = 0; i < machine->own.count && !has(&machine->own, address); i++) {
@@ -120,7 +120,7 @@ void dns_records_check(struct buffer *faults, const char *name, const struct dns
 {
     struct dns_addresses allowed = {0};
     bool knows_all = true;
-    /* After a restore all are wrong, and a line for each would only repeat the list of records. */
+    /* After a restore all records are wrong, and a line for each would only repeat their list. */
     if (!has_right_sub_name(machines, count)) {
         text_buffer_add(faults,
             "no sub-name of %s resolves to its machine: set all records, and remove the old ones\n",

@@ -1,4 +1,4 @@
-/* Compares what DNS says with what a shared name needs. It asks nobody. Threads: any. */
+/* Compares DNS answers with what a shared name needs. It sends no queries. Threads: any. */
 #ifndef CLI_SETUP_DNS_RECORDS_H
 #define CLI_SETUP_DNS_RECORDS_H
 
@@ -23,7 +23,7 @@ struct dns_machine {
 void dns_addresses_add(struct dns_addresses *addresses, const char *address);
 
 bool dns_is_loopback(const char *address);
-/* The internet does not reach it, so a router may stand for it with another address. */
+/* The internet cannot reach a private address, so DNS may have a router's address instead. */
 bool dns_is_private(const char *address);
 
 /* Adds a line for each fault, or one for all if no sub-name is right. found has the addresses of

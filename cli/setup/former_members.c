@@ -24,7 +24,7 @@ static void add(struct former_members *set, uint64_t node)
     set->nodes[set->count++] = node;
 }
 
-/* 0: the order is no certificate of a node. */
+/* Returns 0 if the item is not the certificate of a node. */
 static uint64_t node_of(const struct signed_setting *item)
 {
     const struct identity *identity = &item->certificate.identity;
@@ -75,7 +75,7 @@ bool former_portal_is_stranger(const struct district_directory *district, const 
         leader_member(&district->cluster, node) == NULL;
 }
 
-/* Those of the former authority come second. NULL: there are no more. */
+/* The items of the former CA come after those of the current one. NULL: there are no more. */
 static const struct signed_setting *item_at(const struct former_search *search, size_t i)
 {
     const struct signed_settings *own = search->district->settings.settings,
@@ -182,7 +182,7 @@ bool former_member_may_be(
     return !is_known;
 }
 
-/* Returns whether there is one. */
+/* Returns whether any former member fits. */
 static bool add_fitting(const struct former_search *search, const char *name, enum fit fit,
     struct former_members *found)
 {

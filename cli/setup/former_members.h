@@ -1,5 +1,5 @@
-/* The machines that are no members any more, as after a recovery or a restore. They are known by
- * their certificates among the orders, so the inventory may be old.
+/* The machines that are no longer members, as after a recovery or a restore. They are found by
+ * their certificates in the signed settings, so an old inventory does no harm.
  *
  * Threads: one. */
 #ifndef CLI_SETUP_FORMER_MEMBERS_H
@@ -13,8 +13,8 @@ struct former_members {
     size_t count;
 };
 
-/* Where to look. Without a connection, each node counts as a former member but those of the
- * machines. */
+/* Where to search. Without a connection, every node counts as a former member, except those of
+ * `machines`. */
 struct former_search {
     struct district_directory *district;
     const struct signed_settings
@@ -41,7 +41,7 @@ bool former_member_may_be(
 /* Whether this certificate names the host. */
 bool former_member_is_certified_at(const struct signed_setting *item, const char *host);
 
-/* Adds those that are not revoked. */
+/* Adds the former members that are not revoked. */
 void former_members_trusted(const struct former_search *search, struct former_members *found);
 
 /* Whether the node has a certificate of this authority, and is not revoked. */
@@ -50,7 +50,7 @@ bool former_member_is_trusted(const struct district_directory *district, uint64_
 /* Whether pairing has put a portal on the machine of this node. */
 bool former_member_had_portal(const struct signed_settings *settings, uint64_t node);
 
-/* For each command that revokes a portal, and cannot name its records. */
+/* Printed by each command that revokes a portal, and cannot name its DNS records. */
 #define FORMER_PORTAL_ADVICE                                                                     \
     "remove the DNS records that still lead to a revoked portal: browsers may wait for minutes " \
     "there"
@@ -66,7 +66,7 @@ bool former_search_pairs(const struct former_search *search, uint64_t node);
 const char *former_member_address(
     const struct former_search *search, uint64_t node, char out[ENDPOINT_SIZE]);
 
-/* Its name for people. Returns out. */
+/* Returns the node's name for people, in `out`. */
 const char *former_member_name(
     const struct former_search *search, uint64_t node, char out[MACHINE_NAME_SIZE]);
 

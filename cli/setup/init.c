@@ -1,4 +1,4 @@
-/* zhurnalctl init: founds a cluster. */
+/* zhurnalctl init: creates a cluster. */
 #include "base/bytes.h"
 #include "base/directory.h"
 #include "base/hex.h"

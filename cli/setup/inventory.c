@@ -81,7 +81,7 @@ static bool take_flag(const struct ini_line *line, const char *name, bool *out)
     return fits;
 }
 
-/* The machine's own letter stands first. */
+/* The machine's own letter comes first. */
 static bool take_letters(const struct ini_line *line, struct paired_machine *machine)
 {
     bool fits = strcmp(line->name, "sub_names") == 0 && line->value[0] != '\0';
@@ -93,7 +93,7 @@ static bool take_letters(const struct ini_line *line, struct paired_machine *mac
     return fits;
 }
 
-/* -1: the line names no state. */
+/* Returns -1 if the line names no state. */
 static int state_in(const struct ini_line *line)
 {
     /* Earlier releases have noted a revocation here too. */
@@ -137,7 +137,7 @@ static bool take_of_school(struct inventory *inventory, const char *of, const st
     }
     struct added_school *school = inventory_school(inventory, id);
     school = school != NULL ? school : inventory_add_school(inventory, id);
-    /* Earlier releases have noted these two, which the cluster knows better. */
+    /* Earlier releases wrote these two keys. They are ignored, because the cluster knows better. */
     const bool is_dropped = strcmp(line->name, "state") == 0 || strcmp(line->name, "head") == 0;
     return school != NULL &&
         (is_dropped || take_text(line, "code", school->code, sizeof school->code));

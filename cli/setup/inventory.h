@@ -1,6 +1,6 @@
-/* The file `inventory` in the district's directory: what each code was used for. A step is noted
- * here before it is taken, so that a command that was interrupted can be repeated. The file may be
- * years old. So it never says what holds now: the cluster and the orders do.
+/* The file `inventory` in the district's directory: what each pairing code was used for. A step is
+ * noted here before it is taken, so that an interrupted command can be repeated. The file may be
+ * years old, so the current state always comes from the cluster and the signed settings.
  *
  * Threads: one. */
 #ifndef CLI_SETUP_INVENTORY_H
@@ -17,15 +17,15 @@ enum { INVENTORY_MACHINES_MAX = 1024, INVENTORY_SCHOOLS_MAX = 4096 };
 
 enum machine_state {
     MACHINE_SENT,   /* The assignment may or may not have reached it. */
-    MACHINE_PAIRED, /* It has confirmed. */
+    MACHINE_PAIRED, /* The machine has confirmed the assignment. */
     MACHINE_MEMBER, /* Its node has voted. */
 };
 
-/* One use of one code. A machine that has run join twice has two. */
+/* One use of one pairing code. A machine that has run join twice has two of these. */
 struct paired_machine {
     uint8_t pin[PAIRING_PIN_SIZE];
     enum machine_state state;
-    /* Empty: the cluster has told of this portal, so the file does not keep it. */
+    /* Empty: this portal is known only from the cluster, and is not written to the file. */
     char address[FOUNDING_ADDRESS_SIZE];
     uint64_t node;     /* 0: it got only a portal. */
     uint64_t beside;   /* The node that shares the machine with that portal. 0: none. */
@@ -41,7 +41,7 @@ struct paired_machine {
     unsigned letters;
 };
 
-/* It is noted before the school is registered. The cluster has only a hash of the code. */
+/* A school is noted before it is registered. The cluster has only a hash of the code. */
 struct added_school {
     uint64_t id;
     char code[KEYS_CODE_SIZE]; /* The last one that this directory has made for a head. */
@@ -60,12 +60,12 @@ struct inventory {
 int inventory_read(struct inventory *inventory, const char *path, struct error *err);
 int inventory_write(const struct inventory *inventory, const char *path, struct error *err);
 
-/* NULL: there is none. */
+/* These two return NULL if there is no such record. */
 struct paired_machine *inventory_machine(
     struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
 struct added_school *inventory_school(struct inventory *inventory, uint64_t id);
 
-/* NULL: there is no room. */
+/* These two return NULL if the inventory is full. */
 struct paired_machine *inventory_add_machine(
     struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
 struct added_school *inventory_add_school(struct inventory *inventory, uint64_t id);

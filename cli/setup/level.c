@@ -1,4 +1,4 @@
-/* zhurnalctl level: by which rules the cluster judges new entries. */
+/* zhurnalctl level: shows and raises the feature level, which selects the rules for new entries. */
 #include "cli/client/event_record.h"
 #include "cli/client/leader.h"
 #include "journal/rules/decide.h"
@@ -20,8 +20,8 @@ struct known {
     bool all_answer;
 };
 
-/* Asks each member: the leader may be the last one to be upgraded. Names those that hold the level
- * back. */
+/* Asks each member, because the leader may be the last one to be upgraded. Prints the members that
+ * keep the level from being raised. */
 static struct known ask_members(struct leader_search *cluster, FILE *out)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
@@ -75,7 +75,7 @@ static void say_plan(uint32_t level, uint32_t to, bool raise, FILE *out)
         to);
 }
 
-/* Each step is an entry of its own, and holds from there on. */
+/* Each step is an entry of its own, and is in force from that entry on. */
 static int raise_to(struct cli_session *session, uint32_t level)
 {
     struct rpc_answer answer;

@@ -63,8 +63,8 @@ static bool choose_successor(struct lost_machines *lost, const Zhurnal__V1__Memb
     return chosen < search->count;
 }
 
-/* The name of a former member is right after a recovery or a restore, and when the command is
- * repeated. Otherwise it is a slip, and the new machine would come beside the lost one. */
+/* Naming a former member is right after a recovery or a restore, and in a repeated command.
+ * Otherwise it is a mistake, and the new machine would be added beside the lost one. */
 static bool may_be_gone(const struct former_search *search)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&search->district->cluster);
@@ -160,7 +160,7 @@ static int plan_one(struct lost_machines *lost, const char *name)
     if (count > 1) {
         say("several members are at '%s': name one by its id, as member list shows it", name);
     } else if (member_answers(&lost->search.district->cluster, member)) {
-        /* With a slip of one letter, a healthy machine would be revoked for good. */
+        /* Otherwise a typo of one letter would revoke a healthy machine permanently. */
         say("%s is not lost: its node answers. zhurnalctl member list shows which one does not. To "
             "replace a machine that runs: zhurnalctl member replace %s --with HOST=CODE",
             name, name);
@@ -208,7 +208,7 @@ int lost_machines_check_successors(const struct lost_machines *lost)
 
 /* ---- ending them ---- */
 
-/* An older node would not follow such a revocation, so it gets one that holds everywhere. */
+/* An older node does not understand revocations with an epoch, so it gets one for all epochs. */
 int lost_machines_name_epoch(
     struct district_directory *district, const Zhurnal__Pairing__V1__Offer *restored)
 {
@@ -312,7 +312,7 @@ static void print_revoking(const struct context *context, const char *machine)
     buffer_deinit(&line);
 }
 
-/* The leader names those of which check warns. */
+/* The leader lists the former members of which `check` warns. */
 static void advise_on_former(const struct former_search *search)
 {
     const struct district_directory *district = search->district;
@@ -368,7 +368,7 @@ void lost_machines_advise(const struct lost_machines *lost)
                 "--with HOST=CODE",
                 leader_name(&district->cluster, member->node, name), member->address);
         }
-        /* The leader may not have tried a member again that has just come. */
+        /* The leader may not have retried a member that has just started, so ask the member too. */
         if (member->unreachable[0] != '\0' && !member_answers(&district->cluster, member)) {
             const bool may_go = group->n_members > MEMBERS_VOTERS_MIN;
             say("%s is still a member, and does not answer. If it is permanently lost: zhurnalctl "

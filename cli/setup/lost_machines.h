@@ -1,7 +1,7 @@
-/* What setup does about machines that are lost for good. It ends only those that --lost names:
- * after the restore of a rehearsal, the others are the district's living machines.
+/* How setup handles machines that are permanently lost. It ends only those that --lost names: after
+ * a rehearsal of a restore, the others are the district's real, running machines.
  *
- * Functions return an exit code, and have said what is wrong. Threads: one. */
+ * Functions return an exit code, and have printed any error. Threads: one. */
 #ifndef CLI_SETUP_LOST_MACHINES_H
 #define CLI_SETUP_LOST_MACHINES_H
 
@@ -13,31 +13,30 @@ struct lost_machines {
 
     /* What lost_machines_plan() has found. */
     uint64_t replaces[NEWCOMERS_MAX]; /* The member whose place each machine takes. 0: none. */
-    const char *vacant; /* The address of a member for which none is empty. NULL: none. */
+    const char *vacant; /* The address of a lost member with no empty machine for it, or NULL. */
     struct former_members former;
 };
 
-/* Finds whom the list names, and refuses a name that matches nobody. It changes nothing. Without a
- * connection the directory decides; call it again when there is one. */
+/* Finds the machines of the list, and refuses a name that matches none. It changes nothing. Without
+ * a connection it uses only the directory, so call it again when there is one. */
 int lost_machines_plan(struct lost_machines *lost);
-/* Refuses if a place stays vacant. Call it right after the guard, which names a clone as the cause.
- */
+/* Refuses if a member gets no successor. Call it right after the guard, which reports clones. */
 int lost_machines_check_successors(const struct lost_machines *lost);
 
-/* Lets all that setup revokes from now on name the epoch, unless it is the first one. restored is
- * the offer of a machine whose node does not answer yet. NULL: the cluster tells the epoch. */
+/* Makes setup's further revocations name the epoch, unless it is the first one. `restored` is the
+ * offer of a machine whose node does not answer yet. If NULL, the cluster gives the epoch. */
 int lost_machines_name_epoch(
     struct district_directory *district, const Zhurnal__Pairing__V1__Offer *restored);
 
-/* One of the machines takes the place of each that is still a member. After a recovery or a restore
- * none is. */
+/* Replaces each lost machine that is still a member by one of the new machines. After a recovery or
+ * a restore, no lost machine is a member. */
 int lost_machines_replace(struct lost_machines *lost);
 
 /* Revokes the former members that the list names, because their disks may be found. */
 int lost_machines_revoke(struct lost_machines *lost);
 
-/* Names each member that is off: it counts among the voters, so all would look well. Prints the
- * command that revokes each former member that is still trusted. */
+/* Prints each member that is off: it counts among the voters, so all would look well. Also prints
+ * the command that revokes each former member that is still trusted. */
 void lost_machines_advise(const struct lost_machines *lost);
 
 #endif

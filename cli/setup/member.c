@@ -1,4 +1,4 @@
-/* zhurnalctl member: who takes part in the cluster. */
+/* zhurnalctl member: lists and changes the members of the cluster. */
 #include "cli/setup/member.h"
 
 #include "base/hex.h"

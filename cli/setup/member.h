@@ -23,15 +23,15 @@ int member_await(struct leader_search *cluster, uint64_t node, uint64_t replaced
 int member_await_files(struct leader_search *cluster, uint64_t node);
 int member_await_files_to_replace(struct leader_search *cluster, uint64_t node, uint64_t successor);
 
-/* Says which keys the files of a replaced node had, and those of the portal on its machine, as far
- * as the leader has heard them. portal is one more name that this portal may have, or "". */
+/* Prints the configuration keys of a replaced node and of the portal on its machine, as far as the
+ * leader knows them. `portal` is one more name that this portal may have, or "". */
 void member_say_configured(const struct leader_search *cluster, uint64_t node, const char *portal);
 
 /* Sends the change until the leader takes or refuses it. The leader may be new, or busy with the
  * change before. Returns the exit code. */
 int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMemberRequest *request);
 
-/* For a change that was recorded before: says that this --why is not. */
+/* For a change that was recorded before: prints that this --why is not recorded. */
 void member_say_repeated(const char *why);
 
 /* text is an id, or the host or address of a member that leader_view() has found. Returns the exit
@@ -44,8 +44,8 @@ bool member_is_at(const char *address, const char *text);
 /* Whether this very node answers at its address. A new machine may answer there instead. */
 bool member_answers(struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member);
 
-/* Plans a node in the place of this one (0: none), with the portal that falls to it. The district
- * is connected. Returns the exit code. */
+/* Plans a node that replaces the node `replaces` (0: none), with the portal that it inherits. The
+ * district must be connected. Returns the exit code. */
 struct district_directory;
 struct newcomer;
 struct newcomer_plan;
@@ -67,8 +67,8 @@ bool member_has_file(const struct context *context, const char *name);
  * ca.key, revokes the node that is gone (0: none). */
 void member_settle(struct leader_search *cluster, uint64_t gone, bool with_portal, const char *why);
 
-/* After a move: lets the node's certificates name the host of its address, by orders. A directory
- * without ca.key cannot, so this then says what to do. Returns the exit code. */
+/* After a move: adds the new host to the node's certificates, through the signed settings. If the
+ * directory has no ca.key, this prints what to do instead. Returns the exit code. */
 int member_certify_address(struct leader_search *cluster, uint64_t node, const char *address);
 
 /* Prints "Members: a1 a2 a4". */

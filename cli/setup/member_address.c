@@ -18,7 +18,7 @@ static bool is_usable(const struct signed_settings *settings, const struct signe
         signed_settings_longest(settings, certificate, now_s) == NULL;
 }
 
-/* STATUS_NOT_FOUND: the orders have no certificate of the node. */
+/* STATUS_NOT_FOUND: the signed settings have no certificate of the node. */
 static int add_host(
     struct district_settings *district, uint64_t node, const char *host, struct error *err)
 {
@@ -29,7 +29,7 @@ static int add_host(
         if (!is_usable(district->settings, item, node, now_s)) {
             continue;
         }
-        /* The set grows meanwhile. That moves orders only to later places, so none is missed. */
+        /* The set grows here. That only moves items to later positions, so none is missed. */
         struct buffer pem = {0};
         status = authority_certify_host(
             district->authority, signed_setting_der(item), host, now_s, &pem, err);

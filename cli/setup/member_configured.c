@@ -1,4 +1,4 @@
-/* member replace: what the old machine had set in its files, which no new machine gets. */
+/* member replace: lists the old machine's own configuration, which the new machine does not get. */
 #include "base/config/config_keys.h"
 #include "base/hex.h"
 #include "cli/common/text.h"
@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-/* What every machine has of its own, and what join writes. A row without a value stands for any. */
+/* Keys that differ on every machine, and those that join writes. A row without a value fits any. */
 static const char *const USUAL[] = {"[node] data", "[node] listen", "[node] join",
     "[tls] authority", "[tls] certificate", "[tls] key", "[metrics] listen = 127.0.0.1:7401",
     "[backup] directory = /var/lib/zhurnal-backup", "[backup] full_every = 30 d",
@@ -55,8 +55,8 @@ static void say_keys(const char *file, const char *keys)
     }
 }
 
-/* Of those whose name has the id, or is the other name, the one that was heard last. NULL: none has
- * told its keys. */
+/* Returns the most recently heard caller whose name contains `id` or equals `other`. NULL: no such
+ * caller has reported its configuration keys. */
 static const Zhurnal__V1__CallerStatus *find(
     Zhurnal__V1__CallerStatus *const *list, size_t count, const char *id, const char *other)
 {

@@ -13,7 +13,7 @@
 enum { PAUSE_MS = 500 };
 /* A node notices a missing file a moment after it has applied the entry that names it. */
 enum { GOOD_POLLS = 2 };
-/* A member that misses one question may only be busy. */
+/* A member that misses one poll may only be busy. */
 enum { SILENT_POLLS_MAX = 3 };
 
 struct leaving {
@@ -24,7 +24,7 @@ struct leaving {
     uint64_t index; /* All uploads before the command are recorded up to here. */
 };
 
-/* What one look has found among the voters that stay. */
+/* The result of one poll of the voters that remain. */
 struct census {
     unsigned voters, complete;
     uint64_t missing;
@@ -55,7 +55,7 @@ static void say_lack(const char *name, const Zhurnal__V1__FilesStatus *files, bo
     }
 }
 
-/* explains: it says why each voter does not count. */
+/* With `explains`, prints why each voter does not count. */
 static struct census count_voters(const struct leaving *l, bool explains)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(l->cluster);

@@ -36,7 +36,7 @@ static void print_progress(const struct member_following *f, bool last)
     }
     printf("%s%s joins, copies the log: %" PRIu64 " of %" PRIu64, f->terminal ? "\r" : "", f->name,
         f->copied, f->total);
-    if (f->rate >= 1) { /* Of a short copy it says nothing. */
+    if (f->rate >= 1) { /* The rate of a short copy is meaningless. */
         printf(" (%.0f MB/s)", f->rate);
     }
     printf("%s%s", f->terminal ? "\033[K" : "", last ? "\n" : "");
@@ -111,7 +111,7 @@ static bool fetches_files(struct member_following *f, const Zhurnal__V1__MemberS
     return fetches || (f->silent_polls > 0 && f->silent_polls < SILENT_POLLS_MAX);
 }
 
-/* Why the leader and the member do not talk. Empty: they do. */
+/* Returns why the leader and the member cannot communicate, or "" if they can. */
 static const char *obstacle_of(const Zhurnal__V1__MemberStatus *member)
 {
     return member->unreachable[0] != '\0'      ? member->unreachable
@@ -172,7 +172,7 @@ static int end(struct member_following *f)
         printf("%s", f->terminal ? "\r\033[K" : "");
         return EXIT_OK;
     }
-    /* A short log is copied before the first look. */
+    /* A short log is copied before the first poll. */
     f->copied = f->total = group->committed_index;
     print_progress(f, true);
     printf("%s votes", f->name);
@@ -248,7 +248,7 @@ int member_follow(struct leader_search *cluster, uint64_t node, uint64_t replace
 {
     char name[MACHINE_NAME_SIZE], replaced_name[MACHINE_NAME_SIZE];
     struct member_following f = {.cluster = cluster, .node = node, .replaced = replaced};
-    /* The last look was before the change. The next may no longer show the replaced node. */
+    /* The last poll was before the change. The next one may no longer show the replaced node. */
     f.replaced_name = leader_name(cluster, replaced, replaced_name);
     (void)leader_view(cluster);
     f.name = leader_name(cluster, node, name);

@@ -18,10 +18,10 @@ struct member_following {
     uint64_t copied, total;
     double rate;           /* In MB/s. */
     unsigned silent_polls; /* In a row, since it votes. It may only be busy. */
-    uint32_t files_left;   /* So many files of homework it lacked at the last look. */
+    uint32_t files_left;   /* How many homework files it lacked at the last poll. */
 };
 
-/* Says for what the command waits. member is NULL while there is no leader. */
+/* Prints what the command is waiting for. member is NULL while there is no leader. */
 void member_explain_wait(const struct member_following *f, const Zhurnal__V1__MemberStatus *member);
 
 #endif

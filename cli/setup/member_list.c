@@ -105,7 +105,7 @@ static int print_json(const struct row *row)
     return json_out_print(line);
 }
 
-/* Exits with 0 also if a member does not answer: zhurnalctl status judges the cluster. */
+/* Exits with 0 even if a member does not answer: zhurnalctl status checks the cluster's health. */
 int member_list(struct leader_search *cluster)
 {
     struct cli_table table;

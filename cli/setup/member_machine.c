@@ -156,7 +156,7 @@ int member_admit_machine(struct district_directory *district, struct newcomer *m
     struct newcomer_plan plan = {.replaces = replaces};
     const char *old_portal = inherit_portal(district, &plan);
     int code = check_voters(&district->cluster, replaces);
-    /* That frees the sub-name which an earlier attempt has taken. */
+    /* This frees the sub-name that an earlier attempt has taken. */
     code = code == EXIT_OK ? newcomer_make_way(district, machine, replaces) : code;
     code = code == EXIT_OK ? member_plan_machine(district, machine, replaces, &plan) : code;
     if (code == EXIT_OK && plan.replaces != 0) {

@@ -20,7 +20,7 @@ enum {
     CONNECT_S = 5,
     OFFER_MAX = 4096,
     /* The nodes need clocks that agree as node/group/clock.h says. This computer's clock only dates
-     * the certificates and the orders. */
+     * the certificates and the signed settings. */
     MACHINES_APART_MS = 2 * MS_IN_S,
     COMPUTER_APART_MS = 5 * 60 * MS_IN_S,
 };

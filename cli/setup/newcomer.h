@@ -6,7 +6,7 @@
  *     newcomer_enrol()    makes its node a member that votes
  *
  * If the inventory has the code already, these go on where an earlier command has stopped.
- * Functions return an exit code, and have said what is wrong. Threads: one. */
+ * Functions return an exit code, and have printed any error. Threads: one. */
 #ifndef CLI_SETUP_NEWCOMER_H
 #define CLI_SETUP_NEWCOMER_H
 
@@ -15,7 +15,7 @@
 
 enum { NEWCOMERS_MAX = ASSIGNMENT_MEMBERS_MAX - 1 };
 
-/* It points into itself, so do not move it. */
+/* This struct points into itself, so do not move it. */
 struct newcomer {
     char address[FOUNDING_ADDRESS_SIZE]; /* HOST:PORT */
     char host[FOUNDING_ADDRESS_SIZE];    /* Without brackets. */
@@ -82,7 +82,7 @@ int newcomer_certify_portal(struct district_directory *district, const char *nam
 bool newcomer_is_restored(
     const struct district_directory *district, const struct newcomer *newcomer);
 
-/* The node whose data the machine holds, or else the one that its code has made. 0: none yet. */
+/* Returns the node whose data the machine has, or else the one made by its code. 0: none yet. */
 uint64_t newcomer_node(const struct newcomer *newcomer);
 /* Whether another member has the machine's address, or has come to replace the same node. */
 bool newcomer_displaces(
@@ -94,7 +94,7 @@ int newcomer_enrol(struct district_directory *district, struct newcomer *newcome
 
 /* Revokes the portals on the machine of this node. */
 int district_revoke_portals(struct district_directory *district, uint64_t node, const char *why);
-/* Revokes them and the node. */
+/* Revokes the node and the portals on its machine. */
 int district_revoke_machine(struct district_directory *district, uint64_t node, const char *why);
 
 #endif

@@ -31,7 +31,7 @@ int district_revoke_machine(struct district_directory *district, uint64_t node, 
     return code;
 }
 
-/* ---- whom a new member moves or ends ---- */
+/* ---- which members a new one moves or ends ---- */
 
 bool newcomer_is_restored(
     const struct district_directory *district, const struct newcomer *newcomer)

@@ -1,4 +1,4 @@
-/* Decides who a machine is, signs its keys, and sends it the one message. */
+/* Gives a machine its id and names, signs its keys, and sends it the assignment. */
 #include "base/links.h"
 #include "cli/common/text.h"
 #include "cli/setup/former_members.h"
@@ -50,7 +50,7 @@ static bool is_taken(const struct district_directory *district, const char *name
     return false;
 }
 
-/* It has eight digits, so that tables show all of it. */
+/* A new id has eight digits, so that tables show all of it. */
 static uint64_t new_id(const struct district_directory *district)
 {
     char name[HEX_ID_SIZE];
@@ -87,8 +87,8 @@ static int make_record(struct district_directory *district, struct newcomer *new
             INVENTORY_MACHINES_MAX);
         return EXIT_REFUSED;
     }
-    /* join still waits, so an earlier attempt has not reached it. Its names are kept, because their
-     * certificates are in the orders. */
+    /* join still waits, so an earlier attempt has not reached it. The names of that attempt are
+     * kept, because their certificates are in the signed settings. */
     newcomer->record = record;
     (void)snprintf(record->address, sizeof record->address, "%s", newcomer->address);
     uint64_t node = offer->node != 0 ? offer->node : record->node;
@@ -98,7 +98,7 @@ static int make_record(struct district_directory *district, struct newcomer *new
     record->replaces = plan->replaces;
     (void)snprintf(record->old_portal, sizeof record->old_portal, "%s",
         identity_name_is_valid(offer->portal) ? offer->portal : "");
-    /* The plan of a repetition may have its name from this very record. */
+    /* In a repeated command, plan->site may point into this same record. */
     if (plan->site != record->site) {
         (void)snprintf(
             record->site, sizeof record->site, "%s", plan->site != NULL ? plan->site : "");
@@ -268,7 +268,7 @@ static int send_letter(struct letter *letter, const struct district_directory *d
     if (list == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    /* The machine may have an older version. It gets the rest by its first exchange. */
+    /* The machine may run an older version. It gets the other items in its first exchange. */
     for (size_t i = 0; i < signed_settings_count(settings); i++) {
         if (signed_settings_includes(signed_settings_at(settings, i), false)) {
             list[count++] = (Zhurnal__V1__Order *)&signed_settings_at(settings, i)->message;
@@ -389,7 +389,7 @@ static int assign(struct district_directory *district, struct newcomer *newcomer
 
 /* ---- what the machine was before ---- */
 
-/* An earlier portal is over if this one has taken its place, or if its machine was emptied. */
+/* Revokes an earlier portal if the new one has taken its place, or if its machine was emptied. */
 static int retire_portal(struct district_directory *district, struct paired_machine *old,
     const struct paired_machine *new)
 {
@@ -403,7 +403,7 @@ static int retire_portal(struct district_directory *district, struct paired_mach
             "Unless another machine runs it: zhurnalctl portal remove %s",
             old->portal, old->portal);
     }
-    /* A command that is repeated ends no portal that has come since. */
+    /* A repeated command must not revoke a portal that was paired later. */
     if (!is_in_its_place || (old > new && !is_there)) {
         return EXIT_OK;
     }

@@ -59,9 +59,9 @@ static bool reports_wrong_key(const Zhurnal__V1__PortalReport *report, uint64_t 
     return false;
 }
 
-/* If no portal has the school's key either, that key is lost, and a new one is the way on. A portal
- * has it until it says otherwise: its report may be older than the school, or may never have
- * reached this leader. */
+/* If no portal has the school's key either, that key is lost, and a new one is needed. A portal is
+ * assumed to have the key until it reports otherwise: its report may be older than the school, or
+ * may never have reached this leader. */
 static bool may_portal_have_key(const struct district_directory *district, uint64_t school)
 {
     static struct served served;
@@ -85,7 +85,7 @@ int old_copy_check_school(struct district_directory *district, uint64_t school)
     char name[DISTRICT_FILE_NAME_SIZE];
     enum key_fit key = KEY_FIT_UNUSED;
     int code = school_check_key(district, school, &key);
-    /* A new authority may be about to end all passwords. takeover_end() checks its keys. */
+    /* A takeover may be about to reset all passwords, so takeover_end() checks the keys then. */
     if (key == KEY_FIT_FAILS && may_portal_have_key(district, school) &&
         !district_has(district, TAKEOVER_FORMER)) {
         say("%s is an old copy: its key matches no password of school %" PRIu64

@@ -18,8 +18,7 @@
 
 /* ---- portal list and remove ---- */
 
-/* Both go by what the cluster knows, never by the
- * inventory. Each returns the exit code. */
+/* Both commands use what the cluster knows, never the inventory. Each returns the exit code. */
 
 enum { SCHOOLS_MAX = 1024 };
 
@@ -58,7 +57,7 @@ static int ask(const struct context *context, bool must_sign)
         return code;
     }
     if (asked.is_online) {
-        settings_round_ask_again(&asked); /* The directory may have brought them orders. */
+        settings_round_ask_again(&asked); /* The nodes may have got new signed items. */
     }
     for (unsigned i = 0; i < asked.context.endpoint_count; i++) {
         is_told = is_told || (asked.status[i] != NULL && asked.status[i]->orders != NULL);
@@ -206,7 +205,7 @@ static bool is_other(const struct served_portal *portal, const char *name)
     return strcmp(portal->name, name) != 0 && !served_has_ended(portal);
 }
 
-/* A portal that is out is no stand-in for one that works. */
+/* A failing portal does not count as a substitute for one that works. */
 static bool is_last(const struct served_portal *portal, uint64_t school)
 {
     for (size_t i = 0; i < served.count; i++) {
@@ -397,7 +396,7 @@ static int find_name(const char *text, char name[HEALTH_LINE_SIZE])
     return EXIT_OK;
 }
 
-/* why may be NULL. anyway: also the last portal of a school. */
+/* why may be NULL. With `anyway`, even the last portal of a school is removed. */
 static int portal_remove(
     const struct context *context, const char *name, const char *why, bool anyway)
 {
@@ -429,7 +428,7 @@ static int check_school(void)
     return EXIT_REFUSED;
 }
 
-/* A further portal for all schools stands in for the first, under the same name. */
+/* Another portal for all schools is a substitute for the first one, and gets the same name. */
 static int choose_site(void)
 {
     const struct paired_machine *other = district_portal(&portal.district, 0);

@@ -148,7 +148,7 @@ static int check_described(void)
     return EXIT_WRONG_USE;
 }
 
-/* Asks the cluster for today's head. Of several it takes the wanted one. */
+/* Asks the cluster for today's head. If there are several, the wanted one is taken. */
 static int learn_head(uint64_t wanted)
 {
     struct rpc_answer answer;
@@ -232,7 +232,7 @@ static int settle_key(void)
     if (adding.is_registered && district_has_school(district, school->id)) {
         return old_copy_check_school(district, school->id);
     }
-    /* It was registered otherwise, so its people may have passwords. */
+    /* The school was registered in another way, so its people may have passwords. */
     if (adding.is_registered && !adding.new_code &&
         inventory_school(&district->inventory, school->id) == NULL) {
         say("school %" PRIu64
@@ -266,7 +266,7 @@ static int record_school(void)
     struct district_directory *district = &adding.district;
     const struct headed_school *school = &adding.school;
     char caller[DISTRICT_FILE_NAME_SIZE];
-    /* By this note a repetition tells the school from one that was registered otherwise. */
+    /* This note tells a repeated command that the school was not registered in another way. */
     int code = adding.is_registered || school_note(district, school->id) != NULL
         ? district_save(district)
         : EXIT_REFUSED;
@@ -308,8 +308,7 @@ static bool serves(
     return false;
 }
 
-/* A portal of all schools is known by its certificate without a school. NULL: none lacks this one.
- */
+/* Returns a portal of all schools that lacks this one, or NULL. Its certificate has no school. */
 static const struct signed_setting *next_portal_without(uint64_t school)
 {
     const struct signed_settings *settings = adding.district.settings.settings;
@@ -349,8 +348,8 @@ static int certify_portals(void)
 
 /* ---- the head ---- */
 
-/* A former head keeps his login, because he may still teach or be a parent. Then the usual one
- * gets a number. */
+/* A former head keeps his login, because he may still teach or be a parent. The new head then gets
+ * the usual login with a number. */
 static int settle_login(uint64_t head)
 {
     const bool is_given = adding.login != USUAL_LOGIN;
@@ -419,7 +418,7 @@ static void print_school(const char *card)
         (void)json_out_print(all);
         return;
     }
-    /* Not on the standard output, whose last word scripts take for the code. */
+    /* The zone does not go to standard output, because scripts take its last word for the code. */
     if (adding.facts.has_zone) {
         say("the school's time zone is %s", zone_text(minutes, zone));
     }
@@ -439,7 +438,7 @@ static void print_school(const char *card)
     }
 }
 
-/* The code is printed even if the card fails, because it has ended the password. */
+/* The code is printed even if the card fails, because the code has ended the old password. */
 static int report(void)
 {
     char *card = NULL;
@@ -511,7 +510,7 @@ static int hand_over(struct new_head *head)
     if (code != EXIT_OK || !head->was_head || adding.new_code || head->has_password) {
         return code == EXIT_OK ? give_code(!head->was_head || adding.new_code) : code;
     }
-    /* She has no password to lose, so she gets a new code unless the last one is known here. */
+    /* The head has no password to lose, and gets a new code unless the last one is known here. */
     code = settle_login(head->id);
     code = code == EXIT_OK ? school_check_code(district, school, adding.login, &adding.code) : code;
     return code == EXIT_OK && adding.code == NULL ? give_code(true) : code;
@@ -594,7 +593,7 @@ static bool has_options_of_add(void)
         adding.new_card || adding.portal_key != NULL || adding.import.answer_count > 0;
 }
 
-/* The caller leaves the district in every case. */
+/* The caller must call district_leave() in every case. */
 static int reach_cluster(const struct context *context)
 {
     int code = district_enter(&adding.district, context, false);

@@ -1,4 +1,4 @@
-/* The parts of zhurnalctl school. Functions return an exit code, and have said what is wrong.
+/* The parts of zhurnalctl school. Functions return an exit code, and have printed any error.
  * Threads: one. */
 #ifndef CLI_SETUP_SCHOOL_H
 #define CLI_SETUP_SCHOOL_H
@@ -32,31 +32,31 @@ struct school_wish {
     const char *name, *zone, *head, *login; /* NULL: not given. */
     uint64_t school;
     bool new_code, new_card;
-    /* Optional. It runs before a portal learns of the school, and before a code is given. */
+    /* Optional. Is called before a portal learns of the school, and before a code is given. */
     int (*when_registered)(const struct district_directory *district, uint64_t school);
 };
 int school_add(const struct context *context, const struct school_wish *wish);
 /* Whether school add would store this --name as the school has it. */
 bool school_has_name(const Zhurnal__V1__ListedSchool *listed, const char *name);
 
-/* ---- school_entries.c: what stands in the journal already is no error ---- */
+/* ---- school_entries.c: it is no error if the journal has an entry already ---- */
 
-/* Sends the same bytes until a node answers. The caller has the answer only with EXIT_OK, which it
- * also gets for the code `fine`. */
+/* Sends the same bytes until a node answers. `answer` is set only if the result is EXIT_OK. The
+ * gRPC code `fine` also gives EXIT_OK. */
 int school_call(const struct district_directory *district, const char *caller,
     const ProtobufCMessage *request, enum grpc_code fine, struct rpc_answer *answer);
 int school_append(const struct district_directory *district, const char *caller,
     const Zhurnal__V1__AppendRequest *request, enum grpc_code fine);
 
-/* As the founder: the school, and the role of its head. */
+/* Records the school and the role of its head, as the founder. */
 int school_register(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts);
-/* As the school's front end. */
+/* Records the head's name, as the school's front end. */
 int school_name_head(const struct district_directory *district, const struct headed_school *school,
     const struct school_facts *facts);
 
-/* The id of a new head follows from the school and the name, under the school's key. So it tells
- * a repetition from another school of the same name, and tells nobody the name. */
+/* The id of a new head is derived from the school and the name, with the school's key. So it
+ * distinguishes a repeated command from another school of the same name, and hides the name. */
 int school_head_id(const struct district_directory *district, uint64_t school,
     const struct school_facts *facts, uint64_t *head);
 
@@ -73,7 +73,7 @@ int school_give_card(
 /* Sets *given to the inventory's code if the head can still sign in by it, and else to NULL. */
 int school_check_code(struct district_directory *district, const struct headed_school *school,
     const char *login, const char **given);
-/* What the directory's key makes of the school's newest codes and passwords. */
+/* Whether the directory's key matches the school's newest codes and passwords. */
 enum key_fit { KEY_FIT_UNUSED, KEY_FIT_OPENS, KEY_FIT_FAILS };
 int school_check_key(struct district_directory *district, uint64_t school, enum key_fit *key);
 /* Sets *person to 0 if nobody has the login. */
@@ -88,7 +88,7 @@ enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
 int school_need_level(const struct district_directory *district, uint32_t needed, const char *what);
 /* Calls GetSchool as the auditor. The caller has the answer only with EXIT_OK. */
 int school_get(const struct district_directory *district, uint64_t id, struct rpc_answer *answer);
-/* The zone that holds now, by the cluster's clock. */
+/* Gets the time zone that is in force now, by the cluster's clock. */
 int school_get_zone(const struct district_directory *district, uint64_t id, int32_t *minutes);
 /* As school_list_all(), and *listed points into the answer. It refuses an unknown school. */
 int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
@@ -111,8 +111,8 @@ int school_list_names(const struct context *context);
 
 /* ---- school_choice.c ---- */
 
-/* Sets *id to the school that school add means. Before, it is the number that was given, or 0.
- * Refuses a name or a zone that this school does not have. */
+/* Sets *id to the school that school add means. On input, *id is the given number, or 0. Refuses a
+ * name or a time zone that this school does not have. */
 int school_choose(struct district_directory *district, const struct school_facts *facts,
     uint64_t *id, bool *is_registered);
 
@@ -126,7 +126,7 @@ struct school_changing {
     int32_t utc_offset_minutes;
 };
 
-/* Records one entry, or none if all that holds already. */
+/* Records one entry, or none if all the changes are in force already. */
 int school_change(struct district_directory *district, const struct school_changing *wish);
 
 /* ---- school_close.c ---- */
@@ -137,7 +137,7 @@ struct school_closing {
     const char *reason; /* NULL: the school is reopened. */
 };
 
-/* Records nothing if that holds already. */
+/* Records nothing if the school is already closed or open as wished. */
 int school_close(struct district_directory *district, const struct school_closing *wish);
 
 /* ---- school_head.c ---- */
@@ -145,7 +145,7 @@ int school_close(struct district_directory *district, const struct school_closin
 struct new_head {
     uint64_t id;
     bool is_new;                 /* Nobody of the staff has the name. */
-    bool was_head, has_password; /* The second is known only with the first. */
+    bool was_head, has_password; /* has_password is known only if was_head. */
     bool has_replaced;
     unsigned later_roles; /* Appointments for a later day that were taken back. */
 };

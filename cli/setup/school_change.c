@@ -1,5 +1,5 @@
-/* zhurnalctl school change. It asks the cluster alone what holds, so any copy of the district's
- * directory will do. */
+/* zhurnalctl school change. It reads the current state only from the cluster, so any copy of the
+ * district's directory will do. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
@@ -54,8 +54,8 @@ static bool needs_name(const struct change *c)
     return differs;
 }
 
-/* When the day has begun in both zones. So the change neither cuts short the day before, nor brings
- * it back. */
+/* Returns when the day has begun in both the old and the new zone. So the change neither cuts short
+ * the day before, nor brings it back. */
 static int64_t zone_begins_ms(const struct change *c, int64_t day_number)
 {
     const int32_t wished = c->wish->utc_offset_minutes;

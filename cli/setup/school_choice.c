@@ -1,5 +1,5 @@
-/* Which school a school add means. A repetition with other facts must neither drop them, nor make a
- * second school. */
+/* Decides which school `school add` refers to. If the command is repeated with other facts, it must
+ * neither ignore them nor make a second school. */
 #include "base/zone_text.h"
 #include "cli/setup/school.h"
 #include "proto/words/collate.h"
@@ -67,7 +67,7 @@ static int has_head(
     return code;
 }
 
-/* It has this name on some day, or it has both the number in the name and the head. */
+/* A school is meant if it has this name on some day, or has both the name's number and the head. */
 static int is_meant(
     struct district_directory *district, uint64_t id, const struct school_facts *facts, bool *is)
 {
@@ -101,7 +101,7 @@ static int compare(const struct district_directory *district,
     return code;
 }
 
-/* The number in its name, unless that is taken. Else the lowest free one. */
+/* Returns the number in the school's name or, if that is taken, the lowest free one. */
 static uint64_t free_number(const Zhurnal__V1__ListSchoolsResponse *all, const char *name)
 {
     uint64_t id = number_in(name);

@@ -1,5 +1,5 @@
-/* zhurnalctl school close and school reopen. They ask the cluster alone what holds, so any copy of
- * the district's directory will do. */
+/* zhurnalctl school close and school reopen. They read the current state only from the cluster, so
+ * any copy of the district's directory will do. */
 #include "base/civil_day.h"
 #include "base/wall_clock.h"
 #include "cli/common/json_out.h"
@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A repetition on a later day must not move a closing whose day has come. */
+/* Repeating the command on a later day must not move a closing that is already in force. */
 static uint32_t choose_day(const Zhurnal__V1__ListedSchool *listed, uint32_t given)
 {
     return given != 0 ? given : listed->closed ? listed->closed_day : listed->today;

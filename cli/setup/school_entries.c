@@ -140,7 +140,7 @@ int school_head_id(const struct district_directory *district, uint64_t school,
     struct keys keys;
     int code = open_keys(district, school, &keys);
     if (code == EXIT_OK) {
-        /* The line break keeps it apart from every login, whose hash is in the log. */
+        /* The line break makes this text differ from every login, whose hash is in the log. */
         (void)snprintf(
             text, sizeof text, "head\n%s %s %s", facts->head[0], facts->head[1], facts->head[2]);
         keys_login(&keys, school, text, hmac);
@@ -179,7 +179,7 @@ int school_set_code(struct district_directory *district, const struct headed_sch
         .login = login,
         .secret = noted->code,
         .one_time = true};
-    /* So a repetition can print the code, also if the answer is lost. */
+    /* Save first, so that a repeated command can print the code even if the answer is lost. */
     int code = district_save(district);
     code = code == EXIT_OK ? open_keys(district, school->id, &keys) : code;
     if (code == EXIT_OK && !credential_entry_make(&entry, &keys, &credential)) {

@@ -168,7 +168,7 @@ static void add_correction(struct handover *h, uint64_t person, const Zhurnal__V
     }
 }
 
-/* NULL: the answer lacks it. */
+/* Returns NULL if the answer lacks the fact. */
 static const Zhurnal__V1__Fact *find_fact(
     const Zhurnal__V1__GetRosterResponse *roster, const Zhurnal__V1__EventRef *ref)
 {

@@ -164,7 +164,7 @@ static int read_heads(
     return EXIT_OK;
 }
 
-/* A tab would begin the next cell. */
+/* Replaces tabs, because a tab would begin the next cell. */
 static const char *as_cell(char *text)
 {
     for (char *tab = strchr(text, '\t'); tab != NULL; tab = strchr(tab, '\t')) {
@@ -190,7 +190,7 @@ static bool is_planned(const struct outlook *outlook, const json_t *change)
     return false;
 }
 
-/* It takes value. A change that was taken back and recorded again is listed once. */
+/* Takes ownership of value. A change that was undone and recorded again is listed once. */
 static void add_planned(
     struct outlook *out, uint32_t day, const char *text, const char *key, json_t *value)
 {

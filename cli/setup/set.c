@@ -28,7 +28,7 @@ static struct {
 
 /* ---- the command line ---- */
 
-/* The check of the list refuses one that is cut here, because that is too long anyway. */
+/* A list that is truncated here is too long anyway, so the later check refuses it. */
 static const char *join_addresses(int count, char **addresses)
 {
     for (int i = 0; i < count; i++) {
@@ -70,7 +70,7 @@ static int read_operands(int argc, char **argv)
     return EXIT_WRONG_USE;
 }
 
-/* A file replaces the whole setting, and portals give up the notices of a channel that is gone. */
+/* A file replaces the whole setting, and portals drop the notifications of a removed channel. */
 static int check_replacement(
     const struct mail_setting *mail, const uint8_t key[KEYS_KEY_SIZE], struct error *err)
 {
@@ -131,8 +131,8 @@ static int read_mail(const char *directory)
 
 /* ---- what the nodes say ---- */
 
-/* A node of an older epoch may still run, and a copy for looking is not the cluster. NULL: there is
- * no other one. */
+/* Returns the status of the newest epoch, because a node of an older one may still run. Read-only
+ * restores are skipped. NULL: no other node has answered. */
 static const Zhurnal__V1__StatusResponse *newest_status(void)
 {
     const Zhurnal__V1__StatusResponse *newest = NULL;
@@ -191,7 +191,7 @@ static json_t *channels_of(enum setting_id id)
     return channels;
 }
 
-/* Whoever has portal.key could read them anyway. NULL: this directory cannot open the setting. */
+/* Anybody with portal.key can read the addresses anyway. NULL: this directory cannot open them. */
 static json_t *addresses_of(enum setting_id id)
 {
     char addresses[MAIL_SETTING_VALUE_SIZE];
@@ -273,7 +273,7 @@ static int show(uint64_t epoch)
 
 /* ---- changing ---- */
 
-/* A node that has not answered may have a later order, so then nothing counts as holding. */
+/* A node that has not answered may have a later setting, so then no value counts as in force. */
 static bool holds_already(void)
 {
     const struct signed_setting *item = settings_held(set.round.district.settings, set.id);

@@ -32,7 +32,7 @@ static struct setup {
     struct newcomer *first; /* It was paired before the cluster could be called. NULL: none. */
     struct takeover takeover;
     struct lost_machines lost;
-    struct later_state later; /* Than the restored data. */
+    struct later_state later; /* Evidence of a state after the restored data. */
 } setup;
 
 /* ---- the command line ---- */
@@ -105,7 +105,7 @@ static int read_machines(const char *const *words, size_t count)
         : code;
 }
 
-/* ---- what it names ---- */
+/* ---- what the command line asks of each machine ---- */
 
 /* NULL: the command line asks for no portal on this machine. */
 static const char *named_site(const struct newcomer *machine)
@@ -168,8 +168,8 @@ static int guard(void)
 
 /* ---- the first node ---- */
 
-/* Each machine gets it with its orders. The directory may be old, so this is done once more when it
- * has those of the cluster. */
+/* Each machine gets this setting with the signed settings. The directory may be old, so this runs
+ * once more when the directory has the cluster's settings. */
 static int set_links(void)
 {
     struct district_settings *settings = &setup.district.settings;
@@ -199,7 +199,7 @@ static int require_after_restore(uint64_t epoch)
     return epoch > MEMBERS_FIRST_EPOCH ? sign_requirements(epoch) : EXIT_OK;
 }
 
-/* A new authority has none of the former one's settings. */
+/* Signs the requirements again, because a new CA has none of the former one's settings. */
 static int keep_requirements(void)
 {
     const uint64_t epochs[] = {MEMBERS_FIRST_EPOCH, setup.district.cluster.status->epoch};
@@ -239,7 +239,7 @@ static int check_name(void)
     return code;
 }
 
-/* A founding whose receipt has not come may have happened. */
+/* A machine may have created the cluster even if its receipt never arrived. */
 static struct newcomer *find_founder(void)
 {
     for (struct newcomer *machine = setup.machines; machine < setup.machines + setup.count;
@@ -278,7 +278,7 @@ static bool is_named(const char *address)
     return false;
 }
 
-/* Where join waits, no node is asked for. */
+/* The addresses at which join waits are not asked for a node. */
 static struct living_node find_living(void)
 {
     const struct context *known = &setup.district.context;
@@ -304,7 +304,7 @@ static int refuse_empty(void)
     return EXIT_UNREACHABLE;
 }
 
-/* Under a new authority no node answers before a majority is paired. So all members come first. */
+/* Under a new CA no node answers before a majority is paired. So all members are paired first. */
 static int pair_members(void)
 {
     int code = EXIT_OK;
@@ -350,7 +350,7 @@ static int confirm_restored(const struct newcomer *restored)
     return EXIT_REFUSED;
 }
 
-/* For a cluster that was founded before. If a machine holds restored data, it comes first. */
+/* For a cluster that was created before. A machine with restored data comes first. */
 static int resume(void)
 {
     struct newcomer *restored = NULL;

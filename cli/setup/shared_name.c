@@ -37,7 +37,7 @@ const char *shared_name(const struct district_directory *district)
     return NULL;
 }
 
-/* Whether the pairing of this machine will end that portal, or has made it. */
+/* Returns whether pairing this machine will end the portal, or has made the portal. */
 static bool is_on(const struct paired_machine *portal, const struct newcomer *machine)
 {
     const Zhurnal__Pairing__V1__Offer *offer = machine->offer;
@@ -119,8 +119,8 @@ static unsigned letters_of_other_hosts(
     return letters & ~letter_of_host(machine->address, plan->site);
 }
 
-/* Reasons to give a machine a letter, the best one first. The fewer records must change, the
- * better. */
+/* Reasons to give a machine a letter, the best one first. A better reason needs fewer changes of
+ * DNS records. */
 enum claim { PAIRED, OWN_HOST, REPLACES, CONFIGURED, SAME_PLACE, KNOWN, ANY, CLAIM_COUNT };
 
 static unsigned claimed(

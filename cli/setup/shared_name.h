@@ -2,7 +2,7 @@
  * (cli/setup/pairing/sub_name.h). The facts are those of the inventory, which district_connect()
  * brings up to the cluster's.
  *
- * Functions return an exit code, and have said what is wrong. Threads: one. */
+ * Functions return an exit code, and have printed any error. Threads: one. */
 #ifndef CLI_SETUP_SHARED_NAME_H
 #define CLI_SETUP_SHARED_NAME_H
 
@@ -19,8 +19,8 @@ const char *shared_name(const struct district_directory *district);
 bool shared_name_is_served(const struct district_directory *district, const char *name,
     const struct paired_machine *portal);
 
-/* setup --name: refuses what would not work, while all codes still hold. It knows more after
- * district_connect(). */
+/* setup --name: refuses what would not work, while all pairing codes are still valid. It can check
+ * more after district_connect(). */
 int shared_name_check(const struct district_directory *district, const char *name,
     const struct newcomer *machines, size_t count);
 

@@ -1,13 +1,13 @@
-/* The guard of all commands that pair or revoke. A revocation cannot be taken back. So before
- * anything is signed, the guard finds whom the command would move or end, and refuses whatever the
- * command line has not named. It changes nothing, so all codes still hold after a refusal.
+/* Protects all commands that pair or revoke against mistakes. A revocation cannot be undone. So
+ * before anything is signed, the guard finds whom the command would move or end, and refuses
+ * anything that the command line has not named. It changes nothing, so all codes remain valid.
  *
- * It also asks whether it makes sense to end the one that is named.
+ * It also checks whether it makes sense to end the node or portal that is named.
  *
  * The forms of `member` without a code change only the node that they name. The leader refuses them
  * another member's address or place.
  *
- * Functions return an exit code, and have said what is wrong. Threads: one. */
+ * Functions return an exit code, and have printed any error. Threads: one. */
 #ifndef CLI_SETUP_SLIP_GUARD_H
 #define CLI_SETUP_SLIP_GUARD_H
 
@@ -22,13 +22,13 @@
 int slip_guard_pairing(struct district_directory *district, struct newcomer *machines,
     const struct newcomer_plan *plans, size_t count);
 
-/* Its rule for a machine that holds the data of the member at `home`. NULL: of none. */
+/* The guard's rule for a machine with the data of the member at `home` (NULL: of no member). */
 int slip_guard_address(const struct newcomer *machine, const char *home);
 
 /* ---- slip_guard_revoking.c ---- */
 
-/* For a command that revokes this name. why may be NULL. anyway: --anyway has named whoever else
- * ends with it, except the caller himself. */
+/* For a command that revokes this name. why may be NULL. `anyway` (--anyway) allows ending the
+ * others that the revocation affects, but never the caller itself. */
 int slip_guard_revoking(const struct settings_round *round, enum identity_kind kind,
     const char *name, const char *why, bool anyway);
 

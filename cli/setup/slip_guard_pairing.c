@@ -1,5 +1,5 @@
-/* Whom a pairing would move or end: the node and the portal whose files the machine holds, and the
- * members in whose place it would come. */
+/* Checks what a pairing would move or end: the node and the portal whose files the machine has, and
+ * the members whose place it would take. */
 #include "base/time_units.h"
 #include "cli/setup/member.h"
 #include "cli/setup/slip_guard.h"
@@ -11,7 +11,7 @@ struct pairing {
     struct district_directory *district;
     const struct newcomer *machines; /* All of the command. */
     size_t count;
-    const struct newcomer *machine; /* The one that is judged. */
+    const struct newcomer *machine; /* The one that is checked. */
     const struct newcomer_plan *plan;
 };
 
@@ -189,7 +189,7 @@ static int check_place(const struct pairing *p)
 
 /* ---- a command that is repeated ---- */
 
-/* What the command asks beyond the first use of the code. NULL: nothing. */
+/* Returns what the command asks for beyond the first use of the code, or NULL if nothing. */
 static const char *find_difference(
     const struct paired_machine *done, const struct newcomer_plan *plan)
 {

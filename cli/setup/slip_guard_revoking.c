@@ -1,4 +1,4 @@
-/* Whom the revocation of a name would end besides: the caller himself, other holders of the name,
+/* Checks who else the revocation of a name would end: the caller itself, other holders of the name,
  * or a member. */
 #include "cli/setup/cert/cert.h"
 #include "cli/setup/slip_guard.h"
@@ -45,7 +45,7 @@ static int check_one_holder(const struct settings_round *round, const struct ide
     return EXIT_OK;
 }
 
-/* Once it is revoked, this tool cannot call it any more, even if it leads. */
+/* This tool cannot call a revoked member any more, even if that member is the leader. */
 static int check_no_member(const struct settings_round *round, const struct identity *named)
 {
     uint64_t node;

@@ -1,5 +1,5 @@
-/* Whether it makes sense to end what the command names: a slip of one letter names a machine that
- * works, while the one that was meant is failing. */
+/* Checks whether it makes sense to end what the command names. A typo of one letter may name a
+ * machine that works, while the one that was meant is failing. */
 #include "base/wall_clock.h"
 #include "cli/client/settings_round.h"
 #include "cli/setup/member.h"
@@ -26,7 +26,7 @@ static const char *fault_of_node(
     return fault;
 }
 
-/* A node that has no vote yet is only called off. */
+/* Ending a node that has no vote yet only cancels its joining. */
 static bool is_working_voter(struct leader_search *cluster, uint64_t node)
 {
     const Zhurnal__V1__MemberStatus *member = leader_member(cluster, node);

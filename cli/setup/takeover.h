@@ -15,10 +15,10 @@
 
 #include <jansson.h>
 
-/* In the district's directory: ca.pem and `orders` of the former authority. Nothing trusts them. */
+/* In the district's directory: ca.pem and `orders` of the former CA. They are not trusted. */
 #define TAKEOVER_FORMER "former"
 
-/* Zeroed at first, but for the options. Call takeover_close() in every case. */
+/* Zero all fields but the options before use. Call takeover_close() in every case. */
 struct takeover {
     bool is_stolen, has_new_portal_key; /* The options. */
     bool has_begun;                     /* This command brings machines under the new authority. */
@@ -47,9 +47,9 @@ void takeover_close(struct takeover *takeover);
 
 /* ---- takeover_keys.c ---- */
 
-/* Puts the holdings into the directory, and signs the takeover and a new recipient of backups. */
+/* Stores the keys that the machines returned. Signs the takeover and a new recipient of backups. */
 int takeover_fill_directory(struct takeover *takeover);
-/* Saves the orders of the former authority that the machines hold, and sets `former`. */
+/* Saves the former CA's signed settings that the machines have, and sets `former`. */
 int takeover_keep_former(struct takeover *takeover);
 /* Sets `former`, if the directory has it. */
 int takeover_read_former(struct takeover *takeover);

@@ -19,7 +19,7 @@ static FILE *out_of(const struct takeover *t)
     return t->district->context.json ? stderr : stdout;
 }
 
-/* Its texts may be a thief's. */
+/* Filters the line's characters, because a thief of the former CA may have written its texts. */
 static void print_line(const struct takeover *t, struct buffer *line)
 {
     text_write((const char *)line->bytes, line->size, out_of(t));
@@ -37,7 +37,7 @@ bool takeover_is_absent(const struct takeover *t, const Zhurnal__V1__MemberStatu
         !signed_settings_certify(settings, IDENTITY_NODE, hex_id(member->node, name));
 }
 
-/* The command has not named them, so it does not remove them: they can still follow. */
+/* The command has not named the absent members, so they are kept: they can still follow. */
 static int advise_on_absent(const struct takeover *t)
 {
     struct district_directory *district = t->district;
@@ -206,7 +206,7 @@ static void show_callers(const struct takeover *t)
     }
 }
 
-/* Another copy of the directory may have added a school since, whose passwords must hold. */
+/* Another copy of the directory may have added a school since. Its passwords must stay valid. */
 static bool is_former_school(const struct takeover *t, uint64_t id)
 {
     for (size_t i = 0; t->former != NULL && i < signed_settings_count(t->former); i++) {

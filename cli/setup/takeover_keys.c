@@ -62,7 +62,7 @@ int takeover_keep_former(struct takeover *t)
     if (code != EXIT_OK || t->former == NULL) {
         return code;
     }
-    /* A thief may have filled the set, and that must not stop its replacement. */
+    /* A thief may have filled the set of signed items, and that must not stop the takeover. */
     for (size_t i = 0; i < t->count && (status == STATUS_OK || status == STATUS_FULL); i++) {
         if (t->holdings[i] != NULL) {
             status =
@@ -198,7 +198,7 @@ static int drop_portal_keys(const struct takeover *t)
 
 /* ---- the key for checkpoints ---- */
 
-/* The directory's own lines stay last, because the newest key does. */
+/* The directory's own keys stay last in the file, because the newest key must be last. */
 static int take_log_keys(const struct takeover *t, bool makes_key)
 {
     const char *dir = t->district->context.tls;
@@ -234,7 +234,7 @@ static int take_log_keys(const struct takeover *t, bool makes_key)
         status == STATUS_OK && makes_key ? log_key_create(dir, cluster, &err) : status, &err);
 }
 
-/* ---- the orders ---- */
+/* ---- the signed settings ---- */
 
 static int sign_takeovers(const struct takeover *t)
 {

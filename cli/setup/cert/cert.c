@@ -1,4 +1,4 @@
-/* zhurnalctl cert: the cluster's authority, and the certificates that it signs. */
+/* zhurnalctl cert: the cluster's certificate authority (CA), and the certificates that it signs. */
 #include "cli/setup/cert/cert.h"
 
 #include "base/bytes.h"
@@ -40,7 +40,7 @@ static bool has_file(const char *dir, const char *name)
     return directory_join(path, dir, name) == STATUS_OK && access(path, F_OK) == 0;
 }
 
-/* The new authority has signed nothing yet. If it stayed, the command could not be repeated. */
+/* On failure the new CA is removed, so that the command can be repeated. It has signed nothing. */
 static int create_log_key_or_undo(
     const char *dir, const uint8_t cluster[UUID_SIZE], struct error *err)
 {
@@ -136,7 +136,7 @@ static int save(const struct authority *authority, const struct issued *issued,
     return status;
 }
 
-/* The other orders name the callers of other schools. */
+/* Passes on only the CA and the revocations of nodes. Other items name other schools' callers. */
 static int hand_on_signed_settings_of_nodes(
     const struct signed_settings *settings, const char *path, struct error *err)
 {
@@ -159,8 +159,8 @@ static int hand_on_signed_settings_of_nodes(
     return status;
 }
 
-/* The new holder must know who is revoked, and a new node for whom to encrypt. Without revocations
- * and a recipient there is nothing to tell. */
+/* The certificate's holder must know who is revoked, and a new node needs the backup recipient.
+ * Without revocations and a recipient, there is nothing to pass on. */
 static int hand_on_signed_settings(
     struct signed_settings *settings, const char *out, struct error *err)
 {
@@ -178,7 +178,7 @@ static int hand_on_signed_settings(
     return has_statements ? signed_settings_save(settings, path, err) : STATUS_OK;
 }
 
-/* The certificate is good also if it cannot be noted: the first node that sees it does that. */
+/* The certificate is valid even if it cannot be noted here: the first node to see it notes it. */
 static void note(struct district_settings *district, const struct issued *issued, const char *out)
 {
     struct error err;
@@ -243,8 +243,8 @@ static bool is_revoked(const struct signed_settings *settings)
     return true;
 }
 
-/* With the addresses, the directory is all that a caller needs. A file that is there may name the
- * nodes as that caller reaches them, so only a witness's is written anew. */
+/* With the addresses, the directory is all that a caller needs. An existing file may have the
+ * addresses at which that caller reaches the nodes, so only a witness's file is overwritten. */
 static int hand_on_endpoints(const struct context *context, const char *out)
 {
     const bool is_witness = issue.request.kind == IDENTITY_WITNESS;
@@ -284,7 +284,7 @@ static int issue_one(const struct context *context)
     }
     issue.request.hosts = issue.hosts;
     issue.request.schools = issue.schools;
-    /* Nobody in the district looks after a witness, and its certificate opens no personal data. */
+    /* Nobody in the district maintains a witness, and its certificate opens no personal data. */
     bool lasts_long = issue.days == 0 && issue.request.kind == IDENTITY_WITNESS;
     issue.request.days = lasts_long ? DAYS_MAX : (int)issue.days;
     if (authority_load(&authority, context->tls, &err) != STATUS_OK) {
@@ -294,8 +294,8 @@ static int issue_one(const struct context *context)
     authority_destroy(authority);
     int code = district_settings_open(&district, context, true);
     if (code == EXIT_OK) {
-        /* `member replace` revokes a node by itself. A script of an earlier release may issue its
-         * certificate again, and so gets only the sentence. */
+        /* `member replace` revokes a node by itself. A script of an earlier release may issue that
+         * node's certificate again, so it gets only a message, and no refusal. */
         code = is_revoked(district.settings) && issue.request.kind != IDENTITY_NODE
             ? EXIT_REFUSED
             : sign(&district, context->tls, issue.out != NULL ? issue.out : context->tls);

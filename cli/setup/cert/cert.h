@@ -19,15 +19,15 @@ int cert_revoke(const struct context *context, const struct cert_revoking *revok
 /* is_new: a key that exists is replaced. */
 int cert_log_key(const struct context *context, bool is_new);
 
-/* Copies log.pub to the directory of a new certificate, and log.key too for a node. What is missing
- * is left out. It says what fails, and has no exit code, because the certificate is good anyway. */
+/* Copies log.pub, and for a node also log.key, to the directory of a new certificate. Missing files
+ * are skipped. Failures are only printed, because the certificate is valid anyway. */
 void cert_hand_on_log_key(
     const char *from, const char *to, const uint8_t cluster[UUID_SIZE], bool is_node);
 
 /* What the nodes that answer have seen of a certificate. */
 struct cert_use {
-    bool is_shown;    /* A node has it as its own, or has a connection with it now. */
-    bool is_reported; /* A portal that fetches orders has used it. */
+    bool is_shown;    /* A node uses it, or has a connection with it now. */
+    bool is_reported; /* A portal that fetches signed settings has used it. */
     int64_t last_ms;  /* When a node last had a connection with it. 0: never. */
 };
 struct cert_use cert_use_of(

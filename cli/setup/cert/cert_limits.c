@@ -121,7 +121,7 @@ int cert_limits_of_options(struct certificate_request *request)
         say("--role, --call and --event are only for --frontend");
         return EXIT_WRONG_USE;
     }
-    /* Events are recorded by this call. */
+    /* If both calls and events are limited, Append is allowed too, because it records events. */
     bool ok = !named.has_calls || !named.has_events || cert_limits_take_call(NULL, "Append");
     for (unsigned role = 1; ok && limit_role_word(role) != NULL; role++) {
         ok = (named.roles >> role & 1) == 0 || add(&limits, IDENTITY_ROLES, limit_role_word(role));

@@ -19,9 +19,8 @@ bool cert_limits_take_event(void *arg, const char *text);
 int cert_limits_of_options(struct certificate_request *request);
 
 /* All certificates of a name have the same limits, because only a whole name can be revoked. So a
- * request without limits gets those of its name, borrowed from the orders, and one with other
- * limits is refused. So is one with other schools, if the name is limited. Returns the exit code.
- */
+ * request without limits borrows those of its name from the signed settings. One with other limits
+ * is refused, and so is one with other schools if the name is limited. Returns the exit code. */
 int cert_limits_keep(struct certificate_request *request, const struct signed_settings *settings);
 
 /* A line such as "frontend sms is limited to the roles guardian; the calls GetDiary". */

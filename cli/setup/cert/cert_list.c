@@ -1,4 +1,4 @@
-/* zhurnalctl cert list: the orders, and which certificates are in use. */
+/* zhurnalctl cert list: lists the signed settings, and shows which certificates are in use. */
 #include "base/time_text.h"
 #include "base/time_units.h"
 #include "cli/client/revoked_nodes.h"
@@ -178,7 +178,7 @@ static bool share_row(const struct settings_round *round, const struct signed_se
         strcmp(state_of(round, a), state_of(round, b)) == 0;
 }
 
-/* Returns how many certificates the row stands for. */
+/* Returns how many certificates the row represents. */
 static size_t add_row(struct cli_table *table, const struct settings_round *round,
     const struct signed_setting **sorted, size_t count)
 {
@@ -236,7 +236,7 @@ static void print_statement(
     (void)putchar('\n');
 }
 
-/* The certificates of a name stand together, and share a line. */
+/* The certificates of a name are adjacent in `sorted`, and share a line. */
 static void print_limits(
     const struct signed_settings *settings, const struct signed_setting **sorted, size_t count)
 {

@@ -55,7 +55,7 @@ void cert_hand_on_log_key(
 
 /* ---- the key of the directory ---- */
 
-/* It must not move. */
+/* Do not move this struct in memory. */
 struct giving {
     struct settings_round round;
     const char *dir;
@@ -66,7 +66,7 @@ struct giving {
     unsigned reached, refused;
 };
 
-/* The key with which this endpoint signs. False: it has none, or has not answered. */
+/* Gets the key with which this endpoint signs. False: it has none, or has not answered. */
 static bool key_at(const struct giving *giving, unsigned endpoint, struct note_key *key)
 {
     const Zhurnal__V1__StatusResponse *status = giving->round.status[endpoint];
@@ -93,7 +93,7 @@ static int list_keys_in_use(const struct giving *giving, struct error *err)
     return keys.count > before ? log_key_save_public(giving->dir, &keys, err) : STATUS_OK;
 }
 
-/* The key may only be missing from this copy of the directory. */
+/* The cluster may have a key that only this copy of the directory lacks. */
 static bool has_had_key(const struct giving *giving)
 {
     struct note_keys keys;

@@ -1,5 +1,5 @@
-/* zhurnalctl cert renew: signs the authority, its directory's callers and the present keys of nodes
- * and portals again. They find their new certificates in the orders, so nothing is copied. */
+/* zhurnalctl cert renew: signs again the CA, its directory's callers, and the current keys of nodes
+ * and portals. These find their new certificates in the signed settings, so nothing is copied. */
 #include "base/file.h"
 #include "base/time_units.h"
 #include "cli/common/json_out.h"
@@ -14,7 +14,7 @@
 #include <time.h>
 
 enum {
-    /* An authority that is younger is left as it is, so that the command can be repeated. */
+    /* A CA younger than this is not renewed, so that the command can be repeated. */
     FRESH_DAYS = 365,
 };
 
@@ -81,8 +81,8 @@ static bool has_key_of(const struct certificate *a, const struct certificate *b)
     return memcmp(a->key_sha256, b->key_sha256, SHA256_SIZE) == 0;
 }
 
-/* The portals of several schools may have one name, and a copy for looking may have the id of a
- * node. So the name alone does not tell. */
+/* The portals of several schools may have one name, and a read-only restore may have the id of a
+ * node. So comparing the names is not enough. */
 static bool is_for_same_job(const struct certificate *first, const struct certificate *second)
 {
     const struct identity *a = &first->identity;
@@ -109,8 +109,8 @@ static int64_t first_certified_s(
     return first_s;
 }
 
-/* A newer key for the same job means that this one was given up. Whoever shows it may have found it
- * on an old disk. */
+/* A newer key for the same job means that this one was given up. Anybody who still uses it may have
+ * found it on an old disk. */
 static bool has_newest_key(const struct signed_settings *settings, const struct certificate *shown)
 {
     int64_t since_s = first_certified_s(settings, shown);
@@ -152,8 +152,8 @@ static int certify_again(
     return status;
 }
 
-/* Only a certificate that its holder shows now is renewed. The orders may lack a newer key, after a
- * restore with an old copy of the directory. */
+/* Only a certificate that its holder uses now is renewed. The signed settings may lack a newer key,
+ * after a restore with an old copy of the directory. */
 static int renew_one(struct renewal *renewal, const struct signed_setting *item, struct error *err)
 {
     const struct signed_settings *settings = renewal->round.district.settings;
@@ -198,7 +198,7 @@ static int compare_names(const void *first, const void *second)
                         : (a->schools[0] > b->schools[0]) - (a->schools[0] < b->schools[0]);
 }
 
-/* A witness may not fetch orders, so only a new directory can bring it a longer certificate. */
+/* A witness may not fetch signed settings, so only a new directory can renew its certificate. */
 static void name_witnesses(struct renewal *renewal)
 {
     const struct signed_settings *settings = renewal->round.district.settings;
@@ -218,7 +218,7 @@ static int renew_machines(struct renewal *renewal, struct error *err)
 {
     const struct signed_settings *settings = renewal->round.district.settings;
     size_t count = 0;
-    /* The set grows meanwhile, so the certificates are listed first. */
+    /* The set grows during the renewal, so the certificates are listed first. */
     const struct signed_setting **list =
         calloc(signed_settings_count(settings) + 1, sizeof(const struct signed_setting *));
     if (list == NULL) {
@@ -264,8 +264,8 @@ static bool is_in_directory(const char *directory, const struct certificate *cer
     return is_there;
 }
 
-/* Their keys lie beside ca.key, so nobody has to show them. That of a spare copy is known by its
- * long life, and must be neither ended nor replaced. */
+/* The keys of the directory's callers are beside ca.key, so they need not be seen in use. The
+ * certificate of a spare copy is recognized by its long life, and must not be ended or replaced. */
 static bool is_of_district(const struct renewal *renewal, const struct signed_setting *item)
 {
     const struct signed_settings *settings = renewal->round.district.settings;
@@ -279,7 +279,7 @@ static bool is_of_district(const struct renewal *renewal, const struct signed_se
             certificate->not_after_s > renewal->now_s && has_newest_key(settings, certificate));
 }
 
-/* The set grows meanwhile. That moves orders only to later places, so none is missed. */
+/* The set grows during the loop. That only moves items to later positions, so none is missed. */
 static int renew_district(struct renewal *renewal, struct error *err)
 {
     const struct signed_settings *settings = renewal->round.district.settings;

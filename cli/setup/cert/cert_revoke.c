@@ -1,4 +1,4 @@
-/* zhurnalctl cert revoke: ends all certificates of a name, for good. */
+/* zhurnalctl cert revoke: permanently revokes all certificates of a name. */
 #include "cli/common/json_out.h"
 #include "cli/setup/cert/cert.h"
 #include "cli/setup/former_members.h"
@@ -98,7 +98,7 @@ static int check_known(const struct signed_settings *settings, const struct iden
     return EXIT_REFUSED;
 }
 
-/* A node takes the portal of its machine with it. That portal's name ends with the node's id. */
+/* Revoking a node also revokes the portal on its machine, whose name ends with the node's id. */
 static bool is_meant(const struct identity *revoked, const struct identity *named)
 {
     const char *dash = strchr(revoked->name, '-');

@@ -16,7 +16,7 @@ static const char *place(const char *dir, const char *name, char path[CLI_PATH_S
     return path;
 }
 
-/* The mark comes first. So no other command takes a half-made directory for an ordinary one. */
+/* The marker file comes first, so that no command takes a half-made directory for a usual one. */
 static int create(const char *dir, const uint8_t cluster[UUID_SIZE], struct error *err)
 {
     static const char MARK[] = "This authority waits for zhurnalctl setup.\n";

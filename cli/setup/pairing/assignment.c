@@ -131,7 +131,7 @@ static bool has_valid_keys(const Zhurnal__Pairing__V1__PortalAssignment *portal)
     return valid;
 }
 
-/* The name decides all of them but the letters, so no other host gets cookies or challenges. */
+/* Each sub-name must be a letter before the name, so no other host gets cookies or challenges. */
 static bool has_valid_sub_names(const Zhurnal__Pairing__V1__PortalAssignment *portal)
 {
     char before = '\0';

@@ -1,5 +1,5 @@
-/* Reads the one message that a new machine gets, and checks all of it before root acts on it. Its
- * sender knows the code, but may be a thief. It touches no file. Threads: one. */
+/* Reads the one message that a new machine gets, and checks all of it before root acts on it. The
+ * sender knows the pairing code, but may have stolen it. No file is touched. Threads: one. */
 #ifndef CLI_SETUP_PAIRING_ASSIGNMENT_H
 #define CLI_SETUP_PAIRING_ASSIGNMENT_H
 
@@ -18,7 +18,7 @@ enum {
     ASSIGNMENT_NAME_SIZE = 180,
 };
 
-/* It points into itself, so do not move it. */
+/* This struct points into itself, so do not move it. */
 struct assignment {
     const Zhurnal__Pairing__V1__Assignment *message;
     struct signed_settings

@@ -9,7 +9,7 @@ static struct bytes of_field(ProtobufCBinaryData field)
     return bytes_of(field.data, field.len);
 }
 
-/* Neither a certificate nor an order begins with this prefix. */
+/* Neither a certificate nor a signed setting begins with this prefix. */
 static void hash_request(
     const uint8_t box_key[SEALED_BOX_KEY_SIZE], struct bytes machine_key, uint8_t *hash)
 {

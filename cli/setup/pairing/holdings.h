@@ -1,8 +1,8 @@
-/* What a machine hands back to a new authority: the keys of its portal, and what it knows of the
- * cluster. The code alone must not win that. So the authority signs its request for this one run of
- * join, and the answer is sealed for a key that the request names.
+/* The holdings are what a machine returns to a new CA: the keys of its portal, and what it knows of
+ * the cluster. The pairing code alone must not be enough to get them. So the CA signs its request
+ * for this one run of join, and the answer is encrypted for a key that the request names.
  *
- * It touches no file. Threads: one. */
+ * This module touches no file. Threads: one. */
 #ifndef CLI_SETUP_PAIRING_HOLDINGS_H
 #define CLI_SETUP_PAIRING_HOLDINGS_H
 
@@ -13,7 +13,7 @@
 
 /* ---- the administrator's side ---- */
 
-/* It points into itself, so do not move it. Call holdings_asking_deinit() in every case. */
+/* This struct points into itself, so do not move it. Always call holdings_asking_deinit(). */
 struct holdings_asking {
     Zhurnal__Pairing__V1__Assignment message; /* To be sent. */
     /* Private. */

@@ -160,7 +160,7 @@ static int carry_out(const struct assignment *assignment, struct error *err)
     return status;
 }
 
-/* The id of the cluster lets the administrator see that it was he who has paired the machine. */
+/* With the cluster's id, the administrator can see that nobody else has paired the machine. */
 static void report(const struct assignment *assignment, bool json)
 {
     char cluster[2 * UUID_SIZE + 1];
@@ -223,8 +223,8 @@ static bool hand_back(struct join_door *door, struct bytes encoded)
     return asks;
 }
 
-/* A message that is refused changes nothing, and the code holds on. The first one that is accepted
- * uses the code up, whatever happens then. */
+/* A refused message changes nothing, and the code remains valid. The first accepted message uses
+ * the code up, whatever happens then. */
 static int take(struct join_door *door, struct bytes message, bool json, struct error *err)
 {
     struct assignment assignment;

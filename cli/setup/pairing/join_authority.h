@@ -1,5 +1,5 @@
-/* zhurnalctl join --new-authority: the machine hands back what it holds, and leaves its authority.
- * Its configurations and the file of its web server stay as they are. Threads: one. */
+/* zhurnalctl join --new-authority: the machine returns its keys and data, and leaves its former CA.
+ * Its configuration files and the file of its web server are not changed. Threads: one. */
 #ifndef CLI_SETUP_PAIRING_JOIN_AUTHORITY_H
 #define CLI_SETUP_PAIRING_JOIN_AUTHORITY_H
 
@@ -12,7 +12,7 @@
  * files that join writes. */
 int join_authority_prepare(
     struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
-/* In place of the question whose machine it is. */
+/* With --new-authority, this replaces the check of which CA the machine belongs to. */
 int join_authority_admit(const struct join_machine *machine,
     const Zhurnal__Pairing__V1__Offer *offer, const struct assignment *assignment,
     struct error *err);
@@ -34,7 +34,7 @@ uint64_t join_authority_school_of(const char *name);
 int join_holdings(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
     const Zhurnal__Pairing__V1__Assignment *message, struct buffer *sealed, struct error *err);
 
-/* Whether the file of orders says that this authority was replaced. */
+/* Returns whether the file of signed settings says that this CA was replaced. */
 bool join_is_replaced(const struct join_machine *machine, const struct certificate *authority);
 
 #endif

@@ -187,8 +187,8 @@ static bool make_public(const char *directory)
     return mkdir(directory, mode) == 0 ? chmod(directory, mode) == 0 : errno == EEXIST;
 }
 
-/* A link, because a unit that is bound to a missing one cannot start: it leads nowhere once zhurnal
- * is removed. */
+/* Uses a symbolic link, because a unit that is bound to a missing unit cannot start. Once zhurnal
+ * is removed, the link leads nowhere, and the binding ends. */
 static bool bind_to_portal(void)
 {
     static const char *const PLACES[] = {"/usr" BINDING, "/usr/local" BINDING};
@@ -205,7 +205,7 @@ static bool bind_to_portal(void)
     return false;
 }
 
-/* Other sites of a changed file must not depend on the portal. */
+/* If the Caddyfile was changed by hand, its other sites must not depend on the portal. */
 static void set_binding(struct join_machine *machine, bool is_bound)
 {
     bool has_changed = is_bound;
@@ -230,9 +230,9 @@ static bool reload(void)
         join_run((const char *[]){"systemctl", "reload-or-restart", "caddy", NULL}, NULL) == 0;
 }
 
-/* ---- all of it ---- */
+/* ---- the whole setup of caddy ---- */
 
-/* These lines are too many for a remark. */
+/* Writes caddy's lines to a separate file, because they are too many for a remark. */
 static void offer_file(struct join_machine *machine, struct bytes lines, const char *why)
 {
     char path[CLI_PATH_SIZE];

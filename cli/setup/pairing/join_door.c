@@ -92,11 +92,11 @@ static bool drop_rights(void)
         return false; /* With these two errors, root is only a name in a user namespace. */
     }
     (void)setrlimit(RLIMIT_NPROC, &none);
-    (void)prctl(PR_SET_DUMPABLE, 0, 0, 0, 0); /* Other processes of nobody must not read the key. */
+    (void)prctl(PR_SET_DUMPABLE, 0, 0, 0, 0); /* The user nobody must not read the key. */
     return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0;
 }
 
-/* If there is no room, the oldest caller that has not shown the secret gives way. */
+/* If there is no room, the oldest caller that has not proved the secret is disconnected. */
 static void admit(struct doorman *doorman)
 {
     struct caller *place = NULL;

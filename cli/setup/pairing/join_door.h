@@ -1,6 +1,6 @@
-/* The door of `zhurnalctl join`: a child process without rights, which alone reads from the
- * network. It does the TLS, sends the Offer, and passes the bytes of an Assignment on to its
- * parent. Then it passes the parent's Receipt back.
+/* The "door" of `zhurnalctl join` is an unprivileged child process. Only it reads from the network.
+ * It does the TLS, sends the Offer, and passes the bytes of an Assignment on to its parent. Then it
+ * passes the parent's Receipt back.
  *
  * Threads: none may run, because this forks. */
 #ifndef CLI_SETUP_PAIRING_JOIN_DOOR_H
@@ -20,7 +20,7 @@ struct join_door {
  * *port 0: any free one, which is then set. STATUS_LOCKED: another program has the port. */
 int join_door_listen(const char *host, int *port, int *listener, struct error *err);
 
-/* Starts the child. The listener stays the caller's too. */
+/* Starts the child. The caller keeps its own descriptor of the listener. */
 int join_door_open(struct join_door *door, int listener, struct tls_context *context,
     const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
 

@@ -1,4 +1,4 @@
-/* The files that an Assignment becomes. Each value in them has passed assignment_read(). */
+/* Writes the files for an Assignment. Each value in them has passed assignment_read(). */
 #include "base/file.h"
 #include "cli/common/text_buffer.h"
 #include "cli/setup/pairing/join_machine.h"
@@ -19,7 +19,7 @@
 
 enum { OLD_MAX = 1000, OPEN_DIRECTORIES = 16, NAME_SIZE = 64 };
 
-/* After the first failure, the functions that take it do nothing. */
+/* After the first failure, the functions that take this struct do nothing. */
 struct writing {
     struct join_machine *machine;
     const struct assignment *assignment;
@@ -77,7 +77,7 @@ static void put_vault_key(struct writing *w, const char *name, const uint8_t *ke
     explicit_bzero(line, sizeof line);
 }
 
-/* Keys of the old file may have come along, with their passwords. So nobody new may read them. */
+/* The old file's settings may be kept, with their passwords. So no more users may read it. */
 static int replace_as_private_as_before(const char *path, struct bytes text, struct error *err)
 {
     struct stat old;
@@ -178,8 +178,8 @@ static int give_one(const char *path, const struct stat *stat, int kind, struct 
     return lchown(path, owner->uid, owner->gid);
 }
 
-/* Also for restored data, which root has copied here. The directory itself may be a link to another
- * disk. */
+/* Gives the files to the program's user, also restored data that root has copied here. The
+ * directory itself may be a symbolic link to another disk. */
 static void give_away(struct writing *w, const char *directory)
 {
     char inside[CLI_PATH_SIZE];
@@ -210,7 +210,7 @@ static void add_node_config(const struct writing *w, struct buffer *text)
         text_buffer_add(text, "listen = 0.0.0.0:%d\n", PAIRING_PORT);
         text_buffer_add(text, "%slisten = [::]:%d\n", machine->has_ipv6 ? "" : "#", PAIRING_PORT);
     }
-    /* The line would win over the cluster's setting for good. */
+    /* This line would permanently override the cluster's setting. */
     if (message->node->slow_links &&
         signed_settings_value(w->assignment->settings, setting_table[SETTING_LINKS].key) == NULL) {
         text_buffer_add(text, "links = slow\n");

@@ -40,7 +40,7 @@ static const char *place(const char *directory, const char *name, char path[CLI_
     return path;
 }
 
-/* ---- the orders ---- */
+/* ---- the signed settings ---- */
 
 struct search {
     const uint8_t *key_sha256;
@@ -71,7 +71,7 @@ static bool is_former(const struct gathering *g, const struct certificate *other
         memcmp(other->key_sha256, g->authority.key_sha256, SHA256_SIZE) != 0;
 }
 
-/* Restored data has no ca.pem. Its orders stand as in the log, so the last authority counts. */
+/* Restored data has no ca.pem. Its signed items are in the log's order, so the last CA counts. */
 static bool see_authority(void *arg, const struct signed_setting *unchecked)
 {
     struct gathering *g = arg;
@@ -146,7 +146,7 @@ static int read_membership(struct gathering *g)
     return status;
 }
 
-/* The node goes on afterwards, because the administrator may find that he has no majority. */
+/* The node is restarted afterwards, because the administrator may turn out to have no majority. */
 static int add_members(struct gathering *g)
 {
     struct join_machine *machine = g->machine;
@@ -222,7 +222,7 @@ static int add_portal(struct gathering *g)
     return g->status;
 }
 
-/* ---- all of it ---- */
+/* ---- the whole answer ---- */
 
 static int gather(struct gathering *g, const Zhurnal__Pairing__V1__Offer *offer)
 {

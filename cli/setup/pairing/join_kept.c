@@ -24,14 +24,14 @@ bool join_portal_has(const struct join_machine *machine, const char *section, co
     return has;
 }
 
-/* Each pairing gives these anew, so nobody misses the old values. */
+/* Each pairing assigns these keys again, so their old values are not needed. */
 static bool is_assigned(const struct ini_line *line)
 {
     return is_key(line, "portal", "address") || is_key(line, "portal", "sub_name") ||
         is_key(line, "portal", "own_sub_name") || is_key(line, "cluster", "node");
 }
 
-/* They are for a portal of one school, or for one without caddy. */
+/* These keys are for a portal of one school, or for a portal without caddy. */
 static bool would_break(const struct ini_line *line)
 {
     return is_key(line, "portal", "school") || is_key(line, "proxy", "login_header") ||

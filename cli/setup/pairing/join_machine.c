@@ -123,7 +123,7 @@ int join_machine_find(struct join_machine *machine, const char *dir, struct erro
                                                   machine->home, strerrordesc_np(errno));
 }
 
-/* It makes no lock file, which would belong to root. */
+/* Creates no lock file, because that file would belong to root. */
 static bool is_locked(const char *data)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -157,7 +157,7 @@ static void offer_address(struct join_machine *machine, Zhurnal__Pairing__V1__Of
     free(payload);
 }
 
-/* The message stays until join ends. */
+/* The message is not freed until join ends. */
 static void offer_restored(const char *data, Zhurnal__Pairing__V1__Offer *offer)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -288,7 +288,7 @@ static bool has_authority(const struct join_program *program, const struct assig
         memcmp(own.key_sha256, given.key_sha256, SHA256_SIZE) == 0;
 }
 
-/* Restored data comes without ca.pem, but with orders that only its authority can have signed. */
+/* Restored data has no ca.pem, but has signed settings that only its own CA can have signed. */
 static bool has_signed_data(const struct join_machine *machine, const struct assignment *assignment)
 {
     char path[DIRECTORY_PATH_SIZE];

@@ -62,10 +62,9 @@ const char *join_backups_beside(const char *data, char path[JOIN_PATH_SIZE]);
 /* Fills in whose data the machine holds. Fails if it has something else in the node's place. */
 int join_machine_offer(
     struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer, struct error *err);
-/* A machine that holds a journal or a portal obeys only the authority that these belong to. The id
- * of a cluster is no proof of that, because anybody can write it into an authority of his own.
- * It takes a portal only if that can have its port, because caddy publishes whatever listens there.
- */
+/* A machine with a journal or a portal obeys only the CA that these belong to. The cluster's id is
+ * no proof of that, because anybody can write it into a CA of their own. A portal is accepted only
+ * if it can have its port, because caddy publishes whatever listens there. */
 int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
     const struct assignment *assignment, struct error *err);
 void join_remark(struct join_machine *machine, const char *format, ...)

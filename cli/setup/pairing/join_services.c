@@ -95,7 +95,7 @@ static bool note_pid(const char *path)
         dprintf(fd, "%d\n", (int)getpid()) > 0;
 }
 
-/* In the child. The program beside zhurnalctl is of the same version, so it comes first. */
+/* Runs in the child. The program beside zhurnalctl has the same version, so it is tried first. */
 static void become(const struct join_machine *machine, const struct join_program *program)
 {
     char log[CLI_PATH_SIZE];

@@ -36,7 +36,7 @@ const char *pairing_code_text(const struct pairing_code *code, char out[PAIRING_
     return out;
 }
 
-/* What a keyboard, a messenger or a word processor puts in place of a sign. */
+/* Characters that a keyboard, a messenger or a word processor puts in place of the right ones. */
 static const struct {
     const char *typed;
     char meant;
@@ -47,7 +47,7 @@ static const struct {
     {"\n", '-'}, {"_", '-'}, {".", '-'}, {"\u00a0", '-'}, {"\u2010", '-'}, {"\u2011", '-'},
     {"\u2013", '-'}, {"\u2014", '-'}, {"\u2212", '-'}};
 
-/* Takes the first sign off the text. */
+/* Removes the first character from the text, and returns the one that was meant. */
 static char next_sign(struct bytes *text)
 {
     char sign = (char)text->data[0];

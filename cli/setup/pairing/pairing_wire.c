@@ -103,7 +103,7 @@ int pairing_wire_turn(struct pairing_wire *wire, int wait_ms, struct error *err)
             : error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
     status = tls_feed(wire->tls, bytes_of(piece, (size_t)size), &wire->received, err);
-    /* After a refusal this sends the alert. */
+    /* After a refusal, this flush sends the TLS alert. */
     int flushed = flush(wire, status == STATUS_OK ? err : NULL);
     return status != STATUS_OK ? status : flushed;
 }
