@@ -7,8 +7,12 @@
 
 #include "cli/client/district_settings.h"
 #include "cli/client/leader.h"
+#include "cli/client/settings_round.h"
 #include "cli/setup/inventory.h"
 #include "rpc/certs/district_name.h"
+
+/* In the district's directory: ca.pem and `orders` of the former CA. They are not trusted. */
+#define TAKEOVER_FORMER "former"
 
 /* This struct is large, so make it static. */
 struct district_directory {
@@ -60,6 +64,13 @@ bool district_has_portal(
 /* Returns whether the machine's node is revoked or, if its pairing made no node, its portal. */
 bool district_has_ended(
     const struct district_directory *district, const struct paired_machine *machine);
+/* Whether the node has a certificate of this authority, and is not revoked. */
+bool district_trusts_node(const struct district_directory *district, uint64_t node);
+
+/* Whether this portal has never called the leader, and the node on its machine is trusted but no
+ * member. That is so for the machines of a rehearsal, and in a rehearsal for the real ones. */
+bool district_portal_is_stranger(const struct district_directory *district, const char *name);
+
 /* Returns the newest portal of only this school, or else the newest one of all schools. Among the
  * latter, one with a sub-name is preferred. NULL: there is none. */
 const struct paired_machine *district_portal(
@@ -92,6 +103,19 @@ int district_make_caller(struct district_directory *district, const char *name,
  * not NULL, it gets the certificate too. */
 int district_certify(struct district_directory *district, const struct certificate_request *request,
     struct bytes public_key, struct buffer *der);
+
+/* Signs the certificate with which a portal serves one more school. */
+int district_certify_portal(struct district_directory *district, const char *name,
+    struct bytes public_key, uint64_t school);
+
+/* What the nodes that answer have seen of a certificate. */
+struct cert_use {
+    bool is_shown;    /* A node uses it, or has a connection with it now. */
+    bool is_reported; /* A portal that fetches signed settings has used it. */
+    int64_t last_ms;  /* When a node last had a connection with it. 0: never. */
+};
+struct cert_use cert_use_of(
+    const struct settings_round *round, const struct signed_setting *certificate);
 
 /* Returns in `name` the key file of a school that had a portal of its own before. */
 enum { DISTRICT_FILE_NAME_SIZE = 48 };

@@ -94,6 +94,14 @@ int district_certify(struct district_directory *district, const struct certifica
     return exit_code_of(status, &err);
 }
 
+int district_certify_portal(
+    struct district_directory *district, const char *name, struct bytes public_key, uint64_t school)
+{
+    const struct certificate_request request = {
+        .kind = IDENTITY_FRONTEND, .name = name, .schools = &school, .school_count = 1};
+    return district_certify(district, &request, public_key, NULL);
+}
+
 static int put(const struct district_directory *district, const char *name, const char *ending,
     const struct buffer *contents, struct error *err)
 {
@@ -164,6 +172,33 @@ uint64_t district_next_school(const struct district_directory *district, uint64_
 bool district_has_school(const struct district_directory *district, uint64_t school)
 {
     return district_next_school(district, school - 1) == school;
+}
+
+static bool is_item(ProtobufCBinaryData id, const struct signed_setting *item)
+{
+    return bytes_equal(bytes_of(id.data, id.len), bytes_of(item->id, SIGNED_SETTING_ID_SIZE));
+}
+
+struct cert_use cert_use_of(
+    const struct settings_round *round, const struct signed_setting *certificate)
+{
+    struct cert_use use = {0};
+    for (unsigned i = 0; i < ENDPOINTS_MAX; i++) {
+        const Zhurnal__V1__StatusResponse *status = round->status[i];
+        if (status == NULL || status->look_only) {
+            continue;
+        }
+        use.is_shown = use.is_shown || is_item(status->certificate_order, certificate);
+        for (size_t j = 0; j < status->n_callers; j++) {
+            const Zhurnal__V1__CallerStatus *caller = status->callers[j];
+            if (is_item(caller->order, certificate)) {
+                use.is_shown = use.is_shown || caller->connected;
+                use.is_reported = use.is_reported || caller->portal != NULL;
+                use.last_ms = caller->last_ms > use.last_ms ? caller->last_ms : use.last_ms;
+            }
+        }
+    }
+    return use;
 }
 
 /* ---- other keys ---- */

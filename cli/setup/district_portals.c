@@ -1,7 +1,6 @@
 /* Finds the current portals and machines, from the signed settings and from the cluster. */
 #include "base/config/config_keys.h"
 #include "cli/setup/district.h"
-#include "cli/setup/former_members.h"
 #include "cli/setup/pairing/sub_name.h"
 
 #include <assert.h>
@@ -29,6 +28,30 @@ bool district_has_ended(
                               : !district_has_portal(district, machine);
 }
 
+bool district_trusts_node(const struct district_directory *district, uint64_t node)
+{
+    char id[HEX_ID_SIZE];
+    const struct signed_settings *settings = district->settings.settings;
+    return signed_settings_certify(settings, IDENTITY_NODE, hex_id(node, id)) &&
+        signed_settings_revocation(settings, IDENTITY_NODE, id) == NULL;
+}
+
+bool district_portal_is_stranger(const struct district_directory *district, const char *name)
+{
+    const Zhurnal__V1__StatusResponse *status = district->cluster.status;
+    const uint64_t node = signed_settings_node_of_portal(name);
+    if (status == NULL || node == 0) {
+        return false;
+    }
+    for (size_t i = 0; i < status->n_callers; i++) {
+        const Zhurnal__V1__Principal *caller = status->callers[i]->principal;
+        if (caller != NULL && strcmp(caller->name, name) == 0) {
+            return false;
+        }
+    }
+    return district_trusts_node(district, node) && leader_member(&district->cluster, node) == NULL;
+}
+
 const struct paired_machine *district_portal(
     const struct district_directory *district, uint64_t school)
 {
@@ -38,7 +61,7 @@ const struct paired_machine *district_portal(
         bool may_be_shared = machine->school == 0 &&
             (found == NULL || (found->school == 0 && (machine->letter != 0 || found->letter == 0)));
         if (district_has_portal(district, machine) &&
-            (found == NULL || !former_portal_is_stranger(district, machine->portal)) &&
+            (found == NULL || !district_portal_is_stranger(district, machine->portal)) &&
             ((school != 0 && machine->school == school) || may_be_shared)) {
             found = machine;
         }

@@ -50,31 +50,6 @@ static bool is_former(const struct former_search *search, uint64_t node)
         (!district->is_connected || leader_member(&district->cluster, node) == NULL);
 }
 
-bool former_member_is_trusted(const struct district_directory *district, uint64_t node)
-{
-    char id[HEX_ID_SIZE];
-    const struct signed_settings *settings = district->settings.settings;
-    return signed_settings_certify(settings, IDENTITY_NODE, hex_id(node, id)) &&
-        signed_settings_revocation(settings, IDENTITY_NODE, id) == NULL;
-}
-
-bool former_portal_is_stranger(const struct district_directory *district, const char *name)
-{
-    const Zhurnal__V1__StatusResponse *status = district->cluster.status;
-    const uint64_t node = signed_settings_node_of_portal(name);
-    if (status == NULL || node == 0) {
-        return false;
-    }
-    for (size_t i = 0; i < status->n_callers; i++) {
-        const Zhurnal__V1__Principal *caller = status->callers[i]->principal;
-        if (caller != NULL && strcmp(caller->name, name) == 0) {
-            return false;
-        }
-    }
-    return former_member_is_trusted(district, node) &&
-        leader_member(&district->cluster, node) == NULL;
-}
-
 /* The items of the former CA come after those of the current one. NULL: there are no more. */
 static const struct signed_setting *item_at(const struct former_search *search, size_t i)
 {
@@ -92,7 +67,7 @@ static const struct signed_setting *item_at(const struct former_search *search, 
 /* Before a new authority reaches the cluster, only the former one knows the members. */
 static bool is_trusted(const struct former_search *search, const struct signed_setting *item)
 {
-    return former_member_is_trusted(search->district, node_of(item)) ||
+    return district_trusts_node(search->district, node_of(item)) ||
         (search->former_signed_settings != NULL && !search->district->is_connected &&
             !signed_settings_revoked(search->former_signed_settings, &item->certificate.identity) &&
             !signed_settings_revoked(
@@ -213,7 +188,7 @@ enum former_match former_members_find(
         return FORMER_FOUND;
     }
     for (size_t i = 0; i < at_host.count; i++) {
-        if (former_member_is_trusted(search->district, at_host.nodes[i])) {
+        if (district_trusts_node(search->district, at_host.nodes[i])) {
             return FORMER_UNCLEAR;
         }
     }

@@ -44,9 +44,6 @@ bool former_member_is_certified_at(const struct signed_setting *item, const char
 /* Adds the former members that are not revoked. */
 void former_members_trusted(const struct former_search *search, struct former_members *found);
 
-/* Whether the node has a certificate of this authority, and is not revoked. */
-bool former_member_is_trusted(const struct district_directory *district, uint64_t node);
-
 /* Whether pairing has put a portal on the machine of this node. */
 bool former_member_had_portal(const struct signed_settings *settings, uint64_t node);
 
@@ -54,10 +51,6 @@ bool former_member_had_portal(const struct signed_settings *settings, uint64_t n
 #define FORMER_PORTAL_ADVICE                                                                     \
     "remove the DNS records that still lead to a revoked portal: browsers may wait for minutes " \
     "there"
-
-/* Whether this portal has never called the leader, and the node on its machine is trusted but no
- * member. That is so for the machines of a rehearsal, and in a rehearsal for the real ones. */
-bool former_portal_is_stranger(const struct district_directory *district, const char *name);
 
 /* Whether one of the machines that the command pairs has this node. */
 bool former_search_pairs(const struct former_search *search, uint64_t node);

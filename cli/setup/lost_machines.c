@@ -2,7 +2,7 @@
 
 #include "base/endpoint.h"
 #include "cli/common/text_buffer.h"
-#include "cli/setup/member.h"
+#include "cli/setup/member_machine.h"
 #include "storage/members.h"
 
 #include <stdio.h>
@@ -260,7 +260,7 @@ int lost_machines_revoke(struct lost_machines *lost)
     int code = district_share(district);
     for (size_t i = 0; i < lost->former.count && code == EXIT_OK; i++) {
         const uint64_t node = lost->former.nodes[i];
-        if (!former_member_is_trusted(district, node)) {
+        if (!district_trusts_node(district, node)) {
             continue;
         }
         code = district_revoke_machine(district, node, "its machine is lost");
@@ -322,7 +322,7 @@ static void advise_on_former(const struct former_search *search)
         const Zhurnal__V1__Principal *principal = settings->removed[i]->principal;
         uint64_t node;
         if (principal != NULL && hex_parse_id(principal->name, &node) &&
-            former_member_is_trusted(district, node)) {
+            district_trusts_node(district, node)) {
             char name[MACHINE_NAME_SIZE];
             say("the node %s at %s is not a member, but is still trusted. Unless this is a "
                 "rehearsal, revoke it and its portal:",

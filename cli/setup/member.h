@@ -1,4 +1,4 @@
-/* The parts of zhurnalctl member. */
+/* Finds, lists and changes the members, for zhurnalctl member and other commands. */
 #ifndef CLI_SETUP_MEMBER_H
 #define CLI_SETUP_MEMBER_H
 
@@ -44,28 +44,8 @@ bool member_is_at(const char *address, const char *text);
 /* Whether this very node answers at its address. A new machine may answer there instead. */
 bool member_answers(struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member);
 
-/* Plans a node that replaces the node `replaces` (0: none), with the portal that it inherits. The
- * district must be connected. Returns the exit code. */
-struct district_directory;
-struct newcomer;
-struct newcomer_plan;
-int member_plan_machine(const struct district_directory *district, const struct newcomer *machine,
-    uint64_t replaces, struct newcomer_plan *plan);
-/* Carries that plan out for a machine that has passed the guard. Returns the exit code. */
-int member_admit_machine(struct district_directory *district, struct newcomer *machine,
-    uint64_t replaces, const char *why);
-
-/* Pairs the machine that the words name as HOST=CODE, and adds its node. replaced is as for
- * member_find(); NULL: none. Returns the exit code. */
-int member_pair(const struct context *context, const char *replaced, const char *const *words,
-    size_t count, const char *why, bool anyway);
-
 /* Whether the directory of --tls has this file. */
 bool member_has_file(const struct context *context, const char *name);
-
-/* After a change by ids: brings `endpoints` up to date, if the directory has that file. If it has
- * ca.key, revokes the node that is gone (0: none). */
-void member_settle(struct leader_search *cluster, uint64_t gone, bool with_portal, const char *why);
 
 /* After a move: adds the new host to the node's certificates, through the signed settings. If the
  * directory has no ca.key, this prints what to do instead. Returns the exit code. */

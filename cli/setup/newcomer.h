@@ -71,10 +71,6 @@ int newcomers_reach(struct district_directory *district, struct newcomer *newcom
 int newcomer_pair(struct district_directory *district, struct newcomer *newcomer,
     const struct newcomer_plan *plan);
 
-/* Signs the certificate with which a portal serves one more school. */
-int newcomer_certify_portal(struct district_directory *district, const char *name,
-    struct bytes public_key, uint64_t school);
-
 /* ---- newcomer_enrol.c: they need district_connect() ---- */
 
 /* Whether the machine runs the only member, which still has the address that the restore has given

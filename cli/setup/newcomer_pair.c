@@ -1,10 +1,9 @@
 /* Gives a machine its id and names, signs its keys, and sends it the assignment. */
 #include "base/links.h"
 #include "cli/common/text.h"
-#include "cli/setup/former_members.h"
 #include "cli/setup/newcomer.h"
-#include "cli/setup/old_copy.h"
 #include "cli/setup/pairing/sub_name.h"
+#include "cli/setup/school.h"
 #include "proto/codec/guard.h"
 #include "rpc/cluster/signed_settings/settings.h"
 
@@ -164,14 +163,6 @@ static int add_node(
     return code;
 }
 
-int newcomer_certify_portal(
-    struct district_directory *district, const char *name, struct bytes public_key, uint64_t school)
-{
-    const struct certificate_request request = {
-        .kind = IDENTITY_FRONTEND, .name = name, .schools = &school, .school_count = 1};
-    return district_certify(district, &request, public_key, NULL);
-}
-
 static int add_older_key(
     struct letter *letter, const struct district_directory *district, uint64_t school)
 {
@@ -223,7 +214,7 @@ static int add_portal(
     }
     uint64_t school = record->school == 0 ? district_next_school(district, 0) : 0;
     for (; school != 0 && code == EXIT_OK; school = district_next_school(district, school)) {
-        code = newcomer_certify_portal(district, record->portal, public_key, school);
+        code = district_certify_portal(district, record->portal, public_key, school);
         code = code == EXIT_OK ? add_older_key(letter, district, school) : code;
     }
     letter->portal.certificate = field_of(&letter->portal_certificate);
@@ -361,7 +352,9 @@ static int assign(struct district_directory *district, struct newcomer *newcomer
     const struct newcomer_plan *plan)
 {
     struct letter letter = {.message = ZHURNAL__PAIRING__V1__ASSIGNMENT__INIT};
-    int code = district->is_connected ? old_copy_check_plan(district, plan) : EXIT_OK;
+    int code = district->is_connected
+        ? old_copy_check_plan(district, plan->site != NULL, plan->school)
+        : EXIT_OK;
     add_members(&letter, district, plan);
     code = code == EXIT_OK ? make_record(district, newcomer, plan) : code;
     if (code == EXIT_OK && plan->has_node && !newcomer->offer->node_runs) {
@@ -416,7 +409,7 @@ static int retire_portal(struct district_directory *district, struct paired_mach
         return EXIT_OK;
     }
     /* The portal of another node ends with that node. A rehearsal may only use its address. */
-    if (!is_there && node != new->node &&former_member_is_trusted(district, node)) {
+    if (!is_there && node != new->node &&district_trusts_node(district, node)) {
         return EXIT_OK;
     }
     if (signed_settings_revoke_portal(

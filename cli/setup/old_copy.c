@@ -1,9 +1,7 @@
-#include "cli/setup/old_copy.h"
-
+/* A copy of the district's directory may be years old. It gets all but private keys from the
+ * cluster. These functions refuse a copy that would hand out a key that is no longer in use. */
 #include "base/wall_clock.h"
-#include "cli/setup/former_members.h"
 #include "cli/setup/school.h"
-#include "cli/setup/takeover.h"
 #include "rpc/cluster/health/served.h"
 
 #include <inttypes.h>
@@ -72,7 +70,7 @@ static bool may_portal_have_key(const struct district_directory *district, uint6
         if (served_next_school(portal, school - 1) == school &&
             signed_settings_revocation(
                 district->settings.settings, IDENTITY_FRONTEND, portal->name) == NULL &&
-            !former_portal_is_stranger(district, portal->name) &&
+            !district_portal_is_stranger(district, portal->name) &&
             !reports_wrong_key(portal->report, school)) {
             return true;
         }
@@ -98,14 +96,13 @@ int old_copy_check_school(struct district_directory *district, uint64_t school)
     return code;
 }
 
-int old_copy_check_plan(struct district_directory *district, const struct newcomer_plan *plan)
+int old_copy_check_plan(struct district_directory *district, bool has_portal, uint64_t school)
 {
     int code = district_await_leader(district);
     code = code == EXIT_OK ? check_log_key(district) : code;
     for (uint64_t id = 0;
-         code == EXIT_OK && plan->site != NULL && (id = district_next_school(district, id)) != 0;) {
-        code =
-            plan->school == 0 || plan->school == id ? old_copy_check_school(district, id) : EXIT_OK;
+         code == EXIT_OK && has_portal && (id = district_next_school(district, id)) != 0;) {
+        code = school == 0 || school == id ? old_copy_check_school(district, id) : EXIT_OK;
     }
     return code;
 }

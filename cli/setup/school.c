@@ -8,11 +8,9 @@
 #include "cli/common/options.h"
 #include "cli/common/text.h"
 #include "cli/school/import/import.h"
-#include "cli/setup/former_members.h"
-#include "cli/setup/newcomer.h"
-#include "cli/setup/old_copy.h"
 #include "cli/setup/time_zone.h"
 #include "proto/codec/guard.h"
+#include "rpc/certs/key_pair.h"
 
 #include <jansson.h>
 
@@ -315,7 +313,7 @@ static const struct signed_setting *next_portal_without(uint64_t school)
     for (size_t i = 0; i < signed_settings_count(settings); i++) {
         const struct signed_setting *item = signed_settings_at(settings, i);
         if (is_portal(settings, item) && item->certificate.identity.school_count == 0 &&
-            !former_portal_is_stranger(&adding.district, item->certificate.identity.name) &&
+            !district_portal_is_stranger(&adding.district, item->certificate.identity.name) &&
             !serves(settings, &item->certificate, school)) {
             return item;
         }
@@ -338,7 +336,7 @@ static int certify_portals(void)
             break;
         }
         code = key_pair_public_of(signed_setting_der(portal), &key, &err) == STATUS_OK
-            ? newcomer_certify_portal(
+            ? district_certify_portal(
                   &adding.district, portal->certificate.identity.name, buffer_bytes(&key), school)
             : say_error(&err);
         buffer_deinit(&key);

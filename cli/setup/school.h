@@ -80,6 +80,17 @@ int school_check_key(struct district_directory *district, uint64_t school, enum 
 int school_login_holder(
     struct district_directory *district, uint64_t school, const char *login, uint64_t *person);
 
+/* ---- old_copy.c: these need district_connect() ---- */
+
+/* Checks the key of this school's passwords. Also makes the school's caller, if it is missing. */
+int old_copy_check_school(struct district_directory *district, uint64_t school);
+
+/* Checks all keys that a new machine gets. school is the only one of its portal, or 0 for all. */
+int old_copy_check_plan(struct district_directory *district, bool has_portal, uint64_t school);
+
+/* Makes the callers of the schools that another copy has added. */
+int old_copy_catch_up(struct district_directory *district);
+
 /* ---- school_list.c ---- */
 
 enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };

@@ -1,6 +1,5 @@
 #include "cli/setup/shared_name.h"
 
-#include "cli/setup/former_members.h"
 #include "cli/setup/pairing/sub_name.h"
 
 #include <stdio.h>
@@ -15,7 +14,7 @@
 static bool is_lost(const struct district_directory *district, const struct paired_machine *portal)
 {
     const uint64_t node = machine_node(portal);
-    return node != 0 && former_member_is_trusted(district, node) &&
+    return node != 0 && district_trusts_node(district, node) &&
         (!district->is_connected || leader_member(&district->cluster, node) == NULL);
 }
 

@@ -1,6 +1,5 @@
 /* Checks who else the revocation of a name would end: the caller itself, other holders of the name,
  * or a member. */
-#include "cli/setup/cert/cert.h"
 #include "cli/setup/slip_guard.h"
 
 #include <stdio.h>

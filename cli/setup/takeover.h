@@ -15,9 +15,6 @@
 
 #include <jansson.h>
 
-/* In the district's directory: ca.pem and `orders` of the former CA. They are not trusted. */
-#define TAKEOVER_FORMER "former"
-
 /* Zero all fields but the options before use. Call takeover_close() in every case. */
 struct takeover {
     bool is_stolen, has_new_portal_key; /* The options. */

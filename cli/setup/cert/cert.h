@@ -2,8 +2,8 @@
 #ifndef CLI_SETUP_CERT_CERT_H
 #define CLI_SETUP_CERT_CERT_H
 
-#include "cli/client/settings_round.h"
 #include "cli/common/text.h"
+#include "cli/setup/district.h"
 
 enum { CERT_DATE_SIZE = 16 };
 
@@ -23,15 +23,6 @@ int cert_log_key(const struct context *context, bool is_new);
  * are skipped. Failures are only printed, because the certificate is valid anyway. */
 void cert_hand_on_log_key(
     const char *from, const char *to, const uint8_t cluster[UUID_SIZE], bool is_node);
-
-/* What the nodes that answer have seen of a certificate. */
-struct cert_use {
-    bool is_shown;    /* A node uses it, or has a connection with it now. */
-    bool is_reported; /* A portal that fetches signed settings has used it. */
-    int64_t last_ms;  /* When a node last had a connection with it. 0: never. */
-};
-struct cert_use cert_use_of(
-    const struct settings_round *round, const struct signed_setting *certificate);
 
 /* "2026-12-17". Returns date. */
 const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE]);

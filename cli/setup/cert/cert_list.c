@@ -23,33 +23,6 @@ const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE])
     return date;
 }
 
-static bool is_item(ProtobufCBinaryData id, const struct signed_setting *item)
-{
-    return bytes_equal(bytes_of(id.data, id.len), bytes_of(item->id, SIGNED_SETTING_ID_SIZE));
-}
-
-struct cert_use cert_use_of(
-    const struct settings_round *round, const struct signed_setting *certificate)
-{
-    struct cert_use use = {0};
-    for (unsigned i = 0; i < ENDPOINTS_MAX; i++) {
-        const Zhurnal__V1__StatusResponse *status = round->status[i];
-        if (status == NULL || status->look_only) {
-            continue;
-        }
-        use.is_shown = use.is_shown || is_item(status->certificate_order, certificate);
-        for (size_t j = 0; j < status->n_callers; j++) {
-            const Zhurnal__V1__CallerStatus *caller = status->callers[j];
-            if (is_item(caller->order, certificate)) {
-                use.is_shown = use.is_shown || caller->connected;
-                use.is_reported = use.is_reported || caller->portal != NULL;
-                use.last_ms = caller->last_ms > use.last_ms ? caller->last_ms : use.last_ms;
-            }
-        }
-    }
-    return use;
-}
-
 /* Programs read these words, so they never change. */
 static const char *state_of(const struct settings_round *round, const struct signed_setting *item)
 {
