@@ -10,7 +10,7 @@
 #include "cli/common/options.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
-#include "cli/setup/slip_guard.h"
+#include "cli/setup/guard/slip_guard.h"
 #include "cli/watch/own_node.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/cluster/health/health_copies.h"

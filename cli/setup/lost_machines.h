@@ -5,7 +5,7 @@
 #ifndef CLI_SETUP_LOST_MACHINES_H
 #define CLI_SETUP_LOST_MACHINES_H
 
-#include "cli/setup/former_members.h"
+#include "cli/setup/machine/former_members.h"
 
 struct lost_machines {
     const char *list; /* Hosts, addresses or ids, with commas between them. NULL: none. */

@@ -1,8 +1,8 @@
 /* zhurnalctl member: lists and changes the members of the cluster. */
 #include "base/hex.h"
 #include "cli/client/revoked_nodes.h"
+#include "cli/setup/guard/slip_guard.h"
 #include "cli/setup/member_machine.h"
-#include "cli/setup/slip_guard.h"
 #include "cli/watch/own_node.h"
 
 #include <stdio.h>

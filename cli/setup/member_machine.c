@@ -1,9 +1,9 @@
 #include "cli/setup/member_machine.h"
 
 #include "cli/common/json_out.h"
-#include "cli/setup/former_members.h"
-#include "cli/setup/shared_name.h"
-#include "cli/setup/slip_guard.h"
+#include "cli/setup/dns/shared_name.h"
+#include "cli/setup/guard/slip_guard.h"
+#include "cli/setup/machine/former_members.h"
 #include "storage/members.h"
 
 #include <inttypes.h>

@@ -3,8 +3,8 @@
 #ifndef CLI_SETUP_MEMBER_MACHINE_H
 #define CLI_SETUP_MEMBER_MACHINE_H
 
-#include "cli/setup/member.h"
-#include "cli/setup/newcomer.h"
+#include "cli/setup/machine/newcomer.h"
+#include "cli/setup/member/member.h"
 
 /* Plans a node that replaces the node `replaces` (0: none), with the portal that it inherits. The
  * district must be connected. Returns the exit code. */

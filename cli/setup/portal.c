@@ -5,9 +5,9 @@
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
-#include "cli/setup/member.h"
-#include "cli/setup/shared_name.h"
-#include "cli/setup/slip_guard.h"
+#include "cli/setup/dns/shared_name.h"
+#include "cli/setup/guard/slip_guard.h"
+#include "cli/setup/member/member.h"
 #include "rpc/cluster/health/served.h"
 #include "rpc/cluster/signed_settings/settings_sign.h"
 

@@ -2,7 +2,7 @@
  * zones of school add. */
 #include "cli/setup/pairing/assignment.h"
 #include "cli/setup/pairing/pairing_code.h"
-#include "cli/setup/time_zone.h"
+#include "cli/setup/school/time_zone.h"
 #include "proto/proof/checkpoint.h"
 #include "rpc/cluster/signed_settings/settings_sign.h"
 #include "tests/lib/pairing_fixture.h"

@@ -1,5 +1,5 @@
 /* What setup says of the records of a shared name, and which names can be shared. */
-#include "cli/setup/dns_records.h"
+#include "cli/setup/dns/dns_records.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

@@ -1,5 +1,5 @@
 /* setup and member add say for what they wait. */
-#include "cli/setup/member_follow.h"
+#include "cli/setup/member/member_follow.h"
 #include "tests/lib/test.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Which machine gets which sub-name, and which records of DNS are printed for it. */
-#include "cli/setup/shared_name.h"
+#include "cli/setup/dns/shared_name.h"
 #include "tests/lib/certificates.h"
 #include "tests/lib/test.h"
 

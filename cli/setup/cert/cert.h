@@ -3,7 +3,7 @@
 #define CLI_SETUP_CERT_CERT_H
 
 #include "cli/common/text.h"
-#include "cli/setup/district.h"
+#include "cli/setup/district/district.h"
 
 enum { CERT_DATE_SIZE = 16 };
 

@@ -1,8 +1,8 @@
 /* zhurnalctl cert revoke: permanently revokes all certificates of a name. */
 #include "cli/common/json_out.h"
 #include "cli/setup/cert/cert.h"
-#include "cli/setup/former_members.h"
-#include "cli/setup/slip_guard.h"
+#include "cli/setup/guard/slip_guard.h"
+#include "cli/setup/machine/former_members.h"
 
 #include <stdio.h>
 #include <strings.h>

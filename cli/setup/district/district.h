@@ -1,0 +1,133 @@
+/* The district's directory, and the cluster that belongs to it. docs/operating/install.md lists its
+ * files. One command at a time works with a directory.
+ *
+ * Functions return an exit code, and have printed any error. Threads: one. */
+#ifndef CLI_SETUP_DISTRICT_DISTRICT_H
+#define CLI_SETUP_DISTRICT_DISTRICT_H
+
+#include "cli/client/district_settings.h"
+#include "cli/client/leader.h"
+#include "cli/client/settings_round.h"
+#include "cli/setup/district/inventory.h"
+#include "rpc/certs/district_name.h"
+
+/* In the district's directory: ca.pem and `orders` of the former CA. They are not trusted. */
+#define TAKEOVER_FORMER "former"
+
+/* This struct is large, so make it static. */
+struct district_directory {
+    struct context context; /* A copy. It calls as the operator. */
+    int lock;               /* -1: the directory has no authority yet. */
+    bool has_inventory;
+    struct inventory inventory;
+    struct district_settings settings; /* .settings NULL: the directory has no CA yet. */
+    struct leader_search cluster;
+    bool is_connected;
+};
+
+/* ---- district.c ---- */
+
+/* Reads what is there, and changes nothing. may_be_new: the directory need not exist. Call
+ * district_leave() in every case. */
+int district_enter(
+    struct district_directory *district, const struct context *context, bool may_be_new);
+void district_leave(struct district_directory *district);
+
+/* Returns path. */
+const char *district_path(
+    const struct district_directory *district, const char *name, char path[CLI_PATH_SIZE]);
+bool district_has(const struct district_directory *district, const char *name);
+
+/* Writes the signed settings and the inventory. */
+int district_save(struct district_directory *district);
+
+/* Opens `cluster`, and calls district_share(), district_complete() and district_learn_portals(). */
+int district_connect(struct district_directory *district);
+/* Gets the leader's status anew. It waits for a leader as long as --timeout says. */
+int district_await_leader(struct district_directory *district);
+/* Updates `endpoints`, saves, and exchanges the signed settings with all members that answer. */
+int district_share(struct district_directory *district);
+/* Asks all members. Prints the settings that their round trips need, and those not in force. */
+void district_advise(struct district_directory *district);
+
+/* From now on only this node is called, until it names others. */
+int district_begin_at(struct district_directory *district, const char *address);
+
+/* Writes the members of the last leader_view() to DIR/endpoints, unless two have one address. */
+int district_note_members(const struct leader_search *cluster, const char *dir);
+
+/* ---- district_portals.c ---- */
+
+/* Whether that pairing has made a portal which is not revoked. */
+bool district_has_portal(
+    const struct district_directory *district, const struct paired_machine *machine);
+/* Returns whether the machine's node is revoked or, if its pairing made no node, its portal. */
+bool district_has_ended(
+    const struct district_directory *district, const struct paired_machine *machine);
+/* Whether the node has a certificate of this authority, and is not revoked. */
+bool district_trusts_node(const struct district_directory *district, uint64_t node);
+
+/* Whether this portal has never called the leader, and the node on its machine is trusted but no
+ * member. That is so for the machines of a rehearsal, and in a rehearsal for the real ones. */
+bool district_portal_is_stranger(const struct district_directory *district, const char *name);
+
+/* Returns the newest portal of only this school, or else the newest one of all schools. Among the
+ * latter, one with a sub-name is preferred. NULL: there is none. */
+const struct paired_machine *district_portal(
+    const struct district_directory *district, uint64_t school);
+
+/* Another copy of the directory may have paired portals. This adds what the leader knows of them to
+ * the inventory, for this command. */
+void district_learn_portals(struct district_directory *district);
+
+/* ---- district_keys.c ---- */
+
+/* Makes the directory and its authority, if they are missing. */
+int district_make(struct district_directory *district);
+/* Makes the certificates of operator, founder and auditor, and portal.key, if they are missing.
+ * Before the cluster is created, it makes log.key too. */
+int district_complete(struct district_directory *district);
+/* Makes backup.key the recipient of the backups, unless the signed settings already have one.
+ * may_create: that key is made if it is missing. */
+int district_encrypt(struct district_directory *district, bool may_create);
+
+/* Whether backup.key is there, and belongs to this public key. Empty: to any. */
+bool district_opens_backups(const struct district_directory *district, struct bytes recipient);
+
+/* Makes NAME.pem and NAME.key for a caller that uses this directory, if they are missing or
+ * revoked. */
+int district_make_caller(struct district_directory *district, const char *name,
+    enum identity_kind kind, uint64_t school);
+
+/* Signs a certificate that lasts as long as the CA, and adds it to the signed settings. If der is
+ * not NULL, it gets the certificate too. */
+int district_certify(struct district_directory *district, const struct certificate_request *request,
+    struct bytes public_key, struct buffer *der);
+
+/* Signs the certificate with which a portal serves one more school. */
+int district_certify_portal(struct district_directory *district, const char *name,
+    struct bytes public_key, uint64_t school);
+
+/* What the nodes that answer have seen of a certificate. */
+struct cert_use {
+    bool is_shown;    /* A node uses it, or has a connection with it now. */
+    bool is_reported; /* A portal that fetches signed settings has used it. */
+    int64_t last_ms;  /* When a node last had a connection with it. 0: never. */
+};
+struct cert_use cert_use_of(
+    const struct settings_round *round, const struct signed_setting *certificate);
+
+/* Returns in `name` the key file of a school that had a portal of its own before. */
+enum { DISTRICT_FILE_NAME_SIZE = 48 };
+const char *district_older_key(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
+/* Gets the key of the school's logins and passwords. school 0: the district's portal.key. */
+int district_vault_key(
+    const struct district_directory *district, uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
+
+/* Whether `school add` has made a certificate for the school, in this copy of the directory or in
+ * another one. Portals for all schools serve exactly these. */
+bool district_has_school(const struct district_directory *district, uint64_t school);
+/* The lowest such school above `after`. 0: there is none. */
+uint64_t district_next_school(const struct district_directory *district, uint64_t after);
+
+#endif

@@ -1,0 +1,79 @@
+/* The file `inventory` in the district's directory: what each pairing code was used for. A step is
+ * noted here before it is taken, so that an interrupted command can be repeated. The file may be
+ * years old, so the current state always comes from the cluster and the signed settings.
+ *
+ * Threads: one. */
+#ifndef CLI_SETUP_DISTRICT_INVENTORY_H
+#define CLI_SETUP_DISTRICT_INVENTORY_H
+
+#include "cli/setup/pairing/assignment.h"
+#include "cli/setup/pairing/pairing_code.h"
+#include "proto/credentials/keys.h"
+#include "storage/founding.h"
+
+#define INVENTORY_FILE "inventory"
+
+enum { INVENTORY_MACHINES_MAX = 1024, INVENTORY_SCHOOLS_MAX = 4096 };
+
+enum machine_state {
+    MACHINE_SENT,   /* The assignment may or may not have reached it. */
+    MACHINE_PAIRED, /* The machine has confirmed the assignment. */
+    MACHINE_MEMBER, /* Its node has voted. */
+};
+
+/* One use of one pairing code. A machine that has run join twice has two of these. */
+struct paired_machine {
+    uint8_t pin[PAIRING_PIN_SIZE];
+    enum machine_state state;
+    /* Empty: this portal is known only from the cluster, and is not written to the file. */
+    char address[FOUNDING_ADDRESS_SIZE];
+    uint64_t node;     /* 0: it got only a portal. */
+    uint64_t beside;   /* The node that shares the machine with that portal. 0: none. */
+    uint64_t replaces; /* The node whose place it takes. 0: none. */
+    bool founds;
+    char portal[IDENTITY_NAME_SIZE];     /* The name in its certificates. Empty: it has none. */
+    char site[ASSIGNMENT_NAME_SIZE];     /* The host name by which browsers come to it. */
+    char old_portal[IDENTITY_NAME_SIZE]; /* The portal that the machine had before. */
+    uint64_t school;                     /* The only one that the portal serves. 0: all. */
+    /* If machines share the site: the letter of its sub-name, and the set of all that it knows
+     * (cli/setup/pairing/sub_name.h). Otherwise 0. */
+    char letter;
+    unsigned letters;
+};
+
+/* A school is noted before it is registered. The cluster has only a hash of the code. */
+struct added_school {
+    uint64_t id;
+    char code[KEYS_CODE_SIZE]; /* The last one that this directory has made for a head. */
+};
+
+struct inventory {
+    /* setup has made this directory, and no node of its cluster is known to exist. */
+    bool may_found;
+    struct paired_machine machines[INVENTORY_MACHINES_MAX];
+    size_t machine_count;
+    struct added_school schools[INVENTORY_SCHOOLS_MAX];
+    size_t school_count;
+};
+
+/* STATUS_NOT_FOUND: there is no such file, and the inventory is empty. */
+int inventory_read(struct inventory *inventory, const char *path, struct error *err);
+int inventory_write(const struct inventory *inventory, const char *path, struct error *err);
+
+/* These two return NULL if there is no such record. */
+struct paired_machine *inventory_machine(
+    struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
+struct added_school *inventory_school(struct inventory *inventory, uint64_t id);
+
+/* These two return NULL if the inventory is full. */
+struct paired_machine *inventory_add_machine(
+    struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
+struct added_school *inventory_add_school(struct inventory *inventory, uint64_t id);
+
+/* The node on the machine. 0: none. */
+static inline uint64_t machine_node(const struct paired_machine *machine)
+{
+    return machine->node != 0 ? machine->node : machine->beside;
+}
+
+#endif

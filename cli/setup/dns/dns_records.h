@@ -1,0 +1,34 @@
+/* Compares DNS answers with what a shared name needs. It sends no queries. Threads: any. */
+#ifndef CLI_SETUP_DNS_DNS_RECORDS_H
+#define CLI_SETUP_DNS_DNS_RECORDS_H
+
+#include "cli/setup/pairing/sub_name.h"
+
+#include <netinet/in.h>
+
+enum { DNS_ADDRESSES_MAX = 4 * SUB_NAMES_MAX };
+
+/* As inet_ntop() writes them. */
+struct dns_addresses {
+    char list[DNS_ADDRESSES_MAX][INET6_ADDRSTRLEN];
+    size_t count;
+};
+
+struct dns_machine {
+    char sub_name[ASSIGNMENT_NAME_SIZE]; /* Without a port. */
+    struct dns_addresses own;            /* At which the nodes call it. None: not known. */
+    struct dns_addresses found;          /* For the sub-name. */
+};
+
+void dns_addresses_add(struct dns_addresses *addresses, const char *address);
+
+bool dns_is_loopback(const char *address);
+/* The internet cannot reach a private address, so DNS may have a router's address instead. */
+bool dns_is_private(const char *address);
+
+/* Adds a line for each fault, or one for all if no sub-name is right. found has the addresses of
+ * the name. */
+void dns_records_check(struct buffer *faults, const char *name, const struct dns_addresses *found,
+    const struct dns_machine *machines, size_t count);
+
+#endif

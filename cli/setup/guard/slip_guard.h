@@ -1,0 +1,53 @@
+/* Protects all commands that pair or revoke against mistakes. A revocation cannot be undone. So
+ * before anything is signed, the guard finds whom the command would move or end, and refuses
+ * anything that the command line has not named. It changes nothing, so all codes remain valid.
+ *
+ * It also checks whether it makes sense to end the node or portal that is named.
+ *
+ * The forms of `member` without a code change only the node that they name. The leader refuses them
+ * another member's address or place.
+ *
+ * Functions return an exit code, and have printed any error. Threads: one. */
+#ifndef CLI_SETUP_GUARD_SLIP_GUARD_H
+#define CLI_SETUP_GUARD_SLIP_GUARD_H
+
+#include "cli/client/settings_round.h"
+#include "cli/setup/machine/newcomer.h"
+
+/* ---- slip_guard_pairing.c ---- */
+
+/* plans[i] is what the command line asks of machines[i]. newcomer_pair() takes only a machine that
+ * has passed. Without a connection the machines' data and the directory decide. So call it that way
+ * only if no node answers, and again when one does. */
+int slip_guard_pairing(struct district_directory *district, struct newcomer *machines,
+    const struct newcomer_plan *plans, size_t count);
+
+/* The guard's rule for a machine with the data of the member at `home` (NULL: of no member). */
+int slip_guard_address(const struct newcomer *machine, const char *home);
+
+/* ---- slip_guard_revoking.c ---- */
+
+/* For a command that revokes this name. why may be NULL. `anyway` (--anyway) allows ending the
+ * others that the revocation affects, but never the caller itself. */
+int slip_guard_revoking(const struct settings_round *round, enum identity_kind kind,
+    const char *name, const char *why, bool anyway);
+
+/* ---- slip_guard_sense.c ---- */
+
+/* What follows if the command ends something that works, while another of its sort is failing. */
+enum slip_answer {
+    SLIP_REFUSES,
+    SLIP_WARNS, /* A stolen key may be in use, so a revocation is never held up. */
+    SLIP_ANYWAY,
+};
+
+/* Both come after leader_view(). successor is the node that replaces it, or 0 if that has no id
+ * yet. A replacement also ends the portal on the node's machine. */
+int slip_guard_ending_node(struct leader_search *cluster, uint64_t node, enum slip_answer answer);
+int slip_guard_replacing(
+    struct leader_search *cluster, uint64_t node, uint64_t successor, enum slip_answer answer);
+
+int slip_guard_ending_portal(
+    const struct settings_round *round, const char *name, enum slip_answer answer);
+
+#endif

@@ -1,0 +1,61 @@
+/* setup with a new authority, which takes over a cluster whose directory is lost or stolen.
+ *
+ *     takeover_begin()    asks each machine what it holds. Nothing is signed
+ *     takeover_sign()     fills the directory. No machine changes, and the codes hold on
+ *     takeover_plan()     lets a machine stay what it was, when setup pairs it
+ *     takeover_end()      names the members that are shut out, and says what is left to do
+ *
+ * For an ordinary directory they do nothing. Functions return an exit code, and have said what is
+ * wrong. Threads: one. */
+#ifndef CLI_SETUP_TAKEOVER_TAKEOVER_H
+#define CLI_SETUP_TAKEOVER_TAKEOVER_H
+
+#include "cli/common/fingerprint.h"
+#include "cli/setup/machine/newcomer.h"
+
+#include <jansson.h>
+
+/* Zero all fields but the options before use. Call takeover_close() in every case. */
+struct takeover {
+    bool is_stolen, has_new_portal_key; /* The options. */
+    bool has_begun;                     /* This command brings machines under the new authority. */
+    struct district_directory *district;
+    struct newcomer *machines;
+    size_t count;
+    /* NULL: the machine does not wait with --new-authority. */
+    const Zhurnal__Pairing__V1__Holdings *holdings[NEWCOMERS_MAX];
+    struct certificate authority;   /* The new one. */
+    struct signed_settings *former; /* NULL: they are not known. */
+    json_t *heads;                  /* Their new codes, for -o json. NULL: there are none. */
+    struct arena arena;
+};
+
+/* ---- takeover.c ---- */
+
+/* Comes after newcomers_reach(). */
+int takeover_begin(struct takeover *takeover, struct district_directory *district,
+    struct newcomer *machines, size_t count);
+int takeover_sign(struct takeover *takeover);
+/* Whether the machine waits to bring its node's data under the new authority. */
+bool takeover_has_data(const struct newcomer *machine);
+void takeover_plan(
+    const struct takeover *takeover, const struct newcomer *machine, struct newcomer_plan *plan);
+void takeover_close(struct takeover *takeover);
+
+/* ---- takeover_keys.c ---- */
+
+/* Stores the keys that the machines returned. Signs the takeover and a new recipient of backups. */
+int takeover_fill_directory(struct takeover *takeover);
+/* Saves the former CA's signed settings that the machines have, and sets `former`. */
+int takeover_keep_former(struct takeover *takeover);
+/* Sets `former`, if the directory has it. */
+int takeover_read_former(struct takeover *takeover);
+
+/* ---- takeover_end.c ---- */
+
+/* Needs district_connect(). */
+int takeover_end(struct takeover *takeover);
+/* Whether this member has stayed under the former authority. */
+bool takeover_is_absent(const struct takeover *takeover, const Zhurnal__V1__MemberStatus *member);
+
+#endif
