@@ -32,7 +32,7 @@ static void offer(struct lists *l, struct job_note *note, uint64_t id, const cha
     shown_offer(l, &note->choices, job_format(l, "%" PRIu64, id), text);
 }
 
-/* `proposed` is an id, or 0 if the question blocks the load. */
+/* `proposed` is an id, or 0 if the question blocks the import. */
 static void ask(struct lists *l, struct class_answer *answer, const char *what, const char *about,
     uint64_t proposed)
 {
@@ -212,7 +212,7 @@ size_t class_tables_fitting(
     return count;
 }
 
-/* Other journals write the day of leaving behind a name. Returns whom the rest fits, or 0. */
+/* Other journals write the day of leaving after a name. Returns the pupil of that name, or 0. */
 static uint64_t pupil_before_date(struct tables *t, const char *name)
 {
     struct marked_pupil row = {0};
@@ -223,7 +223,7 @@ static uint64_t pupil_before_date(struct tables *t, const char *name)
     return has_date && class_tables_fitting(t, t->class->class_id, &row, &found) == 1 ? found : 0;
 }
 
-/* The class stands in for the date of birth: a name counts if it fits exactly one of its pupils. */
+/* The class replaces the date of birth: a name matches if it fits exactly one of its pupils. */
 uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
 {
     struct lists *l = t->l;
@@ -283,7 +283,7 @@ static uint64_t page_among(struct tables *t, uint64_t owner, uint64_t subject, u
     return 0;
 }
 
-/* If the pupil is on none on that day, it is the page of the class, and record.c says the rest. */
+/* If the pupil is on no page that day, the class's page is used, and record.c reports that. */
 static uint64_t find_page(
     struct tables *t, const struct listed_mark *mark, uint64_t subject, uint32_t day)
 {
@@ -334,8 +334,8 @@ static const Zhurnal__V1__PeriodDefined *find_period(
 
 /* ---- marks ---- */
 
-/* Two lessons of one day may stand on two printed pages. If both pages have the same marks on that
- * day, the second only repeats it. */
+/* Two lessons of one day may be on two printed pages. If both pages have the same marks on that
+ * day, the second page only repeats the first. */
 static void find_split_day(struct tables *t)
 {
     const struct table_days before = t->days;
@@ -409,9 +409,9 @@ static struct old_work *work_of(
 }
 
 /* A table does not number the lessons of a day. So all marks are of the first, and a pupil's second
- * absence is of the second. Earlier releases recorded the first absence at the first lesson, in
- * whichever column it stood: going by the column would record it again. So where a table may mean
- * another lesson, the preview names the one that each value gets. */
+ * absence is of the second. Earlier releases recorded the first absence at the first lesson,
+ * whatever its column was, so using the column would record it again. Where a table may mean
+ * another lesson, the preview therefore names the lesson that each value gets. */
 static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
 {
     struct old_lesson *lesson = old_lesson_at(t->m, mark->place, page, mark->day, 1);
@@ -501,7 +501,7 @@ static void collect_table(struct tables *t)
 
 bool class_tables_claim(struct lists *l, const struct sheet *sheet)
 {
-    /* It is asked before the journal is read too, and must answer alike. */
+    /* This function is also called before the journal is read, and must give the same answer. */
     if (l->roster->is_set || job_answer_is(l, "kind", "people") ||
         job_answer_is(l, "kind", "groups")) {
         return false;
@@ -509,7 +509,7 @@ bool class_tables_claim(struct lists *l, const struct sheet *sheet)
     return job_answer_is(l, "kind", "marks") || marks_list_fits(sheet, &l->notes);
 }
 
-/* The year that goes on, or else the last that has begun. */
+/* Returns the current school year, or else the last one that has begun. */
 static const Zhurnal__V1__SchoolYearOpened *find_year(struct lists *l)
 {
     const Zhurnal__V1__SchoolYearOpened *found = NULL;

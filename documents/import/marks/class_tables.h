@@ -1,4 +1,4 @@
-/* What the files share that load a class's tables of marks. Memory and threads: see
+/* Shared by the files that import a class's tables of marks. Memory and threads: see
  * documents/import/model/job.h. */
 #ifndef DOCUMENTS_IMPORT_MARKS_CLASS_TABLES_H
 #define DOCUMENTS_IMPORT_MARKS_CLASS_TABLES_H
@@ -7,7 +7,7 @@
 #include "documents/import/model/shown.h"
 #include "documents/tables/marks_list.h"
 
-/* What a name of the file is in the journal. */
+/* The thing in the journal that a name in the file refers to. */
 struct class_answer {
     uint64_t id;           /* 0: its marks are left out, or the question is open. */
     struct job_note *note; /* NULL if there was nothing to ask. */
@@ -29,31 +29,31 @@ struct tables {
     struct job_choice *years, *subjects, *months;
     const Zhurnal__V1__ClassFormed *last_class; /* Of the last table that had one, or NULL. */
     struct job_note *numbers;                   /* The question of table_numbers.c, or NULL. */
-    /* Of the table that is being read. What its rows tell themselves may be zero. */
+    /* The table that is being read. A setting that its rows specify themselves may be zero. */
     struct shown_table *shown;
     struct marks_table table;
     const Zhurnal__V1__SchoolYearOpened *year; /* NULL while it is asked for. */
     const Zhurnal__V1__ClassFormed *table_class;
     uint64_t table_pupil, table_subject;
     struct value_period period;
-    bool is_waiting;    /* For an answer. */
+    bool is_waiting;    /* The table waits for an answer. */
     uint32_t split_day; /* Its first day, if the table before it has begun that day. Or 0. */
     struct table_days days;
-    /* Of the row that is being read. */
+    /* The row that is being read, with its class and its pupil. */
     const struct marked_pupil *row;
     const Zhurnal__V1__ClassFormed *class;
     uint64_t pupil;
-    struct shown_cell *cell; /* Of the mark that is being read. */
+    struct shown_cell *cell; /* The cell of the mark that is being read. */
 };
 
-/* ---- class_tables.c: names in the journal. They ask where one is in doubt. ---- */
+/* ---- class_tables.c: names in the journal. They ask if a match is uncertain. ---- */
 
 const struct class_answer *class_tables_subject(
     struct tables *t, const char *name, struct place place);
-/* That of the mark, or else of its table. It may be 0. */
+/* Returns the subject of the mark, or else of its table. It may be 0. */
 uint64_t class_tables_subject_of(struct tables *t, const struct listed_mark *mark);
-/* `about` tells apart the tables of one sheet that name no class. The class `proposed` holds until
- * the question is answered, and may be 0. */
+/* `about` distinguishes the tables of one sheet that name no class. The class `proposed` applies
+ * until the question is answered, and may be 0. */
 const struct class_answer *class_tables_class(struct tables *t, struct class_title title,
     struct place place, const char *about, uint64_t proposed);
 /* The class of this name in t->year, or 0. It asks nothing. */
@@ -61,12 +61,12 @@ uint64_t class_tables_class_id(const struct tables *t, struct class_title title)
 /* How many pupils of the class the name fits, and the last of them. It asks nothing. */
 size_t class_tables_fitting(
     const struct tables *t, uint64_t class_id, const struct marked_pupil *row, uint64_t *pupil);
-/* Among the pupils of t->class. */
+/* Finds the row's pupil among the pupils of t->class. */
 uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row);
 
 /* ---- table_facts.c ---- */
 
-/* Reads a table, and settles what holds for all of it. Returns false if it is left out. */
+/* Reads a table, and determines the settings for all of it. Returns false if it is left out. */
 bool table_facts_read(struct tables *t, const struct found_table *found);
 
 /* ---- table_numbers.c ---- */

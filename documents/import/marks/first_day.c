@@ -1,5 +1,5 @@
-/* Old marks lie before the first day on which the journal is kept here. If the school has not said
- * that day yet, the load says it. */
+/* Old marks are dated before the first day on which the school uses this journal. If the school has
+ * not recorded that day yet, the import records it. */
 #include "documents/import/marks/old_marks.h"
 
 /* The day of the first lesson that a teacher has recorded, or 0. */
@@ -13,7 +13,7 @@ static uint32_t first_taught_day(const struct old_marks *m)
     return first;
 }
 
-/* Today, or tomorrow if the file has something of today. */
+/* Returns today, or tomorrow if a lesson, period or excused absence of the file begins today. */
 static uint32_t usual_day(const struct old_marks *m)
 {
     const uint32_t today = m->l->today;

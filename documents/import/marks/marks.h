@@ -1,4 +1,4 @@
-/* What the steps of a load ask of this folder. Memory and threads: see model/job.h. */
+/* The functions that the steps of an import call. Memory and threads: see model/job.h. */
 #ifndef DOCUMENTS_IMPORT_MARKS_MARKS_H
 #define DOCUMENTS_IMPORT_MARKS_MARKS_H
 
@@ -7,11 +7,11 @@
 /* Whether the sheet is for marks_plan(). The roster has those of lineItems and results. */
 bool marks_claims(struct lists *l, const struct sheet *sheet);
 bool marks_are_in_files(struct lists *l);
-/* It comes after all other steps. */
+/* Call it after all other steps. */
 void marks_plan(struct lists *l);
-/* Whether marks_take_back() is the one to take back such an event. */
+/* Whether events of this kind are undone by marks_take_back(). */
 bool marks_has_kind(const Zhurnal__V1__Event *event);
-/* facts: those of one load, the newest first. */
+/* facts: those of one import, the newest first. */
 void marks_take_back(struct lists *l, const held_fact *const *facts, size_t count);
 
 #endif

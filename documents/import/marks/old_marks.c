@@ -11,8 +11,8 @@ enum { ID_BITS = 53, SLOT_BITS = 8, DAY_BITS = 9, REASON_SIZE = 1024, PLACES_LIS
 
 /* ---- what the files say ---- */
 
-/* The id is the same in each run, so a load that goes on makes the same entries. The lessons of a
- * page get ids that lie together, so that GetRoster reads them in their recorded order. */
+/* The id is the same in each run, so a resumed import makes the same entries. The lessons of a page
+ * get neighbouring ids, so that GetRoster reads them in their recorded order. */
 static uint64_t lesson_id(struct lists *l, uint64_t page, uint32_t day, unsigned slot)
 {
     enum { LOW_BITS = SLOT_BITS + DAY_BITS };

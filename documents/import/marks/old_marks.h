@@ -91,8 +91,8 @@ enum {
     OLD_CHOICES,    /* (year, kind of event): the first job_choice */
     OLD_NEW,        /* (pupil, page): what is new for the preview; (0): all of these */
     OLD_SHOWN,      /* (0): the values of the tables, for table_cells_draw() */
-    OLD_VOIDED,     /* (held_fact): the plan takes it back */
-    /* The rest are the journal's facts, also those that are gone. */
+    OLD_VOIDED,     /* (held_fact): the plan voids it */
+    /* The other keys list the journal's facts, also those that were corrected or voided. */
     HELD_AT_SLOT,   /* (page, day and slot): LessonHeld */
     HELD_AT_LESSON, /* (lesson or work, kind of event) */
     HELD_MARK,      /* (lesson or work, pupil): MarkSet */
@@ -119,7 +119,7 @@ struct old_marks {
 /* The lesson of a page at this time. It is made if the file has not named it before. */
 struct old_lesson *old_lesson_at(
     struct old_marks *m, struct place place, uint64_t page, uint32_t day, unsigned slot);
-/* `key` tells the work from the others of its lesson, in each run alike. */
+/* `key` distinguishes the work from the others of its lesson, and is the same in each run. */
 struct old_work *old_work_of(
     struct old_marks *m, struct place place, struct old_lesson *lesson, const char *key);
 struct old_item *old_add_item(struct old_marks *m, struct old_lesson *lesson, struct old_item item);
@@ -137,16 +137,16 @@ enum old_news { NEW_MARK, NEW_ABSENCE, NEW_FINAL, OLD_NEWS };
 void old_count_new(
     struct old_marks *m, struct place place, uint64_t pupil, uint64_t page, enum old_news what);
 
-/* ---- school_after.c: the school as it will be after the rest of the load ---- */
+/* ---- school_after.c: the school as it will be after the rest of the import ---- */
 
-/* Files the journal's old marks in m->lookup. Returns holdings that have all other facts, and the
+/* Indexes the journal's old marks in m->lookup. Returns holdings that have all other facts, and the
  * planned events as if they were recorded. */
 struct holdings *school_after_import(struct old_marks *m);
 
-/* Files one such fact. Returns false for a fact of another kind. */
+/* Indexes one fact about old marks. Returns false for a fact of another kind. */
 bool school_file_old_fact(struct old_marks *m, const held_fact *fact);
 
-/* The rest ask l->holdings. */
+/* The following functions read l->holdings. */
 const struct held_spans *school_enrolments(struct old_marks *m, uint64_t pupil);
 /* NULL if the pupil is in no class on that day. */
 const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day);

@@ -2,8 +2,8 @@
  * checks here follow the rules in journal/events/, so that the preview can name what the
  * journal would refuse.
  *
- * No value is dropped or merged in silence. Each one takes a place of its own in the journal, or
- * old_leave_out() names its cell. show_outcome() tells the sheet which of the two has happened. */
+ * No value is dropped or merged silently. Each one takes a place of its own in the journal, or
+ * old_leave_out() names its cell. show_outcome() shows in the sheet which has happened. */
 #include "documents/import/marks/old_marks.h"
 #include "proto/feature_levels.h"
 #include "proto/words/scales.h"
@@ -40,7 +40,7 @@ static const char *signed_off(struct lists *l, uint64_t page)
         holdings_page_name(l, page));
 }
 
-/* An old file must not bring back what people have taken out. */
+/* An old file must not restore what people have deleted or corrected. */
 static const char *taken_out(const struct lists *l)
 {
     return SAY(
@@ -49,8 +49,8 @@ static const char *taken_out(const struct lists *l)
 
 static void add_old(struct lists *l, struct planned *item)
 {
-    /* The secretary may record these two kinds anyway, so hers are no copies, and the head could
-     * not take them back. The command line therefore records them as the head. */
+    /* The secretary may record these two kinds anyway, so her events do not count as copies, and
+     * the head could not undo them. The command line therefore records them as the head. */
     const bool is_secretarys = item->event->kind_case == KIND(ABSENCE_EXCUSED) ||
         item->event->kind_case == KIND(MARKS_BROUGHT);
     item->rank = is_secretarys && l->options.person == 0 ? RANK_DEPUTY : RANK_OFFICE;
@@ -96,7 +96,7 @@ static bool fits_scale(struct old_value value, const struct scale *scale, bool i
     return is_final == (value.kind != MARK_KIND(DEBT));
 }
 
-/* Where a mark is to stand. */
+/* The place in the journal at which a mark is to be recorded. */
 struct cell {
     struct place place;
     uint64_t pupil;
@@ -142,8 +142,8 @@ static bool may_have_mark(struct old_marks *m, const struct cell *cell, struct o
     return true;
 }
 
-/* Returns false if the file has this mark twice. Two that differ are a fault. Equal ones
- * are named: they may be two marks that the file does not tell apart. */
+/* Returns false if the file has this mark twice. Two that differ are an error. Equal ones are
+ * reported: they may be two marks that the file does not distinguish. */
 static bool is_first(
     struct old_marks *m, const struct cell *cell, uint64_t given_for, const struct old_value *value)
 {
@@ -180,7 +180,7 @@ static void compare_mark(struct old_marks *m, const struct cell *cell, struct pl
     struct lists *l = m->l;
     const Zhurnal__V1__Mark *mark =
         cell->is_final ? item->event->final_mark_set->mark : item->event->mark_set->mark;
-    /* The weight 0 is 1 in the journal, and in a file it says nothing. */
+    /* The weight 0 means 1 in the journal, and "not specified" in a file. */
     const unsigned weight = cell->is_final ? 0 : item->event->mark_set->weight;
     const unsigned held_weight = cell->is_final ? 0 : held_event(fact)->mark_set->weight;
     const bool has_other_weight = weight != 0 && weight != (held_weight != 0 ? held_weight : 1);
@@ -283,7 +283,7 @@ static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
     set->pupil = old->pupil;
     set->given_for_case = old->work != NULL ? ZHURNAL__V1__MARK_SET__GIVEN_FOR_WORK
                                             : ZHURNAL__V1__MARK_SET__GIVEN_FOR_LESSON;
-    set->lesson = given_for; /* The work has the same place. */
+    set->lesson = given_for; /* A union: this sets the work too. */
     set->slot = old->slot;
     set->weight = old->work != NULL ? 0 : old->weight;
     set->mark = make_mark(m->l, old->value);
@@ -314,11 +314,11 @@ static void record_homework(struct old_marks *m, const struct old_lesson *lesson
     } else {
         set->text = put_text(m->l, item, cell.page, old->text, &set->text_part);
     }
-    /* A lesson may have several. So that all are recorded or none, they stand in one entry. */
+    /* A lesson may have several homeworks. They are in one entry, so all are recorded or none. */
     (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, KIND(HOMEWORK_SET)));
 }
 
-/* A roll call has one place for each pupil. Returns what stands in that place afterwards. */
+/* An attendance record has one exception for each pupil. Returns the one that it has afterwards. */
 static const Zhurnal__V1__AttendanceException *add_exception(struct lists *l,
     Zhurnal__V1__AttendanceTaken *taken, size_t *room, Zhurnal__V1__AttendanceException *exception)
 {
@@ -333,7 +333,7 @@ static const Zhurnal__V1__AttendanceException *add_exception(struct lists *l,
     return exception;
 }
 
-/* A reason holds for the whole day, and tables repeat it at each lesson. */
+/* A reason applies to the whole day, and tables repeat it at each lesson. */
 static void take_reason(struct old_marks *m, const struct old_item *old, uint32_t day)
 {
     const struct old_item *first =
@@ -368,8 +368,8 @@ static void take_absence(struct old_marks *m, const struct old_item *old, uint32
     }
 }
 
-/* Names each cell of a lesson, or only its absences. A lesson that comes from no table is named by
- * its own row. */
+/* Reports each cell of a lesson as left out, or only its absences. A lesson that comes from no
+ * table is reported by its own row. */
 static void leave_lesson_out(
     struct old_marks *m, const struct old_lesson *lesson, bool is_whole, const char *reason)
 {
@@ -462,7 +462,7 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
     }
 }
 
-/* Returns why the journal takes nothing of this lesson, or NULL. */
+/* Returns why the journal would accept nothing of this lesson, or NULL. */
 static const char *refusal_of(struct old_marks *m, const struct old_lesson *lesson,
     const Zhurnal__V1__PageOpened *page, struct standing standing)
 {
@@ -569,7 +569,7 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
 
 /* ---- periods ---- */
 
-/* What closes the period for this pupil and subject, or what was brought for it. */
+/* Finds the final mark, or the marks brought from another school, for this pupil and subject. */
 static struct standing final_standing(
     const struct old_marks *m, const struct old_final *final, uint64_t subject)
 {

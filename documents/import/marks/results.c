@@ -143,8 +143,8 @@ static const char *long_text_of(struct row *row, enum field field)
 
 /* ---- what a row refers to ---- */
 
-/* The id in the journal. A set may hold only marks, and name what an earlier load has brought.
- * Returns 0 for what the load leaves out. */
+/* Returns the id in the journal. A set may have only marks, and refer to things from an earlier
+ * import. Returns 0 for a thing that the import leaves out. */
 static uint64_t id_of(struct row *row, enum roster_table table, const char *sourced_id)
 {
     const struct roster_row *found = roster_find(row->l, table, sourced_id);
@@ -281,7 +281,7 @@ static void take_item(struct row *row)
     }
 }
 
-/* A work may stand above its lesson, so the lessons are read first. */
+/* A work may be listed above its lesson, so the lessons are read first. */
 static void take_lesson_item(struct row *row)
 {
     if (text_of(row, FIELD_LESSON)[0] == '\0') {

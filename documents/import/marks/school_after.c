@@ -31,7 +31,7 @@ bool school_file_old_fact(struct old_marks *m, const held_fact *fact)
     case KIND(HOMEWORK_SET):
         file_fact(m, HELD_AT_LESSON, e->homework_set->lesson, e->kind_case, fact);
         return true;
-    case KIND(MARK_SET): /* Its lesson and its work have one place in the message. */
+    case KIND(MARK_SET): /* Its lesson and its work share a union in the message. */
         file_fact(m, HELD_MARK, e->mark_set->lesson, e->mark_set->pupil, fact);
         file_fact(m, HELD_AT_LESSON, e->mark_set->lesson, e->kind_case, fact);
         return true;
@@ -75,7 +75,7 @@ static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
     assume_fact(a, fact);
 }
 
-/* A move ends the groups of the former class. This takes all groups of the journal for such. */
+/* A move ends the groups of the former class. This assumes that of all groups in the journal. */
 static void assume_groups_end(struct assumed *a, const Zhurnal__V1__Event *move)
 {
     HOLDINGS_EACH (at, a->l, GROUP_JOINED, move->pupil_moved->pupil, 0) {
@@ -193,8 +193,8 @@ const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pu
     return enrolment != NULL ? holdings_class(m->l, enrolment->of) : NULL;
 }
 
-/* Who leaves the school leaves its groups too, also those recorded for later days, and is not in
- * them after a return. */
+/* A pupil who leaves the school leaves its groups too, also those recorded for later days, and is
+ * not in them after a return. */
 static bool is_in_group(const struct old_marks *m, uint64_t pupil, uint64_t group, uint32_t day)
 {
     bool is_in = false;
@@ -241,8 +241,8 @@ static bool is_of_earlier_year(
     return false;
 }
 
-/* A plan without a last day ends when the next year begins. That year may be only planned, so the
- * node's span does not tell. */
+/* An individual plan without a last day ends when the next year begins. That year may be only
+ * planned, so the node's span does not show this end. */
 static bool has_own_plan(
     const struct old_marks *m, uint64_t pupil, const Zhurnal__V1__PageOpened *page, uint32_t day)
 {

@@ -1,5 +1,5 @@
-/* What holds for a whole table of marks: its year, months, class, pupil, subject and period. Each
- * is a choice in the preview, or one question if the file does not tell it. */
+/* The settings of a whole table of marks: its year, months, class, pupil, subject and period. Each
+ * is a choice in the preview, or one question if the file does not specify it. */
 #include "documents/import/marks/class_tables.h"
 #include "proto/words/words.h"
 
@@ -122,7 +122,7 @@ static void settle_months(struct tables *t)
 
 /* ---- what the marks need ---- */
 
-/* Of each kind, the first mark that leaves something to the table. */
+/* For each setting, the first mark that lacks it, and so needs the table's value. */
 struct lacks {
     const struct listed_mark *class, *pupil, *subject, *period;
     bool has_numbers;
@@ -156,7 +156,7 @@ static const struct marked_pupil *pupil_of_report(struct tables *t)
         : NULL;
 }
 
-/* The names of a table tell whether the class of an earlier one is also its own. */
+/* The names in a table show whether it is of the same class as an earlier table. */
 static bool has_pupils_of(struct tables *t, uint64_t id)
 {
     const struct marked_pupil *last = NULL;
@@ -314,7 +314,7 @@ static void settle_repeats(struct tables *t)
             .otherwise = "final", .shared_by = t->shown->key});
 }
 
-/* Numbers below subjects may be anything: absences, debts, a forecast. Days tell more. */
+/* Numbers below subjects may be absences, debts or a forecast. Below days they are more certain. */
 static void settle_kind(struct tables *t, bool is_explained)
 {
     struct lists *l = t->l;
@@ -358,7 +358,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
     }
     settle_year(t);
     settle_months(t);
-    /* The faults of a table that is left out must not block the load. */
+    /* The errors of a table that is left out must not block the import. */
     notes_init(&notes, &l->arena, l->notes.language);
     marks_table_read(&t->table, &notes);
     job_check_memory(l);

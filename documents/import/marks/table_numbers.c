@@ -28,7 +28,7 @@ static void compare_with_scale(struct tables *t, const struct listed_mark *mark)
     }
 }
 
-/* A script has always gone on past such numbers, so only the portal waits for the answer. */
+/* Scripts have never stopped at such numbers, so only the portal waits for the answer. */
 static struct job_note *ask(struct lists *l, const struct odd_number *odd)
 {
     struct job_note *note = job_note(l, SECTION_QUESTIONS, odd->place,

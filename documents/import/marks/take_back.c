@@ -1,5 +1,5 @@
-/* Takes back the old marks of a load. Each event is voided by itself, the newest first. A voided
- * lesson would take along what others have recorded at it since, so such a lesson stays. */
+/* Undoes the old marks of an import. Each event is voided separately, the newest first. Voiding a
+ * lesson would also remove what others have recorded at it since, so such a lesson is kept. */
 #include "documents/import/marks/old_marks.h"
 
 /* Returns 0 for what is recorded at no lesson or work. */
@@ -9,7 +9,7 @@ static uint64_t recorded_at(const Zhurnal__V1__Event *e)
     case KIND(WORK_SET):
         return e->work_set->lesson;
     case KIND(MARK_SET):
-        return e->mark_set->lesson; /* The work has the same place. */
+        return e->mark_set->lesson; /* A union: this reads the work too. */
     case KIND(ATTENDANCE_TAKEN):
         return e->attendance_taken->lesson;
     case KIND(HOMEWORK_SET):
@@ -60,7 +60,7 @@ static void index_facts(struct old_marks *m)
     }
 }
 
-/* Returns 0 for what stands on no page. */
+/* Returns 0 for an event that belongs to no page. */
 static uint64_t page_of(const struct old_marks *m, const Zhurnal__V1__Event *e)
 {
     for (int steps = 0; steps < 2 && recorded_at(e) != 0; steps++) {
