@@ -9,11 +9,11 @@
 struct lookup_key cell_results_key(uint32_t kind, const void *owner, uint64_t row, uint64_t column);
 
 /* Adds a line to the cell of this table's sheet, in the language of the preview. The place of a
- * merged cell is that of its first cell. The text must live as long as the load. */
+ * merged cell is that of its first cell. The text must live as long as the import. */
 void cell_results_add(
     struct lists *l, const struct shown_table *table, struct place place, const char *text);
 
-/* Gives the cells of `view` their member "results". The view hangs below l->json, or is NULL. */
+/* Gives the cells of `view` their member "results". The view is owned by l->json, or is NULL. */
 void cell_results_describe(struct lists *l, json_t *view);
 
 #endif

@@ -6,7 +6,7 @@
 #include <string.h>
 
 /* An entry has at most 1,000 events, 4,000 texts and 1 MiB. A removal reads many rows, and the
- * judge limits what one entry may read. */
+ * validator limits what one entry may read. */
 enum { EVENTS_MAX = 500, PARTS_MAX = 2000, BYTES_MAX = 512 << 10, WEIGHT_OF_REMOVAL = 25 };
 
 /* Events that follow each other, from `first` up to `end`. */
@@ -82,9 +82,9 @@ static Zhurnal__V1__Actor *actor_of(struct lists *l, enum plan_rank rank)
     return actor;
 }
 
-/* Each entry raises the journal's index, so a load that goes on repeats no number. But two that go
- * on with it at once do, and the later one is refused for its id. Where the nodes let loads take
- * turns, the numbers begin at random, so that the refusal names the true reason. */
+/* Each entry raises the journal's index, so a resumed import repeats no number. But two runs that
+ * resume it at once do, and the later one is refused for its id. If the nodes allow only one import
+ * at a time, the numbers begin at random, so that the refusal names the true reason. */
 static uint32_t first_number(const struct lists *l)
 {
     return (uint32_t)(l->holdings->last_load.len > 0 ? random_id() : l->holdings->index);

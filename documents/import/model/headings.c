@@ -13,7 +13,7 @@
 enum { QUESTIONS_MAX = 60, PROPOSED_MAX = 300, SIGNS_MAX = 8 };
 enum { SLOTS_OFFERED = 12, PERIODS_OFFERED = 4, MONTHS = 12 };
 
-/* Like sheets share the answer, unless one has its own. */
+/* Similar sheets share the answer, unless one has its own. */
 static bool stands_below(void *arg, const struct sheet *sheet, size_t row, const char *caption)
 {
     struct lists *l = arg;
@@ -155,8 +155,8 @@ static void word_uncertainty(struct lists *l, struct job_note *note, markup_role
     job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one class", "Это один класс"));
 }
 
-/* Gives the note its text and choices. Returns the answer that is proposed, or NULL. What released
- * versions have loaded has such an answer, so those loads do not stop. */
+/* Gives the note its text and choices. Returns the proposed answer, or NULL. All that released
+ * versions could import has such an answer, so those imports are not blocked. */
 static const char *word_question(
     struct lists *l, struct job_note *note, const struct text_question *question)
 {
@@ -222,7 +222,7 @@ static bool is_unsure_sign(const char *sign)
     return proposal == NULL || strcmp(proposal, "долг") == 0;
 }
 
-/* Otherwise the lessons below the heading would be refused for having no class. */
+/* Without this check, the lessons below the heading would be refused for having no class. */
 static void check_class_answer(struct lists *l, struct job_note *note)
 {
     const char *answer = note->answer;

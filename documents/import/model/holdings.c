@@ -141,7 +141,7 @@ static void list_fact(struct lists *l, const held_fact *fact)
         lookup_add(l, lookup, LOOKUP_KEY(CHILDREN, key.b, 0), fact);
     }
     if (event->kind_case == KIND(PAGE_OPENED) && held_is_in_force(fact)) {
-        const uint64_t owner = event->page_opened->class_id; /* All owners have this place. */
+        const uint64_t owner = event->page_opened->class_id; /* All owners share a union. */
         lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, 0), fact);
         lookup_add(l, lookup, LOOKUP_KEY(PAGES_OF, owner, event->page_opened->subject), fact);
     }
@@ -189,7 +189,7 @@ static void list_assignment(struct lists *l, const Zhurnal__V1__Span *s)
     } else {
         const uint32_t kind =
             s->of_case == SPAN_OF(PAGE) ? KIND(TEACHING_ASSIGNED) : KIND(CLASS_TEACHER_ASSIGNED);
-        /* The class has the same place as the page. */
+        /* The class and the page share a union. */
         lookup_add(l, spans, LOOKUP_KEY(kind, s->page, s->person), s);
     }
 }
@@ -357,7 +357,7 @@ const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id)
 
 uint64_t holdings_kept_id(const struct lists *l, uint64_t id)
 {
-    enum { MERGES_MAX = 64 }; /* Pages of one answer may be of different times, and form a ring. */
+    enum { MERGES_MAX = 64 }; /* Answers may be of different times, so merges may form a cycle. */
     for (unsigned i = 0; i < MERGES_MAX; i++) {
         const held_fact *merge = lookup_first(&l->holdings->lookup, LOOKUP_KEY(KEPT_AS, id, 0));
         if (merge == NULL) {
@@ -393,7 +393,7 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
     return link != NULL ? holdings_key(l, held_event(link->thing)).a : 0;
 }
 
-/* The post is only planned, so the node has no span for it. */
+/* The assignment is only planned, so the node has no span for it. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day)
 {
     IN_FORCE_EACH (at, l, STAFF_DISMISSED, person, 0) {
@@ -406,7 +406,7 @@ bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from
     return false;
 }
 
-/* Somebody whose post begins by `latest`, and has a day from today on. wanted 0: anybody. */
+/* Finds somebody whose role begins by `latest`, and has a day from today on. wanted 0: anybody. */
 static uint64_t find_holder(
     const struct lists *l, uint32_t kind, Zhurnal__V1__Role role, uint64_t wanted, uint32_t latest)
 {
@@ -489,7 +489,7 @@ uint64_t holdings_class_in(const Zhurnal__V1__Event *e)
 void holdings_add_move(struct lists *l, struct held_spans *enrolments, const Zhurnal__V1__Event *e)
 {
     const bool leaves = e->kind_case == KIND(PUPIL_LEFT);
-    /* Who leaves before the day of a planned move does not come to that class. */
+    /* A pupil who leaves before the day of a planned move never joins that class. */
     while (leaves && enrolments->count > 1 && enrolments->at[enrolments->count - 1].from > e->day) {
         enrolments->count--;
     }
@@ -510,7 +510,7 @@ const struct lookup_item *holdings_given(
     return lookup_all(&l->holdings->spans, LOOKUP_KEY(kind, a, b));
 }
 
-/* A move would begin another one of all the pupil's stays. */
+/* If a move had ended the enrolment, the same event would begin another one in `all`. */
 static bool ends_by_leaving(const Zhurnal__V1__Span *enrolment, const struct lookup_item *all)
 {
     if (enrolment->n_ended_by == 0) {
@@ -540,7 +540,7 @@ struct held_spans holdings_enrolments(struct lists *l, uint64_t pupil)
             continue; /* The pupil has left before the day of this move. */
         }
         holdings_add_span(l, &enrolments, enrolment);
-        /* The stays that a merge has brought are given last, whatever their days. */
+        /* The node gives the enrolments that come from a merge last, whatever their days are. */
         for (size_t i = enrolments.count - 1; i > 0 && enrolments.at[i - 1].from > enrolment.from;
              i--) {
             enrolments.at[i] = enrolments.at[i - 1];

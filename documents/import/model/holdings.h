@@ -19,8 +19,7 @@
  *
  * An event that ends or changes another is listed under the kind of that one: PupilLeft under
  * PupilEnrolled, PersonUpdated under PersonRegistered. Facts that were corrected or voided are
- * listed too, so that an old file does not bring them back. Those of a load that was taken back are
- * not. */
+ * listed too, so that an old file does not bring them back. Those of an undone import are not. */
 #ifndef DOCUMENTS_IMPORT_MODEL_HOLDINGS_H
 #define DOCUMENTS_IMPORT_MODEL_HOLDINGS_H
 
@@ -37,7 +36,7 @@ struct holdings {
     uint64_t index;
     uint32_t level;
     bool is_protected;
-    /* Of the first answer, since the later ones may show only a part of a newer load. */
+    /* From the first answer, because the later ones may show only a part of a newer import. */
     ProtobufCBinaryData last_load;
     const held_fact **facts; /* All of them. */
     size_t fact_count, fact_room;
@@ -47,19 +46,19 @@ struct holdings {
     struct lookup spans; /* See holdings_given(). */
 };
 
-/* False: the node is of an earlier release, and gives no stays and no posts. */
+/* False: the node is of an earlier release, and gives no enrolment periods and no assignments. */
 bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response);
 void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response);
 
-/* Tells the event of this reference from all others. */
+/* Returns a key that is unique to the event of this reference. */
 struct lookup_key holdings_key_of_ref(const Zhurnal__V1__EventRef *ref);
 /* The key under which the fact of this event is listed. */
 struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *event);
-/* Its things are held_fact, in their recorded order. */
+/* Returns a list of held_fact, in their recorded order. */
 const struct lookup_item *holdings_all(
     const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
 #define HOLDINGS_EACH(at, l, kind, a, b) LOOKUP_EACH (at, holdings_all(l, KIND(kind), a, b))
-/* Only those that are in force. */
+/* Like HOLDINGS_EACH, but only for the facts in force. */
 #define IN_FORCE_EACH(at, l, kind, a, b)                                                         \
     for (const struct lookup_item *(at) = holdings_skip_gone(holdings_all(l, KIND(kind), a, b)); \
          (at) != NULL; (at) = holdings_skip_gone((at)->next))
@@ -88,7 +87,7 @@ static inline bool held_is_after(const held_fact *a, const held_fact *b)
         (a->index == b->index && a->fact->ref->event > b->fact->ref->event);
 }
 
-/* Whether the journal would refuse an open post from this day on, because of a dismissal. */
+/* Whether a dismissal would make the journal refuse an open-ended assignment from this day on. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day);
 
 /* NULL: nobody is registered with this id. */
@@ -99,11 +98,11 @@ uint64_t holdings_kept_id(const struct lists *l, uint64_t id);
 bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
 /* Whether the person is the head today, and not only an acting one. */
 bool holdings_is_head(const struct lists *l, uint64_t person);
-/* Whether the protection leaves this event, and its void, to the head herself. */
+/* Whether, because of two-factor sign-in, only the head herself may record or void this event. */
 bool holdings_is_left_to_head(const struct lists *l, const Zhurnal__V1__Event *e);
-/* For that: the person is of the office, or the plan makes him so. */
+/* Notes for holdings_is_left_to_head() that the person is in the office, or is planned to be. */
 void holdings_note_office(struct lists *l, uint64_t person);
-/* Whether a role was ever granted to the person, also by a load that was taken back. */
+/* Whether a role was ever granted to the person, also by an import that was undone. */
 bool holdings_had_role(const struct lists *l, uint64_t person);
 /* Somebody who has the role today: `wanted` if that person does. 0: nobody has it. */
 uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t wanted);
@@ -113,19 +112,19 @@ bool holdings_has_lessons(const struct lists *l, uint64_t owner);
 /* The index of the person's newest record, or 0. Only known with lists_options.takes_back. */
 uint64_t holdings_last_record(const struct lists *l, uint64_t person);
 
-/* Whether the person has a password or has written something. Known like the former. */
+/* Whether the person has a password or has written something. Known only with takes_back. */
 bool holdings_has_acted(const struct lists *l, uint64_t person);
 /* The facts of each GuardianLinked that the person has or had. */
 const struct lookup_item *holdings_links_of(const struct lists *l, uint64_t guardian);
 /* One of the pupils to whom the person is or was linked, or 0. */
 uint64_t holdings_child_of(const struct lists *l, uint64_t guardian);
-/* Whether the last entry of this load was recorded, even if it was taken back since. */
+/* Whether the last entry of this import was recorded, even if the import was undone since. */
 bool holdings_was_finished(const struct lists *l, uint64_t import);
 /* From level 10 on the cluster knows the removal of a person, bells of a shift, and days of a
  * grade. Level 11 adds the council's decisions and why a pupil leaves, and level 12 telephones. */
 bool holdings_is_of_level(const struct lists *l, uint32_t level);
 
-/* A pupil's time in a class or group, or a teacher's time in a post. */
+/* A pupil's time in a class or group, or the time of a teacher's assignment. */
 struct held_span {
     uint64_t of;       /* The class, group or page. */
     uint32_t from, to; /* Both inclusive. `to` is 0 if it is open. */
@@ -137,7 +136,7 @@ struct held_spans {
     size_t count, room;
 };
 
-/* Its `of` is 0 if there is none, or if it has ended. */
+/* Returns the last span if it is open. Otherwise the result's `of` is 0. */
 static inline struct held_span held_open_span(struct held_spans spans)
 {
     return spans.count > 0 && spans.at[spans.count - 1].to == 0 ? spans.at[spans.count - 1]
@@ -157,7 +156,7 @@ const struct lookup_item *holdings_given(
 struct held_spans holdings_enrolments(struct lists *l, uint64_t pupil);
 /* kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with both ids. */
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
-/* The class in which the pupil is or will be at last. 0: the pupil has left, or is none. */
+/* The pupil's last class, present or future. 0: the pupil has left, or the person is no pupil. */
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
 /* The event that has set up the thing of this id, or NULL. See the macros below. */
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id);
@@ -169,10 +168,9 @@ const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id);
 #define holdings_class(l, id)   HOLDINGS_THING(l, ClassFormed, CLASS_FORMED, id)
 #define holdings_group(l, id)   HOLDINGS_THING(l, GroupFormed, GROUP_FORMED, id)
 #define holdings_page(l, id)    HOLDINGS_THING(l, PageOpened, PAGE_OPENED, id)
-/* Of a PupilLeft; "" if it has none, or if the text is hidden. */
+/* Returns the destination of a PupilLeft; "" if it has none, or if the text is hidden. */
 const char *holdings_destination(const held_fact *left);
-/* The YearDecided that holds about the admission to the exams, or else about the year. NULL: none.
- */
+/* The YearDecided in force about the admission to the exams, or else about the year. NULL: none. */
 const Zhurnal__V1__Event *holdings_decision(
     const struct lists *l, uint64_t pupil, uint64_t year, bool is_admission);
 /* The ClassShiftSet that applies to the class on this day, or NULL. */
@@ -189,7 +187,7 @@ const char *holdings_subject_name(const struct lists *l, uint64_t subject);
 const char *holdings_page_name(struct lists *l, uint64_t page);
 uint32_t holdings_born(const Zhurnal__V1__Person *person);
 
-/* The day so many days later. */
+/* Returns the day that is `days` days later. */
 uint32_t holdings_day_after(uint32_t day, int days);
 
 #endif

@@ -166,7 +166,7 @@ const char *job_ask(struct lists *l, struct job_note *note, const char *key, con
     }
     note->key = key;
     otherwise = note->waits_in_portal && l->options.person != 0 ? NULL : otherwise;
-    /* An answer that fits no choice is a slip, which the default must not hide. */
+    /* An answer that fits no choice is a typo, which the default must not hide. */
     note->answer = fits ? answer : answer == NULL ? otherwise : NULL;
     note->is_open = note->answer == NULL;
     note->is_answered = fits;

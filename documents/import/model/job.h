@@ -1,4 +1,4 @@
-/* One load at work: its memory, and the notes of its preview. For the files of the import.
+/* A running import: its memory, and the notes of its preview. For the files of the import.
  *
  * Memory: all lives in one arena. The functions here never return NULL. If the arena is used up,
  * they jump back to the function of lists.h that was called, which then fails. So code of the
@@ -49,13 +49,13 @@ struct job_note {
     const char *key, *answer, *input, *about;
     struct job_choice *choices;
     bool is_open, is_answered;
-    bool waits_in_portal; /* For job_ask(): only the command line goes on without an answer. */
+    bool waits_in_portal; /* For job_ask(): only the command line continues without an answer. */
     struct job_note *next;
 };
 
 struct job_notes {
     struct job_note *first, *last;
-    size_t count; /* Also the faults that were too many to keep. */
+    size_t count; /* Includes the errors that were too many to keep. */
 };
 
 enum { JOB_DIGEST_SIZE = 33 };
@@ -65,7 +65,7 @@ struct lists {
     struct arena arena;
     struct notes notes; /* Of documents/tables/. They move into the sections. */
     jmp_buf escape;
-    json_t *json; /* The tables of the preview, or the loads. lists_free() frees it. */
+    json_t *json; /* The tables of the preview, or the past imports. lists_free() frees it. */
     struct workbook book;
     const struct lists_file *xml;        /* The file, if it is XML that is no spreadsheet. */
     const struct table_choices *choices; /* What a person has chosen for the columns, or NULL. */
@@ -74,9 +74,9 @@ struct lists {
     struct people_options people_options;
     struct timetable_import *timetable; /* NULL unless the files are a timetable. */
     struct lists_founding founding;
-    bool is_unreadable;  /* The files have faults that hide what they say. */
-    uint16_t input_mark; /* Tells this input from most others. */
-    uint32_t today;      /* The school's. */
+    bool is_unreadable;  /* The files have errors that hide their contents. */
+    uint16_t input_mark; /* Distinguishes this input from most others. */
+    uint32_t today;      /* In the school's time zone. */
     struct roster *roster;
     struct holdings *holdings;
     struct list_plan *plan;
@@ -98,7 +98,7 @@ struct lists {
 
 /* ---- memory ---- */
 
-/* Zeroed. */
+/* Returns a zeroed array. */
 void *job_array(struct lists *l, size_t count, size_t size);
 /* Room for one more item after `count` of them, as arena_grow(). */
 void *job_grow(struct lists *l, void *items, size_t count, size_t size, size_t *room);
@@ -107,7 +107,7 @@ void *job_message(struct lists *l, const ProtobufCMessageDescriptor *type);
 /* A copy of the message and of all that it points to. */
 void *job_copy(struct lists *l, const ProtobufCMessage *message);
 char *job_format(struct lists *l, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* "07.03.2015" */
+/* Formats a day as "07.03.2015". */
 const char *job_day(struct lists *l, uint32_t day);
 /* Jumps back if the arena was used up by a function outside the import. */
 void job_check_memory(struct lists *l);
@@ -133,7 +133,7 @@ bool job_answer_is(struct lists *l, const char *key, const char *value);
 const char *job_key(struct lists *l, const char *what, struct place place, const char *about);
 void job_choice(struct lists *l, struct job_note *note, const char *value, const char *text);
 /* Makes the note a question, after its choices and its `input` are set. Returns the answer, or else
- * `otherwise`. If that is NULL, the question is open and blocks the load, and "" is returned. */
+ * `otherwise`. If that is NULL, the question is open and blocks the import, and "" is returned. */
 const char *job_ask(struct lists *l, struct job_note *note, const char *key, const char *otherwise);
 
 /* Opens a question again whose answer cannot be used. */

@@ -13,11 +13,11 @@ struct likeness {
     uint32_t born;                 /* 0: not known. */
 };
 
-/* Of one part, in the order of growing difference. */
+/* How much one part differs, in the order of growing difference. */
 enum like {
     LIKE_SAME,
     LIKE_UNKNOWN, /* One of the two lacks it. */
-    LIKE_NEAR,    /* A slip of the pen, or an initial. */
+    LIKE_NEAR,    /* A typo, or an initial. */
     LIKE_OTHER,
 };
 
@@ -26,11 +26,11 @@ struct likeness likeness_of_held(struct lists *l, const Zhurnal__V1__Person *per
 enum like likeness_part(const struct likeness *a, const struct likeness *b, unsigned part);
 /* The same surname and given name, and no two patronymics that differ. */
 bool likeness_same_name(const struct likeness *a, const struct likeness *b);
-/* Whether the names may be those of one person: with a slip, or after a change of the surname. */
+/* Whether the names may be those of one person: with a typo, or after a change of the surname. */
 bool likeness_near_name(const struct likeness *a, const struct likeness *b);
-/* Stricter, for use without a date of birth: slips and initials, or only another surname. */
+/* Stricter, for use without a date of birth: typos and initials, or only another surname. */
 bool likeness_close_name(const struct likeness *a, const struct likeness *b);
-/* Of the surname with the given name. */
+/* Returns a lookup key made of the surname and the given name. */
 uint64_t likeness_key(const struct likeness *a);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the caller of lists.h gives to a load, and gets from it. */
+/* The input and the output of an import, for the caller of lists.h. */
 #ifndef DOCUMENTS_IMPORT_MODEL_LISTS_TYPES_H
 #define DOCUMENTS_IMPORT_MODEL_LISTS_TYPES_H
 

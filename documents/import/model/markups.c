@@ -25,14 +25,14 @@ static const char *text_of(const json_t *object, const char *key)
     return text != NULL ? text : "";
 }
 
-/* ---- gestures ---- */
+/* ---- markup edits ---- */
 
 static bool is_markup_edit(const char *key)
 {
     return strncmp(key, "mark-", strlen("mark-")) == 0;
 }
 
-/* "mark-1-C2:T2-like". Returns the number of the sheet, or 0 if it is no gesture. */
+/* Parses "mark-1-C2:T2-like". Returns the number of the sheet, or 0 if it is no markup edit. */
 static size_t read_markup_edit(const char *key, const json_t *role, struct markup_edit *edit)
 {
     char *end = NULL;
@@ -51,7 +51,7 @@ static size_t read_markup_edit(const char *key, const json_t *role, struct marku
     return strcmp(end, reaches[REACH_BLANK]) == 0 && edit->role == AS_NONE ? number : 0;
 }
 
-/* `sheet` is NULL for a person's own gestures. Saved ones are for it, `shift` rows further down. */
+/* `sheet` is NULL for the user's own edits. Saved edits apply to it, `shift` rows further down. */
 static void take_markup_edits(struct markups *m, json_t *answers, const struct workbook *book,
     const struct sheet *sheet, int64_t shift, struct notes *notes)
 {
@@ -165,7 +165,7 @@ static void take_chosen(struct markups *m, const struct workbook *book, struct n
     }
 }
 
-/* A gesture may pass over all cells, also the empty ones. */
+/* Limits the work, because each markup edit may visit all cells, also the empty ones. */
 static void check_work(const struct markups *m, const struct workbook *book, struct notes *notes)
 {
     size_t cells = 0;
@@ -189,7 +189,7 @@ bool markups_take(
     json_t *ready = json_loads(may_be_grid && book->count > 0 ? markups_ready : "[]", 0, NULL);
     const char *saved = text_of(answers, "markups");
     m->answers = own != NULL ? json_copy(own) : json_object();
-    /* A teaching load is read as a timetable, and its cells tell which of the two it is. */
+    /* A teaching load is read as a timetable, and its cells show which of the two it is. */
     const bool has_kind = strcmp(kind, "teaching") != 0 ||
         json_object_set_new(m->answers, "kind", json_string("timetable")) == 0;
     m->saved = json_loads(saved[0] != '\0' ? saved : "[]", 0, NULL);
@@ -228,7 +228,7 @@ static void add_offer(json_t *offers, const json_t *markup)
         json_pack("{s:s, s:s}", "key", text_of(markup, "key"), "name", text_of(markup, "name")));
 }
 
-/* All of the person's that fit, and of the product's the one that is known by most cells. */
+/* Offers all the user's markups that fit, and the built-in one that matches the most cells. */
 static json_t *describe_offers(const struct markups *m, const struct workbook *book)
 {
     const char *kind = text_of(m->answers, "kind");
@@ -258,7 +258,7 @@ static json_t *describe_offers(const struct markups *m, const struct workbook *b
     return offers;
 }
 
-/* The first cells of the row that tops a page. */
+/* Returns the first cells of the row with which a printed page begins. */
 static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
 {
     const size_t top = like_pages_top(sheet);
@@ -267,7 +267,7 @@ static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
     for (size_t at = 0; at < sheet->width && json_object_size(like) < LIKE_CELLS_SAVED; at++) {
         const struct place place = sheet_place(sheet, row, at);
         const char *text = sheet_text(sheet, row, at);
-        /* The days of the next file are others. */
+        /* The next file will have other days, so days do not identify the layout. */
         const bool is_day =
             strpbrk(text, "0123456789") != NULL && !like_pages_are_twins(text, "5А");
         if (text[0] != '\0' && (!is_day || json_object_size(like) == 0)) {
@@ -278,7 +278,7 @@ static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
     return like;
 }
 
-/* What holds for the next like file too. Single cells that are not read belong to this one. */
+/* Returns the markup for the next similar file. A `none` for this sheet alone is not saved. */
 static json_t *describe_to_save(
     const struct markups *m, const struct sheet *sheet, struct notes *notes)
 {
@@ -291,7 +291,7 @@ static json_t *describe_to_save(
                                     : like_pages_match(at->sheet, sheet)) {
             key = notes_format(notes, "mark-1-%s%s",
                 at->reach != REACH_BLANK ? range_text(at->range, notes) : "", reaches[at->reach]);
-            (void)json_object_del(answers, key); /* A later gesture wins. */
+            (void)json_object_del(answers, key); /* A later edit wins. */
             (void)json_object_set_new(answers, key, json_string(markup_role_key(at->role)));
         }
     }

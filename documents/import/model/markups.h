@@ -1,6 +1,6 @@
-/* The markup among the answers of a load: a person's gestures, and the saved markup that the person
- * has chosen. documents/tables/markup/README.md describes their keys.
- * Memory and threads: see documents/tables/notes.h. */
+/* The markup among the answers of an import: the user's markup edits, and the saved markup that the
+ * user has chosen. documents/tables/markup/README.md describes their keys. Memory and threads: see
+ * documents/tables/notes.h. */
 #ifndef DOCUMENTS_IMPORT_MODEL_MARKUPS_H
 #define DOCUMENTS_IMPORT_MODEL_MARKUPS_H
 
@@ -10,14 +10,14 @@
 
 /* A zeroed struct may be passed to markups_deinit(). */
 struct markups {
-    json_t *answers;  /* The person's, and below them those of the chosen markup. */
+    json_t *answers;  /* The user's answers, which override those of the chosen markup. */
     json_t *saved;    /* Those of the answer "markups", and those that come with the product. */
     size_t own_count; /* How many of these are the person's. They come first. */
     json_t *chosen;   /* The answers of the chosen one among them, or NULL. */
     struct markup_edits edits;
 };
 
-/* `answers` may be NULL. What is wrong with them is a fault. Returns false without memory. */
+/* `answers` may be NULL. Invalid answers are noted as errors. Returns false without memory. */
 bool markups_take(struct markups *markups, const json_t *answers, const struct workbook *book,
     struct notes *notes);
 void markups_deinit(struct markups *markups);

@@ -55,7 +55,7 @@ struct list_person {
     const char *uncertainty, *phone;    /* As in struct listed_parent. */
     struct likeness likeness;
     struct list_class *homeroom;     /* The last class that the file names for a pupil. */
-    struct list_person *child;       /* Of a parent who stands in a pupil's row. */
+    struct list_person *child;       /* Of a parent who is listed in a pupil's row. */
     struct list_person *same_as;     /* The file has this person twice, and that row counts. */
     const Zhurnal__V1__Person *held; /* NULL: the person is new. */
     bool is_uncertain; /* A question is open, so the preview says nothing else about the person. */
@@ -71,7 +71,7 @@ struct list_enrolment {
     struct list_class *where;
     struct list_person *person;
     bool teaches;
-    bool is_hint;        /* It gives way to any other enrolment of those days. */
+    bool is_hint;        /* Any other enrolment of those days overrides it. */
     uint32_t begin, end; /* 0: the file does not say. `end` is 0 too if the year ends first. */
     size_t number;       /* In the order of the file. */
 };
@@ -111,7 +111,7 @@ enum {
     MODEL_MEMBER,        /* (pupil, division): the group that the file names */
     MODEL_ENROLLED,      /* (surname, the name of a class or 0): a pupil of members.c */
     MODEL_SAID,          /* (what a note is about): the note */
-    MODEL_ASSIGNMENTS,   /* Plus the kind of a post's event. (Its two ids): held_spans */
+    MODEL_ASSIGNMENTS,   /* Plus the kind of an assignment's event. (Its two ids): held_spans */
 };
 
 enum { MODEL_SLOT_MAX = 20 };
@@ -124,7 +124,7 @@ struct list_school {
     size_t enrolment_count, enrolment_room;
     struct list_link **links;
     size_t link_count, link_room;
-    uint32_t day;           /* From which newcomers and moves hold, if an answer says it. */
+    uint32_t day;           /* The day of enrolments and moves, if an answer gives it. */
     unsigned parts_in_file; /* Bits: the parts of a likeness that some row has. */
     struct lookup lookup;
     struct lookup names; /* See match.h. */
@@ -137,7 +137,7 @@ struct list_school {
 #define MODEL_ALL(l, kind, a, b)      lookup_all(&(l)->school->lookup, LOOKUP_KEY(kind, a, b))
 #define MODEL_EACH(at, l, kind, a, b) LOOKUP_EACH (at, MODEL_ALL(l, kind, a, b))
 
-/* The row that counts for this person. */
+/* Returns the row that counts for this person, who may be in the files several times. */
 static inline struct list_person *people_first(struct list_person *person)
 {
     while (person->same_as != NULL) {

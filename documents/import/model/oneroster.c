@@ -69,7 +69,7 @@ static bool is_of_other_school(struct lists *l, const struct roster_row *row)
 
 /* ---- rows that are left out ---- */
 
-/* Whom or what a row of this school names belongs to it too: a district's teacher or course. */
+/* A row that this school's rows refer to belongs to it too: a district's teacher or course. */
 static void take_in(struct lists *l, enum roster_table table, const char *id)
 {
     struct roster_row *row = roster_find(l, table, id);
@@ -78,7 +78,7 @@ static void take_in(struct lists *l, enum roster_table table, const char *id)
     }
 }
 
-/* Enrolments give the days of pupils and teachers. A post would hold from today on. */
+/* Enrolments give the days of pupils and teachers. Another role would apply from today on. */
 static bool is_former_assignment(struct lists *l, const struct roster_row *row)
 {
     const uint32_t last = value_is(row->fields[COLUMN_ROLE], "student|teacher|parent|guardian")

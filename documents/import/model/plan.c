@@ -6,7 +6,7 @@
 
 enum { ID_BITS = 53 };
 
-/* The journal decides by journal/events/. This only lets the preview say it beforehand. */
+/* The journal decides by the rules in journal/events/. This only lets the preview predict that. */
 enum plan_rank plan_rank_of(uint32_t kind)
 {
     switch (kind) {

@@ -1,10 +1,10 @@
-/* The events that a load will record, in their order. Memory and threads: see job.h.
+/* The events that an import will record, in their order. Memory and threads: see job.h.
  *
  *     struct planned *item = PLAN_MAKE(l, PAGES, place, day, PAGE_OPENED);
  *     item->event->page_opened->page = …;
  *     plan_add(l, item);
  *
- * Whoever adds an event has checked that the journal will accept it after those before it. */
+ * The caller must check that the journal will accept the event after those before it. */
 #ifndef DOCUMENTS_IMPORT_MODEL_PLAN_H
 #define DOCUMENTS_IMPORT_MODEL_PLAN_H
 
@@ -29,7 +29,7 @@
 enum plan_thing { PLAN_THINGS(PLAN_THING) THING_COUNT };
 #undef PLAN_THING
 
-/* Who may record an event. Each may record what those before may, but for the founder. */
+/* Who may record an event. Each rank but the founder may also record what the lower ranks may. */
 enum plan_rank { RANK_OFFICE, RANK_DEPUTY, RANK_HEAD, RANK_HEAD_HERSELF, RANK_FOUNDER };
 
 enum { PLANNED_PARTS_MAX = 5 };
@@ -42,7 +42,7 @@ struct planned {
     Zhurnal__V1__Personal *parts[PLANNED_PARTS_MAX]; /* The event names them by 1, 2 … */
     size_t part_count;
     struct planned *next;
-    bool joins; /* It stands in the same entry as the one before. */
+    bool joins; /* It is in the same entry as the event before it. */
     bool ends_entry;
 };
 
@@ -69,7 +69,7 @@ void plan_replace(struct planned *item, const held_fact *fact);
 /* Makes the event that voids a fact. */
 struct planned *plan_void(
     struct lists *l, enum plan_thing thing, struct place place, const held_fact *fact);
-/* Makes the event that takes a fact back. `former` is what the fact has corrected, and is said
+/* Makes the event that undoes a fact. `former` is what the fact has corrected, and is recorded
  * again. If that is NULL, the fact is voided. */
 struct planned *plan_opposite(
     struct lists *l, enum plan_thing thing, const held_fact *fact, const held_fact *former);
@@ -80,7 +80,7 @@ bool plan_may(const struct lists *l, enum plan_rank rank);
 bool plan_add(struct lists *l, struct planned *item);
 /* Counts something of the file that the journal has already. */
 void plan_stands(struct lists *l, enum plan_thing thing);
-/* All that is added between plan_join(l, true) and plan_join(l, false) stands in one entry. */
+/* All that is added between plan_join(l, true) and plan_join(l, false) goes into one entry. */
 void plan_join(struct lists *l, bool is_joining);
 
 /* For what the file defines, such as a class. `held` is what the journal has in its place, or NULL.
@@ -91,7 +91,7 @@ bool plan_define(
     struct lists *l, struct planned *item, const held_fact *held, const char *is, const char *was);
 /* Whether two events are of one kind and say the same, whatever their days are. */
 bool plan_says_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b);
-/* Returns false after a fault if the cluster's feature level does not know `what` yet. */
+/* Returns false after an error if the cluster's feature level does not know `what` yet. */
 bool plan_needs_level(struct lists *l, struct place place, const char *what);
 /* Returns false after a warning if the cluster would drop `what`, a field of that feature level. */
 bool plan_can_keep(struct lists *l, uint32_t level, struct place place, const char *what);
@@ -110,7 +110,7 @@ bool plan_open_page(struct lists *l, const struct new_page *page);
 const char *plan_thing_name(const struct lists *l, enum plan_thing thing);
 /* A random id that no person, class or group has. */
 uint64_t plan_new_id(const struct lists *l);
-/* For the texts of messages, to which protobuf-c never writes. */
+/* Casts away const for the texts of messages, to which protobuf-c never writes. */
 static inline char *plan_text(const char *text)
 {
     return (char *)(uintptr_t)text;

@@ -36,7 +36,7 @@ enum roster_column {
 struct roster_row {
     struct place place;
     const char *fields[ROSTER_COLUMN_COUNT]; /* "" where there is none. */
-    const struct value_dates *dates;         /* What its table tells about the order of dates. */
+    const struct value_dates *dates;         /* What its table shows about the order of dates. */
     /* It is of another school, or to be deleted. What refers to it is left out too. */
     bool is_left_out;
     /* In the journal, of a row with a sourcedId. It changes if the journal knows the thing by name.
@@ -58,7 +58,7 @@ struct roster {
     struct lookup by_id;
     bool is_set;       /* Otherwise the files are plain lists, and the tables are empty. */
     bool is_oneroster; /* A manifest says so. Then an endDate is the day after the last one. */
-    /* Another system has written it. What has no place in the journal is left out, and no fault. */
+    /* Another system has written it. Data that the journal cannot store is skipped, not refused. */
     bool is_foreign;
     bool is_export; /* A journal like this one has written it, so its people are as they were. */
     bool has_guardians; /* The users have a column for them, even an empty one. JSON has all
@@ -94,7 +94,7 @@ bool roster_has_column(enum roster_table table, enum roster_column column);
 
 /* A sourcedId that is a number is the id in the journal. Any other is hashed. */
 uint64_t roster_id(uint64_t school, enum roster_table table, const char *sourced_id);
-/* Gives each row its id, and says which sourcedIds stand twice. */
+/* Gives each row its id, and reports duplicate sourcedIds. */
 void roster_index(struct lists *l);
 /* NULL: there is no such row. It may be one that is left out. */
 struct roster_row *roster_find(const struct lists *l, enum roster_table table, const char *id);

@@ -6,7 +6,7 @@
 
 enum { DEPTH_OF_ROWS = 2, ARRAY_MAX = 100 };
 
-/* jansson does not tell where a value stands. Rows begin with the braces inside two others, in the
+/* jansson does not give the line of a value. Rows begin with the braces inside two others, in the
  * order in which jansson gives them. */
 struct lines {
     struct bytes rest;
@@ -138,7 +138,7 @@ static bool is_within_limits(struct lists *l, struct lines lines)
 
 void roster_read_json(struct lists *l, const struct lists_file *file)
 {
-    static const char mark[] = "\xEF\xBB\xBF"; /* Notepad begins a file with it. */
+    static const char mark[] = "\xEF\xBB\xBF"; /* A byte order mark, as Notepad writes it. */
     const size_t skipped = file->content.size >= sizeof mark - 1 &&
             memcmp(file->content.data, mark, sizeof mark - 1) == 0
         ? sizeof mark - 1

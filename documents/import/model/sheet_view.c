@@ -6,7 +6,7 @@ enum { ROWS_MAX = 400, CELLS_MAX = 20000 };
 
 /* ---- ranges ---- */
 
-/* Empty cells count only where they tell something: that there is no value, or no detail. */
+/* Empty cells count only where they mean something: that there is no value, or no detail. */
 static markup_role role_shown(const struct sheet *sheet, size_t row, size_t column)
 {
     const markup_role role = markup_role_at(sheet, row, column);

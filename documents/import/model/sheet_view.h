@@ -10,7 +10,7 @@
 
 enum { SHEET_VIEW_RANGES_MAX = 200 };
 
-/* The first roles as pairs ["C2:T2", "day"]. As gestures they would change nothing. */
+/* Returns the first roles as pairs ["C2:T2", "day"]. As markup edits they would change nothing. */
 json_t *sheet_view_ranges(const struct sheet *sheet, struct notes *notes);
 /* The filled cells of book->sheets[index], from the row with this number on. With 0 they begin at
  * the top, or near the first value if that is far below. */

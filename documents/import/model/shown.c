@@ -8,7 +8,7 @@
 #include <string.h>
 
 enum {
-    /* The tables that come after so many cells show only their first rows. */
+    /* After this many cells, the remaining tables show only their first rows. */
     CELLS_SHOWN = 30000,
     ROWS_SHOWN = 100,
     ROWS_SHOWN_AT_LEAST = 3,
@@ -58,7 +58,7 @@ static bool has_choice(const struct job_choice *choices, const char *value)
     return choices != NULL;
 }
 
-/* A number of a month or a weekday tells the order, and an id does not. */
+/* Months and weekdays are sorted by their number. Choices with an id are sorted by their text. */
 static const char *order_of(const struct job_choice *choice)
 {
     return strspn(choice->value, "0123456789") > 2 ? choice->text : choice->value;
@@ -230,7 +230,7 @@ bool shown_settle_class(
             found->own.class_title.grade != 0, classes_to_choose(l, may_be_none), .input = "class",
             .question =
                 shown_question(l, table, SAY(l, "which class is this?", "Какой это класс?")),
-            /* «Прибывшие» may stand below each class. */
+            /* A heading such as «Прибывшие» may be repeated below each class. */
             .shared_by = found->unknown != NULL && !found->is_first
                 ? job_format(l, "%s|%u%s", found->unknown, above->grade, above->letter)
                 : table->key});

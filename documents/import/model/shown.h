@@ -22,7 +22,7 @@ enum {
     SHOWN_TIME
 };
 
-/* One thing that holds for a whole table, such as its class. */
+/* One setting that applies to a whole table, such as its class. */
 struct shown_setting {
     const char *what, *label;   /* "class", «Класс» */
     const char *value;          /* That of a choice. NULL: it is unknown. */
@@ -30,7 +30,7 @@ struct shown_setting {
     struct job_choice *choices; /* Several settings may share them. */
     const char *input;          /* As in a note. */
     const char *question;       /* For an unknown value. */
-    const char *otherwise;      /* Holds while it is not answered. NULL: it blocks the load. */
+    const char *otherwise;      /* The default answer. NULL: the question blocks the import. */
     const char *shared_by;      /* Tables that agree in this text share the question. */
     struct job_note *note;      /* Set it if the question has been asked already. */
     const char *key;            /* shown_settle() sets these two. */
@@ -86,38 +86,38 @@ struct shown_table {
     struct shown_table *next;
 };
 
-/* `found` must live as long as the load. */
+/* `found` must live as long as the import. */
 struct shown_table *shown_add(struct lists *l, const struct found_table *found, const char *kind);
 
-/* With the person's choices and gestures, and with questions about headings: see headings.c. */
+/* The options have the user's choices and markup edits, and ask about headings: see headings.c. */
 struct finder_options shown_finder_options(struct lists *l);
-/* Asks about the columns of marks that the guesser has not read. Call it after all tables. */
+/* Asks about the columns of marks that layout detection has not read. Call it after all tables. */
 void shown_ask_about_unread(struct lists *l);
-/* The key of a question about a text has that text, so that it holds for any file. */
+/* The key of a question about a text contains that text, so that the answer fits any file. */
 const char *shown_key(struct lists *l, const char *what, const char *text);
-/* If the table has a few signs that nobody has explained, their questions now block the load. */
+/* If the table has a few signs that nobody has explained, their questions now block the import. */
 bool shown_wait_for_signs(struct lists *l, const struct shown_table *table);
 
 /* What a person has chosen for this setting of the table, or NULL. */
 const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what);
-/* Adds a setting, and asks for its value if that is unknown. Returns the value that holds, or NULL
+/* Adds a setting, and asks for its value if that is unknown. Returns the value in effect, or NULL
  * while the question is open, and if the answer leaves the table out. */
 const char *shown_settle(struct lists *l, struct shown_table *table, struct shown_setting setting);
-/* The same for the class of pupils or of lessons. Returns whether it is settled. Where none is
- * needed, it is a question only below a heading that has ended a class. */
+/* Like shown_settle(), for the class of pupils or of lessons. Returns whether it is settled. Where
+ * none is needed, it is a question only below a heading that has ended a class. */
 bool shown_settle_class(
     struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none);
 /* Call it when the table has been read. It asks what to do if too many of its values do not parse,
  * or if `has_unclear`, and settles the markup. Returns whether the table waits for an answer. */
 bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear);
-/* Whether the answer to that question leaves out the tables of this sheet that have it. */
+/* Whether the answer to shown_finish()'s question leaves out this sheet's tables that ask it. */
 bool shown_skips_unclear(struct lists *l, const struct found_table *found);
 /* Names the heading that is not understood, if there is one, before the question. */
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question);
 /* Adds to a sorted list of choices, unless it has the value. */
 void shown_offer(struct lists *l, struct job_choice **choices, const char *value, const char *text);
 
-/* The line of this key. The order of a new row is that of its coming, and of a column its key. */
+/* Returns the line of this key. New rows are sorted as they arrive, and columns by their key. */
 struct shown_line *shown_row(struct lists *l, struct shown_table *table, uint64_t key);
 struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint64_t key);
 /* Several texts of one cell are shown beside each other. */
@@ -126,7 +126,7 @@ struct shown_cell *shown_put(
 
 /* Sets l->json to the members "tables", "choices" and "markup" of the preview. */
 void shown_describe(struct lists *l);
-/* Appends to an array below l->json, and returns the value. Without memory it jumps back. */
+/* Appends to an array owned by l->json, and returns the value. Without memory it jumps back. */
 json_t *shown_append(struct lists *l, json_t *array, json_t *value);
 
 #endif

@@ -36,8 +36,8 @@ static bool is_usable(const char *answer)
     return is && bars <= strlen("|||");
 }
 
-/* Only a text that has an answer gets a question, so that the answer can be seen and taken back.
- * It has one, whatever the roles of its cells. */
+/* Only a text that has an answer gets a question, so that the answer can be seen and withdrawn. A
+ * text has one question, whatever the roles of its cells are. */
 static const struct job_note *ask(struct lists *l, const struct split *split, struct place place)
 {
     const struct lookup_key known = LOOKUP_KEY(SHOWN_QUESTION, lookup_text(split->key), 0);
