@@ -26,7 +26,7 @@ bool timetable_fits(struct lists *l)
     return fits;
 }
 
-/* The year is the one of that day, or else the next one. */
+/* Finds the timetable's first day, and the school year of that day, or else the next year. */
 static void find_day(struct timetable_import *import)
 {
     struct lists *l = import->l;
@@ -109,8 +109,8 @@ static void plan_page(struct timetable_import *import, const struct timetable_pa
     import->new_groups += page->group != 0;
 }
 
-/* A post that has not begun before the timetable's day cannot end on the day before. It is voided
- * instead. Returns such a post, unless a TeachingEnded refers to it. */
+/* An assignment that has not begun before the timetable's day cannot end on the day before. It is
+ * voided instead. Returns such an assignment, unless a TeachingEnded refers to it. */
 static const held_fact *assignment_to_void(
     const struct timetable_import *import, uint64_t page, uint64_t teacher)
 {
@@ -358,7 +358,7 @@ static void plan_shift_change(const struct timetable_import *import, struct time
     }
 }
 
-/* A heading gives its shift to a whole table, or to nobody, although it may stand above one class.
+/* A heading gives its shift to a whole table, or to none, although it may be above a single class.
  * So the result is shown for each class, and can be corrected. */
 static unsigned ask_shift(const struct timetable_import *import, struct timetable_class *class,
     unsigned proposed, struct place place)
@@ -382,7 +382,7 @@ static unsigned ask_shift(const struct timetable_import *import, struct timetabl
     return note->is_answered ? class->chosen_shift : proposed;
 }
 
-/* A class that has lessons in both shifts stays in its own. */
+/* A class that has lessons in both shifts keeps its present shift. */
 static void plan_shift(
     const struct timetable_import *import, struct timetable_class *class, struct place place)
 {

@@ -1,7 +1,7 @@
-/* Loads a timetable from a table or from aSc Timetables. From a day on, the classes of the file
+/* Imports a timetable from a table or from aSc Timetables. From a day on, the classes of the file
  * have its lessons and no others. Earlier days, and other classes, stay as they are.
  *
- * Memory and threads: see ../job.h. */
+ * Memory and threads: see ../model/job.h. */
 #ifndef DOCUMENTS_IMPORT_TIMETABLE_TIMETABLE_H
 #define DOCUMENTS_IMPORT_TIMETABLE_TIMETABLE_H
 
@@ -18,12 +18,12 @@ void timetable_plan(struct lists *l);
 /* Adds the member "weeks" to l->json, also if the files are no timetable. */
 void timetable_describe_weeks(struct lists *l);
 
-/* A lesson that takes a teacher, a room or a class. */
+/* A lesson that occupies a teacher, a room or a class. */
 struct timetable_booking {
     const struct timetable_page *page; /* It never clashes with itself. */
     const struct place *place; /* NULL: the files do not have it. Two such lessons are no clash. */
     const Zhurnal__V1__TimetableHour *hour;
-    const Zhurnal__V1__Bell *bell; /* NULL: only the slot tells its time. */
+    const Zhurnal__V1__Bell *bell; /* NULL: only the slot gives its time. */
 };
 
 /* The first of `booked` that is at the same time as `wanted`, or NULL. All of them are bookings of
@@ -75,7 +75,7 @@ struct timetable_page {
     const char *division_name;
     const struct timetable_class *class;
     const struct list_class *of_roster; /* NULL unless a roster names it. */
-    uint32_t day;                       /* From which its hours hold. 0: that of the load. */
+    uint32_t day;                       /* From which its hours apply. 0: the day of the import. */
     uint32_t edition; /* A roster may have several timetables. They do not clash with each other. */
     bool is_new, is_in_load;
     bool is_skipped;         /* An answer leaves it as it is. */
@@ -87,8 +87,8 @@ struct timetable_page {
     uint32_t later_day;                    /* The journal has other hours from this day on. */
     Zhurnal__V1__TimetableSet *listed;     /* NULL: the file has none of its lessons. */
     size_t listed_room;
-    const Zhurnal__V1__TimetableSet *result; /* What holds after the load; may be NULL. */
-    struct timetable_teachers teachers;      /* After the load. */
+    const Zhurnal__V1__TimetableSet *result; /* Its hours after the import; may be NULL. */
+    struct timetable_teachers teachers;      /* After the import. */
     struct timetable_teachers named;         /* By the file. */
     struct timetable_page *next;
 };
@@ -96,10 +96,10 @@ struct timetable_page {
 /* A page that has got a lesson. */
 struct timetable_placed {
     const struct timetable_page *page;
-    const Zhurnal__V1__TimetableHour *hour; /* Among its listed ones. NULL for a post. */
+    const Zhurnal__V1__TimetableHour *hour; /* Among its listed ones. NULL for an assignment. */
 };
 
-/* A lesson of the file, or a post of a teaching load, and where it has gone. */
+/* A lesson of the file, or an assignment of a teaching load, and the pages that it was given to. */
 struct timetable_lesson {
     const struct listed_hour *hour;
     const struct timetable_class *class;
@@ -151,9 +151,9 @@ struct timetable_import {
     struct timetable_list list;
     struct timetable_lesson *lessons; /* One for each of its hours. NULL until they are placed. */
     const Zhurnal__V1__SchoolYearOpened *year;
-    uint32_t day; /* From which it holds. */
+    uint32_t day; /* From which the timetable applies. */
     bool had_classes, had_subjects, has_second_shift;
-    bool speaks_of_shifts; /* A cell on a sheet of lessons does. */
+    bool speaks_of_shifts; /* A cell on a sheet of lessons mentions shifts. */
     /* NULL, or finds the time of a lesson where classes may have bells of their own. */
     const Zhurnal__V1__Bell *(*bell_of)(
         const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);
@@ -164,7 +164,7 @@ struct timetable_import {
     struct lookup lookup;
 };
 
-/* Reads load->list, and adds its tables to the preview. */
+/* Reads import->list, and adds its tables to the preview. */
 void timetable_read_files(struct timetable_import *import);
 /* Fills those tables, and the results of their cells. Call it when all is planned. */
 void timetable_show_lessons(struct timetable_import *import);
@@ -175,7 +175,7 @@ const char *timetable_bells_text(struct lists *l, const Zhurnal__V1__BellSchedul
 
 /* Lists the classes, subjects and people of the journal. */
 void timetable_learn_names(struct timetable_import *import);
-/* These three find what an hour names, and ask where that is in doubt. What the journal lacks is
+/* These three find what an hour names, and ask if the match is uncertain. What the journal lacks is
  * planned. The teacher is NULL if the hour names none. */
 struct timetable_class *timetable_class_of(
     struct timetable_import *import, const struct listed_hour *hour);
@@ -194,9 +194,9 @@ struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct li
 /* The lesson of the files that the page has at the time of this hour, or NULL. */
 const struct timetable_lesson *timetable_lesson_on(const struct timetable_import *import,
     const struct timetable_page *page, const struct listed_hour *hour);
-/* Both are as in TimetableHour. */
+/* Whether two hours have a week in common. `a` and `b` are weeks as in TimetableHour. */
 bool timetable_share_week(unsigned a, unsigned b);
-/* Warns of those that become one, or clash. There is one for each hour of load->list. */
+/* Warns of lessons that become one, or clash. `lessons` has one for each hour of import->list. */
 void timetable_check_lessons(
     struct timetable_import *import, const struct timetable_lesson *lessons);
 
@@ -205,12 +205,12 @@ struct timetable_page *timetable_add_page(
 /* Lists the page among those of the class in its subject. */
 void timetable_give_page(struct timetable_import *import, struct timetable_page *page,
     const struct timetable_class *class);
-/* Gives the page the hours that this post of a teaching load has. */
+/* Gives the page the hours that this assignment of a teaching load has. */
 void timetable_take_load_hours(
     struct lists *l, struct timetable_page *page, const struct listed_hour *assignment);
-/* Corrects them in a page of the journal. Returns what the preview says of new hours, or "". */
+/* Corrects those hours in a page of the journal. Returns the preview's text on new hours, or "". */
 const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page);
-/* The first thing in load->lookup with the key (kind, a, 0), or NULL. */
+/* The first thing in import->lookup with the key (kind, a, 0), or NULL. */
 void *timetable_find(const struct timetable_import *import, uint32_t kind, uint64_t a);
 /* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */
 void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,

@@ -1,5 +1,5 @@
 /* Warns of a teacher, a room or a class that a timetable has in two places at once. The journal
- * takes it all the same: two classes may share a lesson, or the gym. */
+ * still accepts such a timetable: two classes may share a lesson, or the gym. */
 #include "base/time_units.h"
 #include "documents/import/timetable/timetable.h"
 

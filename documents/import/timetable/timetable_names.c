@@ -209,7 +209,7 @@ static const struct timetable_subject *likely_subject(
     return count == 1 ? found : NULL;
 }
 
-/* In «Физкультура Алиев» only the list of the staff tells that the last word is a surname. */
+/* In «Физкультура Алиев» only the list of the staff shows that the last word is a surname. */
 static void take_surname(const struct timetable_import *import, struct listed_hour *hour)
 {
     const char *space = strrchr(hour->subject, ' ');

@@ -1,4 +1,4 @@
-/* Finds the page of the journal on which each lesson of a timetable stands. */
+/* Finds the page of the journal to which each lesson of a timetable belongs. */
 #include "documents/import/timetable/timetable.h"
 
 #include <inttypes.h>
@@ -13,7 +13,7 @@ static const struct lookup_item *pages_for(
 }
 
 /* A new group joins the division of the class's other groups in the subject. A new division has the
- * id of its subject, so that all classes, loads and years share it. */
+ * id of its subject, so that all classes, imports and years share it. */
 static void form_group(struct timetable_import *import, const struct timetable_lesson *lesson,
     struct timetable_page *page)
 {
@@ -51,15 +51,14 @@ static struct timetable_page *open_page(
     return page;
 }
 
-/* The end of the group's name. Classes and the division stand before it, and may have digits too.
- */
+/* Returns the end of the group's name. Classes and the division precede it, and may have digits. */
 static const char *label_of(const struct timetable_page *page)
 {
     const char *comma = page->division != 0 ? strrchr(page->group_name, ',') : NULL;
     return comma != NULL ? comma : page->group_name + strcspn(page->group_name, " ,-");
 }
 
-/* The file tells the teachers of a page that has none in the journal. */
+/* If a page has no teachers in the journal, those that the file names for it are used. */
 static bool is_taught_by(const struct timetable_page *page, const struct timetable_teacher *teacher)
 {
     return timetable_has_teacher(
@@ -70,8 +69,7 @@ static bool is_taught_by(const struct timetable_page *page, const struct timetab
 struct candidates {
     struct timetable_page *of_class, *of_group, *by_label, *by_teacher;
     size_t groups, taught;
-    size_t
-        unlabelled; /* Groups of the journal whose names do not tell which of the file they are. */
+    size_t unlabelled; /* Groups of the journal that have no number in their names. */
 };
 
 static struct candidates find_candidates(
@@ -146,7 +144,7 @@ const struct timetable_lesson *timetable_lesson_on(const struct timetable_import
     return NULL;
 }
 
-/* The same, but only a lesson of another group with another teacher. */
+/* Like timetable_lesson_on(), but only for a lesson of another group with another teacher. */
 static const struct timetable_lesson *other_group_on(const struct timetable_import *import,
     const struct timetable_page *page, const struct timetable_lesson *lesson)
 {
@@ -157,8 +155,8 @@ static const struct timetable_lesson *other_group_on(const struct timetable_impo
         : NULL;
 }
 
-/* The teacher tells more than a position within a cell, and the journal may number its groups
- * otherwise than the file. But one teacher may have both groups. */
+/* The teacher is better evidence than a position within a cell, and the journal may number its
+ * groups differently from the file. But one teacher may have both groups. */
 static bool follows_teacher(const struct timetable_import *import,
     const struct timetable_lesson *lesson, const struct candidates *found)
 {
@@ -365,7 +363,7 @@ static bool name_lesson(
 }
 
 /* Whether another teacher has the same class and subject at that time, in another room, and the
- * file names no groups. A timetable of teachers writes groups so. */
+ * file names no groups. This is how a timetable of teachers shows groups. */
 static bool is_parallel(
     const struct timetable_import *import, const struct timetable_lesson *lesson)
 {
@@ -387,7 +385,7 @@ static bool is_parallel(
     return is && lesson->teacher != NULL;
 }
 
-/* Such teachers number the groups, in the order in which the file has them. */
+/* The groups of parallel lessons are numbered by their teachers, in the order of the file. */
 static void label_by_teacher(struct timetable_import *import, struct timetable_lesson *lesson)
 {
     const struct lookup_key key =

@@ -11,7 +11,7 @@ enum { SLOT_BITS = 8 };
 
 /* ---- a lesson ---- */
 
-/* The names of the classes and of the division stand before the group's own name. */
+/* The names of the classes and of the division come before the group's own name. */
 static const char *group_text(struct lists *l, const struct timetable_page *page)
 {
     const char *comma = page->division != 0 ? strrchr(page->group_name, ',') : NULL;
@@ -136,7 +136,7 @@ static struct shown_cell *put_hour(
     return cell;
 }
 
-/* Without load->lessons nothing was matched, because of faults or of the person's role. */
+/* If import->lessons is NULL, nothing was matched, because of errors or of the user's role. */
 static void show_lesson(
     const struct timetable_import *import, struct shown_table *table, size_t i, bool names_place)
 {
@@ -185,7 +185,7 @@ static bool has_same_place(const struct listed_hour *a, const struct listed_hour
         strcmp(a->class_title.letter, b->class_title.letter) == 0;
 }
 
-/* A result names its class and time, unless the position of its cell tells them. */
+/* A result names its class and time, unless the position of its cell shows them. */
 static void show_part(struct timetable_import *import, const struct timetable_part *part)
 {
     for (size_t i = part->first; i < part->end; i++) {
@@ -210,7 +210,7 @@ void timetable_show_lessons(struct timetable_import *import)
     }
 }
 
-/* ---- the weeks ---- Each value hangs below l->json before anything can jump back. */
+/* ---- the weeks ---- Each value is attached to l->json before anything can jump back. */
 
 static void describe_page(struct lists *l, json_t *lessons, const struct timetable_page *page,
     const struct timetable_subject *subject)

@@ -1,5 +1,5 @@
-/* Reads the files of a timetable or a teaching load. The preview shows each table,
- * and asks for the class or the weekday that nothing tells. */
+/* Reads the files of a timetable or a teaching load. The preview shows each table, and asks for the
+ * class or the weekday if the file does not specify it. */
 #include "base/time_units.h"
 #include "documents/import/model/shown.h"
 #include "documents/import/timetable/timetable.h"
@@ -14,15 +14,15 @@ struct lesson_tables {
     struct timetable_import *import;
     struct job_choice *weekdays;
     struct shown_table *last;
-    bool is_of_teachers; /* Its lessons are theirs, so several may be of one class and time. */
-    size_t first;        /* The first hour of the list that stands in it. */
-    struct notes before; /* As they were when that table began. */
+    bool is_of_teachers; /* `last` is by teacher, so a class may have several lessons at once. */
+    size_t first;        /* The index in `list` of the first hour of `last`. */
+    struct notes before; /* The notes as they were when `last` began. */
     bool is_waiting;
-    bool is_weekday_asked; /* The file does not tell the weekday of that table. */
+    bool is_weekday_asked; /* The file does not specify the weekday of `last`. */
     bool has_odd_sheet; /* Without one, «чет» in a sheet's name is a Thursday or a quarter. */
 };
 
-/* Of a class at one time, and of its lesson in this subject. */
+/* Returns the key of a class at one time, and of its lesson in this subject. */
 static struct lookup_key key_of(
     struct lists *l, const struct listed_hour *hour, const char *subject)
 {
@@ -32,8 +32,8 @@ static struct lookup_key key_of(
         lookup_name(subject));
 }
 
-/* Substitutions, or an earlier version, may stand below a timetable. Such a table has lessons at
- * times that are taken, and is more than a copy. */
+/* Substitutions, or an earlier version, may be written below a timetable. Such a table has lessons
+ * at times that are taken, and is more than a copy. */
 static void ask_about_repeat(struct lesson_tables *t)
 {
     struct lists *l = t->l;
@@ -75,7 +75,7 @@ static void finish_table(void *arg)
     ask_about_repeat(t);
     t->is_waiting |= shown_finish(t->l, t->last, t->list->has_unclear);
     if (t->last->is_left_out) {
-        /* The faults of a table that is left out must not block the load. */
+        /* The errors of a table that is left out must not block the import. */
         t->list->count = t->first;
         t->l->notes.count = t->before.count;
         memcpy(t->l->notes.counts, t->before.counts, sizeof t->before.counts);
@@ -139,7 +139,7 @@ static bool settle_weekday(struct lesson_tables *t, struct timetable_table *tabl
     return value != NULL && value_weekday(value, &table->weekday);
 }
 
-/* Of a caption, or of a week that is alone in its row. A footnote is about single lessons. */
+/* Returns the weeks of a caption or of a week alone in its row. Footnotes are about one lesson. */
 static unsigned weeks_of_row(const struct sheet *sheet, size_t row)
 {
     unsigned weeks = 0;
@@ -157,7 +157,7 @@ static unsigned weeks_of_row(const struct sheet *sheet, size_t row)
     return weeks;
 }
 
-/* A caption that tells nothing but the week would be named as not read. */
+/* A caption that gives only the week would otherwise be reported as not read. */
 static void mark_as_week(const struct sheet *sheet, size_t row, struct notes *notes)
 {
     size_t column;
@@ -168,8 +168,8 @@ static void mark_as_week(const struct sheet *sheet, size_t row, struct notes *no
     }
 }
 
-/* The nearest row above the lessons tells the week, or else the sheet's name. Most schools have no
- * such weeks, and see no setting. */
+/* The nearest row above the lessons gives the week, or else the sheet's name does. Most schools
+ * have no odd and even weeks, and see no setting. */
 static unsigned settle_week(struct lesson_tables *t, const struct found_table *found)
 {
     static const char *const keys[] = {
