@@ -1,5 +1,5 @@
-/* Who teaches a page, who leads a class, and who is in a group. What was ended or taken back in the
- * journal does not come back from a file. */
+/* Plans who teaches a page, who leads a class, and who is in a group. A file does not restore an
+ * assignment that was ended or voided in the journal. */
 #include "documents/import/steps.h"
 
 /* One of the three kinds, for one person. */
@@ -9,7 +9,7 @@ struct assignment {
     enum plan_thing thing;
     uint64_t of;              /* The page, the class or the group. */
     struct held_spans *spans; /* In the journal, with what is planned. */
-    bool was_held;            /* The journal has or had such a post. */
+    bool was_held;            /* The journal has or had such an assignment. */
 };
 
 static struct planned *make_begin(
@@ -71,7 +71,7 @@ static void note(struct lists *l, enum job_section section, const struct assignm
         ->pattern = text;
 }
 
-/* Whoever leaves the school leaves all groups. */
+/* A pupil who leaves the school also leaves all groups. */
 static void close_by_leaving(const struct list_person *pupil, struct held_span *span)
 {
     for (size_t i = 0; i < pupil->enrolments.count; i++) {
@@ -185,7 +185,7 @@ static void close_held(const struct list_person *pupil, struct held_spans *spans
         struct held_span *span = &spans->at[i];
         if (pupil->leaves_on != 0 && pupil->leaves_on < span->from &&
             (span->to == 0 || pupil->leaves_on < span->to)) {
-            span->to = pupil->leaves_on; /* The node will give this day to the next load. */
+            span->to = pupil->leaves_on; /* The node will give this day to the next import. */
         }
         close_by_leaving(pupil, span);
     }

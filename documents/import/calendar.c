@@ -47,7 +47,7 @@ static bool is_for_all(const Zhurnal__V1__CalendarDaySet *set)
     return set->n_class_ids == 0 && set->n_grades == 0;
 }
 
-/* A file has neither reasons nor distance days. Loading it again must not take them away. */
+/* A file has neither reasons nor distance days. Importing it again must not remove them. */
 static bool says_same_day(
     struct lists *l, const Zhurnal__V1__Event *held, const Zhurnal__V1__Event *of_file)
 {
@@ -59,7 +59,7 @@ static bool says_same_day(
     return plan_says_same(l, &event, of_file);
 }
 
-/* Whether the file says of the fact's day what the fact says. */
+/* Whether the file sets the event's day in the same way as the event does. */
 static bool file_has(struct lists *l, const Zhurnal__V1__Event *event)
 {
     MODEL_EACH (at, l, MODEL_DAYS, event->day, 0) {
@@ -70,8 +70,8 @@ static bool file_has(struct lists *l, const Zhurnal__V1__Event *event)
     return false;
 }
 
-/* The day stays as it is if somebody has set it, or taken it back, in the portal. Returns false if
- * the journal then says something else than the file. */
+/* The day is not changed if somebody has set or voided it in the portal. Returns false if the
+ * journal then differs from the file. */
 static bool plan_day(struct lists *l, struct planned *item)
 {
     const uint32_t day = item->event->day;
@@ -125,7 +125,7 @@ static const struct list_year *year_of_days(
     return NULL;
 }
 
-/* An event for each day on which there would be lessons. */
+/* Plans an event for each day of the holiday on which there would be lessons. */
 static void read_holiday(struct lists *l, const struct roster_row *row)
 {
     Zhurnal__V1__CalendarDaySet *set = JOB_MESSAGE(l, calendar_day_set);
@@ -208,7 +208,7 @@ static bool is_for_same(
             bytes_of(b->class_ids, b->n_class_ids * sizeof *b->class_ids));
 }
 
-/* Bells are said anew in each school year. is_dated: the file gives the day. */
+/* Bells are recorded again in each school year. is_dated: the file gives the day. */
 static void plan_bells(struct lists *l, struct planned *item, bool is_dated)
 {
     const Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;

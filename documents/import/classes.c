@@ -1,4 +1,4 @@
-/* Subjects and classes. One that the journal has under another id is known by its name. */
+/* Plans subjects and classes. One that has another id in the journal is matched by its name. */
 #include "documents/import/steps.h"
 #include "proto/feature_levels.h"
 #include "proto/words/scales.h"
@@ -21,7 +21,7 @@ bool classes_check_year(struct lists *l, struct place place, uint64_t held, uint
     return held == wanted;
 }
 
-/* Pages and messages stand under the id of a person, class or group, so no two may share one. */
+/* Pages and messages are keyed by the id of a person, class or group, so no two may share one. */
 bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct place *place)
 {
     static const uint32_t owners[] = {
@@ -66,7 +66,7 @@ static const char *subject_described(struct lists *l, const Zhurnal__V1__Subject
         s->homework ? "" : SAY(l, ", without homework", ", без домашних заданий"));
 }
 
-/* One that no row names by its id. */
+/* Finds a subject of the journal by its name, unless a row refers to it by its id. */
 static const held_fact *subject_by_name(struct lists *l, const char *name)
 {
     MODEL_EACH (at, l, MODEL_HELD_SUBJECT, lookup_name(name), 0) {

@@ -1,5 +1,5 @@
-/* The screen of columns: it shows how the sheets of a file are understood, and a person corrects
- * that. docs/api/portal-http.md describes the JSON. Memory and threads: see
+/* The screen of the column mapping: it shows how the sheets of a file are interpreted, and the user
+ * corrects that. docs/api/portal-http.md describes the JSON. Memory and threads: see
  * documents/tables/notes.h. */
 #ifndef DOCUMENTS_IMPORT_COLUMNS_H
 #define DOCUMENTS_IMPORT_COLUMNS_H
@@ -17,7 +17,7 @@ struct columns_source {
     const struct workbook *book;
     const struct table *tables; /* Of the sheets that are read by their columns. */
     size_t table_count;
-    /* How a cell is read, or "" if there is nothing to tell. May be NULL. */
+    /* Returns how a cell is read, or "" if there is nothing to show. May be NULL. */
     const char *(*shown)(
         const struct table *table, size_t row, size_t column, const void *arg, struct notes *notes);
     const void *arg;

@@ -8,7 +8,7 @@
 
 static const Zhurnal__V1__YearDecided undecided = ZHURNAL__V1__YEAR_DECIDED__INIT;
 
-/* The decision that holds, about the exams or about the year as the row's is. */
+/* Returns the decision in force of the same kind as the row's: about the exams or the year. */
 static const Zhurnal__V1__YearDecided *find_held(
     struct decisions *d, const struct decision_row *row)
 {
@@ -37,8 +37,8 @@ static bool fits_grade(const struct decision_row *row, uint32_t grade)
     }
 }
 
-/* For a row that names neither a class nor a leaving. Returns false if the pupil stays where the
- * journal has him. */
+/* For a row that names neither a class nor a leaving. Returns false if the pupil's place in the
+ * journal does not change. */
 static bool propose_place(
     struct decisions *d, struct decision_row *row, const Zhurnal__V1__YearDecided *held)
 {
@@ -49,7 +49,7 @@ static bool propose_place(
     if (value_class(held->next_class, &chosen) && fits_grade(row, chosen.grade)) {
         row->next = chosen;
     }
-    /* A graduate whose certificate is taken back is a pupil again. */
+    /* A graduate whose graduation is replaced by another decision is a pupil again. */
     const bool returns =
         held->decision == YEAR_DECISION(GRADUATED) && row->decision != held->decision;
     if (has_left
@@ -135,7 +135,7 @@ static const char *describe(struct decisions *d, const Zhurnal__V1__YearDecided 
     return text;
 }
 
-/* is_said: the row has the decision in its own cell, so the protocol of the answers is for it. */
+/* is_said: the decision is in the row's own cell, so the answer `protocol` applies to it. */
 static void decide(struct decisions *d, struct decision_row *row,
     const Zhurnal__V1__YearDecided *held, bool is_said)
 {
@@ -165,7 +165,7 @@ static void decide(struct decisions *d, struct decision_row *row,
     }
     const char *is = describe(d, e);
     const char *was = describe(d, held);
-    /* While the move has to wait, only the decision can keep its order. */
+    /* While the move has to wait, the number of its order can be stored only in the decision. */
     if (d->next_year == NULL && row->next.grade != 0 &&
         strcmp(e->order_number, held->order_number) != 0 && e->order_number[0] != '\0') {
         is = job_format(l, SAY(l, "%s, order %s", "%s, приказ № %s"), is, e->order_number);
@@ -220,7 +220,7 @@ void decisions_plan(struct lists *l)
                 "Запишутся только переводы и выбытия. Для решений педсовета и причин выбытия нужен "
                 "уровень возможностей 11: попросите администратора поднять его"));
     }
-    (void)job_answer(l, "protocol"); /* It is a known key, also if no row needs it. */
+    (void)job_answer(l, "protocol"); /* Marks the key as known, even if no row needs it. */
     decisions_read(&d);
     for (size_t i = 0; i < d.count; i++) {
         struct planned *last = l->plan->last;

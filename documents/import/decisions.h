@@ -11,7 +11,7 @@
 struct decision_row {
     struct place place;
     uint64_t pupil;
-    const Zhurnal__V1__ClassFormed *class; /* Of the year that ends. */
+    const Zhurnal__V1__ClassFormed *class; /* The pupil's class in the year that ends. */
     Zhurnal__V1__YearDecision decision;
     struct class_title next;
     Zhurnal__V1__LeavingReason leaving;
@@ -36,9 +36,9 @@ enum { DECISIONS_BY_NAME, DECISIONS_SEEN, DECISIONS_NEXT_CLASS }; /* The keys of
 
 /* ---- decisions_read.c ---- */
 
-/* Whether the files are such a table. */
+/* Whether the files are a table of decisions. */
 bool decisions_fit(struct lists *l);
-/* Reads the answers and the rows. It leaves out a row that has a fault. */
+/* Reads the answers and the rows. It leaves out a row that has an error. */
 void decisions_read(struct decisions *d);
 /* The name of a class of the journal, as a cell with it would be read. */
 struct class_title decisions_title(struct lists *l, const Zhurnal__V1__ClassFormed *class);
@@ -52,7 +52,7 @@ struct job_note *decisions_name_in(
 
 /* The class of a later year in which the pupil is or will be, or NULL. */
 const Zhurnal__V1__ClassFormed *decisions_later_class(struct decisions *d, uint64_t pupil);
-/* Brings the pupil to where the row says: its next class, out of the school, or neither. */
+/* Plans what the row specifies: the pupil moves to the next class, leaves, or does neither. */
 void decisions_move(struct decisions *d, const struct decision_row *row);
 
 /* ---- decisions.c ---- */

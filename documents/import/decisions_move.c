@@ -1,7 +1,7 @@
-/* Carries a decision out: moves the pupil into next year's class, or lets him leave.
+/* Carries out a decision: moves the pupil into next year's class, or records that the pupil leaves.
  *
- * A pupil may have been sent elsewhere before. Until that class has had a lesson, the former move
- * is voided, so that the movements show no way there and back. After that it is a real stay. */
+ * A pupil may have been moved to another class before. Until that class has had a lesson, that move
+ * is voided, so that the movements show no move there and back. After that, the move is kept. */
 #include "documents/import/decisions.h"
 #include "proto/words/words.h"
 
@@ -26,7 +26,7 @@ const Zhurnal__V1__ClassFormed *decisions_later_class(struct decisions *d, uint6
 /* ---- what the journal has ---- */
 
 struct way {
-    struct held_span own, last; /* The last stay in the year that ends, and the last of all. */
+    struct held_span own, last; /* The last enrolment in the year that ends, and the last of all. */
     const held_fact *left;      /* The PupilLeft that ends `last`, or NULL. */
     bool is_lived;              /* A later class of the pupil has had lessons. */
 };
@@ -53,7 +53,7 @@ static struct way find_way(struct decisions *d, uint64_t pupil)
     return way;
 }
 
-/* Whether the fact takes the pupil beyond his stay in the year that ends. */
+/* Whether the fact concerns the time after the pupil's enrolment in the year that ends. */
 static bool is_beyond(struct decisions *d, const struct way *way, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
@@ -73,7 +73,7 @@ static bool is_beyond(struct decisions *d, const struct way *way, const held_fac
     }
 }
 
-/* The newest goes first, because the journal voids nothing that a later fact ends. */
+/* The newest fact is voided first, because the journal voids nothing that a later fact ends. */
 static void void_beyond(
     struct decisions *d, const struct decision_row *row, const struct way *way, uint32_t kind)
 {
@@ -165,7 +165,7 @@ static void enter(
         holdings_class_name(l, from.of), row->next.grade, row->next.letter, job_day(l, day));
 }
 
-/* Nobody leaves before the year's last day, so its results keep the pupil. */
+/* Nobody leaves before the year's last day, so the year's results include the pupil. */
 static void leave(struct decisions *d, const struct decision_row *row, const struct way *way)
 {
     struct lists *l = d->l;
@@ -246,7 +246,7 @@ void decisions_move(struct decisions *d, const struct decision_row *row)
     if (enrolments(d, row, &way, next != NULL ? next->class_id : 0)) {
         return;
     }
-    /* Who returns after lessons have begun was really away, so the leaving stays. */
+    /* A pupil who returns after lessons have begun was really away, so the leaving is kept. */
     const bool returns =
         way.left != NULL && next != NULL && holdings_has_lessons(l, next->class_id);
     if (!way.is_lived && !returns && (way.left != NULL || way.last.of != way.own.of)) {

@@ -56,7 +56,7 @@ static uint32_t answered_day(struct lists *l, const char *key)
         : 0;
 }
 
-/* Without an answer it is the newest year whose first half is over. */
+/* Without the answer `year`, the newest year whose first half is over is chosen. */
 static void find_years(struct decisions *d)
 {
     struct lists *l = d->l;
@@ -142,7 +142,7 @@ struct class_title decisions_title(struct lists *l, const Zhurnal__V1__ClassForm
     return title;
 }
 
-/* Returns 0 after a fault. */
+/* Returns the pupil's id, or 0 after reporting an error. */
 static uint64_t find_by_name(struct decisions *d, const struct table *table, size_t row)
 {
     struct lists *l = d->l;
@@ -177,7 +177,7 @@ static const char *feminine(struct lists *l, const char *words)
     return job_format(l, "%.*sа%s", (int)end, words, words + end);
 }
 
-/* The value of a list of words.def that the cell names; 0 for an empty cell, and after a fault. */
+/* Returns the value of words.def that the cell names, or 0 for an empty cell and after an error. */
 static uint32_t read_word(struct lists *l, const struct table *table, size_t row, int field)
 {
     const enum words_list list = field == DECISION ? WORDS_YEAR_DECISION : WORDS_LEAVING_REASON;

@@ -67,7 +67,7 @@ void divisions_add_group(struct lists *l, struct division *division, struct stud
     **end = group;
 }
 
-/* Groups without a division are one if they have the same first subject. */
+/* Groups without a division form one division if they have the same first subject. */
 static void learn_group(
     struct lists *l, struct division **first, const Zhurnal__V1__GroupFormed *group, uint64_t class)
 {
@@ -154,7 +154,7 @@ static bool is_language(const char *word, const char *rest)
         (ending != NULL && strcmp(ending, "кий") == 0);
 }
 
-/* A bit for each word of the text that says something. With `name`, only for those that it has. */
+/* Returns a bit for each meaningful word of the text. With `name`, only for words in the name. */
 static uint32_t words_in(const char *text, const char *name)
 {
     char word[VALUE_WORD_SIZE];
@@ -178,7 +178,7 @@ bool divisions_has_name(const char *heading)
     return words_in(heading, NULL) != 0;
 }
 
-/* Whether `a` is rather meant than `b`: it has more of the words, or it alone has groups. */
+/* Whether `a` is a better match than `b`: it has more of the words, or it alone has groups. */
 static bool outweighs(const struct division *a, const struct division *b)
 {
     return (a->named & b->named) == b->named &&

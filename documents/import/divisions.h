@@ -13,13 +13,13 @@ struct study_group {
     struct study_group *next;
 };
 
-/* The groups of one class of which a pupil belongs in one. */
+/* A set of groups of one class. A pupil belongs to one of them. */
 struct division {
     uint64_t id;
     const char *name;
     const char *words;          /* Its name, and those of its subjects. */
     struct study_group *groups; /* NULL: it is a subject in which the class is not divided. */
-    uint64_t subject;           /* Of such a subject, also after it has got groups. */
+    uint64_t subject;           /* The id of that subject, also after it has got groups. */
     uint32_t named;             /* Private. */
     struct division *next;
 };
@@ -32,8 +32,8 @@ struct divisions {
 
 /* The first division of the class. The other subjects of the school follow its divisions. */
 struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year);
-/* Those that a heading names, such as «Группа по англ. языку и информатике». There are none unless
- * each of its words is understood in one way. */
+/* Returns the divisions that a heading names, such as «Группа по англ. языку и информатике». There
+ * are none unless each word of the heading has exactly one meaning. */
 struct divisions divisions_named(struct division *first, const char *heading);
 /* Whether the heading says more than «Группа». */
 bool divisions_has_name(const char *heading);

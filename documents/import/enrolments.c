@@ -1,5 +1,5 @@
-/* A pupil's stays in classes: enrolments, moves and leaving. The journal takes them only in the
- * order of their days, so a file adds to the end, and never changes what is recorded. */
+/* Plans a pupil's enrolment periods: enrolments, moves and leaving. The journal accepts them only
+ * in the order of their days, so a file adds to the end, and never changes what is recorded. */
 #include "documents/import/steps.h"
 
 #include <string.h>
@@ -104,7 +104,7 @@ static void move(struct lists *l, const struct list_enrolment *e, uint32_t day)
     e->person->is_moved = true;
 }
 
-/* Puts the pupil into the class on this day, or on the first day on which the journal takes it. */
+/* Puts the pupil into the class on this day, or on the first day that the journal accepts. */
 static bool begin_enrolment(struct lists *l, const struct list_enrolment *e, uint32_t day)
 {
     const struct held_span *last = last_enrolment(e->person);
@@ -126,7 +126,7 @@ static bool begin_enrolment(struct lists *l, const struct list_enrolment *e, uin
     return true;
 }
 
-/* next: the pupil's next stay in the file. If it begins a day later, its move ends this one. */
+/* next: the next enrolment in the file. If it begins a day later, its move ends this one. */
 static void end_enrolment(
     struct lists *l, const struct list_enrolment *e, const struct list_enrolment *next)
 {
@@ -154,8 +154,8 @@ static void end_enrolment(
 
 /* ---- the file has another class than the journal ---- */
 
-/* Another grade, or a grade without its letter, rather means the list of another year, or a list
- * whose letters were not read. */
+/* Another grade, or a grade without its letter, more probably means that the list is of another
+ * year, or that its letters were not read. */
 static bool is_usual_move(struct lists *l, uint64_t from_class, const struct list_class *to_class)
 {
     struct class_title from;
@@ -174,7 +174,7 @@ static bool offer(struct lists *l, const struct list_enrolment *e, bool is_old)
                       : enrolments_usual_day(l, e->where->year, true);
     if (!l->roster->is_set && !is_old && is_usual_move(l, last->of, e->where)) {
         return begin_enrolment(
-            l, e, day); /* To say the class of today is what a plain list is for. */
+            l, e, day); /* A plain list is meant to give each pupil's current class. */
     }
     struct job_note *note = people_note_at(l, SECTION_QUESTIONS, e->place, e->person, "%s",
         has_left
@@ -209,7 +209,7 @@ static bool was_voided(const struct lists *l, const struct list_enrolment *e)
     return false;
 }
 
-/* Returns false, after a note, if the stay cannot follow the last one of the journal. */
+/* Returns false, after a note, if the enrolment cannot follow the last one of the journal. */
 static bool fits_after(
     struct lists *l, const struct list_enrolment *e, const struct held_span *last)
 {
@@ -226,7 +226,7 @@ static bool fits_after(
     return false;
 }
 
-/* The journal does not have this stay. before: the pupil's stay before it in the file. */
+/* Adds an enrolment that the journal lacks. before: the pupil's previous enrolment in the file. */
 static bool add_enrolment(
     struct lists *l, const struct list_enrolment *e, const struct list_enrolment *before)
 {
@@ -259,9 +259,9 @@ static bool add_enrolment(
         l, e, e->begin != 0 ? e->begin : enrolments_usual_day(l, e->where->year, has_begun));
 }
 
-/* ---- the journal has the stay ---- */
+/* ---- the journal has the enrolment ---- */
 
-/* The number of the journal's stay that the file means, from `from` on; SIZE_MAX: there is none. */
+/* Returns the index, from `from` on, of the journal's enrolment that matches `e`, or SIZE_MAX. */
 static size_t find_enrolment(const struct list_enrolment *e, size_t from)
 {
     const struct held_spans *enrolments = &e->person->enrolments;
@@ -280,7 +280,7 @@ static size_t find_enrolment(const struct list_enrolment *e, size_t from)
     return found;
 }
 
-/* Returns whether the stay is open, so that the file may end it. */
+/* Returns whether the enrolment is open, so that the file may end it. */
 static bool compare_enrolment(
     struct lists *l, const struct list_enrolment *e, struct held_span enrolment)
 {

@@ -5,19 +5,19 @@
 
 #include <string.h>
 
-/* A telephone of more children is that of a school or of an orphanage. */
+/* A telephone shared by more children than this is that of a school or of an orphanage. */
 enum { PARENTS_MAX = 8, CHILDREN_OF_PHONE_MAX = 12, NAMESAKES_MAX = 8 };
 
 struct parent {
     const struct likeness *likeness;
     struct list_person *row; /* NULL in a family of the journal. */
-    uint64_t id;             /* Only there. */
+    uint64_t id;             /* Set only in a family of the journal. */
 };
 
 /* One child of the files with its parents, or one of the journal with those who read its diary. */
 struct family {
     struct list_person *row; /* NULL in a family of the journal. */
-    uint64_t pupil;          /* Only there. */
+    uint64_t pupil;          /* Set only in a family of the journal. */
     struct parent parents[PARENTS_MAX];
     size_t count;
     bool is_done;
@@ -30,7 +30,7 @@ bool families_is_parent(const struct list_person *person)
 
 /* ---- by the child ---- */
 
-/* Also links that were ended or restricted count: such a parent must not come back as a new one. */
+/* Ended and restricted links count too: such a parent must not be registered again as a new one. */
 static struct candidates linked_to(
     const struct lists *l, uint64_t child, const struct likeness *parent, bool is_near)
 {
@@ -60,7 +60,7 @@ bool families_gains_nothing(struct lists *l, const struct list_person *parent, u
         (parent->uncertainty != NULL && !job_answer_is(l, key_of_uncertainty(l, parent), "yes"));
 }
 
-/* «Сведения отсутствуют» may stand in hundreds of rows, and is one question. */
+/* «Сведения отсутствуют» may be in hundreds of rows, so each text is asked about only once. */
 static bool is_a_name(struct lists *l, const struct list_person *parent)
 {
     const struct lookup_key key = LOOKUP_KEY(QUESTIONS, lookup_text(parent->text), 0);
@@ -134,7 +134,7 @@ static void add_parent(
     }
 }
 
-/* From now on other children may be compared with it. */
+/* Lists the family, so that other children can be compared with it from now on. */
 static void list_family(struct lists *l, struct family *family)
 {
     for (size_t i = 0; i < family->count && !family->is_done; i++) {
@@ -163,7 +163,7 @@ static void list_held_families(struct lists *l)
     }
 }
 
-/* The same for all rows and records of one person, as far as that is known yet. */
+/* Returns a number that is equal for all rows and records that are known to be of one person. */
 static uint64_t identity_of(const struct parent *parent)
 {
     const struct list_person *first = parent->row != NULL ? people_first(parent->row) : NULL;
@@ -185,7 +185,7 @@ static bool has_lost_diary(const struct lists *l, uint64_t pupil, uint64_t guard
     return was_linked && at == NULL;
 }
 
-/* Who has lost the diary of one child gains that of another only by an answer. */
+/* A parent who has lost access to one child's diary gets access to another's only by an answer. */
 static bool is_barred(const struct lists *l, const struct family *family, const struct parent *p)
 {
     return family->row != NULL && family->row->held != NULL &&
@@ -249,7 +249,7 @@ static bool name_others(const struct agreement *a, const struct agreement *b)
     return false;
 }
 
-/* Returns one without `with` if no family agrees, or if two do that have different parents. */
+/* The result's `with` is NULL if no family agrees, or if two do that have different parents. */
 static struct agreement find_sibling(const struct lists *l, const struct family *family)
 {
     struct agreement best = {0};
@@ -298,8 +298,8 @@ static void join(struct lists *l, struct list_person *parent, const struct paren
     }
 }
 
-/* One answer holds for all parents who agree. Earlier releases asked about each parent, and a
- * program may still answer so: then it proposes nothing. */
+/* One answer applies to all parents who agree. Earlier releases asked about each parent, and a
+ * program may still answer in that way. Then this function proposes nothing. */
 static void propose(struct lists *l, const struct family *family, const struct agreement *found)
 {
     const char *names = "";
@@ -339,7 +339,7 @@ static void propose(struct lists *l, const struct family *family, const struct a
     }
 }
 
-/* «ребёнок — Рогов Лев 5Б; Рогов Илья»: whom the person has in this family beside herself. */
+/* Lists the person's relatives in this family: «ребёнок — Рогов Лев 5Б; Рогов Илья». */
 static const char *kin_text(
     struct lists *l, const struct family *family, const struct likeness *own)
 {
@@ -354,8 +354,8 @@ static const char *kin_text(
     return text;
 }
 
-/* Each child has a further parent, and these two differ. A mother may have married again, and
- * `namesakes=same` has always joined her. */
+/* Whether each child has a further parent, and these two differ. A mother may have married again,
+ * and `namesakes=same` has always treated her as one person. */
 static bool contradict(struct lists *l, const struct family *a, const struct family *b)
 {
     return !job_answer_is(l, "namesakes", "same") && b != NULL && a->count > 1 && b->count > 1 &&
@@ -402,7 +402,7 @@ static bool warn_of_lost_diary(
     return false;
 }
 
-/* The parent is new, unless an answer says that she is a namesake of the journal or the file. */
+/* The parent is new, unless an answer identifies her with a namesake in the journal or the file. */
 static void offer_namesakes(
     struct lists *l, const struct family *family, struct list_person *parent)
 {
@@ -447,7 +447,7 @@ static void offer_namesakes(
     note->text = job_format(l, SAY(l, "%s; %s%s", "%s. %s%s"),
         kin_text(l, family, &parent->likeness), said, note->text);
     const char *otherwise = likely != NULL && match_joins_namesakes(l) ? likely : "new";
-    /* Scripts have always gone on without this answer, so only the portal waits for it. */
+    /* Scripts have always continued without this answer, so only the portal waits for it. */
     note->waits_in_portal = warn_of_lost_diary(l, note, &held);
     const char *answer = match_ask(l, note, parent, &held, otherwise);
     for (size_t i = 0; i < count; i++) {
@@ -508,7 +508,7 @@ void families_match(struct lists *l)
     if (l->people.has_parents) {
         list_held_families(l);
     }
-    /* A newcomer may stand above the brother whose parents the journal has, so these come first. */
+    /* A new pupil may be listed above a sibling, so families with known parents come first. */
     for (unsigned is_rest = 0; is_rest < 2; is_rest++) {
         for (struct list_person *p = l->school->persons; p != NULL; p = p->next) {
             struct family *family = p->child != NULL ? family_of(l, p->child, 0) : NULL;

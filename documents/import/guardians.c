@@ -7,7 +7,7 @@
 
 #define GUARDIAN(kind) ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_##kind
 
-/* The event that holds for the two at last: the one of the latest day. NULL: all were voided. */
+/* Returns the event in force for the pair that has the latest day. NULL: all were voided. */
 static const Zhurnal__V1__Event *last_word(const struct lists *l, uint64_t pupil, uint64_t guardian)
 {
     const Zhurnal__V1__Event *last = NULL;
@@ -99,8 +99,8 @@ static void compare_link(struct lists *l, const struct list_link *link)
     }
 }
 
-/* A barred parent may stand in the file under another id, or with a slip in the name. If his name
- * is erased, any new parent may be he. */
+/* A barred parent may be in the file under another id, or with a typo in the name. If that parent's
+ * name is erased, any new parent may be the same person. */
 static bool is_cleared(struct lists *l, const struct list_link *link)
 {
     HOLDINGS_EACH (at, l, GUARDIAN_LINKED, link->pupil->id, 0) {
@@ -166,7 +166,7 @@ bool guardians_ask_barred(struct lists *l, struct list_link *link)
     return is_read;
 }
 
-/* «Отцу сведения не давать». Scripts have always gone on past such a text, so only the portal
+/* A remark may be «Отцу сведения не давать». Scripts never stopped at one, so only the portal
  * waits. */
 static bool passes_remark(struct lists *l, struct list_link *link)
 {
@@ -236,7 +236,7 @@ static void offer_to_end(
     }
 }
 
-/* Whoever strikes a parent off the list must learn that he still reads the diary. */
+/* A user who deletes a parent from the list must learn that the parent still reads the diary. */
 static void note_others(struct lists *l, struct list_person *pupil)
 {
     HOLDINGS_EACH (at, l, GUARDIAN_LINKED, pupil->id, 0) {

@@ -1,4 +1,4 @@
-/* The subjects that a grade marks by half-years. The rows of its classes name them. A load only
+/* The subjects that a grade marks by half-years. The rows of its classes name them. An import only
  * adds such subjects. */
 #include "documents/import/steps.h"
 #include "proto/feature_levels.h"

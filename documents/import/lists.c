@@ -15,7 +15,7 @@
 
 enum { MOSCOW_MS = 3 * 3600 * 1000 };
 
-/* All that exists before the first allocation can fail. */
+/* The structures that must exist before the first allocation from the arena can fail. */
 struct whole {
     struct lists lists;
     struct roster roster;
@@ -61,7 +61,7 @@ void lists_free(struct lists *l)
     }
 }
 
-/* Runs a step to which job.h may jump back. */
+/* Runs a step. The functions of job.h jump back here if memory runs out. */
 static int guarded(struct lists *l, void (*step)(struct lists *, const void *), const void *arg)
 {
     if (setjmp(l->escape) != 0) {
@@ -103,7 +103,7 @@ static bool is_named_as_table(struct lists *l, const struct lists_file *file)
         ROSTER_TABLE_COUNT;
 }
 
-/* The other files of a set, which must not be passed over if they are faulty. */
+/* Whether this is one of the other files of a set, whose errors must not be ignored. */
 static bool is_part_of_set(const struct lists_file *file)
 {
     const char *name = file->name != NULL ? file->name : "";
@@ -237,7 +237,7 @@ static void plan_school(struct lists *l)
     marks_plan(l);
 }
 
-/* Without the journal only faults are certain. Whoever mends them sees the questions too. */
+/* Without the journal, only errors are certain. If there are any, the questions are shown too. */
 static void plan_founding(struct lists *l)
 {
     const bool has_faults = job_has_faults(l);
@@ -263,7 +263,7 @@ static void name_withheld(struct lists *l)
     }
 }
 
-/* On the command line a key is typed, and may be mistyped. */
+/* Reports unused answers, because on the command line a key may be mistyped. */
 static void name_idle_answers(struct lists *l)
 {
     static const char general[] =
@@ -282,7 +282,7 @@ static void name_idle_answers(struct lists *l)
     }
 }
 
-/* A list of people has no markup, so gestures would be lost on it. */
+/* A list of people has no markup, so markup edits would have no effect on it. */
 static void check_markup_edits(struct lists *l)
 {
     const struct sheet *sheet = l->markups.edits.count > 0 ? l->markups.edits.at->sheet : NULL;

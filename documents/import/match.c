@@ -1,5 +1,5 @@
-/* Finds the people of the files in the journal: by id, or by name and date of birth.
- * A name alone never decides. What is only near becomes a question. */
+/* Finds the people of the files in the journal: by id, or by name and date of birth. A name alone
+ * never decides. A near match becomes a question. */
 #include "documents/import/match.h"
 
 #include "documents/import/model/import_id.h"
@@ -205,7 +205,7 @@ static void ask_twice(
     }
 }
 
-/* ---- rows that stand twice ---- */
+/* ---- duplicate rows ---- */
 
 static size_t count_exact(const struct lists *l, const struct list_person *person)
 {
@@ -224,7 +224,7 @@ static bool has_id_twice(struct lists *l, struct list_person *person)
     if (other == NULL) {
         return false;
     }
-    if (person->row == NULL && /* The roster has said it already. */
+    if (person->row == NULL && /* A roster has reported the duplicate already. */
         (!likeness_same_name(&person->likeness, &other->likeness) || person->born != other->born)) {
         job_fault(l, person->place,
             SAY(l, "the id %s is taken: see %s", "Код «%s» уже занят: см. %s"), person->sourced_id,
@@ -265,7 +265,7 @@ static void find_double(struct lists *l, struct list_person *person)
 
 /* ---- by id ---- */
 
-/* The least difference to the names that this id has or had. */
+/* Returns the least difference between the person and the names that this id has or had. */
 static enum like change_of(const struct lists *l, const struct list_person *person, unsigned part)
 {
     enum like least = LIKE_OTHER;
@@ -355,7 +355,7 @@ static bool is_in_class(struct lists *l, const struct list_person *person, uint6
     return person->homeroom != NULL && holdings_class_of(l, id) == person->homeroom->id;
 }
 
-/* The file's spelling of what the journal has too: Е for Ё, for example. */
+/* Whether the file spells the name differently from the journal: Е for Ё, for example. */
 static bool is_spelt_otherwise(const struct list_person *person, const Zhurnal__V1__Person *held)
 {
     return strcmp(person->name.surname, held->surname) != 0 ||
@@ -404,7 +404,7 @@ static bool may_be(
         (person->is_pupil ? is_pupil(l, known->id) || !is_adult : !is_pupil(l, known->id));
 }
 
-/* Where a date of birth is missing, only the class can bring two like names together. */
+/* Where a date of birth is missing, two similar names can match only within one class. */
 static void add_classmates(
     const struct lists *l, const struct list_person *person, struct candidates *found)
 {
@@ -452,7 +452,7 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
     return found;
 }
 
-/* An earlier load of these very files has registered the person. */
+/* Whether an earlier import of the same files has registered the person. */
 static bool is_from_same_files(const struct lists *l, uint64_t id)
 {
     const held_fact *fact = holdings_find(l, KIND(PERSON_REGISTERED), id, 0);
@@ -528,7 +528,7 @@ void match_people(struct lists *l)
     families_match(l);
     for (struct list_person *p = first; p != NULL; p = p->next) {
         if (p->held == NULL && p->sourced_id[0] == '\0') {
-            p->id = plan_new_id(l); /* An id from the name would tell it for ever. */
+            p->id = plan_new_id(l); /* An id derived from the name would reveal it for ever. */
         }
         if (p->same_as == NULL && p->sourced_id[0] != '\0') {
             (void)classes_claim_id(l, KIND(PERSON_REGISTERED), p->id, &p->place);

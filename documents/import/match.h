@@ -5,7 +5,7 @@
 
 #include "documents/import/steps.h"
 
-/* So many of one key are compared, so that thousands of namesakes take no longer than others. */
+/* At most COMPARED_MAX people of one key are compared, so thousands of namesakes are not slow. */
 enum { COMPARED_MAX = 64, CANDIDATES_MAX = 3 };
 
 /* The kinds of keys in list_school.names. */
@@ -26,7 +26,7 @@ enum {
 
 /* A name under which the journal knows or knew a person. */
 struct known {
-    uint64_t id; /* That has the records. */
+    uint64_t id; /* The id that has the person's records. */
     struct likeness likeness;
     bool is_former;
 };
@@ -58,18 +58,18 @@ struct job_note *match_offer(
  * claims the candidate that was chosen, and returns the answer. */
 const char *match_ask(struct lists *l, struct job_note *note, struct list_person *person,
     const struct candidates *found, const char *otherwise);
-/* Does both. The answer `namesakes` may replace `otherwise`. */
+/* Calls match_offer() and match_ask(). The answer `namesakes` may replace `otherwise`. */
 void match_ask_who(struct lists *l, struct list_person *person, const struct candidates *found,
     const char *otherwise);
 bool match_joins_namesakes(struct lists *l);
 
 /* ---- families.c ---- */
 
-/* Whether only a child can tell who this is. */
+/* Whether this person can be identified only through a child. */
 bool families_is_parent(const struct list_person *person);
 /* Whether the parent would gain nothing if her child were this pupil of the journal. */
 bool families_gains_nothing(struct lists *l, const struct list_person *parent, uint64_t pupil);
-/* After all other people. */
+/* Call it after all other people are matched. */
 void families_match(struct lists *l);
 
 #endif

@@ -1,6 +1,6 @@
-/* Puts pupils into the groups that a plain list names. A first group holds from the day on which
- * the pupil came into the class, so that old marks find their page. What is not understood is one
- * question, whose default leaves it out. */
+/* Puts pupils into the groups that a plain list names. A pupil's first group applies from the day
+ * on which the pupil joined the class, so that old marks find their page. A text that is not
+ * understood causes one question, whose default leaves it out. */
 #include "documents/import/divisions.h"
 
 #include <inttypes.h>
@@ -54,7 +54,7 @@ static bool lasts(struct held_span span, const struct list_year *year)
     return span.to == 0 || span.to >= year->last_day;
 }
 
-/* In the class in which the pupil ends the year. Its `of` is 0 if there is none. */
+/* Returns the enrolment in which the pupil ends the year. Its `of` is 0 if there is none. */
 static struct held_span last_enrolment(struct held_spans enrolments, const struct list_year *year)
 {
     for (size_t i = enrolments.count; i-- > 0;) {
@@ -76,7 +76,7 @@ static bool is_taught(const struct lists *l, const struct division *division)
     return found;
 }
 
-/* Before the first lesson a change corrects the first division. */
+/* Before the first lesson, a change of group corrects the pupil's first membership. */
 static void leave_group(const struct member *m, struct held_span span, uint32_t day)
 {
     struct lists *l = m->l;
@@ -92,10 +92,10 @@ static void leave_group(const struct member *m, struct held_span span, uint32_t 
     (void)plan_add(l, item);
 }
 
-/* The pupil's past in a division, seen from the group that the list names. */
+/* The pupil's history in a division, compared with the group that the list names. */
 struct past {
-    const struct study_group *other; /* In which the pupil is now, or NULL. */
-    struct held_span span;           /* In that one. */
+    const struct study_group *other; /* The group in which the pupil is now, or NULL. */
+    struct held_span span;           /* The pupil's time in `other`. */
     uint32_t first_free;             /* The day after the last group that has ended, or 0. */
     bool is_inside, was_inside;
 };
@@ -170,7 +170,7 @@ static void join_group(
     }
 }
 
-/* A timetable that is loaded later finds the group by its name and its page. */
+/* A timetable that is imported later finds the group by its name and its page. */
 static void form_group(const struct member *m, struct division *division, unsigned number)
 {
     struct lists *l = m->l;
@@ -308,7 +308,7 @@ static struct divisions find_divisions(const struct member *m)
     return found;
 }
 
-/* The same for all pupils of a class, and too slow to be found for each. */
+/* The result is cached: it is the same for all pupils of a class, and slow to compute. */
 static const struct divisions *divisions_for(const struct member *m)
 {
     const struct lookup_key key =
@@ -398,7 +398,7 @@ static void list_enrolled(struct lists *l, struct list_year *year, const char *d
             (struct enrolled){{l, person->person, NULL, holdings_person_name(l, person->person),
                                   holdings_class_name(l, class_id), enrolment, year, NULL},
                 likeness_of_held(l, person)};
-        /* Who is outside the division is found only by a row that names the class. */
+        /* A pupil outside the division is found only by a row that names the class. */
         MODEL_ADD(l, MODEL_ENROLLED, pupil->likeness.keys[LIKE_SURNAME],
             lookup_name(pupil->member.class_name), pupil);
         if (division == NULL || (own != NULL && own->subject == 0)) {

@@ -102,7 +102,7 @@ bool pages_has_class(struct lists *l, const struct list_person *pupil, struct pl
     return pupil->enrolments.count > 0;
 }
 
-/* A plan is said anew in each school year. */
+/* An individual plan is recorded again in each school year. */
 static void set_plan(struct lists *l, const struct list_class *page)
 {
     const struct list_person *pupil = page->pupil;
@@ -194,7 +194,7 @@ static bool plan_page(struct lists *l, struct list_class *page)
     }
     opened->subject = page->subject = course->id;
     opened->year = page->year->id;
-    opened->class_id = find_owner(l, page, opened, held); /* All owners have this place. */
+    opened->class_id = find_owner(l, page, opened, held); /* All owners share a union. */
     if (opened->class_id == 0 || !is_first_page(l, page, opened->class_id)) {
         return false;
     }

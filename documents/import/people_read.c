@@ -113,7 +113,7 @@ static bool teaches_by_role(const struct list_person *person)
         0;
 }
 
-/* The class may stand in the user's own row, by its id or by its name. */
+/* The user's own row may name the class, by its id or by its name. */
 static void read_class_of_user(struct lists *l, const struct roster_row *row)
 {
     struct list_person *person = row->thing;
@@ -245,7 +245,7 @@ static void read_agent(struct lists *l, struct list_person *person, struct list_
 
 static void read_agents(struct lists *l, const struct roster_row *row)
 {
-    /* An export names a restricted guardian only there: other systems would let an agent read. */
+    /* An export has restricted guardians in their own column: other systems let an agent read. */
     const char *at =
         job_format(l, "%s,%s", row->fields[COLUMN_AGENTS], row->fields[COLUMN_RESTRICTED]);
     for (const char *id; (id = field_next_id(l, &at)) != NULL;) {

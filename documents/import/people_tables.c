@@ -11,7 +11,7 @@
 struct people_tables {
     struct lists *l;
     struct shown_table *last;
-    size_t first; /* The first of l->people who stands in it. */
+    size_t first; /* The index in l->people of the first person of `last`. */
 };
 
 static const char *class_text(struct lists *l, struct class_title title)

@@ -58,7 +58,7 @@ static struct period *add_period(struct lists *l, struct periods *all)
     return &all->at[all->count++];
 }
 
-/* What is wrong in a school's own file is only left out of another system's set. */
+/* A wrong row is an error in a school's own file, but is only left out of another system's set. */
 static void refuse(struct lists *l, struct roster_row *row, const char *text)
 {
     (void)job_note(l, l->roster->is_foreign ? SECTION_UNREAD : SECTION_FAULTS, row->place, "%s%s",
@@ -147,7 +147,7 @@ static void read_period(struct lists *l, struct periods *all, struct roster_row 
 
 /* ---- the journal ---- */
 
-/* A period of the journal is that of a row with its id, or else of one with some of its days. */
+/* Matches a period of the journal with the row that has its id, or else some of its days. */
 static void match_held(struct lists *l, struct periods *all, const held_fact *held, bool by_id)
 {
     const Zhurnal__V1__PeriodDefined *p = held_event(held)->period_defined;
@@ -219,7 +219,7 @@ static void define(struct lists *l, struct period *period)
     }
 }
 
-/* A period that grows waits for the one that makes room. */
+/* A period that grows is planned after the period that makes room for it. */
 static void define_all(struct lists *l, struct periods *all)
 {
     for (bool goes_on = true; goes_on;) {

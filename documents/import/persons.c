@@ -44,7 +44,7 @@ static const char *shown(struct lists *l, const char *text, unsigned part)
         : text;
 }
 
-/* What was corrected in the journal does not come back from an old file without a question. */
+/* An old file does not restore, without a question, a value that was corrected in the journal. */
 static bool is_taken(
     struct lists *l, const struct list_person *person, unsigned part, const char *text)
 {
@@ -246,7 +246,7 @@ void persons_plan(struct lists *l)
         if (p->is_pupil && p->homeroom == NULL && p->row != NULL && persons_counts(p)) {
             imply_class(l, p);
         }
-        /* A mother's number may stand only in the row of her second child. */
+        /* A mother's number may be only in the row of her second child. */
         if (!p->is_skipped && people_first(p)->phone == NULL) {
             people_first(p)->phone = p->phone;
         }

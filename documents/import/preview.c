@@ -18,7 +18,7 @@ static void digest_text(struct sha256 *sha, const char *text)
     sha256_update(sha, text != NULL ? text : "", text != NULL ? strlen(text) + 1 : 1);
 }
 
-/* New people get other random ids in each run, so the digest is of what the person has seen. */
+/* New people get other random ids in each run, so the digest covers only what the user has seen. */
 void job_digest(struct lists *l)
 {
     struct sha256 sha;
@@ -94,7 +94,7 @@ static const bool has_kinds[SECTION_COUNT] = {[SECTION_FAULTS] = true,
 
 static bool add_note(json_t *array, unsigned section, const struct job_note *note)
 {
-    /* A column of parents that is not read must not hide behind one of numbers. */
+    /* The note on an unread column of parents must not be folded into one on numbers. */
     const bool is_of_column = note->place.row == 0 && note->place.column != 0;
     const char *pattern = !has_kinds[section] ? "" : is_of_column ? note->text : note->pattern;
     char born[NUMBER_SIZE];

@@ -49,7 +49,7 @@ bool roster_read_sheets(struct lists *l);
 
 /* The year of the file that has this day, or NULL. */
 struct list_year *years_find(const struct lists *l, uint32_t day);
-/* The year for what names none: the file's, or else the journal's, or else a new one. */
+/* The year for rows that name none: the file's, or else the journal's, or else a new one. */
 struct list_year *years_usual(struct lists *l);
 
 /* ---- calendar.c ---- */
@@ -65,17 +65,17 @@ void subjects_plan_row(struct lists *l, struct roster_row *row);
 /* The class of this name in the file or the journal. Otherwise it is formed. */
 struct list_class *classes_get(
     struct lists *l, struct list_year *year, const struct class_title *title, struct place place);
-/* Says that a person, class or group of the file has this id. kind: the event that sets it up.
- * Returns false after a fault, if another one has it. */
+/* Registers that a person, class or group of the file has this id. kind: the event that sets it up.
+ * Returns false after an error, if another one has the id. */
 bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct place *place);
-/* Returns false after a fault, if the journal has the row's sourcedId in another school year. */
+/* Returns false after an error, if the journal has the row's sourcedId in another school year. */
 bool classes_check_year(struct lists *l, struct place place, uint64_t held, uint64_t wanted);
 /* The first grade that a field such as "09,10" names; 0: none from 1 to 12. */
 unsigned classes_grade_of(struct lists *l, const char *text);
 
 /* ---- half_years.c ---- */
 
-/* If so, half_years_plan() needs the final marks of the journal. */
+/* If this is true, half_years_plan() needs the final marks of the journal. */
 bool half_years_are_in_files(const struct lists *l);
 
 /* ---- people.c ---- */
@@ -96,7 +96,7 @@ struct class_title people_usual_class(struct lists *l);
 /* The day that a person has typed as the answer of a note. 0: it is none, and the question is open.
  */
 uint32_t people_typed_day(struct lists *l, struct job_note *note);
-/* The first day of an enrolment, as far as the file tells it. */
+/* The first day of an enrolment, as far as the file specifies it. */
 uint32_t people_first_day(const struct list_enrolment *enrolment);
 
 /* ---- people_tables.c ---- */
@@ -113,7 +113,7 @@ bool match_is_known(const struct lists *l, const struct list_person *person);
 
 /* ---- pages.c ---- */
 
-/* Whether the pupil is or was in a class. It says so if a group or a page needs that in vain. */
+/* Whether the pupil is or was in a class, as a group or a page requires. If not, it adds a note. */
 bool pages_has_class(struct lists *l, const struct list_person *pupil, struct place place);
 
 /* ---- enrolments.c ---- */
@@ -124,8 +124,8 @@ void enrolments_leave(
 bool enrolments_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day);
 /* Plans the enrolments and moves of one pupil. */
 void enrolments_plan(struct lists *l, struct list_person *pupil);
-/* The day from which something holds for which the file says none: the year's first day, or today
- * if `has_begun`. Lessons that were held stay as they were. */
+/* The day on which something takes effect if the file gives none: the year's first day, or today if
+ * `has_begun`. Lessons that were held are not changed. */
 uint32_t enrolments_usual_day(const struct lists *l, const struct list_year *year, bool has_begun);
 
 /* ---- guardians.c ---- */

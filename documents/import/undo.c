@@ -12,11 +12,11 @@
 
 /* ---- the council's work ---- */
 
-/* What a load has recorded of the council's work, so that a deputy can tell such loads apart. The
- * journal does not know from which table a load came: that follows from its facts. */
+/* What an import has recorded of the council's work, so that a deputy can tell such imports apart.
+ * The journal does not know from which table an import came: that follows from its facts. */
 
-/* If the facts of a load speak of several steps, the last of these names it, unless the table of
- * that step cannot have them all. */
+/* If the facts of an import suggest several steps, the import is named after the last of these,
+ * unless the table of that step cannot have all the facts. */
 enum council_step {
     COUNCIL_NONE,
     COUNCIL_MOVES,
@@ -26,7 +26,7 @@ enum council_step {
     COUNCIL_TENTH,
 };
 
-/* It begins as zeros. */
+/* Initialise it with zeros. */
 struct undo_council {
     enum council_step step;
     unsigned ruled_out;   /* Bits, 1 << step: their tables cannot have one of the facts. */
@@ -68,7 +68,7 @@ static enum council_step step_of(const Zhurnal__V1__YearDecided *decided)
     }
 }
 
-/* A pupil of any grade may be kept, but only the results of the year promote one. */
+/* A pupil of any grade may repeat the year, but only the results of the year promote one. */
 static unsigned steps_without(const Zhurnal__V1__YearDecided *decided)
 {
     if (promotion_is_admission(decided->decision)) {
@@ -96,7 +96,7 @@ static void add_move(
     }
 }
 
-/* Of all loads only a table of decisions says why a pupil leaves, and only from level 11 on. */
+/* Only an import of decisions records why a pupil leaves, and only from level 11 on. */
 static void add_leaving(
     struct lists *l, struct undo_council *council, const Zhurnal__V1__PupilLeft *e)
 {
@@ -152,7 +152,7 @@ static const char *step_name(const struct lists *l, const struct undo_council *c
     }
 }
 
-/* A new reference to the member `council` of a load. NULL: the load is of another kind. */
+/* Returns a new reference to the member `council`. NULL: the import is of another kind. */
 static json_t *undo_council_json(struct lists *l, const struct undo_council *council)
 {
     if (council->step == COUNCIL_NONE || (council->has_other_facts && council->protocol == NULL)) {
@@ -172,13 +172,13 @@ static json_t *undo_council_json(struct lists *l, const struct undo_council *cou
 
 /* ---- voided moves and groups ---- */
 
-/* Taking back a load that has voided moves or groups of pupils. No event undoes a void, so the
- * facts are recorded anew. */
+/* Undoing an import that has voided moves or groups of pupils. No event undoes a void, so the facts
+ * are recorded again. */
 
 static const uint32_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(GROUP_JOINED)};
 enum { KINDS = sizeof kinds / sizeof *kinds };
 
-/* No load corrects a fact of these kinds, so one that is gone by a load was voided. */
+/* No import corrects a fact of these kinds, so one that an import has ended was voided. */
 static uint64_t voided_by(const held_fact *fact)
 {
     return held_is_in_force(fact) || fact->follows ? 0 : import_id_read(fact->gone_by).import;
@@ -193,7 +193,7 @@ static bool has_its_place(struct lists *l, const Zhurnal__V1__Event *e)
     return e->kind_case == KIND(PUPIL_LEFT) || holdings_class(l, holdings_class_in(e)) != NULL;
 }
 
-/* Whether the moves of this pupil that the load has voided still have their classes. */
+/* Whether the moves of this pupil that the import has voided still have their classes. */
 static bool undo_voids_can(struct lists *l, uint64_t import, uint64_t pupil)
 {
     LOOKUP_EACH (at, holdings_all(l, kinds[0], pupil, 0)) {
@@ -230,7 +230,7 @@ static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
     }
 }
 
-/* Plans them anew, and the groups that still exist. */
+/* Plans the voided moves again, and the voided memberships of groups that still exist. */
 static void undo_voids_plan(struct lists *l, uint64_t import, uint64_t pupil)
 {
     for (size_t i = 0; i < KINDS; i++) {
@@ -251,9 +251,9 @@ static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
                 : plan_says_same(l, a, b));
 }
 
-/* The fact that an undo has recorded anew as this one, or NULL. Several loads may have said the
- * same, so it is the one that the undone load had voided. An undo of release 0.4.0 does not name
- * that load, and then it is the newest. */
+/* Returns the fact that an undo has recorded again as this one, or NULL. Several imports may have
+ * recorded the same, so it is the one that the undone import had voided. An undo of release 0.4.0
+ * does not name that import, and then the newest is taken. */
 static const held_fact *restored_as(struct lists *l, const held_fact *fact)
 {
     const uint16_t undone = import_id_read(fact->fact->ref).input;
@@ -273,8 +273,8 @@ static const held_fact *restored_as(struct lists *l, const held_fact *fact)
     return named != NULL ? named : newest;
 }
 
-/* For a fact that was recorded anew in this way, or a page that has got its former hours back, the
- * first one; otherwise the fact itself. So it keeps its load, and its place among the facts. */
+/* Returns the original of a fact that an undo has recorded again, or of a page that has got its
+ * former hours back; otherwise the fact itself. So a fact keeps its import, and its position. */
 static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact)
 {
     const held_fact *origin = fact;
@@ -284,7 +284,7 @@ static const held_fact *undo_voids_origin(struct lists *l, const held_fact *fact
     return origin != NULL ? origin : fact;
 }
 
-/* ---- loads ---- */
+/* ---- imports ---- */
 
 struct import {
     struct import_id id;
@@ -391,7 +391,7 @@ enum { UNDONE = 1 << 16, NAMED, OF_PUPIL };
 struct undo {
     struct lookup needs; /* The facts in force that need a thing. */
     struct lookup marks, replaced;
-    const held_fact **facts; /* Of the load, the newest first. */
+    const held_fact **facts; /* Of the import, the newest first. */
     size_t count, room;
     uint64_t last_index;
     bool has_decisions;
@@ -446,7 +446,7 @@ static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
     }
 }
 
-/* Whether one of these facts was recorded after this one, and stays. */
+/* Whether one of the facts in `at` was recorded after `fact`, and is not undone. */
 static bool has_later(
     struct lists *l, const struct undo *u, const struct lookup_item *at, const held_fact *fact)
 {
@@ -475,8 +475,8 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
                                     : NULL;
 }
 
-/* A page that stays keeps what the load that opened it has given it. The final marks of that load
- * are taken back before the page. */
+/* A page that is kept also keeps what it got from the import that opened it. The final marks of
+ * that import are undone before the page. */
 static const char *why_page_stays(
     struct lists *l, const struct undo *u, uint64_t page, uint64_t import)
 {
@@ -513,8 +513,8 @@ static bool is_ended_by_move(struct lists *l, const struct undo *u, const held_f
     return false;
 }
 
-/* A decision stays with the move that carries it out. That move, or a leaving, stays with a later
- * decision, and a move into another year with the groups that the pupil has joined there. */
+/* A decision is kept if the move that carries it out is. That move, or a leaving, is kept with a
+ * later decision, and a move into another year with the groups that the pupil has joined there. */
 static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
@@ -531,7 +531,7 @@ static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *
         !undo_voids_can(l, import_of(l, fact), key.a);
 }
 
-/* Returns NULL if the journal lets the fact be taken back, and nothing later depends on it. */
+/* Returns NULL if the journal allows the fact to be undone, and nothing later depends on it. */
 static const char *why_it_stays(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(undo_voids_origin(l, fact));
@@ -716,8 +716,7 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
     return item;
 }
 
-/* A timetable replaces a teacher who has not begun by voiding the post, in the entry of the new
- * one. */
+/* A timetable voids an assignment that has not begun, in the entry that has its successor. */
 static void restore_assignments(struct lists *l, struct undo *u, const held_fact *successor)
 {
     HOLDINGS_EACH (at, l, TEACHING_ASSIGNED, held_event(successor)->teaching_assigned->page, 0) {
@@ -783,8 +782,8 @@ static struct lookup_key key_of_pupil(struct lists *l, const held_fact *fact)
     return LOOKUP_KEY(OF_PUPIL, is_group || is_move ? key.a : 0, is_group);
 }
 
-/* A pupil's moves and decision go back in one entry, which also restores what they have replaced.
- * So do the groups. */
+/* A pupil's moves and decision are undone in one entry, which also restores what they have
+ * replaced. The same is true of the groups. */
 static void take_back_all(struct lists *l, struct undo *u, uint64_t import)
 {
     for (size_t i = 0; i < u->count; i++) {
@@ -848,7 +847,7 @@ void undo_plan(struct lists *l, uint64_t import)
     qsort_r(u.facts, u.count, sizeof *u.facts, newest_first, l);
     marks_take_back(l, u.facts, u.count);
     take_back_all(l, &u, import);
-    /* A load records nothing that the journal has, so no trace shows what a later file repeated. */
+    /* An import records nothing that the journal has, so what a later file repeated is unknown. */
     if (l->plan->count > 0 && imports.count > 0 && import != imports.at[0]->id.import) {
         job_warn(l, NOWHERE, "%s",
             SAY(l,

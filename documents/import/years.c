@@ -102,7 +102,7 @@ static const held_fact *held_of_row(
     return held;
 }
 
-/* An older feature level took longer years, and the export of such a school must load again. */
+/* An older feature level accepted longer years, and the export of such a school must import. */
 static bool is_held(struct lists *l, const Zhurnal__V1__SchoolYearOpened *opened)
 {
     const held_fact *held = held_with_days(l, opened->first_day, opened->last_day, 0);
@@ -196,7 +196,7 @@ static struct list_year *imply(
     return year;
 }
 
-/* Reads the dates quietly: periods_plan() says what is wrong with them. */
+/* Reads the dates without notes: periods_plan() reports what is wrong with them. */
 static bool days_of_period(
     const struct lists *l, const struct roster_row *row, uint32_t *first, uint32_t *last)
 {
@@ -231,7 +231,7 @@ static void imply_by_periods(struct lists *l, const struct roster_row *row)
     }
 }
 
-/* Today's year, in the summer the next one, and otherwise the last one. */
+/* Prefers today's year, in the summer the next one, and otherwise the last one. */
 static bool is_nearer(const struct lists *l, uint32_t last_day, uint32_t than)
 {
     return than == 0 ||
