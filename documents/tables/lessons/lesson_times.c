@@ -87,7 +87,7 @@ void lesson_times_find(struct lesson_times *times, const struct walk *walk)
     }
 }
 
-/* The walk gives no time that stands between two lessons, and of two times it gives the end. */
+/* The walk gives no time that is between two lessons, and of two times it gives the end. */
 static const char *time_of(const struct walk *walk, size_t column)
 {
     const struct walk_heading *heading = walk_heading(walk, AS_TIME, column);

@@ -16,12 +16,12 @@ struct lesson_times {
 /* Call it after walk_begin(). The count is 0 if the table has numbers, or no times. */
 void lesson_times_find(struct lesson_times *times, const struct walk *walk);
 
-/* Returns false if no time holds for this column of the walk's row. Otherwise it sets the slot,
+/* Returns false if no time applies to this column of the walk's row. Otherwise it sets the slot,
  * which is 0 if no lesson starts then. */
 bool lesson_times_slot(
     const struct lesson_times *times, const struct walk *walk, size_t column, unsigned *slot);
 
-/* «Обед» has its time among the lessons, and must not take a number. */
+/* Whether the text names a break. «Обед» has a time like the lessons, but takes no number. */
 bool lesson_times_is_break(const char *text);
 
 #endif

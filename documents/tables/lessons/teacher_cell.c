@@ -107,7 +107,7 @@ const char *teacher_cell_classes(const char *text, struct cell_classes *classes)
     return may_name_class(rest, classes->at[0].grade) ? NULL : rest + strspn(rest, " -:");
 }
 
-/* «а», «(алг)» and «(ИП)» only tell which of the teacher's subjects it is. «(химия)» is a name. */
+/* «а», «(алг)» and «(ИП)» only show which of the teacher's subjects it is. «(химия)» is a name. */
 static bool is_remark(const char *name, const char *rest)
 {
     return strlen(name) <= LETTER_SIZE ||

@@ -1,5 +1,5 @@
-/* A teaching load (нагрузка, тарификация): a row has a teacher and a subject. Its classes stand in
- * one cell, or over the columns that have its hours. */
+/* A teaching load (нагрузка, тарификация): a row has a teacher and a subject. Its classes are in
+ * one cell, or above the columns that have its hours. */
 #include "documents/tables/lessons/timetable_list.h"
 
 #include <stdlib.h>
@@ -15,7 +15,7 @@ static const struct table_field fields[FIELDS] = {
     [GROUP] = {"group", "Группа", "подгруппа|гр", false},
     [HOURS] = {"hours", "Часов", "часы*|часов*|кол-во час*|количество час*|всего час*|нагрузка",
         true},
-    /* With one of these it is another kind of table. */
+    /* A table with one of these headings is of another kind. */
     [TIME] = {"time", "Время", "день*|урок|№ урока|номер урока|дата|оценка|отметка|weekday", true},
 };
 
@@ -68,7 +68,7 @@ const char *teaching_load_hours_text(unsigned two_week_hours, struct notes *note
         two_week_hours / 2, two_week_hours % 2 == 0 ? "" : NOTES_IN(notes, ".5", ",5"));
 }
 
-/* Adds the post with its hours in a week: "2", «1,5 ч», or none. */
+/* Adds the assignment with its hours in a week: "2", «1,5 ч», or none. */
 static void add_assignment(
     struct timetable_list *list, struct listed_hour hour, const char *hours, struct notes *notes)
 {
@@ -134,7 +134,7 @@ static bool is_of_rows(const struct walk *walk, const struct walk_heading *hours
                 sheet_spread(walk->sheet, walk->row + 1, hours->column) == hours->text));
 }
 
-/* Hours that stand for several classes or rows may be those of each, or their sum. */
+/* Hours that are given for several classes or rows may be those of each, or their sum. */
 static bool read_classes(struct timetable_list *list, const char *at, struct listed_hour all,
     const char *common, bool is_merged, struct notes *notes)
 {
@@ -163,7 +163,7 @@ static bool read_classes(struct timetable_list *list, const char *at, struct lis
     return is_read;
 }
 
-/* A value has the hours of the class that holds for it. Without such a class it names classes. */
+/* A value is the hours of the class that applies to it. Without such a class it names classes. */
 void teaching_load_read_row(
     struct timetable_list *list, const struct walk *walk, struct notes *notes)
 {
@@ -187,7 +187,7 @@ void teaching_load_read_row(
             hour.teacher = "";
         }
         if (class[0] != '\0' && strpbrk(text, "0123456789") == NULL) {
-            continue; /* «По плану» gives no post, so it is named as not read. */
+            continue; /* «По плану» gives no assignment, so it is reported as not read. */
         }
         const char *at = class[0] == '\0' ? text : strpbrk(text, "123456789") != NULL ? class : "";
         if (at == class && walk_heading(walk, AS_CLASS, column)->is_above &&
@@ -236,7 +236,7 @@ static void propose(const struct table *table, struct notes *notes)
     for (size_t column = 0; column < sheet->width; column++) {
         const bool is_of_class = table->fields[column] == HOURS &&
             class_of_column(table, column, &(struct class_title){0});
-        /* A column of classes ends the class that stands over the column before it. */
+        /* A column of classes ends the class heading of the column before it. */
         if (is_of_class || table->fields[column] == CLASS) {
             markup_set_text(sheet, table->header_end - 1, column, AS_CLASS,
                 is_of_class ? table->headings[column] : "", notes);

@@ -155,7 +155,7 @@ struct card {
     struct listed_hour hour;
 };
 
-/* What the card says comes before what its lesson says. */
+/* An attribute of the card overrides that of its lesson. */
 static const char *said(const struct card *card, enum asc_attribute many, enum asc_attribute one)
 {
     const char *const texts[] = {
@@ -244,7 +244,7 @@ static void read_card(struct asc *asc, const struct asc_item *item)
     }
     ids = said(&card, SUBJECT_ID, SUBJECT_ID);
     card.hour.subject = name_of(next_item(asc, SUBJECT, &ids));
-    /* A lesson lists the rooms that would do, and only its card has the one that is taken. */
+    /* A lesson lists the possible rooms, and only its card has the one that is used. */
     ids = item->at[item->at[ROOM_IDS][0] != '\0' ? ROOM_IDS : ROOM_ID];
     const struct asc_item *room = next_item(asc, ROOM, &ids);
     card.hour.room = room != NULL && room->at[SHORT][0] != '\0' ? room->at[SHORT] : name_of(room);

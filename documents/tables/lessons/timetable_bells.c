@@ -74,7 +74,7 @@ struct bell_column {
     size_t top; /* The row below the table above. */
 };
 
-/* A text file has no merged cells, so a heading may stand further to the left. */
+/* A text file has no merged cells, so a heading may be further to the left. */
 static const char *heading_of(const struct bell_column *c, size_t first, struct notes *notes)
 {
     const char *day = sheet_spread(c->sheet, first, c->of_slots - 1);

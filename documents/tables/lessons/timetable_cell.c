@@ -231,7 +231,7 @@ static bool is_week(const char *text)
         value_is(text, SHORT_EVEN);
 }
 
-/* «8:00» and «8:00-8:40». The lesson's number already tells its time. */
+/* «8:00» and «8:00-8:40». The lesson's number already gives its time. */
 static bool is_time(const char *word)
 {
     const size_t digits = strspn(word, "0123456789");
@@ -391,7 +391,7 @@ void timetable_cell_read_as(
         split = next;
     }
     cell->has_own_groups |= cell->groups.count > groups;
-    /* The names hold also if another cell of the lesson names no group. */
+    /* The names of groups apply even if another cell of the lesson names no group. */
     const size_t added = cell->subjects.count - subjects;
     for (size_t i = 0; added == cell->groups.count - groups && i < added; i++) {
         cell->own_groups[subjects + i] = cell->groups.at[groups + i];
@@ -439,7 +439,7 @@ void timetable_cell_read_next(
         capital_size(cell->subjects.at[0]) > 0 && capital_size(text) == 0 &&
         !title_has_usual_subject(text) && !title_has_usual_subject(cell->subjects.at[0]) &&
         strcmp(alone.subjects.at[0], text) == 0) {
-        /* A long name goes on in the next cell: «Проектная», «деятельность». */
+        /* A long name continues in the next cell: «Проектная», «деятельность». */
         cell->subjects.at[0] = notes_format(notes, "%s %s", cell->subjects.at[0], text);
         return;
     }
@@ -453,7 +453,7 @@ void timetable_cell_read_next(
         cell->pieces <= CELL_PARTS_MAX) {
         cell->piece_of[before] = cell->pieces;
     }
-    /* The room that follows is not that of a group before, which has none. */
+    /* The next room does not belong to an earlier group that has none. */
     while (cell->subjects.count > before && rooms > 0 && cell->rooms.count < before) {
         push(cell, &cell->rooms, "");
     }
@@ -544,13 +544,13 @@ const char *timetable_cell_lesson(const char **lines, struct notes *notes)
 
 /* ---- hours ---- */
 
-/* One part holds for all groups. */
+/* A single part applies to all groups. */
 static const char *part_of(const struct cell_parts *parts, size_t i)
 {
     return parts->count == 1 ? parts->at[0] : i < parts->count ? parts->at[i] : "";
 }
 
-/* Where each group has its own column, a lesson of the whole class stands in all, with one room. */
+/* If each group has its own column, a lesson of the whole class is in all, with one room. */
 static bool is_together(const struct timetable_cell *cell)
 {
     const size_t count = cell->subjects.count;
@@ -583,7 +583,7 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
 {
     const size_t subjects = is_together(cell) ? 1 : cell->subjects.count;
     const size_t teachers = cell->is_unpaired ? 0 : cell->teachers.count;
-    /* «Физика||310 / 313|1 / 2»: only the groups of the answer tell that these are two lessons. */
+    /* «Физика||310 / 313|1 / 2»: only the groups of the answer show that these are two lessons. */
     const bool is_by_groups = cell->has_own_groups && cell->subjects.count == 1 && teachers == 0;
     const size_t named = subjects > teachers ? subjects : teachers;
     const size_t count = is_by_groups ? cell->groups.count : named;
@@ -612,7 +612,7 @@ bool timetable_cell_add(const struct timetable_cell *cell, const struct listed_h
     if (subjects < cell->subjects.count) {
         rooms.count = 1;
     } else if (rooms.count > count) {
-        /* Nothing tells which room is whose, unless the last group has its own cell. */
+        /* It is unknown which group has which room, unless the last group has its own cell. */
         join_rooms(&rooms, cell->piece_begins + 1 == count ? count - 1 : 0, notes);
     }
     for (size_t i = 0; i < count; i++) {

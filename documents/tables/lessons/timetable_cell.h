@@ -16,17 +16,17 @@ struct cell_parts {
 struct timetable_cell {
     struct cell_parts subjects, teachers, rooms, groups;
     unsigned weeks[CELL_PARTS_MAX]; /* Of each subject. */
-    /* Of a lesson in several cells: how many were read, and in which each subject stood. */
+    /* For a lesson in several cells: how many were read, and which one had each subject. */
     unsigned pieces, piece_of[CELL_PARTS_MAX];
-    struct place places[CELL_PARTS_MAX];    /* The same as places. They may be zero. */
+    struct place places[CELL_PARTS_MAX];    /* The cell of each subject. May be zero. */
     const char *own_groups[CELL_PARTS_MAX]; /* Of each subject, if a person has named it. */
     size_t piece_begins;                    /* The first subject of the last cell that had one. */
     size_t room_columns;   /* From how many columns its rooms come. A group has only one. */
     bool has_guessed_room; /* No heading or person has said that such a column holds rooms. */
-    bool has_own_groups;   /* A person has named some. */
-    bool has_empty_group;  /* A dash stands in place of its lesson. */
+    bool has_own_groups;   /* The user has named some groups. */
+    bool has_empty_group;  /* A dash replaces the lesson of a group. */
     bool is_side_by_side;
-    bool is_unpaired; /* Nothing tells which teacher has which subject. */
+    bool is_unpaired; /* It is unknown which teacher has which subject. */
     bool has_too_many;
 };
 
@@ -39,11 +39,11 @@ void timetable_cell_take(
 /* For a cell that names the group, perhaps with its teacher: "1", «Цой И. Л.:1». */
 void timetable_cell_take_group(struct timetable_cell *cell, const char *text, struct notes *notes);
 
-/* The same as timetable_cell_read(), unless a person has said how to split the text. `split` is
- * NULL, or «Предмет|Учитель|Кабинет|Группа», where " / " stands between those of several groups. */
+/* The same as timetable_cell_read(), unless the user has said how to split the text. `split` is
+ * NULL, or «Предмет|Учитель|Кабинет|Группа», where " / " separates those of several groups. */
 void timetable_cell_read_as(
     struct timetable_cell *cell, const char *text, const char *split, struct notes *notes);
-/* The cell in that form. */
+/* Returns the cell in the format of `split`. */
 const char *timetable_cell_split(const struct timetable_cell *cell, struct notes *notes);
 
 /* The same as timetable_cell_read_as() for the next of the cells that lie side by side or below

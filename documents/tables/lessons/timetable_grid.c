@@ -1,7 +1,7 @@
 /* Proposes the markup of a timetable that is a grid. The header gives each column a class, a
  * weekday, a teacher or the number of a lesson, and the first cells of a row give the rest. A sheet
- * may have several grids below each other. The guesses are frozen: a new layout gets gestures or a
- * saved markup, and no rule here. */
+ * may have several grids below each other. Do not add rules here: a new layout gets markup edits or
+ * a saved markup. */
 #include "documents/tables/lessons/timetable_cell.h"
 #include "documents/tables/markup/markup_edits.h"
 #include "documents/tables/person_name.h"
@@ -10,7 +10,7 @@
 
 /* ---- columns without a heading ---- */
 
-/* Tells from its cells what a column of a grid holds, where no heading says so. */
+/* Detects from its cells what a column of a grid contains, if no heading says so. */
 
 enum { SAMPLE_CELLS = 40, SAMPLE_ROWS = 24, MARGIN_COLUMNS = 4 };
 
@@ -21,7 +21,7 @@ static const char *data_text(const struct found_table *table, size_t row, size_t
         : "";
 }
 
-/* Whether it has weekdays, times, or numbers that count the lessons. table->kinds may be NULL. */
+/* Whether the column has weekdays, times, or numbers of lessons. table->kinds may be NULL. */
 static bool timetable_column_has_times(const struct found_table *table, size_t column)
 {
     size_t filled = 0;
@@ -45,7 +45,7 @@ static bool timetable_column_has_times(const struct found_table *table, size_t c
     return filled > 1 && 3 * times > 2 * filled;
 }
 
-/* Whether it has teachers and rooms rather than subjects. */
+/* Whether the column has teachers and rooms rather than subjects. */
 static bool timetable_column_has_details(
     const struct found_table *table, size_t column, struct notes *notes)
 {
@@ -119,7 +119,7 @@ static unsigned timetable_slot_of_row(const struct sheet *sheet, size_t row)
     return slot;
 }
 
-/* Whether the header goes on behind a border, where no numbers of lessons begin another grid. */
+/* Whether the header continues past a border, where no numbers of lessons begin another grid. */
 static bool crosses_border(const struct sheet *sheet, size_t row, const bool *is_border)
 {
     bool has_times = true;
@@ -330,7 +330,7 @@ static void propose_header(struct grid *grid, const struct header *header, size_
 
 /* ---- the rows ---- */
 
-/* A lesson 0 may have only its time, and may stand above the name of its day. */
+/* A lesson 0 may have only its time, and may be above the name of its day. */
 static void propose_lesson_zero(const struct grid *grid, size_t row, size_t i)
 {
     const struct sheet *sheet = grid->sheet;
@@ -368,7 +368,7 @@ static markup_role role_in_margin(struct grid *grid, const char *text, struct gr
     return role != AS_NONE ? role : last;
 }
 
-/* Behind what is no lesson's number, such as «ВД», the lesson is not read. */
+/* After a text that is no lesson's number, such as «ВД», the lesson is not read. */
 static markup_role role_of_own_time(const char *text, bool *is_timed)
 {
     const markup_role role = timetable_slot(text, &(unsigned){0}) ? AS_SLOT
@@ -382,7 +382,7 @@ static void check_own_slot(const struct grid *grid, size_t row, size_t i, unsign
 {
     unsigned slot = 0;
     (void)timetable_slot(markup_text(grid->sheet, row, i), &slot);
-    /* Where each class has numbers of its own, they need only count on. */
+    /* If each class has numbers of its own, they only need to be consecutive. */
     struct grid_column *column = &grid->columns[i];
     const unsigned number = slot % TIMETABLE_SLOT_ZERO;
     const bool counts_on =
@@ -601,7 +601,7 @@ bool timetable_grid_fits(const struct sheet *sheet)
     return header_find(&(struct header){0}, sheet, &any_grid);
 }
 
-/* Goes down to the end of the first grids that stand side by side. Returns the row after them. */
+/* Reads down to the end of the first grids that are side by side. Returns the row after them. */
 static size_t find_band(struct grid_search *search, const struct sheet *sheet)
 {
     struct notes *notes = search->grid.notes;

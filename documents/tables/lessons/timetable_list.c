@@ -232,7 +232,7 @@ static bool has_day_as_heading(const struct sheet *sheet, struct notes *notes)
     return has_day;
 }
 
-/* A row of one cell is a heading, unless it goes on with the lesson above it. */
+/* A row of one cell is a heading, unless it continues the lesson above it. */
 static bool is_heading(const struct table *table, size_t row)
 {
     size_t first;
@@ -333,7 +333,7 @@ static bool is_list_of_lessons(const struct sheet *sheet, struct notes *notes)
     return table_find(&table, sheet, &lesson_form.form, NULL, &silent) && prepare(&table, &silent);
 }
 
-/* «Класс: | 5А» also stands above a list of pupils, and weekdays above a table of marks. */
+/* «Класс: | 5А» may also be above a list of pupils, and weekdays above a table of marks. */
 static bool is_about_lessons(const struct sheet *sheet)
 {
     unsigned weekday;
@@ -384,7 +384,7 @@ void timetable_list_read(struct timetable_list *list, const struct sheet *sheet,
     if (!table_wants(finder->choices, sheet, notes) || !markup_begin(sheet, notes)) {
         return;
     }
-    /* What a guesser doubts, a person may have settled. */
+    /* The user's edits may have resolved what layout detection is unsure about. */
     const bool is_corrected = markup_edits_correct(finder->edits, sheet);
     struct notes silent;
     notes_init(&silent, notes->arena, notes->language);

@@ -24,7 +24,7 @@ struct listed_hour {
     unsigned slot;    /* From 1 to TIMETABLE_SLOTS_MAX. */
     bool is_double;   /* For the readers: it takes the next slot too. */
     unsigned week;    /* As in TimetableHour. */
-    unsigned shift;   /* 0 if neither a heading nor the time of the lesson tells it. */
+    unsigned shift;   /* 0 if neither a heading nor the time of the lesson gives it. */
     unsigned from_minute, to_minute; /* As in TimetableHour. Only a roster has them. */
     bool is_of_load;         /* It only says who teaches, and has neither weekday nor slot. */
     unsigned two_week_hours; /* Of a teaching load, as in PageOpened. */
@@ -36,7 +36,7 @@ struct listed_hour {
 };
 
 struct listed_bell {
-    unsigned from_minute, to_minute; /* Both are 0 if the file does not tell them. */
+    unsigned from_minute, to_minute; /* Both are 0 if the file does not give them. */
 };
 
 /* A zeroed struct is an empty list. */
@@ -50,8 +50,8 @@ struct timetable_list {
     /* The journal has no lesson 0. The caller sets this to count all lessons from it. */
     bool counts_from_zero;
     struct place zero_place; /* Of the first lesson 0; its row is 0 if there is none. */
-    bool has_said_lack;      /* A table has one such fault, and not one for each cell. */
-    /* The last table has cells that tell no lesson. The caller must ask what to do with them. */
+    bool has_said_lack; /* A table gets one error about what its hours lack, not one per cell. */
+    /* The last table has cells that give no lesson. The caller must ask what to do with them. */
     bool has_unclear;
     bool is_full;
     /* For the screen of columns: the sheets that are lists. */
@@ -72,12 +72,12 @@ struct timetable_table {
     const struct found_table *found;
     bool is_load;
     bool is_of_teachers;             /* Each cell begins with its class. */
-    bool needs_class, needs_weekday; /* Neither its rows nor its columns tell them. */
+    bool needs_class, needs_weekday; /* Neither its rows nor its columns give them. */
     struct class_title class_title;  /* These two may be zero. */
     unsigned weekday;
     unsigned week;                   /* Of the lessons that name none. */
     const struct listed_bell *bells; /* Only of a table of bells: by slot, from 0. */
-    unsigned weekdays;               /* Theirs, as bits. 0: all. */
+    unsigned weekdays;               /* The weekdays of the bells, as bits. 0: all. */
 };
 
 struct timetable_options {
@@ -100,7 +100,7 @@ void timetable_asc_read(
 
 /* ---- for the readers ---- */
 
-/* Adds a warning, unless one has this text: one correction holds for all such cells. */
+/* Adds a warning, unless one has this text: one correction applies to all such cells. */
 void timetable_warn_once(struct place place, const char *text, struct notes *notes);
 /* Adds the hour, or a note that says what it lacks. */
 void timetable_list_add(
@@ -109,7 +109,7 @@ void timetable_list_add(
 unsigned timetable_list_add_bell(
     struct timetable_list *list, unsigned weekdays, unsigned slot, struct listed_bell bell);
 
-/* A list with a lesson, or a post of a teacher, in each row. */
+/* A list with a lesson, or an assignment of a teacher, in each row. */
 struct timetable_form {
     struct table_form form;
     /* Completes the columns and the kinds of rows. Returns false if it is no such list. */
@@ -117,7 +117,7 @@ struct timetable_form {
     void (*propose)(const struct table *table, struct notes *notes);
 };
 extern const struct timetable_form teaching_load_form;
-/* Adds the posts of the row that the walk is in. */
+/* Adds the assignments of the row that the walk is in. */
 void teaching_load_read_row(
     struct timetable_list *list, const struct walk *walk, struct notes *notes);
 

@@ -41,7 +41,7 @@ struct lesson_reading {
     struct lesson_column *columns;
     struct lesson_times times;
     unsigned slot, shift; /* Of the margin. */
-    size_t days_from;     /* A weekday of the margin above this row holds no longer. */
+    size_t days_from;     /* A weekday of the margin above this row no longer applies. */
     bool is_list;
     bool has_tall_lessons; /* Those of a whole class are merged over their rows. */
     bool has_wide_lessons; /* The same, over their columns. */
@@ -50,8 +50,8 @@ struct lesson_reading {
 
 /* ---- when and for whom a lesson is ---- */
 
-/* The words of a heading such as «3 и 4 уроки 9:50-11:20». After two times, only further times
- * are counted, because the rest tells a room or a break. */
+/* The words of a heading such as «3 и 4 уроки 9:50-11:20». After two times, only further times are
+ * counted, because the rest names a room or a break. */
 struct slot_words {
     unsigned first, last; /* Of the numbers that a lesson can have. */
     size_t numbers, times;
@@ -89,7 +89,7 @@ enum slot_reading { SLOT_UNKNOWN, SLOT_UNCERTAIN, SLOT_CLEAR };
 
 /* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». Any other
  * text that begins with a number and has a bell is that one lesson, as in released versions. It is
- * doubted if it has more numbers or times, which may be those of a second lesson. */
+ * uncertain if it has more numbers or times, which may be those of a second lesson. */
 static enum slot_reading read_slots(const char *text, struct listed_hour *at)
 {
     const struct slot_words words = count_slot_words(text);
@@ -107,7 +107,7 @@ static enum slot_reading read_slots(const char *text, struct listed_hour *at)
     return words.numbers > 1 || words.times > 2 ? SLOT_UNCERTAIN : SLOT_CLEAR;
 }
 
-/* Sets the member of `at` that the heading tells. */
+/* Sets the member of `at` that the heading specifies. */
 static bool read_heading(const struct walk_heading *heading, struct listed_hour *at)
 {
     const char *text = heading->text;
@@ -170,8 +170,8 @@ static bool is_uncertain(const struct walk_heading *heading)
     return heading->role == AS_CLASS && is_class_uncertain(heading);
 }
 
-/* A heading of all columns gives way to the caption of a later table. In a grid, what stands to the
- * right of a lesson is its own detail, and no heading. */
+/* The caption of a later table overrides a heading of all columns. In a grid, a cell to the right
+ * of a lesson is a detail of that lesson, and no heading. */
 static struct walk_heading *heading_of(
     const struct lesson_reading *r, markup_role role, size_t column)
 {
@@ -197,7 +197,7 @@ static const char *text_of(const struct lesson_reading *r, markup_role role, siz
     return heading != NULL && !value_is_none(heading->text) ? heading->text : "";
 }
 
-/* Parsing is slow, so a heading keeps what it says, once no answer can change that. */
+/* Parsing is slow, so a heading caches its meaning, once no answer can change that. */
 static struct listed_hour meaning_of(const struct lesson_reading *r, struct walk_heading *heading)
 {
     struct listed_hour at = {0};
@@ -231,7 +231,7 @@ static void find_whole_cells(struct lesson_reading *r)
     }
 }
 
-/* A row without a time goes on with the lesson above it, as one without a number does. */
+/* A row without a time continues the lesson above it, as a row without a number does. */
 static struct listed_hour slots_of(const struct lesson_reading *r, size_t column)
 {
     struct walk_heading *heading = heading_of(r, AS_SLOT, column);
@@ -279,7 +279,7 @@ static bool is_in_row(const struct lesson_reading *r, markup_role role)
     return heading != NULL && heading->last_row == r->walk.row;
 }
 
-/* The beginning and the end of a lesson may stand in one cell, in two, or behind its number. */
+/* The beginning and the end of a lesson may be in one cell, in two, or after its number. */
 static void read_bells(struct lesson_reading *r, unsigned slot)
 {
     const struct sheet *sheet = r->walk.sheet;
@@ -329,7 +329,7 @@ static void read_margin(struct lesson_reading *r)
 
 /* ---- a lesson ---- */
 
-/* How a person has split this text, or NULL. The role tells how it is read otherwise. */
+/* Returns how the user has split this text, or NULL. Otherwise `role` decides how it is read. */
 static const char *split_of(
     const struct lesson_reading *r, size_t column, markup_role role, const char *text)
 {
@@ -383,7 +383,7 @@ static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
     const struct sheet *sheet = r->walk.sheet;
     const size_t first = r->list->count;
     bool is_read = true;
-    /* The screen shows what has become of a lesson at this cell, so it must say something. */
+    /* The screen shows the result of a lesson at this cell, so the cell must not be empty. */
     if (lesson->filled.text != NULL &&
         value_is_none(sheet_spread(sheet, lesson->row, lesson->column))) {
         lesson->row = lesson->filled.row;
@@ -440,7 +440,7 @@ static bool take_cell(const struct lesson_reading *r, size_t column, struct open
     return true;
 }
 
-/* «5А Алгебра». The subject may also stand beside the teacher, or above the table. */
+/* «5А Алгебра». The subject may also be beside the teacher, or above the table. */
 static void read_lesson_of_teacher(
     struct lesson_reading *r, size_t column, struct open_lesson *lesson, struct listed_hour at)
 {
@@ -726,7 +726,7 @@ static bool is_grid(const struct walk *walk)
     return is;
 }
 
-/* Finds what the cells tell themselves. The rest goes on from the table above, or is asked for. */
+/* Finds what the cells specify. The rest is inherited from the table above, or is asked for. */
 static bool begin_table(struct lesson_reading *r, const struct found_table *found,
     const struct timetable_options *options)
 {

@@ -10,8 +10,8 @@
 enum {
     DECIMAL = 10,
     NUMBER_MAX = 9999,
-    SECTION_HOURS_MIN = 3, /* A row without a number that has so many hours is a section. */
-    UNREAD_ROWS_MIN = 5,   /* So many numbered rows that are not read may be the true plan. */
+    SECTION_HOURS_MIN = 3, /* A row without a number and with this many hours is a section. */
+    UNREAD_ROWS_MIN = 5,   /* This many numbered rows that are not read may be the true plan. */
     WORD_SIZE = 64,
     /* In UTF-8 the letters of the Latin and Cyrillic scripts begin with these bytes. */
     LETTER_BYTE_MIN = 0xc3,
@@ -235,7 +235,7 @@ static void guess_columns(const struct reader *reader)
     }
 }
 
-/* A column that a person has chosen comes before the first one. */
+/* A column that the user has chosen is preferred to the first one. */
 static void keep_first_columns(struct table *table)
 {
     for (int field = 0; field < FIELDS; field++) {
@@ -323,7 +323,7 @@ static enum table_row_kind kind_of(const struct reader *reader, size_t row)
         return TABLE_HEADING;
     }
     if (!has_letters(table_text(table, row, TOPIC)) || (text[0] == '\0' && !is_counted)) {
-        /* A row that has a number and no words is a topic that is missing, and a fault. */
+        /* A row with a number and no words is a missing topic, which is an error. */
         return is_counted ? TABLE_DATA : words[0] != '\0' ? TABLE_HEADING : TABLE_OTHER;
     }
     unsigned hours = read_line(text, reader->notes).hours;
@@ -361,7 +361,7 @@ static void read_total(const struct reader *reader, size_t row)
 
 /* ---- topics, from the markup ---- */
 
-/* A number or hours of the row above do not hold for this one. A merged cell holds for all rows. */
+/* A number or hours of the row above do not apply here. A merged cell applies to all its rows. */
 static const char *text_in_row(
     const struct walk *walk, markup_role role, size_t column, bool is_merged)
 {
@@ -438,7 +438,7 @@ static void refuse_row(const struct walk *walk)
         NOTES_IN(walk->notes, "this row has no topic", "в этой строке нет темы"));
 }
 
-/* Whatever has lost a part of a plan, its numbers show it. They count topics or hours. */
+/* If a part of a plan was lost, its numbers have a gap. They count either topics or hours. */
 static void give_number(struct topics_list *list, struct listed_topic *topic, struct notes *notes)
 {
     const struct listed_topic last =
@@ -514,7 +514,7 @@ static bool shares_hours(const struct topics_list *list, size_t first)
     return list->at[first].has_hours && end > first + 1 && end - first == list->at[first].hours;
 }
 
-/* An empty cell may also mean one hour, so the habit of the whole plan decides. */
+/* An empty cell may also mean one hour, so the usage in the whole plan decides. */
 static void spread_hours(struct topics_list *list)
 {
     size_t longer = 0;
@@ -555,7 +555,7 @@ static void read_topics(struct reader *reader, const struct header *header)
 
 /* ---- a sheet ---- */
 
-/* Between the lessons 2 and 3, a row without a number is none of them. */
+/* Between the lessons 2 and 3, a row without a number is a subsection, and no lesson. */
 static void find_subsections(const struct reader *reader)
 {
     struct table *table = reader->table;
@@ -611,7 +611,7 @@ static void propose(struct reader *reader)
     }
     table_propose(table, roles, 0, reader->notes);
     for (size_t row = 0; row < sheet->row_count; row++) {
-        /* A section that a person has chosen to read may stand in another column. */
+        /* A section that the user has chosen to read may be in another column. */
         if (table->kinds[row] == TABLE_DATA && table_text(table, row, TOPIC)[0] == '\0' &&
             is_chosen(table, row, SHEET_WHOLE)) {
             markup_set(sheet, row, table_column(table, TOPIC), AS_NONE);

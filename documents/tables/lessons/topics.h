@@ -31,10 +31,10 @@ struct topics_list {
 /* As workbook_read(). But if the text is no table, its commas stay within the topics. */
 int topics_open(struct workbook *book, const char *file, struct bytes content, struct notes *notes);
 
-/* Reads one sheet: the chosen one, or the one with the most topics. The others are named as not
+/* Reads one sheet: the chosen one, or the one with the most topics. The others are reported as not
  * read. Of a programme for several grades only the tables of `grade` are read; it may be 0.
- * `year_begins` gives "02.09" its year. Of `options`, the choices and gestures count. The plan can
- * be used if notes_status() is STATUS_OK afterwards; it then has a topic. */
+ * `year_begins` gives "02.09" its year. Of `options`, the choices and markup edits count. The plan
+ * can be used if notes_status() is STATUS_OK afterwards; it then has a topic. */
 void topics_read(struct topics_list *list, const struct workbook *book, uint32_t year_begins,
     unsigned grade, const struct finder_options *options, struct notes *notes);
 

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* Programs put no space after a separator, and people do after a comma. */
+/* Whether the text is prose. Programs put no space after a separator, but people do. */
 static bool is_prose(struct bytes text)
 {
     size_t lines = 0;
@@ -64,7 +64,7 @@ static bool names_class(const char *text)
     return value_class_within(text, &title) && strcmp(title.letter, "Ч") != 0;
 }
 
-/* Sections stand between the tables of one plan, so only a grade counts as a heading here. */
+/* Sections lie between the tables of one plan, so only a grade counts as a heading here. */
 static void find_grades(void *arg, struct header *header)
 {
     bool is_above_header = header->next != NULL;
@@ -195,7 +195,7 @@ static const struct sheet *best_plan(struct topics_list *list, const struct work
     struct found_tables *found = arena_alloc(notes->arena, (book->count + 1) * sizeof *found);
     size_t best = book->count;
     size_t most = 0;
-    /* Then the person chooses the rows, and no heading of a grade does. */
+    /* In a sheet that is marked up anew, the user chooses the rows, and no heading of a grade. */
     bool is_marked_anew = false;
     for (size_t i = 0; i < book->count; i++) {
         is_marked_anew |=
