@@ -1,5 +1,5 @@
 /* A lesson may take several cells. Each gets its position within the lesson, markup_cell.within, so
- * that a gesture can hold in each lesson. Memory and threads: see documents/tables/notes.h. */
+ * that an edit can apply to each lesson. Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_MARKUP_LESSON_CELLS_H
 #define DOCUMENTS_TABLES_MARKUP_LESSON_CELLS_H
 

@@ -74,7 +74,7 @@ static bool begins_day(const struct sheet *sheet, size_t row)
 size_t like_pages_top(const struct sheet *sheet)
 {
     size_t top = sheet->row_count;
-    /* «Утверждаю | Согласовано» may stand above the first page only. */
+    /* «Утверждаю | Согласовано» may be above the first page only. */
     for (size_t row = 0; row < sheet->row_count && row < 3; row++) {
         const bool may_top = may_top_page(sheet, row) && !begins_day(sheet, row);
         for (size_t at = row + 2; at < TWIN_ROWS_MAX && may_top; at++) {

@@ -1,17 +1,17 @@
-/* Finds the sheets and printed pages that are laid out alike, so that one gesture holds for all.
+/* Finds the sheets and printed pages that are laid out alike, so that one edit applies to all.
  * Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_MARKUP_LIKE_PAGES_H
 #define DOCUMENTS_TABLES_MARKUP_LIKE_PAGES_H
 
 #include "documents/tables/markup/markup.h"
 
-enum { TITLE_ROWS_MAX = 20 }; /* So many rows may stand above the top of the first page. */
-enum { TWIN_ROWS_MAX = 300 }; /* Within so many rows a page or a column is looked for again. */
+enum { TITLE_ROWS_MAX = 20 }; /* The most rows above the top of the first page. */
+enum { TWIN_ROWS_MAX = 300 }; /* How far a repeated page or column is searched for, in rows. */
 
 /* Whether two cells play the same part in their sheets: they have one text, or both name a class,
  * a weekday, a month or a subject. */
 bool like_pages_are_twins(const char *a, const char *b);
-/* The row by which the sheet's printed pages and like sheets are known, or row_count. */
+/* Returns the row that identifies the sheet's printed pages and similar sheets, or row_count. */
 size_t like_pages_top(const struct sheet *sheet);
 bool like_pages_match(const struct sheet *sheet, const struct sheet *other);
 
@@ -20,7 +20,7 @@ size_t like_pages_first(const struct sheet *sheet, const struct sheet *other, si
 /* Each line of a header may repeat its first cell, so only the first of such rows begins a page. */
 bool like_page_begins(
     const struct sheet *sheet, size_t row, const struct sheet *other, size_t other_top);
-/* Whether the text is plainly of this role. Only the headings of a timetable can be told so. */
+/* Whether the text is plainly of this role. Only the headings of a timetable are recognised. */
 bool looks_like_role(markup_role role, const char *text);
 
 #endif

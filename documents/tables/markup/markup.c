@@ -160,7 +160,7 @@ static bool is_unread(const struct sheet *sheet, size_t row, size_t column)
     return text[0] != '\0' && (is_untaken || cell->state == HEADING_STRUCK);
 }
 
-/* A caption that says nothing is named too: the finder only keeps what it says. */
+/* A caption without facts is reported too, because the finder keeps only the facts. */
 static bool is_row_unread(const struct sheet *sheet, size_t row, struct notes *notes)
 {
     bool is_caption = false;
@@ -180,7 +180,7 @@ static bool is_row_unread(const struct sheet *sheet, size_t row, struct notes *n
     return !title_has_facts(&title.facts);
 }
 
-/* Cells that are not read, and stand below each other. */
+/* A run of unread cells, one below the other. */
 struct unread_run {
     size_t first, count;
 };

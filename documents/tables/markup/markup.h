@@ -1,5 +1,5 @@
-/* The markup of a sheet gives each cell one role. A guesser proposes it, a person corrects it by
- * gestures (markup_edits.h), and one reader follows it (walk.h). README.md has an example.
+/* The markup of a sheet gives each cell one role. Layout detection proposes it, the user corrects
+ * it by edits (markup_edits.h), and one reader follows it (walk.h). README.md has an example.
  *
  * All functions also take a part of a sheet. Rows are indexes into sheet->rows, and columns count
  * from 0. Memory and threads: see documents/tables/notes.h. */
@@ -52,7 +52,7 @@ typedef uint8_t markup_role;
 const char *markup_role_key(markup_role role);
 bool markup_role_find(const char *key, markup_role *role);
 bool markup_role_is(markup_role role, enum markup_trait trait);
-/* A heading that places values, and goes on across empty cells. */
+/* Whether the role is a heading that places values, and continues across empty cells. */
 bool markup_is_axis(markup_role role);
 
 /* What has become of a value. One that no reader has taken is named as not read. The last state is
@@ -66,13 +66,13 @@ struct markup_cell {
     markup_role role;
     uint8_t state;
     uint8_t within;  /* row * MARKUP_WITHIN_MAX + column; 0 outside the lessons. */
-    bool is_pointed; /* A gesture has given it its role. */
+    bool is_pointed; /* A markup edit has given it its role. */
 };
 
 struct markup_row {
     struct markup_cell *cells;
     const char **texts; /* NULL, or for each cell what it counts as, if that is not its own text. */
-    bool is_corrected;  /* A gesture has said what the row is. */
+    bool is_corrected;  /* A markup edit has said what the row is. */
 };
 
 /* Gives a whole sheet a markup in which nothing is read, also anew. Returns false without memory.
@@ -81,13 +81,13 @@ bool markup_begin(const struct sheet *sheet, struct notes *notes);
 
 /* The cell must be within the sheet. */
 struct markup_cell *markup_cell(const struct sheet *sheet, size_t row, size_t column);
-/* These two take any cell. */
+/* These two also accept a cell outside the sheet. */
 markup_role markup_role_at(const struct sheet *sheet, size_t row, size_t column);
 void markup_set(const struct sheet *sheet, size_t row, size_t column, markup_role role);
 /* Also says what the cell counts as: a heading may be typed in the middle of its columns. */
 void markup_set_text(const struct sheet *sheet, size_t row, size_t column, markup_role role,
     const char *text, struct notes *notes);
-/* That text, or else sheet_spread(). */
+/* Returns the text of markup_set_text(), or else sheet_spread(). */
 const char *markup_text(const struct sheet *sheet, size_t row, size_t column);
 
 /* Gives this state to the values of the table that are not taken; VALUE_LEFT_OUT to all. */
@@ -103,8 +103,8 @@ struct markup_count {
 };
 bool markup_is_misunderstood(const struct found_table *table, struct markup_count *count);
 
-/* Names each filled cell that is not read: by its row, or with the cells below it. A sheet
- * without a markup is passed over. */
+/* Reports each filled cell that is not read: by its row, or with the cells below it. A sheet
+ * without a markup is skipped. */
 void markup_name_unread(const struct sheet *sheet, struct notes *notes);
 
 #endif

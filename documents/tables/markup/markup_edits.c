@@ -37,7 +37,7 @@ const char *range_text(struct range range, struct notes *notes)
         : notes_format(notes, "%s:%s", first, corner_text(range.bottom, range.right, notes));
 }
 
-/* ---- which gestures hold for a sheet ---- */
+/* ---- which edits apply to a sheet ---- */
 
 static bool holds_for(const struct markup_edit *edit, const struct sheet *sheet)
 {
@@ -56,7 +56,7 @@ bool markup_edits_correct(const struct markup_edits *edits, const struct sheet *
     return holds;
 }
 
-/* The gestures before this one do not count, because the sheet was marked anew. */
+/* Returns the first edit that counts. Earlier ones do not, because the sheet was marked anew. */
 static size_t first_in_force(const struct markup_edits *edits, const struct sheet *sheet)
 {
     size_t first = edits != NULL ? edits->count : 0;
@@ -79,9 +79,9 @@ struct marking {
     const struct header *header;
     const struct sheet *sheet;
     markup_role role;
-    size_t top, left, bottom, right; /* The last two are behind it. */
+    size_t top, left, bottom, right; /* The last two are exclusive. */
     bool is_open;                    /* It names columns, and no last row. */
-    bool is_own;                     /* The gesture was made on this sheet. */
+    bool is_own;                     /* The edit was made on this sheet. */
     struct notes *notes;
 };
 
@@ -97,8 +97,7 @@ static size_t filled_within(const struct marking *m, size_t row, const char **te
     return count;
 }
 
-/* A guesser may take the first lessons for lines of the header, and then read only their numbers.
- */
+/* Layout detection may take the first lessons for header lines, and read only their numbers. */
 static bool is_unread_lesson(const struct marking *m, size_t row)
 {
     const struct sheet *sheet = m->sheet;
@@ -127,7 +126,7 @@ static bool is_within_class(const struct marking *m, size_t row)
         !m->sheet->rows[row].markup->is_corrected;
 }
 
-/* A heading that is marked before the values beside it makes its row a header, until they come. */
+/* A heading that is marked before the values beside it makes its row a header until they are. */
 static bool awaits_values(const struct marking *m, size_t row)
 {
     bool awaits = m->header->kinds[row] == TABLE_HEADER && m->sheet->rows[row].markup->is_corrected;
@@ -139,7 +138,7 @@ static bool awaits_values(const struct marking *m, size_t row)
     return awaits && filled_within(m, row, &(const char *){NULL}) > 0;
 }
 
-/* Columns run through headers and captions, and past the rows that a guesser has set apart. */
+/* A range of columns skips headers, captions, and the rows that layout detection has set apart. */
 static bool passes_over(const struct marking *m, size_t row)
 {
     const enum table_row_kind kind = m->header->kinds[row];
@@ -154,8 +153,8 @@ static bool passes_over(const struct marking *m, size_t row)
             filled_within(m, row, &(const char *){NULL}) > 1);
 }
 
-/* A row that becomes one of data is read as its neighbour is. Otherwise its marks would go to the
- * pupil above it. */
+/* A row that becomes a row of data is read as its neighbour is. Otherwise its marks would be given
+ * to the pupil above it. */
 static void follow_neighbour(const struct marking *m, size_t row)
 {
     const struct sheet *sheet = m->sheet;
@@ -191,8 +190,8 @@ static bool heads_day(const struct sheet *sheet, size_t row)
         timetable_slot(sheet_text(sheet, row + 1, first), &slot) && slot % TIMETABLE_SLOT_ZERO <= 1;
 }
 
-/* A row is one of data while it has a value, or an empty place for one that the gesture has left
- * alone. Otherwise it is what the gesture has said. */
+/* A row is a row of data while it has a value, or an empty place for one that the edit has not
+ * touched. Otherwise the edit decides the kind of the row. */
 static void settle_row(const struct marking *m, size_t row, bool has_taken_values)
 {
     const struct sheet *sheet = m->sheet;
@@ -222,7 +221,7 @@ static void settle_row(const struct marking *m, size_t row, bool has_taken_value
     } else if (is_one_row && (m->role == AS_WEIGHT || m->role == AS_WORK)) {
         *kind = *kind == TABLE_HEADER ? TABLE_HEADER : TABLE_LINE;
     } else if (is_one_row) {
-        /* Rooms below a row of lessons are theirs. Elsewhere they head their columns. */
+        /* Rooms below a row of lessons belong to it. Elsewhere they head their columns. */
         const bool is_below_data = row > 0 && kind[-1] == TABLE_DATA && *kind != TABLE_HEADER;
         *kind = is_of_lesson && (*kind == TABLE_DATA || is_below_data) ? TABLE_DATA : TABLE_HEADER;
     }
@@ -247,7 +246,7 @@ static size_t column_from(const struct sheet *sheet, uint32_t number)
     return column < sheet->width ? column : sheet->width;
 }
 
-/* «каб.» stands between the classes again and again, and is none of them. */
+/* «каб.» is repeated between the classes, and is not a class. */
 static bool is_label_among_classes(const struct marking *m, size_t row, size_t column)
 {
     const char *text = sheet_text(m->sheet, row, column);
@@ -263,9 +262,9 @@ static bool is_label_among_classes(const struct marking *m, size_t row, size_t c
     return other < m->right;
 }
 
-/* An empty cell below or beside a heading goes on with it, so it gets no role. But `only`, the one
- * heading among empty cells, holds for all of them, as if they were merged. A single heading that
- * is struck out keeps its role: otherwise its values would go to its neighbour. */
+/* An empty cell below or beside a heading continues it, so it gets no role. But `only`, the one
+ * heading among empty cells, applies to all of them, as if they were merged. A single heading that
+ * is struck out keeps its role: otherwise its values would be given to its neighbour. */
 static void mark_cell(const struct marking *m, size_t row, size_t column, const char *only)
 {
     const struct sheet *sheet = m->sheet;
@@ -280,7 +279,7 @@ static void mark_cell(const struct marking *m, size_t row, size_t column, const 
         cell->state = HEADING_STRUCK;
     } else if ((m->role == AS_CLASS || m->role == AS_SLOT) && is_whole_line &&
         looks_like_role(AS_WEEKDAY, sheet_spread(sheet, row, column))) {
-        markup_set(sheet, row, column, AS_WEEKDAY); /* A day may stand among them. */
+        markup_set(sheet, row, column, AS_WEEKDAY); /* A day may be among them. */
     } else if (is_label_among_classes(m, row, column)) {
         markup_set(sheet, row, column, AS_LABEL);
     } else if (only != NULL && sheet_spread(sheet, row, column)[0] == '\0') {
@@ -290,7 +289,7 @@ static void mark_cell(const struct marking *m, size_t row, size_t column, const 
     }
 }
 
-/* A person must learn why her columns have reached no filled cell. */
+/* Tells the user why a range of columns has reached no filled cell. */
 static void warn_if_idle(const struct marking *m, struct range range)
 {
     size_t passed = SHEET_WHOLE;
@@ -389,7 +388,7 @@ static uint32_t filled_width(const struct sheet *sheet, size_t row)
     return width;
 }
 
-/* Whether the heading stands in no column to its left, as «каб.» does beside each class. */
+/* Whether no column to the left has the same heading. «каб.» is repeated beside each class. */
 static bool is_single(const struct sheet *sheet, size_t row, size_t column)
 {
     const char *text = sheet_text(sheet, row, column);
@@ -399,9 +398,9 @@ static bool is_single(const struct sheet *sheet, size_t row, size_t column)
     return column == 0;
 }
 
-/* Like pages may have different numbers of days, and then end with the same headings: «Ср. балл |
- * Итог». These columns count from the right, and no other column reaches into them. `own` tops the
- * page of the gesture, and `row` the other one. */
+/* Similar pages may have different numbers of days, and then end with the same headings: «Ср. балл
+ * | Итог». These columns count from the right, and no other column reaches into them. `own` is the
+ * top row of the edit's page, and `row` that of the other page. */
 static struct range columns_on_page(
     const struct markup_edit *edit, size_t own, const struct sheet *sheet, size_t row)
 {
@@ -409,7 +408,7 @@ static struct range columns_on_page(
     const uint32_t own_width = filled_width(source, own);
     const uint32_t width = filled_width(sheet, row);
     struct range range = edit->range;
-    uint32_t own_tail = own_width; /* So many columns stand before these headings. */
+    uint32_t own_tail = own_width; /* The number of columns before these headings. */
     uint32_t tail = width;
     while (own_width != width && own_tail > 1 && tail > 1 && width - tail < TAIL_MAX &&
         strcmp(sheet_text(source, own, own_tail - 1), sheet_text(sheet, row, tail - 1)) == 0 &&
@@ -418,7 +417,7 @@ static struct range columns_on_page(
         tail--;
     }
     if (tail == width) {
-        /* Notes may stand beside a page, so its last heading is an edge too. */
+        /* Notes may be written beside a page, so its last heading is an edge too. */
         const uint32_t edge = range.right == source->width ? sheet->width
             : range.right == own_width                     ? width
                                                            : 0;
@@ -485,8 +484,7 @@ static void mark_copies(const struct marking *m, struct range range)
     }
 }
 
-/* A like page may have its headings in another order. Numbers of lessons then stay off its times.
- */
+/* A similar page may order its headings differently. Its times must not become lesson numbers. */
 static void mark_on_page(const struct marking *m, struct range range, bool is_plain)
 {
     const struct likeness_count count = count_alike(sheet_whole(m->sheet), range, m->role);
@@ -516,7 +514,7 @@ static void mark_pages(const struct marking *m, const struct markup_edit *edit)
             m, columns_on_page(edit, top, whole, like_pages_first(whole, source, top)), is_plain);
         return;
     }
-    size_t own = top; /* The top of the page on which the gesture was made. */
+    size_t own = top; /* The top of the page on which the edit was made. */
     for (size_t row = top; row < source->row_count && source->rows[row].number <= range.top;
          row++) {
         own = like_page_begins(source, row, source, top) ? row : own;
@@ -544,8 +542,8 @@ static void mark_pages(const struct marking *m, const struct markup_edit *edit)
 
 /* ---- days ---- */
 
-/* The rows of one day have its name in any of them, or a letter of it in each. So it is with a
- * class. Returns the name, or NULL if the rows do not need it or have several. */
+/* The rows of one day have its name in any of them, or a letter of it in each. The same is true of
+ * a class. Returns the name, or NULL if the rows do not need it or have several. */
 static const char *name_of_rows(const struct marking *m, size_t column, markup_role *role)
 {
     char letters[DAY_SIZE] = "";
@@ -570,7 +568,7 @@ static const char *name_of_rows(const struct marking *m, size_t column, markup_r
     return sheet_spread(m->sheet, m->top, column)[0] == '\0' ? name : NULL;
 }
 
-/* Gives the rows the names that stand before this column of numbers. */
+/* Gives the rows the names that are to the left of this column of numbers. */
 static void name_rows(const struct marking *m, size_t numbers)
 {
     for (size_t column = numbers > MARGIN_MAX ? numbers - MARGIN_MAX : 0; column < numbers;
@@ -629,7 +627,7 @@ static void mark_lessons(const struct marking *m, struct range range)
     }
 }
 
-/* ---- all gestures ---- */
+/* ---- all edits ---- */
 
 /* Where nothing is proposed, a column of values also runs through the title above the header. */
 static void free_title(const struct header *header)

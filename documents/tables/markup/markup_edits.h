@@ -1,5 +1,5 @@
-/* A gesture is what a person says of some cells: "C2:T2 are days". Gestures correct the markup that
- * a guesser has proposed, and a later one wins. README.md says how they are written.
+/* A markup edit is what the user says about some cells: "C2:T2 are days". Edits correct the markup
+ * that layout detection has proposed, and a later one wins. README.md says how they are written.
  * Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_MARKUP_MARKUP_EDITS_H
 #define DOCUMENTS_TABLES_MARKUP_MARKUP_EDITS_H
@@ -20,9 +20,9 @@ const char *range_text(struct range range, struct notes *notes);
 
 enum markup_edit_reach {
     REACH_HERE,
-    REACH_LIKE,  /* Also the same cells of like sheets and printed pages. */
-    REACH_EACH,  /* In each lesson of like sheets. The range counts from a lesson's first cell. */
-    REACH_BLANK, /* No range: nothing is proposed for like sheets. */
+    REACH_LIKE, /* Also the same cells of similar sheets and printed pages. */
+    REACH_EACH, /* In each lesson of similar sheets. The range counts from a lesson's first cell. */
+    REACH_BLANK, /* No range: nothing is proposed for similar sheets. */
 };
 
 struct markup_edit {
@@ -38,11 +38,11 @@ struct markup_edits {
     size_t count;
 };
 
-/* Whether a gesture holds for the sheet; and whether one of REACH_BLANK does. */
+/* Whether an edit applies to the sheet; and whether one of REACH_BLANK does. */
 bool markup_edits_correct(const struct markup_edits *edits, const struct sheet *sheet);
 bool markup_edits_blank(const struct markup_edits *edits, const struct sheet *sheet);
 
-/* Changes the markup of header->sheet, and the kinds of its rows. `gestures` may be NULL. */
+/* Changes the markup of header->sheet, and the kinds of its rows. `edits` may be NULL. */
 void markup_edits_apply(
     const struct markup_edits *edits, const struct header *header, struct notes *notes);
 

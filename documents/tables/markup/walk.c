@@ -4,15 +4,15 @@
 
 typedef struct walk_heading **by_role[MARKUP_ROLE_COUNT];
 
-/* ---- which heading holds ---- */
+/* ---- which heading applies ---- */
 
 static bool has_text(const struct walk_heading *heading)
 {
     return heading != NULL && heading->text[0] != '\0';
 }
 
-/* A heading of the header may reach a column only across empty cells. Then it gives way to a nearer
- * one that a person has pointed at: in the row, or further right in the same header. */
+/* A heading of the header may reach a column only across empty cells. Then a nearer one that the
+ * user has marked overrides it: in the row, or further right in the same header. */
 static bool gives_way(const struct walk *walk, const struct walk_heading *heading,
     const struct walk_heading *other, size_t column)
 {
@@ -39,7 +39,7 @@ struct walk_heading *walk_heading(const struct walk *walk, markup_role role, siz
             gives_way(walk, above, walk->above[AS_PERIOD][column], column))) {
         above = NULL;
     }
-    /* What stands over the column is nearer than what the row says of all its columns. */
+    /* A heading above the column is nearer than one that the row has for all its columns. */
     const bool is_over = has_text(above) &&
         (within == NULL ||
             (!within->is_above && (above->column > within->column || within->column > column)));
@@ -86,7 +86,7 @@ bool walk_has_role(const struct walk *walk, markup_role role)
 
 /* ---- taking the headings of a row ---- */
 
-/* Where the values of a row stand, and what else it has. */
+/* Where the values of a row are, and what else it has. */
 struct row_shape {
     size_t first_value, last_value; /* SHEET_WHOLE and 0 if it has none. */
     bool is_band;                   /* It has one heading and nothing else. */
@@ -157,9 +157,9 @@ static struct walk_heading *heading_at(
     return heading;
 }
 
-/* A heading holds to its right. Alone in its row, or behind the values, it holds for the whole row,
- * but for the columns that have one in the same header. A detail between two values is left to the
- * value before it. */
+/* A heading applies to its right. Alone in its row, or after the values, it applies to the whole
+ * row, except the columns that have one in the same header. A detail between two values belongs to
+ * the value before it. */
 static void take_row(struct walk *walk, by_role headings, size_t row, struct row_shape shape)
 {
     const struct sheet *sheet = walk->sheet;
@@ -203,7 +203,7 @@ static bool heads_table(const struct walk *walk, const struct walk_heading *head
     return heading->row >= walk->last_data && walk->sheet->rows[heading->row].markup->is_corrected;
 }
 
-/* Forgets the headings that stand above this row: all, or only the narrow ones. */
+/* Forgets the headings above this row: all, or only the narrow ones. */
 static void forget_above(struct walk *walk, size_t row, bool is_all)
 {
     for (unsigned role = AS_CLASS; role < MARKUP_ROLE_COUNT; role++) {
@@ -228,7 +228,7 @@ void walk_begin(struct walk *walk, const struct found_table *table)
     walk->table = table;
     walk->has_asked = walk->is_waiting = false;
     size_t row = walk->next_row;
-    /* A line such as «Вес» holds for its whole table, also if it stands below the values. */
+    /* A line such as «Вес» applies to its whole table, even if it is below the values. */
     for (; row < table->end ||
          (row < sheet->row_count &&
              (table->kinds[row] == TABLE_LINE || table->kinds[row] == TABLE_OTHER ||
@@ -263,13 +263,13 @@ const char *walk_answer(const struct walk *walk, const struct text_question *que
     return options->ask != NULL ? options->ask(options->arg, question) : NULL;
 }
 
-/* Only a heading that holds for a filled cell is worth a question, but an answer holds for all. */
+/* Only a heading of a filled cell is worth a question, but an answer applies to all headings. */
 static void check(const struct walk *walk, struct walk_heading *heading, bool is_needed)
 {
     const bool is_understood = walk->understands == NULL || walk->understands(heading, walk->notes);
     const bool is_questioned =
         is_understood && walk->is_uncertain != NULL && walk->is_uncertain(heading);
-    /* «вс» may stand under one day of this page, and be known from another page. */
+    /* «вс» may be under only one day of this page, and be known from another page. */
     if (is_understood && !is_questioned && (heading->role != AS_WORK || !heading->is_above)) {
         heading->is_checked = true;
         return;

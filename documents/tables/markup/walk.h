@@ -1,6 +1,5 @@
-/* The one reader of a markup. It walks the rows of a table, and tells which headings hold for each
- * value: of each role, the nearest above it or to its left. Marks, lessons and topics are made of
- * that.
+/* The one reader of a markup. It walks the rows of a table, and finds the headings of each value:
+ * for each role, the nearest one above it or to its left. Marks, lessons and topics use it.
  *
  *     for each table of a sheet, from the top:
  *         walk_begin(&walk, table);
@@ -18,13 +17,13 @@ struct walk_heading {
     markup_role role;
     const char *text; /* Never empty. An answer may have replaced that of the cell. */
     size_t row, last_row, column;
-    bool is_above; /* It stands in a row without values. */
+    bool is_above; /* It is in a row without values. */
     bool is_band;  /* It is alone in that row. */
     void *meaning; /* For the caller, who may keep here what it has parsed. */
     const struct found_table *table;
     bool is_checked, is_waiting;
-    bool is_of_role;   /* By an answer, it only says what its cells hold: */
-    markup_role gives; /* this role. */
+    bool is_of_role;   /* An answer says that the heading only gives its cells a role. */
+    markup_role gives; /* That role. */
 };
 
 /* The caller sets the first five members, and zeroes the rest. */
@@ -33,10 +32,9 @@ struct walk {
     struct notes *notes;
     /* Whether the text fits its role. Otherwise options->ask is called. May be NULL: all do. */
     bool (*understands)(const struct walk_heading *heading, struct notes *notes);
-    /* Whether a heading that is understood may be meant in another way. May be NULL. */
+    /* Whether a heading that fits its role is still ambiguous, and is asked about. May be NULL. */
     bool (*is_uncertain)(const struct walk_heading *heading);
-    /* Whether an import goes on without the values of a heading that is not understood. May be
-     * NULL. */
+    /* Whether the import may omit the values of a heading that is not understood. May be NULL. */
     bool (*may_leave_out)(const struct walk_heading *heading);
     const struct found_table *table;
     const struct sheet *sheet;
@@ -64,11 +62,11 @@ bool walk_next(struct walk *walk);
 bool walk_has_role(const struct walk *walk, markup_role role);
 /* Whether this cell of the row is for a value, and does not wait for an answer. It may be empty. */
 bool walk_has_value(const struct walk *walk, size_t column);
-/* NULL if nothing of this role holds for the column. walk_text() is then "". */
+/* NULL if no heading of this role applies to the column. walk_text() is then "". */
 struct walk_heading *walk_heading(const struct walk *walk, markup_role role, size_t column);
 const char *walk_text(const struct walk *walk, markup_role role, size_t column);
 struct place walk_place(const struct walk *walk, const struct walk_heading *heading);
-/* Says what has become of the value in this column. */
+/* Sets the state of the value in this column, such as VALUE_USED. */
 void walk_settle(const struct walk *walk, size_t column, uint8_t state);
 
 #endif
