@@ -1,5 +1,5 @@
-/* A spreadsheet keeps a date as a number of days, and a time as a part of a day. Only the format of
- * the cell tells them from other numbers. */
+/* A spreadsheet stores a date as a number of days, and a time as a fraction of a day. Only the
+ * format of the cell distinguishes them from other numbers. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "documents/tables/reader.h"
@@ -12,7 +12,7 @@
 enum {
     DAYS_TO_1970 = 25569,              /* Excel's number of 1 January 1970. */
     DAYS_TO_1904 = 1462,               /* Between the two systems of dates. */
-    FIRST_RIGHT_DAY = 61,              /* Excel believes in 29 February 1900. */
+    FIRST_RIGHT_DAY = 61,              /* Excel wrongly counts 29 February 1900. */
     LAST_DAY = 2958465 - DAYS_TO_1904, /* In the year 9999, in both systems. */
 };
 

@@ -18,7 +18,7 @@ struct cutting {
     struct found_table table; /* The open one. */
     struct found_table next;  /* What the headings since then say. */
     bool has_begun, has_data;
-    unsigned below; /* The facts that stand below their tables. */
+    unsigned below; /* The facts whose captions are below their tables. */
     bool has_caption_below, is_closed;
 };
 
@@ -115,12 +115,12 @@ static void inherit(const struct found_table *last, struct found_table *next)
     if (next->unknown == NULL || next->is_first) {
         next->facts = last->facts;
     }
-    /* The name of a sheet holds for its first table, unless the heading may be a subject. */
+    /* The name of a sheet applies to its first table, unless the heading may be a subject. */
     if (next->unknown != NULL && strlen(next->unknown) <= SUBJECT_SIZE_MAX &&
         strchr(next->unknown, ':') == NULL) {
         next->facts.subject = NULL;
     }
-    /* A doubt goes on, unless the unknown words have stood where a name stands now. */
+    /* An unknown heading is inherited, unless a subject or a person now takes its place. */
     const bool is_replaced = (next->own.subject != NULL && last->facts.subject == NULL) ||
         (next->own.person != NULL && last->facts.person == NULL);
     if (next->unknown == NULL && !next->names_marks && !is_replaced) {
@@ -206,12 +206,12 @@ static bool clings_above(const struct found_table *table)
         rows[row - 1].number + 1 < rows[row].number;
 }
 
-/* Captions seem to stand below if the first table lacks what the next ones have, and one is left
- * over at the end. Returns the facts of which that is so. `left_over` has the last headings. */
+/* Captions seem to be below if the first table lacks facts that the next ones have, and a caption
+ * is left over at the end. Returns those facts. `left_over` has the last headings. */
 static unsigned facts_below(const struct found_table *tables, size_t count,
     const struct found_table *left_over, bool is_list)
 {
-    /* Below a table with names in its rows, a name is that of who signs. */
+    /* Below a table with names in its rows, a name is a signature. */
     const unsigned wanted = is_list ? OF_CLASS | OF_WEEKDAY
         : tables->head->has_key     ? OF_PERSON - 1
                                     : ~0U;
@@ -278,7 +278,7 @@ static struct cutting begin_cutting(struct found_tables *tables, const struct sh
     return c;
 }
 
-/* A guesser needs the tables to propose their markup, so they are cut once without a question. */
+/* Layout detection needs the tables to propose a markup, so they are cut once without questions. */
 static void propose(
     const struct cutting *c, const struct header *header, const struct table_kind *kind)
 {
@@ -301,7 +301,7 @@ static void propose(
     }
 }
 
-/* Where a guesser finds no header, all rows are left to the person. */
+/* If layout detection finds no header, the user has to mark up all rows. */
 static bool begin_blank(struct header *header, const struct sheet *sheet, struct notes *notes)
 {
     *header = (struct header){.sheet = sheet, .width = sheet->width, .rows_end = sheet->row_count};

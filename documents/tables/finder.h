@@ -1,31 +1,31 @@
 /* Cuts a sheet into tables, and gives each its class, subject, period, year, month, weekday, shift
- * and person. header.h finds the headers and rows, and says what a kind of table must tell.
+ * and person. header.h finds the headers and rows, and says what a kind of table must define.
  *
  * A table begins at each header, and below each heading that says something. It inherits from the
  * table above it, and the first one from the names of the sheet and the file. A table to the right
- * of another inherits from that. Nothing is inherited
- * across a heading that is not understood. Memory and threads: see notes.h. */
+ * of another inherits from that. Nothing is inherited across a heading that is not understood.
+ * Memory and threads: see notes.h. */
 #ifndef DOCUMENTS_TABLES_FINDER_H
 #define DOCUMENTS_TABLES_FINDER_H
 
 #include "documents/tables/header.h"
 #include "documents/tables/title.h"
 
-/* Rows are indexes into sheet->rows. */
+/* One table of a sheet. Rows are indexes into sheet->rows. */
 struct found_table {
     const struct sheet *sheet;
     const enum table_row_kind *kinds; /* Of all rows of the sheet. */
     size_t begin, end;                /* From its first heading to behind its last data. */
     size_t header, header_end;        /* Perhaps shared with the table above. Equal if none. */
-    const struct header *head;        /* The same, with the columns that the kind has read. */
+    const struct header *head;        /* That header, with the columns that the kind has read. */
     bool is_first;                    /* Of its sheet. */
     const char *heading;              /* Its own headings as one text, or "". */
-    struct title_facts own;           /* What these say. */
+    struct title_facts own;           /* What its own headings say. */
     struct title_facts facts;         /* The same with what it inherits: that is a guess. */
     struct title_facts above;         /* The same across unknown headings: that is only a hint. */
     /* The heading that is not understood, or NULL. It may be that of a table above. */
     const char *unknown;
-    bool is_cut_off;         /* That heading is its own. */
+    bool is_cut_off;         /* `unknown` is one of its own headings. */
     bool is_half_understood; /* That heading also has facts, so the rest may change their sense. */
     bool is_of_absences;     /* «Ведомость пропусков» */
     bool names_marks;        /* Its own headings speak of marks. */
@@ -37,10 +37,10 @@ struct found_tables {
     size_t count, room;
 };
 
-/* A text of a grid that only a person can explain. README.md of markup/ has the answers. */
+/* A text of a grid that only a person can explain. markup/README.md describes the answers. */
 enum question_topic {
-    ASK_HEADING,   /* It holds for values, and does not fit its role in the markup. */
-    ASK_UNCERTAIN, /* It is read as a class or as one lesson, but may be meant in another way. */
+    ASK_HEADING,   /* A heading that applies to values does not fit its role in the markup. */
+    ASK_UNCERTAIN, /* A heading is read as a class or as one lesson, but may mean something else. */
     ASK_SIGN,      /* «О» or «!» among marks. */
     ASK_DIGITS,    /* "33" among marks of one digit. */
     ASK_LESSON,    /* Any text of a lesson: a person may have said how to split it. */
@@ -50,7 +50,7 @@ struct text_question {
     struct place place;
     uint8_t role;
     const char *text;
-    bool is_optional; /* The reader goes on without an answer. */
+    bool is_optional; /* The reader continues without an answer. */
     enum question_topic topic;
     bool may_be_left_out; /* The proposed answer leaves the heading's values out. */
 };
@@ -63,28 +63,28 @@ struct finder_options {
     struct class_title class_title; /* For tables whose class nothing names. It may be zero. */
     bool skips_file_name;
     const struct table_choices *choices; /* May be NULL. */
-    const struct markup_edits *edits;    /* The same. */
-    bool has_captions_below;             /* A person has said so. */
-    /* Returns what a person has answered, or NULL. For a heading that is the role of its cells, the
-     * text that it stands for, or ANSWER_AS_WRITTEN. May be NULL: an unknown heading is a fault. */
+    const struct markup_edits *edits;    /* May be NULL. */
+    bool has_captions_below;             /* The user has said that captions are below tables. */
+    /* Returns the user's answer, or NULL. For a heading that is the role of its cells, the text
+     * that it means, or ANSWER_AS_WRITTEN. May be NULL: then an unknown heading is an error. */
     const char *(*ask)(void *arg, const struct text_question *question);
-    /* Is asked if the captions of a sheet seem to stand below their tables. `caption` is the first
-     * of them. May be NULL: then they do. */
+    /* Is called if the captions of a sheet seem to be below their tables, and returns whether they
+     * are. `caption` is the first of them. May be NULL: then they are. */
     bool (*stands_below)(void *arg, const struct sheet *sheet, size_t row, const char *caption);
     void *arg;
 };
 
 /* Adds the tables of a sheet that have data. Returns false if it is a grid without a header. If the
- * sheet has a markup, the kind proposes it, the gestures correct it, and the tables follow it. */
+ * sheet has a markup, the kind proposes it, the edits correct it, and the tables follow it. */
 bool finder_find(struct found_tables *tables, const struct sheet *sheet,
     const struct table_kind *kind, const struct finder_options *options, struct notes *notes);
 
 /* The cells of a row as one text: «Предмет: История; 5А». */
 const char *finder_row_text(const struct sheet *sheet, size_t row, struct notes *notes);
 
-/* A sheet that has only the columns from `begin` to before `end`, and of the rows those for which
- * `keeps` is true; all if it is NULL. Places and choices are still those of the whole sheet. It
- * serves for tables that stand side by side. Returns NULL if the arena is used up. */
+/* Returns a sheet with only the columns from `begin` to before `end`, and the rows for which
+ * `keeps` is true; all if it is NULL. Places and choices are still those of the whole sheet. It is
+ * used for tables that are side by side. Returns NULL if the arena is used up. */
 const struct sheet *finder_part(
     const struct sheet *sheet, const bool *keeps, size_t begin, size_t end, struct notes *notes);
 

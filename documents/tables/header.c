@@ -32,7 +32,7 @@ struct census {
     size_t plain, values, axis; /* The last counts the values of the most frequent axis. */
     size_t data, names;         /* Unknown cells with a number or a name, and those with a name. */
     enum heading_sense opening; /* Of the first cell, but for «№». */
-    bool opens_with_fields;     /* Nothing else stands before the first value. */
+    bool opens_with_fields;     /* Only fields come before the first value. */
 };
 
 static bool is_sign_of_numbers(const char *text)
@@ -92,7 +92,7 @@ static void set_main(struct header *header, size_t row, size_t corner)
 
 /* ---- lists ---- */
 
-/* «№ | ФИО | Пол | Адрес» names a single field, but people stand below it. */
+/* «№ | ФИО | Пол | Адрес» names a single field, but people are listed below it. */
 static bool heads_people(const struct sheet *sheet, size_t row, const struct census *c)
 {
     return c->names == 0 && strchr(sheet_text(sheet, row, c->last_named), ':') == NULL &&
@@ -182,7 +182,7 @@ static bool is_repeated(const struct header *header, size_t row)
     return false;
 }
 
-/* Between the rows of a list more is needed for a header than above them. */
+/* Between the rows of a list, a header needs more evidence than above them. */
 static bool heads_next_list(struct header *next, const struct table_kind *kind, size_t row)
 {
     const struct sheet *sheet = next->sheet;
@@ -216,8 +216,8 @@ static bool has_same_fields(const struct header *header, const struct table_kind
 
 /* ---- grids ---- */
 
-/* Whether the row has days or periods, and names stand below the cell before them. That cell is
- * empty, or says «Дата». Days may stand between a month and the names. */
+/* Whether the row has days or periods, and names are below the cell before them. That cell is
+ * empty, or says «Дата». Days may be between a month and the names. */
 static bool has_empty_corner(
     struct header *header, const struct table_kind *kind, size_t row, const struct census *c)
 {
@@ -229,7 +229,7 @@ static bool has_empty_corner(
     const struct heading heading = heading_at(kind, sheet, row, first);
     const char *name = sheet_text(sheet, row + 1 + heading.is_placed, first - 1);
     set_main(header, row, first - 1);
-    /* A row that goes on with the pupil above it has a mark: "5", «н». */
+    /* A row that continues the pupil above it has a mark: "5", «н». */
     for (size_t column = first; column < sheet->rows[row].count; column++) {
         const size_t size = strlen(sheet_text(sheet, row, column));
         if (size > 0 && size <= 2 && heading_at(kind, sheet, row, column).sense < HEADING_VALUE) {
@@ -299,7 +299,7 @@ static bool is_named_line(const struct header *header, const struct table_kind *
 static bool is_line_below(const struct header *header, const struct table_kind *kind, size_t row)
 {
     const struct census c = count_cells(kind, header->sheet, row);
-    /* If the header has no margin, the numbers and days of the rows stand below its first value. */
+    /* If the header has no margin, the rows' numbers and days are below its first value. */
     const bool is_inside = c.first > header->corner || (c.first > 0 && c.plain == c.filled);
     if (c.first >= header->margin && (header->has_key || is_inside)) {
         return header->has_key || c.opening != HEADING_TEXT || c.named >= 2;
@@ -311,7 +311,7 @@ static bool is_line_below(const struct header *header, const struct table_kind *
                 (c.named >= 2 && c.plain + c.values == 0)));
 }
 
-/* Above a header a single cell is rather a caption: it may be a subject that nobody knows. */
+/* A single cell above a header is more probably a caption: it may be an unknown subject. */
 static bool is_line_above(const struct header *header, const struct table_kind *kind, size_t row)
 {
     size_t first;
@@ -321,7 +321,7 @@ static bool is_line_above(const struct header *header, const struct table_kind *
         (filled > 1 || heading.is_placed);
 }
 
-/* Close below the rows of a table, a line may be theirs. */
+/* A line that closely follows the rows of a table may belong to that table. */
 static bool follows_data(const struct sheet *sheet, size_t row)
 {
     size_t first;
@@ -331,8 +331,8 @@ static bool follows_data(const struct sheet *sheet, size_t row)
 
 /* ---- both ---- */
 
-/* Where the key stands again, with what stands before it. Two columns of names in a list may also
- * be pupils and parents, so there the tables must be alike, and set apart. */
+/* Finds where the key and the columns before it are repeated. Two columns of names in a list may
+ * also be pupils and parents, so there the tables must be alike, and set apart. */
 static size_t next_table(const struct header *header, const struct table_kind *kind)
 {
     const struct sheet *sheet = header->sheet;
@@ -370,7 +370,7 @@ static bool is_short_caption(const char *text)
         value_is(text, "мальчики|девочки|юноши|девушки") || value_has(text, "группа|подгруппа");
 }
 
-/* The column in which the numbers of the rows go on: «1 | Ким Ян | 16 | Ли Ада». */
+/* Returns the column in which the numbers of the rows continue: «1 | Ким Ян | 16 | Ли Ада». */
 static size_t next_numbers(const struct sheet *sheet, size_t row)
 {
     unsigned last = 0;
@@ -387,7 +387,7 @@ static size_t next_numbers(const struct sheet *sheet, size_t row)
     return column < sheet->width ? column : sheet->width;
 }
 
-/* Without a header, lists side by side are told by a row of captions, «5А | 5Б», or by numbers. */
+/* Without a header, a row of captions, «5А | 5Б», or numbers reveal lists side by side. */
 static size_t next_bare_list(const struct sheet *sheet)
 {
     size_t row = 0;
@@ -462,7 +462,7 @@ void header_find_in_part(
         return;
     }
     /* «ФИО» alone makes no header of a grid, but here it was one beside the next table. The part
-     * stays a table without values, so that its captions hold for that next table too. */
+     * remains a table without values, so that its captions apply to that next table too. */
     set_main(header, sheet_row_from(part, whole.sheet->rows[whole.main].number), whole.corner);
     header->has_key = true;
     header->lines = 1;

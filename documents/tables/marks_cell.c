@@ -88,7 +88,7 @@ static bool read_one(const char *text, struct cell_marks *marks)
     return true;
 }
 
-/* A slash stands between two marks, but also within «н/з». */
+/* A slash separates two marks, but also occurs within «н/з». */
 static const char *next_piece(const char *text, char piece[PIECE_SIZE])
 {
     const char *rest = people_next_piece(text, " ,;", piece);
@@ -124,7 +124,7 @@ bool marks_cell_is_empty(const char *text)
 
 /* ---- signs ---- */
 
-/* Longer words are rather a topic or a name, in a column that is taken for marks. */
+/* Longer words are probably a topic or a name, in a column that was mistaken for marks. */
 enum { SIGN_LETTERS_MAX = 3, SIGNED_SIZE_MAX = 24 };
 
 static bool is_letter(utf8proc_int32_t character)

@@ -1,5 +1,5 @@
-/* Guesses which rows of a sheet hold marks, and proposes their markup. The guesses are frozen: a
- * new layout gets gestures or a saved markup, and no rule here. */
+/* Guesses which rows of a sheet hold marks, and proposes their markup. Do not add rules here: a new
+ * layout gets markup edits or a saved markup. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/markup/markup_edits.h"
 #include "documents/tables/people_private.h"
@@ -97,7 +97,7 @@ static enum table_row_kind kind_of(const struct marks_guess *r, size_t row, bool
                                                             : !people_is_sentence(bare)) &&
         !value_begins(name, "учитель|подпись|классный|директор");
     if (is_marked) {
-        /* A heading would lose the marks in silence. Any other row is named as not read. */
+        /* As a heading, the row would silently lose its marks. TABLE_OTHER is reported. */
         return is_name ? TABLE_DATA : is_label(r, row, name) ? TABLE_HEADING : TABLE_OTHER;
     }
     return is_name && is_idle_row(r, row, is_last) ? TABLE_DATA : TABLE_HEADING;
@@ -136,7 +136,7 @@ static void read_header(void *arg, struct header *head)
 
 /* ---- the markup ---- */
 
-/* An empty cell goes on with the pupil above it, and in one pupil's report with the subject. */
+/* An empty cell continues the pupil above it, and in one pupil's report the subject. */
 static void propose_row(const struct marks_guess *r, const struct marks_header *header, size_t row)
 {
     const struct sheet *sheet = r->sheet;
@@ -164,7 +164,7 @@ static void propose(void *arg, const struct found_table *table)
     notes_init(&silent, r->notes->arena, r->notes->language);
     r->sheet = table->sheet;
     if (header != NULL && !header->is_proposed) {
-        /* What a guesser doubts, a person may have settled. */
+        /* The user's edits may have resolved what layout detection is unsure about. */
         marks_header_propose(table, r->options,
             markup_edits_correct(r->options->edits, r->sheet) ? &silent : r->notes);
     }

@@ -1,5 +1,5 @@
 /* The header of a table of marks. It may have several lines: months above days, subjects above
- * periods, or days above kinds of work. The guesses are frozen, as those of marks_guess.c. */
+ * periods, or days above kinds of work. Do not add rules here: see marks_guess.c. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/people_private.h"
 
@@ -332,8 +332,8 @@ static bool is_wide(const struct heading_reader *h, const char *text, const char
             !value_number(below, &(unsigned){0}));
 }
 
-/* People also type a year, a period or a subject above the middle of its columns. Days may fall
- * below one subject too, so they tell that only if the first heading of the line is typed so. */
+/* People also type a year, a period or a subject above the middle of its columns. Days may restart
+ * below one subject too, so they count as evidence only if the line's first heading is centred. */
 static void center_line(struct heading_reader *h, size_t row, const char **texts,
     const char *const *below, struct marks_column *columns)
 {
@@ -601,7 +601,7 @@ static void propose_cell(
     const bool is_shared = at + 1 < sheet->width && columns[at + 1].texts[line] == text;
     markup_role role = column->roles[line];
     if (role == AS_MONTH && is_empty && column[-1].texts[line] == text) {
-        return; /* The days tell where a month ends. */
+        return; /* The days show where a month ends. */
     }
     if (column->role == AS_NONE && !is_shared && !is_empty) {
         role = AS_NONE;
@@ -625,7 +625,7 @@ static void find_parts(struct marks_column *columns, size_t width, size_t line)
     }
 }
 
-/* «Вес» stands in the header, between the rows, or below the last. */
+/* A line «Вес» may be in the header, between the rows, or below the last row. */
 static void propose_line(struct heading_reader *h, size_t row, markup_role role)
 {
     const struct sheet *sheet = h->sheet;
@@ -659,7 +659,7 @@ static bool holds_only_marks(const struct found_table *table, size_t column)
     return count > 0;
 }
 
-/* «оц» below «АП1» also stands below the days, and has its own question there. */
+/* «оц» below «АП1» is also below the days, and has its own question there. */
 static bool heads_values(const struct found_table *table, size_t line, const char *text)
 {
     const struct marks_column *columns = ((struct marks_header *)table->head->columns)->columns;

@@ -15,7 +15,7 @@ struct marks_reading {
     struct notes *notes;
     struct value_dates dates, births;
     const uint8_t *months; /* Of each column whose day is only a number. */
-    bool is_list;          /* The days stand in a column. */
+    bool is_list;          /* The days are in a column. */
     bool has_months, has_year_mark, has_means;
     size_t digits, numbers; /* How many values are one digit, and how many are longer numbers. */
     struct listed_mark undated; /* The last one with neither a day nor a period. */
@@ -50,7 +50,7 @@ static bool lacks_period(const struct walk_heading *heading)
         marks_names_final(heading->text) && heading->table->facts.period.number == 0;
 }
 
-/* What is wrong within the rows is a fault, and no question: it may be in each of them. */
+/* A bad heading within the rows is an error, not a question, because each row may have one. */
 static bool understands(const struct walk_heading *heading, struct notes *notes)
 {
     struct value_period period;
@@ -165,7 +165,7 @@ static const struct marks_about *about_heading(
     return about;
 }
 
-/* The weight and the kind of work may stand to the right of their mark. */
+/* The weight and the kind of work may be to the right of their mark. */
 static void take_details(struct marks_reading *r, size_t column, struct marks_about *about)
 {
     const struct sheet *sheet = r->walk->sheet;
@@ -259,7 +259,7 @@ static struct rising_days rising_from(const struct walk *walk, size_t begin, boo
     return days;
 }
 
-/* People also type a month above the middle of its days. So a month begins where the days fall. */
+/* People also type a month above the middle of its days. So a month begins where days restart. */
 static const uint8_t *give_months(struct marks_table *table)
 {
     const struct walk *walk = table->walk;
@@ -292,8 +292,8 @@ static const uint8_t *give_months(struct marks_table *table)
 
 /* ---- a value ---- */
 
-/* A row without a name goes on with the pupil above it only in another subject or time. Otherwise
- * it may be a sum. */
+/* A row without a name continues the pupil above it only in another subject or time. Otherwise it
+ * may be a sum. */
 static bool is_of_pupil(const struct walk *walk, const struct walk_heading *name, size_t column)
 {
     bool is = name->is_above || name->last_row == walk->row;
@@ -319,7 +319,7 @@ static const struct marked_pupil *read_pupil(struct marks_reading *r, size_t col
         return name != NULL ? name->meaning : NULL;
     }
     struct marked_pupil *pupil = arena_alloc(r->notes->arena, sizeof *pupil);
-    name->is_waiting = true; /* Unless it can be read. */
+    name->is_waiting = true; /* It is reset if the name can be read. */
     if (pupil == NULL) {
         return NULL;
     }
@@ -439,8 +439,7 @@ static bool settle_time(struct marks_reading *r, size_t column, struct marks_abo
     return true;
 }
 
-/* «Болел» may be merged over a week, but only a person knows on which days of it there were
- * lessons. */
+/* «Болел» may be merged over a week, but only the user knows which of its days had lessons. */
 static void warn_if_merged(struct marks_reading *r, size_t column)
 {
     const struct walk *walk = r->walk;
@@ -552,7 +551,7 @@ void marks_table_inspect(struct marks_table *table)
     }
 }
 
-/* What only the whole table tells: the order within dates, and what its numbers are like. */
+/* Finds what only the whole table shows: the order within dates, and what its numbers are like. */
 static void look_at_cells(struct marks_reading *r)
 {
     const struct found_table *found = r->table->found;

@@ -1,7 +1,7 @@
 /* Marks, final marks and absences from the tables that a school kept before it came here. A markup
- * is proposed where pupils stand in rows, and the columns are days, periods or subjects; where each
+ * is proposed where pupils are in rows, and the columns are days, periods or subjects; where each
  * row is one mark; and for one pupil's report, with subjects in rows. What rows and columns do not
- * tell is left open for the caller. It knows nothing of the journal.
+ * give is left open for the caller. It knows nothing of the journal.
  *
  * Memory and threads: see notes.h. */
 #ifndef DOCUMENTS_TABLES_MARKS_LIST_H
@@ -26,7 +26,7 @@ struct listed_mark {
     const char *subject;              /* As the file writes it. NULL: the subject of the table. */
     uint32_t day;                     /* 0 for a final mark. */
     struct value_period period;       /* Of a final mark. Zero: the period of the table. */
-    unsigned weight;                  /* 0 if the table tells none. */
+    unsigned weight;                  /* 0 if the table gives none. */
     const char *work;                 /* What the table calls the work, «к/р»; mostly "". */
     /* Either a mark, or an attendance code. The other is UNSPECIFIED. */
     Zhurnal__V1__MarkKind kind;
@@ -50,7 +50,7 @@ struct marks_table {
     bool keeps_month;     /* A day that is smaller than the one before it begins no month. */
     /* What the header leaves open. */
     bool needs_month;          /* It does not name the month of its first day. */
-    bool has_odd_months;       /* A day falls where the header names no next month. */
+    bool has_odd_months;       /* The days restart where the header names no next month. */
     bool has_uncertain_finals; /* A person has marked cells that have no day and no period over
                                   them. */
     bool repeats_finals; /* A row has several equal marks with no day and no period over them. */
@@ -68,14 +68,14 @@ bool marks_list_fits(const struct sheet *sheet, struct notes *notes);
 /* Whether it has marks with the pupils over the columns. Only a person can mark that up. */
 bool marks_list_is_turned(const struct sheet *sheet);
 
-/* What a sign among marks is read as until a person answers: a mark or an absence, an answer of
+/* Returns how a sign among marks is read until the user answers: a mark or an absence, an answer of
  * finder.h, or NULL if its cells are not read. */
 const char *marks_sign_proposal(const char *sign);
 
 /* Gives the sheet its markup, and adds its tables. */
 void marks_list_find(struct found_tables *tables, const struct sheet *sheet,
     const struct finder_options *options, struct notes *notes);
-/* Call it for each table in their order, with the same walk. That needs its options and notes. */
+/* Call it for each table in order, with the same walk. Set the walk's options and notes first. */
 void marks_table_begin(
     struct marks_table *table, struct walk *walk, const struct found_table *found);
 /* Only asks about headings, and finds what the header leaves open. */

@@ -8,7 +8,7 @@
 struct marks_about {
     const char *subject, *work;
     uint32_t day;
-    unsigned day_number; /* Where the month stands apart. */
+    unsigned day_number; /* Used if the month is in another cell. */
     struct value_period period;
     unsigned weight;
     unsigned year;                   /* In which the school year begins. */
@@ -70,7 +70,7 @@ const char *marks_take_weight(const char *text, unsigned *weight, struct notes *
 
 /* For a table_kind. `arg` is not used. */
 struct heading marks_heading_of(const void *arg, const char *text);
-/* For the same: whether the row goes on with the pupil above it, in another subject or time. */
+/* For a table_kind: whether the row continues the pupil above it, in another subject or time. */
 bool marks_goes_on(const void *arg, const struct header *above, size_t row);
 /* Sets head->columns to a marks_header, or to NULL without memory. It adds no note. */
 void marks_header_read(struct header *head, struct title_subjects subjects, struct notes *notes);

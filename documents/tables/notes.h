@@ -1,9 +1,9 @@
-/* What the reader of a list has to say to a person: faults, doubts, and what it has not read. Each
- * note names its place in the file. Notes are written in one language, English for zhurnalctl and
- * Russian for the portal, so every sentence stands in the code twice:
+/* The messages of the readers for the user: errors, warnings, and what was not read. Each note
+ * names its place in the file. Notes are written in one language, English for zhurnalctl and
+ * Russian for the portal, so every sentence is in the code twice:
  *
- *     notes_add(notes, NOTE_FAULT, place, NOTES_IN(notes, "%s is no date", "«%s» — не дата"),
- * text);
+ *     notes_add(notes, NOTE_FAULT, place,
+ *         NOTES_IN(notes, "%s is no date", "«%s» — не дата"), text);
  *
  * The compiler checks both formats. A note may quote the file, so whoever shows it must escape it.
  *
@@ -61,7 +61,7 @@ void notes_init(struct notes *notes, struct arena *arena, enum note_language lan
 void notes_add(struct notes *notes, enum note_kind kind, struct place place, const char *format,
     ...) __attribute__((format(printf, 4, 5)));
 
-/* STATUS_OK, STATUS_INVALID if there is a fault, or the status of the arena if that is used up. */
+/* STATUS_OK, STATUS_INVALID if there is an error, or the status of the arena if it is used up. */
 int notes_status(const struct notes *notes);
 
 /* Formats a text in the arena, as it is. Returns NULL if the arena is used up. */
@@ -84,7 +84,7 @@ const char *notes_place(struct notes *notes, struct place place);
 /* "C7". A row or a column that is 0 is left out. */
 const char *notes_reference(struct notes *notes, uint32_t row, uint32_t column);
 
-/* Reads "C7", "C" or "7", and returns what follows it. What the text does not name stays. */
+/* Reads "C7", "C" or "7", and returns what follows it. A part that it lacks is not changed. */
 const char *notes_read_reference(const char *text, uint32_t *row, uint32_t *column);
 
 #endif

@@ -20,7 +20,7 @@ struct office {
     unsigned cell_depth;    /* Of the cell or paragraph that is being read, or 0. */
     unsigned text_depth;    /* Of the element whose text belongs to the cell, or 0. */
     struct buffer text;
-    char value[CELL_NUMBER_SIZE]; /* What stands for the text, if that is only how it is shown. */
+    char value[CELL_NUMBER_SIZE]; /* The value, if the text is only its formatted form. */
     bool is_iso;                  /* The text is a date with a time. */
     bool has_picture;             /* Or a formula, within a cell of a table. */
     uint32_t next_row, row_repeat;
@@ -133,7 +133,7 @@ static int end_cell(struct office *o)
     for (uint32_t i = 0; i < o->repeat && cell[0] != '\0' && status == STATUS_OK; i++) {
         status = reader_put(o->reader, o->column + i, cell);
     }
-    /* A picture without a text, such as a pupil's photograph, leaves no half of a sentence. */
+    /* A picture without a text, such as a pupil's photograph, loses no words and needs no note. */
     if (o->has_picture && cell[0] != '\0' && status == STATUS_OK) {
         const struct reader *reader = o->reader;
         notes_add(reader->notes, NOTE_WARNING,
@@ -231,7 +231,7 @@ static void follow_hidden_runs(struct office *o, const struct xml_element *eleme
     }
 }
 
-/* A property, such as "deleted", stands two levels below its row or cell. */
+/* A property, such as "deleted", is two levels below its row or cell. */
 static void follow_word(struct office *o, const struct xml_element *element)
 {
     const char *name = element->name;
@@ -257,7 +257,7 @@ static void follow_word(struct office *o, const struct xml_element *element)
     }
 }
 
-/* Remarks, footnotes, descriptions of pictures, and what stood there before a change. */
+/* Remarks, footnotes, descriptions of pictures, and the text before a tracked change. */
 static bool is_beside_text(const char *name)
 {
     return IS(name, "annotation", "Comment", "note", "desc", "title", "binary-data", "rt",

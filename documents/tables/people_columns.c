@@ -205,7 +205,7 @@ static void settle_rest(struct table *table)
         if (table->fields[column] != TABLE_NOT_READ || !is_open(table, column)) {
             continue;
         }
-        /* Strangers share the telephone of their work, or of their teacher. */
+        /* A telephone of a workplace or of a teacher is shared by people who are not related. */
         if (has_parents && value_has(heading, "телефон*|тел|моб*|сотовый|контакт*|phone*") &&
             !value_has(heading, "раб*|служ*|школ*|руководител*|work|" PEOPLE_STAFF_WORDS)) {
             table->fields[column] = PEOPLE_PHONE;
@@ -353,7 +353,7 @@ static void guess_name(
     }
 }
 
-/* A second column of names may also go on with the pupils, or name their teacher. */
+/* A second column of names may also continue the list of pupils, or name their teacher. */
 static bool holds_kin(const struct table *table, size_t column)
 {
     char surnames[2][PIECE_SIZE];

@@ -27,7 +27,7 @@ static void check_title(struct people_reading *r, size_t row)
     }
 }
 
-/* «Итого: 145» tells whether a row was lost. */
+/* A total such as «Итого: 145» shows whether a row was lost. */
 static void check_total(struct people_reading *r, size_t row)
 {
     const char *text = finder_row_text(r->sheet, row, r->notes);
@@ -158,8 +158,8 @@ static size_t hash_of(const struct person_name *name)
     return hash % HASHES;
 }
 
-/* Whether the two rows are one pupil who is named again for the sake of a parent. Within one sheet
- * only a date of birth tells that from a namesake. */
+/* Whether the two rows are one pupil who is listed again to add a parent. Within one sheet only a
+ * date of birth distinguishes that from a namesake. */
 static bool is_named_again(const struct listed_person *a, const struct listed_person *b)
 {
     bool is_same_sheet = a->place.file == b->place.file && a->place.sheet == b->place.sheet;

@@ -1,9 +1,9 @@
 /* A secretary's list as rows of people: pupils with their class, date of birth and parents, and
  * staff with their roles. It knows nothing of the journal; documents/import/ matches the people.
  *
- * A class may stand in a column, in a heading between the rows, in a title, or in the name of the
- * sheet. Without a header the columns are told by what they hold. A row with a fault is left out,
- * after a NOTE_FAULT. A pupil who has a row for each parent, or who stands in a sheet of parents
+ * A class may be in a column, in a heading between the rows, in a title, or in the name of the
+ * sheet. Without a header the columns are detected by content. A row with an error is left out,
+ * after a NOTE_FAULT. A pupil who has a row for each parent, or who is in a sheet of parents
  * too, is one person. Memory and threads: see notes.h. */
 #ifndef DOCUMENTS_TABLES_PEOPLE_LIST_H
 #define DOCUMENTS_TABLES_PEOPLE_LIST_H
@@ -19,7 +19,7 @@ struct listed_parent {
     const char
         *uncertainty;  /* The text of the file, if it does not look like a name. Otherwise NULL. */
     const char *phone; /* «+7 900 123-45-67», or NULL. */
-    bool is_barred;    /* The row says that a parent has lost the rights, and this may be he. */
+    bool is_barred;    /* The row says that a parent has lost the rights, and may mean this one. */
 };
 
 /* For value_has(): the words of a heading that say no more than "group". */
@@ -36,7 +36,7 @@ struct listed_person {
     struct place place; /* Of the name. */
     struct person_name name;
     const char *id; /* From a column such as sourcedId, never a row's number; "" if none. */
-    /* 0 if the list has none. The day exists, but nobody has asked whether it suits a pupil. */
+    /* 0 if the list has none. The date is valid, but it is not checked whether it suits a pupil. */
     uint32_t born;
     struct place born_place;
     uint32_t roles; /* A bit 1 << role for each Zhurnal__V1__Role. At least one is set. */
@@ -54,7 +54,7 @@ struct listed_person {
 
 struct people_options {
     uint32_t today;
-    /* Of people whose role neither a column nor a title tells. ROLE_UNSPECIFIED means pupils. */
+    /* For people whose role neither a column nor a title gives. ROLE_UNSPECIFIED means pupils. */
     Zhurnal__V1__Role role;
     bool has_groups; /* A caption such as «Группа 1» gives its pupils that group. */
     struct finder_options finder; /* Its class is that of pupils whose class the list lacks. */

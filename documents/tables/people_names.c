@@ -1,4 +1,4 @@
-/* The names of a list of people. Whether the given name stands first is decided once, for the whole
+/* The names of a list of people. Whether the given name comes first is decided once, for the whole
  * column. */
 #include "documents/tables/people_private.h"
 
@@ -72,7 +72,7 @@ void people_settle_order(struct table *table, struct notes *notes)
     }
     for (size_t column = whole; column < table->sheet->width; column++) {
         int *field = &table->fields[column];
-        *field = *field == PEOPLE_NAME ? PEOPLE_GIVEN_FIRST : *field; /* Two are still a fault. */
+        *field = *field == PEOPLE_NAME ? PEOPLE_GIVEN_FIRST : *field; /* Two are still an error. */
     }
     if (is_guessed && !value_is(table->headings[whole], "имя*")) {
         notes_add(notes, NOTE_WARNING, sheet_place(table->sheet, SHEET_WHOLE, whole), "%s",

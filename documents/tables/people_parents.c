@@ -112,7 +112,7 @@ bool people_is_in_capitals(const char *word)
     return !utf8proc_islower(c);
 }
 
-/* «ИП Орлов Глеб Ильич», «МБОУ Сосновская»: the surname stands behind an abbreviation. */
+/* «ИП Орлов Глеб Ильич», «МБОУ Сосновская»: the surname follows an abbreviation. */
 static bool has_word_before_surname(const char *text)
 {
     char first[PIECE_SIZE];
@@ -124,7 +124,7 @@ static bool has_word_before_surname(const char *text)
         strchr(first, '.') == NULL && (!is_last || people_is_in_capitals(first));
 }
 
-/* A parent gains access to a diary, so something must speak for a name: a patronymic, initials, a
+/* A parent gains access to a diary, so the text needs a sign of a name: a patronymic, initials, a
  * common given name, the ending of a surname, or the surname of the child. */
 static bool looks_like_name(
     const struct listed_person *child, const char *text, const struct person_name *name)
@@ -149,7 +149,7 @@ static bool looks_like_name(
             (has_surname && strlen(name->given) > strlen("ООО")));
 }
 
-/* Of one cell only the first text that may be a name becomes a question, and only if no name stands
+/* Of one cell only the first text that may be a name becomes a question, and only if no name comes
  * before it: places of work and addresses follow. The pupil is read in any case. */
 static void take_parent(struct people_reading *r, struct listed_person *person,
     struct listed_parent parent, enum person_name_result result, const char *text)
@@ -180,7 +180,7 @@ static void take_parent(struct people_reading *r, struct listed_person *person,
     }
 }
 
-/* Parents have the order of the pupils, unless the name itself tells another. */
+/* Parents' names have the same word order as the pupils', unless the name itself shows another. */
 static bool has_given_first(const struct people_reading *r, const struct listed_person *child,
     const struct person_name *name)
 {
@@ -253,8 +253,8 @@ static bool bars_parent(const char *text)
         value_has(text, "лишён*|ограничен*");
 }
 
-/* No rule can know what a text means, so any words count that are not read. Only columns whose
- * headings promise something else are passed over: they would bury the few true remarks. */
+/* No rule can know what a text means, so any unread words count as a remark. Only columns whose
+ * headings promise something else are skipped: they would hide the few true remarks. */
 static bool is_remark(const struct people_reading *r, size_t column, const char *text)
 {
     char words[PIECE_SIZE];
@@ -265,7 +265,7 @@ static bool is_remark(const struct people_reading *r, size_t column, const char 
             (value_has(heading, "прим*|коммент*") ||
                 !value_has(heading,
                     "пол|адрес|жительства|проживания|рождения|гражданство|национальность|работы"));
-    case PEOPLE_PHONE: /* One word tells whose number it is, or of what kind. */
+    case PEOPLE_PHONE: /* A single word only says whose number it is, or of what kind. */
         return strchr(only_name(text, words), ' ') != NULL;
     default:
         return column == r->name_column && strchr(text, '(') != NULL;

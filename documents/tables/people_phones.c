@@ -1,4 +1,4 @@
-/* Whose the telephones in a row of a list of people are. */
+/* Finds the owner of each telephone number in a row of a list of people. */
 #include "documents/tables/people_private.h"
 #include "documents/tables/phone_number.h"
 
@@ -12,9 +12,9 @@ struct phone_cell {
     struct people_reading *r;
     struct listed_person *child;
     struct place place;
-    bool is_column;     /* It stands in a column of telephones. */
+    bool is_column;     /* It is in a column of telephones. */
     unsigned named;     /* By its heading. */
-    size_t first, end;  /* The parents to whom a number goes if nothing names its owner. */
+    size_t first, end;  /* The parents who get a number if nothing names its owner. */
     size_t plain_count; /* How many such numbers it has had. */
 };
 
@@ -65,7 +65,7 @@ static bool ends_with(const char *text, const char *end)
     return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
 }
 
-/* SHEET_WHOLE: the parent stands in another row than the cell. */
+/* SHEET_WHOLE: the parent is in another row than the cell. */
 static size_t column_of(const struct phone_cell *cell, const struct listed_parent *parent)
 {
     const struct sheet *sheet = cell->r->sheet;
@@ -127,7 +127,7 @@ static void take_number(struct phone_cell *cell, const struct phone_number *numb
     }
 }
 
-/* The owners stand either before their numbers, «мама 8900… папа 8901…», or behind them. */
+/* The owners are named either before their numbers, «мама 8900… папа 8901…», or after them. */
 static void read_piece(struct phone_cell *cell, const char *text)
 {
     struct phone_number next = {0};
@@ -161,7 +161,7 @@ void people_read_phones_beside(
     }
 }
 
-/* Chooses the row's parents who stand in the columns from `from` up to `end`. */
+/* Chooses the row's parents who are in the columns from `from` up to `end`. */
 static void choose_parents(struct phone_cell *cell, size_t from, size_t end)
 {
     for (size_t i = 0; i < cell->child->parent_count; i++) {
@@ -173,8 +173,8 @@ static void choose_parents(struct phone_cell *cell, size_t from, size_t end)
     }
 }
 
-/* A column belongs to the parents before it: «Мать, Телефон, Отец, Телефон». One that stands before
- * all parents is the pupil's own, unless its heading names them. */
+/* A column belongs to the parents before it: «Мать, Телефон, Отец, Телефон». A column before all
+ * parents is the pupil's own, unless its heading names them. */
 void people_read_phones(struct people_reading *r, size_t row, struct listed_person *person)
 {
     char piece[PIECE_SIZE];

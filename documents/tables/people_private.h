@@ -41,10 +41,10 @@ enum people_field {
 
 enum { PIECE_SIZE = 512 };
 
-/* How far the rows reach that stand under a heading such as «Выбывшие». */
+/* How far the rows under a heading such as «Выбывшие» reach. */
 enum people_others { OTHERS_NONE, OTHERS_UP_TO_CLASS, OTHERS_IN_SHEET };
 
-/* What the captions above a row say of who stands in it. */
+/* What the captions above a row say about the person in it. */
 struct people_row {
     uint32_t roles;
     const char *group; /* May be NULL. */
@@ -71,10 +71,10 @@ struct people_reading {
     /* Of the table that is being read. */
     struct class_title class_title;
     uint32_t roles;
-    bool carries_class; /* The class stands only in the first row of each. */
+    bool carries_class; /* Each class is named only in its first row. */
     size_t last;        /* 1 + the index of the person of the row before, or 0. */
     size_t rows, rows_since_total;
-    bool has_unread_parent; /* In the row that is being read. A telephone there may be his. */
+    bool has_unread_parent; /* In the current row. A telephone there may be that parent's. */
     enum people_others others;
     bool signs;           /* The people of this list only sign another. */
     bool is_after_leaver; /* The last person above has left. */
@@ -84,7 +84,7 @@ struct people_reading {
 
 int people_field_of(const char *heading);
 
-/* Guesses the columns that no heading and no choice tells. */
+/* Guesses the columns that no heading and no choice specifies. */
 void people_columns_settle(struct table *table, struct notes *notes);
 
 /* The column of the whole name or of the surname, or SHEET_WHOLE. */
@@ -102,7 +102,7 @@ void people_settle_order(struct table *table, struct notes *notes);
 /* person_name_split() for a cell of one of these two fields. */
 enum person_name_result people_split_name(
     struct notes *notes, int field, const char *text, struct person_name *name);
-/* Returns false after a fault. `text` is of the column of names. */
+/* Returns false after an error. `text` is of the column of names. */
 bool people_read_name(
     struct people_reading *r, size_t row, const char *text, struct person_name *name);
 
@@ -110,7 +110,7 @@ bool people_read_name(
 
 /* Copies the text up to the next of the separators, and returns what follows, or NULL. */
 const char *people_next_piece(const char *text, const char *separators, char piece[PIECE_SIZE]);
-/* value_class() with a fault. */
+/* Calls value_class_cell(), and notes an error if it fails. */
 bool people_read_class(
     struct notes *notes, const char *text, struct place place, struct class_title *title);
 

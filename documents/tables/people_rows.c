@@ -1,6 +1,6 @@
-/* What the rows of a list of people are: captions, remarks, or people with their roles.
+/* Classifies the rows of a list of people: captions, remarks, or people with their roles.
  *
- * A list also names people who are no pupils of today. Only a heading or a remark tells so. Such a
+ * A list also names people who are not pupils today. Only a heading or a remark shows that. Such a
  * row is left out, with a note. */
 #include "documents/tables/people_private.h"
 
@@ -11,7 +11,7 @@
 
 /* ---- headings ---- */
 
-/* Only the plural counts: «Учитель: Лапина В. С.» stands above a list of pupils. */
+/* Only the plural counts: «Учитель: Лапина В. С.» may be above a list of pupils. */
 static uint32_t roles_in_title(const char *text)
 {
     if (value_has(text, PEOPLE_PUPIL_WORDS)) {
@@ -58,8 +58,8 @@ bool people_names_group(const char *text)
         value_has(text, "1|2|3|4|i|ii|iii|первая|вторая|третья");
 }
 
-/* A preposition stands before a word that is no part of a name. So «Сомов В. И.», «Сомов В И»,
- * «В Сомов» and «Ли На» have none. */
+/* A preposition is followed by a word that is no part of a name. So «Сомов В. И.», «Сомов В И», «В
+ * Сомов» and «Ли На» have none. */
 static bool has_preposition(const char *text)
 {
     char word[VALUE_WORD_SIZE];
@@ -104,7 +104,7 @@ static bool lacks_children(const struct people_reading *r)
         !value_has(table->headings[r->name_column], PEOPLE_PUPIL_WORDS);
 }
 
-/* Whether the title stands above people who have left, or above parents alone. Sets r->others. */
+/* Whether the title is above people who have left, or above parents alone. Sets r->others. */
 static bool heads_others(struct people_reading *r, const char *text, size_t row)
 {
     const char *why = NULL;
@@ -231,7 +231,7 @@ static bool is_wide_heading(struct people_reading *r, size_t row, size_t first)
                     is_remark_word(name))));
 }
 
-/* The name of who signs may stand on the line below the post. */
+/* The name of the person who signs may be on the line below the job title. */
 static bool is_signature(const struct people_reading *r, size_t row)
 {
     size_t first;
@@ -241,7 +241,7 @@ static bool is_signature(const struct people_reading *r, size_t row)
             "классный руководитель|кл. руководитель|директор|директор школы|секретарь");
 }
 
-/* Tells a person's row from a heading, a signature and a row that has only its number. */
+/* Distinguishes a person's row from a heading, a signature and a row that has only its number. */
 static enum table_row_kind kind_of(struct people_reading *r, size_t row)
 {
     size_t first;
@@ -279,13 +279,13 @@ static enum table_row_kind kind_of(struct people_reading *r, size_t row)
         title_read(text, (struct title_subjects){0}, r->notes).facts.class_title.grade != 0) {
         return TABLE_HEADING;
     }
-    /* To the right of the names, a text rather goes on from the row above. */
+    /* To the right of the names, a text probably continues the row above. */
     return name[0] != '\0'                                    ? TABLE_DATA
         : first < r->name_column || value_has(text, "класс*") ? TABLE_HEADING
                                                               : TABLE_OTHER;
 }
 
-/* A further parent of somebody who has left stands in a row without a name. */
+/* A further parent of a pupil who has left is in a row without a name. */
 static bool is_left_out(struct people_reading *r, size_t row)
 {
     bool goes_on = r->is_after_leaver && sheet_text(r->sheet, row, r->name_column)[0] == '\0';
@@ -305,8 +305,8 @@ static bool has_column_of_staff(const struct table *table)
     return false;
 }
 
-/* The captions of a further list stand among the rows of the list above it. `before` is that list,
- * or the one to the left, or NULL. */
+/* The captions of a further list are among the rows of the list above it. `before` is that list, or
+ * the one to the left, or NULL. */
 static void begin_roles(struct people_reading *r, const struct people_reading *before)
 {
     const struct people_options *options = r->options;
@@ -343,7 +343,7 @@ static void begin_roles(struct people_reading *r, const struct people_reading *b
 }
 
 /* Whether the pupils below a heading that is not understood are still of the class above it: the
- * heading is a remark, or the numbers of the rows go on. */
+ * heading is a remark, or the numbers of the rows continue. */
 static bool keeps_class(const struct people_reading *r, size_t row, const char *text)
 {
     size_t next = row + 1;

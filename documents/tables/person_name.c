@@ -57,7 +57,7 @@ static bool is_apostrophe(int32_t c)
     return is_among(c, L"'’‘ʼʻ");
 }
 
-/* Ӏ follows one of seven consonants, or stands beside a vowel. The Ukrainian and Kazakh І looks the
+/* Ӏ follows one of seven consonants, or is next to a vowel. The Ukrainian and Kazakh І looks the
  * same, and follows a consonant, so it is Ӏ only as a capital among small letters. */
 static bool stands_for_palochka(const struct word *word, size_t i, bool has_small)
 {
@@ -77,7 +77,7 @@ static bool stands_for_palochka(const struct word *word, size_t i, bool has_smal
     return fits && (is_among(c, L"1Il|") || (c == 'i' && is_among(after, vowels)));
 }
 
-/* Only a word that is mostly Cyrillic is mended: "Anna" stays Latin. */
+/* Only a word that is mostly Cyrillic is repaired: "Anna" stays Latin. */
 static void repair_letters(struct word *word)
 {
     size_t cyrillic = 0;

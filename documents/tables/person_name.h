@@ -46,8 +46,8 @@ bool person_name_ends(const char *text, const char *const *endings, size_t stem)
 
 /* Whether the word is a common given name. */
 bool person_name_is_given(const char *text);
-/* 2: the two words are a given name and then a surname. 1: that is likely. 0: nothing tells.
- * -2: the surname stands first. */
+/* 2: the two words are a given name and then a surname. 1: that is likely. 0: unknown. -2: the
+ * surname comes first. */
 int person_name_order(const char *first, const char *second);
 /* Whether neither a patronymic nor an initial has told person_name_split() the order. */
 bool person_name_can_turn(const struct person_name *name);
@@ -56,7 +56,7 @@ struct person_name person_name_turned(struct notes *notes, struct person_name na
 
 /* ---- notes ---- */
 
-/* Adds the warning or the fault that the result deserves. `text` is what the file has. Returns
+/* Adds the warning or the error that the result requires. `text` is what the file has. Returns
  * whether the name can be used. */
 bool person_name_note(enum person_name_result result, const char *text,
     const struct person_name *name, struct place place, struct notes *notes);

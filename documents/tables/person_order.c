@@ -1,10 +1,10 @@
-/* Tells a given name from a surname. Endings alone cannot: «Марина» ends as «Панина» does. */
+/* Distinguishes a given name from a surname. Endings cannot: «Марина» ends as «Панина» does. */
 #include "documents/tables/person_name.h"
 #include "documents/tables/values.h"
 
 #include <string.h>
 
-/* Any other given name only tells nothing, so the list need not be whole. */
+/* A given name that is missing here only gives no evidence, so the list need not be complete. */
 static const char *const given_names[] = {
     "ада|аделина|агата|аида|айгуль|айша|аиша|алевтина|александра|алёна|алина|алиса|алия|алла|алсу|"
     "альбина|амина|анастасия|ангелина|анжела|анжелика|анна|антонина|арина|ася|валентина|валерия|"
@@ -33,7 +33,7 @@ bool person_name_is_given(const char *text)
     return false;
 }
 
-/* 2: the word is surely a surname. 1: it may be one. 0: nothing tells. -2: it is a given name. */
+/* 2: the word is surely a surname. 1: it may be one. 0: unknown. -2: it is a given name. */
 static int weigh_surname(const char *word)
 {
     static const char *const endings[] = {

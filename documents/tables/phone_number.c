@@ -27,7 +27,7 @@ static size_t size_of_separator(const char *text, bool is_expected)
     return is_expected && *text == '.';
 }
 
-/* A space ends a number only if it is whole. Returns what follows. */
+/* A space ends a number only if the number is complete. Returns what follows. */
 static const char *read_digits(const char *text, bool is_expected, struct digits *digits)
 {
     const int whole = digits->is_foreign ? FOREIGN_MAX : NATIONAL + (*text == '7' || *text == '8');
@@ -60,7 +60,7 @@ static bool is_date(const char *text)
     return fnmatch("[0-3][0-9].[01][0-9].[0-9][0-9]*", text, 0) == 0;
 }
 
-/* Ten digits that begin with 89 or 7 lack one. Those beside a name may be of a passport. */
+/* Ten digits that begin with 89 or 7 lack a digit. Digits beside a name may be of a passport. */
 static bool is_russian(const struct digits *digits, bool is_expected)
 {
     const char *at = digits->at;

@@ -11,7 +11,7 @@ struct phone_number {
     const char *begin, *end; /* In the text. */
     /* «+7 900 123-45-67», «+375291234567» or «2-34-56». It is empty if the digits are no number. */
     char text[PHONE_NUMBER_SIZE];
-    uint64_t key; /* The last ten digits. 0: the number is too plain to tell a family by. */
+    uint64_t key; /* The last ten digits. 0: the number is too plain to identify a family. */
 };
 
 /* Finds the first number. It passes over «8 900 000-00-00», which only fills a form. is_expected:

@@ -9,7 +9,7 @@
 /* A second text follows the NUL of each cell: the same with its line breaks, or "" without any. */
 static const char empty_cell[2];
 
-/* ---- faults ---- */
+/* ---- errors ---- */
 
 size_t reader_limit(const struct reader *reader, size_t limit)
 {
@@ -301,7 +301,7 @@ size_t sheet_row_from(const struct sheet *sheet, uint32_t number)
 }
 
 /* Cells with equal texts may share their memory. A merged cell gets its own, so that the address
- * tells which cells it covers. The lines of the text stand behind it. */
+ * shows which cells it covers. The text with line breaks is stored after it. */
 static int copy_text(struct reader *reader, const char **text)
 {
     const size_t plain = strlen(*text) + 1;

@@ -41,9 +41,9 @@ static inline bool reader_begins(struct bytes content, const char *mark)
 
 /* ---- reader.c ---- */
 
-/* One of the limits that is_large raises. */
+/* Returns the limit, raised by WORKBOOK_LARGE_FACTOR if the workbook has is_large. */
 size_t reader_limit(const struct reader *reader, size_t limit);
-/* Adds a fault about the file. The second also says how to read a file that is too large. */
+/* Adds an error about the file. The second also says how to read a file that is too large. */
 int reader_fail(struct reader *reader, const char *english, const char *russian);
 int reader_too_large(struct reader *reader, const char *excess);
 int reader_damaged(struct reader *reader);
@@ -58,7 +58,7 @@ int reader_row(struct reader *reader, uint32_t number, bool is_hidden);
 int reader_clean(struct reader *reader, struct bytes text, const char **cell);
 /* Puts a result of reader_clean() into the row. */
 int reader_put(struct reader *reader, size_t column, const char *cell);
-/* Does both. */
+/* Calls reader_clean() and reader_put(). */
 int reader_text(struct reader *reader, size_t column, struct bytes text);
 int reader_merge(struct reader *reader, struct cell_range range);
 /* Appends a piece to the text of a cell, up to READER_TEXT_MAX. */
@@ -85,8 +85,8 @@ int encoding_read(struct reader *reader, struct bytes content, struct buffer *te
 /* The characters of a code page such as "CP1251"; -1 for a byte without a meaning. Returns false if
  * the system does not know the name. */
 bool encoding_table(const char *name, int table[256]);
-/* 1 or 2: the bytes of a unit of text. *first is where the low byte of the first unit stands, after
- * a byte order mark. */
+/* Returns the size of a unit of text: 1 or 2 bytes. *first is the offset of the low byte of the
+ * first unit, after a byte order mark. */
 size_t encoding_unit(struct bytes content, size_t *first);
 
 /* ---- unzip.c: a zip ---- */

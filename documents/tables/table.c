@@ -67,7 +67,7 @@ static void read_two_lines(struct table *table, struct notes *notes)
         if (field == TABLE_NOT_READ) {
             field = table_field_named(table->form, notes_format(notes, "%s %s", bottom, top));
         }
-        /* A function knows what «Мать» above «Дата рождения» means, so its answer holds. */
+        /* field_of() knows what «Мать» above «Дата рождения» means, so its answer is final. */
         if (field == TABLE_NOT_READ &&
             (table->form->field_of == NULL || top_field == TABLE_NOT_READ)) {
             field = table_field_named(table->form, bottom);

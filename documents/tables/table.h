@@ -17,7 +17,7 @@ struct table_field {
     const char *key; /* For programs and English notes: "birthDate". It is a name too. */
     const char *label; /* For the screen and Russian notes: «Дата рождения». It is a name too. */
     const char *names; /* More names of the column, as for value_is(): "д.р.|date of birth". */
-    bool repeats;      /* Several columns may have it. Otherwise a second one is a fault. */
+    bool repeats;      /* Several columns may have it. Otherwise a second one is an error. */
 };
 
 struct table_form {
@@ -48,7 +48,7 @@ enum table_row_kind {
     TABLE_TOTAL,   /* «Итого: 145». */
     TABLE_HEADING, /* Names the rows below it: «5А класс». Only callers set this. */
     TABLE_OTHER,   /* A signature or a remark, or left out by choice. */
-    TABLE_LINE,    /* A line such as «Вес» that stands apart from the header of a grid. */
+    TABLE_LINE,    /* A line such as «Вес» that is separate from the header of a grid. */
 };
 
 enum { TABLE_NOT_READ = -1 };
@@ -98,13 +98,13 @@ size_t table_column(const struct table *table, int field);
 const char *table_text(const struct table *table, size_t row, int field);
 struct place table_place(const struct table *table, size_t row, int field);
 
-/* Names the columns and rows that are not read, and hidden rows that are. Two columns with one
- * field are a fault. */
+/* Reports the columns and rows that are not read, and hidden rows that are. Two columns with one
+ * field are an error. */
 void table_report(const struct table *table, struct notes *notes);
 
-/* In place of that, for a sheet with a markup: proposes `roles`, which has one for each field. An
- * empty cell of a heading goes on with the one above it, unless its field is among the bits of
- * `ends`. */
+/* Replaces table_report() for a sheet with a markup: proposes `roles`, which has one for each
+ * field. An empty cell of a heading continues the one above it, unless its field is among the bits
+ * of `ends`. */
 void table_propose(
     const struct table *table, const uint8_t *roles, unsigned ends, struct notes *notes);
 

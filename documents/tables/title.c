@@ -45,7 +45,7 @@ struct title_word {
     char text[VALUE_WORD_SIZE];
     const char *begin, *end;
     enum word_use use;
-    bool begins_part; /* A comma or the like stands before it. */
+    bool begins_part; /* A comma or the like precedes it. */
 };
 
 struct title_reading {
@@ -246,7 +246,7 @@ static void read_names(struct title_reading *r, size_t i)
 
 /* ---- the subject ---- */
 
-/* How many words the name has, if they all stand here. Otherwise 0. */
+/* Returns the number of words in the name, if they all follow from `begin` on. Otherwise 0. */
 static size_t match_name(const struct title_reading *r, size_t begin, const char *name)
 {
     char word[VALUE_WORD_SIZE];
@@ -278,7 +278,7 @@ static void mark_known_subject(struct title_reading *r, struct title_subjects su
     }
 }
 
-/* The words that are left over hold together across «и» and «о». */
+/* The words that are left over form one phrase across «и» and «о». */
 static size_t end_of_phrase(const struct title_reading *r, size_t begin)
 {
     size_t end = begin + 1;
@@ -363,7 +363,7 @@ struct title title_read(const char *text, struct title_subjects subjects, struct
         const struct title_word *word = &r.at[i];
         const bool names_marks = value_is(word->text, MARK_WORDS);
         const bool names_absences = value_is(word->text, "пропуск*|пропущ*|посещаемост*");
-        /* «5А и 5Б классы» names a class that cannot be told. */
+        /* «5А и 5Б классы» names no single class. */
         const bool is_of_class =
             value_is(word->text, CLASS_WORDS) && (has_class || strpbrk(text, "0123456789") == NULL);
         title->names_marks |= names_marks;

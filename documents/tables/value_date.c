@@ -91,7 +91,7 @@ static uint32_t day_with(
     struct date_part day = parts->at[is_month_first];
     struct date_part month = parts->at[!is_month_first];
     if (parts->count == 2) {
-        /* A school year may be told by 1 September although some lessons were in August. */
+        /* A school year may be given as 1 September although some lessons were in August. */
         unsigned first_month = dates->year_begins / 100 % 100;
         first_month = first_month == 9 ? 8 : first_month;
         return make_day(dates->year_begins / 10000 + (month.number < first_month), month, day);

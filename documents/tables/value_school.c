@@ -109,7 +109,7 @@ struct title_words {
     size_t count;
 };
 
-/* A number is a grade if «класс» stands beside it, or if a letter is written close to it. */
+/* A number is a grade if «класс» is beside it, or if a letter is written close to it. */
 static bool class_at(const struct title_words *w, size_t i, struct class_title *title)
 {
     int32_t letter = 0;
@@ -176,8 +176,8 @@ bool value_class_within(const char *text, struct class_title *title)
 
 bool value_role(const char *text, Zhurnal__V1__Role *role)
 {
-    /* A role opens other people's data, so only a teacher's may go on with any words. The head of
-     * the household is a «заместитель директора» too. */
+    /* A role opens other people's data, so only a teacher's role may be followed by any words. The
+     * facilities manager is a «заместитель директора» too. */
     static const struct {
         Zhurnal__V1__Role role;
         const char *words;

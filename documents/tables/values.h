@@ -18,7 +18,7 @@ bool value_is(const char *text, const char *words);
 bool value_equals(const char *text, const char *other);
 /* Whether one of the words of the text is one of these. */
 bool value_has(const char *text, const char *words);
-/* Whether its first word is. */
+/* Whether the first word of the text is one of these. */
 bool value_begins(const char *text, const char *words);
 
 enum { VALUE_WORD_SIZE = 128 };
@@ -57,10 +57,10 @@ struct value_dates {
 enum value_date_result {
     VALUE_DATE_OK,
     VALUE_DATE_WRONG,
-    VALUE_DATE_AMBIGUOUS, /* "01/02/2015", and nothing tells the order. *day has the day first. */
+    VALUE_DATE_AMBIGUOUS, /* "01/02/2015", and the order is unknown. *day has the day first. */
 };
 
-/* Call it for each cell of a column before value_date(): "25/12/2014" tells the order of all. */
+/* Call it for each cell of a column before value_date(): "25/12/2014" shows the order of all. */
 void value_dates_learn(struct value_dates *dates, const char *text);
 /* "2015-03-07", "7.3.15", "02.11.2015 0:00", "25.12.2014 г.", "7 марта 2015", "07-Mar-15",
  * "20150307", Excel's 42156. The result is a civil day. */

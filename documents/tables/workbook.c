@@ -101,7 +101,7 @@ static int read_document(struct reader *reader, zip_t *zip)
 {
     zip_int64_t content = unzip_find(zip, "word/document.xml");
     if (content < 0 && unzip_find(zip, "mimetype") >= 0) {
-        /* The password of an ods file is not that of its zip. Only the manifest tells of it. */
+        /* The password of an ods file is not that of its zip. Only the manifest shows it. */
         const zip_int64_t manifest = unzip_find(zip, "META-INF/manifest.xml");
         const struct xml_handler handler = {.begin = refuse_encrypted, .context = reader};
         const int status =

@@ -81,7 +81,7 @@ int workbook_read(
     struct workbook *book, const char *file, struct bytes content, struct notes *notes);
 
 /* `row` is an index into sheet->rows, and `column` counts from 0. A cell that is not there is "".
- * The text of a merged cell stands only in its first cell; sheet_spread() finds it in all. */
+ * The text of a merged cell is only in its first cell; sheet_spread() finds it in all. */
 const char *sheet_text(const struct sheet *sheet, size_t row, size_t column);
 const char *sheet_spread(const struct sheet *sheet, size_t row, size_t column);
 /* The same as sheet_spread(), but with "\n" where the cell has line breaks. */

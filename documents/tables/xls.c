@@ -113,7 +113,7 @@ static void confine(void)
 
 static _Noreturn void run_child(struct bytes content, int pipe_end)
 {
-    /* It must keep no connection of its parent open, and FreeXL's complaints go nowhere. */
+    /* The child must keep no connection of its parent open. FreeXL's messages are discarded. */
     if (pipe_end > 0) {
         (void)close_range(0, (unsigned)pipe_end - 1, 0);
     }
@@ -172,7 +172,7 @@ static int put_cell(struct receiver *r, uint32_t row, uint32_t column, const cha
                                : reader_text(r->reader, column, bytes_of(text, strlen(text)));
 }
 
-/* Puts the results of the formulas that stand above this row. */
+/* Puts the results of the formulas that are above this row. */
 static int put_formulas(struct receiver *r, uint32_t row)
 {
     int status = STATUS_OK;

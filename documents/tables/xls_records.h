@@ -1,6 +1,6 @@
 /* What FreeXL leaves out of an xls file: the saved results of formulas, merged cells, and which
- * sheets and rows are hidden. Without them a cell with a formula would be empty without a word.
- * The formats are [MS-CFB] and [MS-XLS]. Only this folder includes this header. Any thread. */
+ * sheets and rows are hidden. Without them a cell with a formula would silently be empty. The
+ * formats are [MS-CFB] and [MS-XLS]. Only this folder includes this header. Any thread. */
 #ifndef DOCUMENTS_TABLES_XLS_RECORDS_H
 #define DOCUMENTS_TABLES_XLS_RECORDS_H
 

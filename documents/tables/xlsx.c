@@ -329,7 +329,7 @@ static int end_cell(struct xlsx *x)
     struct notes *notes = x->reader->notes;
     bool is_text = is(x->type, "str") || is(x->type, "inlineStr");
     if (x->text.size == 0 && x->has_formula && !is_text) {
-        /* An empty cell would pass for one that has no name, date or mark. */
+        /* An empty cell would be mistaken for one that has no name, date or mark. */
         notes_add(notes, NOTE_WARNING, place_of_cell(x), "%s",
             NOTES_IN(notes, "the formula has no saved result. Open the file in Excel and save it",
                 "У формулы нет сохранённого значения. Откройте файл в Excel и сохраните его"));
