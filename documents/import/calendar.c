@@ -86,17 +86,17 @@ static bool plan_day(struct lists *l, struct planned *item)
             other = at->thing;
         }
     }
-    const bool is_loaded = other != NULL && import_id_read(other->fact->ref).import != 0;
+    const bool is_imported = other != NULL && import_id_read(other->fact->ref).import != 0;
     if (same != NULL ||
-        (other != NULL && !is_loaded && is_for_all(held_event(other)->calendar_day_set))) {
+        (other != NULL && !is_imported && is_for_all(held_event(other)->calendar_day_set))) {
         plan_stands(l, THING_YEAR);
         return same != NULL && held_is_in_force(same);
     }
-    if (is_loaded) {
+    if (is_imported) {
         plan_replace(item, other);
         MODEL_ADD(l, MODEL_REPAIRED, day, (uintptr_t)held_event(other), other);
     }
-    if (plan_add(l, item) && is_loaded) {
+    if (plan_add(l, item) && is_imported) {
         (void)job_note(l, SECTION_CHANGED, item->place,
             SAY(l, "%s is set as this row says", "%s: день будет записан как в этой строке"),
             job_day(l, day));
