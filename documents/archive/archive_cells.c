@@ -86,7 +86,7 @@ void archive_cells_note_fault(
 
 /* ---- CSV ---- */
 
-/* After the opening quote. False: there is no closing one. */
+/* Reads a field after its opening quote. Returns false if there is no closing quote. */
 static bool take_quoted(struct bytes *rest, struct archive_cells *out)
 {
     struct bytes piece;
@@ -100,7 +100,7 @@ static bool take_quoted(struct bytes *rest, struct archive_cells *out)
     return false;
 }
 
-/* False: programs disagree about what follows. */
+/* Returns false if the field is malformed, so that programs would parse the rest differently. */
 static bool take_field(struct bytes *rest, struct archive_cells *out)
 {
     static const char ends[] = {';', '"', '\r', '\n'};

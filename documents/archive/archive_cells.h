@@ -1,8 +1,8 @@
-/* A CSV or HTML file of an archive as rows of cells, without its look. In HTML, a heading or a
+/* A CSV or HTML file of an archive as rows of cells, without its design. In HTML, a heading or a
  * paragraph is a row of one cell.
  *
- * The readers of tables/ forgive what they do not know. These must not: whatever they passed over
- * could make a browser show another mark. Pure; any thread. The files may come from anybody. */
+ * The parsers of tables/ ignore markup that they do not know. These must not: anything skipped
+ * could make a browser show another mark. Pure; any thread. The files are untrusted input. */
 #ifndef DOCUMENTS_ARCHIVE_ARCHIVE_CELLS_H
 #define DOCUMENTS_ARCHIVE_ARCHIVE_CELLS_H
 
@@ -24,7 +24,7 @@ struct archive_row {
     bool is_heading;       /* It names the columns. */
 };
 
-/* What only the look of an HTML file depends on. */
+/* The parts of an HTML file that affect only its appearance. */
 enum archive_design { ARCHIVE_DESIGN_STYLE, ARCHIVE_DESIGN_CAPTION, ARCHIVE_DESIGNS };
 
 /* Zeroed at first. */
@@ -34,7 +34,7 @@ struct archive_cells {
     struct buffer rows;  /* struct archive_row */
     bool has_failed;     /* Out of memory. */
     uint8_t designs[ARCHIVE_DESIGNS][SHA256_SIZE];
-    /* The first thing in the file that no release writes, in words, or "". The rest is read too. */
+    /* Describes the first thing in the file that no release writes, or is "". Parsing goes on. */
     char fault[ARCHIVE_FAULT_SIZE];
     uint32_t fault_line;
 };

@@ -27,7 +27,7 @@ static bool begins_with(const char *text, const char *start)
     return strncmp(text, start, strlen(start)) == 0;
 }
 
-/* files.count: there is none. */
+/* Returns the position of the file, or files.count if there is no such file. */
 static size_t place_of(struct archive_files files, struct bytes name)
 {
     size_t i = 0;
@@ -132,7 +132,7 @@ static void note_signer(struct archive_findings *found, const struct archive_sig
     }
 }
 
-/* A key of the type `needed` must have signed it, and no signature of a known key may be wrong. */
+/* Checks that a key of type `needed` has signed the note, and no known key's signature is wrong. */
 static int check_signatures(struct checker *c, const char *name, struct bytes bytes, uint64_t size,
     enum note_key_type needed)
 {

@@ -21,20 +21,20 @@ struct archive_files {
     size_t count;
 };
 
-/* NULL: there is none. */
+/* Returns NULL if there is no such file. */
 const struct archive_file *archive_files_find(struct archive_files files, const char *name);
 
-/* What the checker has from elsewhere. Without it an archive only agrees with itself. */
+/* Trusted data from outside the archive. Without it, the check proves only internal consistency. */
 struct archive_trust {
-    /* One of its log keys must have signed, if it has any, and each of its witnesses. May be NULL.
-     */
+    /* One of these log keys, if there are any, and all these witnesses must have signed. May be
+     * NULL. */
     const struct note_keys *keys;
     const uint8_t *sums_sha256; /* May be NULL. */
 };
 
 struct archive_signer {
     struct note_key key;
-    uint64_t size;  /* So many entries it has signed. */
+    uint64_t size;  /* The number of entries that this key has signed. */
     int64_t time_s; /* Of a witness. */
 };
 
@@ -56,8 +56,8 @@ struct archive_findings {
 int archive_check(struct archive_files files, const struct archive_trust *trust,
     struct archive_findings *findings, struct error *err);
 
-/* True for a file that may stand beside those of SHA256SUMS: its signature, and what file managers
- * leave behind. */
+/* Whether the file may be present though SHA256SUMS does not list it: the signature of SHA256SUMS,
+ * and files that file managers leave behind. */
 bool archive_ignores(const char *name);
 
 #endif

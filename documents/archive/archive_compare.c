@@ -10,7 +10,7 @@
 
 enum {
     TEXT_SIZE = 400,
-    /* So many first columns say whose a row is. */
+    /* The number of leading columns that identify a row. */
     NAMING_COLUMNS_OF_CSV = 5,
     NAMING_COLUMNS_OF_HTML = 2,
     ROWS_SPANNED_MAX = 16,
@@ -63,7 +63,7 @@ static const char *row_text(const struct archive_cells *cells, size_t at, char o
     return out;
 }
 
-/* In the sheet of a year, the name stands some rows above. */
+/* In the summary sheet of a year, the pupil's name is in a cell that begins some rows above. */
 static void name_row(const struct comparison *c, size_t at, uint32_t column, char out[TEXT_SIZE])
 {
     const uint32_t end = column < c->naming_columns ? column : c->naming_columns;
@@ -102,7 +102,7 @@ static bool have_same_text(
     return bytes_equal(archive_cells_text(&c->shown, shown), archive_cells_text(&c->truth, truth));
 }
 
-/* Two rows behind the ends of their files are the same too. */
+/* Two rows that are both past the ends of their files also count as the same. */
 static bool are_same_rows(const struct comparison *c, size_t i, size_t k)
 {
     const bool has_shown = i < archive_cells_row_count(&c->shown);
@@ -158,8 +158,7 @@ static void tell_cells(struct comparison *c, size_t i, size_t k)
     }
 }
 
-/* Row i of the archive is not the true row k. The shortest way to rows that agree again tells why.
- */
+/* Row i of the archive differs from the correct row k. The nearest matching rows show the cause. */
 static enum archive_difference_kind find_cause(const struct comparison *c, size_t i, size_t k)
 {
     const size_t shown_left = archive_cells_row_count(&c->shown) - i;
@@ -235,7 +234,7 @@ static bool matches(const char *name, const char *pattern)
     return fnmatch(pattern, name, FNM_CASEFOLD) == 0;
 }
 
-/* Then every cell would differ, and hide those that a person has changed in other files. */
+/* Every cell of a resaved CSV would differ, which would bury the edits made in other files. */
 static bool is_resaved_csv(const struct comparison *c)
 {
     if (archive_cells_row_count(&c->shown) == 0 || archive_cells_row_count(&c->truth) == 0) {
@@ -280,7 +279,7 @@ static bool is_no_table(const char *name)
     static const char *const names[] = {"entries", "omitted", "leaves", "year", "checkpoint",
         "keys", ARCHIVE_DRAWN, "README.txt", "verify.py", "cosigned/????????", "schema/*.proto"};
     const char *last = strrchr(name, '/') != NULL ? strrchr(name, '/') + 1 : name;
-    /* A Mac leaves «._index.html» behind. But «SHA256SUMS.html» would be read. */
+    /* macOS leaves «._index.html» behind. But a person could open «SHA256SUMS.html». */
     bool is_known = archive_ignores(name) &&
         (*last == '.' || (!matches(name, "*htm*") && !matches(name, "*.csv")));
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {

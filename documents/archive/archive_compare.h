@@ -13,7 +13,7 @@ enum archive_difference_kind {
     ARCHIVE_ROW_ADDED,
     ARCHIVE_FILE_MISSING,
     ARCHIVE_FILE_ADDED,
-    ARCHIVE_MARKUP_DIFFERS, /* It could show or hide anything. `shown` says what it is. */
+    ARCHIVE_MARKUP_DIFFERS, /* Such markup could show or hide anything. See `shown`. */
 };
 
 /* Long texts are cut. A text that does not apply is "", and such a number is 0. */
@@ -22,15 +22,15 @@ struct archive_difference {
     const char *file;
     uint32_t line;       /* In the archive's file. */
     uint32_t column;     /* From 1. */
-    const char *row;     /* Its first cells, as they truly are: whose it is. */
-    const char *heading; /* The true one of the column. */
+    const char *row;     /* The correct first cells of the row, which identify it. */
+    const char *heading; /* The correct heading of the column. */
     const char *shown, *truth;
 };
 
 /* The difference is valid during the call. */
 typedef void (*archive_difference_cb)(void *arg, const struct archive_difference *difference);
 
-/* STATUS_OK, whatever it has found, or STATUS_NO_MEMORY. */
+/* Returns STATUS_OK, also if it has found differences, or STATUS_NO_MEMORY. */
 int archive_compare(
     struct archive_files shown, struct archive_files truth, archive_difference_cb each, void *arg);
 

@@ -12,7 +12,7 @@
 enum {
     GROUP = 1, /* A cluster has one group. */
 
-    /* Where the fields stand in the hashed bytes of a verdict. */
+    /* The offsets of the fields in the hashed bytes of a verdict. */
     AT_RULE = 1,
     AT_EVENT = 5,
     AT_SCHOOL = 9,
@@ -23,7 +23,7 @@ enum {
     VERDICT_HEAD = 69,
     VERDICT_EVENT = 13,
 
-    /* Numbers of fields. */
+    /* Protobuf field numbers. */
     ENTRY_DRAFT = 1,
     ENTRY_SEALED = 3,
     DRAFT_EVENTS = 4,
@@ -161,7 +161,7 @@ void archive_entry_leaf(
     merkle_leaf(bytes_of(data, sizeof data), leaf);
 }
 
-/* ---- what it says ---- */
+/* ---- the contents of an entry ---- */
 
 bool archive_entry_is_accepted(const struct archive_entry *entry)
 {
@@ -177,7 +177,7 @@ bool archive_entry_may_be_omitted(const struct archive_entry *entry)
     return !archive_entry_is_accepted(entry) || all_have_limits;
 }
 
-/* Runs over the messages in the events of an accepted entry. Their numbers are the kinds. */
+/* Iterates over the messages in an accepted entry's events. Their field numbers are the kinds. */
 struct kinds {
     struct wire_reader draft, event;
 };

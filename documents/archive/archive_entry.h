@@ -18,13 +18,13 @@ struct archive_entry {
     struct bytes verdict;
 };
 
-/* Removes the first entry from *rest. False: it is cut, or its verdict has a wrong size. */
+/* Removes the first entry from *rest. False: it is truncated, or its verdict has a wrong size. */
 bool archive_entry_take(struct bytes *rest, struct archive_entry *entry);
 /* Both append to `out`, and return STATUS_OK or STATUS_NO_MEMORY. */
 int archive_entry_put(const struct archive_entry *entry, struct buffer *out);
 int archive_entry_put_verdict(const Zhurnal__V1__Verdict *verdict, struct buffer *out);
 
-/* What its verdict says. Events count from 0. */
+/* These read fields of the entry's verdict. Events count from 0. */
 uint64_t archive_entry_school_index(const struct archive_entry *entry);
 bool archive_entry_is_accepted(const struct archive_entry *entry);
 size_t archive_entry_event_count(const struct archive_entry *entry);
@@ -35,22 +35,22 @@ void archive_entry_leaf(
     const struct archive_entry *entry, const uint8_t bare[SHA256_SIZE], uint8_t leaf[SHA256_SIZE]);
 
 /* True if the verdict shows that the entry sets nothing up: it had no effect, or each of its events
- * had a time limit, as lessons and marks have. The archive of a later year keeps only its hash. */
+ * had a time limit, as lessons and marks have. A later year's archive keeps only its hash. */
 bool archive_entry_may_be_omitted(const struct archive_entry *entry);
 
-/* True if it was accepted, and opens this school year or a page of it. Nothing before such an entry
- * can be about the year. *opened gets the SchoolYearOpened if that is what it has. */
+/* True if the entry was accepted, and opens this school year or a page of it. No earlier entry can
+ * be about the year. If the entry has the SchoolYearOpened, *opened is set to it. */
 bool archive_entry_opens(const struct archive_entry *entry, uint64_t year, struct bytes *opened);
 
-/* *changes_them: it blocks or erases texts, or voids a block. `blocks` has the ids of the entries
- * with a block so far, and may get this one's. STATUS_OK or STATUS_NO_MEMORY. */
+/* Sets *changes_them if the entry blocks or erases texts, or voids a block. `blocks` collects the
+ * ids of the entries with a block, including this one. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int archive_entry_note_blocks(
     const struct archive_entry *entry, struct buffer *blocks, bool *changes_them);
 
 /* The parts that hold a name or a date of birth, by their numbers. A writer adds those that the
  * tables show. */
 struct archive_names {
-    size_t end; /* No part from this one on is among them, and its flag means nothing. */
+    size_t end; /* Parts from this number on are not names. Ignore their flags. */
     bool is_name[ARCHIVE_PARTS_MAX];
 };
 void archive_entry_names(const struct archive_entry *entry, struct archive_names *names);
@@ -67,10 +67,10 @@ struct archive_erasures {
     struct buffer names;   /* struct archive_erased_name */
     struct buffer blocked; /* uint64_t: ids of persons. */
 };
-/* Adds what the entry says. *room is overwritten. STATUS_OK or STATUS_NO_MEMORY. */
+/* Adds the entry's erased names and blocks. Overwrites *room. STATUS_OK or STATUS_NO_MEMORY. */
 int archive_entry_note_erased(const struct archive_entry *entry, struct archive_names *room,
     struct archive_erasures *erasures);
-/* After the last entry: the first one with a name that is erased without a block; 0: none. */
+/* Call after the last entry. Returns the first entry with a name erased without a block, or 0. */
 uint64_t archive_erasures_find_unblocked(struct archive_erasures *erasures);
 void archive_erasures_deinit(struct archive_erasures *erasures);
 

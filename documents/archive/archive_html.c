@@ -1,8 +1,8 @@
-/* Reads the HTML of an archive as cells.
+/* Parses the HTML of an archive into cells.
  *
- * A later release may give its papers another look, and must still compare today's archives. But
- * a forger can show another mark by a style alone. So the look is not compared with today's: it
- * must be one that a release has written. Add to the two lists, and never take from them. */
+ * A later release may change the design of printouts, and must still compare today's archives. But
+ * a forger can show another mark by a style alone. So the design need not be the current one, but
+ * must be one that a release has written. Add to the two lists, and never remove from them. */
 #include "base/hex.h"
 #include "documents/archive/archive_cells.h"
 #include "proto/proof/proof_text.h"
@@ -12,15 +12,15 @@
 
 /* The SHA-256 of each style and each caption of a QR code, as add_to_design() reads them. */
 static const char *const RELEASED_DESIGNS[] = {
-    /* 0.3.0: the style of index.html, that of the papers, and their caption. */
+    /* 0.3.0: the style of index.html, that of the printouts, and their caption. */
     "7f578bb6b473870e231c152b77f7b194daa1c19fc30399e8335937323d6e5557",
     "cc36b802de8b5f9f6e86c75751ffcdc333d5c73beeaf96be9340d9a80b6ce54e",
     "ad23a9af2cd1707c2c63019ed3d08c7c34dd1fdbdf92da730003acfaa4b4a844",
-    /* 0.3.0 and 0.4.0: the papers with a QR code of whole pixels. */
+    /* 0.3.0 and 0.4.0: the printouts with a QR code of whole pixels. */
     "c83693bd43b0578b06bebf614cfb9ddff89d47a661e1d689dc3729f10df1fb04",
 };
 
-/* What an element is, which says where it may stand. */
+/* The role of an element, which decides where the element is allowed. */
 enum role { BOX, TABLE, GROUP, ROW, CELL, BLOCK, INLINE, STYLE, PICTURE, CAPTION };
 
 static const struct element {
@@ -86,7 +86,7 @@ struct page_reader {
     const struct element *open[DEPTH_MAX];
     size_t depth;
     uint32_t top, column;
-    uint16_t covered[COLUMNS_MAX]; /* For so many rows more, by a cell above. */
+    uint16_t covered[COLUMNS_MAX]; /* For how many more rows a cell above covers it. */
     bool has_cell;                 /* The open block or cell is in `out`. */
     bool has_text, needs_space;
     struct sha256 designs[ARCHIVE_DESIGNS];
@@ -115,7 +115,7 @@ static enum role open_role(const struct page_reader *r)
 
 /* ---- text ---- */
 
-/* A style has the hash of its paper's text in the footer. That is left out. */
+/* A style contains the hash of the printout's text, for the footer. That hash is skipped. */
 static void add_to_design(struct sha256 *design, struct bytes text)
 {
     size_t from = 0;
@@ -132,7 +132,7 @@ static void add_to_design(struct sha256 *design, struct bytes text)
     sha256_update(design, text.data + from, text.size - from);
 }
 
-/* A block without text is no row, so its row begins with its first letter. */
+/* A block without text makes no row, so a row is begun only at the block's first letter. */
 static void add_letters(struct page_reader *r, struct bytes letters)
 {
     if (!r->has_cell) {
@@ -186,7 +186,7 @@ static void take_text(struct page_reader *r, struct bytes text)
 
 /* ---- tags ---- */
 
-/* Takes ` NAME="VALUE"` from the end of the tag, where the papers write it. */
+/* Removes ` NAME="VALUE"` from the end of the tag, where printouts write it. */
 static struct bytes take_attribute(struct bytes *tag, const char *start, const char *letters)
 {
     const size_t size = strlen(start);
@@ -215,7 +215,7 @@ static uint16_t take_span(struct bytes *tag, const char *start)
     for (size_t i = 0; i < digits.size && span < COLUMNS_MAX; i++) {
         span = span * 10 + (unsigned)(digits.data[i] - '0');
     }
-    /* A browser takes 0 for all rows. */
+    /* To a browser, a span of 0 means all rows. */
     return digits.size == 0 ? 1 : span > 0 && span < COLUMNS_MAX ? (uint16_t)span : COLUMNS_MAX;
 }
 
@@ -324,7 +324,7 @@ static const struct element *take_name(struct bytes *tag)
     return NULL;
 }
 
-/* tag: what stands between < and >. False: no release writes it at this place. */
+/* `tag` is the text between < and >. Returns false if no release writes this tag at this place. */
 static bool take_tag(struct page_reader *r, struct bytes tag)
 {
     const bool is_end = proof_take_word(&tag, "/");

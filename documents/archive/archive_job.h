@@ -25,8 +25,8 @@ struct archive_member {
     struct archive_member *next; /* In the order in which they were begun. */
     char name[ARCHIVE_NAME_SIZE];
     const char *heading, *title; /* Where and how index.html lists it. NULL: it does not. */
-    FILE *out;                   /* NULL once it has ended. */
-    struct bytes bytes;          /* From then on: the file, mapped. */
+    FILE *out;                   /* NULL after archive_end(). */
+    struct bytes bytes;          /* The mapped file, after archive_end(). */
 };
 
 struct archive_printout {
@@ -45,9 +45,9 @@ typedef int (*archive_take)(struct year_archive *a, struct bytes message, struct
 struct year_archive {
     struct year_archive_options options;
     struct arena given; /* The copies of the options. */
-    unsigned attempts;  /* That were given up. */
+    unsigned attempts;  /* The number of abandoned attempts. */
 
-    /* From here on, all is of one attempt. */
+    /* The fields below belong to one attempt. */
     struct archive_drawn drawn;
     bool is_outdated; /* The day or a block has changed since the first read. */
     Zhurnal__V1__Actor actor;
@@ -99,7 +99,7 @@ struct year_archive {
 
 /* ---- archive_members.c. A failure sets has_failed, and is reported by archive_status() ---- */
 
-/* NULL after a failure. The other two take that too. */
+/* Returns NULL after a failure. archive_end() accepts that NULL. */
 struct archive_member *archive_begin(struct year_archive *a, const char *name);
 void archive_end(struct year_archive *a, struct archive_member *member);
 struct archive_member *archive_add(struct year_archive *a, const char *name, struct bytes bytes);
@@ -113,16 +113,16 @@ void archive_free_members(struct year_archive *a);
 /* The next event of this kind that GetSchool has given, from *at on. NULL: there is none. */
 const Zhurnal__V1__Event *archive_next_event(const struct year_archive *a, int kind, size_t *at);
 
-/* Forgets all, and sets the first call again. */
+/* Discards this attempt, and requests the first call again. */
 int archive_begin_again(struct year_archive *a, struct error *err);
 
 /* ---- archive_shown.c ---- */
 
-/* Takes the answer to the present call. */
+/* Notes the personal texts in the answer to the current call. */
 void archive_shown_note(struct year_archive *a, struct bytes answer);
-/* After the last answer. */
+/* Call it after the last answer. */
 void archive_shown_end(struct year_archive *a);
-/* Adds to a->names the parts of the entry that an answer had. */
+/* Adds to a->names the entry's personal texts that have appeared in an answer. */
 void archive_shown_keep(struct year_archive *a, const struct archive_entry *entry);
 
 /* ---- the steps. Each sets the next call, and at its end begins the next step ---- */

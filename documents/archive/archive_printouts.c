@@ -10,7 +10,7 @@
 
 #define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
 
-/* ---- which papers ---- */
+/* ---- which printouts ---- */
 
 static void add_printout(struct year_archive *a, struct archive_printout printout)
 {
@@ -22,7 +22,7 @@ static void add_printout(struct year_archive *a, struct archive_printout printou
     }
 }
 
-/* One paper for the whole year. If the school has no such period, one for each of its terms. */
+/* One printout for the whole year. If the school has no such period, one for each of its terms. */
 static void plan(struct year_archive *a, struct archive_printout printout)
 {
     const uint32_t grade = printout.formed != NULL ? printout.formed->grade : 0;
@@ -87,7 +87,7 @@ static void plan_pages(struct year_archive *a)
 
 /* ---- their files ---- */
 
-/* Names of files are ASCII, because file systems and zips disagree about other letters. */
+/* File names are ASCII, because file systems and zip tools encode other letters differently. */
 static const char *latin_letter(const char *letter)
 {
     static const char *const letters[][2] = {{"а", "a"}, {"б", "b"}, {"в", "v"}, {"г", "g"},
@@ -159,7 +159,7 @@ static void note_printed(struct year_archive *a, const ProtobufCMessage *request
     }
 }
 
-/* Pages show the moment that the tables show. */
+/* The printouts show the journal at the same moment as the tables. */
 static int begin_printout(struct year_archive *a, struct error *err)
 {
     const struct archive_printout *planned = &a->printouts[a->printout_at];
@@ -176,7 +176,7 @@ static int begin_printout(struct year_archive *a, struct error *err)
     return a->printout != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
-/* A paper's QR code has the archive's own checkpoint. But an older node may have shown more. */
+/* Printouts use the archive's checkpoint, unless an older node may have shown newer data. */
 static bool asks_for_checkpoint(struct year_archive *a)
 {
     return printout_calls(a->printout)->next.request->descriptor ==

@@ -45,7 +45,7 @@ int archive_proof_open(struct year_archive *a, struct bytes message, struct erro
 
 /* ---- entries ---- */
 
-/* It reads on behind the checkpoint, to see whether a block has come meanwhile. */
+/* Reads past the checkpoint too, to detect a processing block that was recorded meanwhile. */
 static void ask_entries(struct year_archive *a)
 {
     a->replay.from_index = a->last_index + 1;
@@ -159,7 +159,7 @@ static int take_checkpoint(struct year_archive *a, struct bytes message, struct 
     return status == STATUS_OK ? begin_entries(a) : status;
 }
 
-/* An older node has shown what it had at each moment. Only a new checkpoint covers all that. */
+/* An older node has always answered with its newest data. Only a new checkpoint covers that. */
 static int take_day(struct year_archive *a, struct bytes message, struct error *err)
 {
     (void)message; /* year_archive.c has read it. */
@@ -175,7 +175,7 @@ static int take_day(struct year_archive *a, struct bytes message, struct error *
     return STATUS_OK;
 }
 
-/* The roster of a year that is not there says only which day it is. */
+/* Asks for the roster of a year that does not exist: that answer has only the current day. */
 int archive_proof_begin(struct year_archive *a)
 {
     a->progress.step = YEAR_ARCHIVE_ENTRIES;
@@ -202,7 +202,7 @@ static bool has_root(const struct year_archive *a, const struct checkpoint *chec
     return memcmp(root, checkpoint->root, SHA256_SIZE) == 0;
 }
 
-/* A cosignature of the archive's own checkpoint joins it, so that one file has all signatures. */
+/* A cosignature of the archive's own checkpoint is added to it, so one file has them all. */
 static void add_cosigned(
     struct year_archive *a, const char *cosigned, const struct note_key *witness, FILE *checkpoint)
 {

@@ -90,7 +90,7 @@ static void keep_if_shown(struct year_archive *a, struct bytes payload, uint32_t
         return;
     }
     sha256_of(bytes_of(salted.data + SALT_SIZE, salted.size - SALT_SIZE), hash);
-    /* An empty text is shown as such, and an erased one would not be. */
+    /* Keep an empty text: the tables show it as empty, but would show an erased one differently. */
     if (salted.size == SALT_SIZE ||
         (a->shown.size > 0 &&
             bsearch(hash, a->shown.bytes, a->shown.size / SHA256_SIZE, SHA256_SIZE,

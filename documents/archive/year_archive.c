@@ -16,7 +16,7 @@
 
 enum { LASTING_MAX = 256 << 20, REPLY_MAX = 4 << 20, YEAR = 10000, CENTURY = 100, LIST_SIZE = 300 };
 enum { ATTEMPTS_MAX = 4 };
-enum { ANSWER_INDEX = 1, ROSTER_TODAY = 6, ROSTER_KNOWN_LEVEL = 165 }; /* Numbers of fields. */
+enum { ANSWER_INDEX = 1, ROSTER_TODAY = 6, ROSTER_KNOWN_LEVEL = 165 }; /* Protobuf fields. */
 
 static int ask(struct year_archive *a, const ProtobufCMessage *request, archive_take take)
 {
@@ -160,7 +160,7 @@ static void note_percent(struct year_archive_progress *progress)
 
 /* ---- one index for all reads ---- */
 
-/* NULL: the request does not have it. */
+/* Returns NULL if the request has no such field. */
 static uint64_t *index_field(const ProtobufCMessage *request, const char *name)
 {
     const ProtobufCFieldDescriptor *field = request != NULL
@@ -169,7 +169,7 @@ static uint64_t *index_field(const ProtobufCMessage *request, const char *name)
     return field != NULL ? (void *)((char *)(uintptr_t)request + field->offset) : NULL;
 }
 
-/* The requests belong to the archive, also those of its export and its papers. */
+/* The archive owns all requests, also those of its export and printouts, so it may change them. */
 static void pin_next_call(struct year_archive *a)
 {
     uint64_t *as_of = index_field(a->calls.next.request, "as_of_index");

@@ -23,7 +23,7 @@
 
 #include <stdio.h>
 
-/* A stream has at most so many messages, so a caller may collect them before it hands them over. */
+/* A stream has at most this many messages, so a caller may collect them before passing them on. */
 enum { YEAR_ARCHIVE_STREAM_MAX = 1000 };
 
 struct year_archive_options {
@@ -45,8 +45,8 @@ enum year_archive_step { YEAR_ARCHIVE_TABLES, YEAR_ARCHIVE_JOURNALS, YEAR_ARCHIV
 
 struct year_archive_progress {
     enum year_archive_step step;
-    uint64_t done, total; /* Of this step: pages, papers or entries. */
-    unsigned percent;     /* Of the whole work. It never goes back. */
+    uint64_t done, total; /* Of this step: pages, printouts or entries. */
+    unsigned percent;     /* Of the whole work. It never decreases. */
 };
 
 struct year_archive;
@@ -58,7 +58,7 @@ void year_archive_free(struct year_archive *a);
 struct document_calls *year_archive_calls(struct year_archive *a);
 struct year_archive_progress year_archive_progress(const struct year_archive *a);
 
-/* Writes the last files, and checks a new archive as archive_check() does. */
+/* Writes the last files, and verifies a new archive with the checks of archive_check(). */
 int year_archive_finish(struct year_archive *a, struct error *err);
 
 /* ---- a finished archive. All is valid until year_archive_free() ---- */
@@ -66,16 +66,16 @@ int year_archive_finish(struct year_archive *a, struct error *err);
 /* SHA256SUMS is the last one of a new archive. */
 struct archive_files year_archive_files(const struct year_archive *a);
 const struct archive_findings *year_archive_findings(const struct year_archive *a);
-/* As index.html has it. */
+/* Returns the school's name as index.html shows it. */
 const char *year_archive_school_name(const struct year_archive *a);
-/* The name of a witness that has seen other entries; index.html names it too. NULL: none has. */
+/* Returns the name of a witness that has seen other entries, as index.html does, or NULL. */
 const char *year_archive_dispute(const struct year_archive *a);
-/* Fills the event that enters it into the register of documents. `event` points to `issued`. */
+/* Fills the event that adds the archive to the register of documents. It points to `issued`. */
 void year_archive_fill_event(
     struct year_archive *a, Zhurnal__V1__Event *event, Zhurnal__V1__PrintoutIssued *issued);
 /* "archive-77-2026-27": a name for its directory or zip, in ASCII. */
 const char *year_archive_name(const struct year_archive *a);
-/* All files in a directory of that name. *zip is a temporary file, which the caller closes. */
+/* Packs all files under year_archive_name(). *zip is a temporary file, which the caller closes. */
 int year_archive_zip(const struct year_archive *a, FILE **zip, struct error *err);
 
 #endif
