@@ -1,7 +1,7 @@
-/* What the files of this folder share while a school is exported.
+/* The state that the files of this folder share while a school is exported.
  *
- * documents/import/ reads the people and the set-up, and says who was where. Its arena holds what
- * lasts, and jumps back to school_export.c if it is used up. So whatever needs freeing is a
+ * documents/import/ reads the people, the set-up and the enrolments. Its arena has the long-lived
+ * data, and jumps back to school_export.c when it is full. So anything that needs freeing must be a
  * member of this struct. Threads: one at a time. */
 #ifndef DOCUMENTS_EXPORT_EXPORT_JOB_H
 #define DOCUMENTS_EXPORT_EXPORT_JOB_H
@@ -38,12 +38,12 @@ struct export_page {
     const char *least, *most;    /* The range of its scores in OneRoster. */
 };
 
-/* A pupil's result in a subject stands on each page of it that the pupil was on. */
+/* A pupil's result in a subject appears on each page of that subject that the pupil was on. */
 struct export_result {
     const struct export_page *page;
     const struct export_person *pupil;
     const Zhurnal__V1__PeriodDefined *period;
-    size_t order; /* In which the results were read. */
+    size_t order; /* The position in the order of reading. */
     uint32_t
         stays_until; /* The pupil's last day on the page; 0 if the pupil came after the period. */
     uint32_t mean, marks, absences;
@@ -59,7 +59,7 @@ struct school_export {
     int32_t utc_offset_minutes;
     struct lookup known;                  /* The persons and pages of export_names.c. */
     const struct export_person **persons; /* counts.persons of them, by name. */
-    size_t person_at;                     /* Whose documents are read next. */
+    size_t person_at;                     /* The person whose documents are read next. */
 
     struct document_calls calls;
     Zhurnal__V1__Actor actor;
@@ -96,25 +96,25 @@ struct school_export {
         sizeof((const struct spreadsheet_value[]){__VA_ARGS__}) /               \
             sizeof(struct spreadsheet_value))
 
-/* ---- export_names.c: what the ids stand for ---- */
+/* ---- export_names.c: the names and objects for ids ---- */
 
 /* The first item from `at` on that is a fact of this kind in force. */
 const struct lookup_item *export_in_force(const struct lookup_item *at, uint32_t kind);
-/* Never NULL. An id that nobody is registered with has its number for a name. */
+/* Never returns NULL. If no person is registered with the id, its number is used as the name. */
 const struct export_person *export_person(struct school_export *x, uint64_t id);
-/* Everybody, in the order of the alphabet. */
+/* Returns all persons, in alphabetical order. */
 const struct export_person **export_persons(struct school_export *x, size_t *count);
 const struct scale *export_scale(const Zhurnal__V1__SubjectDefined *subject);
 const struct export_page *export_page(
     struct school_export *x, const Zhurnal__V1__PageOpened *opened);
-/* By class and subject. */
+/* Returns the pages of the year, sorted by class and subject. */
 const struct export_page **export_pages_of_year(
     struct school_export *x, uint64_t year, size_t *count);
 /* The pupil's class on that day, or else the last one before it; "": there is none. */
 const char *export_class_on(
     struct school_export *x, const struct export_person *pupil, uint32_t day);
-/* The link that was said last; NULL: the person is no guardian of the pupil. `at` is an item of the
- * pupil's GuardianLinked, and each guardian is returned for only one of them. */
+/* Returns the latest guardian link, or NULL if the person is no guardian of the pupil. `at` is one
+ * of the pupil's GuardianLinked items. Each guardian is returned for only one of those items. */
 const Zhurnal__V1__GuardianLinked *export_link(
     struct school_export *x, const struct lookup_item *at);
 /* The timetable that was set last; NULL: there is none. */

@@ -1,4 +1,4 @@
-/* What the ids of the journal stand for. Each name is made once, because a year has a million
+/* Maps the journal's ids to names. Each name is built only once, because a year has a million
  * marks. */
 #include "documents/export/export_job.h"
 #include "proto/words/collate.h"
@@ -46,7 +46,7 @@ const struct export_person *export_person(struct school_export *x, uint64_t id)
     known->name = holdings_person_name(l, id);
     known->enrolments =
         x->options.is_first_format ? first_format_stays(l, id) : holdings_enrolments(l, id);
-    if (known->person == NULL) { /* The first feature level took marks for any id. */
+    if (known->person == NULL) { /* Feature level 1 accepted marks for any id. */
         Zhurnal__V1__Person *unknown = JOB_MESSAGE(l, person);
         unknown->person = id;
         known->name = unknown->surname = job_format(l, "%" PRIu64, id);

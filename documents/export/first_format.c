@@ -1,5 +1,5 @@
-/* Who is where, as release 0.3.0 computed it for the tables of an archive. It is wrong for some
- * merged pupils and for some roles. Never mend it: honest archives would no longer verify. */
+/* Enrolments and roles, as release 0.3.0 computed them for an archive's tables. They are wrong for
+ * some merged pupils and some roles. Never fix that: genuine archives would no longer verify. */
 #include "documents/export/export_job.h"
 
 struct held_spans first_format_stays(struct lists *l, uint64_t pupil)
@@ -13,7 +13,7 @@ struct held_spans first_format_stays(struct lists *l, uint64_t pupil)
     return enrolments;
 }
 
-/* The last day of a role. 0: it is open. */
+/* Returns the last day of a role, or 0 if the role has no end. */
 static uint32_t until_dismissal(const struct lists *l, uint64_t person, const held_fact *grant)
 {
     const Zhurnal__V1__RoleGranted *granted = held_event(grant)->role_granted;

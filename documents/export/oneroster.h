@@ -1,8 +1,8 @@
-/* Writes the CSV files of a OneRoster 1.1 set. What the standard has no column for stands in
- * columns named metadata.…, and in further files. docs/operating/schools.md describes them.
+/* Writes the CSV files of a OneRoster 1.1 set. Data for which the standard has no column goes into
+ * columns named metadata.…, and into further files. docs/operating/schools.md describes them.
  *
- * The functions that write
- * return nothing: oneroster_finish() reports a failure. Threads: any, one at a time. */
+ * The functions that write return nothing: oneroster_finish() reports a failure. Threads: any, one
+ * at a time. */
 #ifndef DOCUMENTS_EXPORT_ONEROSTER_H
 #define DOCUMENTS_EXPORT_ONEROSTER_H
 
@@ -55,7 +55,7 @@ struct oneroster_field {
 void oneroster_add(
     struct oneroster *set, enum oneroster_file file, const struct oneroster_field *fields);
 
-/* OneRoster's endDate is the first day on which something no longer holds. 0 stays 0. */
+/* OneRoster's endDate is exclusive, so this returns the day after last_day. 0 stays 0. */
 uint32_t oneroster_end(uint32_t last_day);
 
 /* Writes the manifest, and names the files. They stay open until oneroster_deinit(). */

@@ -16,7 +16,7 @@ struct report_book {
 int report_book_add(struct report_book *report, const Zhurnal__V1__RunReportResponse *part);
 /* As spreadsheet_finish(), after at least one message. */
 int report_book_finish(struct report_book *report, FILE **file, struct error *err);
-/* Also after report_book_finish(). */
+/* Must also be called after report_book_finish(). */
 void report_book_deinit(struct report_book *report);
 
 #endif

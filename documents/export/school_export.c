@@ -100,7 +100,7 @@ static int begin_year(struct school_export *x, struct error *err)
     return STATUS_OK;
 }
 
-/* The name is made of numbers, because a year's label is people's text. */
+/* The file name is made of numbers, because a year's label is free text that a user has typed. */
 static const char *book_name(struct school_export *x)
 {
     const char *name = job_format(x->lists, "journal-%" PRIu32 "-%02" PRIu32 ".xlsx",
@@ -186,8 +186,7 @@ static int take_roster(struct school_export *x, const void *answer, struct error
         return error_set(
             err, STATUS_NOT_FOUND, "the journal has no school %" PRIu64, x->options.school);
     }
-    /* Teachers go on writing meanwhile. All pages show the same moment, so the means fit the marks.
-     */
+    /* Teachers write during the export. All pages are read as of one index, so means fit marks. */
     x->get_page.as_of_index = x->counts.index = held->index;
     x->counts.today = x->lists->today;
     const struct school_history history = holdings_history(x->lists);

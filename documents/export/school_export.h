@@ -2,9 +2,9 @@
  *
  * Make its calls (documents/document_calls.h), then call school_export_finish().
  *
- * All calls are ordinary reads, so the journal judges who may export. Memory holds the people of
- * the school and one page; all else goes to temporary files at once. These functions write files,
- * so they must not run on an event loop. Threads: any, one at a time. */
+ * All calls are ordinary reads, so the node decides who may export. Only the school's people and
+ * one page are in memory; all else goes to temporary files at once. These functions write files, so
+ * they must not run on an event loop. Threads: any, one at a time. */
 #ifndef DOCUMENTS_EXPORT_SCHOOL_EXPORT_H
 #define DOCUMENTS_EXPORT_SCHOOL_EXPORT_H
 
@@ -17,7 +17,7 @@ struct spreadsheet_sink;
 
 struct school_export_options {
     uint64_t school;
-    uint64_t person; /* Who reads. 0: an auditor's certificate. */
+    uint64_t person; /* The actor. 0: an auditor's certificate. */
     Zhurnal__V1__Role role;
     int64_t now_ms; /* Since 1970 UTC. */
     /* For an archive: only the tabs of this year are written, and go to the sink. There is no zip
@@ -29,7 +29,7 @@ struct school_export_options {
 
 /* What is written so far. */
 struct school_export_counts {
-    uint64_t index; /* The pages show the journal as it stood at this index. */
+    uint64_t index; /* The pages show the journal as of this index. */
     uint32_t today; /* The school's day at that moment. */
     size_t persons, classes, lessons, marks, absences;
     size_t pages, pages_in_all;

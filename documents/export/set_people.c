@@ -18,7 +18,7 @@ void set_people_enrol(struct school_export *x, const char *class_id, uint64_t pe
 {
     char id[WORDS_NAME_SIZE];
     if (span.to != 0 && span.to < span.from) {
-        return; /* An order has said afterwards that the person was elsewhere from the first day. */
+        return; /* A later school order has cancelled this period from its first day. */
     }
     snprintf(
         id, sizeof id, "%s-%" PRIu64 "-%" PRIu32 "-%" PRIu32, class_id, person, span.from, span.to);
@@ -28,7 +28,7 @@ void set_people_enrol(struct school_export *x, const char *class_id, uint64_t pe
         {"beginDate", .day = span.from}, {"endDate", .day = oneroster_end(span.to)});
 }
 
-/* All times of the post, or the place in a group, that this fact is about. */
+/* Returns all periods of this fact's assignment or group membership, on the first call only. */
 static struct held_spans spans_once(
     struct school_export *x, struct lookup *seen, const held_fact *fact)
 {
@@ -84,7 +84,7 @@ static void write_groups(struct school_export *x, struct lookup *seen)
 
 /* ---- users ---- */
 
-/* Our own roles, with commas. *standard becomes the one role that OneRoster allows. */
+/* Returns our own roles, joined by commas. Sets *standard to the one that OneRoster allows. */
 static const char *roles_of(struct school_export *x, const struct lookup *seen,
     const struct export_person *known, const char **standard)
 {
@@ -130,7 +130,7 @@ static void write_user(
                 job_format(x->lists, "%" PRIu64, holdings_kept_id(x->lists, link->guardian));
             const bool is_trustee =
                 link->guardian_kind == ZHURNAL__V1__GUARDIAN_KIND__GUARDIAN_KIND_TRUSTEE;
-            /* Another program would let each agent read the diary. */
+            /* Omit restricted guardians: other programs let any agent read the diary. */
             agents = link->restricted ? agents : append(x, agents, id);
             restricted = link->restricted ? append(x, restricted, id) : restricted;
             trustees = is_trustee ? append(x, trustees, id) : trustees;

@@ -218,8 +218,8 @@ static const Zhurnal__V1__Event *newest_bells(
     return newest;
 }
 
-/* The export has only today's shifts. So it leaves out the own bells that a change of shift has
- * ended. */
+/* The export has only today's shifts. So it omits a class whose own bells have been ended by a
+ * change of shift. */
 static const char *list_ringing_classes(struct school_export *x, const held_fact *bells)
 {
     const Zhurnal__V1__BellScheduleSet *set = held_event(bells)->bell_schedule_set;

@@ -22,7 +22,7 @@
 
 enum { WORD_SIZE = 32, NOTES_LIMIT = 1 << 20 };
 
-/* FNV-1a, with the text's NUL. A school has millions of cells, and only accidents must be found. */
+/* FNV-1a, including the NUL. A school has millions of cells, and only accidental damage matters. */
 static uint64_t hash_on(uint64_t hash, const char *text)
 {
     do {
@@ -138,7 +138,7 @@ enum {
     WIDTH_LEAST = 6,
     WIDTH_MOST = 60,
     WIDTH_OF_DAY = 10,
-    WIDTH_OF_FILTER = 4,       /* The button of the filter stands in the title's cell. */
+    WIDTH_OF_FILTER = 4,       /* The filter button is inside the title's cell. */
     EXCEL_DAY_OF_1970 = 25569, /* Excel counts days from 30 December 1899. */
     EXCEL_FIRST_DAY = 19000301,
     HUNDRED = 100,
@@ -182,8 +182,8 @@ static bool begins_letter(char byte)
 
 /* ---- cells ---- */
 
-/* Takes the next letter, or 0 at the end. It passes over what XML forbids and no code may stand
- * for, such as the U+FFFE that Chrome copies from a PDF in the place of a hyphen. */
+/* Returns the next character, or 0 at the end. Skips characters that XML forbids and that have no
+ * escape code, such as the U+FFFE that Chrome copies from a PDF instead of a hyphen. */
 static int32_t next_letter(const char **text)
 {
     while (**text != '\0') {
@@ -431,8 +431,7 @@ struct spreadsheet *spreadsheet_create(void)
     if (book == NULL) {
         return NULL;
     }
-    /* The library wants a path. This file has no other, so no personal data outlives the program.
-     */
+    /* The library needs a path. This file has no name, so no personal data outlives the program. */
     book->file = tmpfile();
     if (book->file != NULL) {
         snprintf(book->path, sizeof book->path, "/proc/self/fd/%d", fileno(book->file));

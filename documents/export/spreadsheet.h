@@ -33,7 +33,7 @@ struct spreadsheet_value {
     } kind;
     const char *text;
     int64_t number; /* A day is written 20261123. */
-    bool is_sign;   /* The text stands for a number, so it is aligned like one. */
+    bool is_sign;   /* The text replaces a number, so it is aligned like one. */
 };
 
 static inline struct spreadsheet_value spreadsheet_text(const char *text)
@@ -68,7 +68,7 @@ struct spreadsheet_tab;
 /* NULL: no memory, or no temporary file. */
 struct spreadsheet *spreadsheet_create(void);
 
-/* Takes the tabs and rows in the place of a workbook. */
+/* Receives the tabs and rows instead of a workbook. */
 struct spreadsheet_sink {
     /* Returns what add_row() gets for the rows of this tab. NULL: they are dropped. */
     void *(*add_tab)(void *arg, const char *name, const char *const *titles, size_t count);
@@ -86,7 +86,7 @@ struct spreadsheet_tab *spreadsheet_add_tab(
 void spreadsheet_add_row(
     struct spreadsheet_tab *sheet, const struct spreadsheet_value *values, size_t count);
 
-/* Both end the workbook. *file is a temporary file with its bytes, which the caller closes. */
+/* Both free the workbook. *file is a temporary file with its bytes, which the caller closes. */
 int spreadsheet_finish(struct spreadsheet *book, FILE **file, struct error *err);
 void spreadsheet_discard(struct spreadsheet *book);
 

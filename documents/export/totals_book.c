@@ -111,7 +111,7 @@ static void add_line(struct spreadsheet_tab *tab, const char *about, const char 
     spreadsheet_add_row(tab, values, 2);
 }
 
-/* They have a sheet of their own, so that sorting a table does not mix them into it. */
+/* Explanations have their own sheet, so that sorting a table does not mix them into its rows. */
 static void add_explanations(struct spreadsheet *out, const struct totals_book *book)
 {
     static const char *const titles[] = {"О чём", "Пояснение"};

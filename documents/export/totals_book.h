@@ -8,7 +8,7 @@
 #include "documents/export/spreadsheet.h"
 #include <zhurnal/v1/report.pb-c.h>
 
-/* What the texts mean that stand in the place of figures. */
+/* The legend for the texts that are shown instead of figures. */
 #define TOTALS_BOOK_LEGEND \
     "? – данных нет. скрыто – меньше 10 учеников. Ни то ни другое не входит в итог."
 
@@ -24,12 +24,12 @@ struct totals_book {
 
 /* The request is borrowed, and changed from call to call. The book must not move. */
 void totals_book_init(struct totals_book *book, Zhurnal__V1__GetTotalsRequest *request);
-/* Also for a book that is still zeroed. */
+/* May also be called on a book that is still zeroed. */
 void totals_book_deinit(struct totals_book *book);
 
 /* ---- after the last call ---- */
 
-/* Whose table it is, of which day, and how old. */
+/* Returns the title, which says whose table it is, of which day, and how old its data is. */
 const char *totals_book_title(const struct totals_book *book, char out[TOTALS_BOOK_TITLE_SIZE]);
 struct spreadsheet_value totals_book_value(const Zhurnal__V1__TotalsCell *cell);
 /* As spreadsheet_finish(). */

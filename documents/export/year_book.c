@@ -1,5 +1,4 @@
-/* The workbook of a school year: its tabs, and those of them that say who and what the school has.
- */
+/* The workbook of a school year: adds its tabs, and fills those about the people and the set-up. */
 #include "documents/export/export_job.h"
 #include "proto/words/collate.h"
 
@@ -35,7 +34,7 @@ struct class_tabs {
     struct spreadsheet_tab *classes, *pupils, *parents;
 };
 
-/* Returns how many pupils the class has at last. */
+/* Returns the number of pupils who are in the class at the end. */
 static size_t write_pupils(
     struct school_export *x, const struct class_tabs *tabs, uint64_t class_id)
 {

@@ -30,7 +30,7 @@ bool year_results_take(struct school_export *x, const struct export_page *page,
     for (size_t i = 0; i < answer->n_results; i++) {
         const Zhurnal__V1__SubjectResult *said = answer->results[i];
         const held_fact *period = holdings_find(x->lists, KIND(PERIOD_DEFINED), said->period, 0);
-        /* A proposal of an overall mark is no record. */
+        /* A proposed overall mark is not a recorded mark, so it is not exported. */
         const bool is_proposed = said->proposal != NULL || said->carried_by != 0;
         if (period == NULL || (is_proposed && said->final_mark == NULL)) {
             continue;
@@ -69,7 +69,7 @@ static const struct export_page *page_of_subject(const struct school_export *x, 
 }
 
 /* Marks may be brought for a subject or a period that the pupil does not have here. No page has a
- * result for them, so each sheet gets one, which gives way to that of a page. */
+ * result for them, so each MarksBrought gets one. A page's result takes priority over it. */
 static bool take_brought(struct school_export *x)
 {
     for (const struct lookup_item *at =
@@ -179,7 +179,7 @@ static void write_brought_mark(struct school_export *x, const struct export_resu
     }
 }
 
-/* Returns whether the final mark is one of them. */
+/* Writes the marks from other schools. Returns whether the final mark is one of them. */
 static bool write_brought(struct school_export *x, const struct export_result *result)
 {
     const struct lookup_key key = LOOKUP_KEY(

@@ -9,7 +9,7 @@
 #include <unistd.h>
 #include <zip.h>
 
-enum { USUAL_PACKING = 6 }; /* libzip would take 9, which is much slower. */
+enum { USUAL_PACKING = 6 }; /* libzip's default is 9, which is much slower. */
 
 static zip_source_t *source_of(zip_t *zip, const struct zip_member *member)
 {
