@@ -13,7 +13,7 @@
 struct work {
     uint64_t pupil;
     const Zhurnal__V1__GetReportCardResponse *card;
-    uint32_t signs; /* Bits: the kinds of marks that the key explains. */
+    uint32_t signs; /* Bits: the kinds of marks that the legend explains. */
 };
 
 static const Zhurnal__V1__Mark *final_of(const Zhurnal__V1__CardSubject *subject, uint64_t period)
@@ -92,7 +92,7 @@ static void write_subject(
     html_end(html, "tr");
 }
 
-/* Returns how many there are. With html NULL it only counts. */
+/* Returns the number of marks in the period. If html is NULL, it only counts them. */
 static size_t write_current_marks(
     struct html *html, struct work *w, const Zhurnal__V1__CardSubject *subject, uint64_t period)
 {
@@ -111,8 +111,8 @@ static size_t write_current_marks(
     return count;
 }
 
-/* Whether a final mark covers the period with this position. That of a half-year stands in the next
- * quarter. */
+/* Whether a final mark covers the period at position `at`. The final mark of a half-year is stored
+ * with the next quarter. */
 static bool is_settled(const struct printout *printout, const struct work *w,
     const Zhurnal__V1__CardSubject *subject, size_t at)
 {

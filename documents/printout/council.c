@@ -1,12 +1,11 @@
-/* The lists for the protocol of the teachers' council: the pupils of a year, by decision and
- * protocol. Before the council has met, they are its draft. */
+/* The lists for the minutes of the teachers' council: the pupils of a year, by decision and by the
+ * minutes' number. Before the council has met, the lists are a draft. */
 #include "documents/printout/job.h"
 #include "proto/words/promotion.h"
 
 #include <stdlib.h>
 
-/* A pupil has a line for each decision about him, also for one that a later protocol has changed.
- */
+/* A pupil has a line for each decision about him, also for one that later minutes have changed. */
 struct line {
     const Zhurnal__V1__PupilYear *pupil;
     size_t number; /* In the answer, which is sorted by class and name. */
@@ -16,7 +15,7 @@ struct line {
     const Zhurnal__V1__YearDecided *decided; /* NULL in a draft. */
 };
 
-/* 0: both stand in one list. */
+/* Returns 0 if both lines belong to the same list. */
 static int by_list(const struct line *a, const struct line *b)
 {
     int order = (int)a->state - (int)b->state;
@@ -75,7 +74,7 @@ static void write_remark(struct html *html, const struct line *line)
     decision_write_debts(html, pupil, line->decided);
 }
 
-/* Pupils of a class share a row, unless there is more to say about one. Returns how many do. */
+/* Pupils of a class share a row, unless one has a remark. Returns how many are in the row. */
 static size_t write_row(struct html *html, const struct line *lines, size_t left)
 {
     size_t count = 1;
@@ -168,7 +167,7 @@ static int take_results(struct printout *printout, const ProtobufCMessage *reply
         err);
 }
 
-/* A teacher would get only her own debtors, and the lists would look whole. */
+/* Checks the role: a teacher would get only her own debtors, but the lists would seem complete. */
 static int take_access(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     const Zhurnal__V1__GetAccessResponse *access = (const void *)reply;

@@ -1,4 +1,4 @@
-/* The council's decision about a pupil, in the words of all papers. */
+/* The council's decision about a pupil, in the words of all printouts. */
 #include "documents/printout/job.h"
 #include "proto/words/promotion.h"
 
@@ -21,7 +21,7 @@ const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupi
     return pupil->decided != NULL ? pupil->decided : pupil->admission;
 }
 
-/* None of these words has a gender, because the journal does not know the pupil's. */
+/* The wording is gender-neutral, because the journal does not know the pupil's gender. */
 void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint32_t grade)
 {
     const bool is_conditional = decision == YEAR_DECISION(CONDITIONAL);
@@ -35,7 +35,7 @@ void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint3
     html_text(html, is_conditional ? " условно" : "");
 }
 
-/* The earlier debts come first. NULL: the paper does not name this one. */
+/* Returns debt i, counting earlier debts first, or NULL if the printout omits this debt. */
 static const Zhurnal__V1__AcademicDebt *named_debt(
     const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of, size_t i)
 {

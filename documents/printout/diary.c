@@ -1,9 +1,8 @@
-/* A pupil's week: homework stands at the lesson it is due for, as in a paper diary.
+/* A pupil's week. Homework is shown at the lesson for which it is due, as in a paper diary.
  *
- * The journal holds the hashes of diaries that were printed below LEVEL_OF_PROMISES. So a diary as
- * of such a level keeps its short text: the usual days of the week, without numbers, times or
- * changes.
- */
+ * The journal has the hashes of diaries that were printed below LEVEL_OF_PROMISES. So a diary as of
+ * such a level keeps its short text: the usual days of the week, without numbers, times or
+ * changes. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "documents/printout/job.h"
@@ -17,7 +16,7 @@
 
 enum { LAST_WEEKDAY = 7, COLUMNS = 5 };
 
-/* Of the short text: a lesson of the timetable, of the journal, or of both. */
+/* A line of the short text: a lesson of the timetable, of the journal, or of both. */
 struct line {
     uint32_t day, slot;
     uint64_t page;
@@ -177,7 +176,7 @@ static void write_short_day(struct html *html, const struct work *w, uint32_t da
 
 /* ---- hours ---- */
 
-/* number: from 1. NULL: there is no such line. */
+/* Returns the diary's line with this number, from 1, or NULL if there is none. */
 static const Zhurnal__V1__DiaryLesson *line_at(const struct work *w, uint32_t number)
 {
     bool is_there = number != 0 && number <= w->diary->n_lessons &&
@@ -252,7 +251,7 @@ static void write_works(struct html *html, const struct work *w, const Zhurnal__
     }
 }
 
-/* A paper that was printed at an earlier level keeps its text, and so its hash. */
+/* A printout that was printed at an earlier level keeps its text, and so its hash. */
 static void write_homework(
     struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
@@ -311,7 +310,7 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
     html_end(html, "tr");
 }
 
-/* Returns whether it has written one. Papers of earlier levels have no reason. */
+/* Returns whether it has written a day off. Printouts of earlier levels do not show the reason. */
 static bool write_day_off(struct html *html, const struct work *w, uint32_t date)
 {
     for (size_t i = 0; w->diary->level >= LEVEL_OF_FAMILIES && i < w->diary->n_days; i++) {
@@ -406,7 +405,7 @@ static int take_timetable(
     return write_week(printout, w, err);
 }
 
-/* The short text names the class of the usual days, so it asks again for those alone. */
+/* The short text names the class of the usual weekdays, so only those days are read again. */
 static int take_short_diary(
     struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
@@ -452,7 +451,7 @@ static int64_t monday_of(const struct printout *printout)
         (int64_t)civil_day_weekday(printout->options.day) + 1;
 }
 
-/* Of the school's usual week. */
+/* Returns the last day of the school's usual week. */
 static uint32_t last_day_of(const struct printout *printout)
 {
     return civil_day_of_number(monday_of(printout) + printout_school_week_days(printout) - 1);
@@ -473,7 +472,7 @@ int diary_ask(struct printout *printout, uint64_t pupil, struct error *err)
         printout, civil_day_of_number(monday_of(printout) + LAST_WEEKDAY - 1), true, take_diary);
 }
 
-/* ---- whose ---- */
+/* ---- which pupils' diaries are printed ---- */
 
 static int take_printouts(
     struct printout *printout, const ProtobufCMessage *reply, struct error *err)

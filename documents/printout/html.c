@@ -143,7 +143,7 @@ void html_escape(FILE *out, const char *text)
     }
 }
 
-/* Tabs and line breaks divide the cells of the plain text, so those of people become spaces. */
+/* Tabs and line breaks separate the plain text's cells, so those in user text become spaces. */
 static void write_plain(FILE *out, const char *text)
 {
     for (; *text != '\0'; text++) {

@@ -37,15 +37,15 @@ void html_begin_wide(
 
 void html_text(struct html *html, const char *text);
 void html_format(struct html *html, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* The whole element. */
+/* Writes a whole element: its start tag, its text and its end tag. */
 void html_put(struct html *html, const char *tag, const char *class_name, const char *text);
 
-/* What tells a mark from the others of its document: a pupil with a lesson and a work, or with a
- * subject and a period. */
+/* Identifies a mark within its document: a pupil with a lesson and a work, or with a subject and a
+ * period. */
 struct html_place {
     uint64_t pupil, of, part;
 };
-/* Writes a mark, and remembers it. NULL: there is none. */
+/* Writes a mark, and remembers it for html_count_marks_not_in(). `mark` may be NULL. */
 void html_mark(struct html *html, const Zhurnal__V1__Mark *mark, struct html_place place);
 /* How many marks of `html` are not the same at the same place of `other`. Both are closed. */
 size_t html_count_marks_not_in(const struct html *html, const struct html *other);

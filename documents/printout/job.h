@@ -1,8 +1,8 @@
-/* What the files of this folder share: a paper while it is made.
+/* The state of a printout that is being made, which the files of this folder share.
  *
- * It consists of documents, each with a hash of its own: of a class's diaries there is one for each
- * pupil. Each file asks for what its documents need, by job_call(), and continues in the function
- * that takes the answer. What it has written is a section. */
+ * A printout consists of documents, each with its own hash: a class's diaries have one for each
+ * pupil. Each source file requests the data of its documents by job_call(), and continues in the
+ * function that takes the answer. The output of one such run is a section. */
 #ifndef DOCUMENTS_PRINTOUT_JOB_H
 #define DOCUMENTS_PRINTOUT_JOB_H
 
@@ -28,14 +28,14 @@ struct document {
     size_t page_begin; /* Where its contents begin in html.page. */
 };
 
-/* What the signatures of the present section say: signed_state.c. It points into `replies`. */
+/* The signatures of the current section: see signed_state.c. It points into `replies`. */
 struct signed_state {
     uint64_t index; /* Of the last signing that the section shows. 0: it shows none. */
     int64_t at_ms;  /* Of that entry. 0: it is not known. */
     bool is_open;   /* A page of the section is not signed, or has changed. */
     Zhurnal__V1__Renamed **renamed;
     size_t renamed_count, renamed_room;
-    /* Not 0: the section is drawn as of this index, and so are the paper's school and period. */
+    /* If not 0, the section, `school` and `period` are read as of this index. */
     uint64_t drawn_at;
     const Zhurnal__V1__GetSchoolResponse *present_school;
     const Zhurnal__V1__PeriodDefined *present_period;
@@ -47,19 +47,19 @@ enum { DOCUMENTS_MAX = 1000 };
 struct printout {
     struct printout_options options;
     Zhurnal__V1__Actor actor;
-    struct arena lasting; /* Of the whole paper. */
+    struct arena lasting; /* Of the whole printout. */
     struct arena replies; /* Of one page, diary or list. */
 
     struct document_calls calls;
     job_take take;
-    /* Goes on if the actor may not make this call. NULL: the paper fails then. */
+    /* Called if the actor may not make this call. If it is NULL, the printout fails instead. */
     int (*without)(struct printout *printout, struct error *err);
 
     const Zhurnal__V1__GetSchoolResponse *school; /* Of the period's year. */
     uint32_t today;                               /* In the school's time zone. */
-    uint32_t level; /* Whose form the paper has. 0: a node of an earlier release has answered. */
+    uint32_t level; /* The feature level of the wording. 0: an older node has answered. */
     size_t years_tried;
-    const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the paper has none. */
+    const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the printout has none. */
     struct signed_state signed_state;
 
     uint64_t ids[DOCUMENTS_MAX]; /* Of the pupils or pages of a class. */
@@ -84,9 +84,9 @@ struct printout {
     uint64_t epoch, size;   /* Of the checkpoint. */
     bool is_revision_known;
     bool awaits_level;
-    bool is_again; /* Its entry was recorded before. */
+    bool is_again; /* The printout was registered before. */
 
-    /* Of the file that is at work. */
+    /* The private state of the source file that makes the current section. */
     void *work;
 };
 
@@ -97,21 +97,21 @@ ProtobufCMessage *job_new(struct printout *printout, const ProtobufCMessageDescr
 /* Returns a status. */
 int job_call(struct printout *printout, void *request, job_take take);
 
-/* Makes the first call of the paper itself. */
+/* Makes the first call of the printout itself. */
 int job_begin(struct printout *printout);
-/* One more page or diary to print after this section. */
+/* Queues one more page or diary, to be printed after this section. */
 void job_add_id(struct printout *printout, uint64_t id);
-/* A page, diary, list or sheet is written: goes on to the next one, or to the end. Do not use its
- * answers afterwards. */
+/* Ends a page, diary, list or sheet, and goes on to the next one or to the end. Do not use the
+ * section's answers afterwards. */
 int job_end_section(struct printout *printout, struct document document, struct error *err);
-/* What the file is called. The first one holds. */
+/* Sets the title of the file. Only the first call has an effect. */
 void job_set_title(struct printout *printout, const char *about, const char *more);
-/* The name of a pupil of a list, and since and until when it is on it. */
+/* Writes the name of pupil i of a list, with the days on which the pupil joined and left it. */
 void job_put_name(
     struct printout *printout, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i);
-/* Whether the stay has one of these days. */
+/* Whether the enrolment period includes any of these days. */
 bool job_enrolment_meets(const Zhurnal__V1__Span *enrolment, uint32_t from_day, uint32_t to_day);
-/* Lines to sign on. name may be NULL. */
+/* Writes lines for a handwritten signature. name may be NULL. */
 void job_sign(struct printout *printout, const char *position, const char *name);
 /* The same for a person who may have been renamed since a signing. */
 void job_sign_person(
@@ -122,22 +122,22 @@ void job_sign_person(
 /* Finds the year of the period or day, and then calls then(). */
 int printout_school_ask(
     struct printout *printout, int (*then)(struct printout *printout, struct error *err));
-/* For a document that ends with this day. */
+/* Returns the school's name for a document that ends on this day. */
 const char *printout_school_name(const struct printout *printout, uint32_t last_day);
-/* Whether a planned name has begun since the last entry that the paper shows. */
+/* Whether a planned name has begun since the last entry that the printout shows. */
 bool printout_school_has_new_name(const struct printout *printout);
 int32_t printout_school_offset(const struct printout *printout, int64_t at_ms);
 /* NULL: there is no such class in that year. */
 const Zhurnal__V1__ClassFormed *printout_school_class(
     const struct printout *printout, uint64_t class_id);
-/* Sets paper->period if it is not known. grade 0: any. */
+/* Sets printout->period if it is not known. grade 0: any. */
 int printout_school_choose_period(struct printout *printout, uint32_t grade, struct error *err);
 const Zhurnal__V1__PeriodDefined *printout_school_find_period(
     const struct printout *printout, uint64_t period);
-/* id 0: the year of the paper's day. An unknown year is an empty one. */
+/* id 0: the year of the printout's day. An unknown year is an empty one. */
 const Zhurnal__V1__SchoolYearOpened *printout_school_year(
     const struct printout *printout, uint64_t id);
-/* On which day the class has the pupils of its list. */
+/* Returns the day as of which the class list shows its pupils. */
 uint32_t printout_school_class_day(const struct printout *printout);
 /* Whether the subject is marked by half-years in that grade, and the period is quarter I or III. */
 bool printout_school_skips_mark(const struct printout *printout,
@@ -152,7 +152,7 @@ bool printout_school_is_marked(const struct printout *printout, uint64_t subject
 Zhurnal__V1__SubjectKind printout_school_subject_kind(
     const struct printout *printout, uint64_t subject);
 uint32_t printout_school_week_days(const struct printout *printout);
-/* «7Б», and «2026/27». */
+/* These return texts such as «7Б» and «2026/27». */
 const char *printout_school_class_name(struct printout *printout, uint64_t class_id);
 const char *printout_school_year_label(const struct printout *printout);
 
@@ -160,9 +160,9 @@ const char *printout_school_year_label(const struct printout *printout);
 
 /* The figure with the QR code of the i-th document. False: out of memory. */
 bool redraw_write_code(const struct printout *printout, size_t i, FILE *out);
-/* Finds the index of the paper that is named, and goes on with job_begin(). */
+/* Finds the index of the printout that is named, and goes on with job_begin(). */
 int redraw_begin(struct printout *printout);
-/* Returns the status that it sets. */
+/* Sets the error that the node is too old, and returns its status. */
 int redraw_refuse_old_node(struct error *err);
 
 /* ---- signature.c: what GetControl says ---- */
@@ -174,14 +174,14 @@ const Zhurnal__V1__PeriodLock *signature_find(const struct printout *printout,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period);
 /* Gives the signatures that the page shows to signed_state_note(). False: out of memory. */
 bool signature_note(struct printout *printout, const Zhurnal__V1__GetControlResponse *control);
-/* Who has signed the page and when, and whether it has changed since. */
+/* Writes who has signed the page and when, and whether it has changed since. */
 void signature_write(struct printout *printout, const Zhurnal__V1__GetControlResponse *control);
 
 /* ---- signed_state.c: a section as it was signed ---- */
 
-/* The section shows this signature, or marks that it covers. False: out of memory. */
+/* Notes that the section shows this signature, or marks that it covers. False: out of memory. */
 bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock *lock);
-/* The section is signed only if the page of `control` is. lock is for its period; NULL: none is. */
+/* The section is signed only if the page of `control` is. lock: that of its period, or NULL. */
 void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
     const Zhurnal__V1__PeriodLock *lock);
 /* Calls then(). Before that it sets drawn_at, if the section is signed and has not changed. The
@@ -189,7 +189,7 @@ void signed_state_require(struct printout *printout, const Zhurnal__V1__GetContr
 int signed_state_enter(struct printout *printout, uint64_t year,
     int (*then)(struct printout *printout, struct error *err), struct error *err);
 void signed_state_leave(struct printout *printout);
-/* Whether the result is taken from the present: that of an exam, or an overall mark. */
+/* Whether the result comes from the current data, as those of exams and overall marks do. */
 bool signed_state_is_later(
     const struct printout *printout, const Zhurnal__V1__SubjectResult *result);
 /* The class as it was signed, with those later results. NULL: out of memory. */
@@ -206,7 +206,7 @@ struct named {
     const char *name; /* As an answer has it. */
 };
 #define NAMED(of, id, name) ((struct named){ZHURNAL__V1__RENAMED__OF_##of, (id), (name)})
-/* Words in the place of a pupil whom the page does not name. No new name can show there. */
+/* Words to print instead of a pupil whom the page does not name. No new name is added. */
 #define NAMED_NOBODY(words) ((struct named){.name = (words)})
 /* A row whose name is NULL is «Вне списка». */
 struct named names_of_row(const Zhurnal__V1__PagePupil *row);
@@ -215,10 +215,10 @@ enum name_form { NAME_WHOLE, NAME_SHORT /* Without the patronymic. */, NAME_INIT
 
 void names_put(struct printout *printout, struct named named, enum name_form form);
 void names_put_signer(struct printout *printout, const Zhurnal__V1__PeriodLock *lock);
-/* The class, group or pupil whose page it is. */
+/* Writes the name of the class, group or pupil whose page it is. */
 void names_put_owner(
     struct printout *printout, const Zhurnal__V1__PageSummary *page, const char *name);
-/* The class that the paper is about. */
+/* Writes the name of the class that the printout is about. */
 void names_put_class(struct printout *printout);
 /* Moves each pupil whose signed name is hidden to the place of the present name. */
 void names_place_hidden(
@@ -229,11 +229,11 @@ void names_place_hidden(
 /* class_id and pupil may be 0. */
 int decision_ask(
     struct printout *printout, uint64_t year, uint64_t class_id, uint64_t pupil, job_take take);
-/* About the year, or else about the exams. NULL: there is none. */
+/* Returns the decision about the year, or else about the exams, or NULL if there is none. */
 const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupil);
-/* «перевести в 8 класс условно». grade: the pupil's present one; 0: any. */
+/* Writes, for example, «перевести в 8 класс условно». grade: the pupil's current one; 0: any. */
 void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint32_t grade);
-/* The open debts. With a decision in `of`, also the settled ones for which it was made. */
+/* These cover the open debts, and the settled ones for which the decision `of` was made. */
 bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
 void decision_write_debts(
     struct html *html, const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);

@@ -1,5 +1,5 @@
-/* A class: its list. For the journal of a class also which pages it has, and for its diaries whose
- * they are. */
+/* The list of a class. Also finds the pages for a class journal, and the pupils for a class's
+ * diaries. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
@@ -31,7 +31,7 @@ static bool has_grant(
     return false;
 }
 
-/* «Магомадов Ислам Ахмедович». Valid as long as the paper. */
+/* Returns a name such as «Магомадов Ислам Ахмедович». It is valid as long as the printout. */
 static const char *full_name(struct printout *printout, const Zhurnal__V1__Person *person)
 {
     const char *const parts[] = {person->surname, person->given_name, person->patronymic};
@@ -62,7 +62,7 @@ static const Zhurnal__V1__Person *find_person(const struct work *w, uint64_t id)
     return NULL;
 }
 
-/* «2015-03-07» as 07.03.2015. What is no date stays as it is. */
+/* Writes «2015-03-07» as 07.03.2015. A text that is not a date is written unchanged. */
 static void write_birth_date(struct html *html, const char *text)
 {
     enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* Where each ends or begins. */
@@ -121,8 +121,8 @@ static void write_row(
     html_end(html, "tr");
 }
 
-/* Of a journal all who were in the class in its period, else those who are today. Returns how many.
- */
+/* Lists today's pupils, or for a journal all who were in the class in its period. Returns how
+ * many. */
 static size_t write_rows(struct printout *printout, const struct work *w)
 {
     size_t count = 0;
@@ -141,7 +141,7 @@ static size_t write_rows(struct printout *printout, const struct work *w)
     return count;
 }
 
-/* Those of a journal's rows who are not in the class on the day of the list. */
+/* Counts the pupils of a journal who are not in the class on the day of the list. */
 static size_t count_gone(const struct printout *printout, const struct work *w)
 {
     size_t count = 0;

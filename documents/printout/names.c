@@ -1,5 +1,5 @@
-/* A name as the staff's papers write it. If it has changed since a signing that the section shows,
- * both names stand there: «Иванова (ныне Петрова) Анна». */
+/* Writes a name in the staff's printouts. If it has changed since a signing that the section shows,
+ * both names are written: «Иванова (ныне Петрова) Анна». */
 #include "documents/printout/job.h"
 #include "proto/words/name_order.h"
 
@@ -12,7 +12,7 @@ static const char *shorten(const char *name, enum name_form form, char out[WORDS
                                 : name;
 }
 
-/* The first signing counts at which the name was another one. */
+/* Finds the first signing at which the name was different. */
 static const Zhurnal__V1__Renamed *find(
     Zhurnal__V1__Renamed *const *list, size_t count, struct named named)
 {
@@ -25,7 +25,7 @@ static const Zhurnal__V1__Renamed *find(
     return NULL;
 }
 
-/* Initials follow a space that does not break. */
+/* Initials follow a no-break space. */
 static int surname_size(const char *name)
 {
     const char *space = strstr(name, "\u00a0");
@@ -33,7 +33,7 @@ static int surname_size(const char *name)
     return (int)(space != NULL && space < name + size ? (size_t)(space - name) : size);
 }
 
-/* If only the surname has changed, the rest of the name stands there once. */
+/* If only the surname has changed, the rest of the name is written once. */
 static void put_both(struct html *html, const char *former, const char *present, bool is_person)
 {
     const int sizes[] = {surname_size(former), surname_size(present)};
@@ -102,7 +102,7 @@ void names_put_class(struct printout *printout)
     names_put(printout, NAMED(CLASS_ID, id, printout_school_class_name(printout, id)), NAME_WHOLE);
 }
 
-/* A row out of the alphabet would tell a hidden name's first letter, or that a name is hidden. */
+/* A row out of alphabetical order would reveal that a name is hidden, or its first letter. */
 void names_place_hidden(
     const struct printout *printout, Zhurnal__V1__PagePupil **pupils, size_t count)
 {

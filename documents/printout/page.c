@@ -12,7 +12,7 @@
 #define AWAY "×"
 
 enum {
-    COLUMNS_MAX = 22, /* So many columns fit beside the names on an upright sheet. */
+    COLUMNS_MAX = 22, /* This many columns fit beside the names on a portrait sheet. */
     COLUMNS_FEW = 12, /* A table with fewer columns is not stretched to the width of the sheet. */
     CORRECTIONS_MAX = 1000, /* Each correction costs one more call to a node. */
     PERIODS_MAX = 32,
@@ -37,7 +37,7 @@ struct work {
     uint64_t page;
     const Zhurnal__V1__GetPageResponse *parts[PARTS_MAX];
     size_t part_count;
-    const Zhurnal__V1__GetControlResponse *control; /* NULL: the paper shows no signatures. */
+    const Zhurnal__V1__GetControlResponse *control; /* NULL: the printout shows no signatures. */
     const struct work *present; /* Not NULL: this is the page as it was signed. */
     Zhurnal__V1__PagePupil **pupils;
     size_t pupil_count;
@@ -64,8 +64,8 @@ static bool has_mark(const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
     return false;
 }
 
-/* The form below LEVEL_OF_SIGNATURES has the day of the last mark, if that is later than the
- * day of the order. */
+/* Below LEVEL_OF_SIGNATURES, a pupil's last day is that of his last mark, if that is later than the
+ * day of the school's order. */
 static void keep_until_last_mark(const struct work *w)
 {
     for (size_t i = 0; i < w->pupil_count; i++) {
@@ -117,7 +117,7 @@ static bool join_parts(struct printout *printout, struct work *w)
     return true;
 }
 
-/* ---- pupils whom a late order has taken off the page for the whole period ---- */
+/* ---- pupils whom a late school order has removed from the page for the whole period ---- */
 
 static Zhurnal__V1__PagePupil *find_pupil(
     Zhurnal__V1__PagePupil *const *pupils, size_t count, uint64_t person)
@@ -130,7 +130,7 @@ static Zhurnal__V1__PagePupil *find_pupil(
     return NULL;
 }
 
-/* Somebody who has a mark and no row. 0: there is nobody. */
+/* Returns a pupil who has a mark but no row, or 0 if there is none. */
 static uint64_t find_unlisted(const struct work *w)
 {
     for (size_t i = 0; i < w->lesson_count; i++) {
@@ -144,7 +144,7 @@ static uint64_t find_unlisted(const struct work *w)
     return 0;
 }
 
-/* They get rows at the end, so that no mark is missing on paper. */
+/* Pupils who have marks but no row get rows at the end, so that the printout lacks no mark. */
 static bool add_unlisted(
     struct printout *printout, struct work *w, const Zhurnal__V1__GetPageResponse *year)
 {
@@ -189,7 +189,7 @@ static const Zhurnal__V1__SubjectResult *find_result(
 static bool has_results(const struct work *w, uint64_t period)
 {
     for (size_t i = 0; i < w->result_count; i++) {
-        /* A proposal is no record, and is made from years that an archive does not have. */
+        /* A proposal is not recorded, and is computed from years that an archive does not have. */
         const bool has_mean = w->results[i]->mean != 0 && w->results[i]->proposal == NULL;
         if (w->results[i]->period == period && (has_mean || w->results[i]->final_mark != NULL)) {
             return true;
@@ -207,7 +207,7 @@ static int by_end(const void *left, const void *right)
         : (a->period_kind > b->period_kind) - (a->period_kind < b->period_kind);
 }
 
-/* The printed period, and those inside it. */
+/* Chooses the printed period, and the periods inside it. */
 static void choose_periods(const struct printout *printout, struct work *w)
 {
     const Zhurnal__V1__PeriodDefined *whole = printout->period;
@@ -230,7 +230,7 @@ static void add_period(struct work *w, const Zhurnal__V1__PeriodDefined *period)
     w->columns[w->column_count++] = (struct column){.period = period};
 }
 
-/* As in a paper journal, the marks of a quarter stand behind its last lesson. */
+/* As in a paper journal, the marks of a quarter come after its last lesson. */
 static bool make_columns(struct printout *printout, struct work *w)
 {
     size_t next = 0;
@@ -342,7 +342,7 @@ static bool is_away(
     return is;
 }
 
-/* A mark stands also on a day away: the order may have come after it. */
+/* A mark is also shown on a day away, because the school's order may have come after the mark. */
 static void write_lesson_cell(struct printout *printout, struct work *w,
     const Zhurnal__V1__PageLesson *lesson, const Zhurnal__V1__PagePupil *listed)
 {
@@ -464,7 +464,7 @@ static void write_block(struct printout *printout, struct work *w, size_t from, 
     html_end(html, "table");
 }
 
-/* Blocks of about the same width. */
+/* Splits the columns into blocks of about the same width. */
 static void write_marks(struct printout *printout, struct work *w)
 {
     size_t blocks = (w->column_count + COLUMNS_MAX - 1) / COLUMNS_MAX;
@@ -554,7 +554,7 @@ static void write_topics(struct printout *printout, const struct work *w)
 
 /* ---- corrections: the former mark stays legible ---- */
 
-/* In the teacher's words, or one of those that the journal offers. */
+/* Returns the reason in the teacher's words, or one of the journal's standard reasons, or NULL. */
 static const char *reason_of(const Zhurnal__V1__Fact *fact)
 {
     const Zhurnal__V1__Event *event = fact->event;
@@ -747,7 +747,7 @@ static int take_year(struct printout *printout, const ProtobufCMessage *reply, s
         : STATUS_NO_MEMORY;
 }
 
-/* The page without days has all pupils of its year. */
+/* GetPage without a range of days returns all pupils of the page's year. */
 static int ask_unlisted(struct printout *printout, struct work *w, struct error *err)
 {
     if (find_unlisted(w) == 0) {

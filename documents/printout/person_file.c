@@ -154,7 +154,7 @@ static void write_omissions(FILE *out, const void *arg)
     }
 }
 
-/* A short value, such as a mark, stands bold in the line. A longer one gets a line of its own. */
+/* A short value, such as a mark, is written bold in the line. A longer one gets its own line. */
 static void write_values(FILE *out, const Zhurnal__V1__PersonItem *item)
 {
     enum { SHORT_BYTES = 56 };
@@ -203,7 +203,7 @@ static void write_item(FILE *out, const void *arg)
     (void)fputs("</div>\n", out);
 }
 
-/* What `write` makes of arg, in the file's arena. NULL: no memory. */
+/* Returns the output of `write` for arg, in the file's arena. NULL: no memory. */
 static const char *keep(
     struct person_file *file, void (*write)(FILE *out, const void *arg), const void *arg)
 {

@@ -34,7 +34,7 @@ int person_file_add(struct person_file *file, const Zhurnal__V1__ExportPersonRes
 /* STATUS_OK, STATUS_MALFORMED if no answer had a heading, or STATUS_IO. */
 int person_file_write(struct person_file *file, FILE *out);
 
-/* Changes the request so that it asks for what follows this answer. False: nothing follows. */
+/* Changes the request so that it asks for the next part. False: this answer is the last. */
 bool person_file_ask_on(
     Zhurnal__V1__ExportPersonRequest *request, const Zhurnal__V1__ExportPersonResponse *answer);
 

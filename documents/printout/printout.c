@@ -1,4 +1,4 @@
-/* The order of the calls, and what stands around the documents. */
+/* The order of the calls, and the parts around the documents, such as the footers. */
 #include "base/hex.h"
 #include "documents/printout/job.h"
 #include "proto/codec/api_method.h"
@@ -106,7 +106,7 @@ static void write_footer(const struct printout *printout, size_t i, FILE *out)
         hex_encode(printout->documents[i].sha256, SHA256_SIZE, hash));
 }
 
-/* Over each document, and at the top of each sheet. It is no part of the text that is hashed. */
+/* Writes the stale-data warning over each document and on each sheet. It is not hashed. */
 static void write_old(const struct printout *printout, FILE *out)
 {
     char moment[WORDS_SIZE];
@@ -155,7 +155,8 @@ static int take_checkpoint(
     return write_style(printout);
 }
 
-/* The checkpoint is asked for last, so that it covers all that was read, and the paper's own entry.
+/* The checkpoint is asked for last, so that it covers all that was read, and the printout's own
+ * entry.
  */
 static int finish(struct printout *printout)
 {
@@ -243,8 +244,8 @@ static Zhurnal__V1__Event *make_event(struct printout *printout, struct document
     return event;
 }
 
-/* One entry for the whole paper. A sheet's revision is found first, by questions that record
- * nothing. */
+/* Registers the whole printout in one entry. A summary sheet's revision is found first, by calls
+ * that record nothing. */
 static int register_printout(struct printout *printout)
 {
     Zhurnal__V1__AppendRequest *request = JOB_NEW(printout, append_request);
@@ -319,7 +320,7 @@ static int end_printout(struct printout *printout)
         : job_call(printout, JOB_NEW(printout, get_access_request), take_level);
 }
 
-/* Whether each pupil has a document of his own. */
+/* Whether each pupil has a separate document. */
 static bool is_by_pupil(const struct printout *printout)
 {
     return printout->options.kind == PRINTOUT_DIARIES || printout->options.kind == PRINTOUT_ASKED ||
@@ -337,7 +338,7 @@ static int next_pupil(struct printout *printout, struct error *err)
                                                     : diary_ask(printout, pupil, err);
 }
 
-/* As the archive wants it: sewn, numbered, signed and sealed. */
+/* Writes the form that archives require: the journal is sewn, numbered, signed and sealed. */
 static void certify(struct printout *printout)
 {
     struct html *html = &printout->html;
@@ -393,7 +394,7 @@ void job_set_title(struct printout *printout, const char *about, const char *mor
     }
 }
 
-/* Those ends of a stay that are within the period. */
+/* Writes the first and the last day of an enrolment, if they are within the printed period. */
 static void put_enrolment(struct printout *printout, uint32_t from_day, uint32_t to_day)
 {
     char day[WORDS_SIZE];
@@ -409,7 +410,7 @@ static void put_enrolment(struct printout *printout, uint32_t from_day, uint32_t
     }
 }
 
-/* The patronymic too, where two have surname and name in common. */
+/* Adds the patronymic if two pupils have the same surname and given name. */
 void job_put_name(
     struct printout *printout, Zhurnal__V1__PagePupil *const *pupils, size_t count, size_t i)
 {
@@ -518,15 +519,15 @@ int job_begin(struct printout *printout)
     return printout_school_ask(printout, begin);
 }
 
-/* ---- the same paper once more ----
+/* ---- the same printout once more ----
  *
- * A page is loaded again where the answer was lost, or the paper has jammed. By then the journal
- * may have changed, and nobody waits for these diaries any more. So the paper is made as it was at
- * its entry. The last call then records the same bytes, and gets the first answer. */
+ * A user reloads a printout if the answer was lost, or the paper has jammed. By then the journal
+ * may have changed, and nobody waits for these diaries any more. So the printout is made as of its
+ * entry. The last call then records the same bytes, and gets the first answer. */
 
 static int take_former(struct printout *printout, const ProtobufCMessage *reply, struct error *err);
 
-/* Whether the entry is there already, and what it has registered. */
+/* Asks whether the registering entry exists already, and what it has registered. */
 static int ask_former(struct printout *printout)
 {
     Zhurnal__V1__GetHistoryRequest *request = JOB_NEW(printout, get_history_request);
@@ -567,7 +568,7 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
 {
     struct printout *printout = arg;
     const ProtobufCMessageDescriptor *type = api_method_of(printout->calls.next.request).response;
-    /* The school of a signing lasts only as long as its section. */
+    /* The GetSchool answer as of a signing is kept only until its section ends. */
     bool is_school =
         type == &zhurnal__v1__get_school_response__descriptor && printout->signed_state.index == 0;
     const bool lasts = is_school ||
@@ -605,14 +606,14 @@ static bool take_refusal(void *arg, enum grpc_code code)
     if (printout->take == take_checkpoint) { /* The cluster may have no key to sign with. */
         return write_style(printout) == STATUS_OK;
     }
-    if (printout->take == take_former) { /* The journal tells only some roles that there is none. */
+    if (printout->take == take_former) { /* Only some roles are told that there is no entry. */
         return (code == GRPC_NOT_FOUND || code == GRPC_PERMISSION_DENIED) &&
             job_begin(printout) == STATUS_OK;
     }
     if (printout->take != take_registered || code != GRPC_ALREADY_EXISTS) {
         return false;
     }
-    if (printout->is_again) { /* It is another paper now, and is not registered. */
+    if (printout->is_again) { /* Its text has changed, so it is not registered. */
         return finish(printout) == STATUS_OK;
     }
     return printout->options.kind == PRINTOUT_SHEET && !printout->is_revision_known &&
@@ -662,7 +663,7 @@ struct document_calls *printout_calls(struct printout *printout)
     return &printout->calls;
 }
 
-/* ---- a finished paper ---- */
+/* ---- a finished printout ---- */
 
 /* Each document begins with the QR code. It is put in here, so it is no part of the text that is
  * hashed. False: out of memory. */

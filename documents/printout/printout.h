@@ -1,11 +1,11 @@
-/* The journal on paper: pages, diaries, class lists, summary sheets, report cards and the like, as
- * HTML for A4.
+/* Makes printouts: pages, diaries, class lists, summary sheets, report cards and the like, as HTML
+ * for A4.
  *
  * It does no I/O: see documents/document_calls.h.
  *
- * What is to be registered is recorded after all is read. So the number in the footer is that of
- * the entry. The last call asks for the checkpoint of the QR code; if it is refused, the paper has
- * none. Any thread, one at a time. */
+ * A printout is registered after all its data is read, and its footer has the index of that entry.
+ * The last call asks for the checkpoint of the QR code; if it is refused, the printout has none.
+ * Any thread, one at a time. */
 #ifndef DOCUMENTS_PRINTOUT_PRINTOUT_H
 #define DOCUMENTS_PRINTOUT_PRINTOUT_H
 
@@ -15,8 +15,8 @@
 #include "proto/words/words.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* From LEVEL_OF_SIGNATURES on, papers show signatures and days away. A paper as of an earlier level
- * keeps its form, because the journal holds its hash. */
+/* From LEVEL_OF_SIGNATURES on, printouts show signatures and days away. A printout as of an earlier
+ * level keeps its form, because its hash is recorded in the journal. */
 
 struct printout_options {
     enum printout_kind kind;
@@ -28,27 +28,27 @@ struct printout_options {
     uint64_t school, person;
     uint64_t session; /* For AppendRequest. */
     Zhurnal__V1__Role role;
-    uint64_t as_of;     /* The journal as it stood at this index. 0: at that of the first answer. */
-    uint64_t min_index; /* No answer is older. */
-    uint32_t level;     /* The paper has the form of this feature level. 0: of that at its index. */
+    uint64_t as_of;      /* The log index to show. 0: that of the first answer. */
+    uint64_t min_index;  /* No answer is older. */
+    uint32_t level;      /* The feature level of the wording. 0: the level at its index. */
     const char *address; /* Of the school's portal, for the QR code. Borrowed. NULL: unknown. */
     struct printout_name named; /* See printout_options_of_name(). */
     bool is_registered;
-    /* Of what is registered. The same id is recorded once: if it was before, pages and diaries are
-     * made as they stood then. */
+    /* The id of the registering entry. An id is recorded only once: if it was before, pages and
+     * diaries are made as of that entry. */
     uint8_t entry_id[UUID_SIZE];
 };
 
-/* Orders the paper that a QR code names, as it stood then. It has no QR code itself. With
- * named.index set to 0 afterwards, it is the same paper of today.
+/* Sets the options for the printout that a QR code names, as it was then, but without a QR code.
+ * Set named.index to 0 afterwards to get the same printout with today's data.
  *
- * It fails with STATUS_CORRUPT if a restore has lost entries that it may show, with
- * STATUS_NOT_FOUND if there is no such paper or moment, and with STATUS_PRECONDITION at a node that
- * is too old. */
+ * The printout fails with STATUS_CORRUPT if a restore has lost entries that it may show, with
+ * STATUS_NOT_FOUND if there is no such printout or moment, and with STATUS_PRECONDITION at a node
+ * that is too old. */
 void printout_options_of_name(struct printout_options *options, const struct printout_name *name);
-/* Whether its id is that of a class. */
+/* Whether the id of this kind of printout is the id of a class. */
 bool printout_is_of_class(enum printout_kind kind);
-/* Whether the role may register it. The journal judges that, too. */
+/* Whether the role may register this kind of printout. The validator checks that too. */
 bool printout_may_register(enum printout_kind kind, Zhurnal__V1__Role role);
 
 /* Whether classes of this grade have the period. grade 0: any. */
@@ -61,25 +61,25 @@ struct printout *printout_create(const struct printout_options *options);
 void printout_free(struct printout *printout);
 struct document_calls *printout_calls(struct printout *printout);
 
-/* ---- a finished paper ---- */
+/* ---- a finished printout ---- */
 
-/* The whole document. before stands at the beginning of its body, and is the caller's own markup;
- * NULL: nothing. The caller frees the text. NULL: out of memory. */
+/* Returns the whole HTML. `before` is the caller's own markup for the beginning of the body, or
+ * NULL. The caller frees the text. NULL: out of memory. */
 char *printout_html(const struct printout *printout, const char *before);
-/* Its documents alone, without style and QR codes. */
+/* Returns the HTML of the documents alone, without style and QR codes. */
 const char *printout_markup(const struct printout *printout);
 /* The text inside <style>, for a Content-Security-Policy that names its hash. */
 const char *printout_style(const struct printout *printout);
-/* What it is, in words for people. */
+/* Returns the printout's title, for people to read. */
 const char *printout_title(const struct printout *printout);
-/* What the hash is taken of. */
+/* Returns the plain text from which the hash is computed. */
 struct bytes printout_text(const struct printout *printout);
-/* 0: it is not registered. */
+/* Returns the index of the registering entry, or 0 if the printout is not registered. */
 uint64_t printout_index(const struct printout *printout);
-/* It could not be registered, because the feature level knows no such paper. */
+/* Whether the printout could not be registered because the feature level lacks its kind. */
 bool printout_awaits_level(const struct printout *printout);
 
-/* ---- a finished paper that was ordered by its name ---- */
+/* ---- a finished printout that was requested by its name ---- */
 
 struct printout_description {
     char period[WORDS_NAME_SIZE]; /* «II четверть, 2026/27», or its days. */

@@ -1,9 +1,9 @@
-/* The first line of a paper's QR code, which says what paper it is:
+/* The first line of a printout's QR code, which identifies the printout:
  *
  *     ADDRESS#/check?paper=KIND.ID.WHEN.INDEX.EPOCH.SIZE[.DAY]
  *
- * Nobody signs it. Whoever edits it only names another true paper, so a reader must be shown which
- * one that is. Pure; any thread. */
+ * The line is not signed. An edited line can only name another genuine printout, so the reader must
+ * be shown which one that is. Pure; any thread. */
 #ifndef DOCUMENTS_PRINTOUT_PRINTOUT_NAME_H
 #define DOCUMENTS_PRINTOUT_PRINTOUT_NAME_H
 
@@ -32,13 +32,13 @@ enum printout_kind {
 bool printout_find_kind(const char *name, enum printout_kind *kind);
 const char *printout_kind_name(enum printout_kind kind);
 
-/* One document: of a class's diaries or cards it names one pupil's. */
+/* Identifies one document. For a class's diaries or cards, it names those of one pupil. */
 struct printout_name {
     enum printout_kind kind;
     uint64_t id;
     uint64_t when;  /* A day, if printout_name_has_day(); else a period, or 0. */
-    uint64_t index; /* It shows the journal as it stood then. */
-    /* Of its checkpoint. A restore may give the index to another entry, and these two tell. */
+    uint64_t index; /* The printout shows the journal as of this index. */
+    /* From the checkpoint. They detect that a restore has given the index to another entry. */
     uint64_t epoch, size;
     /* The day of printing, if the school's name has changed since that entry. Otherwise 0. */
     uint32_t printed_day;

@@ -1,4 +1,4 @@
-/* The QR code of each document, and the way back: from the name in it to the same document. */
+/* Writes the QR code of each document, and regenerates a document from the name in its code. */
 #include "documents/printout/job.h"
 #include "documents/printout/qr_code.h"
 #include "proto/proof/checkpoint.h"
@@ -59,7 +59,7 @@ bool redraw_write_code(const struct printout *printout, size_t i, FILE *out)
     return ok;
 }
 
-/* ---- the paper that a code names ---- */
+/* ---- the printout that a code names ---- */
 
 void printout_options_of_name(struct printout_options *options, const struct printout_name *name)
 {
@@ -72,7 +72,7 @@ void printout_options_of_name(struct printout_options *options, const struct pri
 }
 
 /* After a restore the index may be that of a later entry. But if the school's entries of the
- * checkpoint are all kept, the paper shows nothing beyond the last of them. */
+ * checkpoint are all kept, the printout shows nothing beyond the last of them. */
 static int take_proof(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     const Zhurnal__V1__GetProofResponse *proof = (const void *)reply;

@@ -1,4 +1,4 @@
-/* The school as GetSchool describes it, in the year that the paper is about. */
+/* The school as GetSchool describes it, in the year that the printout is about. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "documents/printout/job.h"
@@ -32,7 +32,7 @@ static uint64_t year_at(const struct printout *printout, size_t i)
     return 0;
 }
 
-/* The last year that had begun by then. In July that is the one that has ended. */
+/* Returns the last school year that had begun by that day. In July that year has ended. */
 static const Zhurnal__V1__SchoolYearOpened *year_of_day(
     const struct printout *printout, uint32_t day)
 {
@@ -67,7 +67,7 @@ static int take_school(struct printout *printout, const ProtobufCMessage *reply,
             return redraw_refuse_old_node(err);
         }
     }
-    /* Only the day of printing says whose list it was. */
+    /* A class list shows the pupils of the day of printing, so a regenerated list uses that day. */
     printout->today = options->named.id != 0 && options->kind == PRINTOUT_LIST
         ? options->day
         : day_at(printout, options->now_ms);
@@ -116,13 +116,13 @@ int printout_school_ask(
     return ask_year(printout, 0);
 }
 
-/* ---- what it says ---- */
+/* ---- data from GetSchool ---- */
 
 const char *printout_school_name(const struct printout *printout, uint32_t last_day)
 {
     const uint32_t printed_day = printout->options.named.printed_day;
     const struct signed_state *state = &printout->signed_state;
-    /* A name that was planned at the signing does not come into the paper on its day. */
+    /* A signed section keeps its school name, even after a planned renaming takes effect. */
     const uint32_t today = state->drawn_at != 0 && state->at_ms != 0
         ? day_at(printout, state->at_ms)
         : printed_day > printout->today ? printed_day
@@ -239,7 +239,7 @@ bool printout_school_has_period(const Zhurnal__V1__PeriodDefined *period, uint32
         (period->first_grade <= grade && grade <= period->last_grade);
 }
 
-/* GetSchool gives only the lists of the paper's year, and the newest comes last. */
+/* GetSchool gives only the lists of the printout's year, and the newest comes last. */
 static bool is_listed_for_half_years(
     const struct printout *printout, uint32_t grade, uint64_t subject)
 {

@@ -34,7 +34,7 @@ struct work {
     size_t next_page;
 };
 
-/* ---- what is in it ---- */
+/* ---- contents ---- */
 
 static int by_order(const void *left, const void *right)
 {
@@ -183,7 +183,7 @@ static void write_decision(struct html *html, const struct work *w, uint64_t pup
     html_end(html, "td");
 }
 
-/* A pupil stands in a table body of its own, so that no sheet ends within it. */
+/* Each pupil has a separate table body, so that no page break falls within the pupil's rows. */
 static void write_pupil(struct printout *printout, const struct work *w, size_t number)
 {
     struct html *html = &printout->html;
@@ -291,7 +291,7 @@ static int ask_as_signed(struct printout *printout, struct error *err)
 
 static int ask_control(struct printout *printout, struct work *w, struct error *err);
 
-/* Groups of a class have a page each. */
+/* Adds the page unless its subject is listed: each group of a class has its own page. */
 static void add_page(struct pages *pages, const Zhurnal__V1__PageSummary *page, bool is_at_home)
 {
     for (size_t i = 0; i < pages->count; i++) {
@@ -338,8 +338,7 @@ static int write_unknown_control(struct printout *printout, struct error *err)
     return write_sheet(printout, w, err);
 }
 
-/* In the earlier form only the office may know what is signed off. Who checks a paper names no
- * role. */
+/* In the earlier form only the office may see the sign-offs. A check of a printout has no role. */
 static int ask_control(struct printout *printout, struct work *w, struct error *err)
 {
     const bool is_class_teacher = printout->options.role == ROLE(CLASS_TEACHER);

@@ -1,7 +1,7 @@
-/* What a paper says of the signatures of a page, from LEVEL_OF_SIGNATURES on.
+/* What a printout says of the signatures of a page, from LEVEL_OF_SIGNATURES on.
  *
- * A check makes the paper again on a later day, and must get the same text. So nothing here depends
- * on whether an unlock is still running. */
+ * A check makes the printout again on a later day, and must get the same text. So nothing here
+ * depends on whether an unlock is still running. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
@@ -26,7 +26,7 @@ int signature_ask(struct printout *printout, uint64_t page, uint64_t period, job
         request->page = page;
         request->with_changes = printout->level >= LEVEL_OF_SIGNATURES;
         request->with_names = printout->level >= LEVEL_OF_FAMILIES;
-        /* signed_state_require() needs the other locks if this one is by the closing. */
+        /* signed_state_require() needs the other locks if this one comes from closing the year. */
         const bool needs_all = request->with_names && is_closed(printout, printout->period->year);
         request->period = request->with_changes && !needs_all ? period : 0;
     }
@@ -68,8 +68,8 @@ static void write_lock(struct printout *printout, const Zhurnal__V1__PeriodDefin
     html_end(html, tag);
 }
 
-/* The page of a year has all signatures. That of a term has its own, or else that of the year.
- * NULL: the event is no period, or the page shows no signature for it. */
+/* A year's page shows all signatures. A term's page shows its own, or else that of the year.
+ * Returns NULL if the event is not a period, or the page shows no signature for it. */
 static const Zhurnal__V1__PeriodLock *find_shown(const struct printout *printout,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__Event *event)
 {

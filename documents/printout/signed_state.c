@@ -1,9 +1,8 @@
-/* From LEVEL_OF_FAMILIES on, a signed section is drawn as the journal stood at its last signing.
- * So no later entry can change a word of it, whatever kind of entry that is.
+/* From LEVEL_OF_FAMILIES on, a signed section shows the journal as of its last signing. So no later
+ * entry of any kind can change a word of it.
  *
- * A section that says «Изменена после подписи» shows the present, and so does one that is not
- * wholly signed. Exams and overall marks are always those of the present: they come after the year
- * is signed. */
+ * A section that says «Изменена после подписи» shows the current data, and so does one that is not
+ * wholly signed. Exams and overall marks are always current: they come after the year is signed. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
@@ -34,8 +33,8 @@ bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock 
     return true;
 }
 
-/* An old log may have a page that is younger than the closing of its year. Only a signature proves
- * that the page existed then. */
+/* An old log may have a page that was opened after its year was closed. Only a signature proves
+ * that the page existed at the closing. */
 void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
     const Zhurnal__V1__PeriodLock *lock)
 {
@@ -47,7 +46,7 @@ void signed_state_require(struct printout *printout, const Zhurnal__V1__GetContr
     printout->signed_state.is_open = printout->signed_state.is_open || !has_existed;
 }
 
-/* ---- the school of that time ---- */
+/* ---- the school as of the signing ---- */
 
 static bool comes_after_year(const Zhurnal__V1__Event *event)
 {
@@ -120,7 +119,7 @@ void signed_state_leave(struct printout *printout)
     printout->signed_state = (struct signed_state){0};
 }
 
-/* ---- the answers of that time ---- */
+/* ---- the answers as of the signing ---- */
 
 bool signed_state_is_later(
     const struct printout *printout, const Zhurnal__V1__SubjectResult *result)
