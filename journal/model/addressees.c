@@ -59,7 +59,7 @@ bool addressees_pupils(struct source *source, const struct fact *fact, struct pu
 struct search {
     struct source *source;
     struct message_reader reader; /* Each candidate in turn. */
-    uint64_t actor;               /* He has made the news, and is not told of it. */
+    uint64_t actor;               /* The event's author, who is not notified. */
     addressees_cb each;
     void *arg;
 };

@@ -1,22 +1,22 @@
-/* Goes from a message to those who get it, for notices and receipts. It finds the candidates, and
- * facts/messages.h decides. Threads: the source's. */
+/* Finds the recipients of a message, for notifications and read receipts. This module finds the
+ * candidates, and facts/messages.h decides about each. Threads: the source's. */
 #ifndef JOURNAL_MODEL_ADDRESSEES_H
 #define JOURNAL_MODEL_ADDRESSEES_H
 
 #include "journal/facts/messages.h"
 #include "journal/model/pages.h"
 
-/* The actor, as facts/messages.h needs him. */
+/* Returns the actor in the form that facts/messages.h needs. */
 struct message_reader addressees_actor(const struct reading *reading);
 
 /* A person with his name, for an answer. NULL: no memory. */
 Zhurnal__V1__Correspondent *addressees_correspondent(
     struct source *source, uint64_t person, uint32_t role);
 
-/* The pupils whose guardians get a MessageSent by this fact of it. False: no memory. */
+/* Finds the pupils whose guardians get a MessageSent through this fact. False: no memory. */
 bool addressees_pupils(struct source *source, const struct fact *fact, struct pupil_ids *pupils);
 
-/* pupil: the child through which a guardian gets it, or 0. False ends the search. */
+/* pupil: the child through whom a guardian gets the message, or 0. False ends the search. */
 typedef bool (*addressees_cb)(void *arg, uint64_t person, uint64_t pupil, bool is_of_work);
 /* For one fact of a MessageSent: all who read it by that fact today, except its author. For a
  * ReminderSent: the guardians of the families that have not read its message, or have not answered

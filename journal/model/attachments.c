@@ -87,7 +87,7 @@ static bool may_read_homework(struct reading *reading, const struct fact *homewo
     return may;
 }
 
-/* Photos that were replaced are for nobody. */
+/* Nobody may read photos that were replaced. */
 static bool may_read_work(struct reading *reading, struct fact_list lesson, const struct fact *work)
 {
     const struct read_rights *access = &reading->access;
@@ -117,7 +117,7 @@ bool attachments_may_read(struct reading *reading, struct fact_list row, const s
     return may && named_files_state(&reading->source, fact, sha256) == 0;
 }
 
-/* What the events that the actor may read say of the file. */
+/* The state of a file, according to the events that the actor may read. */
 struct opening {
     struct reading *reading;
     struct file_state state;

@@ -4,15 +4,15 @@
  * whoever may read its text. The photos of a work are for the pupil's family and for those who read
  * the page. An auditor gets no file of a family.
  *
- * Threads: those of the source's transactions. Failures are the transactions'. */
+ * Threads: those of the source's transactions. Failures are recorded in the transactions. */
 #ifndef JOURNAL_MODEL_ATTACHMENTS_H
 #define JOURNAL_MODEL_ATTACHMENTS_H
 
 #include "journal/files/file_rows.h"
 #include "journal/model/reading.h"
 
-/* STATUS_DENIED: the actor records nothing that has files. STATUS_PRECONDITION: the feature level
- * does not know his files yet. */
+/* STATUS_DENIED: the actor may record no event that has files. STATUS_PRECONDITION: the feature
+ * level does not yet allow files from this actor. */
 int attachments_check_upload(struct reading *reading);
 
 /* Whether the actor may read the file in this event, which names it. `row` is the row of the fact.

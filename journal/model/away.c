@@ -35,7 +35,7 @@ enum { AT_HOME, AT_SCHOOL, OF_SUBJECT, BUSY };
 
 struct candidate {
     const Zhurnal__V1__PageTeacher *teacher;
-    int rank; /* The highest that is true of him. */
+    int rank; /* The highest rank that applies to the teacher. */
 };
 
 static void raise_ranks(
@@ -127,7 +127,7 @@ static bool find_staff(struct response *r)
     return ok && r->candidates != NULL;
 }
 
-/* Also those that lie ahead: the office may take them back. */
+/* Includes future absences, because the office may cancel them. */
 static bool add_absences(struct response *r, uint64_t person, uint32_t from_day,
     Zhurnal__V1__GetTimetableResponse *reply)
 {

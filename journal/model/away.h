@@ -1,4 +1,4 @@
-/* Who is away, and who can take the lessons: GetTimetable for the office's morning.
+/* Finds the absent teachers and possible substitutes, for the office's GetTimetable.
  *
  * Threads: the source's. */
 #ifndef JOURNAL_MODEL_AWAY_H

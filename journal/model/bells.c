@@ -7,7 +7,7 @@
 #include "proto/short_names.h"
 
 enum {
-    /* A second shift may go on counting where the first one ends. No single shift has more lessons
+    /* A second shift may continue the lesson numbers of the first. No single shift has more lessons
      * than this. */
     SHIFT_LESSONS_MAX = 8,
 };
@@ -35,7 +35,7 @@ bool bells_open(struct bells *bells, struct source *source)
 
 /* ---- the classes of a page ---- */
 
-/* False: there are too many. */
+/* Returns false if the page has too many classes. */
 static bool add_class(struct bells *bells, uint64_t class_id, uint32_t since)
 {
     struct bells_classes *classes = &bells->classes;
@@ -123,7 +123,7 @@ static bool has_grade(const Zhurnal__V1__CalendarDaySet *set, uint32_t grade)
     return has;
 }
 
-/* The page of a group goes by a day that is set for the classes of all its pupils. */
+/* A calendar day applies to a group's page if it is set for the classes of all its pupils. */
 static bool is_day_for(struct bells *bells, const struct bells_event *e, const struct fact *opened)
 {
     const Zhurnal__V1__CalendarDaySet *set = e->event->calendar_day_set;
@@ -150,7 +150,7 @@ static int64_t week_of(uint32_t day)
 static bool speaks_of(struct bells *bells, const struct bells_event *e, uint32_t day)
 {
     return e->fact->day == day && e->event->kind_case == KIND(CALENDAR_DAY_SET) &&
-        facts_in_force(&bells->source->facts, e->fact); /* A reader may look back. */
+        facts_in_force(&bells->source->facts, e->fact); /* A read may be of the past. */
 }
 
 struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint32_t day)
@@ -163,7 +163,7 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
         }
         found.week = 1 + (uint32_t)((week_of(day) - week_of(year->year.first_day)) % 2);
     }
-    /* The later of two that speak of the same day holds. */
+    /* If two events are about the same day, the later one wins. */
     for (size_t i = 0; i < bells->n_events; i++) {
         const struct bells_event *e = bells->events[i];
         if (speaks_of(bells, e, day) && is_day_for(bells, e, opened)) {
@@ -280,7 +280,7 @@ static bool rings_for_class(const struct bells_event *e, const struct class_on_d
         (!has_ended && has_id(set->class_ids, set->n_class_ids, class->class_id));
 }
 
-/* The page of a group goes by bells that ring for the classes of all its pupils. */
+/* Bells apply to a group's page if they ring for the classes of all its pupils. */
 static bool rings_for(const struct bells_event *e, const struct classes_on_day *classes)
 {
     const Zhurnal__V1__BellScheduleSet *set = e->event->bell_schedule_set;
@@ -304,7 +304,7 @@ static bool rings_on(const Zhurnal__V1__BellScheduleSet *set, uint32_t weekday)
     return false;
 }
 
-/* Bells of a class come before those of its shift, and these before the whole school's. */
+/* The bells of a class override those of its shift, which override the whole school's. */
 static int rank_of(const struct bells_event *e)
 {
     const Zhurnal__V1__BellScheduleSet *set = e->event->bell_schedule_set;
@@ -344,13 +344,13 @@ static const struct bells_event *schedule_on(struct bells *bells, const struct f
     const struct classes_on_day *classes, uint32_t day)
 {
     const struct bells_event *found = find_schedule(bells, classes, day, civil_day_weekday(day));
-    /* A working Saturday has the bells of the day that it stands for. */
+    /* A working Saturday has the bells of the weekday whose timetable it follows. */
     return found != NULL
         ? found
         : find_schedule(bells, classes, day, bells_day(bells, opened, day).weekday);
 }
 
-/* The schedule may be NULL. NULL: it has no such bell. */
+/* Returns the slot's bell, or NULL if `schedule` is NULL or has no such bell. */
 static const Zhurnal__V1__Bell *bell_of(const struct bells_event *schedule, uint32_t slot)
 {
     const Zhurnal__V1__Bell *found = NULL;
@@ -383,7 +383,7 @@ struct lesson_time bells_find(
     struct classes_on_day classes;
     find_classes_on(bells, opened, day, &classes);
     struct lesson_time time = {.slot = slot, .shift = shift_of(&classes)};
-    if (!civil_day_exists(day)) { /* Level 1 has taken lessons on other days too. */
+    if (!civil_day_exists(day)) { /* Level 1 accepted lessons on invalid dates too. */
         return time;
     }
     const struct bells_event *found = schedule_on(bells, opened, &classes, day);

@@ -41,11 +41,11 @@ struct bells_day {
     uint32_t weekday; /* By whose timetable there are lessons, 1 … 7; 0: there are none. */
     uint32_t week;    /* Of the school year: 1 is odd, 2 is even. */
     char *remote;     /* The reason of a distance day, which may be "". NULL: it is none. */
-    const struct bells_event *set; /* The CalendarDaySet that holds; NULL: it is a usual day. */
+    const struct bells_event *set; /* The CalendarDaySet in force; NULL: a usual day. */
 };
-/* A day of this page. */
+/* Returns what the calendar says about this day for this page. */
 struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint32_t day);
-/* The CalendarDaySet that holds for the class which the pupil is in on that day, or NULL. */
+/* Returns the CalendarDaySet in force for the pupil's class of that day, or NULL. */
 const struct bells_event *bells_day_of_pupil(struct bells *bells, uint64_t pupil, uint32_t day);
 
 /* Leaves *remote as it is unless this is a distance day of the page, or from feature level 13 on of
@@ -53,7 +53,7 @@ const struct bells_event *bells_day_of_pupil(struct bells *bells, uint64_t pupil
 bool bells_find_remote(struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day,
     Zhurnal__V1__RemoteDay **remote);
 
-/* By the bells that the page has on that day. schedule.h also knows an hour's own times. */
+/* Returns a slot's times by the page's bells of that day. For own times, see schedule.h. */
 struct lesson_time bells_find(
     struct bells *bells, const struct fact *opened, uint32_t day, uint32_t slot);
 

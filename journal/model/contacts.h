@@ -1,14 +1,14 @@
-/* A person's contacts, which a block ends: his telephone, password or code, subscriptions, and the
- * addresses of his calendars. If the block is voided, they hold again.
+/* A person's contacts, which a processing block disables: telephone, password or code,
+ * subscriptions, and calendar addresses. If the block is voided, they are valid again.
  *
- * Threads: those of the source's transactions. Failures are the transactions'. */
+ * Threads: those of the source's transactions. Failures are recorded in the transactions. */
 #ifndef JOURNAL_MODEL_CONTACTS_H
 #define JOURNAL_MODEL_CONTACTS_H
 
 #include "journal/model/source.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* The fact is of a CredentialSet, a SubscriptionSet or a CalendarAddressSet. */
+/* Whether a block or erasure hides this CredentialSet, SubscriptionSet or CalendarAddressSet. */
 bool contacts_is_hidden(struct source *source, const struct fact *fact);
 
 /* When the password or code of this CredentialSet expires, or has expired. 0: never. */

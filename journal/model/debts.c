@@ -47,8 +47,8 @@ static const struct fact *corrected_by(struct fact_list list, const struct fact 
     return NULL;
 }
 
-/* The failing mark that was retaken to get this one; NULL: this is no retake. A slip that was
- * corrected since is not an attempt, so *retake is set to the mark as it was first recorded. */
+/* Returns the failing mark that was retaken to get this one, or NULL if this is no retake. A
+ * corrected typing error is no attempt, so *retake is set to the mark as first recorded. */
 static const struct fact *attempt_before(struct source *source, struct fact_list list,
     const struct fact *fact, const struct fact **retake)
 {
@@ -133,7 +133,7 @@ static Zhurnal__V1__PageSummary *page_of(struct reading *reading, const struct f
     return page;
 }
 
-/* The periods are ordered by their days, because a corrected one stands last in its row. */
+/* Sorts the periods by their days, because a corrected period comes last in its row. */
 static bool find_periods(
     const struct debts_year *year, const Zhurnal__V1__PupilYear *row, struct period_list *periods)
 {
@@ -150,7 +150,7 @@ static bool find_periods(
     return ok;
 }
 
-/* What the council wants to see beside a debt: the marks of the periods, and the absences. */
+/* Adds what the council needs beside a debt: the marks of the periods, and the absences. */
 static bool add_grounds(const struct debts_year *year, const struct period_list *periods,
     const struct fact *mark, Zhurnal__V1__AcademicDebt *debt)
 {

@@ -14,7 +14,7 @@ struct debts_year {
     uint32_t changed_marks; /* debts_add() counts the marks that differ from those at `closed`. */
 };
 
-/* Both need `pupil` and `grade` of the row, and return false where there is no memory. */
+/* Both functions need `pupil` and `grade` of the row, and return false if there is no memory. */
 /* Fills `debts`. With own_pages, it leaves out those on pages that the actor may not read. */
 bool debts_add(struct debts_year *year, Zhurnal__V1__PupilYear *row, bool own_pages);
 /* Fills `missing`. */

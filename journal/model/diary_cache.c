@@ -24,26 +24,26 @@ enum {
     ABSENT = ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT,
 };
 
-/* The fields of a line in the order in which they are kept. Most stay together, so that a diary
- * copies them at once. */
+/* The groups of a line's fields, in the order in which they are cached. Most fields are adjacent,
+ * so that a diary copies them at once. */
 enum piece {
     PIECE_LINE,   /* Of the DiaryLesson, but for the lesson. */
     PIECE_LESSON, /* Of the lesson, for all pupils. */
-    PIECE_ROLL,   /* That there was a roll call: for those who were called. */
+    PIECE_ROLL,   /* The roll call, for the pupils whom it covers. */
     PIECE_PUPILS, /* Marks, absences and comments: each for one pupil. */
     PIECES,
 };
 
-/* A line as it is kept. */
+/* A line as it is cached. */
 struct diary_record {
     uint64_t lesson;
-    uint64_t roll_index; /* Where the roll call stands; 0: there was none. */
+    uint64_t roll_index; /* The log index of the roll call; 0: there was none. */
     uint32_t roll_day;
     uint32_t day;
     uint32_t sizes[PIECES]; /* Of the pieces, which follow. */
     uint8_t slot;
     bool has_due;
-    bool is_personal; /* Each pupil reads it for himself. */
+    bool is_personal; /* The line is read separately for each pupil. */
 };
 
 static size_t record_size(const struct diary_record *record)
@@ -64,7 +64,7 @@ static uint8_t *copy(uint8_t *at, struct bytes field)
 
 /* ---- making ---- */
 
-/* More than one roll call stood at level 1. Which one counts depends on when the pupil came. */
+/* Level 1 allowed several roll calls. Which one counts depends on when the pupil came. */
 static void note_roll(struct source *shared, struct diary_record *record)
 {
     FOR_EACH_FACT (fact, &shared->facts, ROW_LESSON, record->lesson, KIND(ATTENDANCE_TAKEN)) {
@@ -222,7 +222,7 @@ static bool add_record(struct source *source, struct page_enrolment *enrolment,
 bool diary_cache_add_lines(struct source *source, struct page_enrolment *enrolment,
     struct day_span days, struct diary_lines *lines)
 {
-    /* The lines of a whole class are worth making only if they are kept. */
+    /* Building the lines of a whole class pays off only if they can be cached. */
     if (source->facts.as_of != 0 || !is_week(days)) {
         return diary_line_add_all(source, enrolment, lines);
     }
@@ -245,7 +245,7 @@ bool diary_cache_add_lines(struct source *source, struct page_enrolment *enrolme
     return ok;
 }
 
-/* ---- what is the pupil's ---- */
+/* ---- the fields about one pupil ---- */
 
 /* Marks, absences and comments begin with their pupil. */
 static bool is_of(const struct wire_field *field, uint64_t pupil)
@@ -299,7 +299,7 @@ static bool take(
     const uint8_t *pieces = (const uint8_t *)(line->record + 1);
     uint8_t *head = copy(room, bytes_of(pieces, sizes[PIECE_LINE]));
     pieces += sizes[PIECE_LINE];
-    uint8_t *lesson = head + WIRE_HEAD_MAX; /* Its length stands before it. */
+    uint8_t *lesson = head + WIRE_HEAD_MAX; /* Leave room for its length. */
     uint8_t *at = copy(lesson, bytes_of(pieces, sizes[PIECE_LESSON]));
     pieces += sizes[PIECE_LESSON];
     if (was_called(source, line, pupil)) {

@@ -61,7 +61,7 @@ size_t diary_line_number_of_due(const struct diary_lines *lines, uint64_t page, 
     return 0;
 }
 
-/* ---- what they say ---- */
+/* ---- the contents of a line ---- */
 
 static bool add_due(
     struct source *source, struct fact_list day, uint64_t pupil, Zhurnal__V1__DiaryLesson *lesson)

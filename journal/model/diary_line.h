@@ -12,7 +12,7 @@ struct diary_line {
     uint32_t day;
     uint8_t slot;
     bool has_due;    /* The first line of the page on that day shows the homework. */
-    bool is_outside; /* The pupil was not there on that day: only a mark of his is worth a line. */
+    bool is_outside; /* The pupil was not on the page then. Only a mark of his is shown. */
     bool is_missed;  /* The pupil was absent. diary_cache_read_line() finds that out. */
     const struct diary_record
         *record; /* As all pupils share it (diary_cache.h); NULL: it is not made. */
@@ -23,14 +23,14 @@ struct diary_lines {
     size_t n_at; /* As SOURCE_ADD() wants it. */
 };
 
-/* Adds the lines of the stay's page on its days. False: no memory. */
+/* Adds the lines of the enrolment's page on the enrolment's days. False: no memory. */
 bool diary_line_add_all(
     struct source *source, struct page_enrolment *enrolment, struct diary_lines *lines);
 
 /* The position, from 1, of the line that shows the page's homework for that day. 0: none does. */
 size_t diary_line_number_of_due(const struct diary_lines *lines, uint64_t page, uint32_t day);
 
-/* What concerns the pupil; 0: everything. NULL: no memory. */
+/* Returns the line with what concerns this pupil, or all pupils if 0. NULL: no memory. */
 Zhurnal__V1__DiaryLesson *diary_line_read(
     struct source *source, const struct diary_line *line, uint64_t pupil);
 

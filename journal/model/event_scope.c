@@ -8,7 +8,7 @@
 #include "journal/model/recording.h"
 #include "proto/short_names.h"
 
-/* Also of a lesson that was voided since. */
+/* Returns the page of a lesson, also if the lesson was voided later. */
 static uint64_t page_of_lesson(struct source *source, uint64_t lesson)
 {
     const struct fact_list list = facts_with_history(&source->facts, ROW_LESSON, lesson, 0);
@@ -51,7 +51,7 @@ bool event_scope_has_pupil(
         is_given_to(source, fact, pupil);
 }
 
-/* Homework for some pupils by name is not for the others. */
+/* Homework that names some pupils is not for the other pupils of the page. */
 static bool is_for_all(
     struct source *source, const struct fact *fact, const struct event_scope *scope)
 {
@@ -83,7 +83,7 @@ static bool reads_as_author(struct reading *reading, const struct fact *fact)
     if (fact->kind == KIND(MESSAGE_SENT)) {
         return messages_ways_by_fact(&actor, fact) != 0;
     }
-    /* An act names its letter, and may be recorded in another role than that of the letter. */
+    /* An action refers to its message, and may be recorded in another role than the message. */
     if (fact->kind == KIND(MESSAGE_READ) || fact->kind == KIND(MESSAGE_WITHDRAWN) ||
         fact->kind == KIND(REMINDER_SENT) || fact->kind == KIND(CHOICE_MADE)) {
         return messages_key_knows_action(&actor, fact);

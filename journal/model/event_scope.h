@@ -13,7 +13,7 @@ struct event_scope event_scope_fact(struct source *source, const struct fact *fa
 bool event_scope_may_read(
     struct reading *reading, const struct fact *fact, const struct event_scope *scope);
 
-/* Whether the pupil was on the page of the fact on its day, and homework by name is his too. */
+/* Whether the pupil was on the fact's page on its day, and is named if homework names pupils. */
 bool event_scope_has_pupil(struct source *source, const struct fact *fact,
     const struct event_scope *scope, uint64_t pupil);
 

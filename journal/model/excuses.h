@@ -4,10 +4,10 @@
 
 #include "journal/model/source.h"
 
-/* The AbsenceReason of the newest AbsenceExcused for that day, as in the reports. 0: none holds. */
+/* Returns the AbsenceReason of the newest AbsenceExcused for that day, as in reports, or 0. */
 uint8_t excuses_reason(struct source *source, uint64_t pupil, uint32_t day);
 
-/* Whether this person has told the school by an AbsenceReported, or (0) anybody of the family. */
+/* Whether `author` has recorded an AbsenceReported for that day. 0: anybody of the family. */
 bool excuses_is_reported(struct source *source, uint64_t pupil, uint32_t day, uint64_t author);
 
 #endif

@@ -25,7 +25,7 @@ bool extensions_cover(struct source *source, const struct extensions_event *even
     return false;
 }
 
-/* The mark's time limit came from the version of the work that stood at its entry. */
+/* The mark's time limit came from the version of the work in force when it was recorded. */
 static bool is_of_written_work(struct fact_list row, const struct fact *mark)
 {
     FOR_EACH_FACT_WITH_HISTORY (work, row) {
@@ -37,7 +37,7 @@ static bool is_of_written_work(struct fact_list row, const struct fact *mark)
     return false;
 }
 
-/* A verdict has a line for each event of its entry, so it leaves the arena at once. */
+/* A verdict has a line for each event of its entry and may be large, so it is freed at once. */
 static uint32_t limit_day_of(struct source *source, const struct fact *fact)
 {
     struct verdict verdict;

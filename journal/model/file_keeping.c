@@ -31,8 +31,8 @@ static int64_t time_of(struct source *source, uint64_t index)
     return entry_recorded_at(record.payload);
 }
 
-/* So many days after the entry at this index. A ClockReset counts only while the entry's time is
- * still to come, so one that was made under wrong clocks deletes nothing. */
+/* Returns the time `days` after the entry at this index. A ClockReset counts only while the entry's
+ * time is in the future, so a reset made under wrong clocks deletes nothing. */
 static int64_t days_after(struct source *source, uint64_t index, int64_t recorded_ms, int days)
 {
     const int64_t since_ms = recorded_ms > source->reader->now_ms
@@ -72,8 +72,8 @@ static int64_t after_year_ms(struct source *source, const struct fact *fact)
         : fact->recorded_at_ms + FILE_KEEPING_YEAR_DAYS * (int64_t)MS_IN_DAY;
 }
 
-/* The pupil's next HomeworkHandedIn for the same work; NULL: there is none. It goes by the ids that
- * were recorded, because a merge may be a mistake, and must not hurry the end of a work. */
+/* Returns the pupil's next HomeworkHandedIn for the same work, or NULL. It compares the ids as
+ * recorded, because a merge may be a mistake, and must not make a work expire sooner. */
 static const struct fact *replaced_by(struct source *source, const struct fact *work)
 {
     const struct fact_row row = {
@@ -140,8 +140,8 @@ struct needing {
     struct source *source;
     const struct file_state *state;
     struct file_need need;
-    bool has_erased;        /* An act covers the file in an event that has it. */
-    bool has_unchecked;     /* An event needs it that is no checked work. */
+    bool has_erased;        /* An erasure record covers the file in one of its events. */
+    bool has_unchecked;     /* An event other than a checked work needs the file. */
     uint64_t checked_index; /* Of the newest work that is checked. */
 };
 
@@ -212,7 +212,7 @@ struct search {
     size_t count, room;
 };
 
-/* A school may have more files than one arena can hold lessons for. */
+/* Each file gets its own arena, because one arena could not hold the lessons of all files. */
 static bool add_if_checked(void *arg, const struct file_state *state)
 {
     struct search *s = arg;

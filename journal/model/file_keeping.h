@@ -1,7 +1,7 @@
 /* How long a stored file is kept. This is the only place that decides it. The validator does not
  * ask here, so the periods may change without a feature level.
  *
- * Threads: those of the source's transactions. Failures are the transactions'. */
+ * Threads: those of the source's transactions. Failures are recorded in the transactions. */
 #ifndef JOURNAL_MODEL_FILE_KEEPING_H
 #define JOURNAL_MODEL_FILE_KEEPING_H
 
@@ -16,24 +16,24 @@ enum {
     FILE_KEEPING_FAMILY_DAYS = 30,       /* In a message, or in a work that is not checked. */
     FILE_KEEPING_CHECKED_DAYS = 14,      /* After the teacher's answer or mark. */
     FILE_KEEPING_FAMILY_UNUSED_DAYS = 2, /* After the upload, and after the work was replaced. */
-    FILE_KEEPING_CROWDED_PERCENT = 90,   /* Of the quota. Above it, checked works go early. */
+    FILE_KEEPING_CROWDED_PERCENT = 90,   /* Of the quota. Above it, checked works expire early. */
 };
 
-/* Until when this one event needs its files. `row` is the row of its fact; a message needs none. */
+/* Returns until when this event needs its files. `row` has its fact; a message needs no row. */
 int64_t file_keeping_until_ms(struct source *source, struct fact_list row, const struct fact *fact);
 
 struct file_need {
     int64_t until_ms;             /* The file expires when the log has an entry of this time. */
-    uint32_t homeworks, messages; /* So many in force have it. */
+    uint32_t homeworks, messages; /* How many of these in force have the file. */
     const struct fact *newest;    /* Of this homework, unless it is hidden; NULL: there is none. */
-    bool is_erased;  /* An act takes the file, and nothing else needs it. until_ms is 0. */
+    bool is_erased;  /* The file is erased, and nothing else needs it. until_ms is 0. */
     bool is_checked; /* It is a family's file, and only checked works need it. */
 };
 /* The source is of the file's school. */
 struct file_need file_keeping_need(struct source *source, const struct file_state *state);
 
-/* Adds the files that must go early to bring the school down to FILE_KEEPING_CROWDED_PERCENT of
- * the quota: photos of checked works, the oldest first, and at most `most` of them. */
+/* Adds the files to delete early so that the school falls to FILE_KEEPING_CROWDED_PERCENT of the
+ * quota: photos of checked works, the oldest first, and at most `most` of them. */
 void file_keeping_choose_early(const struct journal_reader *reader, uint64_t school, uint64_t quota,
     size_t most, struct stored_files *chosen);
 

@@ -16,7 +16,7 @@ struct viewing {
     uint64_t pupil;            /* 0: all. */
 };
 
-/* How often a fact was corrected: the length of the chain behind it. */
+/* Returns how often a fact was corrected: the number of its earlier versions. */
 static uint32_t corrections_of(struct fact_list list, const struct fact *fact)
 {
     uint32_t count = 0;
@@ -116,8 +116,8 @@ bool reading_was_called(
     return was;
 }
 
-/* An order says afterwards that the pupil was on another page by then. At level 1 he may have been
- * on none. */
+/* Whether a later school order has put the pupil on another page for that day. At level 1 he may
+ * have been on none. */
 static bool has_moved(struct viewing *v, const struct fact *absent)
 {
     uint64_t pupil = absent->attendance.pupil;
@@ -269,7 +269,7 @@ static bool add_comment(struct viewing *v, const struct fact *fact)
     uint32_t part = event->kind_case == KIND(COMMENT_ADDED) ? event->comment_added->text_part : 0;
     zhurnal__v1__page_comment__init(comment);
     comment->pupil = fact->text.pupil;
-    /* Readers who share the lesson leave out comments, or read it anew. */
+    /* A shared lesson has no comment texts. A reader who needs them reads the lesson again. */
     comment->text =
         source_stated_part(v->source, fact, v->source->is_shared ? 0 : part, &comment->text_state);
     comment->ref = source_ref(v->source, fact);
@@ -360,7 +360,7 @@ Zhurnal__V1__PageLesson *reading_lesson(
     return ok ? v.lesson : NULL;
 }
 
-/* ---- marks that were taken back ---- */
+/* ---- voided marks ---- */
 
 static bool find_void(struct source *source, const struct fact *fact, struct fact *found)
 {

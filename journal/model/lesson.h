@@ -14,12 +14,12 @@ struct voided_marks {
     Zhurnal__V1__VoidedMark **at;
     size_t n_at;
 };
-/* Adds the lesson's marks that were taken back. pupil is as above. False: no memory. */
+/* Adds the lesson's voided marks. pupil is as above. False: no memory. */
 bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson, uint64_t pupil,
     struct voided_marks *list);
 
-/* Whether the roll call of the lesson, an AttendanceTaken, speaks of the pupil: he was on the page
- * when it was recorded. If his enrolment was dated back later, nobody said whether he was there. */
+/* Whether the lesson's roll call, an AttendanceTaken, covers the pupil: he was on the page when it
+ * was recorded. If his enrolment was backdated later, his attendance is unknown. */
 bool reading_was_called(
     struct source *source, const struct fact *opened, const struct fact *roll, uint64_t pupil);
 
@@ -27,11 +27,11 @@ bool reading_was_called(
 Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct fact *fact);
 /* The WorkSet for the photos of this homework. NULL: it wants none, or the work was voided. */
 const struct fact *reading_work_of(struct source *source, const struct fact *homework);
-/* Leaves out the names of all pupils but this one: they are not for his family. False: it is given
- * to others by name, and not to him. pupil 0: all may know. */
+/* Removes the names of all other pupils, which this pupil's family must not see. Returns false if
+ * the homework is only for other pupils. With pupil 0, all names are kept. */
 bool reading_homework_narrow(Zhurnal__V1__PageHomework *homework, uint64_t pupil);
 
-/* How much a mark on this page counts: its work may have got another weight since. */
+/* Returns the weight of a mark on this page. The weight of its work may have changed since. */
 uint32_t reading_weight(struct source *source, uint64_t page, const struct fact *mark);
 
 /* ---- extensions.c ---- */

@@ -29,7 +29,7 @@ static Zhurnal__V1__LessonGap *add_gap(struct search *s, Zhurnal__V1__GapKind ki
     return gap;
 }
 
-/* A gap that an event of this kind closes. */
+/* Adds a gap that an event of this kind would close. */
 static bool add_duty(struct search *s, Zhurnal__V1__GapKind kind, uint32_t event)
 {
     const struct schedule_duty duty = {.kind = event,
@@ -112,7 +112,7 @@ static bool was_absent(const struct search *s, uint64_t pupil)
     return was;
 }
 
-/* A club has no marks, so its teacher sees in her week how many came. */
+/* A club has no marks, so its teacher's week shows how many pupils came. */
 static void count_pupils(struct search *s, const struct pupil_ids *ever)
 {
     struct facts *facts = &s->source->facts;

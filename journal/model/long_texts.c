@@ -47,7 +47,7 @@ static uint8_t *put_message(
         struct bytes kept = field.whole;
         if (known != NULL &&
             (known->type == PROTOBUF_C_TYPE_STRING || known->type == PROTOBUF_C_TYPE_MESSAGE)) {
-            uint8_t *value = at + WIRE_HEAD_MAX; /* Its size stands before it. */
+            uint8_t *value = at + WIRE_HEAD_MAX; /* Leave room for the size. */
             const uint8_t *end = known->type == PROTOBUF_C_TYPE_STRING
                 ? put_beginning(value, field.bytes, most)
                 : put_message(value, known->descriptor, field.bytes, most);

@@ -15,7 +15,7 @@ static const struct fact *corrected_by(struct fact_list lesson, const struct fac
     return NULL;
 }
 
-/* Only uploads and homework behind the index `after` count. */
+/* Only uploads and homework with an index above `after` count. */
 static bool homework_has(struct facts *facts, const uint8_t *sha256, uint64_t after,
     struct fact_list lesson, const struct fact *homework)
 {

@@ -3,28 +3,28 @@
  *
  * A hash alone gives no right, because everybody who has seen a homework knows its hashes. So a
  * homework *has* a file only if its author has uploaded the bytes, or it corrects a homework that
- * had the file. A head's deletion takes the file from all homework before it. For the other two
- * events the validator has checked the upload, and any deletion takes the file for good.
+ * had the file. A head's deletion removes the file from all earlier homework. For the other two
+ * events the validator has checked the upload, and any deletion is permanent.
  *
- * Threads: those of the source's transactions. Failures are the transactions'. */
+ * Threads: those of the source's transactions. Failures are recorded in the transactions. */
 #ifndef JOURNAL_MODEL_NAMED_FILES_H
 #define JOURNAL_MODEL_NAMED_FILES_H
 
 #include "journal/files/file_rows.h"
 #include "journal/model/source.h"
 
-/* Whether the event has the file. That of homework may have expired all the same. */
+/* Whether the event has the file. The file of a homework may have expired even so. */
 bool named_files_has(struct facts *facts, const struct file_state *state, struct fact_list row,
     const struct fact *fact);
 /* The same, as if the file had never been deleted. */
 bool named_files_had(struct facts *facts, const uint8_t sha256[SHA256_SIZE], struct fact_list row,
     const struct fact *fact);
 
-/* Whether a block hides the file in this event, or an act takes it. */
+/* Whether a block hides the file in this event, or an erasure record erases it. */
 Zhurnal__V1__TextState named_files_state(
     struct source *source, const struct fact *fact, const uint8_t sha256[SHA256_SIZE]);
 
-/* What the event calls the file; "" if that cannot be read. In the arena. */
+/* Returns the file's name in this event, in the arena, or "" if it cannot be read. */
 char *named_files_name(
     struct source *source, const struct fact *fact, const uint8_t sha256[SHA256_SIZE]);
 

@@ -60,8 +60,8 @@ bool pages_has_lesson(struct source *source, const struct fact *opened, struct d
     return has;
 }
 
-/* Nobody leaves his group or his post when the year ends. So in another school year the page is not
- * his any more. The summer belongs to both years. */
+/* Group memberships and assignments do not end with the year, so the days of other school years are
+ * cut off here. The summer belongs to both years. */
 static struct day_span without_other_years(
     struct source *source, const struct fact *opened, struct day_span days)
 {
@@ -80,7 +80,7 @@ static struct day_span without_other_years(
     return days;
 }
 
-/* ---- a pupil's stays ---- */
+/* ---- a pupil's enrolment periods ---- */
 
 static bool add_enrolment(
     struct source *source, const struct fact *opened, struct day_span days, struct page_list *list)
@@ -92,8 +92,8 @@ static bool add_enrolment(
     return SOURCE_ADD(source, list, at, enrolment);
 }
 
-/* The first day from which a plan in the subject holds, from `day` on; days->to + 1 or more: none.
- * *end: the plan's last day. */
+/* Returns the first day, from `day` on, with an individual plan in the subject, or UINT32_MAX if
+ * there is none. Sets *end to the plan's last day. */
 static uint32_t next_plan(
     struct source *source, struct fact_list person, uint64_t subject, uint32_t day, uint32_t *end)
 {
@@ -112,7 +112,7 @@ static uint32_t next_plan(
     return first;
 }
 
-/* While a plan holds, the pupil is on his own page alone. */
+/* While an individual plan is in force, the pupil is only on his own page. */
 static bool add_without_plans(struct source *source, const struct fact *opened, uint64_t pupil,
     struct day_span days, struct page_list *list)
 {
@@ -144,8 +144,8 @@ static bool is_group_move(const struct fact *fact)
     return fact->kind == KIND(GROUP_JOINED) || fact->kind == KIND(GROUP_LEFT);
 }
 
-/* Whether the move `fact` ends the stay that `begin` began. A pupil is in one class at a time, and
- * in any number of groups. Whoever leaves the school leaves them all. */
+/* Whether the move `fact` ends the enrolment that `begin` began. A pupil is in one class at a time,
+ * and in any number of groups. Leaving the school ends them all. */
 static bool ends(const struct fact *fact, const struct fact *begin)
 {
     if (is_group_move(begin) && fact->kind == KIND(PUPIL_LEFT)) {
@@ -181,7 +181,7 @@ const struct fact *pages_next_end(const struct source *source, struct fact_list 
     return NULL;
 }
 
-/* From the move on, until the next one. */
+/* Returns the days from the move `begin` until the move that ends it. */
 static struct day_span days_from(
     const struct source *source, struct fact_list person, const struct fact *begin)
 {
@@ -275,8 +275,8 @@ bool pages_add_enrolments(struct source *source, const struct fact *opened, uint
 
 /* ---- pages of somebody ---- */
 
-/* Most pupils have no page of their own, and to be sure that a row is missing costs more than to
- * read one. */
+/* Most pupils have no page of their own, and finding that a row is missing costs more than reading
+ * one. So the result is cached. */
 static struct fact_list pages_of(struct source *source, uint64_t owner)
 {
     const struct cache_key key = {.kind = CACHE_PAGES, .school = source->facts.school, .id = owner};
@@ -306,7 +306,7 @@ static bool add_pages_of(struct source *source, uint64_t owner, uint64_t pupil,
     return ok;
 }
 
-/* Whether the pupil joined the same group before: its pages are in the list then. */
+/* Whether the pupil joined the same group before, so that its pages are in the list already. */
 static bool is_again(
     const struct source *source, struct fact_list person, const struct fact *joined)
 {
@@ -365,8 +365,8 @@ static struct day_span with_whole_years(struct source *source, struct day_span d
     return whole;
 }
 
-/* The pages of this class or group that are not in the list yet, if their year has one of the days.
- */
+/* Adds the pages of this class or group that are not in the list yet, if their year has one of the
+ * days. */
 static bool add_left_out(
     struct source *source, uint64_t owner, struct day_span days, struct page_list *list)
 {
@@ -437,8 +437,8 @@ bool pages_pupils_ever(struct source *source, const struct fact *opened, struct 
     }
 }
 
-/* Those on which the pupil was while in the class. A page that is in the list already gets his
- * days too. */
+/* Adds the pages on which the pupil was while in the class. A page that is in the list already gets
+ * his days too. */
 static bool add_pages_of_member(struct source *source, uint64_t pupil, uint64_t class_id,
     struct day_span days, struct page_list *list)
 {
@@ -644,7 +644,7 @@ Zhurnal__V1__PageSummary *pages_summary(
     return ok ? page : NULL;
 }
 
-/* ---- order ---- */
+/* ---- sorting ---- */
 
 static int by_subject(const void *left, const void *right)
 {

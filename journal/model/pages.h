@@ -1,4 +1,4 @@
-/* Which pages there are for whom: a pupil's, a class's, a teacher's.
+/* Finds the journal pages of a pupil, a class or a teacher.
  *
  * A pupil is on the pages of his class, of his groups, and on his own. With an individual plan in a
  * subject he is on his own page alone.
@@ -27,51 +27,49 @@ const struct fact *pages_find(struct source *source, uint64_t page);
 /* Whether an absence on this page is a missed lesson. One from a club, for example, is not. */
 bool pages_counts_absences(struct source *source, const struct fact *opened);
 
-/* The day after (step 1) or before (-1). At level 1 an event may name a day that is not in the
- * calendar. Then the neighbouring number does as a limit. */
+/* Returns the day after (step 1) or before (-1). At level 1 an event may name an invalid date. Then
+ * the neighbouring number is returned, which is good enough as a limit. */
 uint32_t pages_day_beside(uint32_t day, int step);
 
-/* Its SchoolYearOpened; NULL: there is none. */
+/* Returns the SchoolYearOpened of the page's year, or NULL. */
 const struct fact *pages_year(struct source *source, const struct fact *opened);
-/* Whether its school year has one of the days. */
+/* Whether the page's school year includes one of the days. */
 bool pages_is_of_days(struct source *source, const struct fact *opened, struct day_span days);
 /* Whether a lesson was held on the page on one of the days. */
 bool pages_has_lesson(struct source *source, const struct fact *opened, struct day_span days);
 
 /* The grade of the pupil's class on that day, or of the last one before it; 0: there was none. */
 uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day);
-/* As PageSummary has it. */
+/* Returns the page's grade, as in PageSummary. */
 uint8_t pages_grade(struct source *source, const struct fact *opened);
 
-/* The next fact of the pupil's row that ends the stay in a class or group on *to_day or earlier,
- * and then sets *to_day. Begin with after NULL and READING_LAST_DAY. NULL: there is none left. */
+/* Returns the next fact of the pupil's row that ends the enrolment `begin` on *to_day or earlier,
+ * and sets *to_day. Begin with after NULL and READING_LAST_DAY. NULL: none is left. */
 const struct fact *pages_next_end(const struct source *source, struct fact_list person,
     const struct fact *begin, const struct fact *after, uint32_t *to_day);
-/* The move into the pupil's next class on some of the days, and his stay there. *at begins as 0.
- * NULL: there is none left. */
+/* Returns the move into the pupil's next class within the days, and sets his enrolment period
+ * there. *at begins as 0. NULL: there is none left. */
 const struct fact *pages_next_class(struct source *source, uint64_t pupil, size_t *at,
     struct day_span days, struct day_span *enrolment);
-/* When the pupil was on this page, within the days; one stay or more, by day. */
+/* Adds the periods in which the pupil was on this page, within the days, sorted by day. */
 bool pages_add_enrolments(struct source *source, const struct fact *opened, uint64_t pupil,
     struct day_span days, struct page_list *list);
 /* Whether the pupil was in the class or group on one of the days, and from when until when. */
 bool pages_enrolment_in(struct source *source, uint64_t pupil, uint64_t owner, struct day_span days,
     struct day_span *enrolment);
-/* Those on which the pupil was on one of the days. */
+/* Adds the pages on which the pupil was on one of the days. */
 bool pages_of_pupil(
     struct source *source, uint64_t pupil, struct day_span days, struct page_list *list);
-/* Those whose marks count for the pupil in the school years of these days, with his stays in them.
- * Where an order said afterwards that he was elsewhere from the first day on, a stay has no days.
- */
+/* Adds the pages whose marks count for the pupil in the school years of these days, with his
+ * enrolment periods. A period has no days if a later school order has cancelled it entirely. */
 bool pages_of_marks(
     struct source *source, uint64_t pupil, struct day_span days, struct page_list *list);
-/* Whether the page stands in the list before: a pupil who left and returned has it more than once.
- */
+/* Whether page i is also earlier in the list, as it is for a pupil who left and returned. */
 bool pages_is_again(const struct page_list *list, size_t i);
-/* Of the class, and of groups and single pupils in it on one of the days; each page once. */
+/* Adds the pages of the class, and of its groups and single pupils on these days, once each. */
 bool pages_of_class(
     struct source *source, uint64_t class_id, struct day_span days, struct page_list *list);
-/* Those that the teacher held on one of the days. */
+/* Adds the pages that the teacher taught on one of the days. */
 bool pages_of_teacher(
     struct source *source, uint64_t teacher, struct day_span days, struct page_list *list);
 
@@ -83,20 +81,20 @@ struct page_teachers {
     Zhurnal__V1__PageTeacher **at;
     size_t n_at;
 };
-/* With the name. NULL: no memory. */
+/* Returns a new PageTeacher with the person's name. NULL: no memory. */
 Zhurnal__V1__PageTeacher *pages_new_teacher(struct source *source, uint64_t person);
-/* Unless the list has this person already. */
+/* Adds the person to the list, unless he is there already. */
 bool pages_add_teacher(struct source *source, uint64_t person, struct page_teachers *list);
-/* Who held the page on one of the days. */
+/* Adds those who taught the page on one of the days. */
 bool pages_teachers(struct source *source, const struct fact *opened, struct day_span days,
     struct page_teachers *list);
-/* Who was class teacher on one of the days. */
+/* Adds those who were class teacher on one of the days. */
 bool pages_class_teachers(
     struct source *source, uint64_t class_id, struct day_span days, struct page_teachers *list);
 /* By subject, in the order of the Russian alphabet. */
 void pages_sort(Zhurnal__V1__PageSummary **pages, size_t count);
 
-/* With the teachers of those days. NULL: no memory. */
+/* Returns the page's summary, with the teachers of those days. NULL: no memory. */
 Zhurnal__V1__PageSummary *pages_summary(
     struct source *source, const struct fact *opened, struct day_span days);
 /* The name of the page's class, group or pupil. NULL: no memory. */

@@ -3,7 +3,7 @@
 #include "journal/facts/days.h"
 #include "proto/short_names.h"
 
-/* The plan's topic with this number; its length: there is none. */
+/* Returns the position of the topic with this number, or n_topics if there is none. */
 static size_t find_topic(const Zhurnal__V1__PlanSet *set, uint32_t number)
 {
     size_t i = 0;

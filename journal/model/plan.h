@@ -8,14 +8,14 @@
 struct plan {
     const Zhurnal__V1__PlanSet *set; /* NULL: the page has none. */
     size_t at;                       /* The topic that was taught last. */
-    uint32_t hours;                  /* That it has had. */
+    uint32_t hours;                  /* The lessons spent on that topic. */
     uint32_t day;                    /* Of the last lesson; 0: there was none. */
 };
 
-/* Stands after the last lesson of the page. */
+/* Positions the plan after the last lesson of the page. */
 void plan_open(struct plan *plan, struct source *source, const struct fact *opened);
-/* The topic of the next lesson that is not recorded; leaves both as they are where the plan has
- * ended. One before the last lesson was skipped, and takes no topic from those to come. */
+/* Sets the topic of the next unrecorded lesson, or changes nothing if the plan has ended. A day
+ * before the last recorded lesson is a skipped lesson, and uses up no topic. */
 void plan_next(struct plan *plan, uint32_t day, uint32_t *number, char **topic);
 
 #endif

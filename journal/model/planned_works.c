@@ -11,11 +11,11 @@
 
 #define WORK(name) ZHURNAL__V1__WORK_KIND__WORK_KIND_##name
 
-enum { MOVES_MAX = 8 }; /* A work follows its lesson through so many moves. */
+enum { MOVES_MAX = 8 }; /* A work follows its lesson through this many moves. */
 
 /* ---- homework of older levels ---- */
 
-/* Journals hold these names, so they stay when proto/words/words.def rewords a kind. */
+/* These names are recorded in journals. Keep them if proto/words/words.def rewords a kind. */
 static const char *const recorded_names[] = {
     [WORK(ANSWER)] = "Работа на уроке",
     [WORK(TEST)] = "Контрольная работа",
@@ -92,7 +92,7 @@ struct search {
     struct planned_works *works;
 };
 
-/* 0: the lesson was not moved to another day. */
+/* Returns the day to which the lesson was moved, or 0 if it was not moved to another day. */
 static uint32_t moved_to(const struct schedule_lesson *lesson)
 {
     const struct fact *last = lesson->n_changes > 0 ? lesson->changes[lesson->n_changes - 1] : NULL;

@@ -8,7 +8,7 @@
 #include "journal/model/bells.h"
 #include "journal/model/pages.h"
 
-/* The kind of work that this HomeworkSet announces. 0: it is a task. */
+/* Returns the kind of work that this HomeworkSet announces, or 0 for ordinary homework. */
 Zhurnal__V1__WorkKind planned_works_announced_by(
     struct source *source, const struct fact *homework);
 /* Whether the list has homework in force that is for all pupils, and is no announcement. */
@@ -18,7 +18,7 @@ bool planned_works_has_task(struct source *source, struct fact_list list);
 Zhurnal__V1__PageHomework *planned_works_as_homework(
     struct source *source, const Zhurnal__V1__PlannedWork *work);
 
-/* It begins zeroed. */
+/* Initialize it with zeros. */
 struct planned_works {
     Zhurnal__V1__PlannedWork **at; /* By day and slot. */
     size_t n_at;

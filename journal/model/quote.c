@@ -36,7 +36,7 @@ static void add_number(void *arg, const ProtobufCMessage *message,
     }
 }
 
-/* Parts stand at their numbers, so those of other events are empty. */
+/* A part's position is its number, so the positions of other events' parts are empty. */
 static bool add_parts(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
 {
     struct numbers numbers = {.arena = source->arena,

@@ -1,4 +1,4 @@
-/* Events as they were said, for calls that answer with them. Threads: the source's. */
+/* Events as they were recorded, for calls that answer with them. Threads: the source's. */
 #ifndef JOURNAL_MODEL_QUOTE_H
 #define JOURNAL_MODEL_QUOTE_H
 

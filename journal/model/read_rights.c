@@ -9,7 +9,7 @@
 
 /* Roles by the generated names. */
 
-/* No person has this id. 0 would not do, because facts name it for "none". */
+/* No person has this id. 0 cannot be used, because in facts it means "none". */
 #define NOBODY UINT64_MAX
 
 enum { GRANTS_FIRST = 8 };
@@ -305,7 +305,7 @@ bool read_rights_to_class(const struct read_rights *access, uint64_t class_id)
     return may;
 }
 
-/* A link that begins on a later day counts already. */
+/* A guardian link that begins on a later day counts already. */
 static bool is_guardian_in_class(
     const struct read_rights *access, uint64_t person, uint64_t class_id)
 {
@@ -334,7 +334,7 @@ static bool is_own_person(
     return opened != NULL && people_on_page(access->facts, opened, person, access->today) != NULL;
 }
 
-/* Who has, or had, a post or an office in the school. */
+/* Whether the person has, or had, an assignment or a role in the school. */
 static bool is_staff(const struct read_rights *access, uint64_t person)
 {
     FOR_EACH_FACT (assignment, access->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED),

@@ -16,7 +16,7 @@
 
 enum read_rights_thing {
     READ_RIGHTS_SCHOOL, /* Years, classes, subjects, bells: nothing about a person. */
-    READ_RIGHTS_ROSTER, /* Names, classes, guardians, orders. */
+    READ_RIGHTS_ROSTER, /* Names, classes, guardians, school orders. */
     READ_RIGHTS_STAFF,  /* The same of the school's staff. */
     READ_RIGHTS_PAGE,   /* The journal's pages, with all their pupils. */
     READ_RIGHTS_DIARY,  /* One pupil in all subjects. */
@@ -51,7 +51,7 @@ void read_rights_init(struct read_rights *access, struct facts *facts,
     const Zhurnal__V1__Actor *actor, bool reads_all, uint32_t today);
 
 /* For a limited certificate: the actor keeps only the grants of these roles (1 << role). If he has
- * none, he is a stranger, and reads not even what is his own. With 0 nothing changes. */
+ * none, he may read nothing, not even his own data. With 0 nothing changes. */
 void read_rights_limit(struct read_rights *access, uint32_t roles);
 
 /* Whether the actor may see this thing of the whole school. */
@@ -59,8 +59,8 @@ bool read_rights_to_all(const struct read_rights *access, enum read_rights_thing
 /* Whether the actor may see any such thing. */
 bool read_rights_to_anything(const struct read_rights *access, enum read_rights_thing thing);
 bool read_rights_to_school(const struct read_rights *access);
-/* opened is the page's PageOpened; NULL: there is no such page, which only those learn who may read
- * all pages. */
+/* opened is the page's PageOpened, or NULL if there is no such page. Only an actor who may read all
+ * pages learns that a page does not exist. */
 bool read_rights_to_page(const struct read_rights *access, const struct fact *opened);
 bool read_rights_to_class(const struct read_rights *access, uint64_t class_id);
 /* READ_RIGHTS_ROSTER or READ_RIGHTS_DIARY of one person. Everybody may read what the roster has of
@@ -80,8 +80,8 @@ bool read_rights_to_phone(const struct read_rights *access, uint64_t person);
 bool read_rights_to_report(const struct read_rights *access, uint32_t roles, uint64_t class_id);
 /* Whether the actor reads as this pupil, or as his guardian. */
 bool read_rights_as_family(const struct read_rights *access, uint64_t pupil);
-/* Whether the actor reads as today's class teacher of this class: a post that is only near does not
- * count. */
+/* Whether the actor reads as today's class teacher of this class. An assignment that has just ended
+ * or begins soon does not count. */
 bool read_rights_as_class_teacher(const struct read_rights *access, uint64_t class_id);
 /* The teacher whose pages and timetable are the actor's own. That is the actor in every role,
  * unless the certificate bars all his roles of the staff. Then it is an id that nobody has. */

@@ -9,7 +9,7 @@
 #include <assert.h>
 #include <inttypes.h>
 
-/* Level 1 judged no roles: anybody could grant them. */
+/* Level 1 did not validate roles: anybody could grant them. */
 static bool reads_all(const struct journal_reader *reader)
 {
     return reader->caller->kind == ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR ||
@@ -71,7 +71,7 @@ int reading_fit(const struct journal_reader *reader, struct arena *arena,
                                        "the answer has too many items for a message: ask for less");
         }
         arena_return(arena, &mark);
-        if (reader->views->status == STATUS_TOO_LARGE) { /* That was the arena's. */
+        if (reader->views->status == STATUS_TOO_LARGE) { /* The arena was full. */
             reader->views->status = STATUS_OK;
         }
         own.text_max = next;
@@ -100,7 +100,7 @@ static int answer_once(const struct journal_reader *reader, void *arg, size_t *s
         status = a->call->reading(&reading, a->request, message);
     }
     *a->reply = message;
-    /* What a transaction met explains everything else. */
+    /* A failure of a transaction is the cause of any other error, so it is reported first. */
     int failed = source_status(&reading.source);
     if (failed != STATUS_OK) {
         return error_set(a->err, failed, "%s", status_text(failed));
@@ -223,8 +223,8 @@ bool reading_has_room(struct reading *reading, const ProtobufCMessage *item)
     return is_first || reading->listed <= READING_REPLY_MAX;
 }
 
-/* What was encoded is never larger than the memory that it was made in. So most answers need not be
- * measured. */
+/* An encoded message is never larger than the memory in which it was built. So most answers need
+ * not be measured. */
 static void measure(
     struct reading *reading, struct reading_cut *cut, const ProtobufCMessage *lesson)
 {

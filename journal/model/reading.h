@@ -19,13 +19,13 @@ enum {
     READING_MESSAGE_MAX = (4 << 20) - 1, /* No answer is larger: stock clients take no more. */
     READING_TEXT_MAX = 80000,       /* Bytes of a text in an answer that was too large, at first. */
     READING_ARENA_LIMIT = 64 << 20, /* What an arena for one answer must have. */
-    READING_LAST_DAY = 99990101,    /* Of days that are open; none is so late. */
+    READING_LAST_DAY = 99990101,    /* The end of an open range of days. */
 };
 static_assert((int)RANGES_LAST_DAY < (int)READING_LAST_DAY, "reads take each day of an event");
 
 struct reading {
     struct source source;
-    struct facts now; /* What rights follow from, where the source is of the past. */
+    struct facts now; /* The current facts, for the rights, if the source is of the past. */
     struct read_rights access;
     struct error *err;
     bool with_push; /* The caller knows subscriptions by push (subscribers.h). */
@@ -51,9 +51,9 @@ int reading_answer(const struct journal_reader *reader, const struct reading_cal
 
 /* Makes an answer in the arena, and sets *size to its encoded size. */
 typedef int (*reading_attempt_cb)(const struct journal_reader *reader, void *arg, size_t *size);
-/* No stored text may close a call. So while the answer is too large for a message or for the arena,
- * this makes it anew, each time with shorter texts. Returns the status of the last attempt, or
- * STATUS_TOO_LARGE. reading_answer() does this by itself. */
+/* No stored text may make a call fail. So while the answer is too large for a message or for the
+ * arena, this builds it again, each time with shorter texts. Returns the status of the last
+ * attempt, or STATUS_TOO_LARGE. reading_answer() does this by itself. */
 int reading_fit(const struct journal_reader *reader, struct arena *arena,
     reading_attempt_cb attempt, void *arg, struct error *err);
 
@@ -62,8 +62,8 @@ int reading_fit(const struct journal_reader *reader, struct arena *arena,
 void reading_begin(struct reading *reading, const struct journal_reader *reader,
     const ProtobufCMessage *request, struct arena *arena, struct error *err);
 
-/* As the questions of read_rights.h with the same endings, for each id that is this person in the
- * answer. As of a past index it may hold the records of an id that is another child's again. */
+/* Like the checks of read_rights.h with the same endings, for each id of this person in the answer.
+ * As of a past index, these may include an id that is now another child's again. */
 bool reading_may_read_person(
     struct reading *reading, enum read_rights_thing thing, uint64_t person);
 bool reading_may_read_private(struct reading *reading, uint64_t person);
@@ -71,7 +71,7 @@ bool reading_may_read_phone(struct reading *reading, uint64_t person);
 
 /* ---- for the calls; each returns its status ---- */
 
-/* The journal does not let the actor read this. Says nothing about whether it exists. */
+/* Sets the error that the actor may not read this. It does not say whether the data exists. */
 int reading_refuse(struct reading *reading);
 int reading_no_memory(struct reading *reading);
 /* From … to, both inclusive; 0 is open, and becomes the first or last day of all. */
@@ -79,7 +79,7 @@ struct day_span {
     uint32_t from, to;
 };
 int reading_check_days(struct reading *reading, struct day_span *days);
-/* The days of both; from is after to where there are none. */
+/* Returns the days that both spans have. If there are none, `from` is after `to`. */
 static inline struct day_span day_span_common(struct day_span a, struct day_span b)
 {
     return (struct day_span){
@@ -103,11 +103,11 @@ struct reading_cut {
     const ProtobufCMessage *reply;
     size_t size;       /* Of the reply so far, encoded; 0: not counted yet, since it is small. */
     uint32_t next_day; /* The first day that did not fit; 0: all is there. */
-    size_t day_start;  /* Private: how many lessons stood before the day that is being read. */
+    size_t day_start;  /* Private: the number of lessons before the day that is being read. */
     uint32_t day;
 };
-/* Lesson is the last of *count in the reply, and of this day. Takes away the whole day if it does
- * not fit, unless it is the first. Lessons come by day. */
+/* `lesson` is the last of the reply's *count lessons, and is on `day`. Removes that whole day if it
+ * does not fit, unless it is the first. Lessons must be added in the order of days. */
 void reading_cut_at(struct reading *reading, struct reading_cut *cut, uint32_t day,
     const ProtobufCMessage *lesson, size_t *count);
 

@@ -13,7 +13,7 @@ struct reading {
     void *arg;
 };
 
-/* What was recorded for a lesson or a work goes with it. */
+/* The facts recorded for a lesson or a work are voided together with it. */
 static bool read_along(struct reading *r, const struct fact *gone)
 {
     uint64_t lesson = gone->kind == KIND(LESSON_HELD) ? gone->lesson.lesson

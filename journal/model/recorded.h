@@ -24,10 +24,10 @@ struct recorded_entries {
     struct tree tree;
     uint64_t at;
 };
-/* Returns how many there are after this index. */
+/* Returns the number of the school's entries after this index. */
 uint64_t recorded_entries_begin(
     struct recorded_entries *entries, struct source *source, uint64_t after);
-/* The index of the next one. 0: there is none, or the transaction has failed. */
+/* Returns the index of the next entry. 0: there is none, or the transaction has failed. */
 uint64_t recorded_entries_next(struct recorded_entries *entries);
 /* The same for the newest one. */
 uint64_t recorded_entries_newest(const struct recorded_entries *entries);

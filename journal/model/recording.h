@@ -8,7 +8,7 @@
 
 /* An operator carries out erasures, so he learns of them. He gets no names and no texts. */
 bool recording_is_for_operator(const struct journal_reader *reader);
-/* The head, an auditor or an operator. */
+/* Whether the caller may read the lists: only the head, an auditor or an operator may. */
 bool recording_may_list(const struct reading *reading);
 
 /* The person's name, or "" for an operator. NULL: no memory. */
@@ -24,7 +24,7 @@ Zhurnal__V1__Recording *recording_of(struct source *source, const struct fact *f
 uint64_t recording_role(struct source *source, uint64_t index);
 /* The session that the entry names. 0: none. */
 uint64_t recording_session(struct source *source, uint64_t index);
-/* The name in the certificate that has sent it. NULL: no memory. */
+/* Returns the name in the certificate that has sent the entry. NULL: no memory. */
 char *recording_front_end(struct source *source, uint64_t index);
 
 #endif

@@ -78,7 +78,7 @@ static uint32_t weight_of(void *arg, const struct fact *mark)
     return reading_weight(weighing->source, weighing->page, mark);
 }
 
-/* The diaries of a whole class ask for the same, so it is kept (journal/facts/cache.h). */
+/* The diaries of a whole class need the same sums, so they are cached (journal/facts/cache.h). */
 static struct tally_list read_tallies(struct source *source, uint64_t page, struct day_span days)
 {
     const struct cache_key key = {.kind = CACHE_TALLIES,
@@ -144,7 +144,7 @@ struct question {
     struct day_span days; /* Whose marks count. They may begin before the period. */
 };
 
-/* A sheet of a quarter counts for its year too. */
+/* Whether period `id` is within the days. Marks brought for a quarter count for its year too. */
 static bool is_within(struct source *source, uint64_t id, const struct question *q)
 {
     const struct fact *part =
@@ -238,8 +238,8 @@ static bool sum_finals(struct source *source, const struct question *q, struct t
     return ok;
 }
 
-/* What the pupil has on one of his pages in the period. A mark counts whenever it was given. An
- * absence does only while he was there: an order may say afterwards that he was elsewhere. */
+/* Adds up one page of the pupil in the period. A mark counts whenever it was given. An absence
+ * counts only while he was on the page: a later school order may have moved him away. */
 static bool sum_page(struct source *source, const struct page_list *pages, size_t i,
     const struct question *q, struct tally *sum)
 {
@@ -302,7 +302,7 @@ static bool add_result(struct source *source, const struct fact *period,
     return SOURCE_ADD(source, list, at, result);
 }
 
-/* Whether a page before this one has the same subject. */
+/* Whether an earlier page of the list has the same subject as page i. */
 static bool is_repeated(const struct page_list *pages, size_t i)
 {
     for (size_t k = 0; k < i; k++) {
@@ -336,7 +336,7 @@ bool results_add(struct source *source, uint64_t pupil, uint64_t subject,
 
 /* ---- all results of a pupil ---- */
 
-/* A part begins with the periods that it is about. */
+/* A cached part begins with the ids of its periods. */
 static size_t put_ids(const struct period_list *periods, uint8_t *at)
 {
     for (size_t i = 0; i < periods->n_at; i++) {
@@ -345,7 +345,7 @@ static size_t put_ids(const struct period_list *periods, uint8_t *at)
     return periods->n_at * sizeof(uint64_t);
 }
 
-/* All is read by the part itself, so that its rows are noted. False: no memory. */
+/* Reads everything through `part`, so that the cache tracks its rows. False: no memory. */
 static bool make_results(struct source *part, uint64_t pupil, const struct period_list *wanted,
     Zhurnal__V1__GetDiaryResponse *reply)
 {

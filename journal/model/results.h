@@ -1,8 +1,8 @@
-/* What a pupil has reached in a subject and a period: the mean, debts, absences, the final mark.
+/* A pupil's results in a subject and a period: the mean, debts, absences, the final mark.
  *
  * Marks count wherever they were given: on the page of a former class or group too, and those that
- * another school's sheet names. Two quarters may have one mean (rules/half_years.h).
- * Threads: the source's. */
+ * another school's sheet names. Two quarters may have one mean (rules/half_years.h). Threads: the
+ * source's. */
 #ifndef JOURNAL_MODEL_RESULTS_H
 #define JOURNAL_MODEL_RESULTS_H
 
@@ -41,9 +41,7 @@ bool results_add(struct source *source, uint64_t pupil, uint64_t subject,
 bool results_encoded(struct source *source, uint64_t pupil, const struct period_list *periods,
     struct bytes *encoded);
 
-/* The marks in this subject that stand on other pages than this one, and on sheets of other
- * schools.
- */
+/* The marks in this subject that are on other pages, or on the sheets of other schools. */
 struct brought_list {
     Zhurnal__V1__BroughtMark **at;
     size_t n_at;

@@ -14,11 +14,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MOVES_MAX = 32 }; /* Older levels took moves that form a circle. */
+enum { MOVES_MAX = 32 }; /* Older levels accepted moves that form a circle. */
 
 /* ---- the lessons of a day ---- */
 
-/* The lesson at this bell, which is new where none is there yet. NULL: no memory. */
+/* Returns the lesson in this slot, and adds it if there is none yet. NULL: no memory. */
 static struct schedule_lesson *put_slot(
     struct source *source, struct schedule_day *lessons, uint32_t day, uint32_t slot)
 {
@@ -34,7 +34,7 @@ static struct schedule_lesson *put_slot(
     return SOURCE_ADD(source, lessons, at, lesson) ? lesson : NULL;
 }
 
-/* The timetable that holds on the day; NULL: there is none. */
+/* Returns the timetable in force on the day, or NULL. */
 static const Zhurnal__V1__TimetableSet *timetable_on(struct schedule *s, uint32_t day)
 {
     const struct fact *set = source_latest(s->source,
@@ -106,7 +106,7 @@ static bool apply_change(
     return true;
 }
 
-/* A room alone makes no lesson. */
+/* A change of room applies only to an existing lesson. It does not create one. */
 static void apply_room(const struct schedule_day *lessons, const struct fact *set)
 {
     for (size_t i = 0; i < lessons->n_at; i++) {
@@ -139,7 +139,7 @@ static bool is_day_off(const struct bells_event *set)
     return set != NULL && set->event->calendar_day_set->no_lessons;
 }
 
-/* One that was recorded below level 13 ends only what the page's own timetable plans. */
+/* A day off that was recorded below level 13 cancels only the page's own timetable. */
 static bool ends_all_lessons(const struct bells_event *set)
 {
     return is_day_off(set) && set->fact->calendar.is_from_level_13;
@@ -346,8 +346,8 @@ static bool is_for_lesson(const struct schedule *s, const struct fact *fact,
         dismissals_allow(&s->source->facts, fact, lesson->day);
 }
 
-/* The newest substitution for this person. What was said before he was called himself does not
- * count, so a chain of them ends. */
+/* Returns the newest substitution for this person. Those recorded before he himself became the
+ * substitute do not count, so a chain of substitutions always ends. */
 static const struct fact *find_substitution(const struct schedule *s,
     const struct schedule_lesson *lesson, const struct schedule_holder *absent)
 {
@@ -376,7 +376,7 @@ static bool find_holder(struct schedule *schedule, struct schedule_lesson *lesso
             return false;
         }
     }
-    if (holder->person == teacher) { /* Nobody was sent, or he has come back. */
+    if (holder->person == teacher) { /* There is no substitute, or the teacher is back. */
         holder->substitution = NULL;
     }
     const struct fact *held = holder->substitution != NULL
@@ -509,7 +509,7 @@ static bool are_of_two_classes(const struct fact *a, const struct fact *b)
         b->page.owner_kind == a->page.owner_kind && a->page.owner != b->page.owner;
 }
 
-/* The rules take any substitution. The lesson must not vanish if no other one shows it. */
+/* The validator accepts any substitution. So drop the lesson only if another one shows it. */
 static bool drop_if_replaces(
     struct schedule *s, struct schedule_lesson *lesson, const struct fact *opened)
 {
@@ -565,7 +565,7 @@ bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesso
 
 /* ---- until when it is to be recorded ---- */
 
-/* When the holder could write first, as the rules see it. */
+/* Returns when the holder was first able to record the event, as the rules compute it. */
 static int64_t possible_since_ms(struct facts *facts, const struct schedule_duty *duty)
 {
     struct validation j = {.facts = facts};

@@ -52,12 +52,12 @@ struct schedule_moves {
     uint32_t to_day, to_slot;     /* 0: it was not moved away. */
 };
 
-/* Who holds the lesson for one teacher of the page: he himself, his substitute, or the substitute's
- * own. */
+/* The person who gives the lesson for one teacher of the page: that teacher, his substitute, or the
+ * substitute's substitute. */
 struct schedule_holder {
     uint64_t person;
-    uint64_t teacher;                /* Of the page: he himself, or the one whom he replaces. */
-    const struct fact *page;         /* On which he writes: a substitute may bring his own. */
+    uint64_t teacher;                /* The page's teacher: the holder, or the one he replaces. */
+    const struct fact *page;         /* Where the holder records. A substitute may use his own. */
     const struct fact *substitution; /* NULL: he is the page's own teacher. */
     size_t n_changes;                /* Of the lesson, up to his substitution. */
 };
@@ -77,18 +77,18 @@ bool schedule_takes_place(struct schedule *schedule, const struct schedule_lesso
 /* The first lesson of the day that takes place; NULL: none does. It finds the holders itself. */
 bool schedule_find_first(struct schedule *schedule, const struct schedule_day *lessons,
     const struct schedule_lesson **first);
-/* Of a day on which no lesson of the page takes place: whether the homework or work of this entry
- * was meant for one. Otherwise the teacher has chosen a day without a lesson. Below feature level
- * 13 it is always false. */
+/* For a day on which no lesson of the page takes place: whether this entry's homework or work was
+ * meant for a lesson that was dropped later. Otherwise the teacher has chosen a day without a
+ * lesson. Below feature level 13 it is always false. */
 bool schedule_has_lost_lesson(
     struct schedule *schedule, uint32_t day, uint64_t index, bool *has_lost);
-/* Whether a timetable with any hours holds for the page on that day. */
+/* Whether a timetable with any lessons is in force for the page on that day. */
 bool schedule_has_timetable(struct schedule *schedule, uint32_t day);
 
 /* The lesson as it will be. */
 struct schedule_resolved {
     struct schedule_holders holders;
-    const struct schedule_holder *substitute; /* The first holder who is one, or NULL. */
+    const struct schedule_holder *substitute; /* The first substitute holder, or NULL. */
     const struct fact *page; /* Whose subject is taught: a substitute may bring his own. */
     struct lesson_time time;
     char *room;                     /* "": it has none. */
@@ -109,9 +109,9 @@ bool schedule_find_time(
 /* Who recorded this lesson first, whoever has corrected it since. */
 uint64_t schedule_recorder(struct source *source, uint64_t lesson);
 
-/* A substitute who holds another subject records it on that subject's page. From feature level 12
- * on a list of lessons has it only where the replaced lesson stood. So this sets `held` to 0 if the
- * lesson is such a record. */
+/* A substitute who teaches another subject records it on that subject's page. From feature level 12
+ * on, a list of lessons shows it only in place of the replaced lesson. So this sets `held` to 0 if
+ * the lesson is such a record. */
 bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesson *lesson);
 
 /* Something that a holder has yet to record for a lesson. */
@@ -119,11 +119,11 @@ struct schedule_duty {
     uint32_t kind; /* Of the event. */
     uint32_t day, slot;
     uint64_t person;
-    const struct fact *page; /* On which he writes. */
+    const struct fact *page; /* The page on which the holder records. */
     bool is_substitute;
 };
 
-/* From when on the event is late, as the rules would judge it at now_ms. */
+/* Returns the time from which the event is late, as the validator would decide at now_ms. */
 int64_t schedule_due_at_ms(struct facts *facts, const struct schedule_duty *duty, int64_t now_ms);
 
 #endif

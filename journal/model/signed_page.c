@@ -117,7 +117,7 @@ static bool is_there(const struct page_list *enrolments, uint32_t day)
     return false;
 }
 
-/* Stays that follow each other are one: a pupil who changes his class stays in his group. */
+/* Adjacent enrolment periods are joined: a pupil who changes class remains in his group. */
 static bool add_pupil(struct version *v, uint64_t pupil, struct day_span days)
 {
     struct page_list enrolments = {0};
@@ -179,7 +179,7 @@ static int by_bytes(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct line));
 }
 
-/* A page or a period may be younger than the closing of its year. Then it was empty. */
+/* A page or a period may have been added after its year was closed. Then it was empty. */
 static bool read_version(struct version *v, const struct fact *opened, const struct fact *period)
 {
     const struct fact *own_page = pages_find(&v->source, opened->page.page);

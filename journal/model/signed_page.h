@@ -1,10 +1,10 @@
-/* What a signature is about, and whether it still holds.
+/* What the signature of a page covers, and whether that has changed since.
  *
- * In a period a page says who was on it and on which of the period's days, what was recorded at
- * its lessons, and the results of the pupils who stayed to the end. A pupil's own page also says
- * the days of his individual plans. Names, teachers and the plan of topics are no part of that: a
- * paper keeps them as they were signed (documents/printout/signed_state.c). A text counts by the
- * event that holds it, so an erasure changes nothing.
+ * In a period a page says who was on it and on which of the period's days, what was recorded at its
+ * lessons, and the results of the pupils who stayed to the end. A pupil's own page also says the
+ * days of his individual plans. Names, teachers and the plan of topics are not covered: a printout
+ * shows them as they were signed (documents/printout/signed_state.c). A text is compared by the
+ * event that has it, so an erasure changes nothing.
  *
  * The page is read twice and compared. So no event has to say what it changes, and logs of every
  * feature level are covered. Threads: the source's. */

@@ -69,8 +69,8 @@ const struct fact *source_latest(
 
 /* ---- parts ---- */
 
-/* The cache holds the present, with whole texts. A read of the past shares only the parts that are
- * the same for it. */
+/* The cache has only current data, with whole texts. A read of the past uses only the parts that do
+ * not depend on the index. */
 static bool uses_cache(const struct source *source, const struct cache_key *key)
 {
     return source->reader->text_max == 0 &&
@@ -151,7 +151,7 @@ static bool open_entry(struct source *source, uint64_t index)
         (source->entry->payload.data != NULL || read_entry(source, source->entry));
 }
 
-/* One entry may hold the final marks of a class, and thousands of diaries refer to it. */
+/* The id is cached: thousands of diaries may refer to one entry with a class's final marks. */
 static struct bytes entry_id(struct source *source, uint64_t index)
 {
     const struct cache_key key = {.kind = CACHE_ENTRY_ID, .id = index};
@@ -189,7 +189,7 @@ static const Zhurnal__V1__Event *event_at(struct source *source, uint64_t index,
     return event != NULL ? (const Zhurnal__V1__Event *)event : &empty;
 }
 
-/* A cached part notes the row of the newest block here, so each block makes it anew. */
+/* A cached part tracks the row of the newest block here, so each new block invalidates it. */
 static enum coverage coverage_at(
     struct source *source, uint64_t index, const Zhurnal__V1__Event *event)
 {
@@ -199,8 +199,8 @@ static enum coverage coverage_at(
         : COVERAGE_OPEN;
 }
 
-/* Puts the texts of a lesson where readers have always found them, or hides them. Only the text of
- * homework stays a part, because answers tell its state. */
+/* Puts the texts of a lesson into the fields where clients expect them, or hides them. Only the
+ * text of homework stays a part, because answers report its state. */
 static const Zhurnal__V1__Event *with_texts(struct source *source, uint64_t index, uint32_t offset)
 {
     const Zhurnal__V1__Event *event = event_at(source, index, offset);
@@ -447,8 +447,8 @@ static struct part part_of(struct source *source, const struct fact *fact, uint3
     if (shortened != NULL) {
         part.text = bytes_of(shortened, strlen(shortened));
     }
-    /* A recovery may have lost the block and the act that have erased the part. But Replay sends a
-     * blocked part as if it were erased, so the word of a block holds. */
+    /* A recovery may have lost the block and the erasure record of an erased part. But Replay sends
+     * a blocked part as if it were erased, so a block's state takes priority. */
     if (part.state == STATE(UNSPECIFIED) && wire_scalar(text.sealed, SEALED_ALG, 0) != 0) {
         part.state = STATE(ERASED);
     }
@@ -497,7 +497,7 @@ static uint64_t number_of_hidden(struct source *source, uint64_t person)
     return person; /* A recovery has lost the block. */
 }
 
-/* Of each part, the newest that was said: PersonUpdated leaves out what stays. */
+/* Takes the newest value of each part, because PersonUpdated omits unchanged parts. */
 void source_name_of(struct source *source, uint64_t person, struct source_name *name)
 {
     struct bytes *const parts[] = {
@@ -584,7 +584,7 @@ static char *make_class(struct source *source, uint64_t class_id)
     return made;
 }
 
-/* Every diary names its class, and the class's row has all its pupils. */
+/* The name is cached: every diary needs it, and the class's row is large with all its pupils. */
 static char *find_class(struct source *source, uint64_t class_id)
 {
     const struct cache_key key = {
@@ -660,7 +660,7 @@ bool source_put_fields(struct source *source, ProtobufCMessage *message, struct 
     if (all == NULL || !wire_next(&reader, &first)) {
         return all != NULL;
     }
-    /* It begins after the tag of the first one, whose number has less than 16. */
+    /* The data begins after the first field's tag, which is one byte: its number is below 16. */
     *all = (ProtobufCMessageUnknownField){.tag = first.number,
         .wire_type = (ProtobufCWireType)first.type,
         .len = fields.size - 1,

@@ -1,13 +1,12 @@
-/* Where answers come from: facts say what stands in the journal, and the log has the texts.
+/* The source of answers: the facts say what is in force in the journal, and the log has the texts.
  *
- * Names and comments are taken from the log at each read, so that an erasure there is an erasure
- * everywhere. This is the only place where a read gets such a text, and it gives none that a block
- * or an act covers (journal/erasure/coverage.h). So an answer is the same before and after the
- * scrub.
+ * Names and comments are taken from the log at each read, so an erasure there takes effect
+ * everywhere. Only this module gives such a text to a read, and never one that a block or an
+ * erasure record covers (journal/erasure/coverage.h). So the scrub changes no answer.
  *
  * All that is returned lives in the arena. A function that returns a pointer returns NULL where
- * there is no memory. Failures of the transactions stay there; whoever answers asks source_status()
- * at the end.
+ * there is no memory. Failures are recorded in the transactions, and the caller must check
+ * source_status() at the end.
  *
  * Threads: any one, over read transactions. */
 #ifndef JOURNAL_MODEL_SOURCE_H
@@ -26,7 +25,7 @@ struct journal_reader {
     const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
     uint32_t caller_roles; /* Those of a limited certificate, as 1 << role. 0: it is not limited. */
     int64_t now_ms;        /* Since 1970 UTC. It decides which rights hold today. */
-    int64_t unsure_ms;     /* So much of it may be a jump (base/trusted_time.h). */
+    int64_t unsure_ms;     /* How much of now_ms may be a clock jump (base/trusted_time.h). */
     uint64_t file_quota;   /* Bytes of files that the node lets a school have. */
     size_t text_max;       /* Not 0: texts with more bytes are shortened. reading_fit() sets it. */
     /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.
@@ -60,7 +59,7 @@ struct source_finals {
     size_t n_at;
 };
 
-/* What the pupils of a page have on these days: results.h. */
+/* The sums of a page's pupils on these days: see results.h. */
 struct source_tallies {
     uint64_t page;
     uint32_t from_day, to_day;
@@ -97,18 +96,18 @@ uint32_t source_level(struct source *source);
 int64_t source_index_ms(struct source *source);
 uint32_t source_index_level(struct source *source);
 
-/* The fact in force that holds on that day, for what is changed by saying it again: of the latest
- * day that is not after it; of equal ones, the later entry. */
+/* For facts that a newer one overrides: returns the one that applies on that day. That is the one
+ * with the latest day not after it, and of equal ones, the later entry. */
 const struct fact *source_latest(
     const struct source *source, struct fact_list list, uint16_t kind, uint32_t day);
 
 /* The event of the fact. Never NULL: an event that cannot be read is empty. An EntryCorrected is
  * given as the whole event (facts/restate.h). Homework lacks the files that are hidden. The texts
- * of entry/lesson_texts.h stand in their strings, or a placeholder does; only HomeworkSet.text_part
- * stays a part. */
+ * of entry/lesson_texts.h, or placeholders, are put into their string fields; only
+ * HomeworkSet.text_part stays a part. */
 const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact);
-/* The same, for answers that show the event itself. An EntryCorrected of level 1 was judged by no
- * rule, so it is given as it was recorded. */
+/* The same, for answers that show the event itself. An EntryCorrected of level 1 was not validated,
+ * so it is given as it was recorded. */
 const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct fact *fact);
 /* Any event by its place in the log, as if it were a fact: for those that leave none. False: it is
  * not there. */
@@ -120,7 +119,7 @@ Zhurnal__V1__EventRef *source_ref(struct source *source, const struct fact *fact
  * 0: there is none. */
 uint64_t source_find_entry(struct source *source, ProtobufCBinaryData id, struct bytes *places);
 /* The text of a part that the fact's event names; "" if number is 0. A text that is blocked or
- * erased is hidden: a placeholder stands for it, and *state says why. */
+ * erased is replaced by a placeholder, and *state says why. */
 char *source_part(struct source *source, const struct fact *fact, uint32_t number);
 char *source_stated_part(
     struct source *source, const struct fact *fact, uint32_t number, Zhurnal__V1__TextState *state);
@@ -129,7 +128,7 @@ Zhurnal__V1__TextState source_part_state(
 /* The same text for programs: a hidden one is "". */
 char *source_open_part(struct source *source, const struct fact *fact, uint32_t number);
 Zhurnal__V1__TextState source_state_of(enum coverage coverage);
-/* Of a string of source_event() itself, not of a copy. A text in a draft is never erased. */
+/* `text` must be a string of source_event() itself, not a copy. Draft texts are never erased. */
 Zhurnal__V1__TextState source_draft_state(const char *text);
 /* Files are hidden like notes, if each pupil whom their homework is for has his notes hidden. */
 Zhurnal__V1__TextState source_files_state(struct source *source, const struct fact *homework);
@@ -144,10 +143,10 @@ struct source_name {
 void source_name_of(struct source *source, uint64_t person, struct source_name *name);
 /* A copy of a stored text, shortened to the reader's text_max. */
 char *source_text(struct source *source, struct bytes text);
-/* «Абдулаев Ислам Русланович», or «Данные удалены, № 3». */
+/* Returns a name such as «Абдулаев Ислам Русланович», or «Данные удалены, № 3». */
 char *source_person_name(struct source *source, uint64_t person);
 char *source_stated_name(struct source *source, uint64_t person, Zhurnal__V1__TextState *state);
-/* «5А» */
+/* Returns a name such as «5А». */
 char *source_class_name(struct source *source, uint64_t class_id);
 /* 0: there is no such class. */
 uint8_t source_class_grade(struct source *source, uint64_t class_id);
@@ -155,8 +154,8 @@ char *source_group_name(struct source *source, uint64_t group);
 char *source_subject_name(struct source *source, uint64_t subject);
 Zhurnal__V1__SubjectKind source_subject_kind(struct source *source, uint64_t subject);
 
-/* Parts that many answers need (journal/facts/cache.h). What the source's own answer is made
- * from then includes their rows. */
+/* Find and store cached parts that many answers need (journal/facts/cache.h). A part's rows are
+ * added to the rows on which the source's own answer depends. */
 bool source_find_part(struct source *source, const struct cache_key *key, struct bytes *part);
 void source_put_part(struct source *source, const struct cache_key *key,
     const struct cache_rows *rows, struct bytes part);
@@ -164,8 +163,8 @@ void source_put_part(struct source *source, const struct cache_key *key,
  * persons. It must not be older than the rows that it asks for, so it reads them all itself. */
 void source_begin_part(struct source *part, const struct source *source, struct cache_rows *rows);
 
-/* Gives a message, which has none, fields that are encoded. They stand in one that protobuf-c does
- * not know, since it writes such fields as they are. False: no memory. */
+/* Puts encoded fields into a message that has none. They are stored as one unknown field, because
+ * protobuf-c writes such a field unchanged. False: no memory. */
 bool source_put_fields(struct source *source, ProtobufCMessage *message, struct bytes fields);
 
 /* An empty message. */

@@ -27,7 +27,7 @@ static bool add_end(
     return SOURCE_ADD(source, span, ended_by, ref);
 }
 
-/* ---- stays ---- */
+/* ---- enrolment periods ---- */
 
 static bool end_enrolment(
     struct source *source, struct fact_list row, const struct fact *begin, Zhurnal__V1__Span *span)
@@ -68,12 +68,12 @@ bool spans_add_enrolment(
         return true;
     }
     span->of_case = is_group ? ZHURNAL__V1__SPAN__OF_GROUP : ZHURNAL__V1__SPAN__OF_CLASS_ID;
-    span->class_id = fact->move.to; /* The group has the same place. */
+    span->class_id = fact->move.to; /* `group` shares this union member. */
     span->from_day = fact->day;
     return end_enrolment(source, row, fact, span);
 }
 
-/* ---- posts ---- */
+/* ---- assignments ---- */
 
 static bool is_role(const struct fact *fact)
 {
@@ -123,7 +123,7 @@ bool spans_add_assignment(
         span->to_day = fact->role.to_day;
     } else {
         span->of_case = is_page ? ZHURNAL__V1__SPAN__OF_PAGE : ZHURNAL__V1__SPAN__OF_CLASS_ID;
-        span->page = fact->assignment.of; /* The class has the same place. */
+        span->page = fact->assignment.of; /* `class_id` shares this union member. */
         span->from_day = fact->assignment.from_day;
         span->to_day = fact->assignment.to_day;
     }

@@ -1,5 +1,5 @@
-/* Who is where: the stays of pupils and the posts of the staff, as answers give them. The days come
- * from journal/facts/people.h and pages.h, so that no client has to compute them from the events.
+/* The enrolment periods of pupils and the assignments of the staff, as answers give them. The days
+ * come from journal/facts/people.h and pages.h, so that no client has to compute them.
  *
  * Threads: the source's. The spans live in its arena. The functions return false where there is no
  * memory. */
@@ -13,15 +13,15 @@ struct span_list {
     size_t n_at; /* As SOURCE_ADD() wants it. */
 };
 
-/* Adds the stay in a class or group, or the individual plan, that this fact of the pupil's row
+/* Adds the enrolment in a class or group, or the individual plan, that this fact of the pupil's row
  * begins. Any other fact adds nothing, and neither does one that is not in force. */
 bool spans_add_enrolment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list);
-/* The same for a post, from the row of its page, class or person. */
+/* The same for an assignment, from the row of its page, class or person. */
 bool spans_add_assignment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list);
-/* Fills an empty list with the pupil's stays on the page, by day. Stays that touch are one. They
- * have only days, and an open one ends with READING_LAST_DAY. */
+/* Fills an empty list with the pupil's enrolment periods on the page, by day. Adjacent ones are
+ * joined. They have only days, and an open one ends with READING_LAST_DAY. */
 bool spans_on_page(
     struct source *source, const struct fact *opened, uint64_t pupil, struct span_list *list);
 

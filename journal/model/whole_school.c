@@ -37,7 +37,7 @@ static bool put_classes(const struct whole_school *school, struct whole_school_p
     }
     summary->class_ids = arena_alloc(source->arena, enrolments.n_at * sizeof *summary->class_ids);
     ok = ok && summary->class_ids != NULL;
-    /* A pupil who changes his class has one stay in each. */
+    /* A pupil who changes class has one enrolment period in each. */
     for (size_t i = 0, enrolment = 0; ok && i < page->pupils.count; i++) {
         for (; enrolment < ends[i]; enrolment++) {
             const struct fact *entered = people_enrolment(

@@ -27,8 +27,8 @@ static bool was_absent(const struct source *source, struct fact_list facts, uint
     return false;
 }
 
-/* It may be out of force, because a correction does not make the checking late. NULL: the pupil has
- * no mark now. */
+/* Returns the pupil's first mark, even if it was corrected, because a correction does not make the
+ * checking late. NULL: the pupil has no mark now. */
 static const struct fact *find_first_mark(
     const struct source *source, struct fact_list facts, uint64_t work, uint64_t pupil)
 {
