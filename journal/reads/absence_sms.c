@@ -12,7 +12,7 @@ struct absences {
 /* When an absence was first recorded. */
 enum part { BEFORE_SUBSCRIPTION, BEFORE_NEWEST_VERSION, SINCE_NEWEST_VERSION, PARTS };
 
-/* All absences of the pupil's day, also those that stand no more. */
+/* All absences of the pupil's day, including those that are no longer in force. */
 struct missed_day {
     struct source *source;
     uint64_t pupil;
@@ -44,7 +44,7 @@ static enum part part_of(const struct missed_day *day, const struct fact *absenc
                                                       : SINCE_NEWEST_VERSION;
 }
 
-/* Of facts_each_cb. */
+/* A facts_each_cb. */
 static bool collect(void *arg, const struct fact *fact)
 {
     struct missed_day *day = arg;
@@ -72,7 +72,7 @@ static bool is_first(const struct absences *all, const struct fact *absence)
     return true;
 }
 
-/* The absence that has brought the day's newest SMS. NULL: none has. */
+/* Returns the absence that has triggered the day's newest SMS, or NULL. */
 static const struct fact *find_told(const struct absences *all)
 {
     const struct fact *told = NULL;
@@ -96,8 +96,8 @@ static bool is_last(const struct absences *all, const struct fact *absence)
     return true;
 }
 
-/* The first absence may be corrected before a front end has read it. The later ones are silent, so
- * it speaks for one that has followed it without a gap. NULL: no such one stands. */
+/* The first absence may be corrected before a front end has read it. Later ones trigger no SMS, so
+ * this returns one in force that has followed it without a gap, or NULL. */
 static const struct fact *find_standing(const struct absences *all, const struct fact *absence)
 {
     while (absence != NULL && absence->gone_index != 0) {

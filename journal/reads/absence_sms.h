@@ -1,6 +1,6 @@
-/* An SMS costs money, so all absences of a pupil on one day are one. It goes out with the absence
- * that is recorded first, and is taken back with the last one that goes. This follows from the log
- * alone, so all front ends agree on it, also after a restart. Threads: the source's. */
+/* An SMS costs money, so all absences of a pupil on one day share one SMS. The first recorded
+ * absence triggers it, and it is retracted when the last one is removed. This follows from the log
+ * alone, so all front ends agree, also after a restart. Threads: the source's. */
 #ifndef JOURNAL_READS_ABSENCE_SMS_H
 #define JOURNAL_READS_ABSENCE_SMS_H
 
@@ -9,10 +9,10 @@
 /* Whether the fact says that a pupil was absent. Being late does not count. */
 bool absence_sms_covers(const struct fact *fact);
 
-/* Sets *page to that of the lesson which the SMS names, or to 0 if this absence brings no SMS.
- * is_gone: the question is about its end. Absences before the subscription were never told, and do
- * not count. With its newest version the day begins anew: the older one may have lacked the topic,
- * or had another number. False: no memory. */
+/* Sets *page to that of the lesson which the SMS names, or to 0 if this absence triggers no SMS.
+ * is_gone: ask about its removal. Absences from before the subscription were never sent, and do not
+ * count. The subscription's newest version starts the day again: the older one may have lacked the
+ * topic, or had another number. False: no memory. */
 bool absence_sms_find(struct source *source, const struct fact *absence, bool is_gone,
     const struct fact *subscription, uint64_t *page);
 

@@ -47,7 +47,7 @@ static void keep_action(void *arg, const struct unusual_action *action)
     }
 }
 
-/* A merge of another parent opens the diary to somebody else. His codes are his own affair. */
+/* A merge of another parent gives somebody the diary, so it is shown. His codes are not. */
 static void find_of_child(const struct unusual_search *search, uint64_t pupil)
 {
     unusual_actions_find(search, pupil);

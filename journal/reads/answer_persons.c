@@ -124,7 +124,7 @@ void answer_persons_add_pupils(struct source *source, uint64_t asker,
     walk(message, add_pupil, &(struct asker){asker, &source->facts, objects});
 }
 
-/* ---- those for whom no page and no class stands ---- */
+/* ---- persons whom no page and no class covers ---- */
 
 struct adding {
     struct source *source;
@@ -219,7 +219,7 @@ static void add_other_of_note(struct adding *a, const Zhurnal__V1__AccessNote *n
     unusual_actions_find(&search, note->person);
 }
 
-/* Adds those whose texts stand in this message without a guardian's id. */
+/* Adds the persons whose texts are in this message without a guardian's id. */
 static void add_subjects(struct adding *a, const ProtobufCMessage *message)
 {
     if (message->descriptor == &zhurnal__v1__person__descriptor) {

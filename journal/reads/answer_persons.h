@@ -5,22 +5,22 @@
 
 #include "journal/reads/read_objects.h"
 
-/* Adds the pupils of each field `pupil` or `pupils`, at any depth. For the staff a page stands for
- * its pupils, so a teacher who hears of many marks does not count as a reader of the whole school.
- * In the same way a class stands for the receipts of a message to it.
- * A family hears only of its own child, and must not count as a reader of the classmates.
- * asker 0: the call has no actor. */
+/* Adds the pupils of each field `pupil` or `pupils`, at any depth. For the staff a page is logged
+ * instead of its pupils, so a teacher who hears of many marks does not count as a reader of the
+ * whole school. Likewise a class is logged for the receipts of a message to it. A family hears only
+ * of its own child, and must not count as a reader of the classmates. asker 0: the call has no
+ * actor. */
 void answer_persons_add_pupils(struct source *source, uint64_t asker,
     const ProtobufCMessage *message, struct read_objects *objects);
 
-/* A page or a class stands only for its pupils, so each adult in an answer needs his own line. The
- * mere name of a member of the staff gets none, because every timetable shows it. */
+/* A page or a class covers only its pupils, so each adult in an answer needs his own line. The mere
+ * name of a member of the staff gets none, because every timetable shows it. */
 void answer_persons_add_adults(
     struct source *source, const ProtobufCMessage *reply, struct read_objects *objects);
 
 /* The pupil whose own page this is. 0: it is no such page. */
 uint64_t answer_persons_of_own_page(struct source *source, uint64_t page);
-/* Whose personal text a letter is, by this fact of it. 0: nobody's. */
+/* Returns the person whose personal text a message is, by this fact of it, or 0. */
 uint64_t answer_persons_of_letter(const struct fact *fact);
 /* A fact of the event that an answer or a request refers to. NULL: it has none. */
 const struct fact *answer_persons_find_event(

@@ -20,7 +20,7 @@ bool card_answers_protection(struct reading *reading, Zhurnal__V1__Protection **
     return true;
 }
 
-/* The numbers of a card go to its draws in turn. */
+/* Each draw (a request for a code from the card) gets the card's next number. */
 struct numbering {
     struct fact_list draws;
     size_t skipped;       /* By the restores and recoveries since the card was issued. */

@@ -1,11 +1,11 @@
-/* The protection and the cards, as parts of answers. They live in the reading's arena, and false
- * means that it has no memory. Threads: any one, over read transactions. */
+/* Two-factor sign-in and its printed cards, as parts of answers. They live in the reading's arena,
+ * and false means no memory. Threads: any one, over read transactions. */
 #ifndef JOURNAL_READS_CARD_ANSWERS_H
 #define JOURNAL_READS_CARD_ANSWERS_H
 
 #include "journal/model/reading.h"
 
-/* *out stays NULL if the protection is off, and is not to begin. */
+/* *out stays NULL if two-factor sign-in is off, and no start of it is planned. */
 bool card_answers_protection(struct reading *reading, Zhurnal__V1__Protection **out);
 /* Sets person->card, if the actor may know it. */
 bool card_answers_person(struct reading *reading, Zhurnal__V1__Person *person);

@@ -84,7 +84,7 @@ struct pair {
     const struct whole_school_lesson *first, *second;
 };
 
-/* A teacher who is away holds neither lesson. NULL: there is none. */
+/* Returns a teacher who gives both lessons, or NULL. A teacher who is away gives neither. */
 static Zhurnal__V1__PageTeacher *common_teacher(struct answer *a, struct pair pair)
 {
     const Zhurnal__V1__PlannedLesson *first = pair.first->shown;
@@ -104,7 +104,7 @@ static bool share_room(struct pair pair)
         whole_school_share_room(pair.first, pair.second);
 }
 
-/* A pupil leaves a club or the after-school group for a lesson. */
+/* Whether pupils must attend. They may leave a club or the after-school group for a lesson. */
 static bool binds_pupils(const struct whole_school_lesson *lesson)
 {
     const Zhurnal__V1__SubjectKind kind = whole_school_kind_of(lesson);
@@ -130,7 +130,7 @@ static bool share_class(const Zhurnal__V1__PageSummary *a, const Zhurnal__V1__Pa
     return share;
 }
 
-/* It asks about single pupils last, because that reads their rows. */
+/* Checks single pupils last, because that needs a read of their rows. */
 static bool find_common_pupil(struct answer *a, struct pair pair, bool *is_found)
 {
     const bool is_class_first = pair.first->page->summary->class_id != 0;

@@ -102,7 +102,7 @@ static bool is_letter(uint16_t kind)
     return scope.is_message && !scope.is_for_head;
 }
 
-/* A proposed block must not open to the head what no other call shows him. */
+/* A proposed block must not reveal to the head a text that no other call shows him. */
 static bool may_show(struct counting *c, uint64_t index, const struct coverage_tried *part)
 {
     struct verdict verdict;

@@ -7,7 +7,7 @@
 
 #include "journal/reads/pupil_plans.h"
 
-/* Do not move it. */
+/* The struct must not be moved in memory. */
 struct day_differences {
     struct pupil_plans before, after;
     int64_t now_ms;     /* By the school's clocks, as is the next. */

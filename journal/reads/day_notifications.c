@@ -10,7 +10,7 @@
 #include "proto/short_names.h"
 
 enum {
-    /* An answer ends with the pupil who brings it to so many changed days, or so much memory. */
+    /* An answer ends after the pupil with whom it reaches this many changed days, or bytes. */
     CHANGES_MAX = 600,
     ARENA_MAX = 24 << 20,
     EVENT_OF_DAYS = UINT16_MAX - 1,
@@ -33,10 +33,10 @@ struct response {
     Zhurnal__V1__Notice draft;
     struct pupil_difference found, found_later;
     bool lasts[DAY_NOTIFICATIONS_DAYS]; /* The change of this day holds for later weeks too. */
-    Zhurnal__V1__DayChange with_tasks;  /* His subscribers share these tasks. */
+    Zhurnal__V1__DayChange with_tasks;  /* The pupil's subscribers share these tasks. */
 };
 
-/* ---- who hears of what ---- */
+/* ---- who is notified of what ---- */
 
 static bool is_told(const struct day_differences *all, const struct day_difference *day,
     const struct fact *subscription)
@@ -52,8 +52,8 @@ static bool is_told(const struct day_differences *all, const struct day_differen
         !outlooks_come_in_time(subscription, all->changed_ms, day->after->day);
 }
 
-/* A notice that has waited leaves a day to the later one. But an SMS names only the start or the
- * end that has changed, so the other one is still told. */
+/* A delayed notification omits a day that the later one covers. But an SMS names only the start or
+ * the end that has changed, so the other of the two is still sent. */
 static struct day_difference difference_for(
     const struct response *r, int i, const struct fact *subscription)
 {
@@ -72,7 +72,7 @@ static struct day_difference difference_for(
     return day;
 }
 
-/* ---- one notice ---- */
+/* ---- one notification ---- */
 
 static bool put_tasks(
     struct response *r, const struct fact *subscription, Zhurnal__V1__Notice *notification)
@@ -127,7 +127,7 @@ static bool is_asked_for(const struct response *r, const struct fact *subscripti
         (r->only == NULL || subscribers_is_named_by(subscription, r->only));
 }
 
-/* Of subscribers_cb. */
+/* A subscribers_cb. */
 static bool add_notification(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
@@ -222,7 +222,7 @@ static bool note_lasting(struct response *r, uint64_t pupil)
     return true;
 }
 
-/* Names and rights are those of now. An old index would bring a restricted parent back. */
+/* Uses the current names and rights. An old index would notify a parent who is now restricted. */
 static bool add_pupil(struct response *r, struct class_pupil whose)
 {
     struct source *source = &r->reading->source;

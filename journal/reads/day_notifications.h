@@ -1,5 +1,5 @@
-/* The notices of changed days: ListNotices with changed_days. Each subscription gets one for each
- * child, with the days that it is to hear of at once.
+/* The notifications of changed days: ListNotices with changed_days. Each subscription gets one for
+ * each child, with the days that must be reported at once.
  *
  * Threads: the source's. Functions that return bool return false where there is no memory. */
 #ifndef JOURNAL_READS_DAY_NOTIFICATIONS_H
@@ -8,7 +8,7 @@
 #include "journal/model/reading.h"
 #include "journal/reads/pupil_day.h"
 
-/* The query is checked. */
+/* The caller has checked the request. */
 bool day_notifications_read(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
 

@@ -23,8 +23,8 @@ static bool is_gone(const struct search *s, const struct fact *fact)
     return fact->index <= source_index(s->source) && !facts_in_force(&s->source->facts, fact);
 }
 
-/* Of a fact that is gone. NULL: it was taken back. A corrected roll call takes back what it no
- * longer says of the pupil. */
+/* Returns the next version of a fact that is no longer in force, or NULL if it was voided. A
+ * corrected roll call voids what it no longer says of the pupil. */
 static const struct fact *next_version(const struct search *s, const struct fact *fact)
 {
     const struct fact_list list = event_table_first_row(&s->source->facts, fact);
@@ -143,7 +143,7 @@ static bool add_of_day(struct search *s, const struct fact *fact, uint32_t day)
     if (fact->kind == KIND(HOMEWORK_SET)) {
         return !is_gone(s, fact) || add_homework(s, fact);
     }
-    /* Only the last version of a lesson or of its change speaks, and only on its own day. */
+    /* Only the last version of a lesson or of its change counts, and only on its own day. */
     if (fact->index > source_index(s->source) || fact->day != day ||
         (is_gone(s, fact) && !is_taken_back(s, fact))) {
         return true;

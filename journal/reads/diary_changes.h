@@ -1,5 +1,5 @@
-/* What was taken back, cancelled or moved in a pupil's diary. The diary shows only what holds now,
- * so without this list a family would not see what its digest counts as a correction.
+/* What was voided, cancelled or moved in a pupil's diary. The diary shows only what is in force, so
+ * without this list a family would not see what its digest counts as a correction.
  *
  * Threads: the source's. */
 #ifndef JOURNAL_READS_DIARY_CHANGES_H

@@ -15,8 +15,8 @@
 #include <stdlib.h>
 
 enum {
-    BACK_DAYS = 28,   /* So far the lesson before an hour is sought. */
-    AHEAD_DAYS = 120, /* So far the next school day is sought: the summer is shorter. */
+    BACK_DAYS = 28,   /* How far back the previous lesson is searched for. */
+    AHEAD_DAYS = 120, /* How far ahead the next school day may be: the summer is shorter. */
 };
 
 typedef Zhurnal__V1__DiaryHour Hour;
@@ -113,8 +113,7 @@ static bool put_resolved(struct hours *h, const struct schedule_resolved *resolv
 
 /* ---- the hours of a page ---- */
 
-/* A teacher who gives no homework records that as a homework too. So without one nothing is known.
- */
+/* A teacher who gives no homework records that too. So with no record, homework may still come. */
 static bool may_give_homework(struct hours *h, const struct schedule_lesson *lesson)
 {
     return lesson->held == 0 ||
@@ -122,14 +121,14 @@ static bool may_give_homework(struct hours *h, const struct schedule_lesson *les
             h->source, facts_with_history(&h->source->facts, ROW_LESSON, lesson->held, 0));
 }
 
-/* What the days so far leave to the page's next lesson. */
+/* What the earlier days pass on to the page's next lesson. */
 struct left {
     bool is_awaited;                     /* The last lesson may still give homework. */
-    Zhurnal__V1__PageHomework **carried; /* It was due at lessons that did not take place. */
+    Zhurnal__V1__PageHomework **carried; /* Due at lessons that did not take place. */
     size_t n_carried;
 };
 
-/* NULL: no lesson of the day takes place. */
+/* Returns the last lesson of the day that takes place, or NULL. */
 static const struct schedule_lesson *last_of(
     struct schedule *schedule, const struct schedule_day *lessons)
 {
@@ -160,8 +159,8 @@ static bool find_extra_lesson(struct hours *h, uint64_t page, uint32_t day, bool
     return ok;
 }
 
-/* Of a day on which no lesson of the page takes place. Without a timetable the lesson may merely be
- * not recorded yet. */
+/* For a day without a lesson of the page: whether homework moves on to the next lesson. Without a
+ * timetable the lesson may merely be not recorded yet. */
 static bool find_moves_on(
     struct hours *h, struct schedule *schedule, uint32_t day, uint64_t index, bool *moves_on)
 {
@@ -195,7 +194,7 @@ static bool carry_homework(
     return true;
 }
 
-/* Below level 13 only a cancelled lesson hands its homework on. Printed diaries have that text. */
+/* Below level 13 only a cancelled lesson passes its homework on, as printed diaries show. */
 static bool note_day(struct hours *h, struct schedule *schedule, uint32_t day,
     const struct schedule_day *lessons, struct left *left)
 {
@@ -256,7 +255,7 @@ static bool add_planned(
     return put_resolved(h, &resolved, hour);
 }
 
-/* The limits of a stay need not be in the calendar, so days are counted from one that is. */
+/* An enrolment's limits may be invalid dates, so days are counted from a valid one. */
 static uint32_t first_day_of(const struct page_enrolment *enrolment, uint32_t from)
 {
     while (from < enrolment->days.from && from <= enrolment->days.to) {
@@ -284,7 +283,7 @@ static bool add_enrolment(struct hours *h, const struct page_enrolment *enrolmen
 
 /* ---- the lines ---- */
 
-/* What has no slot comes last. Diaries that were printed below level 13 have this order. */
+/* Hours without a slot come last. Diaries that were printed below level 13 have this order. */
 static int by_slot(const void *left, const void *right)
 {
     const Hour *a = *(Hour *const *)left;
@@ -298,8 +297,8 @@ static int by_slot(const void *left, const void *right)
                                        : (a->line > b->line) - (a->line < b->line);
 }
 
-/* A club may meet before the first lesson, although its slot is the last. What has no time comes
- * after all that has one. */
+/* A club may meet before the first lesson, although its slot is the last. Hours without a time come
+ * after all others. */
 static int by_time(const void *left, const void *right)
 {
     const Hour *a = *(Hour *const *)left;
@@ -366,8 +365,8 @@ static Hour *add_hour_of_homework(struct hours *h, const struct diary_line *line
     return hour;
 }
 
-/* Homework stands at the page's first lesson of the day that takes place, or else at one that does
- * not. Without either it gets an hour of its own. */
+/* Homework is shown at the page's first lesson of the day that takes place, or else at one that
+ * does not. Without either it gets an hour of its own. */
 static bool join_homework(struct hours *h, const struct diary_line *line, uint32_t number)
 {
     Hour *found = NULL;

@@ -1,5 +1,5 @@
 /* The hours of a diary: a pupil's timetable, joined with the lines of the diary. The screens, the
- * paper and the calendar all show this one list. Threads: the source's. */
+ * printout and the calendar all show this one list. Threads: the source's. */
 #ifndef JOURNAL_READS_DIARY_HOURS_H
 #define JOURNAL_READS_DIARY_HOURS_H
 

@@ -1,5 +1,5 @@
-/* Planned works for a diary that was written before feature level 12. It knows a work only as
- * homework whose text is the work's name. Newer diaries skip that by `is_announcement`.
+/* Planned works for a diary client from before feature level 12. It knows a work only as homework
+ * whose text is the work's name. Newer clients skip that by `is_announcement`.
  *
  * Threads: the source's. */
 #ifndef JOURNAL_READS_DIARY_WORKS_H

@@ -12,7 +12,7 @@ struct response {
     const Zhurnal__V1__GetControlRequest *asked;
     bool with_texts;                /* The actor may read remarks, and why a page was unlocked. */
     Zhurnal__V1__PageControl *page; /* The one that is being read. */
-    uint32_t day;                   /* Whose teachers the pages name. */
+    uint32_t day;                   /* The pages name the teachers of this day. */
 };
 
 /* ---- remarks ---- */
@@ -35,7 +35,7 @@ static bool add_answer(
     return answer->author_name != NULL && answer->text != NULL;
 }
 
-/* An inspection has many remarks. */
+/* Returns the number of the text part of one remark. An inspection has many remarks. */
 static uint32_t text_part(const Zhurnal__V1__Event *event, uint64_t remark)
 {
     if (event->kind_case != KIND(INSPECTION_RECORDED)) {
@@ -105,8 +105,8 @@ static bool sign_off(struct response *r, const struct fact *fact, uint64_t perio
     return lock->author_name != NULL;
 }
 
-/* Whatever is unlocked undoes the signature of the year (events/inspections.c): until it is signed
- * anew, the year has no lock. One that is open itself says until when. */
+/* Any unlock cancels the signature of the year (events/inspections.c): until it is signed again,
+ * the year has no lock. A year that is itself unlocked keeps its lock, which says until when. */
 static void undo_year(struct response *r, const struct fact *unlocked)
 {
     Zhurnal__V1__PageControl *page = r->page;
@@ -205,8 +205,8 @@ static bool add_fact(struct response *r, const struct fact *fact)
     }
 }
 
-/* Remarks are between the office and whoever keeps the page: a class teacher reads the page, but
- * not them. */
+/* Remarks are only for the office and the page's teachers. A class teacher may read the page, but
+ * not its remarks. */
 static bool may_read(const struct read_rights *access, uint64_t page)
 {
     bool may = read_rights_to_all(access, READ_RIGHTS_PAGE);

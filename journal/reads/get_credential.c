@@ -107,7 +107,7 @@ static bool add_holder(struct reading *reading, uint64_t person, const char *add
         describe(reading, account, asked->session, holder->credential);
 }
 
-/* It reads all addresses of the school, so an unknown one takes as long as a known one. */
+/* Reads all addresses of the school, so that timing does not reveal whether one is known. */
 static int list_holders(struct reading *reading, const Zhurnal__V1__GetCredentialRequest *asked,
     Zhurnal__V1__GetCredentialResponse *reply)
 {

@@ -1,4 +1,4 @@
-/* GetDiary: one pupil, all subjects. Homework stands at the lesson for which it is due, as in a
+/* GetDiary: one pupil, all subjects. Homework is shown at the lesson for which it is due, as in a
  * paper diary. */
 #include "base/civil_day.h"
 #include "journal/facts/days.h"
@@ -51,7 +51,7 @@ static bool is_empty(const struct diary_line *line, const Zhurnal__V1__DiaryLess
         (line->is_outside ? lesson->lesson->n_marks == 0 : line->lesson == 0 && lesson->n_due == 0);
 }
 
-/* The first stay on this page that ends on that day or after it. NULL: there is none. */
+/* Returns the first enrolment period on this page that ends on that day or later, or NULL. */
 static const struct page_enrolment *next_enrolment(
     const struct page_list *pages, const struct fact *opened, uint32_t day)
 {
@@ -76,8 +76,8 @@ static bool add_gap(struct diary *d, const struct fact *opened, struct day_span 
     return diary_line_add_all(d->source, gap, &d->lines);
 }
 
-/* Lines of the days on which the pupil was not on this page. An order may say so afterwards, and
- * then the teacher may have given him marks on them. */
+/* Adds the lines of the days on which the pupil was not on this page. A school order may be
+ * backdated, and then the teacher may already have given him marks on those days. */
 static bool add_outside(struct diary *d, const struct page_list *pages, const struct fact *opened)
 {
     struct day_span year;
@@ -254,7 +254,7 @@ static bool add_weeks(struct diary *d, struct fact_list list)
     return true;
 }
 
-/* Signatures stand by month, and a week may lie in two. */
+/* Signatures are stored by month, and a week may span two months. */
 static bool read_acknowledged(struct diary *d)
 {
     struct facts_walk walk;
@@ -294,8 +294,8 @@ static bool read_results(struct diary *d, const struct period_list *periods)
         source_put_fields(d->source, &d->reply->base, encoded);
 }
 
-/* The pages whose marks count in the results, each with its stays within the days that are asked
- * for: there may be none. */
+/* Finds the pages whose marks count in the results, each with its enrolment periods within the
+ * requested days. A page may have none. */
 static bool find_pages(struct diary *d, const struct period_list *periods, struct page_list *pages)
 {
     struct day_span days = results_days(periods);
@@ -308,8 +308,8 @@ static bool find_pages(struct diary *d, const struct period_list *periods, struc
     return ok;
 }
 
-/* Parents often have the names of their children: an empty diary would not say what is wrong. A
- * pupil keeps the marks of an enrolment that was voided. */
+/* Parents often have the same names as their children, so a wrong id gets an error and not an empty
+ * diary. A pupil keeps the marks of an enrolment that was voided. */
 static int check_pupil(struct reading *reading, uint64_t pupil)
 {
     const struct fact_list list = facts_with_history(&reading->source.facts, ROW_PUPIL, pupil, 0);

@@ -12,7 +12,7 @@
 struct response {
     struct reading *reading;
     struct source *source;
-    struct fact_list row; /* All versions stand in it. */
+    struct fact_list row; /* The row that has all versions. */
     Zhurnal__V1__GetHistoryResponse *reply;
 };
 
@@ -24,8 +24,8 @@ static uint64_t find_entry(
     return ref != NULL ? source_find_entry(r->source, ref->entry_id, places) : 0;
 }
 
-/* The event's first fact, and the row that it stands in. NULL: the event is not known, or left no
- * fact. */
+/* Returns the event's first fact, and sets r->row to its row. NULL: the event is not known, or left
+ * no fact. */
 static const struct fact *find_fact(struct response *r, const Zhurnal__V1__EventRef *ref)
 {
     struct facts *facts = &r->source->facts;
@@ -39,7 +39,7 @@ static const struct fact *find_fact(struct response *r, const Zhurnal__V1__Event
     return facts_find(facts, &place, index, ref->event);
 }
 
-/* What a void names. */
+/* If `ref` is an EntryVoided, returns the fact that it voids. */
 static const struct fact *find_voided(struct response *r, const Zhurnal__V1__EventRef *ref)
 {
     struct bytes places;
@@ -52,7 +52,7 @@ static const struct fact *find_voided(struct response *r, const Zhurnal__V1__Eve
     return event->kind_case == KIND(ENTRY_VOIDED) ? find_fact(r, event->entry_voided->ref) : NULL;
 }
 
-/* An event that left no fact, such as most printouts. Only who recorded it reads it here. */
+/* Finds an event that left no fact, as most printouts. Only its author may read it here. */
 static bool find_own(struct response *r, const Zhurnal__V1__EventRef *ref, struct fact *own)
 {
     struct source *source = r->source;
@@ -78,7 +78,7 @@ static const struct fact *find_first(const struct response *r, const struct fact
     return fact;
 }
 
-/* NULL: it is in force, or was voided. */
+/* Returns the next version of the fact, or NULL if the fact is in force or was voided. */
 static const struct fact *find_next(const struct response *r, const struct fact *fact)
 {
     for (size_t i = 0; i < r->row.count && !fact_stood_at(fact, r->source->facts.as_of); i++) {
@@ -131,8 +131,8 @@ static bool add_version(struct response *r, const struct fact *fact)
     return version->fact != NULL && version->author_name != NULL;
 }
 
-/* A correction may give to one pupil what was for all, so each version is checked. A void is read
- * as the version that it takes back. */
+/* A correction may limit to one pupil what was for all, so each version is checked. A void needs
+ * the same right as the version that it voids. */
 static bool read_versions(struct response *r, const struct fact *fact)
 {
     const struct fact *last = NULL;

@@ -11,7 +11,7 @@ struct response {
     const struct fact *opened; /* NULL: a class is asked for. */
     uint64_t class_id;
     uint32_t last_day; /* Of the year. */
-    uint32_t mark_day; /* On this day the judge wants a pupil on the page. */
+    uint32_t mark_day; /* The validator requires a pupil to be on the page on this day. */
     struct subject_list subjects;
 };
 
@@ -31,7 +31,7 @@ static bool add_term(
     return proposals_put_mark(source, from->mark, &term->mark);
 }
 
-/* A reason explains a difference from the mean that the teacher saw, and from no later one. */
+/* A reason explains a difference from the mean that the teacher saw, not from a later mean. */
 static bool put_recorded(
     struct source *source, const struct fact *fact, Zhurnal__V1__OverallMark *mark)
 {

@@ -36,7 +36,7 @@ static struct day_span year_of(struct response *r)
         : (struct day_span){0, READING_LAST_DAY};
 }
 
-/* They tell why the pupil is away from the page of his class or group. */
+/* Adds the individual plans, which explain why the pupil is away from this page. */
 static bool add_plans(struct response *r, Zhurnal__V1__PagePupil *pupil, struct day_span year)
 {
     const struct fact_list row = facts_with_history(&r->source->facts, ROW_PUPIL, pupil->person, 0);
@@ -53,8 +53,8 @@ static bool add_plans(struct response *r, Zhurnal__V1__PagePupil *pupil, struct 
     return ok;
 }
 
-/* Only pupils who were on the page on one of the days asked for. A limit that lies outside the
- * school year is none. */
+/* Adds the pupil only if he was on the page on one of the requested days. A first or last day
+ * outside the school year is omitted. */
 static bool add_pupil(struct response *r, uint64_t id)
 {
     struct span_list enrolments = {0};
@@ -188,7 +188,7 @@ static const struct fact *year_before(struct response *r)
     return found;
 }
 
-/* The reader may have no right to these pages: their plans name no pupil. */
+/* The reader needs no right to the former pages, because their plans name no pupil. */
 static bool read_former_plans(struct response *r)
 {
     const struct fact *year = year_before(r);
@@ -257,7 +257,7 @@ struct lessons {
     struct reading_cut cut;
 };
 
-/* Those who were on the page that day, but came after the roll call was recorded. */
+/* Adds the pupils who were on the page that day, but were enrolled after the roll call. */
 static bool add_not_called(
     struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
 {
@@ -284,7 +284,7 @@ static bool add_not_called(
     return lesson->not_called != NULL;
 }
 
-/* Diaries share their lessons with others, and show nothing as late. So only pages ask. */
+/* Only pages need this: diaries share cached lessons, and show nothing as late. */
 static void note_extensions(
     struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
 {
@@ -303,7 +303,7 @@ static void note_extensions(
     }
 }
 
-/* A lesson of level 1 has the number with which it was recorded. The others count on. */
+/* A lesson of level 1 keeps its recorded number. Any other gets the previous number plus 1. */
 static uint32_t number_of(const struct fact *held, uint32_t before)
 {
     return held->lesson.number != 0 ? held->lesson.number : before + 1;
@@ -322,8 +322,8 @@ static int add_lesson(struct response *r, struct lessons *lessons, const struct 
     return STATUS_OK;
 }
 
-/* The next lesson of the day by slot, whatever the order in which they were recorded; of one slot
- * by that order. after NULL: the first. */
+/* Returns the day's next lesson by slot. Lessons of one slot come in the order in which they were
+ * recorded. With `after` NULL, returns the first. */
 static const struct fact *next_lesson(
     const struct response *r, struct fact_list list, const struct fact *after)
 {
@@ -341,7 +341,7 @@ static const struct fact *next_lesson(
 /* This list has no continuation, so it must fit beside a full portion of lessons. */
 enum { EARLIER_HOMEWORK_MAX = 100 };
 
-/* The list is of the day on which the homework is due. */
+/* `list` has the facts of the day on which the homework is due. */
 static int add_earlier_homework(struct response *r, struct fact_list list)
 {
     FOR_EACH_FACT_IN (fact, &r->source->facts, list, KIND(HOMEWORK_SET)) {
@@ -376,7 +376,7 @@ static void open_days(struct response *r, uint32_t from, uint32_t to, struct day
     days_open(days, &r->source->facts, r->id, from > first ? from : first, to < last ? to : last);
 }
 
-/* Of the page's last lesson before the first day that was asked for; 0: there is none. */
+/* Returns the number of the page's last lesson before the first requested day, or 0. */
 static uint32_t number_before(struct response *r)
 {
     struct days days;

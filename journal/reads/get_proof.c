@@ -110,8 +110,8 @@ static int put_schools(struct txn *txn, struct checked_table facts, struct get_p
     return status;
 }
 
-/* The views hold only what is committed. But before the first record of the node's epoch they may
- * end in a tail that a recovery has kept, and nothing in them says yet that it is in doubt. */
+/* The views have only committed records. But before the first record of the node's epoch they may
+ * end in a tail that a recovery has kept, and nothing in them marks it as uncertain yet. */
 int get_proof_answer(struct txn *txn, struct journal *journal,
     const Zhurnal__V1__GetProofRequest *request, struct get_proof *answer)
 {

@@ -21,7 +21,7 @@ struct response {
     uint64_t pupil;
     struct day_span enrolment; /* In the class. */
     struct day_span days;      /* Of the year. */
-    uint32_t day;              /* Today, held within both. */
+    uint32_t day;              /* Today, clamped to both spans. */
     struct period_list periods;
     struct page_list pages;
     struct subject_list subjects;
@@ -224,7 +224,7 @@ static void find_first_signing(struct response *r)
 
 /* ---- earlier grades ---- */
 
-/* The place of a period's mark says which period it is of, so a missing one is «н/а». */
+/* A mark's position identifies its period, so a missing mark is filled in as «н/а». */
 static bool add_grade(
     struct response *r, const struct overall_pupil *way, uint64_t subject, uint8_t grade)
 {

@@ -1,4 +1,4 @@
-/* GetRoster: all people of a school and all that sets it up, for loading lists and for exports. */
+/* GetRoster: all people of a school and its whole set-up, for imports and for exports. */
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -23,7 +23,7 @@
 /* An answer ends after the row with which it passes ANSWER_SIZE. */
 enum { ANSWER_SIZE = 1 << 20, KINDS_MAX = 12, TOKEN_SIZE = 48 };
 
-/* A fact stands in several rows. It is quoted from the one that is listed here. */
+/* A fact is stored in several rows. It is quoted from the row that is listed here. */
 static const struct part {
     enum fact_row_kind row;
     uint16_t kinds[KINDS_MAX];
@@ -105,7 +105,7 @@ static bool year_has_row(
     return has;
 }
 
-/* A dismissal belongs to each year, because it ends posts. */
+/* A dismissal belongs to each year, because it ends assignments. */
 static bool year_has_fact(
     const struct roster_answer *a, enum fact_row_kind row, const struct fact *fact)
 {
@@ -160,8 +160,8 @@ static bool is_wanted(
             read_rights_to_all(&a->reading->access, READ_RIGHTS_PAGE));
 }
 
-/* A move ends the groups of the former class too. No event says so: the answer does, with the move
- * as the ref. */
+/* A move also ends the groups of the former class. No event records that, so the answer makes up a
+ * GroupLeft, with the move as its ref. */
 static bool say_group_left(struct source *source, const struct fact *fact, Zhurnal__V1__Fact *quote)
 {
     Zhurnal__V1__GroupLeft *left = source_new(source, &zhurnal__v1__group_left__descriptor);
@@ -316,7 +316,7 @@ static bool add_if_taught(struct roster_answer *a, const struct fact *opened)
     return !a->with_references || add_reference_of_days(a, opened->page.page);
 }
 
-/* The roster also has what is in force no more, with `gone_by`. */
+/* The roster also has facts that are no longer in force, with `gone_by`. */
 static bool add_row(
     struct roster_answer *a, const struct part *part, uint64_t id, struct fact_list list)
 {
@@ -362,8 +362,7 @@ static bool add_part(struct roster_answer *a, size_t number, uint64_t from)
         ok = add_row(a, &parts[number], row.a, list) &&
             (!a->with_old_marks ||
                 roster_marks_add(a->reading, a->kept_from, &row, list, a->out, &a->size));
-        /* The lessons of many years would fill the arena, so those that add nothing are given back.
-         */
+        /* The lessons of many years would fill the arena, so rows that add nothing are freed. */
         if (ok && row.kind == ROW_LESSON && a->size == size) {
             arena_return(a->source->arena, &mark);
         }
@@ -415,8 +414,8 @@ static uint64_t pupil_of_record(const struct fact *fact)
     }
 }
 
-/* The lessons of many years would fill the arena, so each row is given back. Whoever wrote
- * something has acted, also if it was voided. */
+/* The lessons of many years would fill the arena, so each row is freed after use. An author counts
+ * as having acted, even if the event was voided. */
 static void note_records(struct roster_answer *a, enum fact_row_kind kind)
 {
     struct facts *facts = &a->source->facts;
@@ -446,7 +445,7 @@ static void note_records(struct roster_answer *a, enum fact_row_kind kind)
     facts_walk_close(&walk);
 }
 
-/* Such as a substitution. The client knows the other posts, and may void them. */
+/* For example a substitution. The client knows the other assignments, and may void them. */
 static bool has_unlisted_assignment(struct facts *facts, struct fact_list person)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, person) {
@@ -486,7 +485,7 @@ static bool add_records(struct roster_answer *a)
     return ok;
 }
 
-/* ---- what the protection leaves to the head ---- */
+/* ---- what only the head may change under two-factor sign-in ---- */
 
 static bool add_left_to_head(struct roster_answer *a)
 {

@@ -1,4 +1,4 @@
-/* GetSchool: what changes a few times a year, as the events said it. */
+/* GetSchool: the data that changes a few times a year, as its events were recorded. */
 #include "journal/facts/department.h"
 #include "journal/model/quote.h"
 #include "journal/reads/calls.h"
@@ -44,7 +44,7 @@ static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t
     return ok;
 }
 
-/* Of periods and days, those of the year. */
+/* Quotes the periods or calendar days that belong to the year. */
 static bool quote_year(struct response *r, enum fact_row_kind row_kind, uint16_t kind)
 {
     if (r->year == NULL) {
@@ -82,7 +82,7 @@ static bool add_policy(struct source *source, uint32_t day, Zhurnal__V1__GetScho
     return true;
 }
 
-/* The first day after this one from which a policy holds; 0: there is none. */
+/* Returns the first day after this one on which a policy takes effect, or 0. */
 static uint32_t next_policy_day(struct source *source, uint32_t day)
 {
     uint32_t next = 0;

@@ -42,7 +42,7 @@ struct timetable {
     struct reading *reading;
     struct source *source;
     struct day_span days;
-    uint64_t teacher; /* Whose it is; 0: a class's or a pupil's. */
+    uint64_t teacher; /* Whose timetable it is; 0: not a teacher's. */
     bool with_gaps;
     bool is_whole_school;       /* It has no topics: they would cost all lessons of the year. */
     struct planned_works works; /* Of the page that is being read. */
@@ -118,7 +118,7 @@ static bool add_teacher(struct timetable *t, uint64_t teacher)
     return ok;
 }
 
-/* Of the school years that the days are in. */
+/* Adds the pages of the school years that the days are in. */
 static bool add_school(struct timetable *t)
 {
     struct facts_walk walk;
@@ -172,7 +172,7 @@ static uint64_t lesson_held_on(struct source *source, uint64_t page, uint32_t da
     return 0;
 }
 
-/* Its id, also where a substitute has written it on another page; 0: it is not recorded. */
+/* Returns the recorded lesson's id, even if a substitute used another page. 0: not recorded. */
 static uint64_t recorded_lesson(struct timetable *t, const struct planned_page *page,
     const struct schedule_lesson *lesson, const struct schedule_holder *who)
 {
@@ -181,7 +181,7 @@ static uint64_t recorded_lesson(struct timetable *t, const struct planned_page *
         : lesson->held;
 }
 
-/* Whether the page is there for this lesson. */
+/* Whether this page was added to the timetable in order to show this lesson. */
 static bool is_shown(const struct planned_page *page, const struct fact *substitution)
 {
     return page->substitution == NULL ||
@@ -189,8 +189,8 @@ static bool is_shown(const struct planned_page *page, const struct fact *substit
             substitution->event == page->substitution->event);
 }
 
-/* Who is to record the lesson: of two teachers of the page the one who is substituted, or who asks.
- * One of them who is away is not missed. */
+/* Chooses who must record the lesson: of two teachers of the page, the one who is substituted, or
+ * the one who asks. A teacher who is away is passed over if the other is present. */
 static struct holder choose_holder(struct timetable *t, const struct planned_page *page,
     struct schedule_lesson *lesson, const struct schedule_holders *holders)
 {
@@ -211,7 +211,7 @@ static struct holder choose_holder(struct timetable *t, const struct planned_pag
     return chosen;
 }
 
-/* The lesson itself, and then its roll call. */
+/* Sets the time limits of the lesson itself, and then of its roll call. */
 static void put_limit(
     struct timetable *t, Zhurnal__V1__PlannedLesson *lesson, const struct schedule_holder *holder)
 {
@@ -234,8 +234,8 @@ static void put_limit(
     }
 }
 
-/* A family must not learn the name of another child from the name of a page. Nor does anybody
- * who asks about a pupil or a class, because the record of reads then names only these. */
+/* A page's name must not reveal another child's name to a family, or to anybody who asks about a
+ * pupil or a class, because the access log then names only that pupil or class. */
 static bool put_page(struct timetable *t, const struct fact *opened, uint32_t day,
     Zhurnal__V1__PageSummary **summary)
 {
@@ -416,7 +416,7 @@ static void sort_lessons(struct whole_school *school)
     school->n_lessons = count;
 }
 
-/* A lesson that the answer leaves out takes its topic too. */
+/* A lesson that the answer omits still uses up its topic. */
 static void pass_topic(struct planned_page *page, const struct schedule_lesson *lesson,
     const struct schedule_holder *who)
 {
@@ -451,7 +451,7 @@ static bool read_day(struct timetable *t, struct planned_page *page, uint32_t da
     return ok;
 }
 
-/* The lessons between the last recorded one and the days that are asked for take their topics too.
+/* The lessons between the last recorded one and the requested days use up their topics too.
  * Otherwise each answer would begin with the same topic. */
 static bool pass_earlier_topics(struct timetable *t, struct planned_page *page)
 {

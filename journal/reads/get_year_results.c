@@ -288,7 +288,7 @@ static bool add_missing_overall(struct response *r, Zhurnal__V1__PupilYear *row)
     return ok;
 }
 
-/* A certificate needs all overall marks. But whoever has a decision or a place waits for none. */
+/* A certificate needs all overall marks. A pupil with a decision or a place waits for none. */
 static bool propose_graduation(struct response *r, Zhurnal__V1__PupilYear *row)
 {
     const bool waits =
@@ -390,7 +390,7 @@ static bool add_pupil(struct response *r, const struct fact *formed, uint64_t pu
                   &r->source->arena->allocator, encoded.size, encoded.data)
             : NULL;
         ok = SOURCE_ADD(r->source, r->reply, pupils, copy);
-        if (ok) { /* One entry may hold the names of all pupils, so they share its reading. */
+        if (ok) { /* Outside the pupil's arena, so an entry with all names is read once. */
             copy->name = source_stated_name(r->source, pupil, &copy->name_state);
             ok = copy->name != NULL;
         }

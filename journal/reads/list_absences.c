@@ -18,7 +18,7 @@
 
 #define OF(name) ZHURNAL__V1__LIST_ABSENCES_REQUEST__OF_##name
 
-/* No holidays are longer. */
+/* No school holidays are longer than this. */
 enum { WAITING_DAYS_MAX = 120 };
 
 struct listing {

@@ -13,7 +13,7 @@
 
 #define STATE(name) ZHURNAL__V1__ERASURE_STATE__ERASURE_STATE_##name
 
-/* An answer ends after so many blocks, but never within an entry. */
+/* An answer ends after this many blocks, but never within an entry. */
 enum { PAGE_BLOCKS = 500 };
 
 struct found {

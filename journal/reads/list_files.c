@@ -1,4 +1,4 @@
-/* ListFiles and GetFileUse: what the files of a school take. */
+/* ListFiles and GetFileUse: the files of a school, and how much space they use. */
 #include "journal/files/file_quota.h"
 #include "journal/model/file_keeping.h"
 #include "journal/model/named_files.h"

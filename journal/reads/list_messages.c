@@ -221,7 +221,7 @@ static bool is_unread(const struct message_list *list, const struct fact *fact)
         messages_ways_by_fact(&list->actor, fact) != 0 && !messages_is_withheld(&list->actor, fact);
 }
 
-/* Leaves one fact of each message. */
+/* Sorts the list, and keeps one fact of each message. */
 static void put_in_order(struct message_list *list, bool unread_only)
 {
     size_t count = 0;

@@ -1,5 +1,5 @@
-/* ListNotices: what is to be sent to those who have subscribed. Each fact is one notice for each of
- * them, at once or in a digest. */
+/* ListNotices: the notifications to send to subscribers. Each fact gives one notification for each
+ * subscriber, at once or in a digest. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "journal/entry/entry.h"
@@ -29,13 +29,13 @@
 #include <stdio.h>
 
 enum {
-    /* An answer ends after so many entries or notices, or so much memory. */
+    /* An answer ends after this many entries, notifications or bytes of memory. */
     ENTRIES_MAX = 500,
     NOTIFICATIONS_MAX = 200,
     ARENA_MAX = 16 << 20,
-    /* An entry with more notices is read in parts, each for some of the subscribers. */
+    /* An entry with more notifications is read in parts, each for some of the subscribers. */
     NOTIFICATIONS_OF_ENTRY_MAX = 2000,
-    /* If no digest could be sent for so long, the next one leaves out what was recorded earlier. */
+    /* If no digest could be sent for this many days, the next one omits older entries. */
     DIGEST_DAYS_MAX = 7,
 };
 
@@ -47,15 +47,15 @@ struct response {
     const Zhurnal__V1__ListNoticesRequest *asked;
     Zhurnal__V1__ListNoticesResponse *reply;
     uint64_t index;            /* The entry that is read now, */
-    size_t first;              /* and its first notice in the reply. */
-    size_t left_out;           /* So many of its notices did not fit. */
-    Zhurnal__V1__Notice draft; /* What all notices of a fact have in common. */
+    size_t first;              /* and its first notification in the reply. */
+    size_t left_out;           /* The number of its notifications that did not fit. */
+    Zhurnal__V1__Notice draft; /* What all notifications of a fact have in common. */
     uint64_t page;             /* Of that fact, or 0. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
     bool knows_start;          /* The draft says when its pupil comes to school. */
-    struct fact absence; /* That the fact says, or turns into a delay. Otherwise it is zeroed. */
+    struct fact absence; /* The absence that the fact records or turns into a delay; else zeroed. */
     bool is_reported;    /* Somebody of the family has told the school of that absence. */
-    bool is_news;        /* Otherwise the fact is an absence that only an SMS may tell of. */
+    bool is_news;        /* False: the fact is an absence that only an SMS may report. */
 };
 
 /* ---- what a fact says ---- */
@@ -176,7 +176,7 @@ static bool put_plan(struct response *r, const struct fact *fact)
     return r->draft.homework != NULL;
 }
 
-/* A pupil's own page is named by his surname, which no notice has. */
+/* A pupil's own page is named by his surname, which no notification may contain. */
 static bool put_substitution(struct response *r, const struct fact *fact, const struct fact *opened)
 {
     r->draft.is_for_staff = true;
@@ -256,7 +256,7 @@ static bool put_start(struct response *r)
             &(struct diary_lines){0}, &diary);
     const Zhurnal__V1__PupilDay *day = ok && diary.n_days > 0 ? diary.days[0] : NULL;
     const bool has_lesson = day != NULL && day->begin_slot != 0;
-    /* Front ends word it as the time to come to school. */
+    /* Front ends present this as the time to come to school. */
     draft->changes_start = !has_lesson || (day->come_slot != 0 && !comes_earlier(r, &diary, day));
     draft->first_slot = draft->changes_start && has_lesson ? day->begin_slot : 0;
     draft->first_minute = draft->changes_start && has_lesson ? day->begin_minute : 0;
@@ -311,9 +311,9 @@ static bool put_fact(struct response *r, const struct fact *fact)
     }
 }
 
-/* ---- one notice ---- */
+/* ---- one notification ---- */
 
-/* The notice of the same event for the same subscriber; NULL: there is none. A guardian of two
+/* Returns the notification of the same event for the same subscriber, or NULL. A guardian of two
  * pupils gets a message to their class once. */
 static Zhurnal__V1__Notice *find_notification(
     const struct response *r, const Zhurnal__V1__NoticeRef *ref)
@@ -371,7 +371,7 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
     const bool is_at_once = (subscription->subscription.topics >> r->draft.topic & 1) != 0;
     const bool is_in_digest = (subscription->subscription.digest_topics >> r->draft.topic & 1) != 0;
     const Zhurnal__V1__NoticeRef *only = r->asked->only;
-    if (only != NULL) { /* It is taken over, so a new hour of the digest must not drop it. */
+    if (only != NULL) { /* It is claimed, so a new hour of the digest must not drop it. */
         return subscribers_is_named_by(subscription, only) && (is_at_once || is_in_digest);
     }
     if (r->draft.taken_back && !knows_origin(r, subscription)) {
@@ -395,7 +395,7 @@ static bool knows_absence(const struct response *r, uint64_t person)
         (person == pupil || excuses_is_reported(r->source, pupil, r->absence.day, person));
 }
 
-/* Parts go by person, so a subscription that changes between two of them moves no other one. */
+/* Parts are split by person, so a subscription that changes meanwhile shifts no other one. */
 static bool has_room(struct response *r, uint64_t person)
 {
     const uint64_t SPREAD = UINT64_C(0x9E3779B97F4A7C15); /* Ids may count in steps. */
@@ -406,7 +406,7 @@ static bool has_room(struct response *r, uint64_t person)
     return r->left_out == 0;
 }
 
-/* Of subscribers_cb. */
+/* A subscribers_cb. */
 static bool add_notification(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
@@ -438,7 +438,7 @@ static bool add_notification(void *arg, const struct fact *subscription)
         is_of_day && (int)notification->absence == r->absence.attendance.code
         ? source_subject_name(r->source, subject_of(r, page))
         : notification->subject_name;
-    /* Of what went with a voided lesson, a pupil's mark is told in place of the rest. */
+    /* Of the facts voided with a lesson, a pupil's mark is reported instead of the others. */
     Zhurnal__V1__Notice *other = find_notification(r, notification->ref);
     if (other != NULL && other->topic > notification->topic) {
         *other = *notification;
@@ -514,7 +514,7 @@ static bool add_homework(struct response *r, const struct fact *fact)
     return ok;
 }
 
-/* Of addressees_cb. */
+/* An addressees_cb. */
 static bool add_reader(void *arg, uint64_t person, uint64_t pupil, bool is_of_work)
 {
     struct response *r = arg;
@@ -590,7 +590,7 @@ static bool is_past(const struct response *r, const struct fact *fact)
         (last_day != 0 && (last_day < today || (last_day == today && is_afternoon)));
 }
 
-/* Whether the notices of changed days tell of this cancellation or move. */
+/* Whether the notifications of changed days report this cancellation or move. */
 static bool is_left_to_days(const struct response *r, const struct fact *fact)
 {
     const struct fact *claim = notifications_days(&r->source->facts);
@@ -600,8 +600,8 @@ static bool is_left_to_days(const struct response *r, const struct fact *fact)
         civil_day_of_number(entry_time_ms(r) / MS_IN_DAY + DAY_NOTIFICATIONS_DAYS);
 }
 
-/* False: there is nothing to tell. What was corrected since tells of itself. Families know what
- * the office copies from the former journal. */
+/* Returns false if there is nothing to report. A fact that was corrected since is reported with its
+ * correction. Imports from the former journal are not news to families. */
 static bool find_news(struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__NoticeTopic topic = topic_of(fact);
@@ -655,7 +655,7 @@ static bool add_concerned(struct response *r, const struct fact *fact)
     }
 }
 
-/* Of recorded_cb. */
+/* A recorded_cb. */
 static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct response *r = arg;
@@ -674,7 +674,7 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     return ok;
 }
 
-/* The first DaysProgress begins at 0, and has no notices: a source would take 0 for now. */
+/* The first DaysProgress begins at 0, and has no notifications: to a source, 0 means now. */
 static int read_days(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply)
 {
@@ -723,7 +723,7 @@ int reads_list_notices(struct reading *reading, const void *request, void *reply
         r.first = out->n_notices;
         ok = recorded_each(source, r.index, add_fact, &r);
     }
-    if (r.left_out > 0) { /* Parts are half as large as they may be, because they are not even. */
+    if (r.left_out > 0) { /* Parts are uneven, so they aim at half of the maximum size. */
         out->parts = (uint32_t)(2 * r.left_out / NOTIFICATIONS_OF_ENTRY_MAX + 3);
     }
     return ok ? STATUS_OK : reading_no_memory(reading);

@@ -13,7 +13,7 @@ struct search {
     struct planned_works works;
 };
 
-/* A pupil's own page is left out, because it would tell of his individual plan. */
+/* A pupil's own page is omitted, because it would reveal his individual plan. */
 static bool find_works(struct search *s, struct day_span days)
 {
     struct page_list pages = {0};

@@ -3,7 +3,7 @@
 #include "journal/model/pages.h"
 #include "journal/reads/calls.h"
 
-/* Which pages a teacher has is no secret to the office. */
+/* The office may list any teacher's pages. */
 static bool may_read(const struct read_rights *access, const Zhurnal__V1__ListPagesRequest *request)
 {
     switch ((int)request->of_case) {

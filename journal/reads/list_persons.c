@@ -204,7 +204,7 @@ static bool read_family(struct reading *reading, Zhurnal__V1__Person *pupil, uin
 
 /* ---- GetPerson ---- */
 
-/* Whom the pupil's family writes to. */
+/* Quotes the pupil's class teacher, to whom the family writes. */
 static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct quote_list *facts)
 {
     struct facts *known = &reading->source.facts;
@@ -222,7 +222,7 @@ static bool quote_class_teacher(struct reading *reading, uint64_t pupil, struct 
     return ok;
 }
 
-/* From other schools. */
+/* Quotes the marks from other schools. */
 static bool quote_brought(struct source *source, uint64_t pupil, struct quote_list *facts)
 {
     static const uint16_t kind = KIND(MARKS_BROUGHT);
@@ -243,8 +243,8 @@ static bool ends_groups(const Zhurnal__V1__Event *event)
     return event->kind_case == KIND(PUPIL_MOVED) || event->kind_case == KIND(PERSONS_MERGED);
 }
 
-/* A move ends the groups of the former class too, and a merge may. No event says so for each of
- * them: the answer does, with that event as the ref. */
+/* A move also ends the groups of the former class, and a merge may. No event records that for each
+ * group, so the answer makes up a GroupLeft, with the move or merge as its ref. */
 static bool quote_left_groups(
     struct source *source, struct fact_list pupil, struct quote_list *facts)
 {
@@ -358,7 +358,7 @@ struct listing {
     size_t n_persons;
 };
 
-/* By the beginning of the whole name, or of the given name. */
+/* Whether the whole name, or the given name, begins with `asked`. */
 static bool is_called(const Zhurnal__V1__Person *person, const char *asked)
 {
     char name[NAME_SIZE];
@@ -379,7 +379,7 @@ static bool has_guardian_so_called(struct listing *l, uint64_t pupil)
     return false;
 }
 
-/* Without a surname only those who have a role on the day: it finds those who left, too. */
+/* Without a surname, only persons with a role on the day match. With one, former ones do too. */
 static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
 {
     bool has_role = false;
@@ -452,7 +452,7 @@ static bool add_pupil(struct listing *l, uint64_t pupil)
     return ok;
 }
 
-/* Its pupils, their guardians, and its class teachers. */
+/* Adds the class's pupils, their guardians, and its class teachers. */
 static bool add_class(struct listing *l)
 {
     const struct day_span day = {l->day, l->day};

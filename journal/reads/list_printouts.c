@@ -19,7 +19,7 @@ static int by_class(const void *left, const void *right)
     return order != 0 ? order : collate(a->name, b->name);
 }
 
-/* Whoever has left the school waits for nothing. */
+/* Skips a pupil who has left the school. */
 static bool add(
     struct reading *reading, const struct fact *asked, Zhurnal__V1__ListPrintoutsResponse *out)
 {

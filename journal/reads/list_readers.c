@@ -1,4 +1,4 @@
-/* ListReaders: who would read a letter about one pupil today. */
+/* ListReaders: who would read a message about one pupil today. */
 #include "journal/facts/accounts.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"

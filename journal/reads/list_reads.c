@@ -62,9 +62,9 @@ static int find_school(struct reading *reading, uint64_t pupil, uint64_t *school
     return status;
 }
 
-/* ---- what stands for a pupil ---- */
+/* ---- the objects that cover a pupil ---- */
 
-/* since: the fact from which on the object has the pupil, as long as it stands. NULL: always. */
+/* since: the object covers the pupil from this fact on, while it is in force. NULL: always. */
 static Zhurnal__Peer__V1__ScannedObject *add_object(struct source *source, scan_filter *filter,
     enum read_object_kind kind, uint64_t id, const struct fact *since)
 {
@@ -93,8 +93,8 @@ static bool add_pages(
     return ok;
 }
 
-/* A page goes on showing a pupil who has left its class, so only a void ends his stay here. A line
- * about the whole school stands for its hour, so it counts from the hour of the registration. */
+/* A page still shows a pupil who has left its class, so only a void ends his enrolment here. A line
+ * about the whole school covers its hour, so it counts from the hour of the registration. */
 static bool add_id(struct source *source, scan_filter *filter, uint64_t id)
 {
     const struct fact_list person = stored(source, ROW_PERSON, id);

@@ -1,5 +1,5 @@
-/* What ListReads needs of the journal: who may ask, what stands for a pupil in the record of reads,
- * and names. node/access_log/ searches the record itself.
+/* What ListReads needs from the journal: who may ask, which objects of the access log cover a
+ * pupil, and names. node/access_log/ searches the access log itself.
  *
  * Threads: the source's. */
 #ifndef JOURNAL_READS_LIST_READS_H

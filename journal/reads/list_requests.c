@@ -10,7 +10,7 @@
 #include "journal/rules/legal_days.h"
 #include "proto/short_names.h"
 
-/* An answer ends after so many requests, but never within an entry. */
+/* An answer ends after this many requests, but never within an entry. */
 enum { PAGE_REQUESTS = 100 };
 
 struct response {

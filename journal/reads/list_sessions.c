@@ -1,6 +1,6 @@
 /* ListSessions: a person's sessions, what each has recorded, and what was disowned.
  *
- * Whoever knows the password is the person too. So no event takes anything off these lists. */
+ * An intruder with the password acts as the person, so no event can remove a listed item. */
 #include "base/time_units.h"
 #include "journal/facts/accounts.h"
 #include "journal/model/recording.h"
@@ -14,8 +14,8 @@
 
 enum {
     SESSIONS_LISTED_DAYS = 30,
-    SESSIONS_LISTED_MAX = 2000, /* The oldest stay, and first those that have recorded. */
-    EVENTS_IN_ANSWER = 500,     /* The entry that reaches it is the last. */
+    SESSIONS_LISTED_MAX = 2000, /* Sessions with entries are kept first, then the oldest. */
+    EVENTS_IN_ANSWER = 500,     /* An answer ends with the entry that reaches this count. */
 };
 
 static const int64_t LISTED_MS = (int64_t)SESSIONS_LISTED_DAYS * MS_IN_DAY;
@@ -89,7 +89,7 @@ static bool add_disowning(struct session_listing *l, const struct fact *fact)
     return said->person_name != NULL;
 }
 
-/* The time of the oldest one of l->person that is listed; 0: there is none. */
+/* Adds the disownings. Returns the time of l->person's oldest listed one, or 0. */
 static int64_t add_disownings(struct session_listing *l, bool of_all)
 {
     int64_t oldest_ms = 0;
@@ -149,7 +149,7 @@ static bool is_asked(const struct session_listing *l, uint64_t index)
         (l->asked->to_index == 0 || index <= l->asked->to_index);
 }
 
-/* Of authored_each(). */
+/* A callback for authored_each(). */
 static bool count_entry(void *arg, const struct authored_entry *entry)
 {
     struct session_listing *l = arg;
@@ -250,7 +250,7 @@ static void add_sessions(struct session_listing *l)
 
 /* ---- the call ---- */
 
-/* Of authored_each(). */
+/* A callback for authored_each(). */
 static bool add_events(void *arg, const struct authored_entry *entry)
 {
     struct session_listing *l = arg;
@@ -283,7 +283,7 @@ int reads_list_sessions(struct reading *reading, const void *request, void *repl
         return reading_refuse(reading);
     }
     const int64_t disowned_ms = add_disownings(&l, is_head);
-    /* When and where a colleague works is not the head's business until she asks for help. */
+    /* The head may see a colleague's sessions only after she has disowned something. */
     if (l.person != access->person && !access->reads_all && (!is_head || disowned_ms == 0)) {
         return reading_refuse(reading);
     }

@@ -119,7 +119,7 @@ static bool add_made(struct making *m, const struct fact *answer, Zhurnal__V1__A
     return made->author_name != NULL;
 }
 
-/* A parent who answers twice does not hide from the author that the other one disagrees. */
+/* If one parent answers twice, the author still sees that the other one disagrees. */
 static bool add_answers(struct making *m, Zhurnal__V1__AskedPupil *pupil)
 {
     const struct question *q = &m->question;

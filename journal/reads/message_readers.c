@@ -156,7 +156,7 @@ static bool add_by_fact(void *arg, uint32_t k, const struct fact *fact)
 
 static bool add_readers(struct search *s, const struct message_reader *actor)
 {
-    /* One parent must not learn whether the other has read a letter. */
+    /* One parent must not learn whether the other has read a message. */
     s->shows_who_has_read = s->message->author == actor->person &&
         messages_is_of_staff(s->sent->message.author_role) &&
         (messages_ways(actor, s->sent) & WAY_IN_PERSON) != 0;

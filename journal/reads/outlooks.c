@@ -18,11 +18,11 @@
 #include <string.h>
 
 enum {
-    /* An answer ends with the person who brings it to so many outlooks, or so much memory. */
+    /* An answer ends after the person with whom it reaches this many outlooks, or bytes. */
     OUTLOOKS_MAX = 20,
     ARENA_MAX = 8 << 20,
-    DAYS_WITHOUT_TIMETABLE = 7, /* So far homework is sought if no lesson is planned. */
-    CARRIED_DAYS = 7,           /* So far the lesson is sought to which homework has moved on. */
+    DAYS_WITHOUT_TIMETABLE = 7, /* How far ahead to find homework if no lesson is planned. */
+    CARRIED_DAYS = 7,           /* How far ahead to find the lesson that homework moved to. */
 };
 
 typedef Zhurnal__V1__DiaryHour Hour;
@@ -95,7 +95,7 @@ static bool add_works(struct child *c, const Hour *hour)
     return ok;
 }
 
-/* A teacher says in these words that there is no homework. */
+/* Whether this is real homework. Teachers write «не задано» to say that there is none. */
 static bool is_task(const Zhurnal__V1__PageHomework *homework)
 {
     char text[FOLD_SIZE];
@@ -154,7 +154,7 @@ static bool add_hour(struct child *c, const Hour *hour)
         return true;
     }
     bool ok = add_change(c, hour) && add_works(c, hour);
-    bool has_work = ok && c->day->n_lines > first; /* The first task stands in its line. */
+    bool has_work = ok && c->day->n_lines > first; /* The first task is in the work's line. */
     for (size_t i = 0; ok && i < hour->n_carried + (lesson != NULL ? lesson->n_due : 0); i++) {
         const Zhurnal__V1__PageHomework *homework = lesson == NULL || i < hour->n_carried
             ? hour->carried[i]
@@ -382,7 +382,7 @@ bool outlooks_read(struct source *source, const Zhurnal__V1__ListNoticesRequest 
     bool ok = true;
     ref.index = asked->digest->through_index;
     ref.event = UINT16_MAX;
-    /* A change that no DaysProgress has taken over may be undone, and nobody would be told that. */
+    /* A change that no DaysProgress has claimed may be undone, and nobody would be notified. */
     source_init(&diaries, source->reader, source->facts.school,
         days_index > ref.index ? days_index : ref.index, source->arena);
     r.today = civil_day_of_number(reply->school_time_ms / MS_IN_DAY);

@@ -5,7 +5,7 @@
 
 #include "journal/model/reading.h"
 
-/* From noon on, a digest takes the lessons of its day for over. */
+/* From noon on, a digest treats the lessons of its day as over. */
 enum { OUTLOOKS_NOON_MS = 12 * 3600 * 1000 };
 /* From this hour on, a digest comes too late to prepare a child for its own day. */
 enum { OUTLOOKS_SCHOOL_HOUR = 8 };

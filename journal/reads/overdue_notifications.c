@@ -16,11 +16,11 @@ enum { AT_ONCE = 0, HOURS = 24, ENTRIES_MAX = 1000 };
 static const int64_t OVERDUE_MS = OVERDUE_HOURS * (int64_t)MS_IN_HOUR;
 static const int64_t NEVER = INT64_MAX;
 
-/* What front ends take over together: the digests of one hour, or all that is told at once. */
+/* What front ends claim together: the digests of one hour, or all immediate notifications. */
 struct delivery {
     uint64_t taken_index;
     int64_t taken_ms;
-    uint64_t after_index;  /* Only later entries can owe a notice. */
+    uint64_t after_index;  /* Only later entries can have a pending notification. */
     int64_t subscribed_ms; /* Of its oldest subscription. */
 };
 
@@ -81,8 +81,8 @@ static int64_t digest_due_ms(
     return at_ms + subscribers_next_digest_ms(school_ms, hour) - school_ms;
 }
 
-/* A front end takes a digest over also if its news has become stale, so a digest is asked for as of
- * its own time. Other notices count only while even an older front end would take them over. */
+/* A front end claims a digest even if its news is stale, so a digest is requested as of its own
+ * time. Other notifications count only while even an older front end would claim them. */
 static bool has_news(const struct source *source, const struct delivery *delivery, uint32_t hour,
     uint64_t index, int64_t due_ms)
 {
@@ -114,7 +114,7 @@ static bool has_news(const struct source *source, const struct delivery *deliver
     return has_failed || reply.n_notices > 0;
 }
 
-/* When the first notice of the entry was due that is not taken over, or NEVER. */
+/* Returns when the entry's first unclaimed notification was due, or NEVER. */
 static int64_t first_due_ms(
     struct source *source, const struct delivery all[HOURS], uint64_t index, int64_t at_ms)
 {

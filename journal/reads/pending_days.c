@@ -12,11 +12,11 @@
 
 #include <string.h>
 
-enum { ENTRIES_MAX = 500, ARENA_MAX = 16 << 20 }; /* An answer ends after so much. */
+enum { ENTRIES_MAX = 500, ARENA_MAX = 16 << 20 }; /* The limits of one answer. */
 
 /* ---- entries that may change a day ---- */
 
-/* Of recorded_cb. A new kind of event counts, unless its row says otherwise. */
+/* A recorded_cb. A new kind of event counts, unless its row says otherwise. */
 static bool note_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     const struct event_row *row = event_table_find(fact->kind);
@@ -88,7 +88,7 @@ static bool is_closed(const Zhurnal__V1__PupilDay *day)
 }
 
 /* The day after the fourteen counts too. If its change were still unclaimed at midnight, it would
- * be told a second time. */
+ * be reported a second time. */
 static bool hash_pupil(
     struct day_differences *all, uint64_t pupil, Zhurnal__V1__PendingDays *pending)
 {

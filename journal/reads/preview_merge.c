@@ -1,4 +1,4 @@
-/* PreviewMerge: what a PersonsMerged would change, and what stands in its way.
+/* PreviewMerge: what a PersonsMerged would change, and what prevents it.
  *
  * The merge is added to facts in memory, which are never written. So the preview shows what
  * facts/merges.h will do, and has no copy of its rules. */

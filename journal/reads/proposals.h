@@ -11,7 +11,7 @@ bool proposals_put_mark(struct source *source, struct overall_mark mark, Zhurnal
 
 /* The period of the overall mark. NULL: it is not in the list. */
 const struct fact *proposals_period(const struct period_list *periods);
-/* The CoursesSet that holds. NULL: there is none. */
+/* Returns the CoursesSet in force, or NULL. */
 const Zhurnal__V1__CoursesSet *proposals_courses(
     struct source *source, uint64_t year, uint8_t grade);
 

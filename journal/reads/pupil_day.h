@@ -1,5 +1,5 @@
 /* A pupil's day: at school, distant or off, and when to come and leave. The diary, the digest and
- * the notices of changed days all get it from here. Threads: the source's. */
+ * the notifications of changed days all get it from here. Threads: the source's. */
 #ifndef JOURNAL_READS_PUPIL_DAY_H
 #define JOURNAL_READS_PUPIL_DAY_H
 
@@ -9,7 +9,7 @@
 
 enum {
     DAY_NOTIFICATIONS_DAYS = 14
-}; /* Families are told when one of so many coming days changes. */
+}; /* Families are notified when one of this many coming days changes. */
 
 /* A day without lessons, with what the calendar says of the pupil's class. */
 void pupil_day_begin(
@@ -19,9 +19,9 @@ void pupil_day_count(Zhurnal__V1__PupilDay *day, const Zhurnal__V1__DayLesson *l
 /* Whether neither the timetable nor the calendar says anything of it. */
 bool pupil_day_is_blank(const Zhurnal__V1__PupilDay *day);
 
-/* The state, and when the pupil begins and comes. */
+/* Whether both days have the same state, and the same times to begin and to come to school. */
 bool pupil_day_has_same_start(const Zhurnal__V1__PupilDay *a, const Zhurnal__V1__PupilDay *b);
-/* When he leaves the school. */
+/* Whether the pupil leaves the school at the same time on both days. */
 bool pupil_day_has_same_end(const Zhurnal__V1__PupilDay *a, const Zhurnal__V1__PupilDay *b);
 
 #endif

@@ -21,7 +21,7 @@ bool pupil_plans_open(
 {
     *plans = (struct pupil_plans){0};
     source_init(&plans->source, now->reader, now->facts.school, index, now->arena);
-    /* The entry that has raised the level still bears the old one. The upgrade changes no day. */
+    /* The entry that raises the level still has the old one. An upgrade must change no day. */
     plans->source.level = journal_progress(now->reader->views, now->reader->journal).level;
     for (int i = 0; i < PUPIL_PLANS_DAYS; i++) {
         plans->dates[i] = civil_day_add(first_day, i);
@@ -98,7 +98,7 @@ static const struct page_plan *find_page(struct pupil_plans *plans, uint64_t pup
 
 /* ---- one pupil ---- */
 
-/* As in the diary: what has no time comes after all that has one. */
+/* As in the diary: lessons without a time come after all others. */
 static bool is_later(const Lesson *a, const Lesson *b)
 {
     const uint32_t minute_a = a->to_minute != 0 ? a->from_minute : UINT32_MAX;

@@ -9,10 +9,10 @@
 #include "journal/model/pages.h"
 #include "journal/reads/pupil_day.h"
 
-/* One day more than notices tell of: pending_days.c says why. */
+/* One day more than notifications cover: pending_days.c says why. */
 enum { PUPIL_PLANS_DAYS = DAY_NOTIFICATIONS_DAYS + 1 };
 
-/* Do not move it. */
+/* The struct must not be moved in memory. */
 struct pupil_plans {
     struct source source;
     /* Private. */

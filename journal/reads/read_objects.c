@@ -44,7 +44,7 @@ static void add_ids(
     }
 }
 
-/* A report ignores arguments that it does not declare. node/access_log/note.c sees to those. */
+/* A report ignores arguments that it does not declare. node/access_log/note.c handles those. */
 static void add_arguments(struct read_objects *objects, const Zhurnal__V1__RunReportRequest *report)
 {
     for (size_t i = 0; i < report->n_arguments; i++) {
@@ -146,7 +146,7 @@ static void of_persons(
     }
 }
 
-/* An export also quotes what stood on a page that was voided since. */
+/* An export also quotes the contents of a page that was voided later. */
 static void add_own_pages(struct source *source, struct read_objects *objects)
 {
     struct facts_walk walk;
@@ -164,8 +164,8 @@ static void add_own_pages(struct source *source, struct read_objects *objects)
     facts_walk_close(&walk);
 }
 
-/* The answer is only words. It names a guardian's children, and quotes what a member of the staff
- * has written about a pupil's own page. It does so also if his post was voided since. */
+/* The answer is only text. It names a guardian's children, and quotes what a member of the staff
+ * has written about a pupil's own page, even if his assignment was voided later. */
 static void of_export(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -208,7 +208,7 @@ static void of_sessions(
     }
 }
 
-/* Each listener who has heard something has read what he has named, or else what he has heard. */
+/* A listener who got changes has read the objects that he named, or else those that changed. */
 static void of_changes(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -238,7 +238,7 @@ static void of_changes(
     }
 }
 
-/* The front end reads a notice for its subscriber, who gets it as mail. */
+/* The front end reads a notification on behalf of its subscriber, who gets it as mail. */
 static void of_notifications(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -491,7 +491,7 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
     if (add_answer != NULL) {
         objects->count = 0;
         add_answer(&source, request, reply, objects);
-        /* Each notice has a reader of its own, and a line about the school stands for everybody. */
+        /* Each notification has its own reader, and a line about the school covers everybody. */
         if (reply != NULL && add_answer != of_notifications && objects->count <= READ_OBJECTS_MAX) {
             answer_persons_add_adults(&source, reply, objects);
         }

@@ -1,4 +1,4 @@
-/* Whose data a call gives out, for the record of reads (node/access_log/).
+/* Whose data a call gives out, for the access log (node/access_log/).
  *
  * A request names its object by its fields `pupil`, `person`, `page` and `class_id`. Without them
  * its row in calls.def says whether it reads the whole school. Some calls choose the people
@@ -37,10 +37,10 @@ struct read_objects {
     uint64_t index; /* The answer is as of this index. 0: the node's applied one. */
     size_t count;   /* At least 1. */
     struct read_object at[READ_OBJECTS_MAX];
-    struct read_objects *next; /* Adults, notices and changes are not bound by that limit. */
+    struct read_objects *next; /* Adults, notifications and changes may exceed that limit. */
 };
 
-/* What the request names. request may be NULL. */
+/* Finds the objects that the request names. request may be NULL. */
 void read_objects_of_request(const ProtobufCMessage *request, struct read_objects *objects);
 
 /* What the answer holds, in the arena. reply is NULL for a stream. Returns NULL if the request says

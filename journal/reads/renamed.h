@@ -12,8 +12,7 @@
 bool renamed_since_signing(
     struct source *source, const struct fact *opened, Zhurnal__V1__PeriodLock *lock);
 
-/* All former parts of the person's name that are not hidden stand before this entry. 0: none do.
- */
+/* Returns an index above all former name parts that are not hidden, or 0 if there are none. */
 uint64_t renamed_last_index(struct source *source, uint64_t person);
 
 #endif

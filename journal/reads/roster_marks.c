@@ -102,7 +102,7 @@ static void say_of_pupil(
     }
 }
 
-/* Who may not read the pages learns only that a mark stands, unless it is his or her own copy. */
+/* An actor who may not read pages learns only that a mark exists, unless he imported it. */
 static bool tell(struct telling *t, const struct fact *fact, const struct fact *end)
 {
     struct source *source = t->source;
@@ -149,8 +149,8 @@ static bool is_of_lesson(const struct fact *fact)
         (fact->kind == KIND(ATTENDANCE_TAKEN) && fact->attendance.pupil == 0);
 }
 
-/* All of a lesson that was copied. Of a teacher's lesson before the first day, only that it is
- * there. */
+/* Reports all of an imported lesson. Of a teacher's lesson before the first day, reports only that
+ * it exists. */
 static bool tell_lesson(struct telling *t, struct fact_list list)
 {
     bool is_copy = false;

@@ -1,6 +1,6 @@
-/* The part of GetRoster that a load of old marks needs: what stands where such marks would go. The
- * events are made from the facts, without texts, because there may be very many.
- * Threads: the reading's. */
+/* The part of GetRoster that an import of old marks needs: what is already recorded where such
+ * marks would go. The events are made from the facts, without texts, because there may be very
+ * many. Threads: the reading's. */
 #ifndef JOURNAL_READS_ROSTER_MARKS_H
 #define JOURNAL_READS_ROSTER_MARKS_H
 

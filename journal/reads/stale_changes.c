@@ -69,7 +69,7 @@ static struct day_span days_away(const struct fact *away)
     return (struct day_span){away->away.from_day, away->away.to_day};
 }
 
-/* Whether it is a StaffAway that stands or once stood. */
+/* Whether the fact is a StaffAway that is or was in force. */
 static bool is_absence(const struct search *s, const struct fact *fact)
 {
     return fact->kind == KIND(STAFF_AWAY) && facts_is_recorded(s->facts, fact);
@@ -115,7 +115,7 @@ static bool has_lost_absence(struct search *s, const struct fact *set, struct da
     return began_in_absence && has_lost;
 }
 
-/* The days around this one on which she was to be away, and now is not. */
+/* Returns the days around `day` on which the teacher was to be away, but now is not. */
 static struct day_span days_back(struct search *s, uint64_t person, uint32_t day)
 {
     const struct fact_list list = facts_with_history(s->facts, ROW_PERSON, person, 0);
@@ -276,7 +276,7 @@ static int newest_first(const void *left, const void *right)
     return compare_order(*(const struct fact *const *)right, *(const struct fact *const *)left);
 }
 
-/* The rules take a move or a cancellation back only after the later ones at its bells. */
+/* A move or a cancellation can be voided only after the later ones in the same slots. */
 static bool add_with_later(
     struct search *s, Zhurnal__V1__Conflict *conflict, const struct fact *first)
 {
@@ -369,7 +369,7 @@ static bool check_page(struct search *s, const struct whole_school_page *page)
     while (ok && days_next(&days, &day, &list)) {
         FOR_EACH_FACT_IN (fact, s->facts, list, KIND(LESSON_CANCELLED), KIND(LESSON_MOVED),
             KIND(LESSON_ROOM_SET)) {
-            /* A move stands at both its days. */
+            /* A move is stored under both its days. */
             if (ok && (fact->day == day || !has_day(asked, fact->day))) {
                 ok = check_change(s, page, fact, fact->day);
             }

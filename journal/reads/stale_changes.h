@@ -7,7 +7,7 @@
 #include "journal/model/whole_school.h"
 
 struct stale_changes {
-    size_t max; /* The search ends when it has found so many. */
+    size_t max; /* The search ends when it has found this many. */
     Zhurnal__V1__Conflict **at;
     size_t n_at;
 };

@@ -133,7 +133,7 @@ bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_c
 
 /* ---- digests ---- */
 
-/* A school that is closed for so long has no more news, and needs no DigestProgress each day. */
+/* A school closed for this many days has no more news, and needs no daily DigestProgress. */
 enum { CLOSED_DAYS = 31 };
 
 int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms)
@@ -248,7 +248,7 @@ static bool add(void *arg, const struct fact *fact)
     own->session = fact->subscription.session;
     own->n_topics = set->n_topics;
     own->topics = set->topics;
-    /* Below level 11 the judge has not seen these fields. */
+    /* Below level 11 the validator did not check these fields. */
     own->n_digest_topics = fact->subscription.digest_hour != 0 ? set->n_digest_topics : 0;
     own->digest_topics = set->digest_topics;
     own->digest_hour = fact->subscription.digest_hour;

@@ -7,7 +7,7 @@
 #define HAS_TOPIC(topics, name) \
     (((topics) >> ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name & 1) != 0)
 
-/* Those that it gets at once, and those of its digest. */
+/* Returns the topics that the subscription gets at once, and those of its digest. */
 unsigned subscribers_all_topics(const struct fact *subscription);
 /* Whether it is by e-mail or for an app. An SMS or a push has no room for homework. */
 bool subscribers_gets_long_texts(const struct fact *subscription);
@@ -22,7 +22,7 @@ char *subscribers_shorten(struct source *source, const char *text);
 /* A subscription that is in force. False ends the search. */
 typedef bool (*subscribers_cb)(void *arg, const struct fact *subscription);
 
-/* Those of the pupil and of his guardians. False: each() returned false. */
+/* Calls each() for subscriptions of the pupil and his guardians. False: it returned false. */
 bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg);
 bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb each, void *arg);
 

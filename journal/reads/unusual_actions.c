@@ -193,7 +193,7 @@ static void check_renaming(
     }
 }
 
-/* A correction that says no name takes back the one before it, as a void does. */
+/* A correction without a name cancels the previous name, as a void does. */
 static void check_name(
     const struct unusual_search *s, struct fact_list list, const struct fact *fact, uint64_t person)
 {

@@ -1,6 +1,6 @@
-/* Which changes of access are unusual. This is the only home of that: the report `access` and the
- * notes of GetPerson both ask here. An act is judged by what stood in the journal just before it,
- * so nothing that is recorded later hides it. No verdict depends on this.
+/* Decides which changes of access are unusual, both for the report `access` and for the notes of
+ * GetPerson. An action is assessed by the state of the journal just before it, so nothing that is
+ * recorded later hides it. No verdict depends on this.
  *
  * Threads: any one, over read transactions. */
 #ifndef JOURNAL_READS_UNUSUAL_ACTIONS_H
@@ -32,14 +32,14 @@ struct unusual_search {
     void *arg;
 };
 
-/* Gives those about the person's account, cards and name, his parents, and his merges. With person
- * 0: those about the protection. */
+/* Finds the actions about the person's account, cards and name, his parents, and his merges. With
+ * person 0, finds those about two-factor sign-in. */
 void unusual_actions_find(const struct unusual_search *search, uint64_t person);
 /* Gives the person's merges alone. */
 void unusual_actions_find_merges(const struct unusual_search *search, uint64_t person);
 
-/* The name as it stood at this index, or a placeholder if it is hidden now. Whoever was not
- * registered yet has today's. NULL: no memory. */
+/* Returns the name as of this index, or a placeholder if it is hidden now. A person who was not
+ * registered yet gets today's name. NULL: no memory. */
 char *unusual_actions_name_at(struct source *source, uint64_t person, uint64_t index);
 
 #endif

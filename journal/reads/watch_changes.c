@@ -163,7 +163,7 @@ static bool concerns_head_or_requester(struct response *r, const struct fact *fa
 }
 
 /* A teacher may not read of a pupil who has left her page, or is not there yet. But her stored page
- * lists its pupils, so she learns of each order that can change a page. */
+ * lists its pupils, so she learns of each school order that can change a page. */
 static bool changes_stored_lists(const struct response *r, const struct fact *fact)
 {
     return r->summed_index != 0 && read_rights_to_all(&r->reading->access, READ_RIGHTS_STAFF) &&
@@ -176,7 +176,7 @@ static bool is_unwatched(const struct fact *fact)
     return row == NULL || (row->flags & EVENT_IS_UNWATCHED) != 0;
 }
 
-/* Who hears of a fact is decided here alone. */
+/* Only this function decides who is told about a fact. */
 static bool add_changes(struct response *r, const struct fact *fact, struct event_scope about)
 {
     const struct read_rights *access = &r->reading->access;
@@ -208,7 +208,7 @@ static bool add_changes(struct response *r, const struct fact *fact, struct even
     return fact->kind != KIND(SUBSTITUTION_SET) || add_for_pupils(r, fact, &about);
 }
 
-/* Of recorded_each(). */
+/* A callback for recorded_each(). */
 static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct response *r = arg;
@@ -256,7 +256,7 @@ int reads_sum_changes(
 /* ---- for many: the entries are read once ---- */
 
 struct listed_fact {
-    uint64_t index; /* Of the entry that has recorded it, or has taken it back. */
+    uint64_t index; /* Of the entry that has recorded or voided the fact. */
     const struct fact *fact;
     struct event_scope about;
 };
@@ -270,7 +270,7 @@ struct listing {
     size_t change_count; /* In the reply. */
 };
 
-/* Of recorded_each(). */
+/* A callback for recorded_each(). */
 static bool list_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct listing *l = arg;

@@ -13,7 +13,7 @@
 #include "journal/rules/locks.h"
 #include "proto/short_names.h"
 
-/* Homework of a lesson that does not take place is due at the next one within so many days. */
+/* Homework of a lesson that does not take place is due at the next one within this many days. */
 enum { NEXT_LESSON_DAYS = 21 };
 
 struct search {
@@ -82,7 +82,7 @@ static bool put_homework(
     return put_due_time(s, homework, out);
 }
 
-/* The one in force that wants photos for this work, or else the last one that did. NULL: none. */
+/* Returns the homework in force that wants photos for this work, else the last one, or NULL. */
 static const struct fact *find_homework(const struct search *s, uint64_t work)
 {
     struct facts *facts = &s->source->facts;
@@ -213,7 +213,7 @@ bool works_to_hand_in_of_page(struct source *source, const struct fact *opened, 
 
 /* ---- a teacher's week ---- */
 
-/* A page may have hundreds of such homework, so the memory of each list is given back. */
+/* A page may have hundreds of such homework, so each list is freed after use. */
 static bool find_waiting(const struct search *s, const struct fact *homework, uint32_t *waiting)
 {
     struct facts *facts = &s->source->facts;

@@ -6,7 +6,7 @@
 #include "journal/model/reading.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* A returned work waits in the diary for so long after its homework was given. */
+/* A returned work is shown in the diary for this many days after its homework was given. */
 enum { WORKS_TO_HAND_IN_RETURNED_DAYS = 30 };
 
 /* Sets work_to_hand_in. */
