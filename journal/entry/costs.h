@@ -1,7 +1,7 @@
-/* What the memory of the judge counts against JOURNAL_ARENA_LIMIT, in bytes. An entry that reaches
- * the limit is refused, so these numbers decide verdicts. They were the sizes of the structs once,
- * and stay as they are when a struct or the format of a row changes. Messages are listed in
- * messages.def.
+/* What the validator counts against JOURNAL_ARENA_LIMIT, in bytes. An entry that
+ * reaches the limit is refused, so these numbers decide verdicts. They were the sizes of the
+ * structs once, and stay as they are when a struct or the format of a row changes. Messages are
+ * listed in messages.def.
  *
  * So a rule allocates by arena_alloc_as() and its like, with a number from here and never with
  * sizeof alone. A new rule adds its own numbers. */
@@ -13,7 +13,7 @@
 #endif
 
 enum {
-    /* Of an entry. */
+    /* What validating an entry allocates. */
     COST_EVENT_VERDICT = 24,
     COST_EVENT_OFFSET = 4,
     COST_PLACE = 40,
@@ -33,7 +33,7 @@ enum {
     COST_MEANS_PUPIL = 48,
     COST_MEANS_PAGE = 24,
     COST_MEANS_OWNER = 8,
-    /* From level 10 on: an EntryCorrected as a whole event, and each pupil of its roll call. */
+    /* From level 10 on: an EntryCorrected as a whole event, and each pupil of its attendance. */
     COST_RESTATED = 256,
     COST_RESTATED_PUPIL = 48,
     COST_HOMEWORK_PUPIL = 8, /* Each pupil whom its homework names. */

@@ -1,5 +1,5 @@
-/* Finds days that are not in the calendar, such as 20260231. The rules cannot count with them, so
- * no release has taken a request with one. The day 0 means none. No memory; any thread. */
+/* Finds dates that do not exist, such as 20260231. The rules cannot calculate with them, so no
+ * release has accepted a request with one. Day 0 means none. Allocates nothing; any thread. */
 #ifndef JOURNAL_ENTRY_DAY_FIELDS_H
 #define JOURNAL_ENTRY_DAY_FIELDS_H
 

@@ -241,7 +241,7 @@ int entry_decode_as(
         entry->principal =
             (const void *)frozen_decode(types->principal, principal, arena, &is_plain);
     }
-    /* An entry may be on its way while the level is raised. */
+    /* The level may have been raised after the leader stamped this entry. */
     if (types->level >= LEVEL_OF_FAMILIES) {
         clear_newer_fields(entry);
     }

@@ -7,7 +7,7 @@
 
 enum {
     ENTRY_SALT_KEY_SIZE = 32,
-    /* A new entry decodes within this limit. The judge has several times as much. */
+    /* A new entry decodes within this limit. The validator's limit is several times higher. */
     ENTRY_ARENA_LIMIT = 32 << 20,
 };
 
@@ -31,13 +31,13 @@ struct entry_stamp {
 int entry_encode(const struct submission *submission, const struct entry_stamp *stamp,
     uint8_t **payload, size_t *size);
 
-/* Reads this one field. 0 where it is missing. */
+/* Each of these decodes only one field of the payload. Returns 0 if the field is missing. */
 int64_t entry_recorded_at(struct bytes payload);
 uint64_t entry_session(struct bytes payload);
 uint64_t entry_school(struct bytes payload);
 
-/* The level that its leader stamped. That may be older than the one that judged it, but an entry
- * is not on its way while several levels are raised. */
+/* Returns the level that the leader stamped on the entry. The entry may have been validated at a
+ * newer level, but it is not in transit for as long as several raises of the level take. */
 uint32_t entry_stamped_level(struct bytes payload);
 bool entry_is_of_level_1(struct bytes payload);
 
@@ -56,7 +56,7 @@ struct entry {
  * STATUS_MALFORMED, STATUS_TOO_LARGE when the arena reaches its limit, or STATUS_NO_MEMORY. */
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry);
 
-/* The same for the judge: as one feature level knows the messages, and by their frozen sizes
+/* The same for the validator: as one feature level knows the messages, and by their frozen sizes
  * (levels.h). */
 struct entry_types {
     const struct frozen_type *draft, *principal;
@@ -67,7 +67,7 @@ int entry_decode_as(const struct entry_types *types, struct bytes payload, struc
 
 struct tree_head;
 
-/* The hash by which a repeated draft is known: of its field in an entry, with tag and size. */
+/* The hash that identifies a repeated draft. It covers the draft's field, with tag and size. */
 void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE]);
 /* That hash, and the SHA-256 of the payload. A payload begins with its draft, so these bytes are
  * hashed once for both, and for the leaf of the school's tree, which goes on from *head. */
@@ -82,7 +82,7 @@ bool entry_same(const struct submission *submission, struct bytes payload);
 
 /* True if the entry holds personal text, encrypted or not. */
 bool entry_has_parts(struct bytes payload);
-/* True if the part does not say that it is in clear. Nodes write such a part only to erase it. */
+/* True if the part is not marked as clear text. Nodes write such a part only to erase it. */
 bool entry_lacks_text(struct bytes sealed);
 /* How many such parts the entry has. */
 size_t entry_count_lacking(struct bytes payload);

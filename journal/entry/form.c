@@ -23,14 +23,14 @@ struct form {
     struct submission *submission;
     struct error *err;
     bool *named; /* For each part: an event names it. */
-    /* From the draft to the field that is checked now. It is written down only for a refusal. */
+    /* The path from the draft to the current field. It is turned into text only for a refusal. */
     struct step path[PATH_STEPS_MAX];
     size_t depth;
     /* Of the event that is checked now. */
     uint64_t *persons;
     size_t person_count;
-    /* It names another event, or is a remark on a page. So a text may be about a person whom that
-     * event names, or about the teacher of the page. */
+    /* The event refers to another event, or is a remark on a page. So a text may be about a person
+     * whom that other event names, or about the teacher of the page. */
     bool refers;
     bool is_message;
 };
@@ -171,7 +171,7 @@ static int check_message(struct form *form, const ProtobufCMessage *message);
 
 static int check_id(struct form *form, const ProtobufCFieldDescriptor *field, uint64_t id)
 {
-    /* Only parts ask who is named. */
+    /* Only the check of personal texts needs the list of persons. */
     if (form->submission->personal_count > 0 && form_names_a_person(field)) {
         form->persons[form->person_count++] = id;
     }
@@ -350,7 +350,7 @@ static int check_parts(struct form *form, const ProtobufCMessage *message)
     for (unsigned i = 0; i < type->n_fields && status == STATUS_OK; i++) {
         const ProtobufCFieldDescriptor *field = &type->fields[i];
         if (type == &zhurnal__v1__event__descriptor && is_alternative(field)) {
-            break; /* Only its many kinds follow. */
+            break; /* All remaining fields are kinds of events. */
         }
         if (field->label == PROTOBUF_C_LABEL_REPEATED) {
             status = field->type == PROTOBUF_C_TYPE_MESSAGE
@@ -391,13 +391,13 @@ static int check_event(struct form *form, size_t k)
     enter(form, "events", k);
     form->person_count = 0;
     form->is_message = event->kind_case == ZHURNAL__V1__EVENT__KIND_MESSAGE_SENT;
-    /* Its page may be a pupil's own, and only the journal knows whose. */
+    /* The page may belong to a single pupil, and only the facts could tell which one. */
     form->refers = lesson_texts_count(event).in_parts > 0;
     if (event->day == 0 && draft->school != 0) {
         enter(form, "day", 0);
         return refuse(form, "is missing: write the 23rd of November 2026 as 20261123");
     }
-    /* The judge refuses an event without a kind, or of a kind that this version does not know. */
+    /* The validator refuses an event without a kind, or of a kind unknown to this version. */
     int status =
         event->kind_case != ZHURNAL__V1__EVENT__KIND__NOT_SET ? check_kind(form, event) : STATUS_OK;
     if (status == STATUS_OK) {

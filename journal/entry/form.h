@@ -7,8 +7,9 @@
  *   event names, or about the actor where the event names nobody or several. The texts of a lesson
  * may also be about the pupil whose page it is.
  *
- * The checks read the descriptors of the contract, so they hold for events that are added later.
- * Entries that are recorded already are not checked: their verdicts do not change. Any thread. */
+ * The checks read the descriptors of the contract, so they also apply to events that are added
+ * later. Entries that are recorded already are not checked: their verdicts do not change. Any
+ * thread. */
 #ifndef JOURNAL_ENTRY_FORM_H
 #define JOURNAL_ENTRY_FORM_H
 
@@ -22,7 +23,7 @@ int form_check(struct submission *submission, struct arena *arena, struct error 
 bool form_names_a_person(const ProtobufCFieldDescriptor *field);
 /* Whether this field of the type uint32 holds the number of a part. */
 bool form_names_a_part(const ProtobufCFieldDescriptor *field);
-/* Whether that part is a telephone. It stands beside names, but is a contact. */
+/* Whether that part is a phone number. It is recorded beside names, but counts as a contact. */
 bool form_names_a_phone(const ProtobufCFieldDescriptor *field);
 
 /* Gives each part that the message names, at any depth, with the message and field that name it. */

@@ -1,6 +1,6 @@
 /* What a teacher writes on a page: topics, homework, titles of works, notes, the plan, and names of
- * files. Such a text stands in the draft if it is for the class, and in a part if it is for single
- * pupils. Older programs put both into the draft. Any thread. */
+ * files. Such a text is stored in the draft if it is for the class, and in a part if it is for
+ * single pupils. Older programs put both into the draft. Any thread. */
 #ifndef JOURNAL_ENTRY_LESSON_TEXTS_H
 #define JOURNAL_ENTRY_LESSON_TEXTS_H
 
@@ -20,7 +20,7 @@ bool lesson_texts_at(const Zhurnal__V1__Event *event, size_t i, struct lesson_te
 /* Whether an event of this kind may have such texts. */
 bool lesson_texts_are_in(uint32_t kind);
 
-/* How many texts stand in the draft, and how many in parts. */
+/* How many texts are in the draft, and how many in parts. */
 struct lesson_text_count {
     uint32_t in_draft, in_parts;
 };

@@ -57,12 +57,12 @@ const struct field_range *ranges_find(
 
 /* ---- the checks of a level ---- */
 
-/* Most fields are single numbers of 32 bits. Each write checks many, so they have a short way. */
+/* Most fields are single 32-bit numbers. Each write checks many, so they have a fast path. */
 struct number_check {
     uint32_t offset, lowest, width, field;
 };
 
-/* Of any other field. It has either a range, or the checks of its message. */
+/* The check of any other field. It has either a range, or the checks of its message. */
 struct field_check {
     /* The field needs no check while the 64 bits at this offset are at most `limit`: a list is
      * empty, a message is missing, or a number is small enough. */
@@ -246,7 +246,7 @@ __attribute__((noinline)) static uint64_t check_field(
 
 uint64_t ranges_check(const struct ranges *ranges, const Zhurnal__V1__Event *event)
 {
-    /* All kinds share one place. */
+    /* All kinds share one pointer in a union, so any member gives the message. */
     const uint64_t path = check_message(&ranges->of_kind[event->kind_case], event->lesson_held);
     return path != 0 ? path << PATH_BITS | event->kind_case
                      : check_message(&ranges->of_event, event);

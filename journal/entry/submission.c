@@ -35,7 +35,7 @@ void submission_part_hash(
 
 /* ---- ids and days ---- */
 
-/* Ids of nodes have 64 random bits, so the limit for clients' ids does not hold for them. */
+/* Ids of nodes have 64 random bits, so the limit for clients' ids does not apply to them. */
 static bool names_a_node(const ProtobufCMessageDescriptor *type)
 {
     return type == &zhurnal__v1__node_added__descriptor ||

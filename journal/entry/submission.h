@@ -14,7 +14,7 @@ enum {
     SUBMISSION_REQUEST_MAX = 2 << 20,
     SUBMISSION_DRAFT_MAX = 1 << 20,
     SUBMISSION_EVENTS_MAX = 1000,
-    SUBMISSION_PARTS_MAX = 4000,         /* 1,000 registered persons have so many. */
+    SUBMISSION_PARTS_MAX = 4000,         /* Enough to register 1,000 persons. */
     SUBMISSION_LESSON_PUPILS_MAX = 1000, /* The largest class has 40. */
     /* Fields of a request, with those of all messages in it. An event of a busy lesson has 200. A
      * field of two bytes can take 200 in memory, so without this limit a small request could stop
