@@ -32,7 +32,7 @@ struct question {
 
 /* What covers a text. Each member is an enum coverage. */
 struct cover {
-    uint8_t recorded;   /* By the blocks and acts of the journal. */
+    uint8_t recorded;   /* By the recorded blocks and erasure records. */
     uint8_t with_trial; /* If the trial is erased too. */
     uint8_t by_trial;   /* Whether the trial covers the text for anybody. */
     uint8_t missed;     /* Whether it would, if it were of level 12. */
@@ -50,14 +50,14 @@ static uint8_t lower(uint8_t a, uint8_t b)
     return a < b ? a : b;
 }
 
-/* Either one is enough. */
+/* Combines two results, of which one is enough to cover the text. */
 static struct cover either(struct cover a, struct cover b)
 {
     return (struct cover){higher(a.recorded, b.recorded), higher(a.with_trial, b.with_trial),
         higher(a.by_trial, b.by_trial), higher(a.missed, b.missed)};
 }
 
-/* Both are needed. */
+/* Combines two results that are both needed to cover the text. */
 static struct cover both(struct cover a, struct cover b)
 {
     return (struct cover){lower(a.recorded, b.recorded), lower(a.with_trial, b.with_trial),
@@ -106,7 +106,7 @@ static uint8_t by_list(
     return most;
 }
 
-/* The text, as one about this person. 0: about nobody. */
+/* Returns what covers the text if it is about this person. Person 0: it is about nobody. */
 static struct cover for_person(
     const struct question *q, const struct text_use *use, uint64_t person)
 {
@@ -248,7 +248,7 @@ enum coverage coverage_of_note(
 
 /* ---- all schools ---- */
 
-/* Each start asks this and the next. An act that a stale row hides is only carried out later. */
+/* Each start calls this and the next function. An erasure that a stale row hides is done later. */
 uint64_t coverage_newest_erasure(struct txn *txn, struct journal *journal)
 {
     uint64_t index = 0;
@@ -321,7 +321,7 @@ static void *take(struct one_record *r, size_t count, size_t size)
     return memory;
 }
 
-/* A client that has left out the school may have meant any. */
+/* A client that has left out the school may have meant any school. */
 static void ask_all_schools(struct one_record *r)
 {
     size_t count = 0;
@@ -494,7 +494,7 @@ enum coverage coverage_of_draft(struct journal *journal, struct facts *facts, ui
         : COVERAGE_OPEN;
 }
 
-/* Most events are marks, and this spares their decoding. */
+/* Most events are marks, and this check avoids decoding them. */
 static bool may_have_lesson_texts(struct bytes event)
 {
     struct wire_reader reader = wire_reader_of(event);

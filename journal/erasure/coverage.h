@@ -1,17 +1,17 @@
-/* Whether a block or an act of destruction covers a personal text. This is the only home of that
- * rule: reads, Replay, the scrub of the log and `verify` all ask here.
+/* Whether a block or an erasure record covers a personal text. Only this module decides that:
+ * reads, Replay, the scrub of the log and `verify` all call it.
  *
  * A block covers texts in entries before it: those of its school, accepted or not, and the refused
  * ones of school 0. A text has the category of the event that names it. It is about the person whom
  * that event is about, and a note is also about the subject of its part. docs/api/writing.md has
  * the whole rule.
  *
- * One part may serve several events, as the surname of two sisters does. Then each event's text is
- * hidden by itself, and the part is erased only when acts cover all of them.
+ * One part may serve several events, such as the surname of two sisters. Then each event's text is
+ * hidden separately, and the part is erased only when erasure records cover all of them.
  *
- * The answers are those of now, also for a reader of the past. They do not depend on whether a part
- * is erased already. What an act covers stays covered for ever, so this rule must never become
- * narrower: `verify` would take honest erasures for forgeries.
+ * The answers use the current facts, also for a reader of the past. They do not depend on whether a
+ * part is erased already. What an erasure record covers stays covered for ever, so this rule must
+ * never become narrower: `verify` would report honest erasures as forgeries.
  *
  * Threads: those of the facts' transaction. Failures are the transaction's, and after a failure the
  * answer means nothing. */
@@ -23,7 +23,7 @@
 enum coverage {
     COVERAGE_OPEN,
     COVERAGE_BLOCKED, /* A block in force hides it. */
-    COVERAGE_ERASED,  /* An applied and accepted act covers it. The log may still have the text. */
+    COVERAGE_ERASED,  /* An accepted erasure record covers it. The log may still have it. */
 };
 
 /* ---- for readers: `facts` are those of the entry's school, and their arena is used ---- */
@@ -96,9 +96,9 @@ struct coverage_trial {
 
 struct coverage_tried {
     bool is_covered;  /* The block covers the part for at least one of those whom it serves. */
-    bool is_erased;   /* It is gone after the block's act. */
+    bool is_erased;   /* The block's erasure record removes the part. */
     bool is_missed;   /* The block would cover it, if it were of level 12. */
-    uint8_t before;   /* Its enum coverage before that act. */
+    uint8_t before;   /* Its enum coverage before that erasure record. */
     uint8_t category; /* A zhurnal.v1.TextCategory. */
     uint16_t kind;    /* Of an event that names the part; 0: none does. */
 };
@@ -110,7 +110,7 @@ size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
 
 /* ---- for what an event has for single pupils outside parts: files, and texts in the draft ----
  *
- * These count as notes about those pupils. A block hides them, but no act changes a draft. */
+ * These count as notes about those pupils. A block hides them, but no erasure changes a draft. */
 
 /* The event is one of the entry at `index`, with its ids as they were recorded. */
 enum coverage coverage_of_draft(struct journal *journal, struct facts *facts, uint64_t index,

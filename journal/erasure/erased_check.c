@@ -87,8 +87,8 @@ static int put_aside(struct erased_check *check, const struct record *record,
         : STATUS_IO;
 }
 
-/* The digest takes the hash of an erased record on trust. So a record must not have this kind
- * without a part that an act or a block can cover. */
+/* The digest trusts the hash of an erased record. So a record of this kind must have a part that an
+ * erasure record or a block can cover. */
 int erased_check_take(struct erased_check *check, const struct record *record,
     const struct erased_withheld *withheld, struct arena *arena)
 {

@@ -1,9 +1,9 @@
-/* Finds the parts of a log that lack their text although no act covers them. Such a part is a
- * forgery: somebody has removed a text, and the hashes cannot show that. A part that a node
- * withholds needs a block in the same way.
+/* Finds the parts of a log that lack their text although no erasure record covers them. Such a part
+ * is a forgery: somebody has removed a text, and the hashes cannot show that. In the same way, a
+ * part that a node withholds must be covered by a block.
  *
- * An act comes after what it erases. So the records are set aside in a file without a name, and are
- * checked when the journal has applied the whole log. The file holds no personal text.
+ * An erasure record comes after what it erases. So the records are saved in an unnamed file, and
+ * are checked when the journal has applied the whole log. The file holds no personal text.
  *
  * Threads: one. */
 #ifndef JOURNAL_ERASURE_ERASED_CHECK_H
@@ -22,8 +22,8 @@ struct erased_withheld {
 };
 
 struct erased_findings {
-    uint64_t records, parts; /* That lack a text, or several. */
-    uint64_t uncovered;      /* So many of these parts no act covers. */
+    uint64_t records, parts; /* Records and parts that lack a text. */
+    uint64_t uncovered;      /* How many of these parts no erasure record covers. */
     uint64_t index;          /* The first of those. */
     uint32_t part;
     struct {
@@ -46,7 +46,7 @@ struct erased_check {
 int erased_check_take(struct erased_check *check, const struct record *record,
     const struct erased_withheld *withheld, struct arena *arena);
 
-/* Compares the records that were taken with the acts which the journal has committed. Afterwards
+/* Compares the saved records with the erasure records that the journal has committed. Afterwards
  * the check is ready for another copy of the log. */
 int erased_check_end(struct erased_check *check, struct journal *journal, struct arena *arena,
     struct erased_findings *findings);

@@ -82,7 +82,7 @@ static int erase(void *arg, struct record *record, struct error *err)
     struct eraser *eraser = arg;
     struct scrub *scrub = eraser->scrub;
     if (record->index >= scrub->erasure_record || !record_is_entry(record->kind)) {
-        return STATUS_OK; /* An act covers only entries before it. */
+        return STATUS_OK; /* An erasure record covers only entries before it. */
     }
     size_t count = 0;
     arena_reuse(&eraser->arena);
@@ -149,7 +149,7 @@ static bool was_covered(void *context, size_t part)
     return part >= 1 && part <= parts->count && parts->at[part - 1].before == COVERAGE_ERASED;
 }
 
-/* Whether the record has a text that an act up to this index covers. */
+/* Whether the record has a text that an erasure record up to this index covers. */
 static bool has_text(struct txn *views, struct journal *journal, const struct record *record,
     uint64_t erasure_record)
 {
@@ -173,7 +173,7 @@ static bool has_text(struct txn *views, struct journal *journal, const struct re
     return count > 0;
 }
 
-/* The newest act between these two indexes. 0: there is none. */
+/* Returns the newest erasure record between these two indexes, or 0 if there is none. */
 static uint64_t erasure_between(
     struct txn *views, struct journal *journal, uint64_t after, uint64_t before)
 {

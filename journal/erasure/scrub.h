@@ -1,5 +1,5 @@
-/* Carries out the acts of erasure on a log: the parts that they cover (coverage.h) lose their text
- * in a copy of it (storage/log_scrub.h). node/erasure/README.md says how and why.
+/* Applies the erasure records to a log: the parts that they cover (coverage.h) lose their text in a
+ * copy of the log (storage/log_scrub.h). node/erasure/README.md says how and why.
  *
  * Threads: the one that writes the log. Nothing else may use the log or write the views. */
 #ifndef JOURNAL_ERASURE_SCRUB_H
@@ -7,13 +7,13 @@
 
 #include "journal/journal.h"
 
-/* Sets *act to the index of the newest act that the views have applied, if that is above the
- * scrubbed index of the log, and otherwise to 0. Returns the status of the views. */
+/* Sets *erasure_record to the index of the newest one that the views have applied, if that is above
+ * the scrubbed index of the log, and otherwise to 0. Returns the status of the views. */
 int scrub_due(const struct log *log, struct journal *journal, uint64_t *erasure_record);
 
 /* True if a committed entry after the index `applied` and above the scrubbed index has a
  * TextsErased, so that a scrub may be due when the views have caught up. This reads those records,
- * and judges none. */
+ * and validates none. */
 bool scrub_may_become_due(const struct log *log, uint64_t applied);
 
 struct scrub {
@@ -22,18 +22,18 @@ struct scrub {
     uint64_t erasure_record;                                    /* From scrub_due(). */
     void (*progress)(void *arg, uint64_t done, uint64_t total); /* In records. May be NULL. */
     void *arg;
-    uint64_t records, parts; /* So many were changed and erased. */
+    uint64_t records, parts; /* How many records were changed, and parts erased. */
 };
 
-/* log_scrub_copy() with all applied acts. It also fails with the status of the views, and with
- * STATUS_MALFORMED if a covered part cannot be erased: err names its entry. */
+/* Runs log_scrub_copy() with all applied erasure records. It also fails with the status of the
+ * views, and with STATUS_MALFORMED if a covered part cannot be erased: err names its entry. */
 int scrub_copy(struct scrub *scrub, struct error *err);
 
-/* Looks for the newest act of which the records of a log hold no text. Zeroed at first. */
+/* A search for the newest erasure record whose texts are all gone from the log. Zero it first. */
 struct scrub_search {
     uint64_t
         erasure_record; /* As far as the log was read. 0: there is none above the scrubbed index. */
-    uint64_t next;      /* The search has ended when this index has reached `act`. */
+    uint64_t next;      /* The search ends when this index reaches erasure_record. */
 };
 
 /* Reads one more piece. It changes nothing, so any thread may call it while the node runs. */

@@ -100,7 +100,7 @@ static const struct fact *find_changed(const struct text_event *of)
     return event->kind_case == KIND(ENTRY_VOIDED) ? find_named(of, event->entry_voided->ref) : NULL;
 }
 
-/* Whose own page this is, or else that of this lesson. 0: nobody's. */
+/* Returns the pupil who owns this page, or else the page of this lesson. 0: no pupil does. */
 static uint64_t pupil_of_place(const struct text_event *of, uint64_t page, uint64_t lesson)
 {
     return page != 0 ? pupil_of_page(of, page) : lesson != 0 ? pupil_of_lesson(of, lesson) : 0;
@@ -258,8 +258,8 @@ static void add_use(
     s->each(s->arg, &use);
 }
 
-/* The reason of a correction has the category of its event: that of a corrected name often repeats
- * the name. */
+/* The reason of a correction has the category of its event, because the reason for correcting a
+ * name often repeats the name. */
 void text_uses_each(const struct text_event *event, text_use_cb each, void *arg)
 {
     const struct event_row *row = event_table_find((uint32_t)event->event->kind_case);

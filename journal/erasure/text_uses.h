@@ -29,8 +29,8 @@ struct text_use {
         const uint64_t *at;
         size_t count;
     } persons[2];
-    /* Whom it is about too, but only for a block of level 12 or later; 0: nobody. What an older
-     * block covers stays as it was, because its act is carried out and printed. */
+    /* Another person whom the text is about, for blocks of level 12 or later only; 0: nobody. An
+     * older block must cover the same as before, because its erasure is done and printed. */
     uint64_t since_level_12;
 };
 
@@ -40,7 +40,7 @@ typedef void (*text_use_cb)(void *arg, const struct text_use *use);
 void text_uses_each(const struct text_event *event, text_use_cb each, void *arg);
 
 /* Calls `each` once, with part 0, if the event's texts of entry/lesson_texts.h are for single
- * pupils: it stands on a pupil's own page, or is about homework that names pupils. */
+ * pupils: the event is on a pupil's own page, or is about homework that names pupils. */
 void text_uses_in_draft(const struct text_event *event, text_use_cb each, void *arg);
 
 #endif
