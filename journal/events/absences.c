@@ -1,5 +1,4 @@
-/* A guardian tells the school that a child stays away. reads/list_absences.c says who learns what.
- */
+/* A guardian reports that a child is absent. reads/list_absences.c decides who may see what. */
 #include "base/civil_day.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
@@ -14,7 +13,7 @@ static bool check_guardian(struct validation *j, uint64_t pupil)
     if (!guardians_is(j->facts, actor, pupil, j->today)) {
         return validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
     }
-    /* Another guardian may not read its text, so he reports for himself. */
+    /* Another guardian may not read the report's text, so only its author may correct it. */
     return j->replaced == NULL || j->replaced->author == actor ||
         validator_refuse(j, RULE_NOT_AUTHOR);
 }
@@ -54,7 +53,7 @@ static void derive_absence_reported(struct derivation *d)
     derive_add(d);
 }
 
-/* Not in the pupil's own row: a family could fill that, and the office needs it. */
+/* The pupil's own row is not used, because a family could fill it up, and the office needs it. */
 static void rows_of_report(struct fact_rows *rows, const struct fact *fact)
 {
     fact_rows_add(rows, ROW_MESSAGES, fact->excuse.pupil, fact_month(fact->day));

@@ -26,7 +26,7 @@ static bool may_as_head(struct validation *j, uint64_t person)
         protection_is_head(j->facts, j->entry->draft->actor->person, j->today);
 }
 
-/* The older levels look only at the roles of today. */
+/* Older feature levels check only the roles that the holder has today. */
 static bool may_give_code(struct validation *j, uint64_t holder)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
@@ -38,12 +38,12 @@ static bool may_give_code(struct validation *j, uint64_t holder)
         ((int)actor->role == ROLE(SECRETARY) && !is_of_office(j, holder));
 }
 
-/* Nobody sets a lasting password for another person. */
+/* Nobody may set a permanent password for another person. */
 static bool check_giver(struct validation *j, const Zhurnal__V1__CredentialSet *set)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     if (actor->person == set->person) {
-        return true; /* Also before the person is registered: so a new school's head begins. */
+        return true; /* Even if not registered yet: the head of a new school needs that. */
     }
     if (!may_give_code(j, set->person) || !set->one_time) {
         return validator_refuse_about(j, RULE_ROLE_MAY_NOT, set->person);

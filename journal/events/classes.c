@@ -204,7 +204,7 @@ const struct event_row event_subject_defined = {
     .is_referred_to = is_subject_referred_to,
 };
 
-/* Below level 11 the judge sees none of these fields. */
+/* Below level 11 the validator sees none of these fields. */
 static bool check_division(struct validation *j, const Zhurnal__V1__GroupFormed *formed)
 {
     for (size_t i = 0; i < formed->n_class_ids; i++) {
@@ -277,7 +277,7 @@ const struct event_row event_group_formed = {
 
 /* ---- pages ---- */
 
-/* False, with the entry refused: the owner does not stand, or belongs to another year. */
+/* Refuses the entry and returns false if the owner does not exist, or belongs to another year. */
 static bool check_owner(
     struct validation *j, const Zhurnal__V1__PageOpened *opened, uint64_t *owner)
 {
@@ -384,16 +384,16 @@ static bool has_final_mark_of(struct validation *j, const struct fact *page, uin
     return false;
 }
 
-/* Final marks are stored with their pupils, so everybody who has ever been on the page is asked. */
+/* Final marks are stored by pupil, so this checks everybody who has ever been on the page. */
 static bool has_final_mark(struct validation *j, const struct fact *page)
 {
     if (page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL) {
         return has_final_mark_of(j, page, page->page.owner);
     }
     const bool is_group = page->page.owner_kind == ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
-    const struct fact_list settings =
+    const struct fact_list moves =
         facts_with_history(j->facts, is_group ? ROW_GROUP : ROW_CLASS, page->page.owner, 0);
-    FOR_EACH_FACT_WITH_HISTORY (fact, settings) {
+    FOR_EACH_FACT_WITH_HISTORY (fact, moves) {
         if (people_entered(fact) == page->page.owner &&
             has_final_mark_of(j, page, fact->move.pupil)) {
             return true;
@@ -412,8 +412,8 @@ static bool has_only_plans(struct validation *j, uint64_t page)
     return true;
 }
 
-/* Only its teacher can void a plan. So from level 11 on a plan keeps no page of a class or group.
- */
+/* Only its teacher can void a plan. So from level 11 on, a plan does not prevent voiding the page
+ * of a class or group. */
 static bool is_page_referred_to(struct validation *j, const struct fact *fact)
 {
     const uint64_t page = fact->page.page;
@@ -443,8 +443,8 @@ const struct event_row event_page_opened = {
     .is_referred_to = is_page_referred_to,
 };
 
-/* A plan is the teacher's own, and nobody else's. It is made before the year begins: whoever holds
- * the page on the first day may write it already. */
+/* Only the teacher of the page may set its plan. Plans are made before the year begins, so the
+ * teacher who has the page on the first day may write the plan in advance. */
 static bool rule_plan_set(struct validation *j)
 {
     const Zhurnal__V1__PlanSet *set = j->event->plan_set;

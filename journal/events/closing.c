@@ -1,4 +1,4 @@
-/* The founder closes a school, or takes that back. rules/closing.h says what follows. */
+/* The founder closes a school, or reopens it. rules/closing.h describes the effects. */
 #include "journal/rules/closing.h"
 
 #include "base/civil_day.h"
@@ -7,8 +7,8 @@
 #include "journal/rules/known.h"
 #include "proto/short_names.h"
 
-/* A closing never hides a lesson that stands in the journal, or freezes its marks. Only the days
- * until today count: a wrong clock may have left lessons far ahead, and today must always work. */
+/* A closing must not hide a recorded lesson, or freeze its marks. Only the days until today are
+ * checked: a wrong clock may have left lessons far ahead, and closing today must always work. */
 static bool rule_school_closed(struct validation *j)
 {
     const uint32_t day = j->event->day;

@@ -1,4 +1,4 @@
-/* The events of the cluster itself, in school 0. rules/decide.c judges them, at every level. */
+/* The events of the cluster itself, in school 0. rules/decide.c validates them, at every level. */
 #include "journal/facts/derive.h"
 #include "journal/rules/event_table.h"
 #include "proto/short_names.h"

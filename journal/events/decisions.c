@@ -18,8 +18,8 @@ static bool was_in_year(struct validation *j, uint64_t pupil, uint64_t year)
     return false;
 }
 
-/* The marks do not bind the council. Nor does YearClosed, because a condition is lifted in autumn.
- */
+/* The council may decide whatever the marks are, and also after YearClosed, because a conditional
+ * promotion is confirmed in autumn. */
 static bool rule_year_decided(struct validation *j)
 {
     const Zhurnal__V1__YearDecided *e = j->event->year_decided;

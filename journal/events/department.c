@@ -5,7 +5,7 @@
 #include "journal/rules/known.h"
 #include "proto/short_names.h"
 
-/* Its office reads names. With pupils of its own, it would have more than counts. */
+/* The department's office reads names. With pupils of its own, it would see more than counts. */
 static bool rule_department_named(struct validation *j)
 {
     return !department_finds_pupils(j->facts) || validator_refuse(j, RULE_SCHOOL_HAS_PUPILS);

@@ -1,4 +1,4 @@
-/* A member of the staff leaves, and may be hired again. facts/people.h says what follows. */
+/* A staff member leaves, and may be hired again. facts/people.h describes the effects. */
 #include "base/civil_day.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -27,7 +27,7 @@ static bool may_change(struct validation *j)
     return check_decider(j, j->replaced->dismissal.person, j->replaced->dismissal.last_day);
 }
 
-/* Between two dismissals the person was hired again. */
+/* Checks that the person was hired again between any two dismissals. */
 static bool check_order(struct validation *j, const Zhurnal__V1__StaffDismissed *e)
 {
     bool is_later = false;
@@ -44,7 +44,7 @@ static bool check_order(struct validation *j, const Zhurnal__V1__StaffDismissed 
     return true;
 }
 
-/* Below level 13 a post that was voided counts too. */
+/* Below level 13 an assignment that was voided counts too. */
 static bool check_staff(struct validation *j, uint64_t person)
 {
     FOR_EACH_FACT_WITH_HISTORY (assignment, facts_with_history(j->facts, ROW_PERSON, person, 0)) {

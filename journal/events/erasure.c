@@ -1,4 +1,4 @@
-/* How the head blocks personal texts, and erases them. facts/blocks.h says where the facts stand,
+/* The head blocks personal texts, and erases them. facts/blocks.h says where the facts are stored,
  * and journal/erasure/coverage.h which texts they cover. */
 #include "journal/facts/blocks.h"
 #include "journal/facts/clock_resets.h"
@@ -20,8 +20,8 @@ static struct event_scope scope_of_block(const struct fact *fact)
         .also_person = fact->block.person, .is_for_head = true, .is_heard_by_all = true};
 }
 
-/* Whether each part of the present name, and the date of birth, were said in an entry that the
- * block does not reach. */
+/* Whether each part of the current name, and the date of birth, were recorded in an entry that the
+ * block does not cover. */
 static bool hides_only_former_names(struct validation *j, const struct fact *block)
 {
     enum { PARTS = 4 };
@@ -55,7 +55,7 @@ static bool check_name(struct validation *j, const struct fact *block)
         validator_refuse_about(j, RULE_STILL_IN_SCHOOL, person);
 }
 
-/* A fact for each id of the person, as merges stand now. The first one counts them all. */
+/* Adds a fact for each id that the person has now, by merges. The first fact has their count. */
 static void add_for_each_id(struct derivation *d)
 {
     const uint64_t person = d->fact.block.person;
@@ -147,7 +147,7 @@ const struct event_row event_texts_blocked = {
     .may_void = may_void_block,
 };
 
-/* ---- the act ---- */
+/* ---- the erasure record ---- */
 
 /* After the void of a merge the block would erase the texts of somebody else, and after a new merge
  * only a part of the person's. */
@@ -197,7 +197,7 @@ static const Zhurnal__V1__EventRef *block_of_erasure(const Zhurnal__V1__Event *e
     return event->texts_erased->blocked;
 }
 
-/* The rule has seen to it that the person's ids are still those of the block. */
+/* The rule has checked that the person's ids are still those of the block. */
 static void derive_texts_erased(struct derivation *d)
 {
     if (d->target.fact != NULL) {

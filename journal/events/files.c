@@ -1,5 +1,5 @@
-/* Files come to a school, and go. The events leave rows of files/file_rows.h, and no facts. When a
- * file has expired is no rule: the leader decides it (model/file_keeping.h). */
+/* A school's files are stored and deleted. The events write rows of files/file_rows.h, and no
+ * facts. No rule checks when a file expires: the leader decides that (model/file_keeping.h). */
 #include "journal/files/file_quota.h"
 #include "journal/rules/validator.h"
 #include "proto/feature_levels.h"

@@ -16,7 +16,7 @@
 #include "proto/short_names.h"
 #include "proto/words/scales.h"
 
-/* ---- what stands already ---- */
+/* ---- existing marks ---- */
 
 /* Another school's sheet may have closed the period in place of a FinalMarkSet. */
 static bool check_key(struct validation *j, uint64_t pupil, uint64_t subject, uint64_t period)
@@ -30,10 +30,10 @@ static bool check_key(struct validation *j, uint64_t pupil, uint64_t subject, ui
     return true;
 }
 
-/* ---- where ---- */
+/* ---- the page and the period ---- */
 
-/* The final mark of a period that goes on here is the teacher's, from the page's first lesson on.
- */
+/* If the period continues in this journal and the page has a lesson there, only the teacher sets
+ * its final mark. */
 static bool check_imported_period(struct validation *j, const struct fact *period, uint64_t page)
 {
     uint32_t kept_from = imports_kept_from(j->facts);
@@ -43,8 +43,8 @@ static bool check_imported_period(struct validation *j, const struct fact *perio
     return !is_kept_here || validator_refuse(j, RULE_KEPT_HERE);
 }
 
-/* A final mark is given before the period ends or after it; who holds the page and who is on it is
- * asked for the last day that has been reached. */
+/* A final mark may be given before or after the period ends. The teacher and the pupils of the page
+ * are checked for the period's last day, or for today if that is earlier. */
 static bool open_period(struct validation *j, const struct fact *period, struct lesson_place *place)
 {
     uint32_t last_day = period->period.last_day;
@@ -105,7 +105,7 @@ static uint32_t day_on_page(struct validation *j, uint64_t pupil, const struct l
     return year != NULL && year->year.last_day < place->day ? year->year.last_day : place->day;
 }
 
-/* Any other mark than the proposal gets the warning: a limit would let 3 pass for 3.5. */
+/* Any mark other than the proposed one gets the warning: a tolerance would accept 3 for 3.5. */
 static bool check_overall(struct validation *j, const struct fact *page)
 {
     const Zhurnal__V1__FinalMarkSet *set = j->event->final_mark_set;
@@ -151,7 +151,7 @@ static bool rule_final_mark_set(struct validation *j)
         return false;
     }
     place.possible_since_ms = listed.possible_since_ms;
-    /* A correction keeps the period, and who has left the school is in no grade. */
+    /* A correction keeps the period, and a pupil who has left the school has no grade. */
     uint8_t grade = marks_grade_of(j, set->pupil, listed.day);
     bool is_known = j->replaced != NULL && j->level >= LEVEL_OF_LEAVERS;
     if (!is_known &&
@@ -244,8 +244,8 @@ static bool rule_marks_brought(struct validation *j)
         !locks_check_result(j, brought->pupil, brought->subject, period)) {
         return false;
     }
-    /* The school that gives the certificate sets its marks. Only a copy of its own former journal
-     * may hold one, and the secretary's entries are no copies. */
+    /* Overall marks are set by the school that issues the certificate. Only an import from its own
+     * former journal may bring one, and the secretary's entries here are not imports. */
     if (j->level >= LEVEL_OF_SIGNATURES && !j->is_import &&
         period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL) {
         return validator_refuse(j, RULE_OVERALL_NOT_BROUGHT);

@@ -57,7 +57,7 @@ static bool has_final_mark(const struct taught *t)
     return false;
 }
 
-/* Its position in the event, from 0. n_subjects: the event does not name it. */
+/* Returns the subject's position in the event, from 0, or n_subjects if it is not there. */
 static size_t place_of(const Zhurnal__V1__HalfYearMarksSet *set, uint64_t subject)
 {
     size_t i = 0;
@@ -67,7 +67,7 @@ static size_t place_of(const Zhurnal__V1__HalfYearMarksSet *set, uint64_t subjec
     return i;
 }
 
-/* A subject that is added or removed gets other means, so nothing may rest on the old ones. */
+/* A subject with a signed page or a final mark cannot be added or removed: its means change. */
 static bool check_change(struct validation *j, uint64_t subject)
 {
     const Zhurnal__V1__HalfYearMarksSet *set = j->event->half_year_marks_set;
@@ -96,7 +96,7 @@ static bool rule_half_year_marks_set(struct validation *j)
     if (!ok) {
         return false;
     }
-    /* The list that holds now ends the row, back to its fact without a subject. */
+    /* The list in force is at the end of the row, and begins with a fact without a subject. */
     FOR_EACH_FACT_BACKWARDS (named, j->facts, ROW_HALF_YEARS, set->year, ANY_KIND) {
         if (named->course.grade != set->grade) {
             continue;

@@ -1,5 +1,5 @@
 /* A pupil or his guardian hands in homework as photos. facts/handed_in.h says which of these events
- * holds. The teacher answers by a CommentAdded or a MarkSet. */
+ * is in force. The teacher answers by a CommentAdded or a MarkSet. */
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/handed_in.h"

@@ -14,7 +14,7 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Enumerators by the generated names. */
+/* Short names for the generated enum values. */
 
 enum {
     INSPECTED_MAX = 1000, /* Pages, and remarks, of one inspection. */
@@ -182,7 +182,7 @@ static void derive_remark_answered(struct derivation *d)
     add_to_remark(d, d->event->remark_answered->remark);
 }
 
-/* Only its author takes an answer back. */
+/* Only its author may void an answer. */
 static bool may_void_answer(struct validation *j)
 {
     return corrections_may_change(j, false, false);
@@ -250,7 +250,7 @@ static const struct fact *period_of_page(struct validation *j, uint64_t page, ui
     return defined;
 }
 
-/* What was signed is the page as the signer saw it. */
+/* A sign-off confirms the page as the signer saw it. */
 static bool rule_page_signed_off(struct validation *j)
 {
     const Zhurnal__V1__PageSignedOff *signed_off = j->event->page_signed_off;

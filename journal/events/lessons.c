@@ -1,4 +1,4 @@
-/* A lesson and what is recorded at it: the roll call, homework, notes and comments. */
+/* A lesson and what is recorded at it: the attendance record, homework, notes and comments. */
 #include "journal/rules/lessons.h"
 
 #include "journal/facts/days.h"
@@ -107,8 +107,8 @@ const struct event_row event_lesson_held = {
     .is_referred_to = is_lesson_referred_to,
 };
 
-/* Whoever is named was absent or late, and is named once. A roll call that was taken before a merge
- * may name both ids of a pupil. */
+/* Each listed pupil must be absent or late, and be listed once. An attendance record from before a
+ * merge may name both ids of a pupil. */
 static bool check_exception(struct validation *j, size_t i)
 {
     const Zhurnal__V1__AttendanceTaken *taken = j->as_sent->attendance_taken;
@@ -324,7 +324,7 @@ const struct event_row event_note_added = {
     .may_void = may_void_text,
 };
 
-/* The teacher must have seen the photos that hold now. */
+/* The teacher must answer the photos that are in force now. */
 static bool check_answered_work(struct validation *j, const Zhurnal__V1__CommentAdded *added)
 {
     const struct fact *named = j->named;

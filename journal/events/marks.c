@@ -15,8 +15,8 @@ enum { MARKS_MAX = 2 };
 
 /* ---- works ---- */
 
-/* From level 8 on a substitute, or who held the page on the lesson's day, checks its works for as
- * long as the school gives everybody. Until then his right did not end. */
+/* From level 8 on, a substitute or the former teacher of the page may check a lesson's works only
+ * within the school's usual time limit. Below that level his right did not end. */
 static bool ends_with_checking(const struct validation *j, const struct lesson_place *place)
 {
     return place->until_limit && j->level >= LEVEL_OF_LEAVERS;
@@ -236,8 +236,8 @@ static bool is_absent(struct validation *j, uint64_t pupil, uint64_t lesson)
     return false;
 }
 
-/* The day on which a written work's marks are due: when its checking ended. Until that is said it
- * is the day on which the mark is given. */
+/* Returns the day on which a written work's marks are due: the day on which its checking ended.
+ * Until that is recorded, it is the day on which the mark is given. */
 static uint32_t due_day(
     struct validation *j, const struct lesson_place *place, const struct fact *work)
 {

@@ -1,5 +1,5 @@
 /* Messages: who may send, answer and withdraw them. facts/messages.h says who reads them, and
- * facts/questions.h which answers to a question hold. */
+ * facts/questions.h which answers to a question are in force. */
 #include "journal/facts/messages.h"
 
 #include "base/civil_day.h"
@@ -13,7 +13,7 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
+/* Short names for the generated role constants. */
 
 enum { RECIPIENTS_MAX = 1000, QUESTION_DAYS_MAX = 366 };
 enum { REMINDER_PAUSE_MS = 24 * 60 * 60 * 1000 }; /* A reminder may cost an SMS for each family. */
@@ -95,7 +95,7 @@ static bool is_staff(struct validation *j, uint64_t person)
     return false;
 }
 
-/* The pupil whose guardian the fact makes the actor. 0: none. */
+/* If the fact links the actor to a pupil and the link is open, returns that pupil. Otherwise 0. */
 static uint64_t own_child(struct validation *j, const struct fact *fact)
 {
     const struct guardian_link link = guardians_link_by_fact(j->facts, fact, actor(j), j->today);
@@ -138,7 +138,7 @@ static bool may_write_to_staff(struct validation *j, uint64_t person)
 
 /* ---- who received a message ---- */
 
-/* Whoever has left the staff no longer has the letters of his work, not even as a parent. */
+/* A person who has left the staff loses the messages of his work, even if he is a parent. */
 static bool has_left_work(struct validation *j)
 {
     return j->level >= LEVEL_OF_SECOND_YEAR && !people_is_at_work(j->facts, actor(j), j->today);
@@ -173,7 +173,7 @@ static bool has_received_for_child(struct validation *j, uint32_t day)
     return false;
 }
 
-/* The refusal is the same as for a stranger's letter, so it tells the certificate nothing. */
+/* The refusal is the same as for a stranger's message, so a limited certificate learns nothing. */
 static bool is_hidden_from_key(struct validation *j)
 {
     const struct message_reader reader = {.facts = j->facts, .person = actor(j), .today = j->today};
@@ -214,7 +214,7 @@ static bool check_received(struct validation *j)
 
 /* ---- conversations between a guardian and the school ---- */
 
-/* The child that follows from the other fields. 0: none does. */
+/* Returns the child that the message's other fields imply, or 0. */
 static uint64_t implied_child(const struct derivation *d)
 {
     const Zhurnal__V1__MessageSent *e = d->event->message_sent;
@@ -255,7 +255,7 @@ static void note_addressee(void *arg, const struct fact *fact)
 
 static void derive_message_sent(struct derivation *d);
 
-/* Looks at the facts that the message would leave, so that the rule and the reads cannot differ. */
+/* Checks the facts that the message would store, so that the rule and the reads cannot differ. */
 static bool check_conversations(struct validation *j)
 {
     const uint64_t about = j->event->message_sent->about;
@@ -326,8 +326,8 @@ static bool check_recipients(struct validation *j, const Zhurnal__V1__MessageSen
     return may || validator_refuse(j, RULE_NO_RECIPIENT);
 }
 
-/* Members of a family do not write to each other here. A guardian who is restricted later could
- * else go on writing to the child. */
+/* Members of a family may not write to each other here. Otherwise a guardian who is restricted
+ * later could continue to write to the child. */
 static bool check_answer(struct validation *j)
 {
     return check_received(j) &&
@@ -377,7 +377,7 @@ static bool check_message(struct validation *j)
     if (only_answers || named == 0 || named > RECIPIENTS_MAX) {
         return validator_refuse(j, RULE_NO_RECIPIENT);
     }
-    /* The reason of a later refusal would tell of a restriction, so these come first. */
+    /* These checks come first, because a later refusal would reveal a restriction. */
     if (messages_is_of_staff((uint32_t)role) ? sent->about != 0 && !may_write_about(j, sent->about)
                                              : has_conversations && sent->n_guardians > 0) {
         return validator_refuse(j, RULE_NO_RECIPIENT);
@@ -645,7 +645,7 @@ static bool check_guardian(struct validation *j, const struct question *q, uint6
     if (!questions_has_guardian(q, actor(j), pupil, j->today)) {
         return validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
     }
-    /* This comes first, because the later refusals would tell of another class's message. */
+    /* This check comes first, because the later refusals would reveal another class's message. */
     if (!questions_asks(q, pupil)) {
         return validator_refuse_about(j, RULE_PUPIL_NOT_ASKED, pupil);
     }

@@ -1,4 +1,4 @@
-/* What the school sends home: subscriptions, how far their notices are sent, and printouts. */
+/* What the school sends home: subscriptions, the progress of their notifications, and printouts. */
 #include "journal/facts/notifications.h"
 
 #include "base/sha256.h"
@@ -19,7 +19,7 @@ static uint64_t actor(const struct validation *j)
 
 static const Zhurnal__V1__NoticeChannel PUSH = ZHURNAL__V1__NOTICE_CHANNEL__NOTICE_CHANNEL_PUSH;
 
-/* Below level 11 the judge sees no device, and so it takes no push. */
+/* Below level 11 the validator does not see `device`, and so it accepts no push subscription. */
 static bool is_channel(Zhurnal__V1__NoticeChannel channel, uint32_t device)
 {
     if (device != 0) {
@@ -67,7 +67,7 @@ static bool rule_subscription_set(struct validation *j)
         check_topics(j, set);
 }
 
-/* A subscription goes on where the last digest of the one before it has ended. */
+/* A new subscription continues where the last digest of the previous subscription ended. */
 static uint64_t first_digest_start(struct derivation *d, const struct fact *before)
 {
     if (before == NULL || before->subscription.digest_hour == 0) {
@@ -262,8 +262,8 @@ static bool check_progress(struct validation *j, uint64_t taken, uint64_t from, 
     if (from != taken) {
         return validator_refuse(j, RULE_TAKEN_OVER);
     }
-    /* Entries to come have no notices yet: whoever took them over would keep them from everybody.
-     */
+    /* Future entries have no notifications yet. If a sender claimed them, nobody would send
+     * them. */
     return known_value(j, through < j->index && through > from);
 }
 
@@ -615,7 +615,7 @@ const struct event_row event_printout_ended = {
     .scope = scope_of_printout,
 };
 
-/* A class teacher prints what is of the own class. */
+/* A class teacher may print only for her own class. */
 static bool check_own_class(struct validation *j, uint64_t class_id)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
@@ -694,8 +694,8 @@ static bool rule_printout_issued(struct validation *j)
     return known_days(j, issued->from_day, issued->to_day) && check_printed(j);
 }
 
-/* A diary that somebody asked for leaves a fact. It settles a single request, or one week of a
- * weekly request. A page for the founder leaves one too, so that the head is not asked again. */
+/* A requested diary stores a fact, which fulfils a single request, or one week of a weekly request.
+ * A page for the founder stores one too, so that the head is not asked again. */
 static void derive_printout_issued(struct derivation *d)
 {
     const Zhurnal__V1__PrintoutIssued *e = d->event->printout_issued;
@@ -716,7 +716,7 @@ static void derive_printout_issued(struct derivation *d)
     derive_add(d);
 }
 
-/* The fact takes the place of a single request. A weekly request goes on. */
+/* The fact replaces a single request. A weekly request stays in force. */
 static void rows_of_printout(struct fact_rows *rows, const struct fact *fact)
 {
     if (fact->printout.pupil == 0) {

@@ -1,4 +1,4 @@
-/* What the school says for the calculation of overall marks. */
+/* The school's settings and data for the calculation of overall marks. */
 #include "journal/rules/overall.h"
 
 #include "journal/facts/derive.h"

@@ -1,4 +1,4 @@
-/* Persons, their roles, and the posts of teachers. */
+/* Persons, their roles, and the assignments of teachers. */
 #include "journal/facts/people.h"
 
 #include "journal/facts/derive.h"
@@ -6,7 +6,7 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
+/* Short names for the generated role constants. */
 
 static bool check_end(struct validation *j, uint32_t last_day)
 {
@@ -15,7 +15,7 @@ static bool check_end(struct validation *j, uint32_t last_day)
 
 /* ---- persons ---- */
 
-/* A role may have been granted before. */
+/* The person may have been granted a role before the registration. */
 static bool rule_person_registered(struct validation *j)
 {
     uint64_t person = j->event->person_registered->person;
@@ -49,7 +49,7 @@ static struct event_scope scope_of_person(const struct fact *fact)
     return (struct event_scope){.person = fact->person.person};
 }
 
-/* Whoever had a post may have written to the journal, also when the post was voided since. */
+/* A person who had an assignment may have written to the journal, even if it was voided since. */
 static bool was_somebody(struct validation *j, const struct fact *registered)
 {
     uint64_t person = registered->person.person;
@@ -312,7 +312,7 @@ const struct event_row event_acting_head_appointed = {
     .same_key = is_same_role,
 };
 
-/* ---- posts ---- */
+/* ---- assignments ---- */
 
 static bool rule_teaching_assigned(struct validation *j)
 {

@@ -1,4 +1,4 @@
-/* A work is announced for a day. It belongs to no lesson, so no time limit judges it. */
+/* A work is announced for a day. It belongs to no lesson, so no time limit applies to it. */
 #include "base/civil_day.h"
 #include "journal/rules/closing.h"
 #include "journal/rules/known.h"

@@ -1,4 +1,4 @@
-/* The head switches the protection, and issues the cards of codes. */
+/* The head turns two-factor sign-in on or off, and issues the printed cards with codes. */
 #include "journal/facts/protection.h"
 
 #include "base/civil_day.h"
@@ -62,8 +62,8 @@ const struct event_row event_protection_set = {
 
 /* ---- cards ---- */
 
-/* With an earlier nonce, the codes that were used would be good again. So the cards of a person who
- * was removed count too. */
+/* Reusing a nonce would make used codes valid again. So the cards of a person who was removed are
+ * checked too. */
 static bool check_nonce(struct validation *j, const Zhurnal__V1__CardIssued *issued)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_CARDS, issued->person, 0);
@@ -75,7 +75,7 @@ static bool check_nonce(struct validation *j, const Zhurnal__V1__CardIssued *iss
     return true;
 }
 
-/* The head need not be registered yet: so a new school begins. */
+/* The head need not be registered yet, because a new school starts with this card. */
 static bool rule_card_issued(struct validation *j)
 {
     const Zhurnal__V1__CardIssued *issued = j->event->card_issued;

@@ -18,8 +18,8 @@ static bool may_forestall(const struct validation *j, const struct fact *move)
         move->kind == KIND(PUPIL_MOVED);
 }
 
-/* Movements are recorded in the order of their days: one that is dated back before another would
- * change what that one says. */
+/* Movements must be recorded in the order of their days. A movement that is dated before an
+ * existing one would change the meaning of that one. */
 static bool check_later_moves(struct validation *j, uint64_t pupil)
 {
     if (j->replaced != NULL) {
@@ -416,7 +416,7 @@ const struct event_row event_exemption_set = {
     .same_key = is_same_subject,
 };
 
-/* Linked again it says the link anew, with or without the right to read. */
+/* Another GuardianLinked for the same pair replaces the link, with or without the right to read. */
 static bool rule_guardian_linked(struct validation *j)
 {
     const Zhurnal__V1__GuardianLinked *linked = j->event->guardian_linked;

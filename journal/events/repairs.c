@@ -7,7 +7,7 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Of both persons of a merge together. The time to join their classes grows fast with it. */
+/* For both persons of a merge together. The time to join their classes grows fast with it. */
 enum { MOVES_MAX = 300 };
 
 /* Level 1 granted roles to pupils and guardians too. */
@@ -19,8 +19,8 @@ static bool is_wide_role(const struct fact *fact)
                 fact->role.role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN));
 }
 
-/* The journal must go on saying who wrote what. So an id can go only if its posts are voided, and
- * it has written nothing on their pages. */
+/* The journal must keep showing who wrote what. So an id can be removed or dropped only if its
+ * assignments are voided, and it has written nothing on their pages. */
 static bool check_no_assignments(struct validation *j, uint64_t person)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_PERSON, person, 0);
@@ -185,7 +185,7 @@ static void derive_persons_merged(struct derivation *d)
     derive_add(d);
 }
 
-/* In the rows of the two persons it keeps their registrations from being voided. */
+/* The fact is in the rows of both persons, so that their registrations cannot be voided. */
 static void rows_of_merge(struct fact_rows *rows, const struct fact *fact)
 {
     fact_rows_add_one(rows, ROW_MERGES);

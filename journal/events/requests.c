@@ -1,5 +1,5 @@
 /* Requests to see or to erase personal data, and the head's answers. Their time limits decide no
- * verdict, and stand in rules/legal_days.h. */
+ * verdict, and are in rules/legal_days.h. */
 #include "journal/facts/requests.h"
 
 #include "base/civil_day.h"
@@ -50,7 +50,7 @@ static bool check_guardian(struct validation *j, const Zhurnal__V1__DataRequeste
 }
 
 /* A person who was removed is still in the log, so the head may name one. */
-static bool check_printout(struct validation *j, const Zhurnal__V1__DataRequested *asked)
+static bool check_written_request(struct validation *j, const Zhurnal__V1__DataRequested *asked)
 {
     if (facts_with_history(j->facts, ROW_PERSON, asked->person, 0).count == 0) {
         return validator_refuse_about(j, RULE_PERSON_UNKNOWN, asked->person);
@@ -66,7 +66,7 @@ static bool check_printout(struct validation *j, const Zhurnal__V1__DataRequeste
         validator_refuse_about(j, RULE_MAY_NOT_ASK, asked->person);
 }
 
-/* So nobody can fill the head's list, or the row. */
+/* Refuses a repeat of an open request, so that nobody can fill the head's list, or the row. */
 static bool check_not_open(struct validation *j, uint64_t requester)
 {
     const Zhurnal__V1__DataRequested *asked = j->event->data_requested;
@@ -95,7 +95,7 @@ static bool rule_data_requested(struct validation *j)
     }
     return actor->role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN
         ? check_guardian(j, asked) && check_not_open(j, actor->person)
-        : check_printout(j, asked) && check_not_open(j, asked->requester);
+        : check_written_request(j, asked) && check_not_open(j, asked->requester);
 }
 
 /* A guardian's own clock must not move the deadline. */

@@ -77,8 +77,8 @@ static bool is_day_near(struct validation *j)
     return change_day_is_near(j->event->day, j->today) || validator_refuse(j, RULE_DAY_MISSING);
 }
 
-/* Each time limit walks over the changes of zone that are near it, so they must be few. Those that
- * level 1 has voided count too. */
+/* Computing a time limit reads all changes of zone near it, so they must be few. Those that level 1
+ * has voided count too. */
 static bool has_room_for_offset(struct validation *j, int64_t from_ms)
 {
     const struct fact_list list = facts_with_history(j->facts, ROW_SCHOOL, 0, 0);
@@ -90,7 +90,7 @@ static bool has_room_for_offset(struct validation *j, int64_t from_ms)
     return count < OFFSETS_IN_DAY_MAX || validator_refuse(j, RULE_ROW_FULL);
 }
 
-/* Entries that were judged by the old offset stay as they are, so it never changes for the past. */
+/* The offset never changes for the past, because entries validated with it keep their verdicts. */
 static bool rule_utc_offset_set(struct validation *j)
 {
     const Zhurnal__V1__UtcOffsetSet *set = j->event->utc_offset_set;
@@ -136,7 +136,7 @@ const struct event_row event_utc_offset_set = {
     .scope = event_scope_of_school,
 };
 
-/* The name stands in the headers of e-mails and in the cells of tables. */
+/* The name appears in the headers of e-mails and in the cells of tables. */
 static bool is_school_name(const char *name)
 {
     bool has_word = false;
@@ -203,7 +203,7 @@ static void derive_policy_adopted(struct derivation *d)
     derive_add(d);
 }
 
-/* A policy that lessons were judged by stays. */
+/* A policy that began before today cannot be voided, because lessons were validated by it. */
 static bool may_void_policy(struct validation *j)
 {
     return j->replaced->day >= j->today || validator_refuse(j, RULE_IN_PAST);
@@ -375,7 +375,7 @@ static bool check_other_periods(struct validation *j, const Zhurnal__V1__PeriodD
     return true;
 }
 
-/* The paper of a quarter shows the signature of its year too. */
+/* The printout of a quarter shows the signature of its year too. */
 static bool is_part_of(struct validation *j, const struct fact *period, uint64_t signed_period)
 {
     const struct fact *whole =
@@ -386,7 +386,7 @@ static bool is_part_of(struct validation *j, const struct fact *period, uint64_t
         period->period.last_day <= whole->period.last_day;
 }
 
-/* Its days say which lessons are locked. The closing of a year signs all its periods. */
+/* The period's days decide which lessons are locked. Closing a year signs all its periods. */
 static bool is_signed_off(struct validation *j, const struct fact *period)
 {
     if (j->level >= LEVEL_OF_SIGNATURES &&

@@ -1,4 +1,4 @@
-/* What the office says of lessons that others hold: cancelled, moved, held in another room or by a
+/* The office changes a lesson: it is cancelled, moved, held in another room or taught by a
  * substitute. */
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
@@ -41,8 +41,8 @@ static bool is_followed_at(const struct facts *facts, struct fact_list list,
     return false;
 }
 
-/* Changes are taken back from the last one. Otherwise a lesson that was moved twice would stand at
- * two bells, or two lessons at one. */
+/* Changes must be voided in reverse order. Otherwise a lesson that was moved twice would be at two
+ * bells, or two lessons at one. */
 static bool is_change_followed(struct validation *j, const struct fact *change)
 {
     const uint64_t page = change->change.page;
@@ -68,8 +68,8 @@ static bool check_coming(struct validation *j, uint64_t page, uint32_t slot)
     return j->event->day >= j->today || validator_refuse(j, RULE_IN_PAST);
 }
 
-/* Nothing may stand at this bell of the day yet: neither the lesson itself nor another change. From
- * level 12 on only the last change counts, because a lesson may have been moved here since. */
+/* This bell of the day must have neither the held lesson nor another change yet. From level 12 on
+ * only the last change counts, because a lesson may have been moved here since. */
 static bool check_planned(struct validation *j, uint64_t page, uint32_t slot)
 {
     if (!check_coming(j, page, slot)) {
@@ -236,8 +236,8 @@ const struct event_row event_lesson_room_set = {
 
 /* ---- substitutes ---- */
 
-/* A last day is always named: who stays away longer gets another event, and nobody is away for ever
- * because it was forgotten. */
+/* The last day is required, so that nobody stays away for ever by oversight. A longer absence gets
+ * another event. */
 static bool rule_staff_away(struct validation *j)
 {
     const Zhurnal__V1__StaffAway *away = j->event->staff_away;
@@ -285,8 +285,8 @@ const struct event_row event_staff_away = {
     .same_key = event_key_is_row,
 };
 
-/* Who is away for a part of the days can have a substitute of his own. A correction keeps the
- * substitute, who may have fallen ill since. */
+/* A substitute who is away for only some of the days can have a substitute of his own. A correction
+ * keeps the substitute, who may have fallen ill since. */
 static bool check_there(struct validation *j, const Zhurnal__V1__SubstitutionSet *set)
 {
     return j->replaced != NULL ||

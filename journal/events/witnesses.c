@@ -45,7 +45,7 @@ static bool read_key(const char *line, uint8_t key[KEY_SIZE])
     return strncmp(hex_encode(hash, KEY_ID_SIZE, id), tail + 1, sizeof id - 1) == 0;
 }
 
-/* The WitnessRecorded of this key, unless the witness has ended since. */
+/* Returns the WitnessRecorded of this key, or NULL if there is none or it was ended. */
 static const struct fact *find_witness(struct facts *facts, const uint8_t key[KEY_SIZE])
 {
     FOR_EACH_FACT_BACKWARDS (fact, facts, ROW_WITNESSES, 0, ANY_KIND) {
