@@ -1,5 +1,5 @@
-/* Passwords and one-time codes, as the front ends of a school set them. Of each person the newest
- * one holds.
+/* Passwords and one-time codes, as the front ends of a school set them. The newest one of each
+ * person is in force.
  *
  * A login is known by the first 16 bytes of its HMAC. Threads: those of the facts' transaction. */
 #ifndef JOURNAL_FACTS_ACCOUNTS_H
@@ -13,9 +13,9 @@ enum { ACCOUNTS_HMAC_SIZE = 32 };
 /* hmac must have ACCOUNTS_HMAC_SIZE bytes. */
 void accounts_login(struct bytes hmac, uint64_t login[2]);
 
-/* The CredentialSet that holds for the person; NULL: there is none. */
+/* Returns the person's CredentialSet in force, or NULL. */
 const struct fact *accounts_of_person(struct facts *facts, uint64_t person);
-/* The one that holds under this login; NULL: nobody has it now. */
+/* Returns the CredentialSet in force for this login, or NULL if nobody has the login now. */
 const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2]);
 /* Whether this entry was recorded before the person had replaced the newest one-time code by a
  * password. The code's own index is not enough: a portal honours older sessions for a moment. */
@@ -31,9 +31,9 @@ struct accounts_giver {
 bool accounts_may_give_code(
     struct facts *facts, const struct accounts_giver *giver, uint64_t holder, uint32_t today);
 
-/* Ended sessions stand together for 30 days each, so that no row grows without end. Never 0. */
+/* Ended sessions are grouped in rows of 30 days, so that no row grows without end. Never 0. */
 uint64_t accounts_period(int64_t ms);
-/* Sign-ins stand together for one day of UTC each. Never 0. */
+/* Sign-ins are grouped in rows of one UTC day. Never 0. */
 uint64_t accounts_day(int64_t ms);
 
 /* Whether the person has ever chosen a password. */

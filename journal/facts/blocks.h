@@ -1,10 +1,10 @@
-/* Where blocks of personal texts, and the acts that erase them, stand among the facts.
+/* Where blocks of personal texts, and their erasure records, are stored among the facts.
  * journal/erasure/coverage.h says which texts they cover.
  *
  * A block has one fact for each id that its person had when it was recorded, in the row of that id.
- * So a later merge, or the void of one, never changes what it covers. A block without a person
- * stands in the row of its entry id, or else in one row of the school. An act repeats the facts of
- * its block, in the same rows.
+ * So a later merge, or the void of one, never changes what it covers. A block without a person is
+ * in the row of its entry id, or else in one row of the school. An erasure record repeats the facts
+ * of its block, in the same rows.
  *
  * All functions answer as of now. Threads: those of the facts' transaction. */
 #ifndef JOURNAL_FACTS_BLOCKS_H
@@ -13,7 +13,7 @@
 #include "journal/facts/facts.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* An act is accepted so long after its block: 72 hours. Verdicts depend on it. */
+/* An erasure record is accepted no sooner than 72 hours after its block. Verdicts depend on it. */
 #define BLOCKS_WAIT_MS (INT64_C(72) * 60 * 60 * 1000)
 
 /* The facts that can cover the texts of a person, of an entry, or of everybody. Voided blocks are
@@ -30,7 +30,7 @@ const struct fact *blocks_newest(struct facts *facts, uint16_t kind);
  * order of the log. Voided blocks are among them. It reads all rows of blocks. */
 struct fact_list blocks_list(struct facts *facts, uint16_t kind);
 
-/* The act that has erased this block; NULL: there is none. */
+/* Returns the erasure record of this block, or NULL. */
 const struct fact *blocks_erasure_of(struct facts *facts, const struct fact *block);
 
 /* Fills fact->block from the event, for this one id. fact->index must be set. */

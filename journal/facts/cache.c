@@ -24,7 +24,7 @@ struct part {
 
 struct slot {
     atomic_flag busy;
-    struct part *part; /* Belongs to who has set busy. */
+    struct part *part; /* Owned by the thread that has set busy. */
 };
 
 struct cache {
@@ -32,7 +32,7 @@ struct cache {
     _Atomic uint32_t changed[ROWS]; /* The newest transaction that wrote a row with this hash. */
     struct slot slots[SLOTS];
     atomic_size_t held; /* Bytes of all parts. */
-    atomic_size_t next; /* The slot that is emptied next where there is too much. */
+    atomic_size_t next; /* The next slot to evict when the cache is too large. */
 };
 
 struct cache *cache_create(uint64_t txn)
@@ -159,7 +159,7 @@ static size_t size_of(const struct part *part)
     return part != NULL ? sizeof *part + part->row_count * sizeof *part->rows + part->size : 0;
 }
 
-/* Copies what stands in the slot, if it is what the reader wants. */
+/* Copies the cached part, if it has the wanted key and is valid for the reader. */
 static bool copy_part(struct cache *cache, const struct part *kept, const struct cache_key *key,
     const struct cache_reader *reader, struct bytes *part)
 {

@@ -1,16 +1,16 @@
-/* Parts of answers that many readers get alike, ready-made: the lessons of one page in one week.
+/* A cache for parts of answers that many readers share, such as the lessons of a page in a week.
  *
- * A part is used only while no row that it was made from has changed. Each read notes its row, and
- * each write too, with the number of its transaction (checked.h). For lessons both note their page
- * instead, because a part is made from hundreds of them (facts/facts.c). Rows are known by a hash,
- * so a part may be dropped too early, but is never used too late.
+ * A part is used only while none of its source rows has changed. Each read notes its row, and each
+ * write too, with the number of its transaction (checked.h). For lessons both note their page
+ * instead, because a part is made from hundreds of them (facts/facts.c). Rows are identified by a
+ * hash, so a part may be dropped too early, but a stale part is never used.
  *
- * A text about a person is never kept here: it is read from the log each time, so that an erasure
- * there is an erasure everywhere.
+ * A text about a person is never cached: it is read from the log each time, so that erasing it
+ * there erases it everywhere.
  *
- * Memory: at most CACHE_BYTES of parts. The ones that stand in the way of newer ones go.
+ * Memory: at most CACHE_BYTES of parts. Existing parts are evicted to make room for new ones.
  *
- * Threads: any. Nobody waits: where two meet at the same part, one goes without it. */
+ * Threads: any. Nobody waits: if two threads need the same part at once, one does without it. */
 #ifndef JOURNAL_FACTS_CACHE_H
 #define JOURNAL_FACTS_CACHE_H
 
@@ -67,7 +67,7 @@ struct cache_key {
 /* For whom a part is looked up. */
 struct cache_reader {
     struct arena *arena;     /* Takes a copy of the part. */
-    struct cache_rows *rows; /* Of what the reader makes itself; NULL: nothing. */
+    struct cache_rows *rows; /* Of the part that the reader is making, or NULL. */
     uint64_t txn;            /* The number of its transaction. */
 };
 bool cache_find(struct cache *cache, const struct cache_key *key, const struct cache_reader *reader,

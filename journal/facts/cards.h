@@ -1,4 +1,4 @@
-/* The printed cards of codes (CardIssued). Of each person the newest one holds, until it ends.
+/* The printed cards with codes (CardIssued). A person's newest card is in force until it ends.
  * Threads: those of the facts' transaction. */
 #ifndef JOURNAL_FACTS_CARDS_H
 #define JOURNAL_FACTS_CARDS_H

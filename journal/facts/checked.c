@@ -31,7 +31,7 @@ static void before_use(struct txn *txn, struct checked_table table, struct bytes
     }
 }
 
-/* Takes the row out of its sum as it is found, not as it should be. */
+/* Subtracts the row from its sum as it is stored, even if it is stale. */
 static void before_change(struct txn *txn, struct checked_table table, struct bytes key)
 {
     struct cursor cursor;
@@ -138,7 +138,7 @@ bool checked_get(struct txn *txn, struct checked_table table, struct bytes key, 
     struct bytes found;
     struct bytes its_value; /* It may be that of the next row. */
     cache_note_row(table.rows, key);
-    table.rows = NULL; /* What stands beside it does not count. */
+    table.rows = NULL; /* The neighbouring rows are not noted for the cache. */
     checked_walk_open(&walk, txn, table, key, key.size);
     bool is_found = checked_walk_next(&walk, &found, &its_value) && found.size == key.size;
     checked_walk_close(&walk);

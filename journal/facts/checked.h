@@ -25,7 +25,7 @@ struct checked_table {
     struct env_table table;
     struct sums *sums; /* NULL: none are kept. */
     atomic_bool *damaged;
-    struct cache *cache;     /* Hears of each write; NULL: none. */
+    struct cache *cache;     /* Is notified of each write; NULL: none. */
     struct cache_rows *rows; /* Notes what is read through this copy; NULL: nobody wants to know. */
 };
 
@@ -46,7 +46,7 @@ void checked_seal(
 bool checked_get(
     struct txn *txn, struct checked_table table, struct bytes key, struct bytes *value);
 
-/* A number made of the checksum that stands behind this value, which a read has given. */
+/* Returns a number made from the checksum that follows the value. A read must have given it. */
 uint32_t checked_checksum(struct bytes value);
 
 /* For a question to every school that needs a row or two of each. Between these two calls txn does
@@ -65,7 +65,7 @@ struct checked_walk {
     struct checked_table table;
     struct cursor cursor;
     struct bytes prefix;
-    bool is_ahead; /* The cursor stands at the next row already, which is this one: */
+    bool is_ahead; /* The cursor is at the next row already, which is this one: */
     struct bytes key, row;
 };
 void checked_walk_open(struct checked_walk *walk, struct txn *txn, struct checked_table table,

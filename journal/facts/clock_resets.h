@@ -2,7 +2,7 @@
  * it does not wait for a time that wrong clocks showed.
  *
  * Table `facts`, key: school 0 u64 ‖ ROW_RESETS u8 ‖ index u64; value: the entry's time i64. The
- * rows use no arena, so they count against no limit of the judge.
+ * rows use no arena, so they count against no limit of the validator.
  *
  * Threads: those of the facts' transaction. Failures are the transaction's. */
 #ifndef JOURNAL_FACTS_CLOCK_RESETS_H
@@ -16,7 +16,7 @@ void clock_resets_add(struct txn *txn, struct checked_table table, uint64_t inde
 int64_t clock_resets_cap(struct facts *facts, uint64_t index, int64_t ms);
 /* The same for the time at which the fact was recorded. */
 int64_t clock_resets_time_of(struct facts *facts, const struct fact *fact);
-/* A day that the fact names, moved back by as many whole days as its time was. */
+/* Returns a day that the fact names, moved back by as many whole days as the fact's time was. */
 uint32_t clock_resets_day_of(struct facts *facts, const struct fact *fact, uint32_t day);
 
 #endif

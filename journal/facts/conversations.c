@@ -6,7 +6,7 @@
 #include "journal/rules/deadlines.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
+/* Short names for the generated role constants. */
 
 bool conversations_of(struct facts *facts, const struct fact *fact, struct conversation *found)
 {
@@ -49,8 +49,8 @@ enum pupil_tie conversations_tie(
 
 /* ---- a message that names no child ---- */
 
-/* A voided link was a mistake. Unless it stood when the message was written, it counts only if he
- * has no other. */
+/* A voided link was a mistake. Unless it was in force when the message was written, it counts only
+ * if the guardian has no other link. */
 enum { TIE_OF_MISTAKE = TIE_NONE + 1, TIE_OF_NO_CHILD };
 
 /* A class teacher is no closer than a subject teacher here: both know when the child leaves. */

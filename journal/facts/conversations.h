@@ -16,7 +16,7 @@ struct conversation {
     const struct fact *sent; /* Any fact of the message. Borrowed. */
 };
 
-/* For the fact of an addressee. False: neither he nor the author has a guardian's part in it. */
+/* `fact` is an addressee's. False: neither the addressee nor the author acts as a guardian. */
 bool conversations_of(struct facts *facts, const struct fact *fact, struct conversation *found);
 
 /* Nobody can answer a message of a closed conversation. */
@@ -30,7 +30,7 @@ bool conversations_blocked_message(struct facts *facts, const struct conversatio
  * child, and the request was open or had just got its answer. */
 bool conversations_is_about_request(struct facts *facts, const struct conversation *c);
 
-/* Whether the child that it names is among those whom it could be about if it named none. */
+/* Whether the named child is among the children that the message could be about without a name. */
 bool conversations_fits_teacher(struct facts *facts, const struct conversation *c, uint32_t today);
 
 /* The state of the link when the message was recorded. */

@@ -6,7 +6,7 @@
 
 /* ---- one day of a row ---- */
 
-/* The days on which the fact stands: two for a lesson that was moved. */
+/* The days to which the fact belongs: two for a lesson that was moved. */
 struct fact_days {
     uint32_t first, second;
 };
@@ -85,7 +85,7 @@ static bool read_next_row(struct days *days)
     return false;
 }
 
-/* A lesson that was moved to other ten days stands in both rows, each time for one day. */
+/* A lesson that was moved to another span of ten days is in both rows, each time for one day. */
 static bool is_ahead(const struct days *days, uint32_t day)
 {
     return day >= days->next && fact_ten_days(day) < days->next_row;
@@ -171,7 +171,7 @@ static bool is_listed_before(struct fact_list day, size_t at)
     return i < at;
 }
 
-/* A day while its marks are given. */
+/* The state of days_results() while it passes on the marks of one day. */
 struct giving {
     uint64_t page;
     uint32_t day;
@@ -179,7 +179,7 @@ struct giving {
     void *arg;
 };
 
-/* A lesson that was voided may have been held anew on another day or page. */
+/* A lesson that was voided may have been held again on another day or page. */
 static bool give(void *arg, const struct fact *fact)
 {
     const struct giving *g = arg;

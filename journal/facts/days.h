@@ -1,8 +1,8 @@
 /* The days of a page, one after the other: its lessons, what was cancelled or moved from or to a
  * day, and homework that is due.
  *
- * In the table the pages of a school stand side by side for each ten days, because they are written
- * in the same days. So this skips from one ten days to the next.
+ * In the table the pages of a school are stored together for each ten days, because they are
+ * written in the same days. So this skips from one ten days to the next.
  *
  * Days are numbers such as 20261123, and ranges include both ends. Lists are borrowed from the
  * facts' arena. Threads: those of the transaction. */
@@ -28,20 +28,20 @@ void days_open(
 bool days_next(struct days *days, uint32_t *day, struct fact_list *list);
 void days_close(struct days *days);
 
-/* The SchoolYearOpened that stood at facts->as_of; NULL: there is none. Level 1 could open a year
- * twice: then verdicts go by the first. */
+/* Returns the SchoolYearOpened in force at facts->as_of, or NULL. Level 1 could open a year twice:
+ * then verdicts use the first one. */
 const struct fact *days_find_year(struct facts *facts, uint64_t year);
 
 /* Where pages of this school year may have lessons: in the calendar years that it touches, because
  * level 1 accepts lessons before and after it. A school year without days has no bounds. */
 void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day);
 
-/* Whether a fact of a day is a mark or an absence: those that have another day than their lesson
- * stand there too. Only level 1 accepts them. */
+/* Whether a fact in the row of a day is a mark or an absence. They are stored there too if their
+ * day differs from their lesson's, which only level 1 accepts. */
 bool days_is_result(const struct fact *fact);
 
-/* Gives all marks and absences of these days, those that no longer stand too. What was changed in
- * memory is not seen. False: result() said so, or the transaction has failed. */
+/* Calls result() for all marks and absences of these days, even those no longer in force. Changes
+ * in memory are not seen. False: result() has returned false, or the transaction has failed. */
 bool days_results(struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day,
     facts_each_cb result, void *arg);
 

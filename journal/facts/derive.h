@@ -2,7 +2,7 @@
  * accepted event into facts.
  *
  * The texts stay in the log. What an event leaves open, such as the page of a mark's lesson, is
- * looked up in the facts that stand already. Threads: those of the facts' transaction. */
+ * looked up in the existing facts. Threads: those of the facts' transaction. */
 #ifndef JOURNAL_FACTS_DERIVE_H
 #define JOURNAL_FACTS_DERIVE_H
 
@@ -21,7 +21,7 @@ struct derive_target {
 /* Called for each fact. */
 typedef void (*derive_cb)(void *arg, const struct fact *fact);
 
-/* One event on its way to its facts. */
+/* The state of one event while its facts are derived. */
 struct derivation {
     struct facts *facts;
     const Zhurnal__V1__Event *event;

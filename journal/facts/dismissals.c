@@ -1,4 +1,4 @@
-/* Which posts a dismissal ends: see people.h. */
+/* Which assignments a dismissal ends: see people.h. */
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
@@ -32,8 +32,8 @@ uint64_t dismissals_holder(const struct fact *fact)
     return assignment_of(fact).person;
 }
 
-/* Every entry of a teacher asks this. The judge has the school's row at hand, while that of a
- * teacher is long. */
+/* Every entry of a teacher needs this. The validator has the school's row in memory, while the row
+ * of a teacher is long. */
 const struct fact *dismissals_next(struct facts *facts, uint64_t person, const struct fact *after)
 {
     if (facts->until_level_10) {

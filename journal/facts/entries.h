@@ -1,7 +1,7 @@
 /* Which entry ids were recorded, so that each entry has its effect once.
  *
  * Table `entries`, key: school u64 ‖ entry id (16); value: index, a number (row.h). No entry is
- * ever removed. What else is known of an entry stands in its row of verdicts.h: that row is
+ * ever removed. What else is known of an entry is in its row of verdicts.h: that row is
  * appended, and this one is not, so its pages stay half empty. */
 #ifndef JOURNAL_FACTS_ENTRIES_H
 #define JOURNAL_FACTS_ENTRIES_H

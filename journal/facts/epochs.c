@@ -15,7 +15,7 @@ void epochs_end(
     uint8_t key[KEY_SIZE] = {PREFIX};
     uint8_t row[ROW_SIZE];
     put_u64_be(key + 1, index);
-    /* The record itself is of the new epoch, whatever it says. */
+    /* The record at `index` belongs to the new epoch, even if `certain` includes it. */
     (void)row_put_u64(row_put_u64(row, ended), certain < index ? certain : index - 1);
     checked_put(txn, table, bytes_of(key, sizeof key), bytes_of(row, sizeof row));
 }
@@ -42,7 +42,7 @@ uint64_t epochs_certain(struct txn *txn, struct checked_table table, uint64_t ep
     return is_since && txn->status == STATUS_OK ? least : 0;
 }
 
-/* A row names the epoch that has ended. So the epoch that began with it stands in the next row. */
+/* A row names the epoch that has ended. So the epoch that began then is in the next row. */
 struct epochs_recovery *epochs_list(struct txn *txn, struct checked_table table, uint64_t present,
     struct arena *arena, size_t *count)
 {

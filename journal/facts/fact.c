@@ -61,7 +61,7 @@ bool fact_clashes(const struct fact *a, const struct fact *b)
     case KIND(MARK_SET):
         return a->mark.pupil == b->mark.pupil && a->mark.work == b->mark.work && a->slot == b->slot;
     default:
-        return false; /* Any number may be in force; or the latest one holds. */
+        return false; /* Any number may be in force, or the latest one wins. */
     }
 }
 

@@ -2,14 +2,14 @@
  * with all its texts, stays in the log, and `index` and `offset` lead to it.
  *
  * A fact is never changed. What is corrected or voided gets `gone_index`, and the correction is a
- * fact of its own. So the journal as it stood at any index is a question of comparing two numbers
+ * fact of its own. So reading the journal as of any index only compares two numbers
  * (fact_stood_at()).
  *
- * Facts stand in rows (facts/facts.h). A row holds all that one question asks for: everything
- * recorded at a lesson, everybody who was ever in a class. One fact may stand in several rows.
+ * Facts are stored in rows (facts/facts.h). A row holds all that one question asks for: everything
+ * recorded at a lesson, everybody who was ever in a class. One fact may be in several rows.
  *
  * Rows are packed by their words in memory (packed.h). They never leave the machine, and are made
- * anew from the log where JOURNAL_SCHEMA changes. */
+ * again from the log where JOURNAL_SCHEMA changes. */
 #ifndef JOURNAL_FACTS_FACT_H
 #define JOURNAL_FACTS_FACT_H
 
@@ -30,7 +30,7 @@ enum fact_row_kind {
     ROW_GROUP = 6,    /* (group): its pupils. */
     ROW_PAGE = 7,     /* (page): teachers, plan, timetable, sign-offs, unlocks, corrected works. */
     ROW_PAGES_OF = 8, /* (class, group or pupil): the pages opened for it. */
-    ROW_PERSON = 9,   /* (person): names, roles, posts, children, exemptions, excuses. */
+    ROW_PERSON = 9,   /* (person): names, roles, assignments, children, exemptions, excuses. */
     ROW_PUPIL = 10,   /* (pupil): his classes, groups and plans. Each mark asks for them. */
     ROW_DAYS =
         11, /* (ten days, page): lessons, what was cancelled or moved, homework due (days.h). */
@@ -46,7 +46,7 @@ enum fact_row_kind {
     /* The next three keep only their newest fact. */
     ROW_SUBSCRIPTION =
         21,            /* (person, notifications_place()); (person, notifications_rest_key()). */
-    ROW_PRINTOUT = 22, /* (pupil, 0): who asks for the diary on paper; (pupil, 1): printed. */
+    ROW_PRINTOUT = 22, /* (pupil, 0): who asks for a printed diary; (pupil, 1): printed. */
     ROW_NOTIFICATIONS = 23,    /* (): the newest NoticeProgress. */
     ROW_HOMEWORK_PUPILS = 24,  /* It holds no facts: see homework.h. */
     ROW_ENDED_SESSIONS = 25,   /* (person, accounts_period() of the entry's time) */
@@ -54,11 +54,11 @@ enum fact_row_kind {
     ROW_WITNESSES = 27,        /* (): all that were ever recorded, and their ends. */
     ROW_CALENDAR_ADDRESS = 28, /* (person, pupil): the newest CalendarAddressSet alone. */
     ROW_FILES = 29,            /* It holds no facts: see files/file_rows.h. */
-    ROW_BLOCKS = 30,           /* (person or entry, which of them): blocks and acts (blocks.h). */
+    ROW_BLOCKS = 30,           /* (person or entry, which of them): see blocks.h. */
     ROW_NEWEST_BLOCK = 31,     /* (kind of event): the newest TextsBlocked or TextsErased alone. */
     ROW_REQUESTS = 32,         /* (person): requests about this person's data, and the answers. */
     ROW_COURSES = 33,          /* (grade): which courses share an overall mark. */
-    ROW_LAST_IMPORT = 34, /* (): `ids` is the id of the last entry of a load (rules/loads.h). */
+    ROW_LAST_IMPORT = 34, /* (): `ids` is the last entry of an import (rules/import_turns.h). */
     ROW_DIGESTS = 35,     /* (hour): its newest DigestProgress alone. */
     ROW_AUDITS = 36,      /* (): each AuditRecorded, and each page for the founder. */
     ROW_CARDS = 37,       /* (person): its cards of codes. */
@@ -74,7 +74,7 @@ enum fact_row_kind {
     ROW_DAYS_TOLD = 47,       /* (): the newest DaysProgress. */
     ROW_ANSWERS = 48, /* (index of an entry, number of its event): the answers to that question. */
     ROW_PLACES = 49,  /* It holds no facts: see questions.h. */
-    ROW_UNREACHED = 50,   /* (day, through_index): FamiliesUnreached. The newest one holds. */
+    ROW_UNREACHED = 50,   /* (day, through_index): FamiliesUnreached. The newest one counts. */
     ROW_PHOTO_WORKS = 51, /* (page): its homework that wants photos. */
     ROW_KINDS,
 };
@@ -88,7 +88,7 @@ struct fact_row {
 enum { FACT_ROWS_MAX = 4 };
 enum { FACT_EARLIER_MAX = 5 }; /* Four quarters and the year. */
 
-/* The rows in which one fact stands. A reference to its event leads to the first of them. */
+/* The rows in which one fact is stored. A reference to its event leads to the first of them. */
 struct fact_rows {
     uint64_t school;
     size_t count;
@@ -139,7 +139,7 @@ struct fact {
             bool whole_school, no_lessons;
             uint8_t as_weekday;
             bool remote;
-            bool is_from_level_13; /* It also holds in shared groups, and for moved lessons. */
+            bool is_from_level_13; /* It also applies to shared groups and moved lessons. */
         } calendar;
         /* ClassFormed, ClassShiftSet, ClassClosed. */
         struct {
@@ -229,13 +229,13 @@ struct fact {
             uint64_t person;
             uint32_t last_day, back_day;
         } dismissal;
-        /* The roll call itself has no pupil; each pupil who was absent or late has a fact beside
-         * it. */
+        /* The attendance record itself has no pupil; each pupil who was absent or late has a fact
+         * beside it. */
         struct {
             uint64_t lesson, page, pupil;
             uint16_t late_minutes;
             uint8_t code;   /* A zhurnal.v1.AttendanceCode. */
-            bool other_day; /* Than its lesson: only level 1 accepts it. */
+            bool other_day; /* The day differs from the lesson's. Only level 1 accepts it. */
         } attendance;
         struct {
             uint64_t pupil;
@@ -263,8 +263,8 @@ struct fact {
                 };
             };
             union {
-                /* Of homework whose text an EntryCorrected gave: the HomeworkSet that says the
-                 * rest stands in this entry, at whole_offset. */
+                /* For homework whose text comes from an EntryCorrected: the HomeworkSet with the
+                 * other fields is in this entry, at whole_offset. */
                 uint64_t whole_index;
                 /* Of a comment: the entry of the HomeworkHandedIn that it answers, or 0. */
                 uint64_t answered_index;
@@ -280,7 +280,7 @@ struct fact {
             uint64_t lesson, page, work;
             uint32_t finished_day;
             uint8_t work_kind, weight, marks;
-            bool reweighed; /* It replaces another one: marks that stand may have its old weight. */
+            bool reweighed; /* It replaces a WorkSet: existing marks may have the old weight. */
         } work;
         struct {
             uint64_t page;
@@ -335,7 +335,7 @@ struct fact {
         /* MessageSent, one for each that it is for, and one for its author; MessageRead;
          * MessageWithdrawn; ReminderSent; DiaryAcknowledged; ChoiceMade, with the pupil in `of`. */
         struct {
-            uint64_t of;            /* The class or person in whose row it stands. */
+            uint64_t of;            /* The class or person in whose row it is stored. */
             uint64_t message;       /* The message that it refers to: its index */
             uint16_t message_event; /* and its event. */
             union {
@@ -390,7 +390,7 @@ struct fact {
         } protection;
         struct {
             uint64_t person;
-            uint64_t since_index; /* Since when it holds without a break. */
+            uint64_t since_index; /* Since when it is in force without a break. */
             uint8_t channel;
             uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
             uint8_t digest_topics, digest_hour;
@@ -439,7 +439,7 @@ struct fact {
         } block;
         /* DataRequested, RequestAnswered. */
         struct {
-            uint64_t requester; /* 0: not known. It stands where a message has `of`. */
+            uint64_t requester; /* 0: not known. It has the same offset as message.of. */
             uint64_t person;
             uint64_t index; /* Of an answer: the request's index */
             uint16_t event; /* and its event. */
@@ -457,20 +457,20 @@ static inline void fact_clear(struct fact *fact)
     memset(fact, 0, sizeof *fact);
 }
 
-/* Up to ten days of a page stand together: 2026112 is from the 20th to the 29th. */
+/* A row holds up to ten days of a page: 2026112 is from the 20th to the 29th. */
 static inline uint32_t fact_ten_days(uint32_t day)
 {
     return day / 10;
 }
 
-/* Messages of a month stand together: a person receives thousands in a school life. 202611 */
+/* A row holds the messages of a month, such as 202611, because a person receives thousands. */
 static inline uint32_t fact_month(uint32_t day)
 {
     return day / 100;
 }
 
-/* Whether the fact stood in the journal when the entry at index had been applied; 0: whether it
- * stands now. */
+/* Whether the fact was in force when the entry at index had been applied. Index 0: whether it is in
+ * force now. */
 static inline bool fact_stood_at(const struct fact *fact, uint64_t index)
 {
     return index == 0 ? fact->gone_index == 0

@@ -14,13 +14,13 @@ struct loaded_row {
     struct fact *list;
     uint32_t count, capacity;
     bool is_changed;
-    uint32_t unpacked;       /* So many facts are in the list, as long as `packed` is not empty. */
+    uint32_t unpacked;       /* How many facts are in the list while `packed` is not empty. */
     struct bytes packed;     /* The facts after them. Borrowed from `row_cache`. */
     uint64_t turn;           /* The last entry that asked for it. */
     struct loaded_row *next; /* In its bucket. */
     struct loaded_row *next_changed; /* Latest first. */
     struct fact_list merged;         /* What merges_show() has made of it, */
-    uint64_t merged_at;              /* and when. 0: it has to be made anew. */
+    uint64_t merged_at;              /* and when. 0: it has to be made again. */
 };
 
 enum {
@@ -117,17 +117,17 @@ static struct fact *read_row(struct facts *facts, struct arena *arena, const str
     return list;
 }
 
-/* ---- for parts of answers that are kept (cache.h) ---- */
+/* ---- for cached parts of answers (cache.h) ---- */
 
-/* Stands for all days and lessons of a page: a part is made from hundreds of them, and could not
- * name each. No row has this key. */
+/* This key represents all days and lessons of a page: a cached part is made from hundreds of them,
+ * and could not list each. No row has this key. */
 static struct bytes encode_page(uint64_t school, uint64_t page, uint8_t key[FACTS_KEY_SIZE])
 {
     return encode_key(&(struct fact_row){.school = school, .kind = ROW_DAYS, .a = page}, key);
 }
 
 /* The page that the row names from fact number *at on; 0: none. A lesson that was voided may have
- * been held anew on another page. */
+ * been held again on another page. */
 static uint64_t next_page(const struct loaded_row *row, size_t *at)
 {
     if (row->row.kind == ROW_DAYS) {
@@ -150,7 +150,7 @@ static void note_read(const struct facts *facts, const struct loaded_row *row)
     if (page != 0) {
         cache_note_row(facts->table.rows, encode_page(row->row.school, page, key));
     } else if (row->row.kind == ROW_LESSON) {
-        /* It may get a page: such a part is not kept. */
+        /* The row may get a page later, so the part is not cached. */
         cache_note_search(facts->table.rows, encode_key(&row->row, key), 0);
     } else {
         cache_note_row(facts->table.rows, encode_key(&row->row, key));
@@ -270,7 +270,7 @@ static void fill_row(
     }
 }
 
-/* Counts a row of so many facts that is not in the entry's arena. False: txn has failed. */
+/* Counts a row of `count` facts that is not in the entry's arena. False: txn has failed. */
 static bool charge_row(struct facts *facts, size_t count)
 {
     if (arena_charge(facts->arena, COST_ROW + count * COST_FACT)) {
@@ -280,7 +280,7 @@ static bool charge_row(struct facts *facts, size_t count)
     return false;
 }
 
-/* Such a row counts when this entry first asks for it. */
+/* Counts a row against the entry's memory limit when the entry first asks for it. */
 static bool note_use(struct facts *facts, struct loaded_row *loaded)
 {
     if (loaded->turn == facts->turn) {
@@ -312,8 +312,8 @@ static struct loaded_row *read_stored_row(
     return loaded;
 }
 
-/* only_beginning: as for load(). Some facts of the row may still be packed. NULL: txn has failed.
- */
+/* Finds or reads a row. With only_beginning, some of its facts may still be packed. NULL: txn has
+ * failed. */
 static struct loaded_row *search_row(struct facts *facts, enum fact_row_kind kind, uint64_t school,
     uint64_t a, uint64_t b, bool only_beginning)
 {
@@ -411,7 +411,7 @@ bool facts_scan(
 {
     const struct fact_row row = {.school = facts->school, .kind = kind, .a = a};
     struct bytes value;
-    struct arena arena; /* Of its own: the rows of a year would fill the caller's. */
+    struct arena arena; /* A separate one: the rows of a year would fill the caller's arena. */
     if (!get_row(facts, &row, &value)) {
         return facts->txn->status == STATUS_OK;
     }
@@ -543,7 +543,7 @@ bool facts_add(
     return true;
 }
 
-/* An event may leave several facts in one row: the roll call and each who was absent. */
+/* An event may leave several facts in one row: the attendance record and each who was absent. */
 static bool is_same(const struct fact *a, const struct fact *b)
 {
     return a->index == b->index && a->event == b->event &&

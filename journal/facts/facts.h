@@ -4,8 +4,8 @@
  * each changed row once. So the events of an entry see each other; an entry that is refused at its
  * last event leaves nothing behind; and a check works in a read transaction.
  *
- * For most callers a `struct facts` serves one entry, or one answer. The judge of a log has one for
- * all entries, since they ask for the same classes, pages and persons again and again.
+ * For most callers a `struct facts` serves one entry, or one answer. The validator of a log has one
+ * for all entries, since they ask for the same classes, pages and persons again and again.
  *
  * Table `facts`, key: school u64 ‖ row's kind u8 ‖ a u64 ‖ b u64, where the kind has one; value:
  * the facts (packed.h).
@@ -22,8 +22,8 @@
 
 enum {
     FACTS_KEY_SIZE = 8 + 1 + 8 + 8, /* At most. */
-    /* Facts in one row. The judge refuses what would make it longer, and counts the rows that it
-     * reads. So which facts stand together changes only with a feature level. */
+    /* The most facts in one row. The validator refuses what would make it longer, and counts the
+     * rows that it reads. So the grouping of facts into rows changes only with a feature level. */
     FACTS_ROW_MAX = 4000,
 };
 
@@ -39,7 +39,7 @@ struct facts_rows {
 
 /* What merges.h has read about the school, for one entry or answer. */
 struct facts_merges {
-    /* Merges count as they stood at this index. 0: now. A reader may change `as_of` for a moment,
+    /* Merges count as they were at this index. 0: now. A reader may change `as_of` for a moment,
      * and still sees the same persons. */
     uint64_t as_of;
     bool is_read;
@@ -54,7 +54,7 @@ struct facts {
     struct checked_table table;
     struct arena *arena; /* Borrowed; of the entry or the answer. */
     uint64_t school;
-    /* For readers of the past: people.h answers as the journal stood at this index. 0: now. */
+    /* For readers of the past: people.h answers as of this index. 0: now. */
     uint64_t as_of;
     /* For the same readers: rows are given as they were after this index, so no code that reads
      * them can see a later entry. Blocks are those of now all the same. 0: all is given. */
@@ -65,7 +65,7 @@ struct facts {
     bool until_level_10; /* And before level 11. */
     bool until_level_11, until_level_12;
     /* For an entry from feature level 10 on: rows that are read and not kept count against the
-     * arena's limit too. So no entry can keep the judge busy for long. */
+     * arena's limit too. So no entry can keep the validator busy for long. */
     bool counts_reads;
     struct facts_rows own;       /* Of this entry alone. */
     struct facts_rows brief;     /* The same, but counted like `shared`. */
@@ -73,8 +73,7 @@ struct facts {
     struct row_cache *row_cache; /* Of all entries: stored rows. NULL: none are kept. */
     uint64_t turn;               /* Counts the calls of facts_next(). */
     uint64_t changes;            /* Counts the changes of rows of the school, up to ROW_PUPIL. */
-    /* Of each kind the row that was asked for last, in this entry: it is mostly the next one too.
-     */
+    /* For each kind, the row that this entry asked for last. It is usually asked for next too. */
     struct loaded_row *recent[ROW_KINDS];
     struct loaded_row *changed;
     struct facts_merges merges;
@@ -83,8 +82,8 @@ struct facts {
 void facts_init(struct facts *facts, struct txn *txn, struct checked_table table,
     struct arena *arena, uint64_t school);
 
-/* For the judge of a log: rows of the school stay in these two from one entry to the next. Begin
- * each entry with facts_next(). */
+/* For the validator of a log: rows of the school stay in these two from one entry to the next.
+ * Begin each entry with facts_next(). */
 void facts_init_validator(
     struct facts *facts, struct checked_table table, struct arena *shared, struct row_cache *kept);
 /* The rows that are kept must be as txn has them. An entry's arena counts them as if it held
@@ -97,8 +96,8 @@ void facts_undo(struct facts *facts);
  * and write them later. So each of these kinds has a cursor that waits there. */
 struct checked_table facts_table(const struct facts *facts, enum fact_row_kind kind);
 
-/* Oldest first; of one entry, in the order of its events. A correction stands right behind what it
- * corrects (feature level 7). */
+/* Oldest first; within one entry, in the order of its events. A correction directly follows the
+ * fact that it corrects (feature level 7). */
 struct fact_list {
     const struct fact *at;
     size_t count;
@@ -170,8 +169,8 @@ const struct fact *facts_newest(
 /* The same in a list that the caller has already. */
 const struct fact *facts_newest_in(const struct facts *facts, struct fact_list list, uint16_t kind);
 
-/* The oldest fact in force of a kind, with the ids that its event named. The judge unpacks the
- * row only so far: each entry asks this of long rows, and the answer stands at their beginning. */
+/* The oldest fact in force of a kind, with the ids that its event named. The validator unpacks the
+ * row only up to that fact: each entry asks this of long rows, and the fact is at their start. */
 const struct fact *facts_first(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
 
@@ -205,7 +204,7 @@ struct facts_walk {
     struct facts *facts; /* Borrowed. */
     struct checked_walk walk;
     uint8_t from[FACTS_KEY_SIZE];
-    struct fact_row row; /* Where it stands, and what is there. */
+    struct fact_row row; /* The current row, and below its stored value. */
     struct bytes value;
     bool as_stored;    /* Set it after opening, to get the rows as facts_stored() gives them. */
     bool is_of_merged; /* It goes through the rows of several ids. `row` is the next to look for. */
@@ -219,7 +218,7 @@ void facts_walk_days(struct facts_walk *walk, struct facts *facts, uint64_t page
 bool facts_walk_next(struct facts_walk *walk, struct fact_row *row, struct fact_list *list);
 /* Goes to this row, or to the next one there is, and says which. */
 bool facts_walk_seek(struct facts_walk *walk, struct fact_row *row);
-/* The facts of the row that it stands at. */
+/* Reads the facts of the current row. */
 bool facts_walk_read(struct facts_walk *walk, struct fact_list *list);
 void facts_walk_close(struct facts_walk *walk);
 

@@ -22,7 +22,7 @@ enum link_state guardians_state_of(const struct fact *fact)
     return fact->guardian.restricted ? LINK_RESTRICTED : LINK_OPEN;
 }
 
-/* What was said for the latest day holds. Of two for one day, the later one holds. */
+/* The fact with the latest day wins. Of two for the same day, the one recorded later wins. */
 static struct guardian_link find_link(
     struct fact_list row, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index)
 {
@@ -121,7 +121,7 @@ struct guardians_walk guardians_walk_begin(
         .flags = flags};
 }
 
-/* A link may have many facts. The loop gives it at the one that holds, or else at its first. */
+/* A link may have many facts. The loop yields it at the fact in force, or else at its first. */
 static bool is_place_of(
     const struct guardians_walk *walk, const struct fact *fact, const struct guardian_link *link)
 {

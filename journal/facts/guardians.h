@@ -1,5 +1,5 @@
 /* Whether a person is a child's guardian. No other code interprets the facts of a link, and
- * .ci/check sees to that: a link may be restricted, ended, voided, or of a later day.
+ * .ci/check enforces that: a link may be restricted, ended, voided, or of a later day.
  *
  * Ask guardians_is(), or loop with FOR_EACH_CHILD and FOR_EACH_GUARDIAN. They know only open links.
  * The rest is for code that shows a link, or says why it is closed. For a right, give the facts of

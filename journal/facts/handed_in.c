@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* A correction stands behind what it corrects, so the order of the row does not say this. */
+/* A correction directly follows what it corrects, so the order of the row does not show the age. */
 static bool is_newer(const struct fact *fact, const struct fact *than)
 {
     return than == NULL || fact->index > than->index ||
@@ -81,7 +81,7 @@ struct handed_in handed_in_find(
     return found;
 }
 
-/* Whether the list has the pupil. *place is where he stands, or would stand. */
+/* Whether the list has the pupil. *place is his position, or where he would be inserted. */
 static bool find_place(const struct handed_in_list *all, uint64_t pupil, size_t *place)
 {
     size_t end = all->count;

@@ -1,8 +1,8 @@
 /* What has become of the homework that a pupil has handed in. The rules, the reads and the expiry
  * of the photos all ask here.
  *
- * The last HomeworkHandedIn of a pupil for a work holds, whoever of the family has sent it. One
- * without photos takes the work back. Its state follows from what the teacher has recorded last
+ * The last HomeworkHandedIn of a pupil for a work is in force, whoever of the family has sent it.
+ * One without photos takes the work back. Its state follows from what the teacher has recorded last
  * after it: an answer, or a mark.
  *
  * `lesson` is always the row of the work's lesson. Threads: those of the facts' transaction. */
@@ -16,13 +16,13 @@
 
 enum {
     HANDED_IN_TIMES_MAX = 10, /* Of one pupil for one work. */
-    /* Nothing is handed in at a lesson with so many facts, so its marks always have room. */
+    /* Nothing can be handed in at a lesson with this many facts, so its marks always have room. */
     HANDED_IN_ROW_MAX = FACTS_ROW_MAX / 2,
 };
 
 struct handed_in {
     Zhurnal__V1__HandedInState state; /* UNSPECIFIED: nothing is handed in. */
-    const struct fact *fact;          /* The HomeworkHandedIn that holds; NULL: there is none. */
+    const struct fact *fact;          /* The HomeworkHandedIn in force; NULL: there is none. */
     const struct fact *answer;        /* The newest answer to it; NULL: there is none. */
     const struct fact *returned;      /* The newest answer that has returned an earlier one. */
     const struct fact *mark;          /* The newest mark for the work; NULL: there is none. */

@@ -1,5 +1,5 @@
 /* The pupils for whom homework was set by name. An EntryCorrected gives only the new text, and the
- * judge has no log in which it could look them up.
+ * validate has no log in which it could look them up.
  *
  * Table `facts`, key: school u64 ‖ ROW_HOMEWORK_PUPILS u8 ‖ index u64 ‖ offset u64, of the
  * HomeworkSet; value: the pupils, u64 each.
@@ -18,7 +18,7 @@ void homework_put_pupils(
     struct facts *facts, uint64_t index, uint32_t offset, const Zhurnal__V1__HomeworkSet *set);
 
 /* Gives `set` the pupils of the homework that left this fact, in the facts' arena. The HomeworkSet
- * must stand in an earlier entry. */
+ * must be in an earlier entry. */
 void homework_get_pupils(
     struct facts *facts, const struct fact *fact, Zhurnal__V1__HomeworkSet *set);
 

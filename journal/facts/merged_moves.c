@@ -32,7 +32,7 @@ static uint32_t day_beside(uint32_t day, int step)
     return civil_day_exists(day) ? civil_day_add(day, step) : day + (uint32_t)step;
 }
 
-/* Whoever leaves is still there on the day of the event. */
+/* A pupil who leaves is still there on the day of the event. */
 static uint32_t first_day_of(const struct fact *move)
 {
     return move->move.to == 0 ? day_beside(move->day, 1) : move->day;
@@ -63,7 +63,7 @@ static void add_begin(struct joining *j, const struct fact *begin, uint32_t day)
     merges_append(j->facts, j->all, &copy);
 }
 
-/* The end leads to the event of the dropped id that says it, or else to the merge. */
+/* The new fact points to the dropped id's event with this end, or else to the merge. */
 static void add_end(struct joining *j, uint16_t kind, uint64_t owner, uint32_t day)
 {
     struct fact end = *j->merge;
@@ -175,7 +175,7 @@ static void join(struct facts *facts, const struct fact *merge, struct merges_li
     add_the_rest(&j);
 }
 
-/* Each merge stands in the row of the id that it keeps, behind the moves that were there before. */
+/* Each merge is in the row of the id that it keeps, after the moves that were there before. */
 struct fact_list merges_moves_of(struct facts *facts, uint64_t person)
 {
     const struct fact_row row = {.school = facts->school, .kind = ROW_PUPIL, .a = person};

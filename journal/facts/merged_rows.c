@@ -47,7 +47,7 @@ static bool is_link_before(
         (fact->index < merge->index || (fact->index == merge->index && fact->event < merge->event));
 }
 
-/* What was said last about a guardian and a pupil before a merge. */
+/* The last facts about a guardian and a pupil before a merge. */
 struct link_state {
     const struct fact *last, *last_link;
 };
@@ -80,8 +80,8 @@ static uint64_t other_id(const struct fact *merge, uint64_t id)
                                      : id;
 }
 
-/* Where the same guardian and pupil were linked under both ids, a restriction of either link wins,
- * and the end of one link does not end the other. What is said after the merge holds as usual. */
+/* If the same guardian and pupil were linked under both ids, a restriction of either link wins, and
+ * the end of one link does not end the other. Events after the merge apply as usual. */
 static void settle_links(struct facts *facts, struct merges_list *list, const struct fact *merge)
 {
     for (size_t i = 0; i < list->count; i++) {
@@ -145,7 +145,7 @@ static struct fact_list show_dropped(struct facts *facts, struct fact_list store
     return list_of(&list);
 }
 
-/* The facts of the kept id come last, so its name holds. The other ids fill in what it lacks. */
+/* The facts of the kept id come last, so its name wins. The other ids fill in what it lacks. */
 static struct fact_list show_union(
     struct facts *facts, const struct fact_row *row, struct fact_list stored)
 {

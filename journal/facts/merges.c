@@ -128,7 +128,7 @@ const struct fact *merges_rename_fact(struct facts *facts, const struct fact *fa
     return copy != NULL ? copy : fact;
 }
 
-/* The line of the same roll call about the same pupil; NULL: there is none. */
+/* The line of the same attendance record about the same pupil; NULL: there is none. */
 static struct fact *find_twin(struct fact *list, size_t count, const struct fact *fact)
 {
     for (size_t i = count; i > 0 && fact->kind == KIND(ATTENDANCE_TAKEN); i--) {
@@ -143,7 +143,7 @@ static struct fact *find_twin(struct fact *list, size_t count, const struct fact
     return NULL;
 }
 
-/* A roll call that names both ids counts once. A pupil who came late was not absent. */
+/* An attendance record that names both ids counts once. A pupil who came late was not absent. */
 size_t merges_rename_all(struct facts *facts, struct fact *list, size_t count)
 {
     size_t left = 0;

@@ -1,8 +1,8 @@
-/* Persons who were merged. This is the only home of what a PersonsMerged means for the facts.
+/* Persons who were merged. Only this module decides what a PersonsMerged means for the facts.
  *
  * A merge changes no stored fact: each keeps the id that its event named. facts.h shows the rows
  * through this module, so rules and readers see one person, under the id that was kept. They see
- * two again when the merge is voided, and when they read the journal as it stood before it.
+ * two again when the merge is voided, and when they read the journal as it was before it.
  *
  * The id that is kept may be dropped by a later merge. A dropped id is never merged again.
  *
@@ -13,7 +13,7 @@
 #include "journal/facts/facts.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-enum { MERGES_IDS_MAX = 16 }; /* Of one person. The rule of PersonsMerged sees to it. */
+enum { MERGES_IDS_MAX = 16 }; /* For one person. The rule of PersonsMerged checks it. */
 
 /* ---- ids ---- */
 
@@ -51,7 +51,7 @@ struct fact_list merges_moves_of(struct facts *facts, uint64_t person);
 
 void merges_read(struct facts *facts);
 
-/* Whether the school has a merge in force. Below level 10 the judge reads nothing to know that. */
+/* Whether the school has a merge in force. Below level 10 the validator reads no row for this. */
 static inline bool merges_exist(struct facts *facts)
 {
     if (!facts->merges.is_read) {

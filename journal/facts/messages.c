@@ -6,7 +6,7 @@
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
+/* Short names for the generated role constants. */
 
 bool messages_is_of_staff(uint32_t role)
 {
@@ -38,13 +38,13 @@ static bool reads_work(const struct message_reader *reader)
         (reader->reads_all || people_is_at_work(reader->facts, reader->person, reader->today));
 }
 
-/* Level 1 took any number as a role. */
+/* Level 1 accepted any number as a role. */
 bool messages_key_names_role(const struct message_reader *reader, uint64_t role)
 {
     return reader->key_roles == 0 || (role <= ROLE(SYSTEM) && (reader->key_roles >> role & 1) != 0);
 }
 
-/* The offices and posts that the person had on that day, or has got since, as 1 << role. */
+/* The roles and assignments that the person had on that day, or has got since, as 1 << role. */
 static uint32_t assignments_since(struct facts *facts, uint64_t person, uint32_t day)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
@@ -67,7 +67,7 @@ static uint32_t assignments_since(struct facts *facts, uint64_t person, uint32_t
     return roles;
 }
 
-/* A new letter to a member of the staff names no role, so it may be meant for any of his posts. */
+/* A new message to a staff member names no role, so it may be meant for any of his assignments. */
 static bool key_reads_letter(const struct message_reader *reader, const struct fact *fact)
 {
     /* The rules of released levels know no certificate, and must not read more rows. */
@@ -185,8 +185,8 @@ bool messages_each_row(const struct message_reader *reader, messages_row_cb each
             ok = ok && each_row_of(facts, link.pupil, each, arg);
         }
     }
-    /* leads_class() asks whether the post is in force. Level 12 has counted the rows that it reads
-     * for a voided one too. */
+    /* leads_class() checks that the assignment is in force. Voided ones are passed to it too,
+     * because level 12 has counted the rows that it reads for them. */
     FOR_EACH_FACT_WITH_HISTORY (
         assignment, facts_with_history(facts, ROW_PERSON, reader->person, 0)) {
         if (assignment->kind == KIND(CLASS_TEACHER_ASSIGNED) &&
@@ -237,8 +237,7 @@ bool messages_is_closed(const struct message_reader *reader, const struct fact *
 
 /* ---- what has become of a message ---- */
 
-static const struct fact *find_erasure_record(
-    struct fact_list list, const struct fact *sent, uint16_t kind)
+static const struct fact *find_action(struct fact_list list, const struct fact *sent, uint16_t kind)
 {
     for (size_t i = list.count; i > 0; i--) {
         const struct fact *action = &list.at[i - 1];
@@ -252,13 +251,13 @@ static const struct fact *find_erasure_record(
 
 const struct fact *messages_withdrawal(struct facts *facts, const struct fact *sent)
 {
-    return find_erasure_record(facts_with_history(facts, ROW_MESSAGE_ACTIONS, sent->index, 0), sent,
+    return find_action(facts_with_history(facts, ROW_MESSAGE_ACTIONS, sent->index, 0), sent,
         KIND(MESSAGE_WITHDRAWN));
 }
 
 const struct fact *messages_reminder(struct facts *facts, const struct fact *sent)
 {
-    return find_erasure_record(
+    return find_action(
         facts_with_history(facts, ROW_MESSAGE_ACTIONS, sent->index, 0), sent, KIND(REMINDER_SENT));
 }
 
@@ -287,7 +286,7 @@ bool messages_key_hides(
     if (key_roles == 0) {
         return false;
     }
-    /* As in a read call, a role of the staff counts only if he holds it. */
+    /* As in a read call, a staff role counts only if the person has it. */
     const uint32_t held = assignments_since(reader->facts, reader->person, reader->today) |
         1U << role | 1U << ROLE(GUARDIAN) | 1U << ROLE(PUPIL);
     struct message_reader limited = *reader;
@@ -304,15 +303,15 @@ bool messages_is_withheld(const struct message_reader *reader, const struct fact
             (messages_ways(reader, sent) & WAY_WITH_CHILD) != 0);
 }
 
-/* A facts_walk would copy the person's rows anew for each message of a list. */
+/* A facts_walk would copy the person's rows again for each message of a list. */
 bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t person)
 {
     struct fact_row row = {
         .school = facts->school, .kind = ROW_MESSAGES, .a = person, .b = fact_month(sent->day)};
     bool is_read = false;
     for (; !is_read && merges_next_row(facts, &row); row.b++) {
-        is_read = find_erasure_record(
-                      facts_row_with_history(facts, &row), sent, KIND(MESSAGE_READ)) != NULL;
+        is_read =
+            find_action(facts_row_with_history(facts, &row), sent, KIND(MESSAGE_READ)) != NULL;
     }
     return is_read;
 }

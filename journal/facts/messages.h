@@ -1,6 +1,6 @@
-/* Who reads a message. The rules, ListMessages, history, watches and notices all ask here.
+/* Who reads a message. The rules, ListMessages, history, watches and notifications all ask here.
  *
- * A MessageSent has a fact for its author and one for each addressee. Each stands in the row of a
+ * A MessageSent has a fact for its author and one for each addressee. Each is in the row of a
  * person or a class, and its audience says who reads it there. The pupils of a class are those of
  * the message's day. Guardians, class teachers and members of the staff are those of today. A
  * closed conversation (conversations.h) gives the guardian only his own texts. What was written
@@ -22,7 +22,7 @@ enum { MESSAGES_WITHDRAW_MS = 24 * 60 * 60 * 1000 };
 enum message_audience {
     AUDIENCE_PERSON = 1 << 0,    /* `of` himself. */
     AUDIENCE_GUARDIANS = 1 << 1, /* His guardians who are not restricted. */
-    AUDIENCE_OF_CLASS = 1 << 2,  /* `of` is a class, and those two bits hold for each pupil. */
+    AUDIENCE_OF_CLASS = 1 << 2,  /* `of` is a class, and those two bits apply to each pupil. */
     AUDIENCE_CLASS_TEACHER = 1 << 3,
 };
 
@@ -49,7 +49,7 @@ struct message_reader {
 unsigned messages_ways(const struct message_reader *reader, const struct fact *sent);
 /* The same through this one fact of it. */
 unsigned messages_ways_by_fact(const struct message_reader *reader, const struct fact *fact);
-/* Whether he would get it by this fact, if no link were closed, and now does not. */
+/* Whether this fact would give the reader the message, but a closed link prevents that. */
 bool messages_is_closed_by_fact(const struct message_reader *reader, const struct fact *fact);
 /* The same through all its facts. */
 bool messages_is_closed(const struct message_reader *reader, const struct fact *sent);
@@ -57,7 +57,7 @@ bool messages_is_closed(const struct message_reader *reader, const struct fact *
 bool messages_was_written_closed(struct facts *facts, const struct fact *fact);
 /* Whether a withdrawal has taken the text from this reader. */
 bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent);
-/* What he gets in place of a text that is withdrawn, or closed. */
+/* What the reader gets in place of a text that is withdrawn, or closed. */
 #define MESSAGES_WITHDRAWN_TEXT "Сообщение отозвано"
 #define MESSAGES_CLOSED_TEXT    "Текст скрыт"
 
@@ -76,7 +76,7 @@ const struct fact *messages_of_action(struct facts *facts, const struct fact *ac
 
 /* False: the reader has a limited certificate that does not name this zhurnal.v1.Role. */
 bool messages_key_names_role(const struct message_reader *reader, uint64_t role);
-/* False: the reader's limited certificate does not get the message that this act refers to. */
+/* False: the reader's limited certificate does not get the message that this action refers to. */
 bool messages_key_knows_action(const struct message_reader *reader, const struct fact *action);
 /* Whether the reader gets the message, but would not get it through a certificate with these
  * key_roles. The reader itself has no limits. `role` is the one in which he acts. */
@@ -85,7 +85,7 @@ bool messages_key_hides(const struct message_reader *reader, const struct fact *
 
 /* Whether the person has recorded a MessageRead of it. */
 bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t person);
-/* How far the pupil's family is with the message: as far as the guardian who is furthest. */
+/* Whether the pupil's family has read the message. The highest value among the guardians counts. */
 enum message_receipt { RECEIPT_NEVER_SIGNED_IN, RECEIPT_UNREAD, RECEIPT_READ };
 enum message_receipt messages_receipt(
     struct facts *facts, const struct fact *sent, uint64_t pupil, uint32_t today);

@@ -39,8 +39,8 @@ uint32_t notifications_rests_until(
     return civil_day_of_number(began + NOTIFICATIONS_REST_DAYS);
 }
 
-/* A link that is younger than the address has followed a restriction, or the end of another link.
- * The address does not come back with it. */
+/* A link that is newer than the address has followed a restriction, or the end of another link. The
+ * new link does not make the address valid again. */
 const struct fact *notifications_calendar(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today)
 {
@@ -92,7 +92,7 @@ const struct fact *notifications_printout(struct facts *facts, uint64_t pupil)
     return find(facts_with_history(facts, ROW_PRINTOUT, pupil, 0), KIND(PRINTOUT_REQUESTED));
 }
 
-/* As with a calendar, the request does not come back with a younger link. */
+/* As with a calendar address, a newer link does not revive the request. */
 bool notifications_printout_has_ended(struct facts *facts, const struct fact *asked, uint32_t today)
 {
     const uint64_t author = merges_kept(facts, asked->author);

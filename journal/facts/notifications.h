@@ -1,6 +1,6 @@
-/* What stands about notices and printed diaries: subscriptions, how far their notices are sent, who
- * asked for a diary on paper. Of each the newest event alone counts. Threads: those of the facts'
- * transaction. */
+/* Facts about notifications and printed diaries: subscriptions, how far their notifications are
+ * sent, and who has asked for a printed diary. Only the newest event of each counts. Threads: those
+ * of the facts' transaction. */
 #ifndef JOURNAL_FACTS_NOTIFICATIONS_H
 #define JOURNAL_FACTS_NOTIFICATIONS_H
 
@@ -24,16 +24,16 @@ static inline uint64_t notifications_rest_key(uint8_t channel)
 {
     return UINT32_MAX + UINT64_C(1) + channel;
 }
-/* The day on which the address of this SubscriptionSet gets notices again, and the answer for which
- * it rests. 0: it does not rest today. */
+/* Returns the day on which the paused address of this SubscriptionSet gets notifications again.
+ * *code is the answer that has caused the pause. 0: the address is not paused today. */
 uint32_t notifications_rests_until(
     struct facts *facts, const struct fact *subscription, uint32_t today, uint32_t *code);
 
-/* The CalendarAddressSet by which the person's address of this pupil's calendar holds today; NULL:
- * none does. */
+/* Returns the CalendarAddressSet in force today for this person's address of the pupil's calendar,
+ * or NULL. */
 const struct fact *notifications_calendar(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t today);
-/* Up to this index deliverers have taken the notices over; 0: they have not begun. */
+/* Senders have claimed the notifications up to this index. 0: they have not begun. */
 uint64_t notifications_through(struct facts *facts);
 /* The newest DigestProgress of this hour; NULL: there is none. */
 const struct fact *notifications_digests(struct facts *facts, uint32_t hour);
@@ -44,15 +44,15 @@ uint64_t notifications_days_through(struct facts *facts);
  * up to through_index. So a subscriber who changes the hour misses nothing, and gets nothing twice.
  */
 uint64_t notifications_digest_start(const struct fact *subscription, uint64_t through_index);
-/* The PrintoutRequested in force; NULL: nobody asks for this pupil's diary on paper. */
+/* Returns the PrintoutRequested in force, or NULL if nobody wants this pupil's diary printed. */
 const struct fact *notifications_printout(struct facts *facts, uint64_t pupil);
 /* Whether a guardian has asked, and has lost the right to the diary since. No rule asks this. */
 bool notifications_printout_has_ended(
     struct facts *facts, const struct fact *asked, uint32_t today);
 /* The last day of the diaries that were printed for whoever asked; 0: there is none. */
 uint32_t notifications_printed_to(struct facts *facts, uint64_t pupil);
-/* Whether the family waits for it; or did, and it was printed less than a week ago: the paper may
- * have jammed. */
+/* Whether the family waits for a printed diary, or it was printed less than a week ago: the paper
+ * may have jammed. */
 bool notifications_may_print(struct facts *facts, uint64_t pupil, uint32_t today);
 
 #endif

@@ -39,8 +39,8 @@ static inline uint64_t begin_with(uint64_t word, const void *bytes, size_t size)
     return word;
 }
 
-/* Events of an entry stand one behind the other, and many have the same size. So the next fact is
- * expected as far on as the last two are from each other. words: those of the last fact. */
+/* The events of an entry follow each other, and many have the same size. So the next fact is
+ * predicted at the same distance as that between the last two. words: those of the last fact. */
 static inline void expect(uint64_t words[WORDS], const struct fact *last, const struct fact *before)
 {
     const struct fact *from = last->index == before->index ? before : last;

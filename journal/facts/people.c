@@ -11,10 +11,10 @@ static bool covers(uint32_t from_day, uint32_t to_day, uint32_t day)
     return from_day <= day && (to_day == 0 || day <= to_day);
 }
 
-/* ---- posts ---- */
+/* ---- assignments ---- */
 
-/* An end that was recorded before feature level 8 has no first day: it ended all posts that had
- * been given, also those that begin later. */
+/* An end that was recorded before feature level 8 has no first day: it ended all assignments that
+ * had been given, also those that begin later. */
 bool people_ends_assignment(
     const struct facts *facts, const struct fact *fact, const struct fact *assigned)
 {
@@ -27,7 +27,7 @@ bool people_ends_assignment(
             assigned->assignment.from_day <= fact->assignment.to_day);
 }
 
-/* A post that was given later is not ended by what was said before it. */
+/* An end does not affect an assignment that was recorded after it. */
 static bool has_ended(
     const struct facts *facts, struct fact_list list, const struct fact *assigned, uint32_t day)
 {
@@ -96,7 +96,7 @@ bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32
 {
     const struct fact_list list = facts_with_history(facts, ROW_PERSON, person, 0);
     uint32_t end = end_of_absence(facts, list, from_day);
-    while (end != 0 && end < to_day) { /* Who stays away longer gets another event. */
+    while (end != 0 && end < to_day) { /* A longer absence may consist of several events. */
         end = end_of_absence(facts, list, civil_day_add(end, 1));
     }
     return end != 0 && to_day != 0;
@@ -188,7 +188,7 @@ enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t
     enum people_rank highest = RANK_OF_OTHERS;
     FOR_EACH_FACT_IN (fact, facts, list, ANY_KIND) {
         uint32_t first = fact->role.from_day > day ? fact->role.from_day : day;
-        /* A dismissal lowers no rank: its void gives the role back to whoever has the account. */
+        /* A dismissal lowers no rank, because voiding it gives the role back to the account. */
         if (grants_role_on(facts, list, fact, first) && people_rank_of_grant(fact) > highest) {
             highest = people_rank_of_grant(fact);
         }
@@ -214,8 +214,8 @@ enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, ui
 
 /* ---- who is at work ---- */
 
-/* A post gives rights so long before it begins, to prepare lessons, and so long after it has ended,
- * because the time limits of the last lessons run on. Verdicts depend on it. */
+/* An assignment gives rights this many days before it begins, to prepare lessons, and after it
+ * ends, because the time limits of the last lessons still run. Verdicts depend on it. */
 enum { MARGIN_DAYS = 14 };
 
 bool people_assignment_is_near(uint32_t from_day, uint32_t to_day, uint32_t today)
@@ -302,7 +302,7 @@ uint64_t people_entered(const struct fact *fact)
     return is_move ? fact->move.to : fact->kind == KIND(PERSONS_MERGED) ? fact->merge.owner : 0;
 }
 
-/* Whoever leaves the school leaves all groups, and does not return to them by himself. */
+/* A pupil who leaves the school leaves all groups, and does not rejoin them automatically. */
 static bool has_left_since(
     struct facts *facts, uint64_t pupil, const struct fact *joined, uint32_t day)
 {
@@ -333,7 +333,7 @@ static bool is_forestalled_in_group(struct facts *facts, const struct fact *move
 }
 
 /* From feature level 10 on, what was planned for the time after a pupil's leaving does not end a
- * group that he has joined anew. */
+ * group that he has joined again. */
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day)
 {
@@ -444,7 +444,7 @@ const struct fact *people_on_page(
 {
     const struct fact *enrolled = people_enrolment(facts, pupil, day);
     if (enrolled == NULL) {
-        return NULL; /* Who has left the school stands on no page, whatever group he was in. */
+        return NULL; /* A pupil who has left the school is on no page, whatever his groups were. */
     }
     switch ((int)page->page.owner_kind) {
     case ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL:

@@ -1,26 +1,26 @@
-/* Who was what on which day: posts, roles, classes and groups, as the facts of persons, classes and
- * pages say it.
+/* Who was what on which day: assignments, roles, classes and groups, as the facts of persons,
+ * classes and pages say it.
  *
- * Days are those of the school's calendar (20261123). "On a day" asks for what holds of that day
- * now, whenever it was recorded; or, with facts->as_of, what held of it then. Threads: those of the
+ * Days are those of the school's calendar (20261123). "On a day" means what is known about that day
+ * now, whenever it was recorded; or, with facts->as_of, what was known then. Threads: those of the
  * facts' transaction. */
 #ifndef JOURNAL_FACTS_PEOPLE_H
 #define JOURNAL_FACTS_PEOPLE_H
 
 #include "journal/facts/facts.h"
 
-/* The assignment by which the person holds the page on that day; NULL: he does not. */
+/* Returns the assignment by which the person teaches the page on that day, or NULL. */
 const struct fact *people_teaching(
     struct facts *facts, uint64_t person, uint64_t page, uint32_t day);
 /* The same of a class and its class teacher. */
 const struct fact *people_class_teacher(
     struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day);
-/* Whether a later fact of the same row is a TeachingEnded or ClassTeacherEnded of this post. */
+/* Whether a later fact of the row is a TeachingEnded or ClassTeacherEnded of this assignment. */
 bool people_ends_assignment(
     const struct facts *facts, const struct fact *fact, const struct fact *assigned);
-/* The last day of a post: its own, or that of a later TeachingEnded or ClassTeacherEnded, or of a
- * dismissal, which may be before the first day. 0: open. list is the row that the assignment stands
- * in. */
+/* The last day of an assignment: its own, or that of a later TeachingEnded or ClassTeacherEnded, or
+ * of a dismissal, which may be before the first day. 0: open. list is the row that has the
+ * assignment. */
 uint32_t people_assignment_end(
     struct facts *facts, struct fact_list list, const struct fact *assigned);
 /* Whether the person is recorded as away on all these days. to_day 0: they have no end. */
@@ -44,9 +44,9 @@ enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, ui
  * its last day. */
 bool people_revokes(const struct fact *revoked, const struct fact *granted);
 
-/* Whether a post with these days gives rights today. to_day 0: it has no end. */
+/* Whether an assignment with these days gives rights today. to_day 0: it has no end. */
 bool people_assignment_is_near(uint32_t from_day, uint32_t to_day, uint32_t today);
-/* Whether the person has a role of the office today, or a post or substitution that is near. */
+/* Whether the person has an office role today, or an assignment or substitution that is near. */
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today);
 
 /* The PupilLeft by which the pupil has left before the day for which this was recorded: a move to
@@ -77,7 +77,7 @@ bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t clas
  * number before the next year's first day, which need not be in the calendar. 0: open. */
 uint32_t people_plan_end(struct facts *facts, const struct fact *plan);
 /* Whether the pupil has an individual plan in the subject on one of the days. On such a day he has
- * a page of his own, and stands on no other. */
+ * a page of his own, and is on no other. */
 bool people_has_own_plan(
     struct facts *facts, uint64_t pupil, uint64_t subject, uint32_t from_day, uint32_t to_day);
 /* Whether the page is a pupil's own, and the person held it when an individual plan in its subject
@@ -88,30 +88,29 @@ bool people_keeps_page(struct facts *facts, uint64_t person, uint64_t page, uint
 const struct fact *people_on_page(
     struct facts *facts, const struct fact *page, uint64_t pupil, uint32_t day);
 
-/* Whether the person holds a page on which the pupil is on that day. */
+/* Whether the person teaches a page on which the pupil is on that day. */
 bool people_teaches_pupil(struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day);
 
 /* ---- dismissals.c ---- */
 
-/* What a StaffDismissed does to the posts of a person. A post is here any fact that makes somebody
- * a member of the staff: a page, a class, a role of the office, or a substitution.
+/* What a StaffDismissed does to a person's assignments. Here an assignment is any fact that makes
+ * somebody a member of the staff: a page, a class, a role of the office, or a substitution.
  *
- * A dismissal ends all posts that were recorded before it, and those that begin before the person
- * is hired again. Only a head's role that the founder has given stays. No fact of a post changes,
- * so voiding the dismissal restores them all. */
+ * A dismissal ends all assignments that were recorded before it, and those that begin before the
+ * person is hired again. Only a head's role that the founder has given stays. No fact of an
+ * assignment changes, so voiding the dismissal restores them all. */
 
-/* Whose post the fact is. 0: it is no post. */
+/* Returns the person whose assignment the fact is, or 0 if it is not an assignment. */
 uint64_t dismissals_holder(const struct fact *fact);
 /* The person's next dismissal in force, oldest first; begin with NULL. NULL: there is no more. */
 const struct fact *dismissals_next(struct facts *facts, uint64_t person, const struct fact *after);
 /* Whether the person has left before this day, and is not back yet. */
 bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day);
 
-/* The earlier of to_day and the last day that dismissals leave to the post. 0 is open. The result
- * may be before the post's first day: then the post never begins. */
+/* The earlier of to_day and the last day that dismissals leave to the assignment. 0 is open. The
+ * result may be before the assignment's first day: then the assignment never begins. */
 uint32_t dismissals_cut(struct facts *facts, const struct fact *assignment, uint32_t to_day);
-/* False: because of a dismissal the post gives no right on this day, not even to earlier lessons.
- */
+/* False: because of a dismissal the assignment gives no right on this day, even to past lessons. */
 bool dismissals_allow(struct facts *facts, const struct fact *assignment, uint32_t day);
 
 #endif

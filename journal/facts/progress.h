@@ -1,4 +1,4 @@
-/* How far the journal is, and what holds from there on. One row, in table `state`:
+/* How far the journal is, and what applies from there on. One row, in table `state`:
  *
  *     version u8 ‖ index u64 ‖ digest (32) ‖ level u32 ‖ clock epoch u32 ‖ last stamp i64
  *     ‖ epoch u64 ‖ epoch's index u64 */
@@ -11,7 +11,7 @@
 struct journal_progress {
     uint64_t index;              /* The last record that was applied. */
     uint8_t digest[SHA256_SIZE]; /* The running digest up to it. */
-    uint32_t level;              /* The feature level that judges the next entry. */
+    uint32_t level;              /* The feature level that validates the next entry. */
     uint32_t clock_epoch;
     /* The last command's recorded_at. Only a ClockReset, which opens a new clock epoch, may be
      * stamped earlier. */

@@ -1,10 +1,10 @@
-/* Whether the protection (ProtectionSet) holds. Threads: those of the facts' transaction. */
+/* Whether two-factor sign-in (ProtectionSet) is on. Threads: those of the facts' transaction. */
 #ifndef JOURNAL_FACTS_PROTECTION_H
 #define JOURNAL_FACTS_PROTECTION_H
 
 #include "journal/facts/facts.h"
 
-/* Below feature level 11 it never does, and no row is read. */
+/* Below feature level 11 it is never on, and no row is read. */
 bool protection_holds(struct facts *facts, uint32_t day);
 
 /* As in zhurnal.v1.Protection. */

@@ -21,7 +21,7 @@ void questions_put_places(
     uint8_t key[FACTS_KEY_SIZE];
     uint8_t places[QUESTIONS_CHOICES_MAX];
     size_t count = 0;
-    /* No longer list is accepted, but an export takes its entries without judging them. */
+    /* No longer list is accepted, but an export takes its entries without validating them. */
     for (; count < sent->n_choices && count < sizeof places; count++) {
         places[count] = (uint8_t)sent->choices[count]->places;
     }

@@ -1,7 +1,7 @@
-/* A question is a MessageSent with choices. This file says who is asked, which answer holds, and
- * how many places are left. The rules, ListMessages and the reminders all ask here.
+/* A question is a MessageSent with choices. This file says who is asked, which answer is in force,
+ * and how many places are left. The rules, ListMessages and the reminders all ask here.
  *
- * The last ChoiceMade for a pupil holds, while the pupil is asked. One who comes back does
+ * The last ChoiceMade for a pupil is in force while the pupil is asked. One who comes back does
  * not get a place that another family has taken meanwhile.
  *
  * Table `facts`, key: school u64 ‖ ROW_PLACES u8 ‖ index u64 ‖ event u64, of the MessageSent;
@@ -16,8 +16,7 @@
 
 enum {
     QUESTIONS_CHOICES_MAX = 40,
-    /* All answers to a question stand in one row. These two limits keep a family from filling it.
-     */
+    /* All answers to a question are in one row. These two limits keep a family from filling it. */
     QUESTIONS_PUPILS_MAX = 200,
     QUESTIONS_ANSWERS_MAX = 10, /* Of one guardian for one pupil. */
 };
@@ -35,7 +34,7 @@ struct question {
 void questions_put_places(
     struct facts *facts, uint64_t index, uint32_t event, const Zhurnal__V1__MessageSent *sent);
 
-/* The message must stand in an earlier entry. One that asks nothing has no choices or answers. */
+/* The message must be in an earlier entry. One that asks nothing has no choices or answers. */
 struct question questions_open(struct facts *facts, const struct fact *sent, uint32_t today);
 
 /* Whether the message went to this pupil's family, and the pupil is still in the school. */
@@ -49,7 +48,7 @@ const struct fact *questions_last_answer(const struct question *q, uint64_t pupi
 /* Whether the pupil's other guardians are told of this one of `answers`. A guardian's first answer
  * is no news: a notification for each answer would double the SMS. */
 bool questions_is_news(const struct question *q, const struct fact *answer);
-/* The choice that holds for the pupil, from 1. 0: none does. */
+/* Returns the pupil's choice in force, from 1, or 0 if there is none. */
 uint32_t questions_choice_of(const struct question *q, uint64_t pupil);
 /* Whether the pupil is asked and has no answer, and some choice still has room. */
 bool questions_awaits_answer(const struct question *q, uint64_t pupil);

@@ -1,4 +1,4 @@
-/* Requests about personal data, and their answers. Both stand in the row ROW_REQUESTS of the person
+/* Requests about personal data, and their answers. Both are in the row ROW_REQUESTS of the person
  * whom the request is about, under the id that it has named. Threads: those of the facts'
  * transaction. */
 #ifndef JOURNAL_FACTS_REQUESTS_H

@@ -1,4 +1,4 @@
-/* An EntryCorrected gives one new value. A correction by Event.replaces says the whole event anew.
+/* An EntryCorrected gives one new value. A correction by Event.replaces repeats the whole event.
  * Here the first form is turned into the second, so that rules and readers know only one.
  *
  * Threads: those of the facts' transaction. */
@@ -10,8 +10,8 @@
 
 /* said: an EntryCorrected. fact: the one that it names, or the one that it has left. Day, ids and
  * all other values are the fact's. Where that is NULL or of another kind than the value, they are
- * 0, and the judge refuses the event. Homework lacks its pupils (homework.h) and attachments: no
- * fact has them.
+ * 0, and the validator refuses the event. Homework lacks its pupils (homework.h) and attachments:
+ * no fact has them.
  *
  * The event is in the facts' arena, and borrows from `said`. NULL: `said` has no reference or no
  * value, or the transaction has failed. */

@@ -12,8 +12,8 @@ enum {
     SLOT_BITS = 17,
     SLOTS = 1 << SLOT_BITS,
     ROWS_MAX = SLOTS / 4 * 3,
-    /* Clients choose the ids, and could make searches long. So a row is not kept if so many slots
-     * are taken. */
+    /* Clients choose the ids, and could make searches long. So a row is not cached if this many
+     * slots are taken. */
     PROBES = 64,
     PLACE_BITS = 20, /* The lower bits of a slot: an index in row_cache_memory.words. */
     WORD = sizeof(uint64_t),
@@ -25,7 +25,7 @@ static_assert(ROW_CACHE_BYTES / WORD <= 1 << PLACE_BITS, "a slot can name every 
 struct cached_row {
     uint64_t school, a;
     uint16_t kind;
-    bool is_dropped; /* Its slot waits for the same key. */
+    bool is_dropped; /* Its slot is reserved for the same key. */
     uint32_t size;
     uint8_t value[];
 };
@@ -88,8 +88,8 @@ static struct probe probe_of(const struct row_cache *cache, uint64_t hash)
     return (struct probe){.hash = hash, .slot = first, .end = first + PROBES};
 }
 
-/* Goes on to the first slot whose row may have the hash. NULL: it stands at a free slot, or at the
- * end. */
+/* Advances to the first slot whose row may have the hash. NULL: the probe is at a free slot, or at
+ * the end. */
 static struct cached_row *next_row(const struct row_cache *cache, struct probe *probe)
 {
     for (; probe->slot < probe->end && *probe->slot != 0; probe->slot++) {

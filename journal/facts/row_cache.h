@@ -1,5 +1,5 @@
-/* Rows of a table as they are stored, kept in memory for the judge of a log: entry after entry asks
- * for the same pupils and pages. A row takes a third of the memory here that its facts take.
+/* Rows of a table as they are stored, kept in memory for the validator of a log: entry after entry
+ * asks for the same pupils and pages. A row takes a third of the memory here that its facts take.
  *
  * The rows lie one behind the other in one block of ROW_CACHE_BYTES. When it is full, all are
  * forgotten. Threads: one at a time. */

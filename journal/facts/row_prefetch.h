@@ -1,7 +1,7 @@
-/* The pupils and pages that an entry names lie anywhere in the row cache. A judge that asks for one
- * after the other waits for the memory each time. These functions let the processor fetch them side
- * by side: first the slots, which say where the rows are, and then the rows. The caller does other
- * work after each step.
+/* The pupils and pages that an entry names lie anywhere in the row cache. A validator that asks for
+ * one after the other waits for the memory each time. These functions let the processor fetch them
+ * side by side: first the slots, which say where the rows are, and then the rows. The caller does
+ * other work after each step.
  *
  * They change nothing in the cache and allocate nothing, so no verdict depends on them.
  * docs/benchmarks.md says what they save. The code is in row_cache.c.
@@ -13,7 +13,7 @@
 #include "journal/facts/row_cache.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-enum { ROW_PREFETCH_MAX = 64 }; /* The judge waits for any further rows. */
+enum { ROW_PREFETCH_MAX = 64 }; /* The validator waits for any further rows. */
 
 struct row_prefetch {
     const struct row_cache *cache;

@@ -1,9 +1,9 @@
-/* Where the log has orders. One row for each accepted entry with an OrderRecorded, in table
- * `state`:
+/* Where the log has signed settings. One row for each accepted entry with an OrderRecorded, in
+ * table `state`:
  *
  *     0xF0 ‖ index u64  →  the same index u64
  *
- * No rule reads these rows. They let a node find its orders without reading the whole log. */
+ * No rule reads these rows. They let a node find its settings without reading the whole log. */
 #ifndef JOURNAL_FACTS_SETTING_ENTRIES_H
 #define JOURNAL_FACTS_SETTING_ENTRIES_H
 

@@ -4,7 +4,7 @@
  * A part is the rows whose keys begin with the same u64, but for its last `shift` bits: a school,
  * or 65,536 indexes. Its sum adds a mix of each row's checksum. A write subtracts the row that it
  * finds, and adds the new one. So a stale row stays visible after it was overwritten. The sums
- * stand in the table `state`, and commit with the rows:
+ * are in the table `state`, and commit with the rows:
  *
  *     key: SUMS_KEY_FIRST + the table's number u8 ‖ part u64    value: sum u64
  *
@@ -19,7 +19,7 @@
 #include "journal/facts/checked.h"
 
 enum { SUMS_SLOTS = 64, SUMS_ONE_PART = 64 };
-/* The sums stand behind all other rows of `state`, which so stay on one page. */
+/* The sums come after all other rows of `state`, so that those stay on one page. */
 enum { SUMS_KEY_FIRST = 0x80 };
 
 struct sums_part {
@@ -31,7 +31,7 @@ struct sums_part {
 struct sums {
     const char *name;
     struct checked_table rows;  /* The table, without these sums. */
-    struct checked_table state; /* Where the sums stand. */
+    struct checked_table state; /* Where the sums are stored. */
     uint8_t number;
     unsigned shift;  /* SUMS_ONE_PART: all rows are one part. */
     bool only_grows; /* No row is ever replaced. */
@@ -52,12 +52,12 @@ void sums_close(struct sums *sums);
 
 /* Scans the part of this key, if nobody has since the start. */
 void sums_check_first(struct txn *txn, struct sums *sums, struct bytes key);
-/* True if that has nothing to do. */
+/* True if sums_check_first() has nothing to do for this key. */
 bool sums_is_checked(const struct sums *sums, struct bytes key);
 
 /* ---- for checked.c ---- */
 
-/* A row with this checksum comes, or goes. */
+/* A row with this checksum is added, or removed. */
 void sums_add(struct txn *txn, struct sums *sums, struct bytes key, uint32_t checksum);
 void sums_subtract(struct txn *txn, struct sums *sums, struct bytes key, uint32_t checksum);
 

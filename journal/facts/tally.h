@@ -27,7 +27,7 @@ struct tally_list {
 typedef uint32_t (*tally_weight_cb)(void *arg, const struct fact *mark);
 
 /* Of a page and its days from first_day to last_day, both included: each pupil who has a mark or an
- * absence there. As the journal stood at facts->as_of. In the facts' arena; empty if it fails. */
+ * absence there. As of facts->as_of. In the facts' arena; empty if it fails. */
 struct tally_list tally_page(struct facts *facts, uint64_t page, uint32_t first_day,
     uint32_t last_day, tally_weight_cb weight, void *arg);
 /* NULL: the pupil has none. */
