@@ -156,7 +156,7 @@ static void count_file(struct facts *facts, const struct file_state *state, bool
     put(facts, &key, value, row_put_u64(at, changed(use.family_count, state->of_family, comes)));
 }
 
-/* The file comes to the school, or goes. */
+/* Notes that the file is added to the school, or removed. */
 static void note_change(
     struct facts *facts, const struct file_event *noted, const struct file_state *state, bool comes)
 {
@@ -183,7 +183,7 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
 {
     const Zhurnal__V1__FileStored *stored = noted->event->file_stored;
     if (stored->sha256.len != SHA256_SIZE) {
-        return; /* An export takes its entries from the wire without judging them. */
+        return; /* An export takes its entries from the wire without validating them. */
     }
     struct file_state state = file_rows_state(facts, stored->sha256.data);
     struct key key = key_of(facts->school, OF_UPLOAD, stored->sha256.data);
@@ -191,7 +191,7 @@ static void note_stored(struct facts *facts, const struct file_event *noted)
         note_sent(facts, stored->uploader, noted->event->day,
             file_rows_family_cost(facts, stored, &state));
     }
-    /* A family's file that the staff uploads too comes anew, so that backups learn of it. */
+    /* If the staff uploads a family's file too, it is added again, so that backups include it. */
     if (state.stored_index != 0 && state.of_family && !stored->of_family) {
         count_file(facts, &state, false);
         state.stored_index = 0;

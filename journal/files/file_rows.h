@@ -1,4 +1,4 @@
-/* What the log says about the files of a school. All rows stand in the table `facts`, under
+/* What the log says about the files of a school. All rows are in the table `facts`, under
  * school u64 ‖ ROW_FILES u8 ‖ a letter:
  *
  *     letter and key                  value
@@ -25,7 +25,7 @@ enum { FILE_KEY_SIZE = 8 + 1 + 1 + SHA256_SIZE + 8 + 8 };
 
 struct file_state {
     struct stored_file file; /* Its generation is that of the next upload, if it is deleted. */
-    uint64_t stored_index;   /* Since this entry the nodes have it. 0: they do not. */
+    uint64_t stored_index;   /* The nodes have the file since this entry. 0: they do not. */
     uint64_t head_index;     /* The last deletion by a head or an erasure; 0: there was none. */
     uint64_t changed_index;  /* The last entry that uploaded, named or deleted it. */
     uint64_t uploader;       /* The next two are of the last upload. */
@@ -72,7 +72,7 @@ uint64_t file_rows_family_cost(
 /* The cost of what the person has uploaded on that day as a pupil or guardian. */
 uint64_t file_rows_sent_on(struct facts *facts, uint64_t person, uint32_t day);
 
-/* An accepted event, and where it stands. */
+/* An accepted event, and its place in the log. */
 struct file_event {
     const Zhurnal__V1__Event *event;
     uint64_t index;
@@ -96,8 +96,8 @@ struct file_names file_rows_names_of(const Zhurnal__V1__Event *event);
 /* Whether the event behind this fact names the file. */
 bool file_rows_names(
     struct facts *facts, const uint8_t sha256[SHA256_SIZE], const struct fact *fact);
-/* Gives a fact of each event that names the file, the oldest first, also of those that are gone.
- * row: the row in which it stands. */
+/* Calls each() with a fact of each event that names the file, oldest first, even if it is no longer
+ * in force. `row` is the row that holds the fact. */
 typedef bool (*file_naming_cb)(void *arg, struct fact_list row, const struct fact *fact);
 bool file_rows_each_naming(
     struct facts *facts, const uint8_t sha256[SHA256_SIZE], file_naming_cb each, void *arg);
@@ -112,8 +112,8 @@ bool file_rows_each(
 typedef bool (*file_change_cb)(void *arg, uint64_t index, const struct stored_file *file);
 bool file_rows_each_change(struct facts *facts, uint64_t after, file_change_cb each, void *arg);
 
-/* What belongs beside a backup that ends at this index, and what must not lie there. `deleted` may
- * be NULL. */
+/* Lists the files that belong beside a backup that ends at this index, and those that must not be
+ * there. `deleted` may be NULL. */
 void file_rows_for_backup(
     struct facts *facts, uint64_t index, struct stored_files *kept, struct stored_files *deleted);
 
