@@ -19,7 +19,7 @@ enum {
 enum concern {
     CONCERN_NONE,
     CONCERN_HIS,
-    /* It is the affair of another guardian or pupil. So is all that refers to it. */
+    /* The event is private to another guardian or pupil. So is all that refers to it. */
     CONCERN_FOREIGN,
 };
 
@@ -33,7 +33,7 @@ struct question {
 struct named {
     unsigned his;
     unsigned others;  /* Other pupils and guardians. Members of the staff do not count. */
-    unsigned foreign; /* So many of the others are guardians whose own affair the event is. */
+    unsigned foreign; /* How many of the others are guardians to whom the event is private. */
     bool has_text;    /* A part has the person as its subject. */
     bool has_parts;
 };
@@ -139,7 +139,7 @@ static bool may_be_request_of_another(const struct whom *whom, const struct said
         whom->other_guardians.count > 0;
 }
 
-/* ---- roll calls ---- */
+/* ---- attendance records ---- */
 
 static bool is_his_absence(const struct whom *whom, const struct fact *fact)
 {
@@ -152,7 +152,7 @@ const struct fact *concern_absence(
 {
     const struct fact *found = NULL;
     FOR_EACH_FACT_WITH_HISTORY (fact, lesson) {
-        /* If it names two ids of a merged pupil, he who came late was not absent. */
+        /* If the record names two ids of a merged pupil, "late" wins over "absent". */
         if (fact->index == index && fact->event == event && is_his_absence(whom, fact) &&
             (found == NULL || fact->attendance.code > found->attendance.code)) {
             found = fact;
@@ -173,7 +173,7 @@ static bool is_roll_call(const struct said *said)
     return said->fact != NULL && said->fact->kind == KIND(ATTENDANCE_TAKEN);
 }
 
-/* A correction says the whole roll call anew, mostly because of another pupil. */
+/* A correction repeats the whole attendance record, usually because of another pupil. */
 static bool changes_his_presence(const struct whom *whom, const struct said *said)
 {
     const struct fact *before = NULL;
@@ -205,7 +205,7 @@ struct thread {
     struct said first;
     uint64_t about; /* The child that one of them names. */
     bool is_foreign;
-    bool has_guardian; /* Who gets the export has written in it as a guardian, or was named. */
+    bool has_guardian; /* The export's recipient wrote in it as a guardian, or was named. */
     /* The person has written the last message or received it: in any role, and as family. */
     bool is_his, is_his_as_family;
 };
@@ -329,7 +329,7 @@ static void note_own_text(void *arg, const struct text_use *use)
         whom_is_person(own->whom, use->since_level_12);
 }
 
-/* It asks as an erasure does, so that he can see each text that his erasure would take. */
+/* Uses the same test as an erasure, so the pupil sees each text that his erasure would remove. */
 bool concern_has_text_on_own_page(
     struct source *source, const struct whom *whom, const struct said *said, uint32_t part)
 {
@@ -365,7 +365,7 @@ static bool is_correction(const Zhurnal__V1__Event *event)
     return event->replaces != NULL || event->kind_case == KIND(ENTRY_CORRECTED);
 }
 
-/* Of an event that names nobody: what its target is, it is too. */
+/* An event that names nobody concerns the same person as its target. */
 static enum concern concern_of(const struct question *q, struct said *said, unsigned depth);
 static enum concern concern_by_target(
     const struct question *q, struct said *said, const struct named *named, unsigned depth)

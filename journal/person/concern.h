@@ -1,4 +1,4 @@
-/* What belongs into the export about a person. This is the only home of that rule, and
+/* What belongs in the export about a person. Only this module decides that, and
  * docs/api/reading.md states it for users.
  *
  * Threads: the source's. Failures are the source's. */
@@ -11,8 +11,8 @@
 /* Whether the export has an item for the event. It may call said_find_fact(). */
 bool concern_has_item(struct source *source, const struct whom *whom, struct said *said);
 
-/* Of a message inside an event that has an item, such as one pupil of a roll call, or one remark of
- * an inspection. */
+/* Of a message inside an event that has an item, such as one pupil of an attendance record, or one
+ * remark of an inspection. */
 bool concern_has_element(
     const struct whom *whom, const struct said *said, const ProtobufCMessage *element);
 
@@ -24,7 +24,7 @@ bool concern_has_text(struct source *source, const struct whom *whom, const stru
 bool concern_has_text_on_own_page(
     struct source *source, const struct whom *whom, const struct said *said, uint32_t part);
 
-/* What an accepted roll call says of the pupil. NULL: he was there. */
+/* What an accepted attendance record says of the pupil. NULL: he was there. */
 const struct fact *concern_absence(
     const struct whom *whom, struct fact_list lesson, uint64_t index, uint32_t event);
 /* Whether two such facts say the same. */

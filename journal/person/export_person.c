@@ -16,7 +16,7 @@
 #include <stdio.h>
 
 enum {
-    BRIEF_RENEWED = 8 << 20, /* The brief source begins anew when its arena holds so much. */
+    BRIEF_RENEWED = 8 << 20, /* The brief source begins again when its arena holds so much. */
     TALLY_LABELS_MAX = 128,  /* More than there are kinds of events. */
     NUMBER_SIZE = 24,
 };

@@ -11,7 +11,7 @@
 
 enum { TERMS_SIZE = 2048 };
 
-/* A text that is NULL is made when the export is. */
+/* A text that is NULL here is generated for each export. */
 static const struct {
     const char *label, *text;
 } STATEMENTS[] = {

@@ -1,4 +1,4 @@
-/* What stands before the items of an export: whom it is about, what article 14 of FZ-152 asks the
+/* The heading before the items of an export: whom it is about, what article 14 of FZ-152 asks the
  * school to state, and what the export leaves out. Threads: the source's. */
 #ifndef JOURNAL_PERSON_HEADING_H
 #define JOURNAL_PERSON_HEADING_H

@@ -26,7 +26,7 @@ struct making {
     struct source *answer, *brief;
     const struct whom *whom;
     const struct said *said;
-    struct fact at; /* Where the event stands, for source_part(). */
+    struct fact at; /* The event's place in the log, for source_part(). */
     Zhurnal__V1__PersonItem *item;
     bool ok;
 };
@@ -94,7 +94,7 @@ static const char *name_in_field(struct making *m, const struct wording_field *r
 {
     const struct whom *whom = m->whom;
     if (row->form == WORDING_STAFF) {
-        /* Anybody may stand in such a field of a refused event. */
+        /* In a refused event, such a field may name anybody. */
         return m->said->is_accepted || whom_is_person(whom, id) ? staff_name(m, id) : "";
     }
     bool may_name = row->label[0] != '\0' && !whom_is_person(whom, id) &&
@@ -265,7 +265,7 @@ static const char *number_text(struct making *m, const struct wording_field *row
 
 static void add_message(struct making *m, const ProtobufCMessage *message);
 
-/* The values of a list stand in one detail. */
+/* All values of a list go into one detail. */
 static void add_field(
     struct making *m, const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
 {
@@ -310,7 +310,7 @@ static void add_named_field(struct making *m, const ProtobufCMessage *message, c
     add_field(m, message, field);
 }
 
-/* ---- roll calls ---- */
+/* ---- attendance records ---- */
 
 static const char *reason_of_absence(struct making *m, uint32_t day)
 {
@@ -335,7 +335,7 @@ static const struct fact *add_roll_call(struct making *m)
             absence->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
         add(m, "Причина", is_absent ? reason_of_absence(m, absence->day) : "");
     }
-    /* Corrections for other pupils have no items, so this one holds as long as they do. */
+    /* Corrections for other pupils have no items, so this item is in force as long as they are. */
     const struct fact *last = absence != NULL ? absence : said->fact;
     while (!fact_stood_at(last, m->brief->facts.as_of)) {
         const struct fact *roll = facts_find_in(said->row, last->gone_index, last->gone_event);
@@ -372,8 +372,8 @@ static void put_state(struct making *m, const struct fact *fact)
         item_moment(m->brief, gone.recorded_at_ms));
 }
 
-/* The sentence goes without the id that it speaks of, which may be another pupil's, and without its
- * advice to the author. */
+/* The sentence omits the id that it refers to, which may be another pupil's, and its advice to the
+ * author. */
 static void put_refusal(struct making *m, const struct verdict *verdict)
 {
     const struct verdict bare = {.outcome = verdict->outcome, .rule = verdict->rule};
@@ -396,7 +396,7 @@ static const char *title_of(uint32_t kind)
     return row != NULL ? row->russian : "Запись";
 }
 
-/* A void stands beside what it has voided. */
+/* A void is listed beside the event that it has voided. */
 static void add_target(struct making *m)
 {
     const struct said *said = m->said;
@@ -416,7 +416,7 @@ static void add_target(struct making *m)
             read_lesson(m, scope.lesson);
         }
     }
-    /* The version of a roll call that it replaces may have no item. */
+    /* The version of an attendance record that it replaces may have no item. */
     if (kind != KIND(ATTENDANCE_TAKEN)) {
         add_number_of_entry(m, is_correction ? "Вместо записи" : "К записи", target.index);
     }
@@ -468,7 +468,7 @@ Zhurnal__V1__PersonItem *item_of(const struct item_sources *sources, const struc
         add_message(&m, message);
     }
     add_target(&m);
-    /* The staff's work on a pupil's own page stands with his lessons. */
+    /* The staff's work on a pupil's own page is listed with his lessons. */
     if ((item->section == SECTION(WORK) || item->section == SECTION(UNSPECIFIED)) &&
         concern_has_text_on_own_page(m.brief, whom, said, 0)) {
         item->section = SECTION(LESSONS);

@@ -121,7 +121,7 @@ static bool add_siblings(struct whom *whom, struct source *source, uint64_t guar
     return ok;
 }
 
-/* The export also shows what stood on a page that was voided since. */
+/* The export also shows the contents of a page that was voided since. */
 static bool add_own_pages(struct whom *whom, struct source *source)
 {
     const struct fact_list list =

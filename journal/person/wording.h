@@ -32,7 +32,7 @@ enum wording_form {
     WORDING_MOMENT,
     WORDING_NUMBER,
     WORDING_MEAN,
-    WORDING_FLAG, /* The label stands alone if the field is true. */
+    WORDING_FLAG, /* Only the label is shown, if the field is true. */
     WORDING_ENUM,
     WORDING_MARK,
     WORDING_NESTED,
@@ -42,7 +42,7 @@ enum wording_form {
 struct wording_field {
     const char *name;
     enum wording_form form;
-    const char *label;   /* "": the value stands without one. */
+    const char *label;   /* "": the value is shown without a label. */
     const char *message; /* The row is for this message alone, such as "NoticeRef". NULL: any. */
 };
 
@@ -50,8 +50,8 @@ struct wording_field {
 const struct wording_field *wording_of_field(
     const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field);
 
-/* PERSON_SECTION_UNSPECIFIED: the kind has no row. A correction or a void has none, because it
- * stands in the section of its target. */
+/* PERSON_SECTION_UNSPECIFIED: the kind has no row. A correction or a void has none, because it is
+ * listed in the section of its target. */
 Zhurnal__V1__PersonSection wording_section(uint32_t kind);
 
 /* "" for 0, and for a value without a word. */
