@@ -1,5 +1,5 @@
-/* The rows of a report, and how headings that stand in rows become columns. All is in the source's
- * arena. */
+/* The rows of a report, and how headings that are given in rows become columns. All is in the
+ * source's arena. */
 #ifndef JOURNAL_REPORTS_ACROSS_H
 #define JOURNAL_REPORTS_ACROSS_H
 
@@ -13,7 +13,7 @@ struct report_table {
     size_t n_rows; /* As SOURCE_ADD() wants it. */
 };
 
-/* A row with so many empty values. NULL: no memory. */
+/* Returns a row with `count` empty values. NULL: no memory. */
 Zhurnal__V1__Row *table_row(struct source *source, size_t count);
 
 /* The last two columns hold a heading and a value. Afterwards each heading is a column, in the

@@ -20,10 +20,10 @@ enum {
     SUM_AT = CHECKED_PAGE_SIZE - SUM_SIZE,
     HEADER_SIZE = 100,       /* SQLite reads these bytes alone, and then the whole first page. */
     HEADER_RESERVED_AT = 20, /* This byte says how many bytes of each page are reserved. */
-    GROWTH_STEP = 256 << 10, /* The disk is asked for room once for so many bytes. */
+    GROWTH_STEP = 256 << 10, /* Free disk space is checked once for this many bytes. */
 };
 
-/* It stands behind the file of the system's VFS, which does all other work. */
+/* Stored after the file struct of the system's VFS, which does all other work. */
 struct overlay {
     sqlite3_io_methods methods; /* First: the file points here. */
     const sqlite3_io_methods *system;
@@ -91,8 +91,8 @@ static struct overlay *overlay_of(sqlite3_file *file)
     return (void *)((char *)file + overlay_offset());
 }
 
-/* A WAL file also needs room for its copy into the database. SQLite would keep it otherwise, and
- * report no failure. */
+/* A WAL file also needs room for its copy into the database. Otherwise SQLite would keep the WAL
+ * file, and report no failure. */
 static int write_if_room(sqlite3_file *file, const void *bytes, int size, sqlite3_int64 offset)
 {
     struct overlay *overlay = overlay_of(file);
@@ -188,7 +188,7 @@ int checked_pages_open(const char *path, int flags, sqlite3 **db)
     if (result != SQLITE_OK || (flags & SQLITE_OPEN_CREATE) == 0) {
         return result;
     }
-    /* Both count only for a file that is still empty. */
+    /* Both settings take effect only for a file that is still empty. */
     _Static_assert(CHECKED_PAGE_SIZE == 4096, "the next line has this number");
     result = sqlite3_exec(*db, "PRAGMA page_size = 4096", NULL, NULL, NULL);
     return result == SQLITE_OK

@@ -77,7 +77,7 @@ static void list_texts(struct listing *l, const struct entry *entry)
             text_uses_each(&of, on_use, l);
         }
     }
-    for (size_t i = 0; i < l->count; i++) { /* Old releases took parts that no event names. */
+    for (size_t i = 0; i < l->count; i++) { /* Old releases accepted parts that no event names. */
         uint64_t subject = wire_scalar(l->sealed[i], SEALED_SUBJECT, 0);
         if (!l->is_named[i] && entry_text(l->sealed[i]).size > 0 &&
             coverage_of_note(&l->source.facts, subject, l->text.index, entry_id) == COVERAGE_OPEN) {

@@ -91,8 +91,7 @@ static bool read_kept(void *arg, uint64_t index, struct record *record)
 
 /* ---- adding ---- */
 
-/* From level 2 on, the judge carries out an EntryCorrected as the whole event that it stands for.
- */
+/* From level 2 on, the validator turns an EntryCorrected into the whole event that it means. */
 static const Zhurnal__V1__Event *as_validated(struct evolution *e, size_t k)
 {
     const Zhurnal__V1__Event *event = e->entry->draft->events[k - 1];
@@ -139,7 +138,7 @@ static void evolve(struct extract *x, const struct record *record, const struct 
     }
 }
 
-/* The judge has not seen the fields of later levels. */
+/* The validator has not seen the fields of later levels. */
 static int decode(struct extract *x, struct bytes payload, struct entry *entry)
 {
     int status = x->level <= JOURNAL_LEVEL_MAX
@@ -193,7 +192,7 @@ int extract_add(struct extract *extract, const struct record *record, const stru
         return STATUS_OK;
     }
     extract_reach(extract, record->index);
-    /* The stamp tells with which level the log began. It is behind only just after a raise. */
+    /* The stamp shows at which level the log began. It is too low only just after a raise. */
     uint32_t stamped = entry_stamped_level(record->payload);
     extract->level = stamped > extract->level ? stamped : extract->level;
     extract->journal.now.level = extract->level;

@@ -5,8 +5,8 @@
  *     extract_open()  →  each record of the school and of school 0: extract_add()
  *                     →  extract_read()  →  extract_close()
  *
- * Nothing is judged anew: what the node has accepted takes effect. So an export works with a newer
- * node too. No text is written to the disk.
+ * Nothing is validated again: what the node has accepted takes effect. So an export works with a
+ * newer node too. No text is written to the disk.
  *
  * Threads: one. */
 #ifndef JOURNAL_REPORTS_EXTRACT_H
@@ -19,7 +19,7 @@ struct extract {
     struct txn txn;
     bool in_txn;
     size_t batch;       /* Entries in the transaction. */
-    uint32_t level;     /* The feature level that has judged the last entry. */
+    uint32_t level;     /* The feature level that has validated the last entry. */
     struct arena arena; /* Of one entry. */
     /* Set it before the first record, if the records come from a file and outlive the extract. They
      * are checked for their form then, and the reader has them all, with their texts. */
@@ -41,12 +41,12 @@ void extract_close(struct extract *extract);
 int extract_add(struct extract *extract, const struct record *record, const struct verdict *verdict,
     struct error *err);
 
-/* The registration of a school is an entry of school 0. For who has only its event, this makes a
- * record in the arena. It stands at index 1, where a log has no entry. False: no memory. */
+/* The registration of a school is an entry of school 0. For a caller that has only its event, this
+ * makes a record in the arena, at index 1, where a log has no entry. False: no memory. */
 bool extract_make_registration(const Zhurnal__V1__Event *event, const uint8_t entry_id[UUID_SIZE],
     struct arena *arena, struct record *record);
 
-/* The log goes on to this index, without a record of the school. */
+/* Advances to this index of the log. The school has no record in between. */
 void extract_reach(struct extract *extract, uint64_t index);
 
 /* Ends the adding. *reader is valid until extract_close(). It reads names only with borrows_all. */

@@ -48,7 +48,7 @@ bool fill_check(struct fill *fill, int result)
     int status = status_of(result);
     if (status != STATUS_OK && fill->status == STATUS_OK) {
         fill->status = status;
-        /* No file can be opened while the process has too many, and that passes. */
+        /* SQLITE_CANTOPEN is no damage: the process may have too many open files for a moment. */
         fill->is_damaged = status == STATUS_IO && (result & 0xff) != SQLITE_CANTOPEN;
         snprintf(fill->reason, sizeof fill->reason, "%s", sqlite3_errmsg(fill->db));
     }
@@ -88,7 +88,7 @@ int64_t fill_ask_once(struct fill *fill, const char *sql)
     return value;
 }
 
-/* The newest of each part of a name, since PersonUpdated leaves out what stays. */
+/* Selects the newest value of each part of a name, because PersonUpdated omits unchanged parts. */
 #define NEWEST(column)                                                                       \
     "(SELECT t.text FROM named n JOIN text t ON t.entry = n.id >> 10 AND t.part = n." column \
     "_part WHERE n.person = p.person AND n." column                                          \
@@ -172,8 +172,8 @@ static const char *mode_of(const struct fill_options *options)
     if (options->sample != NULL) {
         return "PRAGMA synchronous = OFF; PRAGMA journal_mode = MEMORY";
     }
-    /* A reader of a node's file goes on with the tables that it began with. A power cut may undo
-     * the last fills, but leaves the file whole. */
+    /* With WAL, a reader of a node's file keeps the snapshot that it began with. A power cut may
+     * undo the last fills, but leaves the file consistent. */
     return "PRAGMA synchronous = NORMAL; PRAGMA journal_mode = WAL";
 }
 
@@ -327,7 +327,7 @@ static void add_texts(struct fill *fill, const struct record *record)
     }
 }
 
-/* In school 0 stands only that this school was registered. */
+/* Of the events in school 0, only this school's registration is included. */
 static bool is_own(const struct fill *fill, const Zhurnal__V1__Draft *draft, size_t k)
 {
     const Zhurnal__V1__Event *event = draft->events[k];
@@ -352,7 +352,7 @@ static void add_events(struct fill *fill, const struct record *record, const str
         if (!is_own(fill, draft, k)) {
             continue;
         }
-        /* At level 1 the verdict has no more than "not judged" for its events. */
+        /* At level 1 the verdict says only "not validated" for its events. */
         const struct event_verdict *validated = k < verdict->count ? &verdict->events[k] : NULL;
         head.id = fill_row_id(record->index, (uint32_t)k + 1);
         head.timeliness = validated != NULL && validated->timeliness != 0
@@ -384,8 +384,8 @@ static bool concerns(const struct fill *fill, const Zhurnal__V1__Draft *draft)
     return draft->school == fill->school;
 }
 
-/* Clocks were ahead, and an operator has ended that. Entries with a later time than his are marked.
- */
+/* Clocks were ahead, and an operator has reset them. Marks the entries with a later time than that
+ * of the reset. */
 static void mark_ahead(struct fill *fill, uint64_t index, int64_t reset_ms)
 {
     char sql[160];
@@ -413,7 +413,7 @@ void fill_add(struct fill *fill, const struct record *record, const struct verdi
         int64_t offset_minutes = fill_ask(fill, fill->find_offset);
         add_entry(fill, record, &entry, verdict, moment_of(entry.recorded_at_ms, offset_minutes));
         if (verdict->outcome == VERDICT_ACCEPTED) {
-            /* If a later level judged it all the same, nothing clashes. */
+            /* If a later level has validated the entry anyway, it has no duplicates. */
             fill->is_of_level_1 = entry_is_of_level_1(record->payload);
             add_events(fill, record, &entry, verdict, offset_minutes);
         }

@@ -4,7 +4,7 @@
  *     fill_open()  →  from fill_next() on, each record: fill_add()  →  fill_close()
  *
  * All is one transaction. What is corrected or voided follows from Event.replaces and EntryVoided:
- * a voided lesson or work takes along what was recorded for it.
+ * a voided lesson or work also retires what was recorded for it.
  *
  * Threads: one at a time. Several processes or threads may fill one file: SQLite lets one after the
  * other. */
@@ -17,8 +17,8 @@
 #include "journal/rules/verdict.h"
 #include "storage/record.h"
 
-/* Who opens the file waits so long for another fill. A caller holds read transactions open, so any
- * longer he waits elsewhere. */
+/* Opening the file waits this long for another fill. The caller holds read transactions open, so
+ * any longer wait must happen elsewhere. */
 enum { FILL_BUSY_MS = 100 };
 
 struct fill_options {
@@ -39,14 +39,14 @@ struct fill {
     uint64_t school;
     bool with_texts;
     const struct sample *sample;
-    bool is_of_level_1; /* The entry is. That level accepts what stands already. */
+    bool is_of_level_1; /* The current entry is of level 1, which accepts duplicates. */
     uint64_t upto;      /* The last index that was read. */
     uint64_t derived;   /* The last index that the computed tables know. */
     /* Rows of any kind may have changed after `derived`, and not only of the kinds added here. */
     bool touches_all;
-    /* As it was stored. What the caller puts here is stored with upto. */
+    /* The stored origin. A value that the caller puts here is stored with upto. */
     struct fill_origin origin;
-    /* The caller sets it: fill_close() fills all tables anew that come from its reader's facts. */
+    /* If the caller sets it, fill_close() refills all tables that come from its reader's facts. */
     bool distrusts_facts;
     /* An export sets these before fill_add(): the record's ReplayResponse.hidden_events. */
     const uint32_t *hidden;
@@ -56,7 +56,7 @@ struct fill {
     sqlite3_stmt *add_entry, *add_text, *find_entry, *find_kind, *find_moved, *find_offset;
     struct arena arena; /* Of one entry, pupil or page. */
     int status;         /* The first failure; after it nothing is added. */
-    bool is_damaged;    /* That failure shows that the file is of no use. */
+    bool is_damaged;    /* That failure shows that the file is unusable. */
     char reason[128];   /* SQLite's own words for it. */
 };
 

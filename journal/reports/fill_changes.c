@@ -19,7 +19,7 @@ int64_t fill_find_row(void *arg, const void *ref)
     return index != 0 ? fill_row_id((uint64_t)index, to->event) : 0;
 }
 
-/* The table of a row, and what it is gone by. NULL: there is no such row. */
+/* Returns a row's table, and in *gone the event that retired it. NULL: there is no such row. */
 static struct schema_table *table_of(struct fill *fill, int64_t id, int64_t *gone)
 {
     static const char sql[] = "SELECT kind, gone FROM event WHERE id = ?";
@@ -63,7 +63,7 @@ static void retire_by(struct fill *fill, const struct schema_table *table, const
     run_with(fill, sql, (const int64_t[]){voided, gone}, 2);
 }
 
-/* What was recorded for a lesson or a work goes with it, and a work with its lesson. */
+/* Voiding a lesson or a work retires all that was recorded for it, including a lesson's works. */
 static void retire_along(
     struct fill *fill, const struct schema_table *voided, int64_t id, int64_t gone)
 {
@@ -105,8 +105,8 @@ void fill_remove(struct fill *fill, uint64_t person, int64_t gone)
 
 /* ---- level 1, and EntryCorrected ---- */
 
-/* At level 1 a reference to a corrected event means what it is now. NULL: it was voided, or there
- * is no such row. */
+/* At level 1 a reference to a corrected event means its newest version. NULL: it was voided, or
+ * there is no such row. */
 static struct schema_table *find_latest(
     struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t *id)
 {
@@ -133,7 +133,7 @@ void fill_void(struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t gone
     }
 }
 
-/* As fact_clashes(): what only one row in force may have. NULL: any number may stand. */
+/* The key that only one row in force may have, as in fact_clashes(). NULL: there is no such key. */
 static const char *natural_key(uint32_t kind)
 {
     switch (kind) {
@@ -174,7 +174,7 @@ void fill_retire_clashing(struct fill *fill, struct schema_table *table, int64_t
     if (key == NULL) {
         return;
     }
-    /* Whom the new roll call does not name stays as he was. */
+    /* A pupil whom the new attendance record does not name keeps his old attendance. */
     if (table->kind == KIND(ATTENDANCE_TAKEN)) {
         run_with(fill,
             "INSERT INTO attendance_taken_exceptions SELECT ?1, x.n + ifnull((SELECT max(n) "
@@ -251,14 +251,14 @@ void fill_correct(
     if (sql == NULL || !fill_check(fill, rows_copy(&fill->rows, table, id, &copy))) {
         return;
     }
-    if (table->kind == KIND(ATTENDANCE_TAKEN)) { /* It speaks of one pupil. */
+    if (table->kind == KIND(ATTENDANCE_TAKEN)) { /* It is about one pupil. */
         const int64_t pupil[] = {head->id, (int64_t)corrected->attendance->pupil};
         run_with(
             fill, "DELETE FROM attendance_taken_exceptions WHERE id = ?1 AND pupil = ?2", pupil, 2);
     }
     run_with(fill, sql, (const int64_t[]){head->id, head->id}, 2);
     (void)fill_check(fill, rows_retire(&fill->rows, table, id, head->id));
-    if (!fill->is_of_level_1) { /* It stands once, as a correction by Event.replaces does. */
+    if (!fill->is_of_level_1) { /* It keeps one row, like a correction by Event.replaces. */
         run_with(fill, "DELETE FROM entry_corrected_all WHERE id = ?1", &head->id, 1);
     }
 }

@@ -128,7 +128,7 @@ static struct day_span days_of_timetable(struct source *source, const struct fac
     return (struct day_span){year->year.first_day, year->year.last_day};
 }
 
-/* A lesson may be moved to any day. The table of moves says to which others to look. */
+/* A lesson may be moved to any day. The table of moves gives the other days to fill. */
 static bool add_other_days(struct filling *f, struct schedule *schedule, struct day_span done)
 {
     sqlite3_stmt *moved = f->fill->find_moved;
@@ -146,9 +146,10 @@ static bool add_other_days(struct filling *f, struct schedule *schedule, struct 
     return ok;
 }
 
-/* Older feature levels took school years of centuries. Beyond its first three calendar years, one
- * is planned only for those in which the school has entries, and for their neighbours. replan.sql
- * adds the next one in time. Returns the first day to plan from `day` on, or UINT32_MAX. */
+/* Older feature levels accepted school years of centuries. Beyond its first three calendar years,
+ * one is planned only for those in which the school has entries, and for their neighbours.
+ * replan.sql adds the next one in time. Returns the first day to plan from `day` on, or
+ * UINT32_MAX. */
 static uint32_t skip_unused_years(struct filling *f, uint32_t first_day, uint32_t day)
 {
     char sql[160];
@@ -188,7 +189,7 @@ static bool add_planned(struct filling *f, uint64_t page)
 
 struct table_row {
     const char *name;
-    /* The table is filled anew after an event of these kinds, or when one has gone. A correction is
+    /* The table is refilled after an event of these kinds, or when one is retired. A correction is
      * an event of the kind that it corrects. */
     const char *kinds;
     /* The file of sql/ that says from which day on other events change it. NULL: none does. */
@@ -201,7 +202,7 @@ struct table_row {
 #define CLASS_MOVES \
     "'pupil_enrolled', 'pupil_moved', 'pupil_left', 'person_removed', 'persons_merged'"
 #define ASSIGNMENTS "'teaching_assigned', 'teaching_ended', 'staff_dismissed'"
-/* A void of these takes nothing along that the tables here depend on. Any other void may. */
+/* Voiding one of these retires nothing that the tables here depend on. Any other void may. */
 #define DAILY                                                                                   \
     "'lesson_held', 'attendance_taken', 'homework_set', 'work_set', 'mark_set', 'note_added', " \
     "'final_mark_set', 'comment_added', 'absence_excused', 'message_sent', 'staff_away', "      \
@@ -274,8 +275,8 @@ static bool is_stale(struct fill *fill, const struct table_row *table)
     return fill_ask_once(fill, sql) != 0;
 }
 
-/* False: the table is up to date. Otherwise it sets f->from_day. A substitution or a cancelled
- * lesson comes every day, and must not cost the lessons of all former years. */
+/* Returns false if the table is up to date, and otherwise sets f->from_day. Substitutions and
+ * cancelled lessons come every day, and must not cause a refill of all former years. */
 static bool find_change(struct filling *f, const struct table_row *table)
 {
     struct fill *fill = f->fill;

@@ -9,7 +9,7 @@ struct column {
     const struct schema_table *kind;
     const char *table;
     const char *name;
-    const char *item; /* What tells the rows of one event apart. */
+    const char *item; /* What distinguishes the rows of one event. */
 };
 
 typedef void (*column_cb)(struct fill *fill, const struct column *column);
@@ -33,7 +33,7 @@ static void each_of_table(struct fill *fill, const struct schema_table *kind,
     }
 }
 
-/* Events that say who an id is stay as they are. */
+/* Events that identify the person behind an id are not renamed. */
 static void each_column(struct fill *fill, column_cb each)
 {
     for (unsigned i = 0; i < fill->schema.kind_count && fill->status == STATUS_OK; i++) {

@@ -28,7 +28,7 @@ static inline bool fill_touches(const struct fill *fill, const struct schema_tab
 
 /* ---- fill_facts.c ---- */
 
-/* Fills member, on_page, teaching and planned anew, where events after fill->derived concern them.
+/* Fills member, on_page, teaching and planned again, where events after fill->derived concern them.
  */
 void fill_from_facts(struct fill *fill, const struct journal_reader *reader);
 
@@ -41,18 +41,18 @@ void fill_unmerge(struct fill *fill);
 
 /* ---- fill_changes.c ---- */
 
-/* What said who the person is, and where, is no more in force. */
+/* Retires the rows that say who the person is, and where. */
 void fill_remove(struct fill *fill, uint64_t person, int64_t gone);
 /* Of rows_find_cb: arg is the struct fill, ref an EventRef. */
 int64_t fill_find_row(void *arg, const void *ref);
-/* The event that ref names is no more in force, and what was recorded for it neither. */
+/* Retires the event that ref names, and all that was recorded for it. */
 void fill_void(struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t gone);
-/* A correction of level 1 says only the new value. The corrected event gets a new row with it, as
- * if the whole fact had been said anew. */
+/* A correction of level 1 has only the new value. The corrected event gets a new row with that
+ * value, as if the whole event had been recorded again. */
 void fill_correct(
     struct fill *fill, const Zhurnal__V1__EntryCorrected *corrected, const struct row_head *head);
 
-/* Level 1: of two rows that say the same, the new one holds. */
+/* For level 1: of two rows with the same key, the new one wins. */
 void fill_retire_clashing(struct fill *fill, struct schema_table *table, int64_t id);
 
 #endif

@@ -399,7 +399,7 @@ static void on_planned_works(sqlite3_context *context, int count, sqlite3_value 
 
 static bool append_timetable(sqlite3_str *json, struct schedule *schedule, struct day_span days)
 {
-    enum { YEAR_DAYS = 2 * 366 }; /* Older feature levels took school years of centuries. */
+    enum { YEAR_DAYS = 2 * 366 }; /* Older feature levels accepted school years of centuries. */
     bool ok = true;
     uint32_t day = days.from;
     for (int i = 0; ok && i < YEAR_DAYS && day <= days.to && civil_day_exists(day); i++) {

@@ -9,7 +9,7 @@
  *     decision_text(decision)       «переведён условно» …
  *     list_day(period)   the day whose pupils count in its results
  *     period_text(period_kind, number)  «2 четверть», «год» …
- *     period_title(period_kind, number) «II четверть», as screens and papers write it
+ *     period_title(period_kind, number) «II четверть», as screens and printouts write it
  *     date_text(moment)  20261123 → «23.11.2026», 20261123140511 → «23.11.2026 14:05»
  *     days_between(a, b) how many days day b is after day a
  *     COLLATE ru         the order of a class list
@@ -56,10 +56,10 @@
  *     last_day_in_school(person, day)  `day` if the person has not left by then; 0: he never came
  *     open_texts(entry)  the texts that no block covers, in JSON: [[person, "NOTE"], …]
  *
- * What is unusual about access, reads/unusual_acts.h says:
+ * What is unusual about access, reads/unusual_actions.h says:
  *
  *     unusual_act(id, person)  the zhurnal.v1.UnusualAct of this event about the person, or NULL
- *     name_at(person, entry)   the name as it stood at that index
+ *     name_at(person, entry)   the name as it was at that index
  *
  * What a signature is about, model/signed_page.h says:
  *
@@ -76,7 +76,7 @@
  *     mark_of_mean(mean)            the mark of the five-point scale that this mean leads to
  *     is_mark_due(period, grade, subject)  false where rules/half_years.h skips the quarter
  *
- * Names and texts stand in the log alone. For one that is blocked or erased, name() and text() give
+ * Names and texts are only in the log. For one that is blocked or erased, name() and text() give
  * a placeholder (model/source.h). */
 #ifndef JOURNAL_REPORTS_FUNCTIONS_H
 #define JOURNAL_REPORTS_FUNCTIONS_H

@@ -11,8 +11,7 @@
 enum {
     QUERY_ROWS_MAX = 20000,
     QUERY_PART_ROWS = 500, /* In one message of the answer. */
-    /* SQLite asks every so many steps whether it may go on: every 0.1 ms. The whole is some 10 s.
-     */
+    /* SQLite calls the progress handler after this many steps (0.1 ms). The limit is about 10 s. */
     QUERY_STEPS = 10000,
     QUERY_PAUSES_MAX = 100000,
 };
@@ -26,7 +25,7 @@ struct query {
     /* For reports.h. */
     uint64_t disk_budget; /* Bytes for the tables of all schools. 0: as the disk allows. */
     bool is_filling;      /* The last call has left the tables incomplete. */
-    bool has_discarded; /* A call makes the tables anew only once, so it ends on a bad disk too. */
+    bool has_discarded;   /* A call rebuilds the tables only once, so it ends on a bad disk too. */
 };
 
 /* The answer in messages that are small enough to send; at least one. All is in the source's arena.

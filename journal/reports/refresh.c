@@ -31,7 +31,7 @@ static int hash_notes(struct dl_phdr_info *program, size_t size, void *sha)
     for (size_t i = 0; i < program->dlpi_phnum; i++) {
         const ElfW(Phdr) *segment = &program->dlpi_phdr[i];
         if (segment->p_type == PT_NOTE) {
-            /* The loader gives a number. NOLINTNEXTLINE(performance-no-int-to-ptr) */
+            /* The dynamic loader gives a number. NOLINTNEXTLINE(performance-no-int-to-ptr) */
             sha256_update(
                 sha, (const void *)(program->dlpi_addr + segment->p_vaddr), segment->p_memsz);
         }

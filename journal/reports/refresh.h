@@ -4,9 +4,9 @@
  *
  * - entries: the roots of the school's tree and the cluster's at the last entry that they have.
  *   Tables of another cluster, with other verdicts, or with entries that a recovery has dropped,
- *   are never believed.
+ *   are never used.
  * - format: the SQL that creates the tables, and the source files that fill them (join.sh). Tables
- *   of another format are never believed either.
+ *   of another format are never used either.
  * - build: the whole program. The tables of fill_facts.c depend on much of its code, so another
  *   build computes them again before it answers. It keeps the rows of events, which cost far more,
  *   until rounds.h has replaced them.

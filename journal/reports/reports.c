@@ -138,7 +138,7 @@ static int use_tables(struct reading *reading, struct table_file *file, struct q
         result = status == STATUS_CORRUPT ? REFRESH_UNUSABLE : result;
     }
     if (status == STATUS_FULL && result != REFRESH_COMPLETE && !table_file_discard(file)) {
-        return STATUS_OK; /* The room is given back when the other calls have ended. */
+        return STATUS_OK; /* The disk space is freed when the other calls have ended. */
     }
     if (result == REFRESH_UNUSABLE && !query->has_discarded) {
         query->has_discarded = query->is_filling = table_file_discard(file);
@@ -179,7 +179,7 @@ struct querying {
     struct query_answer *answer;
 };
 
-/* The size is that of the largest part. But a portal joins the parts, and takes 8 full ones. */
+/* *size is that of the largest part. But a portal joins the parts, and accepts only 8 full ones. */
 static int query_once(const struct journal_reader *reader, void *arg, size_t *size)
 {
     enum { JOINED_PARTS = 8 };
@@ -300,7 +300,7 @@ static bool may_run_any(const struct read_rights *access, const struct report *r
     return may;
 }
 
-/* Those that the actor may run with some arguments. */
+/* Lists the reports that the actor may run with some arguments. */
 int reads_list_reports(struct reading *reading, const void *request, void *reply)
 {
     Zhurnal__V1__ListReportsResponse *out = reply;

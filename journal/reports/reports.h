@@ -1,9 +1,9 @@
 /* The reports of a node: one file of tables for each school, beside the group's views. It is filled
- * from the log when somebody asks or rounds.h comes to it, and goes on from where it stands. So a
- * write pays nothing for it.
+ * from the log when somebody asks or rounds.h reaches it, and continues from the last index that it
+ * has. So reports do not slow down a write.
  *
  * The files outlive the process, and are disposable: one that is damaged or of another origin is
- * filled anew (refresh.h), and idle ones go when the disk is needed (table_files.h).
+ * refilled (refresh.h), and idle ones are deleted when disk space is needed (table_files.h).
  *
  * Threads: any one, over read transactions. */
 #ifndef JOURNAL_REPORTS_REPORTS_H
@@ -32,7 +32,7 @@ typedef int (*reports_use_cb)(
  * STATUS_OK although `use` has not, call again. Ask source_status() afterwards. */
 int reports_use_tables(struct reading *reading, struct query *query, reports_use_cb use, void *arg);
 
-/* Reads one more piece for a caller who has gone. Returns true if more is left to read. */
+/* Reads one more piece after the caller has stopped waiting. Returns true if more is left. */
 bool reports_fill_piece(const struct journal_reader *reader, uint64_t school, uint64_t disk_budget);
 
 #endif

@@ -5,7 +5,7 @@
 #include "journal/reports/table_files.h"
 #include "storage/crash_note.h"
 
-/* Passes ids under which entries were only refused, and schools whose filling is refused. */
+/* Skips ids under which entries were only refused, and schools whose filling is refused. */
 static bool next_school(const struct journal_reader *reader, bool has_room, uint64_t *school)
 {
     struct arena arena;
@@ -40,7 +40,7 @@ static uint64_t find_oldest(const struct journal_reader *reader, bool has_room)
     return oldest;
 }
 
-/* Finds tables of an unknown age, or whose renewal a stop has cut off. No clock decides here. */
+/* Finds tables of an unknown age, or whose renewal was interrupted by a stop. It uses no clock. */
 static uint64_t find_inherited(const struct journal_reader *reader)
 {
     const char *directory = reader->journal->views.path;
@@ -68,8 +68,8 @@ static bool take_next(
     table_files_evict(directory, rounds->disk_budget, reader->now_ms);
     const bool has_room = table_files_have_room(directory, rounds->disk_budget);
     rounds->has_discarded = false;
-    /* A fill that has ended the node waits for the night. A kill for lack of memory leaves no note
-     * of a crash, so it would end each start otherwise. */
+    /* A fill that has crashed the node waits for the night. A kill for lack of memory leaves no
+     * crash note, so otherwise the fill would crash the node at each start. */
     while (!rounds->is_first_done && next_school(reader, has_room, &rounds->school)) {
         if (!table_file_is_busy(directory, rounds->school)) {
             return true;

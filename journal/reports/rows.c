@@ -34,7 +34,7 @@ static void bind_enum(
     }
 }
 
-/* at is where the value stands in the message, which outlives the statement's run. */
+/* `at` points to the value in the message, which outlives the statement's run. */
 static void bind_scalar(
     sqlite3_stmt *statement, int column, const ProtobufCFieldDescriptor *field, const void *at)
 {
@@ -78,7 +78,7 @@ static size_t size_of(const ProtobufCFieldDescriptor *field)
     }
 }
 
-/* Where a field, or the number of its items, stands in a message. */
+/* Returns the address of a field, or of the number of its items, in a message. */
 static const void *at_offset(const ProtobufCMessage *message, unsigned offset)
 {
     return (const char *)message + offset;

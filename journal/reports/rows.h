@@ -33,10 +33,10 @@ struct rows {
 /* Each returns an SQLite result code, SQLITE_OK when all is written. */
 int rows_add(const struct rows *rows, struct schema_table *table, const struct row_head *head,
     const ProtobufCMessage *message);
-/* Copies a row with its lists, as if the event of head had said it: only day and fields stay. */
+/* Copies a row with its lists as a row of head's event. Only the day and the fields are kept. */
 int rows_copy(const struct rows *rows, const struct schema_table *table, int64_t id,
     const struct row_head *head);
-/* The row is no more in force, because of the event `gone`. Does nothing where it was not. */
+/* Marks the row as retired by the event `gone`. Does nothing if it is retired already. */
 int rows_retire(const struct rows *rows, struct schema_table *table, int64_t id, int64_t gone);
 
 /* Runs a statement that returns no row, and makes it ready for the next use. */

@@ -50,7 +50,7 @@ int64_t sample_day_number(const struct record *record)
     return entry_recorded_at(record->payload) / MS_IN_DAY;
 }
 
-/* Of the entry behind so many others. */
+/* Returns the day number of the school's entry at this position. */
 static int64_t day_number_at(
     const struct journal_reader *reader, struct school_entries *entries, uint64_t position)
 {

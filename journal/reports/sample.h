@@ -1,5 +1,5 @@
 /* An auditor's own tables of reports, filled for a sample. Lessons with their marks are most of a
- * school's entries, and filling them all costs several times as much as judging the log. So of
+ * school's entries, and filling them all costs several times as much as validating the log. So of
  * these only one or two months are filled. All other events are, the final marks among them.
  *
  * So is all that the register of corrections reads, in every month: see sql/sample_needed.sql. The

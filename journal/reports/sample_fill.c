@@ -89,7 +89,7 @@ bool sample_fill_needs(const struct sample_fill *sampling, const struct record *
 
 /* ---- the entries that a later one needs ---- */
 
-/* One accepted entry at work. */
+/* The accepted entry that is being added. */
 struct adding {
     struct sample_fill *sampling;
     uint64_t index;
@@ -123,8 +123,8 @@ static void add_earlier(struct adding *a, uint64_t index)
     }
 }
 
-/* The register needs the lessons of these events, and all that the entry at work takes away from
- * them. The lesson of a work has come with the work, because works are never left out. */
+/* The register needs the lessons of these events, and all that the current entry retires in them.
+ * The lesson of a work was added with the work, because works are never left out. */
 static void add_lessons(struct adding *a, const Zhurnal__V1__Draft *draft)
 {
     uint64_t done = 0;

@@ -144,7 +144,7 @@ bool schema_has(const struct schema_table *table, const char *field)
 
 const char *schema_enum_name(const ProtobufCEnumDescriptor *type, int value)
 {
-    static const char zero[] = "UNSPECIFIED"; /* The linter of the contract sees to it. */
+    static const char zero[] = "UNSPECIFIED"; /* The API's linter enforces this name. */
     const ProtobufCEnumValue *first = protobuf_c_enum_descriptor_get_value(type, 0);
     const ProtobufCEnumValue *named = protobuf_c_enum_descriptor_get_value(type, value);
     assert(first != NULL && strlen(first->name) >= sizeof zero - 1);

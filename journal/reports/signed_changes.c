@@ -22,8 +22,8 @@ static struct source *open_snapshot(struct snapshot *s, sqlite3_context *context
     return &s->source;
 }
 
-/* A row that did not fit into the arena looks empty, so what was read from it is no answer.
- * False: memory was lacking, and the call has failed. */
+/* A row that did not fit into the arena looks empty, so the result would be wrong. Returns false if
+ * memory was lacking, and the call has failed. */
 static bool close_snapshot(struct snapshot *s, bool ok)
 {
     ok = ok && s->arena.status == STATUS_OK;

@@ -118,7 +118,7 @@ int64_t table_file_made_ms(const char *directory, uint64_t school)
     return is_read ? (int64_t)get_u64_le(bytes) : 0;
 }
 
-/* It needs no flush: tables whose time is lost are only filled anew sooner. */
+/* No flush is needed: if the time is lost, the tables are only refilled sooner. */
 static void note_made(const char *directory, uint64_t school, int64_t now_ms)
 {
     uint8_t bytes[sizeof(uint64_t)];
@@ -195,7 +195,7 @@ static bool delete_if_unused(const struct table_file *file, bool takes_new)
 
 static bool delete_soon(const struct table_file *file, bool takes_new)
 {
-    (void)flock(file->lock, LOCK_UN); /* Two who have seen damage must not wait for each other. */
+    (void)flock(file->lock, LOCK_UN); /* Two that found damage must not wait for each other. */
     for (int i = 0; i < DISCARD_TRIES; i++) {
         if (delete_if_unused(file, takes_new)) {
             return true;
@@ -292,7 +292,7 @@ void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms)
     if (files == NULL) {
         return;
     }
-    /* It ends when nothing more was freed. The next report tries again. */
+    /* The loop ends when nothing more was freed. The next report tries again. */
     for (uint64_t before = UINT64_MAX;;) {
         struct table_file file;
         const struct survey survey = look_at(files, now_ms);

@@ -28,10 +28,10 @@ struct table_file {
     int lock;
 };
 
-/* Notes the use. Call table_file_release() if it returns STATUS_OK. */
+/* Locks the tables and notes their use. Call table_file_release() if it returns STATUS_OK. */
 int table_file_hold(struct table_file *file, const char *directory, uint64_t school, int64_t now_ms,
     struct error *err);
-/* The same for work that nobody has asked for, which is no use. */
+/* The same for background work, which does not count as a use. */
 int table_file_hold_unasked(struct table_file *file, const char *directory, uint64_t school,
     int64_t now_ms, struct error *err);
 void table_file_release(struct table_file *file);
@@ -40,7 +40,7 @@ void table_file_set_busy(const char *directory, uint64_t school, bool is_busy);
 bool table_file_is_busy(const char *directory, uint64_t school);
 
 bool table_file_exists(const char *directory, uint64_t school);
-/* When the tables were last begun, even if they have gone since. 0: it is not known. */
+/* Returns when the tables were last begun, even if they were deleted since. 0: it is not known. */
 int64_t table_file_made_ms(const char *directory, uint64_t school);
 /* Tables whose age is not known still answer, and are renewed soon (rounds.h). */
 void table_file_forget_made(const char *directory, uint64_t school);
@@ -62,8 +62,8 @@ bool table_file_discard(struct table_file *file);
  * no more than is left free on their disk beside its last GiB. budget 0: only the latter counts. */
 void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms);
 
-/* Whether tables that nobody has asked for may be added. They leave a fifth of the room, so that
- * they are not made and deleted in turns. */
+/* Whether background work may add tables. It leaves a fifth of the room free, so that tables are
+ * not made and deleted in turns. */
 bool table_files_have_room(const char *directory, uint64_t budget);
 
 /* Deletes the files of all schools. Nobody may use them. */

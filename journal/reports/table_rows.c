@@ -19,7 +19,7 @@
 #define ENTRY_IS_AHEAD  "clock_reset IS NOT NULL AND outcome = 'ACCEPTED'"
 #define ENTRY_IS_NEEDED "entry IN (SELECT entry FROM needed_entry)"
 
-/* The tables that are not simply read whole. Those of the kinds in sample.h come to these. */
+/* The tables that are not simply read whole, in addition to those of the kinds in sample.h. */
 static const struct {
     const char *name;
     const char *query;     /* NULL: the table as it is. */
@@ -53,7 +53,7 @@ struct walk {
     bool checks_indexes;
     bool has_needed;     /* sql/sample_needed.sql has run. */
     int result;          /* The first failure of SQLite. */
-    struct buffer value; /* Of the row at work. */
+    struct buffer value; /* Of the current row. */
 };
 
 /* ---- cells ---- */

@@ -12,7 +12,7 @@ enum { KEPT_BYTES = 2 << 20 };
  * comes after those that have one. */
 enum { FIELD_BITS = 15, FIELD_MAX = (1 << FIELD_BITS) - 1, NO_BELL = FIELD_MAX };
 
-/* Older feature levels took any number for a slot or a minute. */
+/* Older feature levels accepted any number for a slot or a minute. */
 static int64_t append(int64_t number, uint32_t field)
 {
     return number << FIELD_BITS | (field < FIELD_MAX ? field : FIELD_MAX);

@@ -39,7 +39,7 @@ static void add_note(struct school_counts *counts, enum totals_column_id column,
     char *note = counts->notes[school_counts_note_at(column)];
     const size_t used = strlen(note);
     const char *gap = used == 0 ? "" : note[used - 1] == '.' ? " " : ". ";
-    /* Half a letter would not be UTF-8. */
+    /* A text is added whole or not at all, because half a letter would not be valid UTF-8. */
     if (used + strlen(gap) + strlen(text) < TOTALS_NOTE_SIZE) {
         (void)snprintf(note + used, TOTALS_NOTE_SIZE - used, "%s%s", gap, text);
     }
@@ -58,7 +58,7 @@ static enum totals_column_id find_column(const char *prefix, const char *name)
     return (enum totals_column_id)i;
 }
 
-/* NULL: it has failed, or an earlier one has. */
+/* Runs one query. Returns NULL if it fails, or an earlier one has failed. */
 static const Zhurnal__V1__RunReportResponse *ask(
     struct counting *c, const char *name, int64_t first, int64_t second)
 {

@@ -1,5 +1,5 @@
-/* The counts of one school on one day. What rests on fewer than TOTALS_PUPILS_MIN pupils never gets
- * into them, so it cannot get into a sum either.
+/* The counts of one school on one day. A value that is based on fewer than TOTALS_PUPILS_MIN pupils
+ * never gets into them, so it cannot get into a sum either.
  *
  * Threads: any one, over read transactions. */
 #ifndef JOURNAL_REPORTS_TOTALS_SCHOOL_COUNTS_H
@@ -28,7 +28,7 @@ struct school_counts {
 };
 
 void totals_count_add(struct totals_count *sum, struct totals_count count);
-/* Where the text of a column of the kind TOTALS_NOTE stands in `notes`. */
+/* Returns the position in `notes` of the text of a column of the kind TOTALS_NOTE. */
 size_t school_counts_note_at(enum totals_column_id column);
 
 /* Counts the school of reading->source. *is_done false: its tables lack entries yet, call again.

@@ -22,7 +22,7 @@ struct kept_counts {
     uint64_t school; /* 0: the place is free. */
     uint32_t day;
     uint64_t used;      /* totals.uses when it was last asked for. */
-    uint64_t entries;   /* So many the school had when it was counted. */
+    uint64_t entries;   /* How many the school had when it was counted. */
     int64_t counted_ms; /* 0: never. */
     bool has_failed;
     bool is_filling, has_discarded; /* Of the counting that is under way. */
@@ -50,7 +50,7 @@ void totals_deinit(struct totals *totals)
     *totals = (struct totals){0};
 }
 
-/* What a transaction has met explains everything else. */
+/* A failure of the transaction takes priority, because it explains any other failure. */
 static int status_of(const struct source *source, int status, struct error *err)
 {
     const int failed = source_status(source);
@@ -157,7 +157,7 @@ static struct kept_counts *find_kept(struct totals *totals, const struct listed 
     return found;
 }
 
-/* «Школа № 2» stands before «Школа № 10». */
+/* «Школа № 2» sorts before «Школа № 10». */
 static int compare_names(const void *a, const void *b)
 {
     const struct listed *first = *(const struct listed *const *)a;
@@ -194,7 +194,7 @@ static bool is_unchanged(const struct listed *listed)
     return kept->counted_ms != 0 && !kept->has_failed && kept->entries == listed->entries;
 }
 
-/* The age is that at the caller's first request. Otherwise a slow node would never be done. */
+/* The age is measured at the caller's first request. Otherwise a slow node would never finish. */
 static bool is_waiting(const struct listed *listed, const struct totals_call *call, int64_t now_ms)
 {
     const int64_t counted_ms = listed->kept->counted_ms;

@@ -12,7 +12,7 @@
 
 enum {
     TOTALS_KEPT_MS = 5 * 60 * 1000,
-    TOTALS_KEPT_DAYS = 8, /* For each school. Those that were not asked for longest go first. */
+    TOTALS_KEPT_DAYS = 8, /* For each school. The least recently used are evicted first. */
 };
 
 /* Zero it to begin. */

@@ -7,7 +7,7 @@
 
 enum { HUNDRED = 100, TENTHS_IN_WHOLE = 1000, HUNDREDTHS_IN_TENTH = 10 };
 
-/* The message is only encoded. */
+/* The cast is safe, because the message is only encoded and never changed. */
 static char *borrow(const char *text)
 {
     return (char *)(uintptr_t)text;

@@ -11,7 +11,7 @@ struct totals_reply {
     struct source *source;
     Zhurnal__V1__GetTotalsResponse *out;
     struct school_counts sum;
-    size_t schools[TOTALS_COLUMNS]; /* So many are in the sum of each column. */
+    size_t schools[TOTALS_COLUMNS]; /* How many schools are in the sum of each column. */
     int64_t oldest_ms;
 };
 
