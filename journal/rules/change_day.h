@@ -1,5 +1,5 @@
-/* The day from which a school has another name or zone. A far one has a mistyped year: it would
- * rename all old printouts, or never come. Pure; any thread. */
+/* The day from which a school has another name or time zone. A distant day is a mistyped year: it
+ * would rename all old printouts, or never come. Pure; any thread. */
 #ifndef JOURNAL_RULES_CHANGE_DAY_H
 #define JOURNAL_RULES_CHANGE_DAY_H
 

@@ -6,15 +6,15 @@
 
 #include "journal/rules/validator.h"
 
-/* The SchoolClosed that holds; NULL: none does. Its day is the last one with lessons. */
+/* Returns the SchoolClosed in force, or NULL. Its day is the last one with lessons. */
 const struct fact *closing_find(struct facts *facts);
 /* Whether the school has closed before this day. */
 bool closing_is_before(struct facts *facts, uint32_t day);
 /* False, with the entry refused: the school has closed before this day. */
 bool closing_check_day(struct validation *j, uint32_t day);
 
-/* When a closing that had taken this day away was last undone or put off; 0: never. Nobody could
- * record the day's lessons until then, so their time limits count from that moment. */
+/* Returns when a closing that had excluded this day was last undone or postponed; 0: never. Nobody
+ * could record the day's lessons until then, so their time limits count from that moment. */
 int64_t closing_undone_at_ms(struct facts *facts, uint32_t day);
 
 #endif

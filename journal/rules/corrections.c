@@ -14,7 +14,7 @@ static void keep_first(void *arg, const struct fact *fact)
     }
 }
 
-/* A correction speaks of the same thing: another pupil's mark is not a correction of this one. */
+/* A correction must have the same key: another pupil's mark is not a correction of this one. */
 static bool keeps_key(struct validation *j, const struct fact *named)
 {
     const struct fact head = {.kind = (uint16_t)j->event->kind_case, .day = j->event->day};
@@ -31,8 +31,8 @@ static bool check_correction(struct validation *j, const struct fact *named)
     return keeps_key(j, named) || validator_refuse(j, RULE_OTHER_KEY);
 }
 
-/* Heads are appointed and dismissed by the founder, in whose entries nobody acts: a head who was
- * dismissed does not undo it. */
+/* Only the founder, whose entries have no actor, appoints and dismisses heads. So a dismissed head
+ * cannot undo his dismissal. */
 static bool is_the_founders(const struct fact *named)
 {
     bool is_role = named->kind == KIND(ROLE_GRANTED) || named->kind == KIND(ROLE_REVOKED) ||
@@ -68,7 +68,7 @@ static bool has_reason(const Zhurnal__V1__Event *event)
                                                   : event->correction_reason != 0;
 }
 
-/* Few front ends know who wrote what. Who is named must be the author all the same. */
+/* Few front ends know the author, so from level 8 on, on_behalf_of may be 0 instead. */
 static bool speaks_for_author(const struct validation *j)
 {
     uint64_t person = j->entry->draft->actor->on_behalf_of;

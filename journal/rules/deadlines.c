@@ -9,7 +9,7 @@ enum {
     NOON = 12 * 60,
     ZONES_APART_MS = 26 * MS_IN_HOUR, /* At most: from -12:00 to +14:00. */
     DAYS_OFF_MAX = 30, /* In a row: a calendar that says more is not followed further. */
-    /* The regulation's own, in force where a school says nothing. */
+    /* The regulation's defaults, which apply where a school sets no value. */
     CHECKING_DAYS = 7,
     COMPOSITION_DAYS = 10,
     MARKS_MINIMUM = 3,
@@ -51,9 +51,9 @@ int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms)
     return (int32_t)(zone_at(facts, at_ms).offset_ms / MS_IN_MINUTE);
 }
 
-/* Whether days and limits go by the zone of at_ms alone. They do until the school records a zone at
- * level 12. A read knows no level of an earlier moment, and so it still agrees with the verdicts.
- */
+/* Whether days and limits use only the time zone of at_ms. They do until the school records a zone
+ * at level 12. A read call does not know the level of an earlier moment, and with this test it
+ * still agrees with the verdicts. */
 static bool goes_by_one_zone(struct facts *facts, int64_t at_ms)
 {
     if (facts->until_level_11) {
@@ -73,8 +73,8 @@ static int64_t day_number_at(int64_t local_ms)
     return local_ms / MS_IN_DAY - (local_ms % MS_IN_DAY < 0);
 }
 
-/* It is the latest day that the school's clocks have shown. A day that came back with a new zone
- * would reopen what has ended with it, such as an unlock. */
+/* Returns the latest day that the school's clocks have shown. If a day came back with a new time
+ * zone, it would reopen what has ended with that day, such as an unlock. */
 uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
 {
     const bool looks_back = at_ms > 0 && !goes_by_one_zone(facts, at_ms);
@@ -87,8 +87,8 @@ uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
     return civil_day_of_number(day_number_at(latest(shown_ms, at_ms + zone.offset_ms)));
 }
 
-/* When the school's clocks first reach so many minutes after the day's midnight. So a new zone
- * never moves a limit that has passed. */
+/* Returns when the school's clocks first reach `minutes` after the day's midnight. So a new time
+ * zone never moves a limit that has passed. */
 static int64_t moment(
     struct facts *facts, int64_t day_number, uint32_t minutes, int64_t validated_at_ms)
 {
@@ -261,7 +261,7 @@ static struct limits limits_of(struct facts *facts, const struct deadline_questi
     return limits;
 }
 
-/* Nobody is late before 12:00 of the day after he could write at all. */
+/* Nobody is late before 12:00 of the day after it first became possible to record the event. */
 static int64_t possible_until(struct facts *facts, const struct deadline_question *question)
 {
     if (question->possible_since_ms == 0) {

@@ -5,7 +5,7 @@
  * DeadlineExtended; a right, page or enrolment that was recorded so late that nobody could have
  * been in time; and the day on which a written work was checked.
  *
- * The defaults of a policy stand in deadlines.c alone. Reports ask for limits by SQL functions, and
+ * The defaults of a policy are only in deadlines.c. Reports ask for limits by SQL functions, and
  * front ends get the policies from GetSchool.
  *
  * Pure; threads: those of the facts' transaction. */
@@ -35,7 +35,7 @@ void deadlines_validate(
 int32_t deadlines_offset_minutes(struct facts *facts, int64_t at_ms);
 /* The school's day at that moment. */
 uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms);
-/* The policy of that day, with the regulation's own numbers where it says 0. */
+/* The policy of that day, with the regulation's defaults for the values that are 0. */
 struct deadlines_policy {
     uint32_t day_end_minutes, next_day_minutes, checking_days, composition_days, refuse_after_days,
         marks_minimum;

@@ -11,18 +11,18 @@ enum {
     EVENT_KINDS = 100, /* Fields of Event from this number on are kinds. */
 };
 
-struct validate {
+struct decision {
     const struct decide_state *state;
     const Zhurnal__V1__Draft *draft;
     const Zhurnal__V1__Principal *principal;
     struct verdict *verdict;
 };
 
-static bool refuse(struct validate *validate, enum rule rule, size_t event)
+static bool refuse(struct decision *decision, enum rule rule, size_t event)
 {
-    validate->verdict->outcome = VERDICT_REFUSED;
-    validate->verdict->rule = rule;
-    validate->verdict->event = (uint32_t)event;
+    decision->verdict->outcome = VERDICT_REFUSED;
+    decision->verdict->rule = rule;
+    decision->verdict->event = (uint32_t)event;
     return false;
 }
 
@@ -45,21 +45,21 @@ static uint32_t kind_of(struct bytes event)
 }
 
 /* In plain form the bytes hold nothing but what was decoded. */
-static bool plain_kinds_are_known(struct validate *validate)
+static bool plain_kinds_are_known(struct decision *decision)
 {
-    for (size_t i = 0; i < validate->draft->n_events; i++) {
+    for (size_t i = 0; i < decision->draft->n_events; i++) {
         if (!event_table_known(
-                (uint32_t)validate->draft->events[i]->kind_case, validate->state->level)) {
-            return refuse(validate, RULE_KIND_UNKNOWN, i + 1);
+                (uint32_t)decision->draft->events[i]->kind_case, decision->state->level)) {
+            return refuse(decision, RULE_KIND_UNKNOWN, i + 1);
         }
     }
     return true;
 }
 
-static bool kinds_are_known(struct validate *validate, struct bytes slice)
+static bool kinds_are_known(struct decision *decision, struct bytes slice)
 {
-    if (validate->state->is_plain) {
-        return plain_kinds_are_known(validate);
+    if (decision->state->is_plain) {
+        return plain_kinds_are_known(decision);
     }
     size_t k = 0;
     struct wire_reader reader = wire_reader_of(slice);
@@ -67,27 +67,27 @@ static bool kinds_are_known(struct validate *validate, struct bytes slice)
     while (wire_next(&reader, &field)) {
         if (field.number == DRAFT_EVENTS) {
             k++;
-            if (!event_table_known(kind_of(field.bytes), validate->state->level)) {
-                return refuse(validate, RULE_KIND_UNKNOWN, k);
+            if (!event_table_known(kind_of(field.bytes), decision->state->level)) {
+                return refuse(decision, RULE_KIND_UNKNOWN, k);
             }
         }
     }
-    assert(k == validate->draft->n_events);
+    assert(k == decision->draft->n_events);
     return true;
 }
 
-static bool front_end_may(struct validate *validate)
+static bool front_end_may(struct decision *decision)
 {
-    uint64_t school = validate->draft->school;
+    uint64_t school = decision->draft->school;
     if (school == 0) {
-        return refuse(validate, RULE_CLUSTER_ONLY, 0);
+        return refuse(decision, RULE_CLUSTER_ONLY, 0);
     }
-    for (size_t i = 0; i < validate->principal->n_schools; i++) {
-        if (validate->principal->schools[i] == school) {
+    for (size_t i = 0; i < decision->principal->n_schools; i++) {
+        if (decision->principal->schools[i] == school) {
             return true;
         }
     }
-    return refuse(validate, RULE_OUTSIDE_SCHOOLS, 0);
+    return refuse(decision, RULE_OUTSIDE_SCHOOLS, 0);
 }
 
 static bool is_about_files(const Zhurnal__V1__Draft *draft)
@@ -100,92 +100,92 @@ static bool is_about_files(const Zhurnal__V1__Draft *draft)
     return is;
 }
 
-/* A node records only new members, clocks that differ, and orders; and in a school its files. Below
- * level 10 orders and files are decoded as events without a kind. */
-static bool node_may(struct validate *validate)
+/* A node records only new members, clock skew and signed settings; and in a school its files. Below
+ * level 10 signed settings and files are decoded as events without a kind. */
+static bool node_may(struct decision *decision)
 {
-    if (validate->draft->school != 0) {
-        return is_about_files(validate->draft) || refuse(validate, RULE_MAY_NOT_WRITE, 0);
+    if (decision->draft->school != 0) {
+        return is_about_files(decision->draft) || refuse(decision, RULE_MAY_NOT_WRITE, 0);
     }
-    for (size_t i = 0; i < validate->draft->n_events; i++) {
-        int kind = (int)validate->draft->events[i]->kind_case;
+    for (size_t i = 0; i < decision->draft->n_events; i++) {
+        int kind = (int)decision->draft->events[i]->kind_case;
         if (kind != ZHURNAL__V1__EVENT__KIND_NODE_ADDED &&
             kind != ZHURNAL__V1__EVENT__KIND_CLOCK_SKEW_SEEN &&
             kind != ZHURNAL__V1__EVENT__KIND_ORDER_RECORDED) {
-            return refuse(validate, RULE_MAY_NOT_WRITE, i + 1);
+            return refuse(decision, RULE_MAY_NOT_WRITE, i + 1);
         }
     }
     return true;
 }
 
-static bool principal_may(struct validate *validate)
+static bool principal_may(struct decision *decision)
 {
-    switch ((int)validate->principal->kind) {
+    switch ((int)decision->principal->kind) {
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FRONTEND:
-        return front_end_may(validate);
+        return front_end_may(decision);
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR:
-        return validate->draft->school == 0 || refuse(validate, RULE_OPERATOR_IN_SCHOOL, 0);
+        return decision->draft->school == 0 || refuse(decision, RULE_OPERATOR_IN_SCHOOL, 0);
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER:
         return true;
     case ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_NODE:
-        return node_may(validate);
+        return node_may(decision);
     default:
-        return refuse(validate, RULE_MAY_NOT_WRITE, 0);
+        return refuse(decision, RULE_MAY_NOT_WRITE, 0);
     }
 }
 
 bool decide_may_write(const Zhurnal__V1__Draft *draft, const Zhurnal__V1__Principal *principal,
     struct verdict *verdict)
 {
-    struct validate validate = {.draft = draft, .principal = principal, .verdict = verdict};
-    return principal_may(&validate);
+    struct decision decision = {.draft = draft, .principal = principal, .verdict = verdict};
+    return principal_may(&decision);
 }
 
-/* FeatureLevelRaised and ClockReset change how all later entries are judged. */
-static bool turning_point_may(struct validate *validate, size_t k)
+/* FeatureLevelRaised and ClockReset change how all later entries are validated. */
+static bool turning_point_may(struct decision *decision, size_t k)
 {
-    const Zhurnal__V1__Event *event = validate->draft->events[k - 1];
-    if ((int)validate->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR) {
-        return refuse(validate, RULE_OPERATOR_ONLY, k);
+    const Zhurnal__V1__Event *event = decision->draft->events[k - 1];
+    if ((int)decision->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR) {
+        return refuse(decision, RULE_OPERATOR_ONLY, k);
     }
-    if (validate->draft->school != 0) {
-        return refuse(validate, RULE_WRONG_SCHOOL, k);
+    if (decision->draft->school != 0) {
+        return refuse(decision, RULE_WRONG_SCHOOL, k);
     }
-    if (validate->draft->n_events != 1) {
-        return refuse(validate, RULE_STANDS_ALONE, k);
+    if (decision->draft->n_events != 1) {
+        return refuse(decision, RULE_STANDS_ALONE, k);
     }
     if (event->kind_case == ZHURNAL__V1__EVENT__KIND_FEATURE_LEVEL_RAISED &&
-        event->feature_level_raised->level != validate->state->level + 1) {
-        return refuse(validate, RULE_LEVEL_NOT_NEXT, k);
+        event->feature_level_raised->level != decision->state->level + 1) {
+        return refuse(decision, RULE_LEVEL_NOT_NEXT, k);
     }
     return true;
 }
 
-static bool school_may(struct validate *validate, size_t k)
+static bool school_may(struct decision *decision, size_t k)
 {
-    if ((int)validate->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER) {
-        return refuse(validate, RULE_FOUNDER_ONLY, k);
+    if ((int)decision->principal->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_FOUNDER) {
+        return refuse(decision, RULE_FOUNDER_ONLY, k);
     }
-    return validate->draft->school == 0 || refuse(validate, RULE_WRONG_SCHOOL, k);
+    return decision->draft->school == 0 || refuse(decision, RULE_WRONG_SCHOOL, k);
 }
 
-static bool event_may(struct validate *validate, size_t k)
+static bool event_may(struct decision *decision, size_t k)
 {
-    switch ((int)validate->draft->events[k - 1]->kind_case) {
+    switch ((int)decision->draft->events[k - 1]->kind_case) {
     case ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED:
-        return school_may(validate, k);
+        return school_may(decision, k);
     case ZHURNAL__V1__EVENT__KIND_FEATURE_LEVEL_RAISED:
     case ZHURNAL__V1__EVENT__KIND_CLOCK_RESET:
-        return turning_point_may(validate, k);
+        return turning_point_may(decision, k);
     default:
         return true;
     }
 }
 
-static bool events_may(struct validate *validate)
+static bool events_may(struct decision *decision)
 {
-    for (size_t k = 1; k <= validate->draft->n_events; k++) {
-        if (!event_may(validate, k)) {
+    for (size_t k = 1; k <= decision->draft->n_events; k++) {
+        if (!event_may(decision, k)) {
             return false;
         }
     }
@@ -193,22 +193,22 @@ static bool events_may(struct validate *validate)
 }
 
 /* False where the entry id was recorded before. */
-static bool is_first(struct validate *validate)
+static bool is_first(struct decision *decision)
 {
-    if (validate->state->first_index == 0) {
+    if (decision->state->first_index == 0) {
         return true;
     }
-    validate->verdict->first_index = validate->state->first_index;
-    if (!validate->state->same_draft) {
-        return refuse(validate, RULE_ENTRY_ID_TAKEN, 0);
+    decision->verdict->first_index = decision->state->first_index;
+    if (!decision->state->same_draft) {
+        return refuse(decision, RULE_ENTRY_ID_TAKEN, 0);
     }
-    validate->verdict->outcome = VERDICT_DUPLICATE;
+    decision->verdict->outcome = VERDICT_DUPLICATE;
     return false;
 }
 
-static int accept(struct validate *validate, struct arena *arena)
+static int accept(struct decision *decision, struct arena *arena)
 {
-    size_t count = validate->draft->n_events;
+    size_t count = decision->draft->n_events;
     struct event_verdict *events =
         arena_alloc_as(arena, count * sizeof *events, count * COST_EVENT_VERDICT);
     if (events == NULL) {
@@ -217,9 +217,9 @@ static int accept(struct validate *validate, struct arena *arena)
     for (size_t i = 0; i < count; i++) {
         events[i].timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_NA;
     }
-    validate->verdict->outcome = VERDICT_ACCEPTED;
-    validate->verdict->events = events;
-    validate->verdict->count = count;
+    decision->verdict->outcome = VERDICT_ACCEPTED;
+    decision->verdict->events = events;
+    decision->verdict->count = count;
     return STATUS_OK;
 }
 
@@ -229,12 +229,12 @@ int decide(const struct decide_state *state, struct bytes slice, const Zhurnal__
     assert(state->level >= 1 && state->level <= JOURNAL_LEVEL_MAX);
     assert(draft->n_events >= 1);
 
-    struct validate validate = {
+    struct decision decision = {
         .state = state, .draft = draft, .principal = principal, .verdict = verdict};
     /* Refuse a principal without write access before revealing whether the id exists. */
-    if (!principal_may(&validate) || !is_first(&validate) || !kinds_are_known(&validate, slice) ||
-        !events_may(&validate)) {
+    if (!principal_may(&decision) || !is_first(&decision) || !kinds_are_known(&decision, slice) ||
+        !events_may(&decision)) {
         return STATUS_OK;
     }
-    return accept(&validate, arena);
+    return accept(&decision, arena);
 }

@@ -1,6 +1,6 @@
-/* What every feature level judges first: the entry comes from a principal in its scope, has not
+/* What every feature level validates first: the entry comes from a principal in its scope, has not
  * been recorded before, and has only events that the level knows. Level 1, "The journal runs",
- * judges nothing else, and its timeliness is NA; validator.h goes on from level 2.
+ * validates nothing else, and its timeliness is NA; validator.h goes on from level 2.
  *
  * Pure. The same facts and the same entry give the same verdict on every node and in every later
  * version. Therefore the kind of an event is read from the draft's bytes: a newer schema decodes

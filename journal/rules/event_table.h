@@ -1,10 +1,10 @@
 /* The table of all events. The row of an event says who may record it, and names the functions that
- * judge it, store it and decide who may read it. `zhurnalctl events` and docs/api/events.md are
+ * validate it, store it and decide who may read it. `zhurnalctl events` and docs/api/events.md are
  * printed from the table.
  *
  * Each row is defined beside its functions in journal/events/, whose README says how to add
- * one. A released row keeps its level and its behaviour, because old logs are judged by it again.
- * Pure; any thread. */
+ * one. A released row keeps its level and its behaviour, because old logs are validated by it
+ * again. Pure; any thread. */
 #ifndef JOURNAL_RULES_EVENT_TABLE_H
 #define JOURNAL_RULES_EVENT_TABLE_H
 
@@ -36,7 +36,7 @@ enum event_by {
     BY_HEADS = BY_HEAD | BY_DEPUTY,
     BY_TEACHER = BY_SUBJECT_TEACHER | BY_SUBSTITUTE,
     BY_STAFF = BY_HEADS | BY_SUBJECT_TEACHER | BY_CLASS_TEACHER,
-    BY_OFFICE = BY_HEADS | BY_SECRETARY, /* They keep the rosters and the orders. */
+    BY_OFFICE = BY_HEADS | BY_SECRETARY, /* They keep the class lists and orders. */
     BY_FAMILY = BY_PUPIL | BY_GUARDIAN,
     BY_ALL_WHO_RECORD = BY_STAFF | BY_SUBSTITUTE | BY_SECRETARY,
 };
@@ -47,7 +47,7 @@ static inline bool event_table_is_family(uint32_t role)
     return role == ZHURNAL__V1__ROLE__ROLE_PUPIL || role == ZHURNAL__V1__ROLE__ROLE_GUARDIAN;
 }
 
-/* Which limit an event is judged by (rules/deadlines.h). */
+/* Which limit an event is validated by (rules/deadlines.h). */
 enum event_limit {
     LIMIT_NONE,
     LIMIT_LESSON_DAY, /* The end of the lesson's day; with grace until 12:00 of the next one. */
@@ -68,20 +68,20 @@ enum event_flag {
      * So they never share an entry. */
     EVENT_IS_LASTING = 1 << 4,
     EVENT_IS_OF_LESSON = 1 << 5, /* Kept as long as lessons, so never beside a lasting event. */
-    /* The event stays in the log alone. Its row has no `derive`, `stored_in` and `scope`. */
+    /* The event is stored only in the log. Its row has no `derive`, `stored_in` and `scope`. */
     EVENT_LEAVES_NO_FACT = 1 << 6,
     /* No answer that quotes the event shows its personal parts: the hash of a password, or the
      * address of a subscription. A block takes them for contacts. */
     EVENT_HAS_SECRET_PARTS = 1 << 7,
     /* The office may record it too, for days before the journal is kept here (rules/imports.h). */
     EVENT_IS_IMPORTED = 1 << 8,
-    /* It follows most marks or each sign-in, and no screen follows it. WatchChanges is silent. */
+    /* It comes after most marks or each sign-in, and no screen needs it. WatchChanges omits it. */
     EVENT_IS_UNWATCHED = 1 << 9,
     /* It changes only the answers about its own page and day. So a browser keeps the others. */
     EVENT_IS_AT_LESSON = 1 << 10,
     /* From level 12 on the head and the deputies may void it, although they do not record it. */
     EVENT_HEADS_MAY_VOID = 1 << 11,
-    /* These two say "none", so that a test can tell it from a field that was forgotten. */
+    /* The next two mean "none", so that a test can distinguish that from a forgotten field. */
     EVENT_HAS_NO_LIMIT = 1 << 12, /* From level 12 on a row has either this flag or a `limit`. */
     EVENT_HAS_NO_FLAGS = 1 << 13,
     /* Below level 12 the head and the deputies only copy it from a former journal. */
@@ -95,7 +95,7 @@ enum event_flag {
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
 enum event_tie {
-    PERSONS_NONE = 1,   /* It names no pupil or guardian, and gives nobody a post. */
+    PERSONS_NONE = 1,   /* It names no pupil or guardian, and gives nobody an assignment. */
     PERSONS_NAMED,      /* A merge gives it to the id that is kept. */
     PERSONS_ORDER,      /* The same, and a removal voids it: a name, an enrolment. */
     PERSONS_RECORD,     /* The same, and its person cannot be removed: a mark, a letter. */
@@ -133,7 +133,7 @@ enum event_after_signing {
     SIGNED_HARMLESS = 1, /* It changes nothing that was signed. */
     SIGNED_REFUSED,      /* Its rule refuses it until the page is unlocked. */
     SIGNED_SHOWN,        /* It is accepted, and a page that it changes says so. */
-    SIGNED_REGISTERED,   /* It changes a result beside the page, and stands in the register. */
+    SIGNED_REGISTERED,   /* It changes a result outside the page, and is in the register. */
 };
 
 /* What a fact is about. GetHistory and WatchChanges decide by it who may read the event
@@ -143,16 +143,16 @@ struct event_scope {
     uint64_t lesson; /* In place of `page`: the page on which this lesson was held last. */
     uint64_t person; /* The only person whom the fact concerns. 0: none, or several. */
     /* A page or a person that it concerns too, but that gives nobody the right to read it. Erasure
-     * and the record of reads go by these. */
+     * and the access log use these. */
     uint64_t also_page, also_person;
-    bool is_for_page; /* Every pupil of the page may know it: a topic, but not a roll call. */
+    bool is_for_page; /* Every pupil of the page may know it: a topic, but not attendance. */
     /* It says more about the person than a name, a role or a class. WatchChanges tells only the
      * office, the class teacher and the family. */
     bool is_private;
     bool is_message; /* Only its author and its recipients may know it. */
-    /* Only the head and its author may read it. WatchChanges goes by the other fields. */
+    /* Only the head and its author may read it. WatchChanges uses the other fields. */
     bool is_for_head;
-    /* WatchChanges tells everybody, or each pupil of the page, although they may not read it. */
+    /* WatchChanges notifies everybody, or each pupil of the page, even if they may not read it. */
     bool is_heard_by_all, is_heard_by_page;
 };
 
@@ -172,12 +172,12 @@ struct event_row {
     /* Which of the calls whose answers a browser stores may show it, such as "GetPage GetDiary".
      * "*" is all of them, and "" none. The build reads this text, so it cannot be a macro. */
     const char *shown_by;
-    const char *needs;   /* What must stand in the journal first; "" for nothing. */
+    const char *needs;   /* What must be in the journal first; "" for nothing. */
     const char *meaning; /* One sentence, with the Russian term. */
     const char *russian; /* What a refusal calls it in Russian. */
 
     /* Checks the values, what the event refers to, who may write there, and time limits; it sets
-     * j->result. To refuse, it returns validator_refuse(). The judge has checked `by` and
+     * j->result. To refuse, it returns validator_refuse(). The validator has checked `by` and
      * Event.replaces before. Only events of the cluster may have no rule. */
     bool (*rule)(struct validation *j);
     /* Optional: the reference to another event that this one holds. The rule gets that event's fact
@@ -187,7 +187,7 @@ struct event_row {
     /* Fills d->fact from d->event, and calls derive_add() for each fact. A correction is derived
      * before its rule has run, so the values may be invalid. */
     void (*derive)(struct derivation *d);
-    /* Lists the rows in which a fact stands, by fact_rows_add() and its like. */
+    /* Lists the rows that store the fact, by calling fact_rows_add() and similar functions. */
     void (*stored_in)(struct fact_rows *rows, const struct fact *fact);
     struct event_scope (*scope)(const struct fact *fact);
 
@@ -242,9 +242,9 @@ enum event_tie event_table_tie(const struct fact *fact);
 /* Where the fact names persons whom a merge can drop. Returns how many places there are. */
 size_t event_table_persons(struct fact *fact, uint64_t *fields[EVENT_PERSONS_MAX]);
 
-/* Lists the rows in which the fact stands. There are none if its ids are 0. */
+/* Lists the rows that store the fact. There are none if its ids are 0. */
 void event_table_rows(uint64_t school, const struct fact *fact, struct fact_rows *rows);
-/* The facts in the first of those rows, where all versions of the fact stand. */
+/* Returns the facts in the first of those rows, which has all versions of the fact. */
 struct fact_list event_table_first_row(struct facts *facts, const struct fact *fact);
 
 /* Whether the fact may correct the other one: both have the same kind, day, ids and natural key,

@@ -18,7 +18,7 @@ bool import_turns_check(struct validation *j)
     if (draft->last_load.len == 0) {
         return true;
     }
-    /* Otherwise anybody who may record something could stop the office's loads. */
+    /* Otherwise anybody who may record something could stop the office's imports. */
     if (draft->actor == NULL || (BY_OFFICE & 1U << draft->actor->role) == 0) {
         return validator_refuse(j, RULE_ROLE_MAY_NOT);
     }

@@ -9,7 +9,7 @@
 
 #include "journal/rules/validator.h"
 
-/* The first day on which the journal is kept here; 0: the school has not said it. */
+/* Returns the first day on which the journal is kept here, or 0 if the school has not set it. */
 uint32_t imports_kept_from(struct facts *facts);
 
 static inline bool imports_made(const struct fact *fact)

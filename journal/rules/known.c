@@ -129,7 +129,7 @@ bool known_days(struct validation *j, uint32_t from_day, uint32_t to_day)
 
 bool known_as_employed(struct validation *j, uint64_t person, uint32_t from_day, uint32_t to_day)
 {
-    /* No dismissal by the school hinders the founder. */
+    /* A dismissal by the school does not restrict the founder. */
     if (j->replaced != NULL || j->entry->draft->actor == NULL) {
         return true;
     }

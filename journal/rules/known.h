@@ -1,5 +1,5 @@
-/* What an event refers to must stand in the journal. Each function returns the fact in force, or
- * refuses the entry with the rule that names what is missing, and returns NULL. */
+/* All that an event refers to must exist in the journal. Each function returns the fact in force,
+ * or refuses the entry with the rule that names what is missing, and returns NULL. */
 #ifndef JOURNAL_RULES_KNOWN_H
 #define JOURNAL_RULES_KNOWN_H
 
@@ -10,7 +10,7 @@ const struct fact *known_person(struct validation *j, uint64_t person);
 const struct fact *known_pupil(struct validation *j, uint64_t pupil);
 const struct fact *known_year(struct validation *j, uint64_t year);
 const struct fact *known_period(struct validation *j, uint64_t period);
-/* On that day the class is not closed yet. */
+/* The class must not be closed yet on that day. */
 const struct fact *known_class(struct validation *j, uint64_t class_id, uint32_t day);
 const struct fact *known_group(struct validation *j, uint64_t group);
 const struct fact *known_subject(struct validation *j, uint64_t subject);
@@ -26,8 +26,8 @@ bool known_day(struct validation *j);
 /* False, with the entry refused: the last day is before the first. 0 is open. */
 bool known_days(struct validation *j, uint32_t from_day, uint32_t to_day);
 
-/* False, with the entry refused: a new post has days for which the person is dismissed. Until the
- * person has left, a post may begin, and ends with the dismissal. */
+/* False, with the entry refused: a new assignment has days for which the person is dismissed. Until
+ * the person has left, an assignment may begin, and it ends with the dismissal. */
 bool known_as_employed(struct validation *j, uint64_t person, uint32_t from_day, uint32_t to_day);
 
 /* False, with the entry refused: `holder` has the same key, and this event does not correct it.

@@ -8,12 +8,12 @@
 enum {
     LEGAL_WORKING_DAYS = 10,  /* To show data, or to erase what was recorded unlawfully. */
     LEGAL_ERASURE_DAYS = 30,  /* To erase after the consent or the purpose has ended. */
-    LEGAL_CLEANING_DAYS = 18, /* What nodes and backups normally need after an act. */
+    LEGAL_CLEANING_DAYS = 18, /* Days that nodes and backups normally need after an erasure. */
 };
 
 struct legal_days {
     uint32_t due;         /* The last day for the answer, or for the end of the erasure. */
-    uint32_t erasure_due; /* The last day for the act. 0: the request is not to erase. */
+    uint32_t erasure_due; /* The last day for the erasure record. 0: no erasure was requested. */
 };
 
 /* The limits of a request that came on this day, which must exist.

@@ -28,8 +28,8 @@ bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day)
         (opened->year.first_day <= day && day <= opened->year.last_day);
 }
 
-/* Nothing but rows of the school says whether a place is open, so it stays open until one changes.
- */
+/* Only the school's rows decide whether a place is open, so the result is valid until one
+ * changes. */
 static bool find_place(
     const struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place)
 {
@@ -109,7 +109,7 @@ bool lessons_open(struct validation *j, uint64_t lesson, struct lesson_place *pl
     return true;
 }
 
-/* Marks and comments are corrected for the same pupil. Whom homework was for is in no fact. */
+/* Marks and comments are corrected for the same pupil. No fact has the pupils of homework. */
 static bool stood_there(struct validation *j, uint64_t pupil)
 {
     if (j->replaced == NULL || j->replaced->kind != KIND(ATTENDANCE_TAKEN)) {
@@ -124,8 +124,8 @@ static bool stood_there(struct validation *j, uint64_t pupil)
     return false;
 }
 
-/* From level 8 on a correction may say anew what was said of a pupil who is no longer on the page
- * that day: his leaving was recorded late. */
+/* From level 8 on a correction may repeat what was recorded about a pupil who is no longer on the
+ * page that day, because his leaving was recorded late. */
 bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_place *place)
 {
     const struct fact *enrolled = people_on_page(j->facts, place->page, pupil, place->day);
@@ -170,7 +170,7 @@ bool lessons_validate_time(
     struct validation *j, const struct lesson_place *place, enum event_limit limit, uint32_t day)
 {
     if (j->is_import) {
-        return true; /* No time limit applies, and imports_check() has said who may change it. */
+        return true; /* No time limit applies, and imports_check() has checked who may change it. */
     }
     const struct deadline_question question = {.limit = limit,
         .day = day,

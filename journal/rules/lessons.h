@@ -1,5 +1,5 @@
-/* What all that is recorded at a lesson has in common: the lesson must stand, the writer must have
- * a right to it, its days must not be locked, and a time limit judges it. */
+/* The checks for all that is recorded at a lesson: the lesson must exist, the writer must have a
+ * right to it, its days must not be locked, and a time limit applies. */
 #ifndef JOURNAL_RULES_LESSONS_H
 #define JOURNAL_RULES_LESSONS_H
 
@@ -18,7 +18,7 @@ struct lesson_place {
 
 /* What was found for the last event. The next one of the entry is mostly of the same lesson. */
 struct lessons_found {
-    /* Each holds while facts.changes has this value less 1; 0: there is none. */
+    /* Each cached result is valid while facts.changes is this value less 1. 0: there is none. */
     uint64_t place_changes, limit_changes;
     struct lesson_place place;
     struct deadline_question question;
@@ -27,15 +27,15 @@ struct lessons_found {
 
 /* Whether the school year has this day. */
 bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day);
-/* The page must stand, take an entry of this day, and be the writer's. */
+/* The page must exist, accept an entry for this day, and be the writer's. */
 bool lessons_open_page(
     struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place);
 /* The same through a lesson that was held. */
 bool lessons_open(struct validation *j, uint64_t lesson, struct lesson_place *place);
 /* The pupil must be on the page on the lesson's day. */
 bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_place *place);
-/* Sets j->result; refuses where the writer's right has ended, the school takes nothing so late, or
- * the event corrects what this person may not change. day: of the limit. */
+/* Sets j->result. Refuses if the writer's right has ended, the school accepts nothing this late, or
+ * the event corrects what this person may not change. day: the limit counts from it. */
 bool lessons_validate_time(
     struct validation *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
 /* The same for the answer to a handed-in work, and for its void. It has no time limit, but a
@@ -45,8 +45,8 @@ bool lessons_validate_answer(struct validation *j, const struct lesson_place *pl
  * same time limit hold as for recording it. */
 bool lessons_may_void(struct validation *j, uint64_t lesson);
 
-/* The days of an AbsenceReported. It stands in ROW_MESSAGES by the month of its own day, so these
- * limits also say in which months a reader must look. */
+/* The limits for the days of an AbsenceReported. It is stored in ROW_MESSAGES by the month of its
+ * own day, so these limits also say which months a reader must search. */
 enum {
     ABSENCES_BACK_DAYS = 31,  /* From its first day to the day of the event. */
     ABSENCES_AHEAD_DAYS = 92, /* From the day of the event to its last day. */

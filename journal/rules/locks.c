@@ -140,7 +140,7 @@ static bool counts_in(
 }
 
 /* Whether the pupil ends the period on the page, or did so when it was signed. Without the second
- * question, a leaving that is dated back would free his marks. Exams end after the year. */
+ * test, a backdated leaving would unlock his marks. Exams end after the year. */
 static bool ends_on(
     struct facts *facts, const struct fact *page, uint64_t pupil, const struct fact *period)
 {
@@ -191,10 +191,10 @@ static bool is_signed_on(const struct result *r, const struct fact *page)
 /* NULL: the result is signed on no page. */
 static const struct fact *find_signed_page(const struct result *r)
 {
-    /* Orders that were voided count too. The last owner of pages is the pupil himself. */
-    const struct fact_list settings = facts_with_history(r->facts, ROW_PUPIL, r->pupil, 0);
-    for (size_t i = 0; i <= settings.count; i++) {
-        const uint64_t owner = i < settings.count ? people_entered(&settings.at[i]) : r->pupil;
+    /* Moves that were voided count too. The last owner of pages is the pupil himself. */
+    const struct fact_list moves = facts_with_history(r->facts, ROW_PUPIL, r->pupil, 0);
+    for (size_t i = 0; i <= moves.count; i++) {
+        const uint64_t owner = i < moves.count ? people_entered(&moves.at[i]) : r->pupil;
         const struct fact_list pages = owner != 0
             ? facts_with_history(r->facts, ROW_PAGES_OF, owner, 0)
             : (struct fact_list){0};

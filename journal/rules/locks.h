@@ -36,7 +36,7 @@ enum lock locks_of_period(struct validation *j, uint64_t page, uint64_t period);
  * level 12 on, it refuses one that would change the pupil's result on a page that is locked. */
 bool locks_check_result(
     struct validation *j, uint64_t pupil, uint64_t subject, const struct fact *period);
-/* Whether such a mark is refused, or passes only by an unlock. It holds for logs of every level. */
+/* Whether such a mark is refused, or accepted only by an unlock. It works for every level. */
 bool locks_is_result_signed(
     struct facts *facts, uint64_t pupil, uint64_t subject, const struct fact *period);
 

@@ -5,7 +5,7 @@
 #include "proto/short_names.h"
 #include "proto/words/scales.h"
 
-/* Enumerators by the generated names. */
+/* Short names for the generated enum values. */
 #define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 uint8_t marks_grade_of(struct validation *j, uint64_t pupil, uint32_t day)
@@ -32,7 +32,7 @@ static bool is_on_scale(
     case MARK(EXEMPT):
         return use == MARKS_FINAL;
     default:
-        return false; /* Of a later level. */
+        return false; /* A kind of mark from a later level. */
     }
 }
 

@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-/* Enumerators by the generated names. */
+/* Short names for the generated enum values. */
 
 enum { BUCKETS = 1 << 12, HASH_SHIFT = 64 - 12 };
 
@@ -43,7 +43,7 @@ static void *allocate(struct question *q, size_t count, size_t size, size_t cost
     return memory;
 }
 
-/* NULL: the same. A pupil may have been in thousands of classes, each with a page. */
+/* NULL: the transaction has failed. A pupil may have been in thousands of classes with pages. */
 static struct means_sums **bucket_of(struct question *q, uint64_t page)
 {
     if (q->means->sums == NULL) {
@@ -53,7 +53,7 @@ static struct means_sums **bucket_of(struct question *q, uint64_t page)
     return q->means->sums != NULL ? &q->means->sums[hash >> HASH_SHIFT] : NULL;
 }
 
-/* NULL: the same. */
+/* NULL: the facts' transaction has failed. */
 static const struct means_sums *add_up(struct question *q, uint64_t page)
 {
     uint32_t first_day = q->first->period.first_day;

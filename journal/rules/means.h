@@ -27,8 +27,8 @@ struct means_pupil {
     struct means_pupil *next;
 };
 
-/* What the final marks of an entry were compared with. They are those of a whole class, or of all
- * subjects of a pupil, so the next one mostly asks for the same. */
+/* A cache of the sums with which the final marks of an entry were compared. An entry has those of a
+ * whole class, or of all subjects of a pupil, so the next mark usually needs the same. */
 struct means {
     struct means_sums **sums; /* A hash table; NULL: there are none yet. */
     struct means_pupil *pupils;

@@ -6,7 +6,7 @@
 #include "journal/rules/marks.h"
 #include "proto/short_names.h"
 
-/* Enumerators by the generated names. */
+/* Short names for the generated enum values. */
 #define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 /* The first grades of the two stages that end with a certificate. */
@@ -131,7 +131,7 @@ static void find_pages(struct overall_pupil *p, uint8_t grade)
         }
     }
     add_pages(p, p->pupil, grade, day);
-    /* A year with lists alone says nothing about what was taught in it. */
+    /* A year that has class lists but no pages says nothing about what was taught in it. */
     if (p->page_count == before && grade < p->grade) {
         p->years[grade] = 0;
     }
@@ -140,7 +140,7 @@ static void find_pages(struct overall_pupil *p, uint8_t grade)
 void overall_open(
     struct overall_pupil *p, struct facts *facts, uint64_t pupil, uint64_t year, uint8_t grade)
 {
-    grade = grade <= KNOWN_GRADE_MAX ? grade : KNOWN_GRADE_MAX; /* Level 1 took any grade. */
+    grade = grade <= KNOWN_GRADE_MAX ? grade : KNOWN_GRADE_MAX; /* Level 1 accepted any grade. */
     *p = (struct overall_pupil){.facts = facts,
         .pupil = pupil,
         .first_grade = grade >= SECONDARY_BEGINS ? SECONDARY_BEGINS
@@ -223,7 +223,7 @@ static const struct fact *find_copy(const struct overall_pupil *p, uint64_t subj
     return last;
 }
 
-/* A copy, which may be NULL, fills in what the journal lacks, and overrules nothing. */
+/* The copied marks, which may be NULL, fill in what the journal lacks, and override nothing. */
 static void add_term(struct overall *overall, struct overall_term term, const struct fact *copy)
 {
     if (copy != NULL && term.mark.kind == 0 && term.period_number < copy->earlier.count) {

@@ -1,5 +1,5 @@
-/* The proposed overall mark (итоговая отметка) of a pupil in a subject. This is its only home: the
- * judge warns by it from feature level 11 on, and the read calls show it at every level.
+/* The proposed overall mark (итоговая отметка) of a pupil in a subject. Only this module computes
+ * it: the validate warns by it from feature level 11 on, and the read calls show it at every level.
  * docs/api/reading.md has the formulas.
  *
  * Nothing is allocated but the rows that are read. Threads: those of the facts' transaction. */
@@ -11,7 +11,7 @@
 /* With more terms or pages than these there is no proposal. */
 enum { OVERALL_TERMS_MAX = 128, OVERALL_PAGES_MAX = 256 };
 
-/* A pupil's way up to one school year. */
+/* A pupil's grades and pages up to one school year. */
 struct overall_pupil {
     struct facts *facts;
     uint64_t pupil;
@@ -45,9 +45,9 @@ struct overall {
     uint32_t sum, count, mean; /* Of the numbers; all are 0 without a proposal. In hundredths. */
 };
 
-/* The facts of the CoursesSet that holds for a grade in a school year. The list may be empty. */
+/* Returns the facts of the CoursesSet in force for a grade and school year. There may be none. */
 struct fact_list overall_courses(struct facts *facts, uint64_t year, uint8_t grade);
-/* The course whose page carries the overall mark. A subject that stands alone carries its own. */
+/* Returns the course whose page has the overall mark. For a single subject, that is itself. */
 uint64_t overall_carrier(struct fact_list courses, uint64_t subject);
 
 void overall_open(

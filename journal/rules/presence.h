@@ -6,8 +6,8 @@
 
 #include "journal/facts/facts.h"
 
-/* True if, today or on a later day, the person has a class, a role, a post, a substitution, or a
- * child who has a class. A class or a page counts until a later school year has begun, also if
+/* True if, today or on a later day, the person has a class, a role, an assignment, a substitution,
+ * or a child who has a class. A class or a page counts until a later school year has begun, also if
  * nobody has recorded its end. */
 bool presence_in_school(struct facts *facts, uint64_t person, uint32_t today);
 

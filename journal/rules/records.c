@@ -61,8 +61,8 @@ struct search {
     void *arg;
 };
 
-/* Gives all facts of the page's lessons from that day on. Only lessons count that stood at the
- * index; 0: now. */
+/* Gives all facts of the page's lessons from that day on. Only lessons that were in force at the
+ * index count; 0: now. */
 static bool scan_lessons(struct facts *facts, uint64_t page, uint32_t first_day, uint64_t index,
     facts_each_cb each, void *arg)
 {
@@ -160,7 +160,7 @@ static bool is_no_mark(void *arg, const struct fact *fact)
     return !is_mark || !fact_stood_at(fact, s->index);
 }
 
-/* is_no_mark() asks what stood at the search's index. */
+/* is_no_mark() checks whether the fact was in force at the search's index. */
 static bool has_mark_in(struct fact_list list, struct marks_search *search)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
@@ -196,7 +196,7 @@ bool records_has_marks(struct facts *facts, uint64_t pupil, uint64_t index)
 
 /* ---- the person ---- */
 
-/* While a merge stood, the kept id may have got marks on pages on which it is not by itself. */
+/* While a merge was in force, the kept id may have got marks on the dropped id's pages. */
 static bool was_ever_kept(struct facts *facts, uint64_t person)
 {
     const struct fact_list list = facts_with_history(facts, ROW_PUPIL, person, 0);
@@ -218,7 +218,7 @@ static bool has_own_records(struct facts *facts, uint64_t person)
     return false;
 }
 
-/* Who has chosen a password may have signed a diary, or subscribed to notices. */
+/* A person who has chosen a password may have signed a diary, or subscribed to notifications. */
 bool records_keep_person(struct facts *facts, uint64_t person)
 {
     return merges_name(facts, person) || was_ever_kept(facts, person) ||

@@ -8,7 +8,7 @@ static bool is_other_event(const struct fact *fact, const struct fact *than)
     return fact->index != than->index || fact->event != than->event;
 }
 
-/* Corrected works stand in the row of their page for readers alone. */
+/* Corrected works are in the row of their page only for readers, so they do not count here. */
 bool references_in_row(
     struct validation *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact)
 {

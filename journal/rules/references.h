@@ -14,8 +14,8 @@ bool references_has_end(struct validation *j, const struct fact *fact);
 bool references_in_row(
     struct validation *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact);
 
-/* A void of a lesson or a work takes along what was recorded for it, so only the marks of other
- * teachers hold it back. With work 0, any mark of the lesson counts. */
+/* Voiding a lesson or a work also voids what was recorded for it, so only the marks of other
+ * teachers prevent that. With work 0, any mark of the lesson counts. */
 bool references_marks_of_others(struct validation *j, uint64_t lesson, uint64_t work);
 
 #endif

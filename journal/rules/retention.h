@@ -1,4 +1,4 @@
-/* How long the school keeps texts about persons. This is the only home of these terms: the report
+/* How long the school keeps texts about persons. The terms are defined only here: the report
  * `retention` and the export about a person both ask here. No verdict depends on them, and nothing
  * is erased by itself. docs/personal-data.md says where each term comes from.
  *

@@ -5,13 +5,13 @@
 #include "journal/rules/records.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
+/* Short names for the generated role constants. */
 
 /* ---- roles ---- */
 
-/* Any post of this kind that the person has, or had: which page it opens is asked for each event.
- */
-static bool had_post(struct validation *j, struct fact_list list, uint16_t kind, uint64_t person)
+/* Whether the person has or had an assignment of this kind. Its page is checked for each event. */
+static bool had_assignment(
+    struct validation *j, struct fact_list list, uint16_t kind, uint64_t person)
 {
     FOR_EACH_FACT_IN (fact, j->facts, list, kind) {
         if ((kind != KIND(SUBSTITUTION_SET) || fact->substitution.substitute == person) &&
@@ -25,7 +25,7 @@ static bool had_post(struct validation *j, struct fact_list list, uint16_t kind,
 
 static bool holds_role(struct validation *j, uint64_t person, uint32_t role)
 {
-    /* Nearly all entries take this short way. */
+    /* Nearly all entries take this fast path. */
     if (role == ROLE(SUBJECT_TEACHER) && dismissals_next(j->facts, person, NULL) == NULL) {
         return facts_first(j->facts, ROW_PERSON, person, KIND(TEACHING_ASSIGNED)) != NULL;
     }
@@ -37,15 +37,15 @@ static bool holds_role(struct validation *j, uint64_t person, uint32_t role)
     case ROLE(TECH):
         return people_role(j->facts, person, role, j->today) != NULL;
     case ROLE(SUBJECT_TEACHER):
-        return had_post(j, list, KIND(TEACHING_ASSIGNED), person);
+        return had_assignment(j, list, KIND(TEACHING_ASSIGNED), person);
     case ROLE(CLASS_TEACHER):
-        return had_post(j, list, KIND(CLASS_TEACHER_ASSIGNED), person);
+        return had_assignment(j, list, KIND(CLASS_TEACHER_ASSIGNED), person);
     case ROLE(SUBSTITUTE):
-        return had_post(j, list, KIND(SUBSTITUTION_SET), person);
+        return had_assignment(j, list, KIND(SUBSTITUTION_SET), person);
     case ROLE(PUPIL):
         return people_enrolment(j->facts, person, j->today) != NULL;
     case ROLE(GUARDIAN):
-        return had_post(j, list, KIND(GUARDIAN_LINKED), person);
+        return had_assignment(j, list, KIND(GUARDIAN_LINKED), person);
     case ROLE(SYSTEM):
         return person == 0;
     default:
@@ -116,15 +116,15 @@ bool rights_to_pupil(struct validation *j, uint64_t pupil)
         validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 
-/* ---- what the protection leaves to the head ---- */
+/* ---- what only the head may do with two-factor sign-in on ---- */
 
 static bool says_name(uint32_t surname, uint32_t given_name, uint32_t patronymic)
 {
     return surname != 0 || given_name != 0 || patronymic != 0;
 }
 
-/* Whose name the event changes; 0: nobody's. The judge reads no text, so a part counts even if it
- * says the same as before. */
+/* Whose name the event changes; 0: nobody's. The validator reads no text, so a part counts even if
+ * it says the same as before. */
 static uint64_t renamed_by(const struct validation *j)
 {
     const struct fact *old = j->replaced;
@@ -145,8 +145,8 @@ static bool check_not_of_office(struct validation *j, uint64_t person, enum rule
         validator_refuse_about(j, rule, person);
 }
 
-/* For an actor who is not the head. What only ends a role or a link stays open to him, but he may
- * not take such an end back. */
+/* For an actor who is not the head. He may still end a role or a link, but he may not undo such an
+ * end. */
 static bool check_not_heads_action(struct validation *j, uint32_t kind)
 {
     const struct fact *old = j->replaced;
@@ -228,8 +228,8 @@ bool rights_to_lesson(
     if ((int)actor->role == ROLE(SUBSTITUTE)) {
         right = people_substitution(j->facts, actor->person, place->page, place->day, place->slot);
     } else {
-        /* Who holds the page today may write to all its lessons, also to those of others before
-         * him. */
+        /* Today's teacher of the page may write to all its lessons, also those of earlier
+         * teachers. */
         holds_page = people_teaching(j->facts, actor->person, place->page, j->today) != NULL;
         right = people_teaching(j->facts, actor->person, place->page, place->day);
     }

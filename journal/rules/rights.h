@@ -1,4 +1,4 @@
-/* Who may do what, as the journal itself says it. */
+/* Write permissions: who may record what, according to the facts of the journal. */
 #ifndef JOURNAL_RULES_RIGHTS_H
 #define JOURNAL_RULES_RIGHTS_H
 
@@ -12,15 +12,15 @@ bool rights_check_actor(struct validation *j);
  * one of those, and the journal must hold it for the person today. Otherwise the entry is refused.
  */
 bool rights_check_role(struct validation *j);
-/* Under the protection some events, with their corrections and voids, are for the head alone. Call
- * it when j->replaced is set. */
+/* With two-factor sign-in on, only the head may record, correct or void some events. Call it when
+ * j->replaced is set. */
 bool rights_check_protection(struct validation *j);
 
 /* False, with the entry refused: a class teacher acts, and the pupil is in another class. */
 bool rights_to_pupil(struct validation *j, uint64_t pupil);
 
-/* When it was first recorded that the right, the page or the enrolment holds of that day: its
- * corrections do not begin it anew. */
+/* Returns when it was first recorded that the right, the page or the enrolment applies to that day.
+ * Its corrections do not move that time. */
 int64_t rights_since_ms(struct validation *j, const struct fact *fact, uint32_t day);
 
 /* The right to write to one lesson. */
@@ -33,8 +33,8 @@ struct rights_grant {
     int64_t since_ms; /* When the right of that day was recorded; 0: there was none. */
     bool until_limit; /* It ends when the event's time limit has passed. */
 };
-/* False, with the entry refused: the actor neither holds the page, nor held it or substituted on
- * that day. */
+/* False, with the entry refused: the actor does not teach the page now, and did not teach it or
+ * substitute on that day. */
 bool rights_to_lesson(
     struct validation *j, const struct rights_place *place, struct rights_grant *grant);
 

@@ -39,7 +39,7 @@ static bool check_school(struct validation *j)
         validator_refuse_about(j, RULE_SCHOOL_UNKNOWN, j->facts->school);
 }
 
-/* Stops at the first event that may not stand in this school, or with those before it. */
+/* Stops at the first event that is not allowed in this school, or beside the events before it. */
 static bool check_mix(struct validation *j)
 {
     const Zhurnal__V1__Draft *draft = j->entry->draft;
@@ -98,8 +98,8 @@ static void name_pupils(
     set->n_pupils = event->homework_set->n_pupils;
 }
 
-/* The whole event for which an EntryCorrected stands; itself, if it lacks its reference or its
- * value. */
+/* Returns the whole event that an EntryCorrected means, or the EntryCorrected itself if it lacks
+ * its reference or its value. */
 static const Zhurnal__V1__Event *make_whole(struct validation *j, const struct fact *named)
 {
     Zhurnal__V1__Event *whole = restate(j->facts, j->event, named);

@@ -1,8 +1,9 @@
-/* The judge from feature level 2 on, "The school's journal": who may record what, what must stand
- * first, what it may replace, and by which time limit it is late.
+/* The validator from feature level 2 on, "The school's journal": who may record an event, what must
+ * exist first, what it may replace, and by which time limit it is late.
  *
- * Each event is judged by the row of its kind (event_table.h) and by the rule that the row names;
- * the events before it in the same entry count already. The first refusal refuses the whole entry.
+ * Each event is validated by the row of its kind (event_table.h) and by the rule that the row
+ * names; the events before it in the same entry count already. The first refusal refuses the whole
+ * entry.
  *
  * Pure: the same facts and the same entry give the same verdict on every node and in every later
  * version. No clock, no floating point, nothing that people read. Threads: those of the facts'
@@ -37,7 +38,7 @@ struct validation {
     const struct fact *(*find)(void *find_arg, const Zhurnal__V1__EventRef *ref);
     void *find_arg;
 
-    /* Of the event that is judged now. */
+    /* Of the event that is validated now. */
     size_t number;                   /* From 1. */
     const Zhurnal__V1__Event *event; /* For an EntryCorrected the whole one: facts/restate.h. */
     /* `event` names the kept ids of persons who were merged. This one names those that the client
@@ -53,19 +54,19 @@ struct validation {
     struct event_verdict *result;
 };
 
-/* Whether the entry may be judged by its events at all: the actor, the mix of kinds. Call it once,
- * before the first event. */
+/* Checks the entry as a whole: the actor, and the mix of kinds. Call it once, before the first
+ * event. */
 bool validate_entry(struct validation *j);
-/* What validate_event() begins with: sets `event`, `as_sent` and `named`, and judges nothing.
+/* What validate_event() begins with: sets `event`, `as_sent` and `named`, and validates nothing.
  * Returns the id that was kept for a dropped one in the event, or 0. */
 uint64_t validator_read_event(struct validation *j, size_t k, const struct fact *named);
-/* Judges event number k, from 1. `named` as above. */
+/* Validates event number k, from 1. `named` as above. */
 bool validate_event(struct validation *j, size_t k, const struct fact *named);
 
 void validator_note_refusal(struct validation *j, enum rule rule);
 
-/* For rules. All return false, so that a rule ends with `return validator_refuse(…)`. They stand
- * here so that the linter sees it: after a refusal nothing is read that was not found. */
+/* For rules. All return false, so that a rule ends with `return validator_refuse(…)`. They are
+ * inline so that the linter sees that, and knows that no missing fact is read after a refusal. */
 static inline bool validator_refuse(struct validation *j, enum rule rule)
 {
     validator_note_refusal(j, rule);
@@ -77,13 +78,13 @@ static inline bool validator_refuse_about(struct validation *j, enum rule rule, 
     j->verdict->about = id;
     return validator_refuse(j, rule);
 }
-/* Something of the same key stands already, in the entry that the verdict then names. */
+/* Refuses because a fact with the same key exists already. The verdict names its entry. */
 static inline bool validator_refuse_clash(struct validation *j, const struct fact *holder)
 {
     j->verdict->first_index = holder->index;
     return validator_refuse(j, RULE_STANDS_ALREADY);
 }
-/* Whether the fact is of the event that is replaced: it clashes with nothing. */
+/* Whether the fact belongs to the event that is replaced, and so conflicts with nothing. */
 bool validator_replaces(const struct validation *j, const struct fact *fact);
 
 #endif

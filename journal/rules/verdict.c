@@ -233,7 +233,7 @@ static void put_range(uint64_t path, enum verdict_language language, char value[
         end_text(range, range->highest, language, highest), unit);
 }
 
-/* What stands for a placeholder of refusals.def; "" for nothing. */
+/* Writes the value of a placeholder of refusals.def, or "" if it has none. */
 static void put_value(const struct verdict *verdict, enum verdict_language language,
     const char *name, char value[VALUE_SIZE])
 {
@@ -259,7 +259,7 @@ static void append(char out[VERDICT_SENTENCE_SIZE], const char *text, size_t siz
     out[used + size] = '\0';
 }
 
-/* A placeholder without a value takes the space before it along. */
+/* A placeholder without a value is removed together with the space before it. */
 static void fill(const struct verdict *verdict, enum verdict_language language, const char *text,
     char out[VERDICT_SENTENCE_SIZE])
 {
