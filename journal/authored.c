@@ -6,7 +6,7 @@
 enum {
     PREFIX_SIZE = 8 + 1 + 8,
     KEY_SIZE = PREFIX_SIZE + 8 + 8,
-    /* Each entry writes the growing value again, so it stays short. */
+    /* Each entry rewrites the growing value, so that value is kept short. */
     VALUE_FULL = 300,
 };
 

@@ -1,9 +1,9 @@
-/* Which entries stand in the name of a member of the staff, and which of them she has disowned.
+/* Which entries were recorded in the name of a staff member, and which of them she has disowned.
  *
- * The lists stand in the table `facts`, under school u64 ‖ ROW_AUTHORED u8 ‖ person u64 ‖ day u64 ‖
+ * The lists are in the table `facts`, under school u64 ‖ ROW_AUTHORED u8 ‖ person u64 ‖ day u64 ‖
  * index u64. A value has a few entries, each as three numbers (facts/row.h): index, time, session.
  * The key has accounts_day() and the index of the last one. The value that still grows has the
- * highest key. These rows are no facts, so they count against no limit of an entry.
+ * highest key. These rows are not facts, so they count against no limit of an entry.
  *
  * Threads: those of the facts' transaction. Failures are the transaction's. */
 #ifndef JOURNAL_AUTHORED_H
@@ -15,10 +15,10 @@
 struct authored_entry {
     uint64_t index;
     int64_t recorded_at_ms;
-    uint64_t session; /* 0: it names none. */
+    uint64_t session; /* 0: the entry has no session. */
 };
 
-/* Writes at once. The entry is accepted, at level 11 or above. Those of families are left out. */
+/* Lists an accepted entry of level 11 or above, unless it is by a family. Writes at once. */
 void authored_note(struct facts *facts, const struct entry *entry, uint64_t index);
 
 /* Gives the person's entries from this time on, the oldest first, until each() returns false. */

@@ -20,8 +20,8 @@ enum { DRAFT_EVENTS = 4 };
 
 /* ---- the entry ---- */
 
-/* Each event's place in the payload, for readers that come later. A submission under check has no
- * payload: its draft stands for it. */
+/* Finds each event's offset in the payload, for later readers. A submission that is only checked
+ * has no payload, so its draft is used instead. */
 static void find_offsets(struct evolution *e)
 {
     const uint8_t *start = e->entry->payload.data;
@@ -83,7 +83,7 @@ static void note_place(struct evolution *e, uint16_t event, const struct fact_ro
         (struct verdicts_place){.first = event, .last = event, .row = *row};
 }
 
-/* These rows are no facts, and cost nothing. */
+/* These rows are not facts, and do not count against the entry's memory limit. */
 static void write_other_rows(struct evolution *e)
 {
     const Zhurnal__V1__Draft *draft = e->entry->draft;
@@ -166,7 +166,7 @@ static bool next_row(struct evolution *e, struct target *target, size_t *at, str
     return false;
 }
 
-/* What replaced a fact, and what replaced that. NULL where it was voided. */
+/* Follows the corrections of a fact to its newest version. Returns NULL if it was voided. */
 static const struct fact *latest(
     struct facts *facts, const struct fact_row *row, const struct fact *fact)
 {
@@ -186,8 +186,8 @@ const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRe
         return NULL;
     }
     const struct fact *fact = facts_find(e->facts, &row, target.index, target.event);
-    /* At level 1 a reference to a corrected event means the fact as it is now: of two who correct
-     * at once, the later one holds. From level 2 on the judge refuses the later one. */
+    /* At level 1 a reference to a corrected event means the fact as it is now: of two simultaneous
+     * corrections, the later one wins. From level 2 on the validator refuses the later one. */
     return e->level == 1 ? latest(e->facts, &row, fact) : fact;
 }
 
@@ -210,7 +210,7 @@ static void note_dropped_ids(struct evolution *e, struct fact fact)
     }
 }
 
-/* A correction is stored under the id of what it corrects. So all versions of a fact stand in the
+/* A correction is stored under the id of what it corrects. So all versions of a fact are in the
  * same rows, and go back to the same person if the merge is voided. */
 static void keep_dropped_ids(struct evolution *e, struct fact *fact)
 {
@@ -235,7 +235,7 @@ static void retire(struct evolution *e, const struct fact *fact, size_t k)
     facts_retire(e->facts, fact, &rows, e->index, (uint32_t)k);
 }
 
-/* Level 1 corrected the pupils of a roll call singly, each by an event of its own. */
+/* Level 1 corrected the pupils of an attendance record singly, each by an event of its own. */
 static void retire_roll_call(struct evolution *e, uint64_t lesson, size_t k)
 {
     FOR_EACH_FACT_IN (fact, e->facts, stored(e, ROW_LESSON, lesson), KIND(ATTENDANCE_TAKEN)) {
@@ -243,9 +243,9 @@ static void retire_roll_call(struct evolution *e, uint64_t lesson, size_t k)
     }
 }
 
-/* All facts in force that the event left. Of equal ones facts_retire() takes the last, so this goes
- * backwards. Until level 8 it went forwards, and left half of the equal marks that a pupil brought.
- */
+/* Retires all facts in force of the event. Among equal facts facts_retire() takes the last, so the
+ * loop runs backwards. Until level 8 it ran forwards, and left half of the equal marks that a pupil
+ * brought. */
 static void retire_event(struct evolution *e, const Zhurnal__V1__EventRef *ref, size_t k)
 {
     struct target target = find_target(e, ref);
@@ -280,7 +280,7 @@ static bool belongs_to(const struct fact *fact, const struct fact *voided)
             (fact->kind == KIND(WRITTEN_WORK_CHECKED) && fact->work.work == voided->work.work));
 }
 
-/* What was recorded for a lesson or a work goes with it. */
+/* Voiding a lesson or a work also retires all that was recorded for it. */
 static void retire_along(struct evolution *e, const struct fact *voided, size_t k)
 {
     bool is_lesson = voided->kind == KIND(LESSON_HELD);
@@ -297,11 +297,11 @@ static void retire_along(struct evolution *e, const struct fact *voided, size_t 
     }
 }
 
-/* The rule has seen to it that these rows hold no records. */
+/* The rule has checked that these rows hold no records. */
 static void retire_person(struct evolution *e, uint64_t person, size_t k)
 {
     static const enum fact_row_kind kinds[] = {ROW_PERSON, ROW_PUPIL, ROW_ACCOUNT, ROW_CARDS};
-    /* Reading a row costs, so the levels without cards leave the last one out. */
+    /* Each row that is read counts against the limit, so levels without cards skip ROW_CARDS. */
     const size_t count = sizeof kinds / sizeof *kinds - (e->level < LEVEL_OF_SECOND_YEAR);
     for (size_t r = 0; r < count; r++) {
         FOR_EACH_FACT_BACKWARDS_IN (fact, e->facts, stored(e, kinds[r], person), ANY_KIND) {
@@ -350,7 +350,7 @@ static void add_fact(void *arg, const struct fact *fact)
         keep_dropped_ids(e, &correction);
         fact = &correction;
     }
-    /* At level 1 the later of two that clash holds. From level 2 on the judge has refused them. */
+    /* At level 1 the later of two conflicting facts wins. From level 2 on it is refused. */
     if (e->level == 1) {
         retire_clashing(e, fact);
     }
@@ -366,7 +366,7 @@ static void add_fact(void *arg, const struct fact *fact)
     note_place(e, fact->event, &rows.at[0]);
 }
 
-/* From level 8 on the end of a post concerns what has begun by then, so it has a first day too. */
+/* From level 8 on, an end affects only assignments begun by then, so it gets a first day too. */
 static void add_end(void *arg, const struct fact *fact)
 {
     struct fact end = *fact;
@@ -396,7 +396,7 @@ static bool correct_value(struct fact *fact, const Zhurnal__V1__EntryCorrected *
     }
 }
 
-/* An EntryCorrected has only the new text of homework. So its fact leads to the rest. */
+/* An EntryCorrected has only the new text of homework. So its fact points to the whole event. */
 static void lead_to_whole(struct fact *fact, const struct fact *old)
 {
     if (old->kind == KIND(HOMEWORK_SET)) {
@@ -506,7 +506,7 @@ static derive_cb adder_of(const struct evolution *e, size_t k)
     }
 }
 
-/* From level 9 on a pupil leaves the groups of his former class with it. */
+/* From level 9 on, a pupil who changes class also leaves the groups of his former class. */
 static void leave_groups(
     struct evolution *e, const struct fact *head, const Zhurnal__V1__PupilMoved *moved)
 {

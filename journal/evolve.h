@@ -1,12 +1,12 @@
 /* What accepted events change: from the events of one entry to facts, one event after the other, so
- * that each is judged with those before it in force.
+ * that each is validated with those before it in force.
  *
- * Call evolve_begin(). Then judge each event, and call evolve_event() for it. If the entry is
+ * Call evolve_begin(). Then validate each event, and call evolve_event() for it. If the entry is
  * accepted, call evolve_end(). A refused entry needs no call.
  *
  * Corrections and voids of all feature levels end here as well: a fact in force is retired, and
- * from level 2 on a voided lesson or work takes along what was recorded for it. So does a person
- * who is removed.
+ * from level 2 on a voided lesson or work also retires all that was recorded for it. So does the
+ * removal of a person.
  *
  * Threads: those of the transaction. Failures are the transaction's. */
 #ifndef JOURNAL_EVOLVE_H
@@ -29,31 +29,30 @@ struct evolution {
     uint32_t *offsets;               /* Of each event in the payload. */
     struct verdicts_place *places;
     size_t place_count, place_room;
-    /* The dropped ids that the facts named which the present event has replaced. */
+    /* The dropped ids in the facts that the current event has replaced. */
     struct merges_ids replaced_ids;
-    bool is_full; /* A row took no more facts. */
+    bool is_full; /* A row had no room for another fact. */
 };
 
-/* Where earlier entries are found, this one's place in the log, and the feature level that judges
- * it.
- */
+/* The tables of earlier entries, this entry's index in the log, and the feature level at which it
+ * is validated. */
 struct evolve_at {
     struct checked_table entries, verdicts;
     uint64_t index;
     uint32_t level;
 };
 
-/* All outlive the evolution. The transaction of the facts may only read, where evolve_end() is
- * never called. */
+/* All arguments must outlive the evolution. The transaction of the facts may be read-only if
+ * evolve_end() is never called. */
 void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_at *at,
     const struct entry *entry, struct arena *arena);
 
-/* The first fact of the event that ref names; it may be gone. At level 1: the one that holds in its
- * place now. NULL: there is none. */
+/* Returns the first fact of the event that ref names, even if it is no longer in force. At level 1:
+ * the fact that replaces it now. NULL: there is none. */
 const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRef *ref);
 
-/* Event number k, from 1, is accepted. event: as it was judged (facts/restate.h). False: a row is
- * full, and the entry is to be refused. */
+/* Event number k, from 1, is accepted. event: as it was validated (facts/restate.h). False: a row
+ * is full, and the entry is to be refused. */
 bool evolve_event(struct evolution *e, size_t k, const Zhurnal__V1__Event *event,
     const struct event_verdict *verdict);
 

@@ -59,8 +59,8 @@ static uint64_t last_txn(struct journal *journal)
     return number;
 }
 
-/* One page of LMDB names all tables. If it is stale, they have all gone back together with their
- * sums, and only this process knows better. */
+/* One page of LMDB lists all tables. If that page is stale, all tables are stale together with
+ * their sums, and only this process knows that it has committed more. */
 static void guard(void *arg, struct txn *txn, uint64_t committed)
 {
     struct journal *journal = arg;
@@ -232,7 +232,7 @@ static const struct fact *find_named(void *evolution, const Zhurnal__V1__EventRe
     return evolve_target(evolution, ref);
 }
 
-/* Judges the events one after the other, each with those before it in force. False: refused. */
+/* Validates the events one after the other, each with those before it in force. False: refused. */
 static bool validate_events(
     const struct journal *journal, struct evolution *e, struct verdict *verdict)
 {
@@ -268,8 +268,8 @@ static bool validate_events(
     return true;
 }
 
-/* The entry needs more memory than the judge has. This is the same on every node, so it is a
- * verdict, and the transaction goes on: judging writes nothing. */
+/* The entry needs more memory than the validator has. This is the same on every node, so it is a
+ * verdict, and the transaction goes on: validating writes nothing. */
 static bool refuse_too_much(struct txn *txn, struct arena *arena, struct verdict *verdict)
 {
     if (txn->status != STATUS_TOO_LARGE || arena->status != STATUS_TOO_LARGE) {
@@ -290,7 +290,7 @@ static struct evolve_at place_at(const struct journal *journal, uint64_t index, 
         .entries = journal->entries, .verdicts = journal->verdicts, .index = index, .level = level};
 }
 
-/* FeatureLevelRaised and ClockReset stand alone in their entries. */
+/* FeatureLevelRaised and ClockReset are the only event in their entries. */
 static void turn(struct application *a, const Zhurnal__V1__Event *event)
 {
     struct journal_progress *state = &a->state;
@@ -303,7 +303,7 @@ static void turn(struct application *a, const Zhurnal__V1__Event *event)
     }
 }
 
-/* Judges the events and writes what they say. False: the entry is refused. */
+/* Validates the events and writes what they say. False: the entry is refused. */
 static bool carry_out(struct application *a, const struct entry *entry, struct verdict *verdict)
 {
     struct evolution e;
@@ -442,7 +442,7 @@ void journal_begin(struct txn *txn, struct journal *journal)
 {
     views_begin_write(txn, &journal->views);
     journal->now = journal_progress(txn, journal);
-    check_rows(journal, journal->now.index); /* It may be committed without any record. */
+    check_rows(journal, journal->now.index); /* The transaction may commit without a record. */
 }
 
 int journal_commit(struct txn *txn, struct journal *journal)
@@ -539,7 +539,7 @@ bool journal_node(
     facts_init(&facts, txn, journal->facts, &arena, 0);
     const struct fact_list list = facts_with_history(&facts, ROW_NODE, node, 0);
     uint64_t epoch_index = journal_progress(txn, journal).epoch_index;
-    size_t first = 0; /* The first one that was said stays. */
+    size_t first = 0; /* The first one that was recorded counts. */
     while (first < list.count && list.at[first].index < epoch_index) {
         first++;
     }

@@ -43,7 +43,7 @@ enum {
     /* The same for journal_check(), which runs on the event loop: some milliseconds of work. There
      * RULE_TOO_MUCH does not say what the entry would get. */
     JOURNAL_CHECK_LIMIT = 8 << 20,
-    JOURNAL_SUMMED = 5, /* So many tables have sums: all but `state`. */
+    JOURNAL_SUMMED = 5, /* How many tables have sums: all but `state`. */
 };
 
 struct journal_options {
@@ -93,7 +93,7 @@ int journal_commit(struct txn *txn, struct journal *journal);
 
 /* Applies the record after the journal's index. The arena must be empty, with JOURNAL_ARENA_LIMIT;
  * the caller resets it after each record. *verdict is the command's and lives in the arena. For
- * other kinds of record it is zeros. An erased record is judged as the command that it was, with
+ * other kinds of record it is zeros. An erased record is validated as the command that it was, with
  * the same verdict and the same leaves: no rule reads a personal part.
  *
  * STATUS_UNIMPLEMENTED: the record needs a newer version of this software. Nothing has changed, and
@@ -104,7 +104,7 @@ int journal_apply(struct txn *txn, struct journal *journal, const struct record 
 /* As it was committed last. Any thread. */
 struct journal_progress journal_progress(struct txn *txn, struct journal *journal);
 
-/* Where the first entry under this id stands, and its entry_hash_draft(). False: the id is free. */
+/* Finds the index of the first entry with this id, and its entry_hash_draft(). False: no entry. */
 bool journal_find(struct txn *txn, struct journal *journal, uint64_t school,
     const uint8_t entry_id[ENTRY_ID_SIZE], uint64_t *index, uint8_t draft_hash[SHA256_SIZE]);
 
@@ -119,7 +119,7 @@ bool journal_node(
 
 /* Sets *school to the next higher id that has facts. Begin with 0. False: there is none. */
 bool journal_next_school(struct txn *txn, struct journal *journal, uint64_t *school);
-/* Whether any school was registered. Entries that were refused under an id make none. */
+/* Whether any school was registered. Refused entries under an id do not create a school. */
 bool journal_has_school(struct txn *txn, struct journal *journal);
 
 /* As whom, and at what time, a submission is checked. */

@@ -101,7 +101,7 @@ void levels_clear_newer_fields(const void *message, uint32_t level)
     ProtobufCMessage *own = (ProtobufCMessage *)(uintptr_t)message;
     clear_own_fields(own, level > LEVEL_OF_SIGNATURES ? level : LEVEL_OF_SIGNATURES);
     if (own->descriptor == &zhurnal__v1__event__descriptor) {
-        /* An event has more than a hundred kinds, and all of them share one place. */
+        /* An event has more than a hundred kinds, and all of them share one pointer in a union. */
         const Zhurnal__V1__Event *event = message;
         levels_clear_newer_fields(event->replaces, level);
         levels_clear_newer_fields(event->kind_case != 0 ? event->lesson_held : NULL, level);

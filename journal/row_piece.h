@@ -40,7 +40,7 @@ int row_piece_read_views(struct row_piece *piece, struct txn *views, struct jour
  * last. */
 int row_piece_order(const Zhurnal__V1__StoredRow *a, const Zhurnal__V1__StoredRow *b);
 
-/* Of two values of next_school. */
+/* Returns the lower of two values of next_school, where 0 means none. */
 static inline uint64_t row_piece_lower_school(uint64_t a, uint64_t b)
 {
     return a == 0 || (b != 0 && b < a) ? b : a;

@@ -9,7 +9,7 @@
 
 /* Begins as zeros. */
 struct scan {
-    uint64_t rounds;  /* That are complete. */
+    uint64_t rounds;  /* How many rounds are complete. */
     bool reads_ahead; /* The caller sets it when the pages are not in memory. */
     unsigned table;   /* Private, like the next field. */
     uint64_t part;
@@ -18,14 +18,14 @@ struct scan {
 /* True if every part was checked since the journal was opened. */
 bool scan_has_checked_all(const struct journal *journal);
 
-/* How many were not. */
+/* Returns how many parts were not checked yet. */
 size_t scan_count_unchecked(const struct journal *journal);
 
 /* The same question for the parts that belong to one school, and their check. */
 bool scan_has_checked_school(const struct journal *journal, uint64_t school);
 void scan_school(struct journal *journal, uint64_t school);
 
-/* Checks one of the parts that were not. Returns the bytes that it has read. */
+/* Checks one of the unchecked parts. Returns the bytes that it has read. */
 uint64_t scan_unchecked(struct journal *journal);
 
 /* Checks the next part of the round. Returns the bytes that it has read. */

@@ -1,4 +1,4 @@
-/* Where the entries of one school stand in the log, accepted or refused. The school's tree is the
+/* Where the entries of one school are in the log, accepted or refused. The school's tree is the
  * index (tree.h), so a reader of one school does no work for the entries of the others.
  *
  * A record that does not decode is an entry of no school, and is not found here.
@@ -16,7 +16,7 @@
 struct school_entries {
     struct school_row row;
     struct tree tree;
-    uint64_t position; /* So many entries of the school are before the place. */
+    uint64_t position; /* How many entries of the school are before the place. */
     uint64_t next;     /* The index of the entry behind it, or SCHOOL_ENTRIES_END. */
 };
 
@@ -29,7 +29,7 @@ uint64_t school_entries_next(const struct school_entries *all, size_t count);
 /* Goes past that entry. */
 void school_entries_pass(struct school_entries *all, size_t count);
 
-/* Puts the place behind so many entries of the school. */
+/* Moves the place to just after the school's first `position` entries. */
 void school_entries_go_to(struct school_entries *entries, uint64_t position);
 
 /* The root of the tree of the entries before the place. It covers their indexes, bytes and

@@ -32,7 +32,7 @@ void schools_read(struct txn *txn, struct checked_table table, struct school_row
 struct school_row *schools_get(struct txn *txn, struct schools *schools, uint64_t school);
 /* To call before txn is committed. */
 void schools_write(struct txn *txn, struct schools *schools);
-/* The transaction of the last calls was aborted. */
+/* Drops the rows in memory. Call it if the transaction of the last calls was aborted. */
 void schools_forget(struct schools *schools);
 
 #endif

@@ -47,7 +47,7 @@ static uint64_t whole_rows(const struct tree *tree)
     return tree->tail->size / TREE_ROW_LEAVES;
 }
 
-/* So many subtrees of level 4 and above end with this row. */
+/* Returns how many subtrees of level 4 and above end with this row. */
 static size_t roots_in(uint64_t number)
 {
     return (size_t)__builtin_ctzll(number + 1) + 1;
@@ -83,7 +83,7 @@ static bool read_row(const struct tree *tree, uint64_t number, struct stored_row
 
 /* ---- hashes ---- */
 
-/* The root of 2^level leaves that stand one after another in one row. */
+/* Computes the root of 2^level consecutive leaves of one row. */
 static void fold(const uint8_t *leaves, unsigned level, uint8_t out[SHA256_SIZE])
 {
     assert(level <= TREE_ROW_LEVEL);
@@ -205,7 +205,7 @@ uint64_t tree_log_index(const struct tree *tree, uint64_t position)
     return stored[position % TREE_ROW_LEAVES];
 }
 
-/* How many leaves of a whole row, or of the tail, stand in the log up to this index. */
+/* How many leaves of a whole row, or of the tail, have a log index up to this one. */
 static size_t count_up_to(const struct tree *tree, uint64_t number, uint64_t index)
 {
     struct stored_row row;

@@ -7,7 +7,7 @@
  *     value: 16 leaves (32 each) ‖ the root of each subtree that ends with them, from level 4 up
  *            (32 each) ‖ the index of each leaf in the log, as a number above the one before
  *
- * The leaves after the last whole row are the tail. It stands in the school's row (schools.h),
+ * The leaves after the last whole row are the tail. It is stored in the school's row (schools.h),
  * which each entry changes anyway. So only one entry in 16 writes to this table.
  *
  * Threads: those of the transaction. A row that is missing or damaged fails the transaction. */
@@ -52,8 +52,7 @@ struct merkle_tree tree_merkle(struct tree *tree);
 /* Copies `count` leaves from this position on. They must all be in the tree. */
 void tree_copy_leaves(const struct tree *tree, uint64_t position, size_t count, uint8_t *out);
 
-/* Where the command of the leaf at this position stands in the log. 0: the transaction has failed.
- */
+/* Returns the log index of the leaf at this position. 0: the transaction has failed. */
 uint64_t tree_log_index(const struct tree *tree, uint64_t position);
 
 /* How many leaves the tree had when the log ended at this index. */

@@ -144,7 +144,7 @@ static bool get_row(
     return found;
 }
 
-/* What get_row() has read is no row, or there is none. */
+/* Fails the transaction and returns false if the row from get_row() is malformed or missing. */
 static bool succeeds(struct txn *txn, struct checked_table table, const struct row_reader *reader)
 {
     if (reader->malformed) {
@@ -175,7 +175,7 @@ static void get_head(struct row_reader *reader, struct verdict *verdict)
     }
 }
 
-/* Writes the runs as events. */
+/* Expands the runs into one verdict for each event. */
 static void get_events(struct row_reader *reader, struct event_verdict *events, size_t count)
 {
     for (size_t i = 0; i < count && !reader->malformed;) {

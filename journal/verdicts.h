@@ -1,4 +1,4 @@
-/* What became of each command: its verdict, and where the facts of its events stand.
+/* The verdict of each command, and where the facts of its events are stored.
  *
  * Table `verdicts`, key: index u64; value: hash of the draft (32) ‖ size of the places ‖ places ‖
  * outcome u8 ‖ school ‖ school_index ‖ school_chain (32) ‖ of refused ones and duplicates: rule,

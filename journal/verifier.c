@@ -164,7 +164,7 @@ static void count(
 {
     struct verifier_counts *counts = &verifier->counts;
     counts->records++;
-    /* Whoever recovers or restores a cluster gives it another epoch. */
+    /* Each recovery or restore of a cluster begins a new epoch. */
     counts->recoveries += record->index > 1 && verifier->journal.now.epoch_index == record->index;
     if (!record_is_entry(record->kind)) {
         return;

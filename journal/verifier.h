@@ -1,5 +1,5 @@
-/* Verifies a log offline: judges every record anew, with the code of the nodes, and compares hashes
- * and verdicts with what a node says. It stops at the first difference and names its index.
+/* Verifies a log offline: validates every record again, with the code of the nodes, and compares
+ * hashes and verdicts with what a node says. It stops at the first difference and names its index.
  *
  *     verifier_open()  →  each record from index 1 on: verifier_take()  →  verifier_end()
  *     for each further copy of the log: verifier_compare() from index 1 on
@@ -21,7 +21,7 @@
 struct verifier_counts {
     uint64_t records, accepted, refused, duplicates;
     uint64_t events, corrections, voids, late, extended, clock_resets; /* Of accepted entries. */
-    uint64_t recoveries; /* How often one node went on alone, perhaps without the newest entries. */
+    uint64_t recoveries;       /* How often one node continued alone, perhaps losing new entries. */
     int64_t first_ms, last_ms; /* When the first and the last entry were recorded. */
 };
 
@@ -51,7 +51,7 @@ struct verifier {
     bool keep; /* Set it after verifier_end(): a node can go on with these tables. */
 };
 
-/* directory is empty, and the caller's to delete afterwards: the tables that judging needs are
+/* directory is empty, and the caller's to delete afterwards: the tables that validating needs are
  * written there. It is borrowed. verifier may not move until it is closed. */
 int verifier_open(
     struct verifier *verifier, const char *directory, uint32_t group, struct error *err);
@@ -59,7 +59,7 @@ void verifier_close(struct verifier *verifier);
 
 /* said is the verdict that the copy has for a command; NULL: the copy has none. STATUS_OK;
  * STATUS_CORRUPT: err names the first index that differs, which may be an earlier one;
- * STATUS_UNIMPLEMENTED, STATUS_NO_MEMORY or STATUS_FULL: err says why it cannot be judged here. */
+ * STATUS_UNIMPLEMENTED, STATUS_NO_MEMORY or STATUS_FULL: err says why it cannot be validated. */
 int verifier_take(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err);
 /* False for an entry with a time or a day that no leader records, and that the rules cannot count
@@ -83,13 +83,13 @@ int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, st
 int verifier_compare(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err);
 
-/* Tells which parts the copy that was read last lacks, and whether the acts of the first copy cover
- * them. Only after verifier_end(). */
+/* Reports which parts the copy that was read last lacks, and whether the erasure records of the
+ * first copy cover them. Only after verifier_end(). */
 int verifier_check_erased(
     struct verifier *verifier, struct erased_findings *findings, struct error *err);
 
-/* Compares a running digest that a node has told. Only after verifier_end(), and for index 1 to the
- * last. */
+/* Compares a running digest that a node has reported. Only after verifier_end(), and for index 1 to
+ * the last. */
 int verifier_check_digest(const struct verifier *verifier, uint64_t index,
     const uint8_t digest[SHA256_SIZE], struct error *err);
 
