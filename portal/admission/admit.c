@@ -11,7 +11,7 @@
 enum { POLL_EVERY_MS = 50, BACKGROUND_RETRY_S = 30 };
 
 struct admitted {
-    struct read_turn turn; /* First: the queue returns a pointer to it. */
+    struct read_turn turn; /* Must be the first field: the queue returns a pointer to it. */
     struct portal *portal;
     struct http_request *request;
     enum admit_work work;
@@ -25,7 +25,7 @@ bool admit_is_background(const struct http_request *request)
     return said != NULL && strcmp(said, "1") == 0;
 }
 
-/* At the first refusal, and then once a minute until the log has told of all. */
+/* Logs the refusals: at the first one, and then once a minute while there are new ones. */
 static void log_refusals(uv_timer_t *timer)
 {
     struct portal_admission *admission = timer->data;
@@ -78,7 +78,7 @@ static void on_poll_time(uv_timer_t *timer)
         if (turn->state == READ_RUNS && admitted->work != ADMIT_OTHER &&
             http_has_left(admitted->request)) {
             read_queue_end(&admission->queue, turn);
-            /* A program that has only closed its own half of the connection will ask again. */
+            /* A client that has closed only its sending half of the connection will retry. */
             answer_overload(admitted->request, ANSWER_OVERLOAD_S);
         } else {
             follow_turn(admission, admitted);
@@ -89,7 +89,7 @@ static void on_poll_time(uv_timer_t *timer)
     }
 }
 
-/* The next reads begin from the timer, because the HTTP server is at work now. */
+/* The timer starts the next reads, because this callback runs inside the HTTP server. */
 static void on_over(void *arg)
 {
     struct admitted *admitted = arg;
@@ -118,7 +118,7 @@ void admit_request(struct portal *portal, struct http_request *request,
         .turn = {.kind = kind}, .portal = portal, .request = request, .work = work, .then = then};
     memcpy(admitted->token_sha256, session->token_sha256, SHA256_SIZE);
     http_on_over(request, on_over, admitted);
-    /* Whoever knows only her password has another share than the teacher herself. */
+    /* A session without the card's code may be a thief's, so it gets a separate share. */
     read_queue_add(&admission->queue, &admitted->turn, session->school,
         session->lacks_code ? ~session->person : session->person, uv_now(portal->loop));
     if (admitted->turn.state == READ_WAITS && !uv_is_active((uv_handle_t *)&admission->timer)) {

@@ -11,21 +11,20 @@ struct portal_admission {
     /* Private. */
     uv_timer_t timer, log_timer;
     bool is_closed;
-    uint64_t logged; /* The refusals that the log has told of. */
+    uint64_t logged; /* The number of refusals that the log lines have reported. */
 };
 
 void admit_open(struct portal_admission *admission, uv_loop_t *loop);
-/* Refuses what waits, and all that comes later. Run the loop until it is empty. */
+/* Refuses all waiting and later requests. Afterwards, run the loop until it is empty. */
 void admit_close(struct portal_admission *admission);
 
-/* Whether the request says that nobody waits for it. */
+/* Whether the request is marked as a background request, for which no person waits. */
 bool admit_is_background(const struct http_request *request);
 
 enum admit_work {
-    ADMIT_OTHER, /* It may change something, so it is done also if its caller has left. */
+    ADMIT_OTHER, /* The request may change data, so it is served even if its caller has left. */
     ADMIT_READ,
-    ADMIT_REPORT, /* It gives its place back as it begins, because reports take turns at the node.
-                   */
+    ADMIT_REPORT, /* A report frees its place when it begins: the node queues reports itself. */
 };
 
 /* Calls `then` when it is the request's turn, perhaps at once. Or it refuses the request. The

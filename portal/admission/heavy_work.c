@@ -71,7 +71,7 @@ static void begin_next(struct heavy_share *share)
     }
     if (job != NULL && share->running < share->threads) {
         share->running++;
-        /* It fails only without a function to run. */
+        /* This call fails only if the work function is NULL. */
         (void)uv_queue_work(share->loop, &job->work, run_on_pool, on_job_done);
     }
 }

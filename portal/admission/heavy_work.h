@@ -25,9 +25,9 @@ enum heavy_kind {
 };
 
 enum {
-    HEAVY_THREADS_MAX = 4, /* Of one kind, however large the machine: each job takes much memory. */
-    /* The pool's threads for work that mostly waits: codes and alerts on their way, checks of the
-     * journal, and lookups of host names. */
+    HEAVY_THREADS_MAX = 4, /* For each kind, on a machine of any size: a job takes much memory. */
+    /* Threads of the pool for work that mostly waits: sending codes and alerts, witness checks, and
+     * lookups of host names. */
     HEAVY_OTHER_THREADS = 6,
 };
 
@@ -45,7 +45,7 @@ struct heavy_job {
 struct heavy_share {
     uv_loop_t *loop;
     unsigned threads, running;
-    TAILQ_HEAD(, heavy_job) jobs; /* Those that run, and then those that wait. */
+    TAILQ_HEAD(, heavy_job) jobs; /* The running jobs, and then the waiting ones. */
 };
 
 struct heavy_work {
@@ -56,8 +56,8 @@ struct heavy_work {
  * before the process starts a thread: it sets the size of libuv's pool. */
 void heavy_work_init(struct heavy_work *heavy, uv_loop_t *loop, unsigned processors);
 
-/* Whether the kind has fewer than `most` jobs, and this origin fewer than half of that. So one
- * origin leaves half of the turns to the others, and gets all turns while nobody else wants one. */
+/* Whether the kind has fewer than `most` jobs, and this origin has fewer than half of `most`. So
+ * one origin cannot fill the queue, but can use all of the kind's threads if it is alone. */
 bool heavy_work_has_room(
     const struct heavy_work *heavy, enum heavy_kind kind, struct bytes origin, unsigned most);
 

@@ -16,11 +16,11 @@
 struct portal_session;
 
 enum {
-    /* Of all requests of a person that are open. A call takes one place. What takes more leaves
-     * half of them to calls. */
+    /* The places that all open requests of one person share. A call takes one place. Requests that
+     * take several places must leave half of the places for calls. */
     SHARE_PLACES = 100,
-    SHARE_OF_WATCH = 5,   /* It stays open for hours. */
-    SHARE_OF_PRINT = 25,  /* It needs much memory. */
+    SHARE_OF_WATCH = 5,   /* A watch stays open for hours. */
+    SHARE_OF_PRINT = 25,  /* A printout needs much memory. */
     SHARE_OF_LARGE = 10,  /* A large body waits in memory until it is complete. */
     SHARE_OF_SECRET = 10, /* A password or a code is hashed, which takes the pool a while. */
     /* Bytes that a person may send at once, and regains in a second. A full year's plan of a page
@@ -31,8 +31,8 @@ enum {
 
 struct share {
     uint64_t school, person;
-    bool lacks_code; /* Whoever knows only her password uses up another share than a teacher. */
-    unsigned places; /* That are taken. */
+    bool lacks_code; /* Sessions without the card's code may be a thief's, and count separately. */
+    unsigned places; /* The number of places in use. */
     uint64_t bytes;  /* Sent and not regained yet, at sent_ms. */
     uint64_t sent_ms;
     LIST_ENTRY(share) link;
@@ -48,8 +48,8 @@ struct places {
     unsigned count;
 };
 
-/* Takes places for a request with this many bytes. NULL: the person has none left, or there is no
- * memory. The session may end before they are given back. */
+/* Takes `count` places for a request of `bytes` bytes. Returns NULL if the person is over a limit,
+ * or there is no memory. The session may end before the places are given back. */
 struct places *person_limits_take(struct person_limits *person_limits,
     const struct portal_session *session, unsigned count, size_t bytes, uint64_t now_ms);
 void places_give_back(struct places *places);

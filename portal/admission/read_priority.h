@@ -10,12 +10,12 @@
 #include "portal/admission/read_queue.h"
 
 enum {
-    READ_PRIORITY_MS = 3000, /* A slow phone needs about so long to fetch a screen's modules. */
+    READ_PRIORITY_MS = 3000, /* About the time that a slow phone needs for a screen's modules. */
     READ_PRIORITY_OF_SCREEN = 16,
     READ_PRIORITY_OF_SAVE = 4,
 };
 
-/* All zeros: no read goes first. */
+/* If all fields are zero, no read of the session has priority. */
 struct read_priority {
     struct priority_reads {
         unsigned left;
@@ -24,7 +24,7 @@ struct read_priority {
 };
 
 void read_priority_note_save(struct read_priority *priority, uint64_t now_ms);
-/* A read of the kind READ_OF_SCREEN has got its turn, or the person has signed in. */
+/* Call this when a read of the kind READ_OF_SCREEN gets its turn, or the person signs in. */
 void read_priority_note_screen(struct read_priority *priority, uint64_t now_ms);
 /* The kind of the next read that the person waits for. */
 enum read_kind read_priority_take(struct read_priority *priority, uint64_t now_ms);

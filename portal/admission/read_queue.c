@@ -6,7 +6,7 @@
 struct read_user {
     uint64_t id;
     struct turn_counts counts;
-    struct read_users persons; /* Of a school. */
+    struct read_users persons; /* Used only for a school. */
     LIST_ENTRY(read_user) link;
 };
 
@@ -19,9 +19,9 @@ void read_queue_init(struct read_queue *queue)
     }
 }
 
-/* ---- who has how many ---- */
+/* ---- the counts of each school and person ---- */
 
-/* NULL: there is no memory. */
+/* Finds or adds the user. Returns NULL if there is no memory. */
 static struct read_user *find_user(struct read_users *users, uint64_t id)
 {
     struct read_user *user = LIST_FIRST(users);
@@ -56,8 +56,8 @@ static uint64_t limit_of(const struct read_queue *queue, enum read_kind kind, en
     return kind == READ_IN_BACKGROUND ? limit / 2 : limit;
 }
 
-/* A person's own limit is the same for all kinds, or one screen with many reads would have her
- * prefetch refused by a calm portal. */
+/* A person's own limit is the same for all kinds of reads. Otherwise even an idle portal would
+ * refuse her prefetch when one screen makes many reads. */
 static bool has_own_room(
     const struct read_queue *queue, const struct read_turn *turn, enum read_state state)
 {
@@ -154,7 +154,7 @@ void read_queue_add(struct read_queue *queue, struct read_turn *turn, uint64_t s
 {
     enum read_state state = READ_IS_REFUSED;
     release_slow(queue, now_ms);
-    turn->state = READ_IS_REFUSED; /* It is in no list yet. */
+    turn->state = READ_IS_REFUSED; /* The turn is in no list yet. */
     turn->school = find_user(&queue->schools, school);
     turn->person = turn->school != NULL ? find_user(&turn->school->persons, person) : NULL;
     if (turn->person != NULL && has_room(queue, turn, READ_RUNS) &&

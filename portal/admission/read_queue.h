@@ -16,32 +16,32 @@
 #include <sys/queue.h>
 
 enum {
-    /* The background gets only the first half of each of these two limits. */
+    /* Background reads can use only the first half of each of the next two limits. */
     READ_QUEUE_RUNNING = 48,
-    READ_QUEUE_WAITING = 1000, /* Each keeps a connection, and saves must find one too. */
+    READ_QUEUE_WAITING = 1000, /* Each read occupies a connection, and saves need some too. */
     READ_QUEUE_RESERVED = 200, /* Further places to wait in, which new screens cannot take. */
     READ_QUEUE_SHARE = 3,
     READ_QUEUE_SCREEN_MS = 2000,
     READ_QUEUE_BACKGROUND_MS = 1000,
-    /* A read that takes longer waits for something else than a processor, such as a node that hangs
-     * or an entry that never comes. It leaves its place to the next. */
+    /* A read that takes longer than this is not waiting for a processor, but for example for a node
+     * that hangs or an entry that never comes. Its place is given to the next read. */
     READ_QUEUE_SLOW_MS = 250,
-    /* Reads on their way to far nodes keep nobody busy. So there are READ_QUEUE_RUNNING more places
-     * for each such time of the round trip. */
+    /* Reads that travel to distant nodes use no processor. So the queue adds READ_QUEUE_RUNNING
+     * places for every READ_QUEUE_TRIP_MS of the round trip. */
     READ_QUEUE_TRIP_MS = 10,
 };
 
 enum read_kind {
     READ_AFTER_SAVE,
     READ_OF_BEGUN_SCREEN,
-    READ_OF_SCREEN, /* Of a new one. read_priority.h tells these three apart. */
+    READ_OF_SCREEN, /* A read of a new screen. read_priority.h chooses among these three. */
     READ_IN_BACKGROUND,
     READ_KINDS
 };
 enum read_state {
     READ_WAITS,
     READ_RUNS,
-    READ_HAS_LEFT, /* It is over, or slow. */
+    READ_HAS_LEFT, /* The read has ended or is slow, and no longer has a place. */
     READ_IS_REFUSED,
 };
 
@@ -51,8 +51,8 @@ struct turn_counts {
 
 struct read_turn {
     enum read_kind kind;
-    enum read_state state;  /* The queue sets it, and the next field. */
-    bool is_over_own_share; /* It is refused, and its person has sent too much herself. */
+    enum read_state state;  /* The queue sets this field and the next one. */
+    bool is_over_own_share; /* The read was refused, and its person is over her own limit. */
     /* Private. */
     struct read_user *school, *person;
     uint64_t since_ms;
@@ -62,7 +62,7 @@ TAILQ_HEAD(read_turns, read_turn);
 LIST_HEAD(read_users, read_user);
 
 struct read_queue {
-    uint64_t round_trip_ms; /* To the nodes. The owner sets it. */
+    uint64_t round_trip_ms; /* The round trip to the nodes. The queue's owner sets it. */
     struct turn_counts all;
     uint64_t screen_refusals, background_refusals;
     /* Private. The oldest turn is the first. */
@@ -75,10 +75,10 @@ void read_queue_init(struct read_queue *queue);
 /* Set turn->kind first. Afterwards the turn runs, waits or is refused. */
 void read_queue_add(struct read_queue *queue, struct read_turn *turn, uint64_t school,
     uint64_t person, uint64_t now_ms);
-/* A turn that has waited, and now runs or is refused. NULL: there is none. While any waits, ask
- * after each read_queue_end() and from time to time. */
+/* Returns a turn that was waiting and now runs or is refused, or NULL. While any turn waits, call
+ * this after each read_queue_end() and from time to time. */
 struct read_turn *read_queue_next(struct read_queue *queue, uint64_t now_ms);
-/* The read is over. Afterwards the queue does not know the turn, whatever its state was. */
+/* Call this when the read is over. The queue forgets the turn, whatever its state was. */
 void read_queue_end(struct read_queue *queue, struct read_turn *turn);
 /* Ends any turn that waits, and returns it. NULL: none waits. */
 struct read_turn *read_queue_drop(struct read_queue *queue);
