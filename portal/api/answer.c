@@ -63,7 +63,7 @@ unsigned answer_status(enum grpc_code code)
 
 static const struct http_field no_header = {0};
 
-/* fields: of this answer alone. A text that is long enough is packed. */
+/* `fields` are the headers that are special to this answer. A long text is compressed. */
 static void send_text(struct http_request *request, unsigned status, const char *text,
     const struct http_field fields[OWN_HEADERS])
 {

@@ -10,7 +10,7 @@
 
 struct json_t; /* jansson's. */
 
-/* Takes over the object; NULL: out of memory. */
+/* Takes ownership of the object. Pass NULL to answer that there is no memory. */
 void answer_json(struct http_request *request, struct json_t *object);
 /* text is a JSON object. */
 void answer_text(struct http_request *request, const char *text);
@@ -19,30 +19,30 @@ void answer_text(struct http_request *request, const char *text);
 struct answer_error {
     enum grpc_code code;
     const char *message; /* NULL: none. */
-    const char *russian; /* NULL: what holds of the code. */
+    const char *russian; /* NULL: the default sentence for the code. */
     unsigned retry_after_s;
 };
 void answer_error(struct http_request *request, const struct answer_error *error);
-/* The same with a code and a sentence alone. */
+/* Like answer_error(), with only a code and a Russian sentence. */
 void answer_code(struct http_request *request, enum grpc_code code, const char *russian);
-/* The portal has too much to do, and has done nothing for this request. A browser repeats it. */
+/* Answers that the portal is overloaded and has done nothing. A browser retries the request. */
 enum { ANSWER_OVERLOAD_S = 2 };
 void answer_overload(struct http_request *request, unsigned retry_after_s);
 /* The body was not read. too_large is the Russian sentence for the status 413. */
 void answer_refused_body(struct http_request *request, unsigned status, const char *too_large);
-/* The header Range names no byte of a file of this size. */
+/* Answers that the header Range selects no byte of a file of this size. */
 void answer_refused_range(struct http_request *request, uint64_t size);
-/* The cluster refused. Adds the rule and the whole verdict, or the fields that are wrong. */
+/* Answers with the cluster's refusal: the rule and the whole verdict, or the invalid fields. */
 void answer_refusal(struct http_request *request, const struct nodes_answer *refusal);
-/* The same for a person who has opened a document: the Russian sentence alone. */
+/* Like answer_refusal(), but sends only the Russian sentence: a person has opened a document. */
 void answer_sentence(struct http_request *request, const struct nodes_answer *refusal);
-/* policy: its Content-Security-Policy. */
+/* `policy` is the document's Content-Security-Policy. */
 void answer_document(struct http_request *request, const char *html, const char *policy);
 /* text is iCalendar. */
 void answer_calendar(struct http_request *request, const char *text);
-/* A file for the browser to save. It closes the file. */
+/* Sends a file for the browser to save, and closes the FILE. */
 void answer_file(struct http_request *request, FILE *file, const char *type);
-/* The JSON of it. The caller releases it. */
+/* Returns the refusal as JSON. The caller releases the object. */
 struct json_t *answer_describe(const struct nodes_answer *refusal);
 
 /* The HTTP status for a gRPC code. */

@@ -14,7 +14,7 @@
 
 enum { YEAR_SIZE = 64, RETRY_S = 30, CALL_MS = 60000 };
 
-/* The pool owns all but `percent` while it works. */
+/* While the job runs, the pool's thread owns all fields except `percent`. */
 struct archiving {
     struct portal *portal;
     struct http_request *request;
@@ -32,8 +32,8 @@ struct archiving {
 
 /* ---- on the pool ---- */
 
-/* Each call is tried at every node. A node that has broken off a stream does no harm, because the
- * archive skips what it has taken. */
+/* Tries the call at one node after another. A stream that breaks off does no harm, because the
+ * archive skips the data that it already has. */
 static int ask(struct archiving *job, struct nodes_question question)
 {
     enum grpc_code code = GRPC_UNAVAILABLE;

@@ -7,9 +7,9 @@
 
 /* POST: answers with the zip when it is ready. */
 void archiving_take(struct portal *portal, struct http_request *request);
-/* GET: how far this person's archive is. */
+/* GET: answers with the progress of this person's archive. */
 void archiving_take_progress(struct portal *portal, struct http_request *request);
-/* Ends the school's archive, if one is being made. Its request gets an answer from the loop. */
+/* Cancels the school's archive, if one is being made. The loop later answers its request. */
 void archiving_cancel(struct portal *portal);
 
 #endif

@@ -20,10 +20,10 @@
 #include <string.h>
 
 enum {
-    /* These two are as PutFile states them. */
+    /* These two limits are the same as those of PutFile. */
     FILE_SIZE_MAX = 10 << 20,
     FAMILY_FILE_SIZE_MAX = 2 << 20,
-    /* The limits of a person are made for entries. So many bytes of a file count as one. */
+    /* A person's limit of bytes is sized for entries, so this many bytes of a file count as 1. */
     BYTES_FOR_ONE = 8,
     HASH_DIGITS = 2 * SHA256_SIZE,
     RETRY_S = 30,
@@ -40,13 +40,13 @@ static const char ONLY_PHOTO_OR_PDF[] = "Отправить можно толь�
 
 /* ---- allowances ---- */
 
-/* What one request holds until it is over. */
+/* The places and the memory that one request uses until it is over. */
 struct transfer {
     struct http_request *request;
     struct portal_shared *shared;
     struct places *places;
     size_t bytes, *counted_in;
-    /* Of a fetch. */
+    /* These fields are used only by a fetch. */
     uint8_t sha256[SHA256_SIZE];
     struct sent_file *copy;
 };
@@ -75,7 +75,7 @@ static bool is_upload_of_family(const struct http_request *request)
     return role != NULL && family_has_role(role->value);
 }
 
-/* Holds memory for a file of this size. NULL: the person or the process has none left. */
+/* Reserves memory for a file of this size. NULL: the person or the process is at its limit. */
 static struct transfer *admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, size_t size)
 {
@@ -238,7 +238,7 @@ void attachments_take_upload(struct portal *portal, struct http_request *request
         signin_refuse_sending(portal, request);
         return;
     }
-    /* A large body was admitted while it arrived. */
+    /* A large body was already admitted while it was arriving. */
     bool is_admitted = request->body.size > HTTP_BODY_SMALL ||
         admit(portal, request, session, request->body.size) != NULL;
     struct upload *upload = is_admitted ? malloc(sizeof *upload) : NULL;
@@ -257,8 +257,8 @@ void attachments_take_upload(struct portal *portal, struct http_request *request
 
 /* ---- fetches ---- */
 
-/* The messages of the stream follow each other, and a decoder would keep only the last piece. name
- * is borrowed from the reply. False: the pieces are not the whole file, or there is no memory. */
+/* Joins the pieces of the file. The reply is the concatenated messages of a stream, so a decoder
+ * would keep only the last piece. `name` points into the reply. False: incomplete, or no memory. */
 static bool join_pieces(struct bytes reply, struct buffer *file, struct bytes *name)
 {
     struct wire_reader reader = wire_reader_of(reply);
@@ -353,7 +353,7 @@ void attachments_take_fetch(struct portal *portal, struct http_request *request)
     if (session == NULL) {
         return;
     }
-    /* Only the node's answer tells how large the file is. */
+    /* The file's size is unknown until the node answers, so reserve the maximum. */
     struct transfer *transfer = admit(portal, request, session, FILE_SIZE_MAX);
     if (transfer == NULL) {
         refuse_busy(request);

@@ -16,19 +16,19 @@
 
 enum {
     ATTACHMENTS_UPLOADS_MAX = 64 << 20,
-    /* A family's upload is admitted only below this. The rest stays for the staff. */
+    /* A family's upload is admitted only below this total. The rest is reserved for the staff. */
     ATTACHMENTS_FAMILY_UPLOADS_MAX = 32 << 20,
-    /* A smaller one counts as so much. So at most 64 are on their way, and half of the calls that a
-     * connection to a node can have open stay for marks. */
+    /* A family's smaller upload counts as this size. So at most 64 run at a time, and half of the
+     * calls that a connection to a node can have open remain free for marks. */
     ATTACHMENTS_FAMILY_UPLOAD_MIN = 512 << 10,
     ATTACHMENTS_FETCHES_MAX = 128 << 20,
 };
 
-/* For a request to ATTACHMENTS_PATH whose body has grown large. Returns 0, or the HTTP status that
- * refuses it. */
+/* Admits a request to ATTACHMENTS_PATH whose body has grown large. Returns 0, or the HTTP status
+ * with which to refuse the request. */
 unsigned attachments_admit_large(
     struct portal *portal, struct http_request *request, const struct portal_session *session);
-/* What to tell the person who has sent this request, if its body is too large. */
+/* Returns the sentence for the sender of this request, if its body is too large. */
 const char *attachments_why_too_large(const struct http_request *request);
 
 void attachments_take_upload(struct portal *portal, struct http_request *request);

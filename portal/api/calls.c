@@ -19,8 +19,8 @@
 
 enum { ARENA_LIMIT = 64 << 20, RETRY_S = 30 };
 
-/* LogService stays closed: Replay would give anybody the whole school. So does AccountService. The
- * bytes of files have routes of their own (attachments.h), and GetFileUse is for operators. */
+/* Browsers get neither AccountService nor LogService, whose Replay would give anybody the whole
+ * school. File contents have their own routes (attachments.h). GetFileUse is for operators. */
 static bool is_offered(const struct api_method *method)
 {
     return method->service == &zhurnal__v1__journal_service__descriptor ||
@@ -37,13 +37,13 @@ bool calls_find(const char *name, struct api_method *method)
 
 /* ---- requests ---- */
 
-/* Puts in the school and the person. message has the fields `school` and `actor`. */
+/* Sets the session's school and person in the message's fields `school` and `actor`. */
 static int put_actor(ProtobufCMessage *message, const struct portal_session *session,
     struct arena *arena, struct error *err)
 {
     uint64_t *school = values_place(message, "school");
     Zhurnal__V1__Actor **actor = values_place(message, "actor");
-    assert(school != NULL && actor != NULL); /* A test sees to it for every method. */
+    assert(school != NULL && actor != NULL); /* A test checks this for every method. */
 
     if (*actor == NULL) {
         *actor = arena_alloc(arena, sizeof **actor);
@@ -56,7 +56,7 @@ static int put_actor(ProtobufCMessage *message, const struct portal_session *ses
         return error_set(err, STATUS_INVALID,
             "school, actor.person and actor.session follow from the session: leave them out");
     }
-    /* A teacher's open page names no role. It must learn that she has to sign in. */
+    /* A teacher's open page names no role. Give it no default, so she is asked to sign in. */
     if (session->family_role != 0 && !card_proof_is_awaited(session) &&
         (*actor)->role == ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED) {
         (*actor)->role = (Zhurnal__V1__Role)session->family_role;
@@ -70,8 +70,8 @@ static int put_actor(ProtobufCMessage *message, const struct portal_session *ses
     return STATUS_OK;
 }
 
-/* These routes ask for a password or a code, which an open session does not prove. NULL: a browser
- * may send the event itself. */
+/* Some events have their own route, which asks for a password or a code: an open session is not
+ * proof enough. Returns NULL if a browser may send the event itself. */
 static const char *own_route_of(const Zhurnal__V1__Event *event)
 {
     switch ((int)event->kind_case) {
@@ -102,7 +102,7 @@ int calls_translate(const struct api_method *method, struct bytes json,
     if (acts->descriptor == &zhurnal__v1__append_request__descriptor) {
         Zhurnal__V1__AppendRequest *append = (Zhurnal__V1__AppendRequest *)acts;
         Zhurnal__V1__Draft *draft = append->draft;
-        append->session = session->id; /* Whatever the browser has said. */
+        append->session = session->id; /* Overwrites any value from the browser. */
         if (draft == NULL) {
             return error_set(err, STATUS_INVALID, "draft is missing");
         }
@@ -111,7 +111,7 @@ int calls_translate(const struct api_method *method, struct bytes json,
             if (advice != NULL) {
                 return error_set(err, STATUS_DENIED, "%s", advice);
             }
-            /* A push ends with its session, so no browser may name another one. */
+            /* A push subscription ends with its session, so a browser may not name another one. */
             if (draft->events[i]->kind_case == ZHURNAL__V1__EVENT__KIND_SUBSCRIPTION_SET &&
                 draft->events[i]->subscription_set->device != 0) {
                 draft->events[i]->subscription_set->session = session->id;
@@ -161,8 +161,8 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
     free(text);
 }
 
-/* After a restore the log may never come to the index that a browser has seen before. The answer's
- * header tells it the new epoch. */
+/* Drops a min_index from another epoch: after a restore, the log may never reach that index. The
+ * browser learns the new epoch from a header of the answer. */
 static void drop_old_index(const struct http_request *request, ProtobufCMessage *message)
 {
     enum { DECIMAL = 10 };

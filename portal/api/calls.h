@@ -2,7 +2,7 @@
  *
  * The school and the person are those of the session, never what the browser says: a request that
  * names them is refused. The browser names the role in which the person acts, and the journal
- * judges whether he has it. An answer in several messages is given as one, with all their rows.
+ * checks whether he has it. An answer in several messages is given as one, with all their rows.
  * Threads: the loop's. */
 #ifndef PORTAL_API_CALLS_H
 #define PORTAL_API_CALLS_H
@@ -14,8 +14,8 @@
 /* name: "JournalService/GetPage". False: there is no such call, or not for browsers. */
 bool calls_find(const char *name, struct api_method *method);
 
-/* The request as it goes to the cluster, in the arena. STATUS_INVALID: err says what is wrong.
- * STATUS_UNAUTHENTICATED: the long session of a family names a role of the staff. */
+/* Builds the request for the cluster from the JSON, in the arena. STATUS_INVALID: err says what is
+ * wrong. STATUS_UNAUTHENTICATED: the long session of a family names a role of the staff. */
 int calls_translate(const struct api_method *method, struct bytes json,
     const struct portal_session *session, struct arena *arena, ProtobufCMessage **request,
     struct error *err);
@@ -28,8 +28,8 @@ bool calls_admit(struct portal *portal, struct http_request *request,
 /* After an Append the session's next reads go first (read_priority.h). */
 void calls_take(struct portal *portal, struct http_request *request);
 
-/* For routes that take the request of a call, and answer it in their own way. `take` gets it as
- * calls_translate() has made it, unless it is refused. It is valid until `take` returns. */
+/* For routes that accept the request of a call, but answer in their own way. Unless the request is
+ * refused, `take` gets the message from calls_translate(), which is valid until `take` returns. */
 typedef void (*calls_taker)(struct portal *portal, struct http_request *request,
     const struct portal_session *session, ProtobufCMessage *message);
 void calls_take_with(struct portal *portal, struct http_request *request, const char *name,

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The service worker fetches the page too, and keeps it for a whole release. It must not keep the
- * notice, because the school may be reopened. Only a window asks for text/html. */
+/* The service worker also fetches the page, and caches it for a whole release. Its copy must have
+ * no banner, because the school may be reopened. Only a window asks for text/html. */
 static bool opens_page(const struct http_request *request)
 {
     const char *accepted = http_header(request, "Accept");

@@ -1,5 +1,5 @@
-/* The first page of a closed school says so, above the sign-in and above every screen. The portal
- * puts the notice into the page, so open schools load no byte for it. Threads: the loop's. */
+/* The first page of a closed school has a banner above the sign-in and above every screen. The
+ * portal inserts it into the page, so open schools download nothing for it. Threads: the loop's. */
 #ifndef PORTAL_API_CLOSED_BANNER_H
 #define PORTAL_API_CLOSED_BANNER_H
 
@@ -7,7 +7,7 @@
 
 enum { CLOSED_BANNER_SIZE = 512 };
 
-/* Returns notice, which is HTML, or "" if the request is for no page with a notice. */
+/* Returns the banner as HTML in the buffer, or "" if the requested file gets no banner. */
 const char *closed_banner_for(const struct portal *portal, const struct http_request *request,
     char notification[CLOSED_BANNER_SIZE]);
 

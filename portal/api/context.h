@@ -22,13 +22,13 @@ enum {
 struct portal_shared {
     struct trust *trust;
     struct portal_admission *admission;
-    bool has_settings;    /* A node has given its orders since the start, or has none to give. */
+    bool has_settings;    /* A node has sent its signed settings since the start, or has none. */
     bool needs_attention; /* `zhurnalctl check` would not say OK. */
     uint32_t level;       /* The cluster's feature level. 0: not known yet. */
-    /* The memory of files of homework on their way to a node, and from one (attachments.h). */
+    /* The bytes in memory of homework files being sent to a node, and fetched (attachments.h). */
     size_t upload_bytes, fetch_bytes;
     struct sent_files sent_files;
-    unsigned watches, asking_pages; /* Open pages that have a watch, and that ask. */
+    unsigned watches, asking_pages; /* Open pages with a watch, and pages that poll. */
     /* There is one pool, so these limits hold for all schools together. */
     struct heavy_work heavy;
     uint64_t hash_refusals;
@@ -50,13 +50,12 @@ struct portal {
     uv_loop_t *loop;
     struct portal_shared *shared;
     struct portal_config config;
-    char prefix[PORTAL_PREFIX_SIZE]; /* Of all its paths: "/s/77". Empty in a portal of one school.
-                                      */
+    char prefix[PORTAL_PREFIX_SIZE]; /* Starts all its paths: "/s/77". Empty with one school. */
     char name[PORTAL_NAME_SIZE];     /* Empty: not known yet. */
     uint32_t closed_day;             /* 0: the school is open today. */
-    bool is_department;              /* It is no school for families. */
+    bool is_department;              /* This is the department, not a school for families. */
     struct keys keys;
-    struct certificate certificate; /* The one that it shows to the nodes. */
+    struct certificate certificate; /* The certificate that the portal presents to the nodes. */
     struct nodes *cluster;
     struct sessions sessions;
     struct sign_outs *sign_outs;
@@ -66,13 +65,13 @@ struct portal {
     LIST_HEAD(, session_check) checks; /* Sessions that are being checked. */
     struct login_limits login_limits;
     struct person_limits person_limits;
-    /* Apart, so that files never use up a teacher's marks, nor her downloads her uploads. */
+    /* Separate limits, so that files never block a teacher's marks, nor downloads her uploads. */
     struct person_limits upload_limits, fetch_limits;
-    struct person_limits report_limits;  /* Reports that wait keep no other call out. */
+    struct person_limits report_limits;  /* Separate, so waiting reports block no other call. */
     struct notifications *notifications; /* NULL: the configuration names no server to send to. */
     unsigned mail_codes;                 /* Requests for a code by e-mail that are not finished. */
     uint64_t sign_ins[SIGN_IN_RESULTS];
-    /* The last password that was changed here: a node that lags would still take the old one. */
+    /* The last password change at this portal. A lagging node would still accept the old one. */
     uint64_t changed_index, changed_ms;
     uint64_t cards_changed_ms; /* When this portal last gave a card or switched the protection. */
 };

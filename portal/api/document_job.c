@@ -47,8 +47,8 @@ static void on_answer(void *arg, const struct nodes_answer *answer)
     }
 }
 
-/* Only while others wait, because a program may close its own half of the connection and still
- * read. */
+/* A job whose client has left is dropped only while other jobs wait, because a client may close its
+ * sending half of the connection and still read. */
 static bool is_needless(const struct document_job *job)
 {
     return !job->records && heavy_work_is_busy(&job->portal->shared->heavy, job->kind) &&

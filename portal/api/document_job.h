@@ -14,8 +14,8 @@ struct document_job {
     struct portal *portal;
     struct http_request *request;
     struct document_calls *calls;
-    enum heavy_kind kind; /* Each answer is taken on the pool, within the share of this kind. */
-    bool records; /* One of its calls is a save, so it is finished also if the browser has left. */
+    enum heavy_kind kind; /* Each answer is processed on the pool, in the share of this kind. */
+    bool records; /* One call is a save, so the job finishes even if the browser has left. */
     /* Runs once on the pool, after the last answer. It may be NULL. */
     int (*write_file)(void *arg, struct error *err);
     /* Runs once, maybe inside document_job_run(), and may free the job. refusal NULL: no call has
@@ -26,7 +26,7 @@ struct document_job {
     int status;
     struct error err;
     struct heavy_job step;
-    struct buffer reply; /* While the pool has it. */
+    struct buffer reply; /* The node's answer, while the pool processes it. */
 };
 
 void document_job_run(struct document_job *job);

@@ -17,19 +17,19 @@
 
 enum { REQUEST_ARENA_LIMIT = 1 << 20 };
 
-/* The loop and the pool use it in turns. */
+/* The loop and the pool use this struct in turns, never at the same time. */
 struct download {
     struct document_job job;
     const struct download_kind *kind;
-    FILE *file; /* Once it is finished. */
+    FILE *file; /* Set when the file is finished. */
 
-    /* Only the one of its kind is used. */
+    /* Only one of the next four fields is used, depending on `kind`. */
     struct school_export *export;
     struct report_book report;
     struct person_file person;
     struct totals_book totals;
 
-    /* Of the last three, whose call is the body of the browser's request. */
+    /* For a report, a person or totals: the call that the browser's request body describes. */
     struct document_calls calls;
     struct api_method method;
     struct arena arena; /* Holds `asked`. */
@@ -38,7 +38,7 @@ struct download {
 
 struct download_kind {
     const char *media_type;
-    const char *failure; /* For people. */
+    const char *failure; /* The sentence for the person if the file fails. */
     int (*write_file)(void *arg, struct error *err);
 };
 
@@ -144,7 +144,7 @@ static void end_download(void *arg, const struct nodes_answer *refusal)
     free(download);
 }
 
-/* NULL: the request is answered. */
+/* Returns NULL if it has already answered the request with an error. */
 static struct download *begin_download(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const struct download_kind *kind)
 {

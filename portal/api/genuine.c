@@ -20,8 +20,8 @@
 enum {
     CHECK_EVERY_MINUTES = 10,
     FIRST_CHECK_MS = 5000,
-    /* A look takes a thread of the pool, which also hashes passwords. So only a person who waits
-     * gets a second one. */
+    /* A check occupies a thread of the pool, which also hashes passwords. So a second check runs at
+     * the same time only if a person waits for it. */
     CHECKS_MAX = 2,
     OUTCOME_MAX = 2000,
     WORD_SIZE = 16,
@@ -34,22 +34,21 @@ struct reader {
     struct genuine *genuine;
     struct http_request *request;
     uint64_t person;
-    char outcome[OUTCOME_MAX + 1]; /* Empty: it only reads. */
+    char outcome[OUTCOME_MAX + 1]; /* Empty: the browser only reads the report. */
     STAILQ_ENTRY(reader) link;
 };
 
 struct genuine {
     struct portal *portal;
     char directory[DIRECTORY_SIZE];
-    bool is_lasting; /* False: the directory is a temporary one. Then it is empty until it is made.
-                      */
+    bool is_lasting; /* False: the directory is temporary. Its path is empty until it is made. */
     bool is_closed, has_failed;
     char word[WORD_SIZE];
     uint64_t due_ms;
     struct note_keys log_keys;
     STAILQ_HEAD(readers, reader) waiting;
 
-    /* Of the look that is under way. The pool owns them until it ends. */
+    /* These fields belong to the running check. The pool owns them until the check ends. */
     bool is_looking;
     struct readers served;
     uv_work_t work;
@@ -59,7 +58,7 @@ struct genuine {
     json_t *report;
 };
 
-/* ---- looks ---- */
+/* ---- witness checks ---- */
 
 static void answer_all(struct readers *readers, json_t *report)
 {
@@ -75,7 +74,7 @@ static void answer_all(struct readers *readers, json_t *report)
     }
 }
 
-/* If it cannot be made, the look fails to write there, and says so. */
+/* If the directory cannot be made, the check fails to write there, and reports the error. */
 static void make_temporary(struct genuine *genuine)
 {
     const char *temporary = secure_getenv("TMPDIR");
@@ -142,8 +141,8 @@ static void on_looked(uv_work_t *work, int status)
     genuine_tick(genuine);
 }
 
-/* A reader gets a look that began after its request, so that it shows what was just recorded. An
- * outcome gets a look of its own. */
+/* A reader gets a check that began after its request, so that the report shows what was just
+ * recorded. Each request with an outcome gets a separate check. */
 static void choose_readers(struct genuine *genuine)
 {
     struct reader *reader;
@@ -155,7 +154,7 @@ static void choose_readers(struct genuine *genuine)
     }
 }
 
-/* Each look has connections of its own, so a school costs nothing between two looks. */
+/* Each check opens its own connections, so a school costs nothing between two checks. */
 static void begin_check(struct genuine *genuine)
 {
     struct portal *portal = genuine->portal;
@@ -276,7 +275,7 @@ void genuine_take(struct portal *portal, struct http_request *request)
 
 /* ---- start and end ---- */
 
-/* A portal may join another cluster, whose schools have the same numbers. */
+/* The directory's name has the cluster's id: another cluster may use the same school numbers. */
 struct genuine *genuine_open(struct portal *portal)
 {
     char cluster[2 * UUID_SIZE + 1];
@@ -308,7 +307,7 @@ void genuine_close(struct genuine *genuine)
     }
 }
 
-/* Of nftw(). */
+/* The callback for nftw(). */
 static int remove_file(const char *path, const struct stat *about, int kind, struct FTW *place)
 {
     (void)about;

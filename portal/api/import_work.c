@@ -76,7 +76,7 @@ int import_work_read_body(struct import_work *work, struct bytes body, struct er
     return read_files(work, err);
 }
 
-/* Takes over the object, which may be NULL. */
+/* Takes ownership of the object, which may be NULL. */
 static int set_answer(struct import_work *work, json_t *object)
 {
     work->answer = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
@@ -118,7 +118,7 @@ static json_t *describe_topics(const struct topics_list *list)
     return array;
 }
 
-/* What the cell of each topic will be recorded as, for the sheet on the screen. */
+/* Describes how the cell of each topic will be recorded, for the sheet on the screen. */
 static json_t *describe_markup(const struct markups *markups, const struct workbook *book,
     const struct topics_list *list, struct notes *notes)
 {

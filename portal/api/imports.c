@@ -15,24 +15,23 @@ enum { RETRY_S = 2, INDEX_SIZE = 24 };
 struct import_request {
     struct portal *portal;
     struct http_request *request; /* NULL once the feed has begun. */
-    struct http_feed *feed;       /* NULL before that, and after the browser has gone. */
+    struct http_feed *feed;       /* NULL before the feed begins, and after the browser has gone. */
     struct heavy_job step;
     struct import_work work;
-    uint64_t index; /* What is read is at least as new; then the index of the last entry. */
+    uint64_t index; /* The minimum index for reads. Later, the index of the last recorded entry. */
     size_t recorded;
     uint64_t session;
     bool is_over;
 };
 
-/* The loads that have a place. Only the loop's thread comes here. */
+/* The imports that have a place. Only the loop's thread uses this array. */
 static struct import_request *at_work[IMPORTS_MAX];
 
 /* ---- places ---- */
 
-/* A school records one list at a time, and the second one then sees what the first has recorded.
- * Otherwise the nodes would stop one of them (journal/rules/import_turns.h), or below level 11 take
- * both.
- */
+/* A school records one import at a time, so that the second import sees what the first has
+ * recorded. Otherwise the nodes would stop one of them (journal/rules/import_turns.h), or, below
+ * feature level 11, accept both. */
 static bool take_place(struct import_request *import)
 {
     struct import_request **place = NULL;
@@ -87,7 +86,7 @@ static void on_gone(void *arg)
     }
 }
 
-/* Sends a line that says how far the load is. Takes over `error`, which may be NULL. */
+/* Sends a line with the import's progress. Takes ownership of `error`, which may be NULL. */
 static void tell(struct import_request *import, json_t *error)
 {
     char index[INDEX_SIZE];
@@ -205,7 +204,7 @@ static void after_step(void *arg)
         }
         nodes_call_encoded(import->portal->cluster, &work->next_read->base, on_roster, import);
     } else if (work->is_agreed && import->request->as_of_ms != 0) {
-        /* What was compared with old data may be in the journal already. */
+        /* The comparison used stale data, so the journal may already have these changes. */
         fail(import, &(struct answer_error){.code = GRPC_UNAVAILABLE});
     } else if (work->is_agreed) {
         record(import);
@@ -221,7 +220,7 @@ static void work_on_pool(struct import_request *import)
     heavy_work_add(&import->portal->shared->heavy, HEAVY_IMPORT, &import->step);
 }
 
-/* ---- who may ---- */
+/* ---- permissions ---- */
 
 static bool has_role(
     const struct import_request *import, const Zhurnal__V1__GetAccessResponse *access)
@@ -240,7 +239,7 @@ static bool may_import(enum import_task task, Zhurnal__V1__Role role)
         : role == ROLE(HEAD) || role == ROLE(DEPUTY) || role == ROLE(SECRETARY);
 }
 
-/* No file is opened for somebody who may not load it. */
+/* The role is checked first, so no file is opened for a person who may not import it. */
 static void on_access(void *arg, const struct nodes_answer *answer)
 {
     struct import_request *import = arg;
@@ -276,7 +275,7 @@ static void on_over(void *places)
     places_give_back(places);
 }
 
-/* A file is sent again with each answer, so only the one that is recorded counts as written. */
+/* The browser resends the file with each answer, so its bytes count only when it is recorded. */
 static bool admit(struct import_request *import, const struct portal_session *session)
 {
     struct portal *portal = import->portal;

@@ -1,8 +1,8 @@
-/* /api/lists/…: «Загрузить список». docs/api/portal-http.md has the contract.
+/* /api/lists/…: imports («Загрузить список»). docs/api/portal-http.md has the contract.
  *
  * The portal keeps nothing between two requests. Each brings the file and the answers, so any
- * portal can take the next one. Files are read and compared on libuv's pool (import_work.h). A load
- * that is being recorded goes on if the browser leaves. Threads: the loop's. */
+ * portal can serve the next one. Files are read and compared on libuv's pool (import_work.h). An
+ * import that is being recorded continues if the browser leaves. Threads: the loop's. */
 #ifndef PORTAL_API_IMPORTS_H
 #define PORTAL_API_IMPORTS_H
 
@@ -12,8 +12,8 @@
 #define IMPORTS_TYPE "application/octet-stream"
 
 enum {
-    /* In the whole process, because each may take much memory. Recording takes long, so it never
-     * takes the last place. */
+    /* Imports at a time in the whole process, because each may take much memory. Recording is slow,
+     * so an import that records never gets the last free place. */
     IMPORTS_MAX = 3,
     IMPORTS_BODY_MAX = 11 << 20, /* The files, and the line of JSON before them. */
 };

@@ -6,13 +6,13 @@
 #include <string.h>
 
 enum {
-    TURN_MS = 100,        /* Entries that come faster share a call. */
-    CALL_LISTENERS = 500, /* With all their ids they fit into the request of a read. */
-    CATCH_UPS_MAX = 16,   /* Calls for newcomers, at one time. */
-    FAILURES_MAX = 3,     /* Of the school's watch, in a row. Then newcomers wait no longer. */
-    LOST_MS = 10000,      /* The others wait so long after the first one, to outlast an election. */
-    STEADY_MS = 10000,    /* A watch that has lived so long ends such a row. */
-    OLD_NODES_MS = 60000, /* After so long the portal looks whether they were upgraded. */
+    TURN_MS = 100,        /* Entries within this time share one call. */
+    CALL_LISTENERS = 500, /* This many, with all their ids, fit into one read request. */
+    CATCH_UPS_MAX = 16,   /* The most calls for new listeners at one time. */
+    FAILURES_MAX = 3,     /* New listeners end after this many watch failures in a row. */
+    LOST_MS = 10000,      /* The others wait this long after the first, to outlast an election. */
+    STEADY_MS = 10000,    /* A watch that lasts this long resets the count of failures. */
+    OLD_NODES_MS = 60000, /* After this time the portal checks whether old nodes were upgraded. */
 };
 
 struct listeners {
@@ -20,8 +20,8 @@ struct listeners {
     uint64_t school;
     TAILQ_HEAD(listener_list, listener) all; /* Those that are not admitted yet are the last. */
     struct nodes_watch *watch;               /* NULL: there is none. */
-    bool is_live;                            /* It has sent its first message. */
-    bool is_dropped;                         /* It is cancelled, because nobody listened. */
+    bool is_live;                            /* The watch has sent its first message. */
+    bool is_dropped;                         /* The watch is cancelled: nobody listened. */
     bool is_closed;
     bool may_be_due; /* False: no listener is due, so a newcomer causes no walk over the idle ones.
                       */
@@ -37,7 +37,7 @@ struct asking {
     uint64_t to_index, epoch;
     bool is_catch_up;
     size_t count;
-    struct listener *listeners[]; /* NULL: it has left. */
+    struct listener *listeners[]; /* An element is NULL if that listener has left. */
 };
 
 static void on_turn(uv_timer_t *timer);
@@ -154,7 +154,7 @@ static void set_position(struct listener *listener, bool is_caught_up)
     }
 }
 
-/* ---- asking who hears ---- */
+/* ---- asking which listeners get which changes ---- */
 
 static void route_changes(
     const struct asking *asking, const Zhurnal__V1__ListChangesResponse *reply, uint64_t age_ms)
@@ -178,12 +178,12 @@ static void route_changes(
     }
 }
 
-/* Those whom the answer has left out are asked for again in the next turn. */
+/* Listeners that the answer has left out are included again in the next turn. */
 static void on_answer(void *arg, const struct nodes_answer *answer)
 {
     struct asking *asking = arg;
     struct listeners *school = asking->school;
-    /* Old data has old rights. */
+    /* Stale data is ignored, because its access rights may be outdated. */
     const Zhurnal__V1__ListChangesResponse *reply = answer->as_of_ms == 0 ? answer->message : NULL;
     if (reply != NULL) {
         route_changes(asking, reply, answer->age_ms);
@@ -244,7 +244,7 @@ static void add_listener(
     listener->asked = &asking->listeners[i];
 }
 
-/* Asks for this listener, and for later ones that stand where it does. They may all end inside. */
+/* Calls ListChanges for this listener and later ones at its position. All may end in here. */
 static void ask_for(struct listeners *school, struct listener *first)
 {
     Zhurnal__V1__ListChangesRequest request = ZHURNAL__V1__LIST_CHANGES_REQUEST__INIT;
@@ -279,7 +279,7 @@ static void ask_for(struct listeners *school, struct listener *first)
     free(asked);
 }
 
-/* Newcomers with old indexes wait for each other, and hold up nobody else. NULL: nobody is due. */
+/* Returns a listener that needs a call, or NULL. Newcomers that catch up delay only each other. */
 static struct listener *find_due(const struct listeners *school)
 {
     struct listener *listener = TAILQ_FIRST(&school->all);
@@ -300,7 +300,7 @@ static struct listener *find_first_newcomer(struct listeners *school)
     return first;
 }
 
-/* Most have just read their screen, so they have missed nothing and need no call. */
+/* Most newcomers have just read their screen, so they have missed nothing and need no call. */
 static void admit_newcomers(struct listeners *school)
 {
     struct listener *next;
@@ -323,7 +323,7 @@ static void on_newest(void *arg, const ProtobufCMessage *message)
 {
     struct listeners *school = arg;
     const Zhurnal__V1__WatchChangesResponse *news = (const void *)message;
-    if (news->epoch != school->epoch) { /* Their indexes name other entries now. */
+    if (news->epoch != school->epoch) { /* The listeners' indexes now name other entries. */
         end_some(school, true, LISTENER_LOST);
         school->epoch = news->epoch;
         school->newest = 0;

@@ -16,11 +16,11 @@ enum { LISTENER_IDS_MAX = 8 };
 enum listener_end {
     LISTENER_LOST,    /* No fresh node answers, the journal was restored, or the portal stops. */
     LISTENER_NO_ROOM, /* The node has too many watches. */
-    /* Only a WatchChanges of its own can serve it: it is of another epoch, or the nodes are old. */
+    /* The listener needs its own WatchChanges: it is of another epoch, or the nodes are old. */
     LISTENER_UNFIT,
 };
 
-/* What a listener wants to hear of, and as whom. */
+/* The changes that a listener wants to receive, and the person and role for whom it asks. */
 struct listener_wish {
     uint64_t person, epoch;
     Zhurnal__V1__Role role;
@@ -30,22 +30,22 @@ struct listener_wish {
 
 struct listener;
 
-/* Inside these, no other listener may leave. */
+/* No other listener may leave inside these callbacks. */
 struct listener_events {
-    /* Once: it has heard what it had missed when it joined. */
+    /* Called once, when the listener has received the changes from before it joined. */
     void (*on_caught_up)(struct listener *listener);
     void (*on_changes)(struct listener *listener, const Zhurnal__V1__WatchChangesResponse *message);
-    void (*on_end)(struct listener *listener, enum listener_end why); /* It has left. */
+    void (*on_end)(struct listener *listener, enum listener_end why); /* It was already removed. */
 };
 
-/* The memory is its owner's, who sets the first three fields. */
+/* The owner allocates the listener, and sets the first three fields. */
 struct listener {
     const struct listener_events *events;
     struct listener_wish wish;
-    uint64_t after; /* It has heard all up to this index. 0: it begins now. */
+    uint64_t after; /* The listener has all changes up to this index. 0: it begins now. */
     /* Private. */
     struct listeners *school; /* NULL: it does not listen. */
-    uint64_t position;        /* At most `after`. Those with the same one share a call. */
+    uint64_t position;        /* At most `after`. Listeners at one position share a call. */
     struct listener **asked;  /* Its place in the call that is under way. NULL: there is none. */
     bool is_admitted, is_caught_up;
     TAILQ_ENTRY(listener) link;
@@ -62,9 +62,9 @@ void listeners_free(struct listeners *school);
 bool listener_wish_of(const Zhurnal__V1__WatchChangesRequest *request, struct listener_wish *wish);
 bool listener_wishes_equal(const struct listener_wish *a, const struct listener_wish *b);
 
-/* No event comes inside this. False: as LISTENER_UNFIT. */
+/* Calls no callback before it returns. False means the same as LISTENER_UNFIT. */
 bool listener_join(struct listeners *school, struct listener *listener);
-/* No event comes afterwards. It need not listen. */
+/* No callback is called afterwards. The listener need not have joined. */
 void listener_leave(struct listener *listener);
 
 #endif

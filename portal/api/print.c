@@ -25,10 +25,9 @@ struct print {
     struct document_job job;
     struct printout_options options;
     struct printout *printout;
-    char path[PATH_SIZE]; /* Without the entry's id. */
-    char
-        address[CONFIG_TEXT_SIZE]; /* A copy, because a reload may change the school's meanwhile. */
-    char policy[POLICY_SIZE], *html; /* Of the finished paper. */
+    char path[PATH_SIZE];            /* Without the entry's id. */
+    char address[CONFIG_TEXT_SIZE];  /* A copy, because a reload may change the original. */
+    char policy[POLICY_SIZE], *html; /* These belong to the finished printout. */
 };
 
 /* ---- the request ---- */
@@ -51,7 +50,7 @@ static bool read_number(const char *text, uint64_t *number)
     return *end == '\0' && end != text;
 }
 
-/* KIND/ID/WHEN/ROLE, and for a POST the entry's id. */
+/* Parses the path: KIND/ID/WHEN/ROLE, and for a POST the entry's id. */
 static bool read_order(struct print *print, const char *rest)
 {
     char text[PATH_SIZE];
@@ -96,7 +95,7 @@ static void write_policy(const char *style, char policy[POLICY_SIZE])
         text);
 }
 
-/* What stands over the paper on the screen, and not in print. */
+/* Writes the bar that is shown above the printout on the screen, and is not printed. */
 static void write_bar(const struct print *print, char markup[MARKUP_SIZE])
 {
     static const char start[] = "<header class=\"bar\"><form method=\"post\" action=\"";
@@ -167,8 +166,8 @@ static void on_done(void *arg, const struct nodes_answer *refusal)
     }
 }
 
-/* Browsers name the site that a request comes from. The cookie does not come from others either.
- * The app sends its form to a sub-name when it has left its machine. */
+/* Browsers name the site that a request comes from, and send no cookie from other sites. The app's
+ * own origin is allowed: after it has left its machine, it sends its form to a sub-name. */
 static bool is_of_other_site(const struct portal *portal, const struct http_request *request)
 {
     const char *site = http_header(request, "Sec-Fetch-Site");

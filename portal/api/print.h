@@ -1,7 +1,7 @@
 /* /paper/KIND/ID/WHEN/ROLE: pages, diaries, lists and sheets, made for print
  * (documents/printout/printout.h). WHEN is the id of a period, or the day of a week. GET shows the
- * paper. POST to the same path with an entry's id behind it registers the paper, too: the button on
- * the paper does it, so a double click registers once.
+ * printout. POST to the same path followed by an entry's id also registers the printout. The
+ * printout's button contains that id, so a double click registers only once.
  *
  * Threads: the loop's. */
 #ifndef PORTAL_API_PRINT_H

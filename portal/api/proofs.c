@@ -17,10 +17,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- the paper that a QR code names ---- */
+/* ---- the printout that a QR code names ---- */
 
-/* Makes the paper that a QR code names, as it stood then and as it is now, with the rights of the
- * person who asks. */
+/* Makes the printout that a QR code names twice, as it was then and as it is now, with the rights
+ * of the person who asks. */
 
 struct redrawing {
     struct document_job job;
@@ -29,7 +29,7 @@ struct redrawing {
     json_t *answer;
 };
 
-/* paper NULL: the request fails with this code. */
+/* If `printout` is NULL, the request fails with this code. */
 static void end(struct redrawing *r, json_t *printout, enum grpc_code code)
 {
     if (printout != NULL) {
@@ -49,7 +49,7 @@ static void end_with_state(struct redrawing *r, const char *state)
     end(r, json_pack("{s:s}", "state", state), GRPC_RESOURCE_EXHAUSTED);
 }
 
-/* Old data would hide a correction. */
+/* Stale data counts as a failure, because it could hide a correction. */
 static enum grpc_code code_of(const struct redrawing *r, const struct nodes_answer *refusal)
 {
     return refusal != NULL          ? refusal->code
@@ -57,14 +57,14 @@ static enum grpc_code code_of(const struct redrawing *r, const struct nodes_answ
                                     : (enum grpc_code)status_to_grpc(r->job.status);
 }
 
-/* A stranger must not learn whether the paper exists. */
+/* A refusal counts as "missing": a stranger must not learn whether the printout exists. */
 static bool is_missing(enum grpc_code code)
 {
     return code == GRPC_PERMISSION_DENIED || code == GRPC_NOT_FOUND ||
         code == GRPC_INVALID_ARGUMENT || code == GRPC_OUT_OF_RANGE;
 }
 
-/* now NULL: there is no such paper any more. */
+/* `now` is NULL if the printout no longer exists. */
 static json_t *describe(const struct redrawing *r, const struct printout *now)
 {
     struct printout_description about;
@@ -120,8 +120,8 @@ static void on_then(void *arg, const struct nodes_answer *refusal)
     }
 }
 
-/* Adds the member `paper` to the answer, sends it, and releases it. options name the reader and the
- * paper. */
+/* Adds the member `paper` to the answer, then sends and releases the answer. `options` names the
+ * reader and the printout. */
 static void redrawing_answer(struct portal *portal, struct http_request *request,
     const struct printout_options *options, json_t *answer)
 {
@@ -160,8 +160,8 @@ struct check {
     struct printout_options options;
 };
 
-/* A journal that contradicts the checkpoint is no measure for the paper. Without a checkpoint the
- * paper is shown, because a phone's camera opens only the first line of a code. */
+/* The printout is not compared with a journal that contradicts its checkpoint. Without a checkpoint
+ * it is still shown, because a phone's camera opens only the first line of a code. */
 static void end_check(struct check *check, const char *word)
 {
     const struct checkpoint *printed = &check->printed_proof.checkpoint;
@@ -200,7 +200,7 @@ static void on_proof(void *arg, const struct nodes_answer *answer)
     }
 }
 
-/* A node that is a moment behind the one that printed must not call the paper ahead of it. */
+/* Asks at the newest index: a slightly lagging node would say that the printout is ahead of it. */
 static void on_newest(void *arg, uint64_t index)
 {
     struct check *check = arg;

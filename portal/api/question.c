@@ -10,21 +10,21 @@
 #include <stdlib.h>
 
 enum {
-    PATIENCE_MS = 20000, /* For the answer to a first question. */
-    KEPT_MS = 100000,    /* After the last question. */
+    PATIENCE_MS = 20000, /* How long a first question waits for its answer. */
+    KEPT_MS = 100000,    /* How long a page is remembered after its last question. */
     PAGES_OF_PERSON = 10,
     ANSWER_SIZE = 96,
 };
 
-/* Pages with the same wish share one. */
+/* Pages with the same listener_wish share one asking_page. */
 struct asking_page {
-    struct listener listener; /* First. */
+    struct listener listener; /* Must be the first field. */
     struct portal *portal;
     struct http_request *request; /* The first question. NULL: it was answered. */
-    uint64_t since;               /* It knows of all changes after this index. */
-    uint64_t changed_index;       /* The newest of them. 0: there is none. */
+    uint64_t since;               /* All changes after this index are known. */
+    uint64_t changed_index;       /* The index of the newest of those changes. 0: none. */
     uv_timer_t timer;
-    LIST_ENTRY(asking_page) link; /* First the one that has asked last. */
+    LIST_ENTRY(asking_page) link; /* The page that has asked most recently is first. */
 };
 
 static void answer_question(
@@ -78,7 +78,7 @@ static void on_changes(struct listener *listener, const Zhurnal__V1__WatchChange
     ((struct asking_page *)listener)->changed_index = message->index;
 }
 
-/* Where nobody can tell, the page reads anew. */
+/* If the portal cannot tell what has changed, its answer makes the page read its data again. */
 static void on_end(struct listener *listener, enum listener_end why)
 {
     struct asking_page *page = (struct asking_page *)listener;
@@ -89,7 +89,7 @@ static void on_end(struct listener *listener, enum listener_end why)
     forget_page(page);
 }
 
-/* NULL: no page knows the answer. There is then room for another of the person. */
+/* Returns NULL if no stored page knows the answer. The person then has room for a new page. */
 static struct asking_page *find_page(
     struct portal *portal, const struct listener_wish *wish, uint64_t after)
 {

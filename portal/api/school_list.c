@@ -30,7 +30,7 @@ static void answer_as_json(
     answer_json(request, json_pack("{s:o}", "schools", list));
 }
 
-/* So «Школа № 2» stands before «Школа № 10». */
+/* Compares numbers by value, so that «Школа № 2» comes before «Школа № 10». */
 static int by_name(const void *a, const void *b)
 {
     const struct portal *first = *(const struct portal *const *)a;

@@ -14,10 +14,10 @@ enum { TEXT_SIZE = 4096 };
 struct sending {
     uv_work_t work;
     struct portal *portal;
-    struct portal_config config; /* A copy, because a reload may change the school's meanwhile. */
+    struct portal_config config; /* A copy, because a reload may change the original. */
     struct courier_message message;
     uint8_t push_key[KEYS_KEY_SIZE];
-    char address[PUSH_ADDRESS_SIZE]; /* The other kinds are shorter. */
+    char address[PUSH_ADDRESS_SIZE]; /* Addresses of other channels are shorter. */
     char text[TEXT_SIZE], school_name[PORTAL_NAME_SIZE];
     struct courier_answer answer;
     send_code_cb done;
@@ -76,7 +76,7 @@ static void start_next(struct portal_shared *shared)
     if (sending != NULL && shared->sendings < SEND_CODE_MAX) {
         TAILQ_REMOVE(&shared->unsent, sending, link);
         shared->sendings++;
-        /* It fails only without a function to run. */
+        /* This call fails only if the work function is NULL. */
         (void)uv_queue_work(sending->portal->loop, &sending->work, on_send, on_sent);
     }
 }

@@ -5,7 +5,7 @@
 #include "portal/api/context.h"
 #include "portal/notifications/courier.h"
 
-/* So many at a time: each may occupy the pool for a minute, and passwords need the pool too. */
+/* The most sendings at a time. Each may occupy the pool for a minute, and passwords need it too. */
 enum { SEND_CODE_MAX = 2 };
 
 typedef void (*send_code_cb)(void *arg, const struct courier_answer *answer);
@@ -14,7 +14,7 @@ typedef void (*send_code_cb)(void *arg, const struct courier_answer *answer);
  * are under way. done is called once, perhaps at once. */
 void send_code_begin(
     struct portal *portal, const struct courier_message *message, send_code_cb done, void *arg);
-/* Ends those that wait, because the portal stops. */
+/* Cancels the waiting sendings. Call this when the portal stops. */
 void send_code_cancel(struct portal_shared *shared);
 
 #endif

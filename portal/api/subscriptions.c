@@ -28,7 +28,7 @@ enum {
 
 static const ProtobufCEnumDescriptor *const channels = &zhurnal__v1__notice_channel__descriptor;
 
-/* Those that this portal can send to. Released pages know no push, so that has its own key. */
+/* Lists the channels that this portal can send to. Push has its own key: old pages lack it. */
 static json_t *list_channels(const struct portal_config *config)
 {
     json_t *list = json_array();
@@ -184,7 +184,7 @@ static void on_sent(void *arg, const struct courier_answer *answer)
     if (answer->outcome == COURIER_SENT) {
         answer_json(request, json_object());
     } else {
-        /* A device that is tried has just subscribed with our key. */
+        /* A denied push is not the device's fault: it has just subscribed with our key. */
         const bool is_push_denied = answer->outcome == COURIER_DENIED && answer->service[0] != '\0';
         const bool is_away = answer->outcome == COURIER_FAILED || answer->outcome == COURIER_DOWN ||
             answer->outcome == COURIER_HELD || is_push_denied;
@@ -210,9 +210,9 @@ static void send_code(struct portal *portal, struct http_request *request,
     send_code_begin(portal, &message, on_sent, request);
 }
 
-/* Codes are guessed and sent at most so often: otherwise anybody's address could be flooded. A
- * right code does not count, but forgives nothing either: who knows that of his own address could
- * guess that of another one without end. 0: go on. */
+/* Limits how often codes are sent and guessed, so that nobody can flood an address. A right code
+ * does not count, but it resets nothing: otherwise a person could use his own address's code to
+ * guess another's without end. Returns 0 if the attempt may proceed. */
 static unsigned count_attempt(struct portal *portal, uint64_t person, bool is_right)
 {
     const struct {
@@ -228,8 +228,8 @@ static unsigned count_attempt(struct portal *portal, uint64_t person, bool is_ri
     return wait_s;
 }
 
-/* ---- the password. An e-mail address can get a code for signing in, so whoever finds a session
- * that stays must not confirm his own. ---- */
+/* ---- the password. An e-mail address can get a code for signing in, so a person who finds an open
+ * long session must not be able to confirm his own address. ---- */
 
 struct guarded {
     struct portal *portal;
@@ -321,8 +321,8 @@ static void prove(struct portal *portal, struct http_request *request,
     }
 }
 
-/* A browser proves nothing by a code. So the code only says that the portal has checked the
- * address. */
+/* A push subscription needs no proof of ownership. Its code only shows that the portal has checked
+ * the address. */
 static void take_push(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const json_t *body)
 {

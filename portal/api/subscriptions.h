@@ -1,4 +1,4 @@
-/* Where a person's notices go, and the code that proves that he reads them there: /api/notices.
+/* /api/notices: the addresses of a person's notifications, and the codes that confirm them.
  * docs/api/portal-http.md has the contract. Threads: the loop's. */
 #ifndef PORTAL_API_SUBSCRIPTIONS_H
 #define PORTAL_API_SUBSCRIPTIONS_H
@@ -10,8 +10,8 @@
 
 void subscriptions_take(struct portal *portal, struct http_request *request);
 
-/* Whether the subscription has the code that was sent to its address. Nothing is sent where the
- * code is another one, as after a new key of the portals. */
+/* Whether the subscription has the code that was sent to its address. A subscription with another
+ * code, for example after the portals' key was changed, gets no notifications. */
 bool subscriptions_is_proved(
     const struct portal *portal, uint64_t person, const Zhurnal__V1__Subscription *subscription);
 

@@ -68,7 +68,7 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     if (answer->code == GRPC_OK) {
         end(ending, PAGE_ENDED);
     } else if (answer->code == GRPC_PERMISSION_DENIED && ending->role == 0) {
-        end(ending, PAGE_NOTHING_TO_END); /* Who has no role at the school gets no notices. */
+        end(ending, PAGE_NOTHING_TO_END); /* A person without a role gets no notifications. */
     } else if (!answer->is_unknown && !ending->has_tried) {
         ending->has_tried = true; /* A second click may have been faster. */
         nodes_newest(ending->portal->cluster, on_newest, ending);
@@ -156,7 +156,7 @@ void unsubscribe_take(struct portal *portal, struct http_request *request)
         answer_page(portal, request, person == 0 ? PAGE_WRONG_LINK : PAGE_QUESTION);
         return;
     }
-    /* Whoever has the link can use up only half of its owner's places. */
+    /* Somebody who has the link can use up only half of the places of the link's owner. */
     const struct portal_session owner = {.school = portal->config.school, .person = person};
     struct ending *ending =
         calls_admit(portal, request, &owner, SHARE_OF_WATCH) ? malloc(sizeof *ending) : NULL;

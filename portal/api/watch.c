@@ -17,13 +17,13 @@ enum { SILENCE_MS = 25000, RETRY_S = 30, LINE_SIZE = 128 };
 static const struct answer_error too_many = {
     .code = GRPC_RESOURCE_EXHAUSTED, .retry_after_s = RETRY_S};
 
-/* A browser, and what it hears from the cluster: as a listener of the school, or else by a stream
- * of its own. Either side may end first; the other follows. */
+/* One browser's watch. It gets the changes as a listener of the school, or else by its own stream.
+ * The browser or the cluster may end first, and the other side is then ended too. */
 struct watch {
-    struct listener listener; /* First. */
+    struct listener listener; /* Must be the first field. */
     struct portal *portal;
-    struct http_request *request; /* It waits for the node, which may refuse. NULL: answered. */
-    struct portal_session of;     /* As it was: it may end, and is found again by its id. */
+    struct http_request *request; /* Waits for the node, which may refuse. NULL: answered. */
+    struct portal_session of;     /* A copy: the session may end, and is found again by its id. */
     struct http_feed *feed;       /* NULL: not begun, or the browser has gone. */
     struct nodes_watch *stream;   /* NULL: it has none, or the cluster has ended it. */
     bool is_checked;              /* A check of its session is under way. */
@@ -82,7 +82,7 @@ static void end_feed(struct watch *watch)
     http_feed_end(watch->feed);
 }
 
-/* The cluster tells it no more. The browser asks again, from the last index on. */
+/* Ends the answer when the cluster sends no more. The browser asks again from its last index. */
 static void end_answer(struct watch *watch, bool is_refused)
 {
     if (watch->request != NULL && is_refused) {
@@ -107,19 +107,19 @@ static void send_line(struct watch *watch, const char *line)
 
 /* ---- its session ---- */
 
-/* NULL: it has ended, or has lost the roles of the staff since the watch began. */
+/* Returns NULL if the session has ended, or has lost the staff roles since the watch began. */
 static struct portal_session *session_of(const struct watch *watch)
 {
     struct sessions *sessions = &watch->portal->sessions;
     struct portal_session *session = sessions_of_token(sessions, watch->of.token_sha256);
-    if (session == NULL || !session->is_confirmed) { /* It may have a new ticket. */
+    if (session == NULL || !session->is_confirmed) { /* The session may have a new ticket. */
         session = sessions_of_same(sessions, &watch->of, watch->of.id);
     }
     return session != NULL && (session->family_role == 0 || watch->of.family_role != 0) ? session
                                                                                         : NULL;
 }
 
-/* The browser asks again, and then learns whether it is signed out. */
+/* If the check fails, the feed ends. The browser asks again, and learns if it is signed out. */
 static void on_checked(void *arg, enum grpc_code code)
 {
     struct watch *watch = arg;
@@ -259,7 +259,7 @@ static void take_watch(struct portal *portal, struct http_request *request,
     (void)uv_timer_init(portal->loop, &watch->timer);
     watch->timer.data = watch;
     (void)uv_timer_start(&watch->timer, on_silence, SILENCE_MS, SILENCE_MS);
-    /* Signs of life are of a node, so they need a stream. */
+    /* Progress messages come from one node, so a watch that wants them needs its own stream. */
     if (asked->with_progress || !listener_wish_of(asked, &watch->listener.wish) ||
         !listener_join(portal->listeners, &watch->listener)) {
         begin_stream(watch, message);

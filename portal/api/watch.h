@@ -8,7 +8,7 @@
 
 #define WATCH_CALL "JournalService/WatchChanges"
 
-/* When the session has ended, so does the answer, within half a minute. */
+/* The answer ends within half a minute after the session has ended. */
 void watch_take(struct portal *portal, struct http_request *request);
 
 /* Each watch holds a connection, and most connections must stay for other requests. */
