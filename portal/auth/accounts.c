@@ -15,13 +15,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LAG_MS = 60000 }; /* No node is waited for that lags for longer. */
+enum { LAG_MS = 60000 }; /* The portal does not wait for a node that lags by more than this. */
 
 /* ---- hashing on the pool ---- */
 
 enum {
-    HASHES_MAX = 64, /* More would wait for seconds. */
-    /* Whoever tries many logins leaves room to those who have signed in there before. */
+    HASHES_MAX = 64, /* With a longer queue, a hash would wait for seconds. */
+    /* Attempts from unknown places leave half of the queue to people who have signed in before. */
     HASHES_OF_STRANGERS = HASHES_MAX / 2,
 };
 
@@ -30,7 +30,7 @@ struct origin {
     size_t size;
 };
 
-/* False: so many wait already, or half as many of this address. */
+/* Returns false if `most` hashes are already queued, or half as many from this address. */
 static bool queue_hash(
     struct portal *portal, struct heavy_job *job, const struct origin *origin, unsigned most)
 {
@@ -59,7 +59,7 @@ struct check {
     struct origin origin;
     struct place place;
     char typed[KEYS_SECRET_MAX + 1];
-    char secret[KEYS_SECRET_MAX + 1]; /* The same as a code or password, whichever it must be. */
+    char secret[KEYS_SECRET_MAX + 1]; /* The secret in the form of a code or of a password. */
     bool has_secret;
     bool is_newest; /* No node knows a newer credential. */
     bool has_age;   /* The node that answered knew how old its data is, so no other knows better. */
@@ -91,15 +91,15 @@ static struct place at_address(const struct check *check)
 {
     struct place place = {0};
     memcpy(place.login, check->login, sizeof place.login);
-    if (check->address[0] != '\0') { /* Another spelling gives no more guesses. */
+    if (check->address[0] != '\0') { /* All spellings of an e-mail address share one limit. */
         keys_login(&check->portal->keys, check->portal->config.school, check->address, place.login);
     }
     memcpy(place.where, check->origin.bytes, check->origin.size);
     return place;
 }
 
-/* A browser that proves itself counts alone: a pupil at the school's address may guess, and the
- * teacher signs in beside him. */
+/* A browser with a valid mark is counted separately from its address. So a teacher can sign in
+ * while a pupil guesses passwords from the same school address. */
 static void find_place(struct check *check, const char *mark)
 {
     check->place = at_address(check);
@@ -112,16 +112,16 @@ static void find_place(struct check *check, const char *mark)
     }
 }
 
-/* What failures with this login count for: the login at a known place, or else the login at all
- * others. So nobody who guesses elsewhere locks its owner out. */
+/* Returns the size of the key under which failures count: the login with its place if the place is
+ * known, or else the login alone. So guessing from elsewhere does not lock the owner out. */
 static size_t counted_size(const struct check *check)
 {
     return check->is_known ? sizeof(struct place) : offsetof(struct place, where);
 }
 
-/* Who has signed in at this address before does not wait for others who guess there, and does not
- * count for them: a whole school may come from one. 0: the attempt begins. Otherwise it must wait
- * so many seconds. */
+/* A whole school may use one address. So a person who has signed in from it before is not delayed
+ * by the failures of others there, and does not add to them. Returns 0 if the attempt begins, or
+ * else the seconds to wait. */
 static unsigned begin_attempt(struct check *check)
 {
     struct login_limits *login_limits = &check->portal->login_limits;
@@ -211,7 +211,7 @@ static void on_verified(void *arg)
     }
 }
 
-/* False: nobody can sign in by it. */
+/* Returns false if nobody can sign in with this credential. */
 static bool take_credential(
     struct check *check, const Zhurnal__V1__GetCredentialResponse *credential)
 {
@@ -366,7 +366,7 @@ struct change {
     struct heavy_job job;
     struct origin origin;
     struct portal *portal;
-    struct keys keys; /* A copy, because a reload may change the school's meanwhile. */
+    struct keys keys; /* A copy, because a reload may change the school's keys meanwhile. */
     struct new_credential credential;
     char login[KEYS_SECRET_MAX + 1];
     char secret[KEYS_SECRET_MAX + 1];

@@ -1,5 +1,5 @@
-/* Passwords and one-time codes in the journal: reading the one of a login, and setting a new one.
- * Hashes are made on the pool. Threads: the loop's. */
+/* Passwords and one-time codes in the journal: checking the secret of a login, and setting a new
+ * one. Hashes are computed on the pool. Threads: the loop's. */
 #ifndef PORTAL_AUTH_ACCOUNTS_H
 #define PORTAL_AUTH_ACCOUNTS_H
 
@@ -13,9 +13,9 @@
 /* What the journal knows of the person's printed card. */
 struct accounts_card {
     bool is_protected; /* The school asks its staff for cards today. */
-    bool is_announced; /* It does so today, or from a later day on. */
+    bool is_announced; /* The school asks for cards today, or from a later day on. */
     uint64_t nonce;    /* 0: the person has no card. */
-    uint32_t today;    /* The school's. */
+    uint32_t today;    /* Today's date at the school. */
     uint32_t drawn;    /* The number that the attempt's session has drawn last. 0: none. */
     int64_t drawn_ms;
 };
@@ -25,16 +25,16 @@ struct accounts_found {
         code; /* GRPC_UNAUTHENTICATED: wrong login or wrong secret; nobody learns which. */
     uint64_t person;
     bool one_time;
-    uint8_t credential[SHA256_SIZE]; /* Another one after each change. */
+    uint8_t credential[SHA256_SIZE]; /* Changes whenever the password or code changes. */
     bool by_mail;    /* The secret is the code of keys_mail_code(). The caller decides whether it
                         counts. */
     bool by_address; /* Nobody has the login. It is the person's confirmed e-mail address. */
     bool is_ended;   /* The journal has a SessionEnded for the attempt's session or device. */
     struct accounts_card card;
-    /* The cluster's. 0: the node is of an older version. */
+    /* The cluster's epoch and feature level. 0: the node is of an older version. */
     uint64_t epoch;
     uint32_t level;
-    unsigned wait_s;  /* Too many attempts have failed: so long none is made. Otherwise 0. */
+    unsigned wait_s;  /* Seconds to wait because too many attempts have failed. Otherwise 0. */
     int64_t as_of_ms; /* As in struct nodes_answer. */
 };
 typedef void (*accounts_found_cb)(void *arg, const struct accounts_found *found);
@@ -50,17 +50,17 @@ struct accounts_attempt {
     uint64_t device;     /* The id of an own device that needs no code; 0: none. */
     uint64_t min_index;  /* 0: that of the last change at this portal. */
     bool takes_mail_code;
-    /* The login may be an e-mail address that one account alone has confirmed. No other secret than
-     * the code by e-mail is right then. */
+    /* The login may be an e-mail address that exactly one account has confirmed. In that case, only
+     * the code sent by e-mail is accepted as the secret. */
     bool takes_address;
-    bool may_be_expired; /* Nobody asks for the credential's own code. */
+    bool may_be_expired; /* The credential's own code is not asked for, so it may have expired. */
 };
 /* done is called once, perhaps at once. */
 void accounts_check(struct portal *portal, const struct accounts_attempt *attempt,
     accounts_found_cb done, void *arg);
 
-/* Writes an address as limits count it, and returns its size. Of IPv6 that is the first half: a
- * single customer has all of the other. */
+/* Writes the part of an address by which limits are counted, and returns its size. For IPv6 this is
+ * the first half, because a single customer owns all values of the second half. */
 size_t accounts_origin(const char *address, uint8_t bytes[SESSION_ADDRESS_SIZE]);
 
 /* ---- a new password or code ---- */
@@ -70,17 +70,17 @@ size_t accounts_origin(const char *address, uint8_t bytes[SESSION_ADDRESS_SIZE])
 uint64_t accounts_note_change(struct portal *portal, const struct nodes_answer *appended);
 
 struct accounts_change {
-    uint64_t actor;   /* The person who sets it. */
-    uint64_t session; /* The actor's. */
-    uint64_t person;  /* The person who signs in by it. */
+    uint64_t actor;   /* The person who sets the secret. */
+    uint64_t session; /* The actor's session. */
+    uint64_t person;  /* The person who will sign in with the secret. */
     const char *login, *secret;
-    const char *address; /* Of the actor's browser. NULL: it is a command. */
+    const char *address; /* The address of the actor's browser. NULL for a command. */
     bool one_time;
     int64_t expires_ms; /* 0: never. */
     /* Optional: gets what accounts_found.credential will be. Must live until done is called. */
     uint8_t *credential;
 };
-/* answer: that of the call that failed, or of Append, or an overload if too many hashes wait. */
+/* done gets the answer of the failed call or of Append, or an overload if too many hashes wait. */
 void accounts_set(
     struct portal *portal, const struct accounts_change *change, nodes_cb done, void *arg);
 

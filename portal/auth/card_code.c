@@ -73,8 +73,8 @@ static void refuse(struct http_request *request, enum grpc_code code, const char
             .code = code, .message = message, .russian = russian, .retry_after_s = wait_s});
 }
 
-/* The journal limits the draws, so wrong numbered codes count for their session, and delay no other
- * one. Nothing limits the sessions that are asked for a reserve code: those count together. */
+/* The journal limits the draws, so wrong numbered codes are counted per session, and delay no other
+ * session. Any number of sessions can ask for a reserve code, so those share one count. */
 bool card_code_check(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const struct card_answer *answer)
 {

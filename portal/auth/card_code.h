@@ -10,7 +10,7 @@
 struct card_drawn {
     uint64_t nonce;
     uint16_t number; /* 0: none was drawn. */
-    /* Without a number: why. NULL: the journal has not answered. */
+    /* The reason why no number was drawn. NULL: the journal has not answered. */
     const struct nodes_answer *refusal;
 };
 typedef void (*card_drawn_cb)(void *arg, const struct card_drawn *drawn);

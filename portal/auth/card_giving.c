@@ -25,7 +25,7 @@ static void refuse(
         request, &(struct answer_error){.code = code, .message = message, .russian = russian});
 }
 
-/* NULL: the request is answered. */
+/* Returns the session, or NULL after it has answered the request with an error. */
 static const struct portal_session *admit(struct portal *portal, struct http_request *request)
 {
     const struct portal_session *session = signin_session(portal, request);
@@ -71,7 +71,7 @@ struct giving {
     struct session_card shown; /* The fresh code. Zeros: none was needed. */
     struct draft_builder builder;
     Zhurnal__V1__ProtectionSet protection;
-    size_t count; /* Of the cards. 0: the entry switches the protection. */
+    size_t count; /* The number of cards. 0: the entry switches two-factor sign-in. */
     Zhurnal__V1__CardIssued issued[CARDS_AT_ONCE];
     Zhurnal__V1__Event events[CARDS_AT_ONCE], *list[CARDS_AT_ONCE];
 };
@@ -109,8 +109,8 @@ static json_t *describe_cards(const struct giving *giving)
     return cards;
 }
 
-/* The head has just given a code, so her session outlives the protection's start, and her own old
- * card. */
+/* The head has just given a code, so her session remains valid when two-factor sign-in starts, and
+ * when her own card is replaced. */
 static void keep_session(struct giving *giving)
 {
     struct session_card card = giving->shown;
@@ -144,8 +144,8 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     end_giving(giving);
 }
 
-/* The id of the entry follows from the code. So the journal takes one entry for each code, from
- * whichever portal it comes. */
+/* The entry's id is derived from the code. So the journal accepts only one entry for each code,
+ * even if several portals send one. */
 static void name_entry(struct giving *giving)
 {
     uint8_t said[KEYS_KEY_SIZE] = "entry", mac[KEYS_KEY_SIZE];
@@ -157,7 +157,7 @@ static void name_entry(struct giving *giving)
     memcpy(giving->builder.id, mac, sizeof giving->builder.id);
 }
 
-/* False: the request is answered. The code of the sign-in is not fresh. */
+/* Returns false after it has answered with an error. The code of the sign-in is not accepted. */
 static bool take_code(struct giving *giving, const struct accounts_card *card)
 {
     const struct session_card *before = &giving->of.card;
@@ -175,7 +175,7 @@ static bool take_code(struct giving *giving, const struct accounts_card *card)
     return true;
 }
 
-/* To switch it on, she shows that her own card was really printed. */
+/* Switching two-factor sign-in on needs a code: it proves that the head's card was printed. */
 static void on_account(void *arg, const struct accounts_found *found)
 {
     struct giving *giving = arg;
@@ -196,7 +196,7 @@ static void on_account(void *arg, const struct accounts_found *found)
     end_giving(giving);
 }
 
-/* Each returns what is wrong with the body, or NULL. */
+/* A function of this type returns what is wrong with the body, or NULL. */
 typedef const char *(*giving_reader)(struct giving *giving, const json_t *body);
 
 static void give(struct portal *portal, struct http_request *request, giving_reader read_body)

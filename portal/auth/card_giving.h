@@ -1,6 +1,6 @@
-/* /api/cards: the head prints cards, and switches the protection. Under the protection each of
- * these costs her a fresh code, so a session that somebody finds open does neither. Threads: the
- * loop's. */
+/* /api/cards: the head prints cards, and switches two-factor sign-in on or off. While it is on,
+ * each of these needs a fresh code, so a person who finds her session open can do neither.
+ * Threads: the loop's. */
 #ifndef PORTAL_AUTH_CARD_GIVING_H
 #define PORTAL_AUTH_CARD_GIVING_H
 

@@ -19,7 +19,7 @@ bool card_proof_is_shown(const struct session_card *card)
     return card->proof == CARD_PROOF_CODE || card->proof == CARD_PROOF_RESERVE;
 }
 
-/* Families are limited too, so a session that was open before a role began never has that role. */
+/* Families are limited too: if the person later gets a staff role, open sessions do not gain it. */
 void card_proof_limit_session(
     struct portal_session *session, const struct card_holder *holder, int64_t now_ms)
 {
@@ -44,7 +44,7 @@ bool card_proof_may_change_account(const struct portal_session *session)
     return !session->lacks_code && !session->only_reads;
 }
 
-/* ---- own devices ---- */
+/* ---- personal devices ---- */
 
 void card_proof_write_device(const struct keys *keys, const struct portal_session *session,
     const struct card_device *device, char text[CARD_DEVICE_TEXT_SIZE])

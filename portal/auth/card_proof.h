@@ -8,8 +8,8 @@
 #include "proto/credentials/keys.h"
 
 enum {
-    CARD_ASKED_MS = 5 * 60 * 1000,      /* So long the code of a drawn number is taken. */
-    CARD_RESERVE_MS = 12 * 3600 * 1000, /* So long a reserve code opens the pages. */
+    CARD_ASKED_MS = 5 * 60 * 1000,      /* How long the code of a drawn number is accepted. */
+    CARD_RESERVE_MS = 12 * 3600 * 1000, /* How long a reserve code gives read-only access. */
     CARD_DEVICE_DAYS = 180,
     CARD_DEVICE_TEXT_SIZE = 65, /* In base64, with the NUL. */
 };
@@ -28,18 +28,18 @@ void card_proof_limit_session(
 bool card_proof_is_shown(const struct session_card *card);
 /* Whether the person has neither given a code, nor asked for the roles of a family alone. */
 bool card_proof_is_awaited(const struct portal_session *session);
-/* Whoever knows only the password, or has seen a reserve code too, must not shut the owner out. */
+/* Somebody who knows only the password, or also a reserve code, must not lock the owner out. */
 bool card_proof_may_change_account(const struct portal_session *session);
 
-/* The cookie that replaces the code on an own device. It holds only for the session's person,
- * password, card and epoch. */
+/* The cookie that replaces the code on a personal device. It is valid only for the session's
+ * person, password, card and epoch. */
 struct card_device {
-    uint64_t id; /* A SessionEnded with this id ends it. */
+    uint64_t id; /* A SessionEnded with this id revokes the cookie. */
     int64_t ends_ms;
 };
 void card_proof_write_device(const struct keys *keys, const struct portal_session *session,
     const struct card_device *device, char text[CARD_DEVICE_TEXT_SIZE]);
-/* Only reads. False: the text is no such cookie. */
+/* Parses the cookie without verifying it. Returns false if the text is no such cookie. */
 bool card_proof_read_device(const char *text, struct card_device *device);
 bool card_proof_is_device(const struct keys *keys, const struct portal_session *session,
     const char *text, int64_t now_ms);

@@ -16,7 +16,7 @@
 
 #include <stdlib.h>
 
-/* ---- own devices ---- */
+/* ---- personal devices ---- */
 
 uint64_t card_signin_device(const struct portal *portal, const struct http_request *request)
 {
@@ -121,8 +121,8 @@ struct portal_session *card_signin_prove(struct portal *portal, struct http_requ
     return adopted;
 }
 
-/* Only a numbered code makes an own device, and only at this moment: a session that somebody finds
- * open cannot become one. */
+/* A device becomes a personal device only with a numbered code, and only at this moment. So a
+ * person who finds an open session cannot make the device a personal one. */
 static void let_in(struct portal *portal, struct http_request *request,
     const struct portal_session *asked, struct session_card card, bool is_own)
 {

@@ -1,4 +1,4 @@
-/* The card at a sign-in: the question for a code, its answer, and the cookie of an own device.
+/* The card at a sign-in: the question for a code, its answer, and the cookie of a personal device.
  * Threads: the loop's. */
 #ifndef PORTAL_AUTH_CARD_SIGNIN_H
 #define PORTAL_AUTH_CARD_SIGNIN_H
@@ -9,12 +9,11 @@ struct json_t; /* jansson's. */
 
 /* For accounts_attempt.device: the id that the request's cookie claims. 0: it has none. */
 uint64_t card_signin_device(const struct portal *portal, const struct http_request *request);
-/* Counts the request's cookie as a code, if it holds. found: the answer to an attempt with its id.
- */
+/* Accepts a valid device cookie in place of a code. `found` answers an attempt with its id. */
 void card_signin_take_device(const struct portal *portal, const struct http_request *request,
     struct portal_session *session, const struct accounts_found *found);
 
-/* question: the member "card" of the answer. The callback takes it over. */
+/* `question` is the member "card" of the answer. The callback takes ownership of it. */
 typedef void (*card_asked_cb)(void *arg, struct json_t *question);
 /* Chooses the code that a new session must give, and notes it there. The session must live until
  * done is called, which may be at once. */
@@ -24,8 +23,8 @@ void card_signin_ask(struct portal *portal, struct portal_session *session,
 /* POST /api/session/card */
 void card_signin_take_code(struct portal *portal, struct http_request *request);
 
-/* Gives the session a ticket with this proof. Its earlier tickets gain nothing by that. Returns the
- * session in its place; NULL: it was ended, or there is no memory. */
+/* Gives the session a new ticket with this proof. Its earlier tickets do not gain the proof.
+ * Returns the session that replaces it, or NULL if it was ended or there is no memory. */
 struct portal_session *card_signin_prove(struct portal *portal, struct http_request *request,
     const struct portal_session *session, const struct session_card *card);
 

@@ -46,7 +46,7 @@ struct cookie {
     enum cookie_kind kind;
     const char *value;
     int64_t age_s;
-    const char *domain; /* "": it goes only to the request's host. */
+    const char *domain; /* "": the cookie is sent only to the request's host. */
 };
 
 /* Browsers send a cookie that is marked Secure only by HTTPS. */
@@ -66,7 +66,7 @@ static void put(const struct portal *portal, struct http_request *request, unsig
     http_set_cookie(request, number, line);
 }
 
-/* Under any other name a browser would refuse a cookie with Domain. */
+/* A browser would refuse a cookie with Domain from a host other than the main or a sub-name. */
 static bool needs_domain(const struct portal *portal, const struct http_request *request)
 {
     return sub_names_kind(&portal->config, http_header(request, "Host")) != NAME_OTHER;
@@ -78,7 +78,7 @@ static bool has_domain(const struct portal *portal, const struct http_request *r
 }
 
 /* A browser keeps a cookie with Domain beside one without, and sends the older one first. So the
- * other form is deleted. That comes first, because some browsers take the two for one. */
+ * other form is deleted, and before the new one is set: some browsers treat the two as one. */
 static void replace(const struct portal *portal, struct http_request *request,
     enum cookie_kind kind, const char *value, int64_t age_s)
 {
@@ -104,7 +104,7 @@ static void replace_if_sent(
     }
 }
 
-/* All cookies change their form together with that of the session. */
+/* When the session cookie gains or loses Domain, all other cookies do so too. */
 void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
     const char *value, int64_t age_s)
 {
@@ -136,8 +136,8 @@ bool cookies_say_own(const struct portal *portal, const struct http_request *req
     return own != NULL && strcmp(own, id) == 0;
 }
 
-/* On a shared computer the cookie ends with the browser. On an own device it lasts as long as its
- * ticket, so that what waits is sent after the browser was closed. */
+/* On a shared computer the cookie ends when the browser closes. On a personal device it lasts as
+ * long as its ticket, so that unsent changes can still be sent after the browser was closed. */
 static int64_t age_of(const struct portal *portal, const struct http_request *request,
     const struct portal_session *session, int64_t life_ms)
 {
@@ -210,7 +210,7 @@ static bool list_issuer(struct portal_session *session, const uint8_t own[SESSIO
     return true;
 }
 
-/* Without the list, a cookie from a stolen portal could become one that outlives the revocation. */
+/* The new ticket lists the former issuers, or a stolen portal's cookie could outlive revocation. */
 void cookies_renew(
     struct portal *portal, struct http_request *request, struct portal_session *session)
 {
@@ -281,7 +281,7 @@ struct portal_session *cookies_session(
     return session;
 }
 
-/* ---- own devices ---- */
+/* ---- personal devices ---- */
 
 bool cookies_read_device(const struct portal *portal, const struct http_request *request,
     const struct portal_session *session, struct card_device *device)
@@ -323,7 +323,7 @@ void cookies_forget_device(
 
 /* ---- the browser ---- */
 
-/* Headers may hold any bytes, and JSON only text. */
+/* Replaces unprintable and non-ASCII bytes: a header may have any bytes, but JSON needs text. */
 static void copy_plain(char *out, size_t size, const char *text)
 {
     size_t i = 0;

@@ -10,8 +10,8 @@
 enum cookie_kind {
     COOKIE_SESSION,
     COOKIE_MARK,   /* It proves that somebody has signed in in this browser: keys_mark(). */
-    COOKIE_OWN,    /* The page sets it to the id of a session on the person's own device. */
-    COOKIE_DOMAIN, /* The others have Domain. A request does not show that otherwise. */
+    COOKIE_OWN,    /* The page sets it to the id of a session on a personal device. */
+    COOKIE_DOMAIN, /* The other cookies have Domain. A request does not show that otherwise. */
     COOKIE_DEVICE, /* It replaces the code of the card: card_proof.h. */
     COOKIE_KINDS,
 };
@@ -19,7 +19,7 @@ enum cookie_kind {
 /* NULL: the request has none. */
 const char *cookies_get(
     const struct portal *portal, const struct http_request *request, enum cookie_kind kind);
-/* The answer sets it. age_s: -1 until the browser closes; 0 deletes it. */
+/* Makes the answer set the cookie. age_s is -1 for "until the browser closes", and 0 to delete. */
 void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
     const char *value, int64_t age_s);
 
@@ -27,8 +27,8 @@ void cookies_set(const struct portal *portal, struct http_request *request, enum
  * ticket into text, and lets the answer set it. False: out of memory, and nothing has changed. */
 bool cookies_issue(struct portal *portal, struct http_request *request,
     struct portal_session *session, char text[TICKET_TEXT_SIZE]);
-/* The same on the strength of the old ticket, whose issuers the new one names. Does nothing if it
- * cannot name them all. */
+/* Like cookies_issue(), but justified only by the old ticket. The new ticket lists the old one's
+ * issuers. Does nothing if they do not all fit. */
 void cookies_renew(
     struct portal *portal, struct http_request *request, struct portal_session *session);
 
@@ -61,7 +61,7 @@ void cookies_set_device(const struct portal *portal, struct http_request *reques
 /* The device on which the password is changed keeps its cookie. session has the old credential. */
 void cookies_keep_device(const struct portal *portal, struct http_request *request,
     const struct portal_session *session, const uint8_t credential[SHA256_SIZE]);
-/* Lets the answer delete the cookie, if it is that of the session's person. */
+/* Makes the answer delete COOKIE_DEVICE, if that cookie belongs to the session's person. */
 void cookies_forget_device(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
 

@@ -28,7 +28,7 @@ enum stay { STAY_NOT, STAY_UNLESS_STAFF, STAY_ANYWAY };
 
 struct entrance_wish {
     enum stay stay;
-    bool is_shared;  /* This is not the person's own device, whatever its cookie says. */
+    bool is_shared;  /* This is not a personal device, whatever its cookie says. */
     bool takes_code; /* Somebody is there to type a code, so a number may be drawn. */
 };
 
@@ -36,9 +36,9 @@ struct entrance {
     struct portal *portal;
     struct http_request *request;
     struct entrance_wish wish;
-    struct family_found family; /* Zeros if nothing depends on it. */
+    struct family_found family; /* All zeros if the sign-in does not need it. */
     struct accounts_found found;
-    struct portal_session session; /* As it will be. */
+    struct portal_session session; /* The session that will be opened. */
 };
 
 /* Below the level of SessionEnded nothing could end a ticket, so the session stays in memory. */
@@ -61,7 +61,7 @@ static const struct portal_session *open_session(struct entrance *entrance)
     return session;
 }
 
-/* question: for a code of the card; NULL: there is none. */
+/* `question` asks for a code of the card. It is NULL if no code is needed. */
 static void let_in(void *arg, json_t *question)
 {
     struct entrance *entrance = arg;
@@ -69,7 +69,7 @@ static void let_in(void *arg, json_t *question)
     char mark[KEYS_MARK_SIZE];
     uint8_t login[KEYS_LOGIN_SIZE];
     struct portal_session *before = cookies_session(portal, entrance->request, NULL);
-    if (before != NULL) { /* The browser forgets it now. */
+    if (before != NULL) { /* The browser is about to forget its previous session. */
         sign_out_session(portal->sign_outs, before, NULL);
     }
     const struct portal_session *session = open_session(entrance);
@@ -97,7 +97,7 @@ static void fill_session(struct entrance *entrance)
     const struct portal *portal = entrance->portal;
     const struct accounts_found *found = &entrance->found;
     uint8_t login[KEYS_LOGIN_SIZE];
-    if (found->by_address) { /* It becomes the login: the journal cannot tell the forgotten one. */
+    if (found->by_address) { /* The address becomes the login: the real one is unknown. */
         mail_address_drop_spaces(entrance->session.login);
     }
     entrance->session.id = sessions_new_id();
@@ -144,8 +144,8 @@ static void end_entrance(struct entrance *entrance)
     }
 }
 
-/* Whoever is neither parent nor pupil gets an ordinary session. A code by e-mail holds only while
- * the person could still ask for one. */
+/* A person who is neither a parent nor a pupil gets an ordinary session. A code sent by e-mail is
+ * valid only while the person is still allowed to ask for one. */
 static void on_family(void *arg, const struct family_found *family)
 {
     struct entrance *entrance = arg;
@@ -229,7 +229,7 @@ void entrance_take_password(struct portal *portal, struct http_request *request)
     json_decref(body);
 }
 
-/* Whoever's session it is: the browser forgets its cookie. */
+/* The cookie is always deleted, no matter whose session it is. */
 void entrance_take_end(struct portal *portal, struct http_request *request)
 {
     enum grpc_code why = GRPC_OK;
@@ -244,7 +244,7 @@ void entrance_take_end(struct portal *portal, struct http_request *request)
     }
 }
 
-/* The ticket is the same as before and opens no more, so the journal need not be asked. */
+/* The ticket does not change and gives no new rights, so the journal need not be asked. */
 void entrance_take_device(struct portal *portal, struct http_request *request)
 {
     enum grpc_code why = GRPC_OK;
@@ -269,7 +269,7 @@ void entrance_take(struct portal *portal, struct http_request *request)
     } else if (proxy_login(portal, request, by_proxy)) {
         sign_in(portal, request, by_proxy, NULL, (struct entrance_wish){.stay = STAY_NOT});
     } else {
-        /* That nobody has signed in yet is no error: browsers would write it into their console. */
+        /* Having no session is no HTTP error: browsers would log an error in their console. */
         answer_json(request, json_object());
     }
 }

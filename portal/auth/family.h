@@ -8,7 +8,7 @@
 #include "portal/notifications/courier.h"
 
 struct family_found {
-    enum grpc_code code;     /* Otherwise than GRPC_OK: the journal has not answered. */
+    enum grpc_code code;     /* Any code but GRPC_OK: the journal has not answered. */
     uint8_t role;            /* ROLE_GUARDIAN, else ROLE_PUPIL, else 0. */
     bool is_staff;           /* The person has another role than these. */
     uint8_t subscriber_role; /* Any role in which the person may subscribe. 0: there is none. */
@@ -20,13 +20,13 @@ typedef void (*family_cb)(void *arg, const struct family_found *found);
 
 /* done is called once, perhaps at once. */
 void family_find(struct portal *portal, uint64_t person, family_cb done, void *arg);
-/* The same without the address. */
+/* Like family_find(), but does not look up the address. */
 void family_find_roles(struct portal *portal, uint64_t person, family_cb done, void *arg);
 
-/* Under the protection a card counts too: a new teacher may have it before her first page. */
+/* With two-factor sign-in, a card counts too: a new teacher may get it before her first page. */
 bool family_is_staff(const struct family_found *family, const struct accounts_card *card);
-/* Sets what the session may do, as portal/auth/card_proof.h says. family counts only under the
- * protection, and only if the session has given no numbered code. */
+/* Sets what the session may do, as portal/auth/card_proof.h says. `family` is used only with
+ * two-factor sign-in, and only if the session has given no numbered code. */
 void family_limit_session(struct portal_session *session, const struct accounts_card *card,
     const struct family_found *family);
 

@@ -127,9 +127,8 @@ static uint64_t hash_of_both(
         1;
 }
 
-/* Time forgives the failures of an address one after another. None may be forgiven twice, or a
- * guesser could save up failures of his own login. So they count only until the first one's turn.
- */
+/* An address's failures expire one after another. None may be forgiven twice, or an attacker could
+ * save up failures of his own login. So those count only until the first one's turn to expire. */
 static unsigned count_unforgiven(const struct guess *own, uint64_t now_ms)
 {
     return now_ms + period_ms(LOGIN_LIMITS_OF_ADDRESS) <= own->forgiven_ms ? own->failures : 0;

@@ -25,13 +25,13 @@ enum {
 struct guess {
     uint64_t key; /* 0: free. */
     uint64_t last_ms;
-    uint64_t forgiven_ms; /* When all failures are. Each puts it off by the same time. */
-    /* Only of a login at an address. Its forgiven_ms is that of the first of them. */
+    uint64_t forgiven_ms; /* When all failures are forgiven. Each delays this by the same time. */
+    /* Only for a login at an address. forgiven_ms is then that of the first of these failures. */
     unsigned failures;
 };
 
 struct login_limits {
-    uint64_t seed[2]; /* Random, so that nobody chooses keys that fall together. */
+    uint64_t seed[2]; /* Random, so that nobody can choose keys that collide. */
     struct guess table[LOGIN_LIMITS_MAX];
 };
 
@@ -43,16 +43,16 @@ void login_limits_init(struct login_limits *login_limits);
 /* How many seconds this key must wait; 0: it may try. */
 unsigned login_limits_wait_s(struct login_limits *login_limits, const void *key, size_t size,
     unsigned free_tries, uint64_t now_ms);
-/* An attempt begins. It counts as failed until one of the others is called: so many at the same
- * time get no more tries than one after the other. */
+/* Notes that an attempt begins. It counts as failed until it is undone or forgotten, so parallel
+ * attempts get no more tries than sequential ones. */
 void login_limits_begin(struct login_limits *login_limits, const void *key, size_t size,
     unsigned free_tries, uint64_t now_ms);
-/* This attempt does not count. */
+/* Takes back login_limits_begin(), so that the attempt does not count. */
 void login_limits_undo(
     struct login_limits *login_limits, const void *key, size_t size, unsigned free_tries);
 /* Whether the table still has the key. */
 bool login_limits_remember(struct login_limits *login_limits, const void *key, size_t size);
-/* All earlier ones are forgiven. */
+/* Forgives all earlier failures of this key. */
 void login_limits_forget(struct login_limits *login_limits, const void *key, size_t size);
 
 /* A whole school may sign in from one address, and mistype. So a success takes the failures of its

@@ -42,7 +42,7 @@ static unsigned until_end_s(uint64_t now_ms, uint64_t period_ms)
     return (unsigned)((period_ms - now_ms % period_ms) / MS_IN_S + 1);
 }
 
-/* 0: the login has got a turn. Otherwise it must wait so many seconds. */
+/* Returns 0 if the login may get an e-mail now, or else the seconds to wait. */
 static unsigned take_turn(
     struct login_limits *limits, const uint8_t login[KEYS_LOGIN_SIZE], uint64_t now_ms)
 {
@@ -100,11 +100,11 @@ static void end(struct wish *wish)
 
 static void on_sent(void *arg, const struct courier_answer *answer)
 {
-    (void)answer; /* The stranger must not learn it. The log has a failure. */
+    (void)answer; /* The requester must not learn the result. A failure is logged. */
     end(arg);
 }
 
-/* The text has nothing that the stranger has typed, not even the login. */
+/* The e-mail contains nothing that the requester has typed, not even the login. */
 static void on_family(void *arg, const struct family_found *found)
 {
     struct wish *wish = arg;
@@ -130,8 +130,8 @@ static void on_family(void *arg, const struct family_found *found)
     explicit_bzero(text, sizeof text);
 }
 
-/* The login and all spellings of the address share the person's turns. That limit is silent,
- * because a refusal would tell that they belong together. */
+/* The login and all spellings of the address share the person's limit. Exceeding it gives no error,
+ * because a refusal would reveal that they belong to one person. */
 static void on_account(void *arg, const struct accounts_found *found)
 {
     struct wish *wish = arg;

@@ -11,12 +11,12 @@
 
 enum {
     MAIL_CODE_PAUSE_MS = 5 * 60 * 1000, /* A login gets at most one e-mail in each such period, */
-    MAIL_CODES_A_DAY = 5,               /* and so many in a day. */
+    MAIL_CODES_A_DAY = 5,               /* and at most this many in a day. */
     MAIL_CODES_OF_ADDRESS = 20,         /* Requests in an hour, before an address must wait. */
-    MAIL_CODES_OPEN_MAX = 32,           /* Of one school, that are looked up or wait to be sent. */
+    MAIL_CODES_OPEN_MAX = 32, /* Requests of one school in lookup or waiting to be sent. */
 };
 
-/* The answer comes before the login is looked up, so neither it nor its time tells anything. */
+/* Answers before the login is looked up, so neither the answer nor its timing reveals anything. */
 void mail_code_take(struct portal *portal, struct http_request *request);
 
 #endif

@@ -24,7 +24,7 @@ static_assert(PROXY_NAME_MAX + sizeof KEYS_BOUND == SESSION_LOGIN_SIZE, "a bound
 
 /* ---- the header ---- */
 
-/* Proxies differ in how they write other letters into a header, and spaces at its ends are lost. */
+/* A name must be printable ASCII: proxies encode other letters differently, and trim spaces. */
 static bool is_name(const char *name)
 {
     const size_t size = strlen(name);
@@ -152,7 +152,7 @@ void proxy_take_binding(struct portal *portal, struct http_request *request)
         answer_code(request, GRPC_INVALID_ARGUMENT,
             "Введите имя так, как его показал журнал: до 98 латинских букв, цифр и знаков.");
     } else if (person == session->person) {
-        /* Whoever finds an open session must not get the account for good. */
+        /* A person who finds an open session must not be able to take over the account. */
         answer_code(request, GRPC_PERMISSION_DENIED,
             "Свою привязку изменить нельзя. Попросите директора или администратора журнала.");
     } else if (!calls_admit(portal, request, session, SHARE_OF_SECRET)) {

@@ -26,8 +26,8 @@ void proxy_describe(const struct portal *portal, bool by_proxy, struct json_t *o
 /* Says that the school has nobody under the login of proxy_login(). */
 void proxy_refuse_unknown(struct http_request *request, const char *login);
 
-/* GET /api/session/proxy: leads back to the app. The service worker does not answer for this
- * address, so a browser that opens it meets the proxy. */
+/* GET /api/session/proxy: redirects to the app. The service worker does not answer for this
+ * address, so a browser that opens it reaches the proxy. */
 void proxy_take_return(struct portal *portal, struct http_request *request);
 
 /* POST and DELETE /api/bindings/PERSON */

@@ -17,7 +17,7 @@ struct waiter {
 
 struct session_check {
     struct portal *portal;
-    /* As the session was, with the time and the old reads of this check. The session may end
+    /* A copy of the session, with the time and the old_reads of this check. The session may end
      * meanwhile, so it is found again by its token. */
     struct portal_session of;
     struct accounts_found found;
@@ -27,7 +27,7 @@ struct session_check {
 
 /* ---- the rules ---- */
 
-/* A restore may have lost the SessionEnded of a session, so it ends all. */
+/* A restore may have lost a session's SessionEnded, so all sessions end soon after a restore. */
 static bool is_just_restored(const struct portal *portal, const struct portal_session *session)
 {
     uint64_t changed_ms = nodes_epoch_changed_ms(portal->cluster);
@@ -80,7 +80,7 @@ static void validate(struct session_check *check, const struct family_found *fam
     struct portal_session *session = sessions_of_token(sessions, check->of.token_sha256);
     if (session == NULL ||
         memcmp(session->credential, check->of.credential, sizeof session->credential) != 0) {
-        return; /* It has ended, or the person has just changed the password here. */
+        return; /* The session has ended, or its password was just changed at this portal. */
     }
     if (!holds(check->portal, session, found)) {
         sessions_end(sessions, session);

@@ -1,5 +1,5 @@
-/* Asks the journal whether a session still holds: its password may have changed, it may have been
- * ended at another portal, or the journal may have been restored.
+/* Asks the journal whether a session is still valid: its password may have changed, it may have
+ * been ended at another portal, or the journal may have been restored.
  * docs/operating/security.md#sessions has the rules. Threads: the loop's. */
 #ifndef PORTAL_AUTH_SESSION_CHECK_H
 #define PORTAL_AUTH_SESSION_CHECK_H
@@ -8,8 +8,8 @@
 #include "portal/auth/accounts.h"
 
 enum {
-    SESSION_CHECK_MS = 60000, /* No request is served by a check that is older. */
-    /* After a restore, those who are at work have so long to see it, and to send what waits. */
+    SESSION_CHECK_MS = 60000, /* A session whose last check is older must be checked again. */
+    /* After a restore, active users have this long to notice it and to send unsent changes. */
     SESSION_RESTORE_MS = 60000,
 };
 
@@ -28,8 +28,8 @@ typedef void (*session_check_cb)(void *arg, enum grpc_code code);
 void session_check_begin(
     struct portal *portal, const struct portal_session *session, session_check_cb done, void *arg);
 
-/* Calls then when the request's session is confirmed or gone, perhaps at once. If that cannot be
- * found out, it answers the request by an error instead. */
+/* Calls `then` when the request's session is confirmed or gone, perhaps at once. If the check
+ * fails, answers the request with an error instead. */
 typedef void (*session_check_then)(struct portal *portal, struct http_request *request);
 void session_check_request(
     struct portal *portal, struct http_request *request, session_check_then then);

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { RENEW_MS = 10 * 60 * 1000 }; /* A cookie in use is replaced when it is so old. */
+enum { RENEW_MS = 10 * 60 * 1000 }; /* A cookie in use is replaced at this age. */
 
 struct waiting {
     struct portal *portal;
@@ -15,8 +15,8 @@ struct waiting {
     session_check_then then;
 };
 
-/* So whoever is at work has a cookie that outlives a restart. Only a fresh check allows it, or an
- * ended session could live on from cookie to cookie. */
+/* Renews the cookie, so that an active user's session survives a restart of the portal. This needs
+ * a fresh check, or an ended session could live on from cookie to cookie. */
 static void renew(
     struct portal *portal, struct http_request *request, struct portal_session *session)
 {
@@ -31,7 +31,7 @@ static void renew(
     session->may_be_renewed = false;
 }
 
-/* Not 401: the browser keeps its session, and what it has not sent yet. */
+/* The status is not 401, so that the browser keeps its session and its unsent changes. */
 static void refuse(struct http_request *request, enum grpc_code code)
 {
     const struct nodes_answer refusal = {

@@ -72,7 +72,7 @@ static bool is_of_same(const struct portal_session *a, const struct portal_sessi
     return a->school == b->school && a->person == b->person;
 }
 
-/* Makes room for one more of the person, and of all. */
+/* Makes room for one more session, within both the person's limit and the total limit. */
 static void make_room(struct sessions *sessions, const struct portal_session *from)
 {
     struct portal_session *oldest = NULL;
@@ -108,7 +108,7 @@ struct portal_session *sessions_adopt(struct sessions *sessions, const struct po
 
 uint64_t sessions_new_id(void)
 {
-    static const uint64_t id_max = (UINT64_C(1) << 53) - 1; /* The journal takes no larger one. */
+    static const uint64_t id_max = (UINT64_C(1) << 53) - 1; /* The journal's largest session id. */
     return random_id() % id_max + 1;
 }
 

@@ -1,8 +1,8 @@
 /* The people who have signed in, as far as this portal has seen them since its start.
  *
  * A browser proves its session by a token in a cookie: a random one, or a ticket (ticket.h), which
- * outlives this table. Only the token's hash is kept. A session that has got a new ticket stands
- * here twice for a moment, with one id. Times are milliseconds of a clock that never goes back,
+ * outlives this table. Only the token's hash is kept. A session that has got a new ticket is in the
+ * table twice for a moment, with one id. Times are milliseconds of a clock that never goes back,
  * unless a comment says otherwise. Threads: one. */
 #ifndef PORTAL_AUTH_SESSIONS_H
 #define PORTAL_AUTH_SESSIONS_H
@@ -21,74 +21,74 @@ enum {
     SESSION_LOGIN_SIZE = 100,
     SESSION_AGENT_SIZE = 200,
     SESSION_ADDRESS_SIZE = 46,
-    SESSION_IDLE_MS = 12 * 3600 * 1000, /* It ends when nothing came for so long. */
+    SESSION_IDLE_MS = 12 * 3600 * 1000, /* A session ends after this time without a request. */
     SESSION_ISSUER_SIZE = 16,
     SESSION_FORMER_ISSUERS_MAX = 7,
     SESSIONS_MAX = 100000,
-    SESSIONS_OF_PERSON_MAX = 20, /* The one that was silent for longest ends. */
+    SESSIONS_OF_PERSON_MAX = 20, /* Above this, the person's least recently used session ends. */
     SESSIONS_BUCKETS = 4096,
 };
 
 #define SESSION_FAMILY_MS (UINT64_C(180) * 24 * 3600 * 1000) /* The life of a long session. */
 
-/* Tickets hold these numbers. */
+/* These values are stored in tickets, so they must not change. */
 enum card_proof {
     CARD_PROOF_NONE,
     CARD_PROOF_DECLINED, /* The person has asked for the roles of a family alone. */
     CARD_PROOF_RESERVE,
-    CARD_PROOF_CODE, /* A numbered code, or the cookie of an own device that has given one. */
+    CARD_PROOF_CODE, /* A numbered code, or the cookie of a personal device that has given one. */
 };
 
 /* What a session has to do with its person's printed card: see card_proof.h. All zeros: nothing. */
 struct session_card {
-    uint64_t nonce;  /* Of the card. */
-    uint64_t device; /* The id of the own device that needs no code. 0: it is none. */
-    uint16_t number; /* Of the code that it was asked for. 0: none. */
+    uint64_t nonce;  /* Identifies the card. */
+    uint64_t device; /* The id of the personal device that needs no code. 0: not such a device. */
+    uint16_t number; /* The number of the code that the session was asked for. 0: none. */
     uint8_t proof;   /* An enum card_proof. */
 };
 
 struct portal_session {
-    uint64_t id; /* For people who look at their list; opens nothing. */
+    uint64_t id; /* Shown in the person's list of sessions. It gives no access. */
     uint64_t school, person;
     char login[SESSION_LOGIN_SIZE];
-    char agent[SESSION_AGENT_SIZE]; /* The browser, as it calls itself. */
+    char agent[SESSION_AGENT_SIZE]; /* The browser's User-Agent. */
     char address[SESSION_ADDRESS_SIZE];
     uint64_t browser;   /* The number in the browser's mark (keys_mark()). Known after sign-in. */
-    bool is_unrecorded; /* It is of the staff, and the journal may lack its SessionBegun. */
+    bool is_unrecorded; /* A staff session whose SessionBegun may not be in the journal yet. */
     /* Signed in by a one-time code: may only set a password. */
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */
     bool by_mail;  /* The code came by e-mail, so the credential may be one that has expired. */
     bool stays;    /* The long session of a family. */
-    /* It has only the roles of a family, because it stays or has shown no card. This is the
-     * zhurnal.v1.Role where a request names none. 0: it has all roles of the person. */
+    /* If not 0, the session has only family roles, because it is a long session or has shown no
+     * card. The value is the zhurnal.v1.Role for requests that name none. 0: it has all roles. */
     uint8_t family_role;
     struct session_card card;
     /* By the last check: a member of the staff has given no code, or only a reserve code. */
     bool lacks_code, only_reads;
-    /* Of its newest ticket: when that ends, since 1970 UTC, the cluster's epoch, and the portal
-     * that has signed it. ends_ms 0: it has no ticket, and ends with this table. */
+    /* From its newest ticket: the expiry since 1970 UTC, the cluster's epoch, and the portal that
+     * signed it. If ends_ms is 0, the session has no ticket and ends with this table. */
     int64_t ends_ms;
     uint64_t epoch;
     uint8_t issuer[SESSION_ISSUER_SIZE];
     /* The other portals that have signed a ticket from which this one was renewed. */
     uint8_t former_issuers[SESSION_FORMER_ISSUERS_MAX][SESSION_ISSUER_SIZE];
     uint8_t former_count;
-    bool is_confirmed;   /* The journal was asked about it. Before that it opens nothing. */
+    bool is_confirmed;   /* The journal has confirmed the session. Until then it gives no access. */
     bool may_be_renewed; /* The last check allows a new ticket. */
-    /* Of the password or code that opened it. When the journal has another one, the session ends.
-     */
+    /* Identifies the password or code of the sign-in. If the journal's differs, the session
+     * ends. */
     uint8_t credential[SHA256_SIZE];
-    uint64_t checked_ms; /* When this was last asked. */
-    /* nodes_old_reads() before the last answer that it holds. If there have been more since, the
-     * portal was cut off, and the password may have ended meanwhile. */
+    uint64_t checked_ms; /* When the journal was last asked about the session. */
+    /* nodes_old_reads() before the last answer that the session is valid. If that count has grown,
+     * the portal was cut off, and the password may have ended meanwhile. */
     uint64_t old_reads;
     int64_t began_ms; /* Since 1970 UTC. */
     uint64_t seen_ms;
     struct read_priority priority;
     uint8_t token_sha256[SHA256_SIZE];
-    TAILQ_ENTRY(portal_session) bucket;    /* Those with similar tokens. */
-    TAILQ_ENTRY(portal_session) age;       /* All: first the one that was silent for longest. */
+    TAILQ_ENTRY(portal_session) bucket;    /* The sessions in the same hash bucket. */
+    TAILQ_ENTRY(portal_session) age;       /* All sessions, the least recently used first. */
     TAILQ_ENTRY(portal_session) of_person; /* In the same order. */
 };
 
@@ -109,29 +109,29 @@ uint64_t sessions_new_id(void);
 /* Copies what describes the session, and gives it an id and a token. NULL: out of memory. */
 struct portal_session *sessions_begin(struct sessions *sessions, const struct portal_session *from,
     uint64_t now_ms, char token[SESSION_TOKEN_SIZE]);
-/* The same for a session that has its id and its token already. */
+/* Like sessions_begin(), for a session that already has its id and its token. */
 struct portal_session *sessions_adopt(struct sessions *sessions, const struct portal_session *from,
     uint64_t now_ms, const char *token);
 /* Forgets this token. */
 void sessions_end(struct sessions *sessions, struct portal_session *session);
 /* Forgets the other tokens of this session. */
 void sessions_end_copies(struct sessions *sessions, const struct portal_session *session);
-/* Forgets all its tokens. */
+/* Forgets all tokens of this session. */
 void sessions_end_all_of(struct sessions *sessions, struct portal_session *session);
 
 /* The session of this token; NULL: there is none, or it has ended. token may be NULL. */
 struct portal_session *sessions_find(struct sessions *sessions, const char *token, uint64_t now_ms);
 
-/* The same, but it does not count as a use. */
+/* Like sessions_find(), but does not count as a use of the session. */
 struct portal_session *sessions_peek(struct sessions *sessions, const char *token);
-/* The same by the token's hash. */
+/* Like sessions_peek(), but by the token's hash. */
 struct portal_session *sessions_of_token(
     struct sessions *sessions, const uint8_t token_sha256[SHA256_SIZE]);
 
 /* Another session of the same person, by its id, if it is confirmed; NULL: there is none. */
 struct portal_session *sessions_of_same(
     struct sessions *sessions, const struct portal_session *session, uint64_t id);
-/* All others of the same person: after a new password. */
+/* Ends all other sessions of the same person. Used after a password change. */
 void sessions_end_others(struct sessions *sessions, const struct portal_session *session);
 /* The next session of the same person; begin with NULL. */
 struct portal_session *sessions_next(

@@ -89,7 +89,7 @@ static void renew(struct renewal *renewal)
     accounts_set(renewal->portal, &change, on_renewed, renewal);
 }
 
-/* If the names cannot be read, the password is judged without them. */
+/* If the names cannot be read, the password's strength is checked without them. */
 static void on_names(void *arg, const struct nodes_answer *answer)
 {
     static const Zhurnal__V1__Person nobody = ZHURNAL__V1__PERSON__INIT;
@@ -123,8 +123,8 @@ static void ask_names(struct renewal *renewal)
     nodes_call(renewal->portal->cluster, &request.base, on_names, renewal);
 }
 
-/* The old password was checked, or the code that opened the session: another one may have replaced
- * it, because a stranger had found it. */
+/* Called after the check of the old password, or of the code that opened the session. That code may
+ * have been replaced meanwhile, because a stranger had found it. */
 static void on_old_checked(void *arg, const struct accounts_found *found)
 {
     struct renewal *renewal = arg;
@@ -174,7 +174,7 @@ void settings_take_password(struct portal *portal, struct http_request *request)
             "Пароль слишком длинный. В нём может быть до 100 русских букв или до 200 латинских.");
         free(renewal);
     } else if (old == NULL && !session->needs_password) {
-        /* The form after a code has no such field. It gets here if its first answer was lost. */
+        /* The form after a code has no old password. It gets here if its first answer was lost. */
         answer_code(request, GRPC_INVALID_ARGUMENT,
             "Введите прежний пароль. Если такого поля нет, новый пароль уже сохранён: обновите "
             "страницу.");
@@ -290,7 +290,7 @@ void settings_take_code(struct portal *portal, struct http_request *request)
         answer_code(request, GRPC_INVALID_ARGUMENT, "Укажите человека и имя для входа.");
         free(issue);
     } else if (strtoull(person, NULL, DECIMAL) == session->person) {
-        /* Whoever finds an open session must not get the account for good. */
+        /* A person who finds an open session must not be able to take over the account. */
         answer_code(
             request, GRPC_PERMISSION_DENIED, "Свой пароль меняют в разделе «Вход и пароль».");
         free(issue);

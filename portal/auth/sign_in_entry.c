@@ -15,7 +15,7 @@ struct device_word {
     const char *sign, *name;
 };
 
-/* An agent also names those that it is derived from, so the first row that fits is taken. */
+/* A User-Agent also names the products that it is derived from, so the first matching row wins. */
 static const struct device_word SYSTEMS[] = {{"Android", "Android"}, {"iPhone", "iPhone"},
     {"iPad", "iPad"}, {"Windows", "Windows"}, {"Mac OS", "Mac"}, {"Linux", "Linux"}, {NULL, ""}};
 static const struct device_word BROWSERS[] = {{"YaBrowser", "Яндекс Браузер"}, {"Edg", "Edge"},

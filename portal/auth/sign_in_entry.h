@@ -13,15 +13,15 @@ enum { SIGN_IN_DEVICE_SIZE = 64 };
 void sign_in_entry_begin(
     struct nodes *cluster, struct sessions *sessions, const struct portal_session *session);
 
-/* In its place: records a SessionBegun that draws a code of the card. done gets the answer of
- * Append, perhaps at once. The session needs only school, person, id, agent and browser. */
+/* Replaces sign_in_entry_begin(): records a SessionBegun that draws a code of the card. done gets
+ * Append's answer, perhaps at once. The session needs only school, person, id, agent, browser. */
 void sign_in_entry_draw(
     struct nodes *cluster, const struct portal_session *session, nodes_cb done, void *arg);
-/* The session has given the code that it drew. Without this it is listed as unfinished. */
+/* Records that the session has given its drawn code. Otherwise it is listed as unfinished. */
 void sign_in_entry_confirm(struct nodes *cluster, const struct portal_session *session);
 
-/* "Android, Chrome", or "" if the agent says neither. No word comes from the browser itself,
- * because the log keeps it for ever. */
+/* Writes for example "Android, Chrome", or "" if the agent names no known system or browser. No
+ * text is copied from the agent, because the log keeps the result for ever. */
 void sign_in_entry_device(const char *agent, char device[SIGN_IN_DEVICE_SIZE]);
 
 #endif

@@ -19,7 +19,7 @@ enum { TICK_MS = 250, RETRY_MS = 3000, LINE_SIZE = 48, DECIMAL = 10 };
 struct ending {
     uint64_t person, session;
     struct http_request *request; /* NULL: none waits. */
-    uint64_t save_ms;             /* When it goes into the file, by uv_now(). */
+    uint64_t save_ms;             /* When the ending is written to the file, by uv_now(). */
 };
 
 struct sign_outs {
@@ -28,7 +28,7 @@ struct sign_outs {
      * ring until their place is needed, because a node that is cut off may lack them. */
     struct ending ring[SIGN_OUT_MAX];
     uint64_t count, recorded;
-    uint64_t saved; /* The file has those below this number that were not recorded then. */
+    uint64_t saved; /* The file has the endings below this number that were unrecorded then. */
     bool is_sending;
     uint64_t retry_ms;
     uv_timer_t timer;
@@ -41,7 +41,7 @@ static struct ending *at(struct sign_outs *sign_outs, uint64_t number)
     return &sign_outs->ring[number % SIGN_OUT_MAX];
 }
 
-/* NULL: so many wait that there is no room. */
+/* Returns NULL if the ring is full of endings that are not recorded yet. */
 static struct ending *add(struct sign_outs *sign_outs, uint64_t person, uint64_t session)
 {
     if (sign_outs->count - sign_outs->recorded == SIGN_OUT_MAX) {
@@ -107,7 +107,7 @@ static void answer(struct ending *ending)
     }
 }
 
-/* Saves and answers all that wait, if one of them was to be saved by this time. */
+/* If the save_ms of a waiting ending has come, saves all waiting endings and answers them. */
 static void save_late(struct sign_outs *sign_outs, uint64_t now_ms)
 {
     uint64_t first =

@@ -1,20 +1,20 @@
 /* Sessions that were ended at this portal. Their cookies would still be valid, so each ending is
- * recorded as SessionEnded, where all portals find it. While the cluster takes no entry, it waits
- * in a file beside the orders. Threads: the loop's. */
+ * recorded as SessionEnded, where all portals find it. While the cluster accepts no entry, the
+ * ending waits in a file beside the file `orders`. Threads: the loop's. */
 #ifndef PORTAL_AUTH_SIGN_OUT_H
 #define PORTAL_AUTH_SIGN_OUT_H
 
 #include "portal/api/context.h"
 
 enum {
-    SIGN_OUT_MAX = 4096, /* Of one school. Above that, the oldest recorded one is forgotten. */
-    SIGN_OUT_ANSWER_MS = 2000, /* So long a request waits for the record. */
+    SIGN_OUT_MAX = 4096, /* Endings per school. Above this, the oldest recorded one is dropped. */
+    SIGN_OUT_ANSWER_MS = 2000, /* How long a request waits for its ending to be recorded. */
 };
 
-/* Goes on with what the file holds. NULL: out of memory. */
+/* Resumes recording the endings that are in the file. Returns NULL if there is no memory. */
 struct sign_outs *sign_out_open(struct portal *portal);
-/* Answers what waits. Close the school's nodes too, run the loop until it is empty, and free it.
- * Both take NULL. */
+/* Answers the waiting requests. Then close the school's nodes, run the loop until it is empty, and
+ * call sign_out_free(). Both functions accept NULL. */
 void sign_out_close(struct sign_outs *sign_outs);
 void sign_out_free(struct sign_outs *sign_outs);
 

@@ -24,8 +24,8 @@ enum { ID_SIZE = 24 };
 
 /* ---- the browser's session ---- */
 
-/* All tabs of a browser have one cookie. So each names the person whom it shows: what is written
- * there is never recorded for somebody who has signed in since. */
+/* All tabs of a browser share one cookie. So each tab names its person in a header, and its changes
+ * are never recorded for somebody else who has signed in since. */
 static bool shows_another(const struct http_request *request, const struct portal_session *session)
 {
     char person[ID_SIZE];
@@ -42,12 +42,12 @@ struct portal_session *signin_session(struct portal *portal, const struct http_r
     const bool by_proxy = proxy_login(portal, request, login);
     if (session == NULL || !session->is_confirmed || session->by_proxy != by_proxy ||
         (by_proxy && strcmp(login, session->login) != 0) || shows_another(request, session)) {
-        return NULL; /* Somebody else has signed in meanwhile, or nobody is any more. */
+        return NULL; /* Somebody else has signed in meanwhile, or the person has signed out. */
     }
     return session;
 }
 
-/* ---- what it gets ---- */
+/* ---- what the browser is told ---- */
 
 int64_t signin_now_ms(void)
 {
@@ -93,8 +93,7 @@ json_t *signin_describe_own(const struct portal *portal, const struct portal_ses
     return object;
 }
 
-/* Root on the members can put the journal under another authority, so the heads must learn of it.
- */
+/* Root on the members can move the journal to another CA, so the heads must be told of that. */
 static void add_takeover(const struct portal_shared *shared, json_t *object)
 {
     const struct signed_setting *takeover = signed_settings_takeover(trust_settings(shared->trust));
@@ -119,7 +118,7 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     if (portal->closed_day != 0) {
         (void)json_object_set_new(object, "closedDay", json_integer(portal->closed_day));
     }
-    /* A head's browser asks every minute. That must not keep the session from its idle end. */
+    /* A head's browser asks every minute. That must not keep an idle session alive. */
     const struct portal_session *session =
         sessions_peek(&portal->sessions, cookies_get(portal, request, COOKIE_SESSION));
     if (session != NULL && session->is_confirmed) {
@@ -130,7 +129,7 @@ void signin_take_school(struct portal *portal, struct http_request *request)
     answer_json(request, object);
 }
 
-/* It is 401 and not 403, so a browser keeps the marks that it could not send. */
+/* The status is 401 and not 403, so that a browser keeps the marks that it could not send. */
 void signin_refuse_family(struct http_request *request)
 {
     answer_error(request,

@@ -16,7 +16,7 @@ struct portal_session *signin_session(struct portal *portal, const struct http_r
 /* GET /api/school: what the sign-in page and the frame need to know. */
 void signin_take_school(struct portal *portal, struct http_request *request);
 
-/* Says why a password was not taken. */
+/* Answers with the reason why a password was not accepted. */
 void signin_keep_out(struct http_request *request, const struct accounts_found *found);
 /* Says that a session with the roles of a family alone may not do this. */
 void signin_refuse_family(struct http_request *request);
@@ -25,7 +25,7 @@ void signin_refuse_sending(const struct portal *portal, struct http_request *req
 
 /* What a person may know of one of his sessions. The caller releases it. */
 struct json_t *signin_describe(const struct portal_session *session);
-/* The same for the session itself, with the key and the token for what its browser keeps. */
+/* Like signin_describe(), for the session itself. Adds the key and token for stored pages. */
 struct json_t *signin_describe_own(
     const struct portal *portal, const struct portal_session *session);
 

@@ -82,7 +82,7 @@ static void on_start_read(void *arg, const struct nodes_answer *answer)
     count_down(read->start);
 }
 
-/* Each request goes the way of a browser's own, so a session without its code gets no more here. */
+/* Each read is translated like a browser's call, so a session without its code gains nothing. */
 static void begin_reads(
     struct start *start, struct nodes *cluster, const struct portal_session *session)
 {
@@ -130,7 +130,7 @@ void start_answer(struct portal *portal, struct http_request *request,
         answer_json(request, object);
         return;
     }
-    /* One more is awaited until all have begun, because a call may end at once. */
+    /* `awaited` starts at 1 until all reads have begun, because a call may end at once. */
     *start = (struct start){.request = request, .places = places, .object = object, .awaited = 1};
     begin_reads(start, portal->cluster, session);
     count_down(start);

@@ -1,6 +1,6 @@
 /* The answer that tells a browser its session. With the query `?start` it also brings what the
- * browser would read next in any case: GetAccess, GetSchool, and GetPerson of who has signed in.
- * That saves a round trip. The journal judges and records these reads as it does any others.
+ * browser would read next in any case: GetAccess, GetSchool, and GetPerson of the signed-in person.
+ * That saves a round trip. The journal checks and records these reads like any others.
  * Threads: the loop's. */
 #ifndef PORTAL_AUTH_START_H
 #define PORTAL_AUTH_START_H

@@ -21,7 +21,7 @@ struct question {
     struct portal *portal;
     struct http_request *request;
     struct portal_session of; /* As the token describes it. */
-    /* What the device has stored. It says so itself: it also deletes the pages itself. */
+    /* What the device says it has stored. It is believed, since it deletes the pages itself. */
     uint64_t blocked_index;
     bool is_of_staff;
     json_t *children; /* Their ids, as strings. NULL: the device names none. */
@@ -39,7 +39,7 @@ static void answer(struct question *question, bool may_stay)
     free_question(question);
 }
 
-/* A journal that is silent has not said no, so the device keeps its pages and asks again. */
+/* If the journal gives no answer, that is not a "no": the device keeps its pages and asks again. */
 static void answer_failure(struct question *question, enum grpc_code code)
 {
     if (code == GRPC_UNAUTHENTICATED || code == GRPC_PERMISSION_DENIED || code == GRPC_NOT_FOUND) {
@@ -94,7 +94,7 @@ static void on_access(void *arg, const struct nodes_answer *result)
     }
 }
 
-/* Below the level of SessionEnded, and after a restore, nobody knows whether it was closed. */
+/* Below the level of SessionEnded, or after a restore, the session may have been signed out. */
 static bool has_only_run_out(const struct question *question, const struct accounts_found *found)
 {
     const struct portal_session *of = &question->of;
@@ -150,7 +150,7 @@ void stored_pages_take(struct portal *portal, struct http_request *request)
         answer(question, false);
         return;
     }
-    /* Whom a proxy signs in has no password but a code, which may have expired. */
+    /* A person who signs in by a proxy has no password, only a code that may have expired. */
     const struct accounts_attempt attempt = {.login = question->of.login,
         .session = question->of.id,
         .device = question->of.card.device,

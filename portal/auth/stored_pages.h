@@ -1,4 +1,4 @@
-/* POST /api/session/pages: whether the pages that an own device has stored may stay, although its
+/* POST /api/session/pages: whether a personal device may keep its stored pages, although its
  * session is refused. docs/operating/security.md#what-a-browser-keeps has the rules.
  * Threads: the loop's. */
 #ifndef PORTAL_AUTH_STORED_PAGES_H

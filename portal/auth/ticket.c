@@ -8,8 +8,8 @@
 
 enum {
     VERSION = 1,
-    VERSION_WITH_FORMER = 2, /* Only where it is needed, since 0.2.0 does not read it. */
-    VERSION_WITH_CARD = 3,   /* Likewise. It has the count of former issuers too. */
+    VERSION_WITH_FORMER = 2, /* Written only if needed, because 0.2.0 cannot read it. */
+    VERSION_WITH_CARD = 3,   /* Also only if needed. It has the count of former issuers too. */
     NUMBERS = 6,
     CARD_SIZE = 2 * sizeof(uint64_t) + sizeof(uint16_t) + 1,
     /* Version, flags, family role, the login's length, numbers, credential, issuer. */
@@ -158,7 +158,7 @@ bool ticket_read(
     }
     signature->size = size - body_size;
     memcpy(signature->bytes, all + body_size, signature->size);
-    /* This refuses another version, unknown flags, and every other spelling of the same ticket. */
+    /* Writing the ticket again refuses other versions, unknown flags, and other spellings. */
     ticket_write(session, signature, again);
     return strcmp(again, text) == 0;
 }

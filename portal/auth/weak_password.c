@@ -38,7 +38,7 @@ struct dictionary {
     size_t count;
 };
 
-/* Takes one character from the text. A byte that is no UTF-8 stands for itself. */
+/* Takes one character from the text. A byte that is not valid UTF-8 is returned as it is. */
 static int32_t next_character(const char **text)
 {
     int32_t character;
@@ -63,7 +63,7 @@ static void spell_character(struct spelled *out, int32_t character, enum spellin
     const int32_t letter = (small == L'ё' ? L'е' : small) - L'а';
     if (character <= '~') {
         add_key(out, character);
-    } else if (letter < 0 || letter >= LETTERS) { /* Its repetitions and sequences stay such. */
+    } else if (letter < 0 || letter >= LETTERS) { /* Repetitions and sequences are preserved. */
         add_key(out, '!' + character % ('~' - ' '));
     } else if (spelling == BY_KEYS) {
         add_key(out, small == character ? KEYS[letter] : utf8proc_toupper(KEYS[letter]));
