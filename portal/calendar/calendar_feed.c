@@ -60,7 +60,7 @@ static void make_secret(const struct feed *feed, uint8_t secret[SECRET_SIZE])
     keys_calendar(&feed->portal->keys, &owner, feed->pupil, feed->made_at_ms, secret + AT_MAC);
 }
 
-/* False: no portal of this school has made it. So a stranger causes no call to the nodes. */
+/* False: no portal of this school has made the secret. So a stranger causes no call to a node. */
 static bool read_secret(struct feed *feed, const char *name)
 {
     char digits[SECRET_DIGITS + 1] = "";
@@ -161,7 +161,7 @@ void calendar_feed_take(struct portal *portal, struct http_request *request)
         refuse(request, GRPC_NOT_FOUND);
         return;
     }
-    /* Whoever has the address can use up only half of its owner's places. */
+    /* Somebody who has the address can use up only half of the places of its owner. */
     const struct portal_session owner = {.school = portal->config.school, .person = wanted.person};
     struct feed *feed =
         calls_admit(portal, request, &owner, SHARE_OF_WATCH) ? malloc(sizeof *feed) : NULL;

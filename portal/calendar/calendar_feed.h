@@ -1,8 +1,8 @@
 /* A pupil's timetable as a calendar, at an address that needs no session.
  *
  * The address names a person, a pupil and the time of their CalendarAddressSet, and has an HMAC of
- * these under the school's key. So each portal of the school takes it, and nothing secret is
- * stored. At each request the journal says whether that entry still holds. Threads: the loop's. */
+ * these under the school's key. So each portal of the school accepts it, and no secret is stored.
+ * At each request the journal says whether that entry is still in force. Threads: the loop's. */
 #ifndef PORTAL_CALENDAR_CALENDAR_FEED_H
 #define PORTAL_CALENDAR_CALENDAR_FEED_H
 

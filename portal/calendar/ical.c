@@ -17,7 +17,7 @@ enum { LINE_OCTETS = 75, TEXT_SIZE = 160 };
 struct ical {
     FILE *out;
     size_t column;     /* The octets of the present line. */
-    size_t paragraphs; /* Of the present description. */
+    size_t paragraphs; /* The paragraphs of the present description. */
     bool has_works;    /* Each planned work has an hour. Otherwise it is shown as its homework. */
 };
 
@@ -34,7 +34,7 @@ static void put_piece(struct ical *ical, const char *piece, size_t size)
     ical->column += size;
 }
 
-/* name: of the program's own, in ASCII. */
+/* `name` is a constant of the program, in ASCII. */
 static void begin(struct ical *ical, const char *name)
 {
     put_piece(ical, name, strlen(name));
@@ -205,8 +205,8 @@ static void put_time(struct ical *ical, const Zhurnal__V1__DiaryHour *hour)
     }
 }
 
-/* The UID names the place in the timetable. So it stays when the lesson is cancelled, substituted
- * or recorded, and when the address changes. */
+/* The UID names the place in the timetable. So it does not change when the lesson is cancelled,
+ * substituted or recorded, or when the calendar's address changes. */
 static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *diary,
     const Zhurnal__V1__DiaryHour *hour, const struct ical_of *of)
 {
@@ -231,7 +231,7 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
     put_line(ical, "END", "VEVENT");
 }
 
-/* Lessons that only vanish would look like a fault of the calendar. */
+/* A day off gets an event, because lessons that simply vanish would look like a fault. */
 static void put_day_off(
     struct ical *ical, const Zhurnal__V1__PupilDay *day, const struct ical_of *of)
 {
@@ -287,7 +287,7 @@ char *ical_write(const Zhurnal__V1__GetDiaryResponse *diary, const struct ical_o
     put_line(&ical, "REFRESH-INTERVAL;VALUE=DURATION", "PT1H");
     put_line(&ical, "X-PUBLISHED-TTL", "PT1H");
     for (size_t i = 0; i < diary->n_hours; i++) {
-        /* Level 1 has taken other days too. Homework without its lesson is at the next one. */
+        /* Level 1 accepted invalid days. Homework without its lesson is at the next lesson. */
         if (civil_day_exists(diary->hours[i]->day) && !diary->hours[i]->lesson_is_off) {
             put_event(&ical, diary, diary->hours[i], of);
             events++;
