@@ -28,7 +28,7 @@ static bool parse_node(const struct ini_line *line, void *field)
         snprintf(field, CONFIG_NAME_SIZE, "%s", line->value) < CONFIG_NAME_SIZE;
 }
 
-/* It ends with a slash afterwards. It stands in e-mails, so it has no space and no control sign. */
+/* Adds a final slash. The address appears in e-mails, so it has no space or control character. */
 static bool parse_address(const struct ini_line *line, void *field)
 {
     const char *text = line->value;
@@ -47,7 +47,7 @@ static bool parse_address(const struct ini_line *line, void *field)
     return is_valid;
 }
 
-/* It stands in headers and pages as it is. Browsers send host names in lower case. */
+/* A sub-name is put into headers and pages unescaped. Browsers send host names in lower case. */
 static bool parse_sub_name(const struct ini_line *line, void *field)
 {
     const char *text = line->value;
@@ -62,7 +62,7 @@ static bool parse_yes(const struct ini_line *line, void *field)
     return *(bool *)field || strcmp(line->value, "no") == 0;
 }
 
-/* The app opens it, so it must be no script. */
+/* The app opens this address, so it must not be a script URL. */
 static bool parse_sign_out(const struct ini_line *line, void *field)
 {
     const char *text = line->value;
@@ -268,7 +268,7 @@ void portal_config_read(struct portal_config *config, struct config_file *file)
     config_set_defaults(portal_config_keys, config);
     config_file_read(file, portal_config_keys, config);
     memcpy(config->configured, file->configured, sizeof config->configured);
-    /* A list comes without its values, but a machine that replaces another one needs these. */
+    /* Lists are reported without values, but a replacement machine needs the sub-names. */
     for (unsigned i = 0; i < config->sub_name_count; i++) {
         config_keys_add(config->configured, "portal", "sub_name", config->sub_names[i]);
     }

@@ -9,11 +9,11 @@
 #include <stdint.h>
 
 enum {
-    CONFIG_NAME_SIZE = 264,    /* Of a host with its port, a header or an e-mail address. */
+    CONFIG_NAME_SIZE = 264,    /* For a host with its port, a header or an e-mail address. */
     CONFIG_TEXT_SIZE = 4096,   /* Of a path or a URL. */
-    CONFIG_WATCHES_MAX = 2500, /* The other connections stay for reads that wait, and for saves. */
+    CONFIG_WATCHES_MAX = 2500, /* The other connections remain for waiting reads and for saves. */
     CONFIG_NODES_MAX = 9,
-    CONFIG_SCHOOLS_MAX = 200, /* That one portal serves. */
+    CONFIG_SCHOOLS_MAX = 200, /* The most schools that one portal serves. */
     CONFIG_KEY_PATH_SIZE = 512,
 };
 
@@ -34,8 +34,8 @@ struct mailbox;
 /* Each school has a copy, with its own school, address, spool and contacts. */
 struct portal_config {
     uint64_t school;              /* 0: the portal serves all schools, each under its prefix. */
-    struct contacts *contacts;    /* It comes from no file: see contacts.h. */
-    struct portal_address listen; /* Where browsers come. */
+    struct contacts *contacts;    /* Not read from the file: see contacts.h. */
+    struct portal_address listen; /* The address to which browsers connect. */
     /* Where people find the portal: "https://journal.example/". In the copy that a school has, it
      * is that school's address, with a slash at its end. Empty: it is not known. */
     char address[CONFIG_TEXT_SIZE];
@@ -43,48 +43,48 @@ struct portal_config {
      * port: "a.journal.example". None: only one address serves the name. */
     char sub_names[CONFIG_NODES_MAX][CONFIG_NAME_SIZE];
     unsigned sub_name_count;
-    char own_sub_name[CONFIG_NAME_SIZE]; /* One of them, or "". */
+    char own_sub_name[CONFIG_NAME_SIZE]; /* One of sub_names, or "". */
     char key[CONFIG_TEXT_SIZE];          /* The file of `zhurnal-portal init`. */
     /* The keys of schools that had a portal of their own before. */
     struct school_key school_keys[CONFIG_SCHOOLS_MAX];
     unsigned school_key_count;
-    struct portal_address metrics; /* Port 0: none are served. */
+    struct portal_address metrics; /* Port 0: no metrics are served. */
     /* Behind a proxy: the header in which it names the browser's address, and the one that names
      * the person whom it has signed in. Empty: there is none. */
     char address_header[CONFIG_NAME_SIZE];
     char login_header[CONFIG_NAME_SIZE];
-    bool bound_logins; /* That header opens only accounts that are bound to it: auth/proxy.h. */
+    bool bound_logins; /* login_header opens only accounts bound to its name: auth/proxy.h. */
     char sign_out[CONFIG_TEXT_SIZE]; /* The address that ends the proxy's session, or "". */
     char web[CONFIG_TEXT_SIZE]; /* Files are read from this directory; empty: from the program. */
     /* The certificate that browsers see; empty: plain HTTP, on loopback only. */
     char https_certificate[CONFIG_TEXT_SIZE], https_key[CONFIG_TEXT_SIZE];
 
-    /* Where notices go, as URLs; empty: none go there. */
+    /* The URLs of the servers for notifications. Empty: the channel has no server. */
     char smtp[CONFIG_TEXT_SIZE], sms[CONFIG_TEXT_SIZE], app[CONFIG_TEXT_SIZE];
     char push[CONFIG_NAME_SIZE]; /* "mailto:…", which push services see. Empty: no pushes. */
     char push_hosts[CONFIG_TEXT_SIZE]; /* See push_address.h. */
     char sender[CONFIG_NAME_SIZE];     /* The address from which e-mails come. */
     char netrc[CONFIG_TEXT_SIZE]; /* A file with names and passwords for these servers, or "". */
-    char spool[CONFIG_TEXT_SIZE]; /* A directory: notices that are taken over. */
-    uint64_t retry_s;             /* Before a notice that was not taken is tried again. */
-    uint64_t daily_limit;         /* Of e-mails from the sender. 0: there is none. */
+    char spool[CONFIG_TEXT_SIZE]; /* The directory of claimed notifications. */
+    uint64_t retry_s;             /* The pause before a refused notification is retried. */
+    uint64_t daily_limit;         /* E-mails a day from the sender. 0: no limit. */
     struct sms_setting of_sms;
     struct app_setting of_app;
-    struct mailbox *mailbox; /* It comes from no file: see mailbox.h. */
-    /* These come from no file: see cluster_mail.h. */
+    struct mailbox *mailbox; /* Not read from the file: see mailbox.h. */
+    /* These fields are not read from the file: see cluster_mail.h. */
     char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp, or "". */
-    bool needs_confirmation;  /* Notices go only while the cluster is in confirmed_epoch. */
+    bool needs_confirmation;  /* Notifications are sent only in the epoch confirmed_epoch. */
     uint64_t confirmed_epoch; /* 0: none. */
 
     uint64_t watches_max;  /* Open pages that may hold a connection, of all schools together. */
-    int64_t alert_wait_ms; /* All times of the e-mails to the administrator are multiples of it. */
+    int64_t alert_wait_ms; /* The unit of all delays of the e-mails to the administrator. */
 
     char nodes[CONFIG_NODES_MAX][CONFIG_NAME_SIZE]; /* HOST:PORT */
     unsigned node_count;
-    int64_t old_data_ms; /* So long it reads from nodes that are cut off. 0: not at all. */
+    int64_t old_data_ms; /* How long the portal reads from nodes that are cut off. 0: never. */
     char authority[CONFIG_TEXT_SIZE], certificate[CONFIG_TEXT_SIZE],
         certificate_key[CONFIG_TEXT_SIZE];
-    /* The file of orders. The portal keeps its other files beside it. Empty: it keeps none. */
+    /* The file of signed settings. The portal keeps its other files beside it. Empty: no files. */
     char settings[CONFIG_TEXT_SIZE];
     char configured[CONFIG_KEYS_SIZE]; /* What the file sets: see config_keys.h. */
 };

@@ -24,11 +24,11 @@ struct contacts;
 
 /* NULL: out of memory. */
 struct contacts *contacts_create(void);
-/* After all that follow it were freed. NULL is allowed. */
+/* Call this after every struct nodes that follows the contacts was freed. NULL is allowed. */
 void contacts_destroy(struct contacts *contacts);
 
-/* Copies all three. revoked: the ids of nodes, as uint64_t. False: out of memory, and it is as it
- * was. */
+/* Copies all three arguments. `revoked` has the ids of nodes, as uint64_t. Returns false if there
+ * is no memory, and then nothing has changed. */
 bool contacts_set(struct contacts *contacts, const struct node_addresses *addresses,
     const struct tls_credentials *credentials, struct bytes revoked);
 

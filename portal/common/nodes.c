@@ -36,15 +36,15 @@ struct call {
     size_t request_size;
     struct buffer reply;
     bool is_too_large;
-    bool is_leaving; /* The attempt is cancelled, because its node has fallen silent. */
+    bool is_leaving; /* The attempt is cancelled, because its node no longer answers. */
     uint64_t min_index;
     unsigned node;  /* The one that is asked. */
     unsigned tried; /* A bit for each node. */
     bool has_old;
-    struct old_node old;     /* The best of those that have refused as too old. */
+    struct old_node old;     /* The best node among those that refused as too old. */
     int64_t as_of_ms;        /* Not 0: that node is asked again, without a limit of age. */
-    uint64_t again_until_ms; /* After a pause all nodes are asked again. */
-    unsigned doublings;      /* Of that pause. */
+    uint64_t again_until_ms; /* Until then, all nodes are retried after a pause. */
+    unsigned doublings;      /* How often that pause has doubled. */
     uv_timer_t pause;
     nodes_cb done;
     void *arg;
@@ -107,8 +107,8 @@ static void on_message(
 
 static void on_status(struct rpc_stream *stream, const struct rpc_result *result);
 
-/* Mostly a node answers at once or hangs. A report may have to fill its tables first, and
- * for an act the node waits for its silent members. */
+/* The time-out at one node. Usually a node answers at once or hangs. But a report may have to fill
+ * its tables first, and for an erasure record the node waits for unreachable members. */
 static uint64_t patience_ms(const struct call *call)
 {
     const ProtobufCServiceDescriptor *service = call->method.service;
@@ -209,7 +209,7 @@ static bool try_old(struct call *call)
     return true;
 }
 
-/* Silent nodes come last, or each page would wait for machines that are off. */
+/* Unreachable nodes are tried last, or each page would wait for machines that are off. */
 static bool try_any(struct call *call)
 {
     return try_next(call, false) || try_old(call) || try_next(call, true);
@@ -235,7 +235,7 @@ static void note_old(struct call *call, const struct rpc_result *result)
     }
 }
 
-/* After a failure of the node. False: the call is given up. */
+/* Continues the call after its node has failed. Returns false if the call is given up. */
 static bool go_on(struct call *call)
 {
     struct nodes *cluster = call->cluster;
@@ -382,7 +382,7 @@ static bool has_fresh_node_left(const struct call *call)
     return false;
 }
 
-/* An upload stays: on a thin line it may itself be what has held the probe back. */
+/* An upload is not moved: on a slow line, the upload itself may have delayed the probe. */
 void nodes_leave(const struct nodes_link *node)
 {
     struct call *call;

@@ -17,11 +17,11 @@
 
 enum {
     NODES_REPLY_MAX = 32 << 20,
-    /* Of a call. Each node has an equal part of it, as one may hang. For a report each has it all.
-     */
+    /* For a whole call. Each node gets an equal part, as one may hang. For a report, each gets
+     * all. */
     NODES_TIMEOUT_MS = 30000,
     NODES_APPEND_MS = 20000,
-    NODES_SLOW_APPEND_MS = 40000, /* In its place, if a node says that it has slow links. */
+    NODES_SLOW_APPEND_MS = 40000, /* Replaces NODES_APPEND_MS if a node reports slow links. */
     NODES_FILE_MS = 120000, /* In place of NODES_TIMEOUT_MS: a file may have to be copied first. */
     NODES_MAX_AGE_MS = 2000,
     NODES_WHY_SIZE = 600,
@@ -39,13 +39,13 @@ struct nodes_answer {
     /* If code is GRPC_OK. The messages of a stream follow each other: protobuf reads them as one,
      * with all their repeated fields. */
     struct bytes reply;
-    const void *message; /* The same, decoded. NULL unless code is GRPC_OK. */
+    const void *message; /* The decoded reply. NULL unless code is GRPC_OK. */
     /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
      * outcome_note() in rpc/outcome.h. */
     bool is_unknown;
     bool is_overload; /* The portal itself is too busy. It has written nothing to a node. */
     bool has_age;     /* False: the node is of an older version, and may lag without saying so. */
-    uint64_t age_ms;  /* As the node has said. UINT64_MAX: it does not know. */
+    uint64_t age_ms;  /* The data's age, as the node reports it. UINT64_MAX: unknown. */
     /* Not 0: no node is fresh, and the answer shows the journal at this time since 1970 UTC. */
     int64_t as_of_ms;
 };
@@ -53,32 +53,32 @@ typedef void (*nodes_cb)(void *arg, const struct nodes_answer *answer);
 
 /* Begins to connect to all nodes, and follows each change of the contacts, which it borrows. */
 int nodes_open(struct nodes **out, uv_loop_t *loop, struct contacts *contacts, struct error *err);
-/* Follows the contacts now, and not only within half a second. Never call it from a callback of a
- * call. err may be NULL. */
+/* Applies changes of the contacts now, instead of within half a second. Never call this from the
+ * callback of a call. err may be NULL. */
 int nodes_follow(struct nodes *cluster, struct error *err);
-/* From now on all nodes are probed regularly. While none is fresh, reads go to the one that knows
- * most, for as long as config allows. Without this call they fail. */
+/* Starts to probe all nodes regularly. While no node is fresh, reads go to the node with the newest
+ * data, for as long as config allows. Without this call, such reads fail. */
 void nodes_take_old_data(struct nodes *cluster, const struct portal_config *config);
-/* How many reads have gone to such a node. */
+/* Returns how many reads have gone to a node that was not fresh. */
 uint64_t nodes_old_reads(const struct nodes *cluster);
-/* Another one after each restore or recovery. An index of another epoch may name another record, or
- * none. When it changes, reads with a min_index end with CANCELLED. 0: no node has answered yet. */
+/* The epoch changes with each restore or recovery. An index of another epoch may name another
+ * record, or none. On a change, reads with a min_index end with CANCELLED. 0: no answer yet. */
 uint64_t nodes_epoch(const struct nodes *cluster);
-/* When it last changed, by uv_now(). 0: never since the start. */
+/* When the epoch last changed, by uv_now(). 0: never since the start. */
 uint64_t nodes_epoch_changed_ms(const struct nodes *cluster);
 
 /* What the probes have found at the best node. A later value is a better one. */
 enum nodes_reach {
     NODES_SILENT,
     NODES_UNTRUSTED, /* One side refuses the other's certificate. */
-    NODES_OLD,       /* It answers, but has no contact with a majority. */
+    NODES_OLD,       /* The node answers, but has no contact with a majority. */
     NODES_UNKNOWN,   /* The first probe is under way. */
     NODES_FRESH,
 };
-/* why: that node's address, and the last failure of its connection. */
+/* `why` gets the best node's address, and the last failure of its connection. */
 enum nodes_reach nodes_reach(const struct nodes *cluster, char why[NODES_WHY_SIZE]);
 
-/* To the farthest node that is connected, without queues. */
+/* Returns the round trip to the farthest connected node, without the time in queues. */
 uint64_t nodes_round_trip_ms(const struct nodes *cluster);
 
 /* For calls that go to each node. place < CONTACTS_NODES_MAX. NULL: no node has this place. */
@@ -89,17 +89,17 @@ struct rpc_channel *nodes_channel(
 void nodes_close(struct nodes *cluster);
 void nodes_free(struct nodes *cluster);
 
-/* Nodes answer such a request with a low priority. So it must hold no place of other calls. */
+/* Nodes answer reports with a low priority, so a report must not take the place of other calls. */
 bool nodes_is_report(const ProtobufCMessageDescriptor *request);
 
 /* The request names its method. done is called once: later, or at once where there is no memory or
  * the cluster was closed. */
 void nodes_call(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
-/* The same for a caller that decodes the reply itself. The answer has no `message`. */
+/* Like nodes_call(), for a caller that decodes the reply itself. The answer has no `message`. */
 void nodes_call_encoded(
     struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
-/* Append, for callers that cannot send the same bytes again: while nobody knows whether the entry
- * was recorded, as after the death of a leader, this does so for NODES_APPEND_MS. */
+/* Calls Append for callers that cannot resend the same bytes. While it is unknown whether the entry
+ * was recorded, as after a leader's failure, this resends it for up to NODES_APPEND_MS. */
 void nodes_append(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
 
 /* The newest index that was committed when this was asked, so that a read with it as min_index
@@ -111,20 +111,20 @@ void nodes_newest(struct nodes *cluster, nodes_newest_cb done, void *arg);
 
 /* ---- WatchSchool and WatchChanges ---- */
 
-/* At most so many for each node, beside the calls: a node has limits of its own. */
+/* The most watches at each node, in addition to the calls. A node also has its own limits. */
 enum { NODES_WATCHES_MAX = 100 };
 
 struct nodes_watch;
 struct nodes_watch_events {
-    void (*on_begin)(void *arg); /* Optional. The node has accepted it. */
+    void (*on_begin)(void *arg); /* Optional. The node has accepted the watch. */
     void (*on_message)(void *arg, const ProtobufCMessage *message);
-    void (*on_end)(void *arg, const struct nodes_answer *answer); /* Once, as the last. */
+    void (*on_end)(void *arg, const struct nodes_answer *answer); /* Called once, last. */
     void *arg;
 };
-/* It ends when its node is found to be cut off. NULL: there are too many. No function of events
- * runs inside this one. */
+/* Starts a watch, which ends when its node is found to be cut off. Returns NULL if there are too
+ * many watches. No callback of `events` runs inside this function. */
 struct nodes_watch *nodes_watch(struct nodes *cluster, const ProtobufCMessage *request,
     const struct nodes_watch_events *events);
-void nodes_watch_cancel(struct nodes_watch *watch); /* on_end still comes. */
+void nodes_watch_cancel(struct nodes_watch *watch); /* on_end is still called. */
 
 #endif

@@ -1,5 +1,5 @@
-/* Calls to the cluster that block, for a thread of its own: it has a loop and connections that no
- * other thread uses. Threads: that one, but for nodes_blocking_stop(). */
+/* Blocking calls to the cluster, for one thread. That thread has a loop and connections that no
+ * other thread uses. Threads: only that one, except for nodes_blocking_stop(). */
 #ifndef PORTAL_COMMON_NODES_BLOCKING_H
 #define PORTAL_COMMON_NODES_BLOCKING_H
 
@@ -18,14 +18,14 @@ struct nodes_blocking {
     atomic_bool is_stopped;
     char
         sentence[NODES_BLOCKING_SENTENCE_SIZE]; /* What the cluster said to the last call, or "". */
-    bool has_verdict;                           /* The journal itself has refused it. */
+    bool has_verdict;                           /* The journal itself has refused the last call. */
 };
 
 int nodes_blocking_open(
     struct nodes_blocking *caller, const struct portal_config *config, struct error *err);
 void nodes_blocking_close(struct nodes_blocking *caller);
 
-/* Any thread. What blocks returns at once from now on. */
+/* Any thread may call this. From then on, all blocking functions return at once. */
 void nodes_blocking_stop(struct nodes_blocking *caller);
 /* False: the caller was stopped meanwhile. */
 bool nodes_blocking_wait(struct nodes_blocking *caller, uint64_t ms);

@@ -1,5 +1,5 @@
-/* The epoch of the cluster, and its timers. A node gets others only while it is stopped, so it is
- * asked once for each connection. */
+/* The cluster's epoch and timer settings. These change at a node only while it is stopped, so the
+ * node is asked once for each connection. */
 #include "portal/common/nodes_private.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
@@ -13,7 +13,7 @@ uint64_t nodes_epoch_changed_ms(const struct nodes *cluster)
     return cluster->epoch_changed_ms;
 }
 
-/* Epochs grow. So if a node with old data answers too, it is not followed. */
+/* Chooses the highest epoch. Epochs only grow, so a node with old data is ignored. */
 static void choose(struct nodes *cluster)
 {
     uint64_t before = cluster->epoch;

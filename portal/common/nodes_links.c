@@ -66,7 +66,7 @@ static int open_channel(struct nodes_link *node, struct rpc_channel **channel, s
 {
     char host[CONFIG_NAME_SIZE];
     int port;
-    (void)endpoint_split(node->address, host, sizeof host, &port); /* Contacts have only such. */
+    (void)endpoint_split(node->address, host, sizeof host, &port); /* Contacts are all valid. */
     const struct rpc_channel_options options = {.host = host,
         .port = port,
         .tls = node->cluster->tls,
@@ -119,8 +119,8 @@ static int follow_tls(struct nodes *cluster, struct error *err)
     if (tls == NULL) {
         return status;
     }
-    /* The connections are made anew, because a node judges each by the certificate that it began
-     * with. Their calls go on at the new ones. */
+    /* The connections are made anew, because a node checks each one against the certificate with
+     * which it was opened. Their calls continue on the new connections. */
     for (unsigned i = 0; i < cluster->count; i++) {
         close_link(&cluster->nodes[i]);
     }
@@ -181,7 +181,7 @@ int nodes_follow(struct nodes *cluster, struct error *err)
     return status;
 }
 
-/* What fails is tried again at the next turn. */
+/* After a failure, the next tick of the timer tries again. */
 static void on_follow_time(uv_timer_t *timer)
 {
     (void)nodes_follow(timer->data, NULL);

@@ -11,41 +11,41 @@
 /* What the last probe has found. */
 enum standing {
     STANDING_FRESH,   /* Also before the first probe. */
-    STANDING_REFUSES, /* Its data is too old, or it cannot read it. It says so at once. */
-    STANDING_SILENT,  /* A call there would wait. */
+    STANDING_REFUSES, /* The node's data is too old or unreadable. It says so at once. */
+    STANDING_SILENT,  /* The node does not answer, so a call would wait. */
 };
 
 struct nodes_link {
     struct nodes *cluster;
     char address[CONFIG_NAME_SIZE];
     struct rpc_channel *channel;       /* NULL: this place is not used. */
-    struct rpc_channel *watch_channel; /* Watches and reports keep no call out. May be NULL. */
+    struct rpc_channel *watch_channel; /* For watches and reports, to block no call. May be NULL. */
     unsigned closing;                  /* Channels that were closed, and may still call back. */
     char why[NODES_WHY_SIZE];          /* The last failure of the connection. */
     enum standing standing;
     bool is_probed; /* A probe is under way. */
     bool was_probed;
-    bool has_answered; /* The last probe, if only by a refusal. */
+    bool has_answered; /* The node answered the last probe, perhaps with a refusal. */
     bool is_untrusted; /* A certificate was refused, and the node has not answered since. */
     bool is_asked_for_epoch;
-    uint64_t epoch;  /* As it has said on this connection. 0: it has not. */
-    bool slow_links; /* As it has said last. */
+    uint64_t epoch;  /* As the node reported on this connection. 0: not yet. */
+    bool slow_links; /* As the node last reported. */
     LIST_HEAD(, nodes_watch) watches;
     unsigned watch_count;
-    uint64_t shunned_until_ms; /* By new watches: one has failed there. */
+    uint64_t shunned_until_ms; /* New watches avoid the node until then: one failed there. */
 };
 
 struct nodes {
     uv_loop_t *loop;
     struct contacts *contacts;
-    uint64_t version, tls_version; /* Of the contacts, as far as they were followed. */
+    uint64_t version, tls_version; /* The versions of the contacts that were last applied. */
     uv_timer_t follower;
     struct tls_context *tls;
     struct nodes_link nodes[CONTACTS_NODES_MAX];
     unsigned count;   /* The places from here on were never used. */
-    unsigned current; /* The node that is asked first. When it fails, it is the next one. */
+    unsigned current; /* The node that is asked first. If it fails, the next becomes current. */
     bool is_closed;
-    bool slow_links; /* Some node has said so. Then all get more time. */
+    bool slow_links; /* Some node reports slow links. Then all nodes get more time. */
     uv_timer_t probes;
     uint64_t school;
     uint64_t old_data_ms; /* For how long old data may be read. 0: never. */
@@ -66,9 +66,9 @@ struct old_node {
 };
 
 /* nodes.c */
-/* Cancels the calls that have a min_index: the log may never come to it. */
+/* Cancels the calls that have a min_index, because the log may never reach that index. */
 void nodes_end_waiting_reads(struct nodes *cluster);
-/* The calls that wait for this node go on to another, if they have a fresh one left. */
+/* Moves the calls that wait for this node to another node, if they have an untried fresh one. */
 void nodes_leave(const struct nodes_link *node);
 
 /* nodes_links.c */
@@ -85,9 +85,9 @@ void nodes_follow_epoch(struct nodes_link *node);
 /* nodes_probe.c */
 /* Notes the result of a read that had a limit of age. */
 void nodes_note_read(struct nodes_link *node, const struct rpc_result *result);
-/* False if the result is anything but such a refusal. Leaves old->node alone. */
+/* Reads a refusal for too old data into *old, except old->node. False: it is another result. */
 bool nodes_is_too_old(const struct rpc_result *result, struct old_node *old);
-/* Since 1970 UTC, and never 0: the node has all that was acknowledged before. */
+/* Returns a time (since 1970 UTC, never 0) before which the node has all acknowledged entries. */
 int64_t nodes_as_of_ms(const struct old_node *old);
 /* Whether the setting old_data still allows to read there. */
 bool nodes_may_read(const struct nodes *cluster, const struct old_node *old);

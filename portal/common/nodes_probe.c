@@ -13,7 +13,7 @@
 
 /* ---- old data ---- */
 
-/* Other refusals may come before the node has looked at its age. */
+/* Only these codes prove freshness: a node may give other refusals before it checks its age. */
 static bool is_fresh(const struct rpc_result *result)
 {
     return result->code == GRPC_OK || result->code == GRPC_NOT_FOUND;
@@ -52,9 +52,9 @@ int64_t nodes_as_of_ms(const struct old_node *old)
     return ms > 0 ? ms : 1;
 }
 
-/* A new start must not begin the time anew. So without a fresh answer since the start, the data's
- * own time counts. The newest entry's time does not count otherwise: in the holidays it is old
- * although nothing is missing. */
+/* A restart of the portal must not restart the old_data period. So if there was no fresh answer
+ * since the start, the period counts from the data's own time. Otherwise the newest entry's time is
+ * not used, because in the holidays it is old although nothing is missing. */
 bool nodes_may_read(const struct nodes *cluster, const struct old_node *old)
 {
     uint64_t most = cluster->old_data_ms;

@@ -1,5 +1,5 @@
-/* What a school's portal keeps for each open page or session stands in one of several lists, which
- * the person's id chooses. So a request walks only a few of them, however many there are. */
+/* A school's portal keeps its open pages and sessions in many lists, and the person's id selects
+ * the list. So a request searches only a few items, however many there are in total. */
 #ifndef PORTAL_COMMON_PERSON_LISTS_H
 #define PORTAL_COMMON_PERSON_LISTS_H
 

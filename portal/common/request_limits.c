@@ -27,7 +27,7 @@ size_t request_limits_letters(struct bytes text)
     return letters;
 }
 
-/* Who saves a shortened text back would lose its rest. */
+/* Refuses a long text, and one that an answer has shortened: saving that would lose the rest. */
 static const struct nodes_answer *refusal_of_text(struct bytes text)
 {
     if (memmem(text.data, text.size, WORDS_SHORTENED, strlen(WORDS_SHORTENED)) != NULL) {

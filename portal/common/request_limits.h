@@ -9,7 +9,7 @@
 #include "portal/common/nodes.h"
 
 enum {
-    REQUEST_TEXT_LETTERS_MAX = 20000, /* Of each text in an entry. A node takes longer ones. */
+    REQUEST_TEXT_LETTERS_MAX = 20000, /* For each text in an entry. A node accepts more. */
     /* These are the node's limits in bytes. A test compares them. */
     REQUEST_ENTRY_MAX = 2 << 20,
     REQUEST_DRAFT_MAX = 1 << 20,

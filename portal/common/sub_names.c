@@ -46,7 +46,7 @@ enum name_kind sub_names_kind(const struct portal_config *config, const char *ho
     return host[size - end - 1] == '.' ? NAME_BELOW : NAME_OTHER;
 }
 
-/* Of a host with its port. Browsers leave out the usual port of the scheme. */
+/* Returns the length of a host with its port, without the default port, as browsers write it. */
 static size_t length_in_origin(const char *address, const char *host)
 {
     const char *usual = scheme_of(address) == HTTPS ? ":443" : ":80";
@@ -91,7 +91,7 @@ static bool is_well_formed(const char *name)
             (endpoint_split(name, host, sizeof host, &port) && port != 0));
 }
 
-/* Among the first `count` sub-names. */
+/* Whether the name is among the first `count` sub-names. */
 static bool is_listed(const struct portal_config *config, unsigned count, const char *name)
 {
     for (unsigned i = 0; i < count; i++) {

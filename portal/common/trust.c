@@ -22,7 +22,7 @@ struct own {
 struct trust {
     struct own own;
     struct signed_settings *settings;
-    char path[CONFIG_TEXT_SIZE]; /* Of the orders. Empty: they are kept in memory alone. */
+    char path[CONFIG_TEXT_SIZE]; /* The file of signed settings. Empty: only in memory. */
     size_t saved;                /* The signed_settings_version() that the file has. */
     char refused[REFUSED_MAX][IDENTITY_NAME_SIZE]; /* Front ends. */
     size_t refused_count;
@@ -184,7 +184,7 @@ void trust_forget_refused(struct trust *trust)
     trust->refused_count = 0;
 }
 
-/* Whether the order is the certificate of a front end with this key, which is not revoked. */
+/* Whether the item is the certificate of a front end with this key, and is not revoked. */
 static bool is_of_key(const struct trust *trust, const struct signed_setting *item,
     const uint8_t *key, size_t key_size)
 {
@@ -234,7 +234,7 @@ static bool is_valid_now(const struct certificate *certificate)
     return certificate->not_before_s <= now_s() && now_s() <= certificate->not_after_s;
 }
 
-/* A certificate of many schools makes each entry larger, and all share its limits at the nodes. */
+/* Prefers fewer schools: a certificate of many enlarges each entry, and they share its limits. */
 static bool is_better(const struct certificate *a, const struct certificate *b)
 {
     if (is_valid_now(a) != is_valid_now(b)) {

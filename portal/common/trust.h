@@ -1,6 +1,5 @@
-/* The portal's certificate and key, and the orders of the cluster's authority
- * (rpc/cluster/signed_settings/). They say which schools the portal serves, with which
- * certificates, and whose cookies it takes.
+/* The portal's certificate and key, and the signed settings (rpc/cluster/signed_settings/). They
+ * say which schools the portal serves, with which certificates, and whose cookies it accepts.
  *
  * Threads: the loop's. */
 #ifndef PORTAL_COMMON_TRUST_H
@@ -21,9 +20,9 @@ int trust_reload(struct trust *trust, const struct portal_config *config, struct
 /* NULL is allowed. */
 void trust_close(struct trust *trust);
 
-/* For exchanges. Valid until trust_close(). */
+/* Returns the signed settings, for exchanges with the nodes. Valid until trust_close(). */
 struct signed_settings *trust_settings(struct trust *trust);
-/* Writes the file of orders if there is one and the set has grown. */
+/* Writes the file of signed settings, if one is configured and the set has grown. */
 int trust_save(struct trust *trust, struct error *err);
 /* The callers that a node's configuration refuses, as Status names them: "frontend school77". Each
  * call adds to the list that trust_forget_refused() has emptied. */
@@ -35,8 +34,8 @@ void trust_forget_refused(struct trust *trust);
 /* The schools for which there is a certificate of the portal's key, in ascending order. Returns how
  * many there are, which may be more than `most`. */
 size_t trust_schools(const struct trust *trust, uint64_t *schools, size_t most);
-/* Gives the contacts the longest certificate for this school, or with 0 the portal's own, and
- * describes it in *chosen. If there is none for the school, it is the portal's own too. */
+/* Gives the contacts the best certificate for this school, and describes it in *chosen. If school
+ * is 0 or has no certificate, the portal's own certificate is used. */
 int trust_set_contacts(const struct trust *trust, uint64_t school,
     const struct node_addresses *addresses, struct contacts *contacts, struct certificate *chosen,
     struct error *err);
