@@ -9,8 +9,8 @@ struct json_t; /* jansson's. */
 /* The caller releases it by json_decref(). NULL: it is no JSON. */
 struct json_t *body_read(const struct http_request *request);
 
-/* The text under this name, of at most so many bytes. NULL: it is missing, empty or too long. body
- * may be NULL. */
+/* Returns the string member `name`, of at most `most` bytes. NULL: it is missing, empty or too
+ * long. body may be NULL. */
 const char *body_text(const struct json_t *body, const char *name, size_t most);
 
 #endif

@@ -51,15 +51,15 @@ static const char *type_of(const char *path)
     return "application/octet-stream";
 }
 
-/* Without its version, if it has one. */
+/* Returns the path without its prefix "/@VERSION", if it has one. */
 static const char *name_of(const char *path)
 {
     const char *rest = strncmp(path, "/@", 2) == 0 ? strchr(path + 2, '/') : NULL;
     return rest != NULL ? rest : path;
 }
 
-/* A file is kept if this very version was asked for. Others are kept too, and asked for again by
- * their tag. */
+/* A file is cached for good if the request names the current version. Otherwise the browser caches
+ * it too, but revalidates it by its ETag. */
 static const char *caching_of(const struct http_request *request, unsigned status)
 {
     size_t size = strlen(files_embedded_version);
@@ -102,8 +102,8 @@ static int place_after(struct bytes page, const char *tag)
     return (int)(at != NULL ? (size_t)(at - page.data) + strlen(tag) : page.size);
 }
 
-/* It has no tag, because the additions may change within a release. Under "no-referrer" the page's
- * forms could not tell the other origins where they come from. */
+/* The page has no ETag, because the additions may change within a release. With the policy
+ * "no-referrer", the page's forms could not tell the other origins where they come from. */
 static void answer_app(
     struct http_request *request, struct bytes page, const struct files_additions *additions)
 {
@@ -145,8 +145,8 @@ static const struct files_embedded *find_embedded(const char *path)
     return NULL;
 }
 
-/* Each encoding has a tag of its own. A proxy may have made the tag weak, or ask with several. The
- * tag's quotes let it be found whole among them. */
+/* Each encoding has its own ETag. A proxy may have made the tag weak, or may send several. The
+ * quotes around the tag make a search for it exact. */
 static void answer_embedded(struct http_request *request, const struct files_embedded *file)
 {
     const char *known = http_header(request, "If-None-Match");

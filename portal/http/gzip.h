@@ -4,7 +4,7 @@
 
 #include "base/buffer.h"
 
-enum { GZIP_WORTHWHILE = 2000 }; /* Less fits into two packets of the network anyway. */
+enum { GZIP_WORTHWHILE = 2000 }; /* A smaller text fits into two network packets anyway. */
 
 /* accepted: the header Accept-Encoding, or NULL. */
 bool gzip_is_accepted(const char *accepted);

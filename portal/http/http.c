@@ -43,7 +43,7 @@ struct chain {
     gnutls_privkey_t key;
     uint8_t sha256[SHA256_SIZE]; /* Of the certificates' text. */
     int64_t begins_ms, ends_ms;
-    /* The one that it has replaced. Open connections may still point to that, so it is kept. */
+    /* The chain that this one has replaced. It is kept: open connections may still point to it. */
     struct chain *before;
 };
 
@@ -107,7 +107,7 @@ static bool https_use(const char *certificate, const char *key)
     return true;
 }
 
-/* After the server has stopped. */
+/* Frees all certificates. Call this after the server has stopped. */
 static void https_forget(void)
 {
     while (newest != NULL) {
@@ -139,8 +139,7 @@ int https_give_certificate(gnutls_session_t session, const gnutls_datum_t *autho
 /* ---- what the server holds ---- */
 
 enum {
-    /* It holds the headers, and the cookies once more. A proxy for OpenID Connect sets large ones.
-     */
+    /* Memory for the headers and a copy of the cookies. OpenID Connect proxies set large ones. */
     CONNECTION_MEMORY = 48 << 10,
     STATUSES_IN_CLASS = 100,
     FEED_BLOCK = 4 << 10,
@@ -160,7 +159,7 @@ struct http {
     struct http_daemons daemons;
     struct http_options options;
     unsigned connections;
-    /* For the browser: to send a request, or to take its answer. The first for longest. */
+    /* Connections that wait for the browser to send or to read. The longest waiting is first. */
     TAILQ_HEAD(, connection) waiting;
     unsigned unanswered; /* Requests that were handed over and have no answer yet. */
     unsigned feeds;
@@ -174,7 +173,7 @@ struct over {
 
 /* One request and its answer. */
 struct exchange {
-    struct http_request request; /* First: callers hold a pointer to it. */
+    struct http_request request; /* Must be first: callers hold a pointer to it. */
     struct http *http;
     struct MHD_Connection *connection;
     struct buffer body;
@@ -191,10 +190,10 @@ struct exchange {
 
 struct http_feed {
     struct http *http;
-    struct exchange *exchange; /* NULL: it is over, and the feed is about to end. */
+    struct exchange *exchange; /* NULL: the exchange is over, and the feed is about to end. */
     struct buffer unread;
     bool is_ended;
-    /* libmicrohttpd does not look at a suspended connection, so it would not see the browser go. */
+    /* Detects that the browser leaves. libmicrohttpd does not watch a suspended connection. */
     uv_poll_t departure;
     bool has_departure;
     void (*gone)(void *arg);
@@ -225,7 +224,7 @@ static void begin_to_wait(struct http *http, struct connection *connection)
     }
 }
 
-/* libmicrohttpd then closes it. */
+/* Shuts down the connection that has waited longest. libmicrohttpd then closes it. */
 static void make_room(struct http *http)
 {
     struct connection *longest = TAILQ_FIRST(&http->waiting);
@@ -235,7 +234,7 @@ static void make_room(struct http *http)
     }
 }
 
-/* libmicrohttpd's: a connection has begun or ended. */
+/* Called by libmicrohttpd when a connection has begun or ended. */
 static void on_connection(void *arg, struct MHD_Connection *connection, void **own,
     enum MHD_ConnectionNotificationCode code)
 {
@@ -320,8 +319,8 @@ void http_on_over(struct http_request *request, void (*over)(void *arg), void *a
     exchange->overs[exchange->over_count++] = (struct over){over, arg};
 }
 
-/* A client may send a request behind another one, and be slow to take the first answer. That wait
- * is his own. */
+/* A client may pipeline a request behind another one, and be slow to read the first answer. That
+ * delay is the client's own, and is not counted. */
 uint64_t http_came_ms(const struct http_request *request)
 {
     const struct connection *connection = connection_of(exchange_of(request)->connection);
@@ -376,7 +375,7 @@ static struct exchange *begin(
     return exchange;
 }
 
-/* libmicrohttpd's: the exchange is over, or the browser has gone. */
+/* Called by libmicrohttpd when the exchange is over, or the browser has gone. */
 static void on_completed(
     void *arg, struct MHD_Connection *connection, void **user, enum MHD_RequestTerminationCode why)
 {
@@ -406,7 +405,7 @@ static void on_completed(
     }
 }
 
-/* What is refused is read to its end all the same, because browsers take no answer earlier. */
+/* A refused body is still read to its end, because browsers read no answer before that. */
 static void take_body(struct exchange *exchange, const char *data, size_t size)
 {
     const struct http_options *options = &exchange->http->options;
@@ -425,7 +424,7 @@ static void take_body(struct exchange *exchange, const char *data, size_t size)
     }
 }
 
-/* All of the request is here. */
+/* Called when the whole request has arrived. */
 static void handle(struct exchange *exchange)
 {
     const struct http_options *options = &exchange->http->options;
@@ -441,8 +440,8 @@ static void handle(struct exchange *exchange)
     }
 }
 
-/* libmicrohttpd's: called for the headers, for each piece of the body, for its end, and again when
- * a suspended connection goes on. */
+/* Called by libmicrohttpd for the headers, for each piece of the body, for the body's end, and
+ * again when a suspended connection is resumed. */
 /* NOLINTNEXTLINE(readability-function-size) */
 static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
     const char *method, const char *version, const char *data, size_t *size, void **user)
@@ -491,8 +490,8 @@ static void add_headers(
     }
 }
 
-/* Browsers heed Strict-Transport-Security only if it comes by HTTPS. So it does no harm if one of
- * them names the protocol itself. */
+/* Browsers obey Strict-Transport-Security only if it comes by HTTPS. So it does no harm if a
+ * browser sends X-Forwarded-Proto itself. */
 static void add_own_headers(struct exchange *exchange)
 {
     const char *protocol = http_last_header(&exchange->request, "X-Forwarded-Proto");
@@ -525,7 +524,7 @@ static void put_response(struct exchange *exchange, unsigned status, struct MHD_
     }
     exchange->response = response;
     exchange->status = status;
-    if (response == NULL) { /* Without memory: at least the status. */
+    if (response == NULL) { /* Without memory, at least the status is sent. */
         exchange->response = MHD_create_response_from_buffer(0, nothing, MHD_RESPMEM_PERSISTENT);
         exchange->status = MHD_HTTP_SERVICE_UNAVAILABLE;
     }
@@ -574,7 +573,7 @@ void http_answer_range(struct http_request *request, const struct http_answer *a
 
 /* ---- answers without an end ---- */
 
-/* libmicrohttpd's: gives it what there is, or lets it wait. */
+/* Called by libmicrohttpd for more data. Returns the unread text, or makes the connection wait. */
 static ssize_t on_read(void *arg, uint64_t position, char *out, size_t most)
 {
     struct http_feed *feed = arg;
@@ -618,7 +617,7 @@ static void watch_departure(struct http_feed *feed)
     }
 }
 
-/* libmicrohttpd's: the response is over. It closes the socket only after this. */
+/* Called by libmicrohttpd when the response is over, and before it closes the socket. */
 static void on_feed_gone(void *arg)
 {
     struct http_feed *feed = arg;

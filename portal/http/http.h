@@ -17,9 +17,9 @@
 
 enum {
     HTTP_BODY_MAX = 4 << 20,    /* The largest entry, 2 MiB, as JSON. */
-    HTTP_BODY_SMALL = 16 << 10, /* Anybody may send so much. */
+    HTTP_BODY_SMALL = 16 << 10, /* Anybody may send a body of this size. */
     HTTP_OVERS_MAX = 3,
-    HTTP_COOKIES = 10, /* That one answer sets or deletes. */
+    HTTP_COOKIES = 10, /* The most cookies that one answer sets or deletes. */
     HTTP_STATUS_CLASSES = 6,
     HTTP_HEADERS_MAX = 10,
     HTTP_CONNECTIONS_MAX = 4000,
@@ -31,12 +31,12 @@ struct http;
 struct http_request {
     const char *method;     /* "GET" */
     const char *path;       /* "/api/JournalService/GetPage", without the query. */
-    const char *whole_path; /* The same. The handler may move `path` behind a prefix. */
+    const char *whole_path; /* The original path. The handler may strip a prefix from `path`. */
     struct bytes body;
     size_t body_max;  /* HTTP_BODY_MAX, unless admit_large() sets another. */
-    int64_t as_of_ms; /* The handler's own: not 0 if its answer is made from old data (answer.c). */
-    uint64_t epoch;   /* The same: the cluster's when the request came. 0: not known. */
-    /* The same, for request_times.h: when it came, by the steady clock. 0: it is not timed. */
+    int64_t as_of_ms; /* Set by the handler. Not 0 if the answer is from old data (answer.c). */
+    uint64_t epoch;   /* Set by the handler: the cluster's epoch on arrival. 0: unknown. */
+    /* Set by the handler, for request_times.h: the arrival, by the steady clock. 0: not timed. */
     uint64_t came_ms;
     bool is_signed_in, is_overload;
 };
@@ -72,7 +72,7 @@ struct http_answer {
     struct http_field headers[HTTP_HEADERS_MAX]; /* Copied. Those with a NULL value are left out. */
 };
 void http_answer(struct http_request *request, const struct http_answer *answer);
-/* The same, but the body is all of this open file, which the caller may close at once. */
+/* Like http_answer(), but the body is this whole open file, which the caller may close at once. */
 void http_answer_file(struct http_request *request, const struct http_answer *answer, int file);
 void http_answer_range(struct http_request *request, const struct http_answer *answer, int file,
     struct byte_range range);
@@ -96,16 +96,16 @@ void http_feed_end(struct http_feed *feed);
 struct http_options {
     const char *host;
     int port;
-    /* More close those that have let the portal wait for longest, for a request or while they take
-     * its answer. So strangers keep nobody out. */
+    /* Above this limit, the server closes the connections that have kept it waiting longest, for a
+     * request or for reading an answer. So idle strangers cannot lock anybody out. */
     unsigned connections_max;
-    /* PEM text, which is read by http_open(). NULL: plain HTTP. One server of a process has it. */
+    /* PEM text, read by http_open(). NULL: plain HTTP. Only one server of a process may set it. */
     const char *certificate, *key;
     void (*handle)(void *arg, struct http_request *request);
     /* Asked once, when a body grows larger than HTTP_BODY_SMALL, because all bodies wait in memory
      * until they are complete. 0: go on; otherwise the status that refuses the request. */
     unsigned (*admit_large)(void *arg, struct http_request *request);
-    /* Answers a request whose body was refused with this status. NULL: the status is all. */
+    /* Answers a request whose body was refused with this status. NULL: only the status is sent. */
     void (*refuse)(struct http_request *request, unsigned status);
     /* Asked for each answer: it may put further headers into out, which is zeroed. NULL: none. */
     void (*add_headers)(

@@ -7,7 +7,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-/* A busy portal has few turns of its loop, and a save may stand behind many new connections. */
+/* A busy portal has few turns of its loop, and a save may wait behind many new connections. */
 enum { ACCEPTS_IN_TURN = 320 };
 
 struct http_daemon {
@@ -46,7 +46,7 @@ static void run_daemon(struct http_daemon *daemon)
     }
 }
 
-/* All run once more, because each may still have a last answer to send. */
+/* Runs all daemons once more before stopping them, because each may have a last answer to send. */
 static void stop_if_unused(struct http_daemons *daemons)
 {
     struct http_daemon *daemon;
@@ -128,8 +128,8 @@ static struct http_daemon *find_daemon_with_room(struct http_daemons *daemons)
     return daemon != NULL ? daemon : add_daemon(daemons, daemons->listening.loop);
 }
 
-/* Without room or descriptors the listener would stay ready, and keep the loop busy. So it rests
- * until a connection ends. */
+/* Pauses the listener until a connection ends. Without room or descriptors, the listener would stay
+ * ready and keep the loop busy. */
 static void rest_listener(struct http_daemons *daemons)
 {
     if (daemons->connections > 0) {
@@ -155,7 +155,7 @@ static bool accept_one(struct http_daemons *daemons)
         }
         return false;
     }
-    /* It closes the socket if it fails. */
+    /* libmicrohttpd closes the socket if this call fails. */
     (void)MHD_add_connection(daemon->server, fd, (struct sockaddr *)&address, size);
     /* libmicrohttpd 1.0 takes the connection in one run, and reads its request in the next. */
     run_daemon(daemon);

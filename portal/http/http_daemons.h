@@ -18,7 +18,7 @@ struct MHD_Daemon;
 /* The owner sets the first group of fields, and zeroes the others. */
 struct http_daemons {
     int listener;             /* A socket that listens. http_daemons_close() closes it. */
-    unsigned connections_max; /* Further ones wait in the kernel. */
+    unsigned connections_max; /* Further connections wait in the kernel. */
     /* Makes a daemon that uses epoll, and has no socket to listen at. NULL: it has failed. */
     struct MHD_Daemon *(*start)(void *arg);
     /* Whether a request waits for its answer, or an answer goes on. */
@@ -33,7 +33,7 @@ struct http_daemons {
 
 /* False: no daemon starts, and the listener is still the caller's. */
 bool http_daemons_open(struct http_daemons *daemons, uv_loop_t *loop);
-/* Runs this daemon in the next turn of the loop, because one of its connections goes on. */
+/* Runs this daemon in the next turn of the loop, because one of its connections was resumed. */
 void http_daemons_wake(struct http_daemons *daemons, const struct MHD_Daemon *woken);
 /* Accepts no more, and stops the daemons as soon as they are not in use. Run the loop until it is
  * empty, then call http_daemons_deinit(). */

@@ -1,8 +1,8 @@
-/* Holds files while browsers take them, however slowly. All readers of a file share one copy. It
- * has no name, and ends with its last reader.
+/* Keeps files while browsers download them, however slowly. All readers of a file share one copy.
+ * The copy has no name, and is deleted with its last reader.
  *
- * A copy stands in /tmp, unless that would leave less than SENT_FILES_LEAVE there: a node may need
- * the same disk. Then it is in memory. Threads: one. */
+ * A copy is stored in /tmp, unless that would leave less than SENT_FILES_LEAVE there: a node may
+ * need the same disk. Then the copy is in memory. Threads: one. */
 #ifndef PORTAL_HTTP_SENT_FILES_H
 #define PORTAL_HTTP_SENT_FILES_H
 
@@ -31,6 +31,6 @@ struct sent_files {
 /* The copy of these contents, for one more reader. NULL: none can be made. */
 struct sent_file *sent_files_hold(
     struct sent_files *files, const uint8_t sha256[SHA256_SIZE], struct bytes contents);
-void sent_file_release(struct sent_file *file); /* It takes NULL too. */
+void sent_file_release(struct sent_file *file); /* Accepts NULL. */
 
 #endif

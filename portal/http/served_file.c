@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The length of the sign at the start of rest if no name may have it, otherwise 0. Those are the
- * signs of paths, control signs, and the ones that turn the direction of text: with them a program
- * can look like a document. */
+/* Returns the length of the first character of rest if it is unsafe in a name, otherwise 0. Unsafe
+ * are path characters, control characters, and those that change the direction of text, with which
+ * a program's name can look like a document's. */
 static size_t unsafe_length(struct bytes rest)
 {
     const uint8_t *at = rest.data;
@@ -24,7 +24,7 @@ static size_t unsafe_length(struct bytes rest)
     return is_mark || is_override || is_isolate ? 3 : 0;
 }
 
-/* A name begins with a whole sign of UTF-8, and not with a dot, which would hide the file. */
+/* A name begins with a whole UTF-8 character, and not with a dot, which would hide the file. */
 static bool may_begin(uint8_t byte)
 {
     return (byte & 0xc0) != 0x80 && byte != '.' && byte != ' ';

@@ -18,8 +18,8 @@ struct served_file {
     char disposition[SERVED_FILE_DISPOSITION_SIZE]; /* Printable ASCII. */
 };
 
-/* The type follows from the bytes of the file alone. name may be any bytes. Of a name that is too
- * long the end stays, because it tells the kind of the file. */
+/* The type is derived only from the file's bytes. name may be any bytes. A name that is too long
+ * keeps its end, because the extension shows the kind of the file. */
 void served_file_describe(struct served_file *out, struct bytes file, struct bytes name);
 
 #endif
