@@ -11,8 +11,8 @@ static bool is_word(const char *word, size_t size, const char *wanted)
     return size == strlen(wanted) && memcmp(word, wanted, size) == 0;
 }
 
-/* A number, a date or a time, or a unit of duration_text(). An address has several dots, and is
- * none. */
+/* Whether the word is a number, a date, a time, or a unit of duration_text(). An IP address has
+ * several dots, and does not count as a number. */
 static bool varies(const char *word, size_t size)
 {
     size -= size > 0 && word[size - 1] == ',';
@@ -27,7 +27,7 @@ static bool varies(const char *word, size_t size)
 static uint32_t fault_of(const char *line)
 {
     uint32_t hash = FNV_OFFSET;
-    bool is_name = true; /* The first word is one, and so is the number of a school. */
+    bool is_name = true; /* The first word is a name, and so is the number of a school. */
     for (const char *word = line + strcspn(line, " \t\n"); *word == ' ';) {
         const size_t whole = strcspn(++word, " \t\n");
         const size_t size = whole - (whole > 0 && word[whole - 1] == ':');

@@ -7,10 +7,10 @@
 
 struct alert_faults alert_faults_of(const char *lines);
 
-/* Whether `known` has each of these. */
+/* Whether `known` contains all of `faults`. */
 bool alert_faults_are_in(const struct alert_faults *faults, const struct alert_faults *known);
 
-/* Those of `first`, and as many others of `second` as have room. */
+/* Returns the faults of `first`, and as many other faults of `second` as fit. */
 struct alert_faults alert_faults_join(
     const struct alert_faults *first, const struct alert_faults *second);
 

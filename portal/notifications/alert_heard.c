@@ -26,7 +26,7 @@ void alert_heard_take(struct alert_heard *heard, uint64_t node,
     }
 }
 
-/* A node without a leader may be cut off, and then `check` goes by the others too. */
+/* A node with a leader weighs more: one without may be cut off. `check` prefers the others too. */
 static unsigned weight_of(const struct alert_heard *heard)
 {
     const struct check_result *result = &heard->result;

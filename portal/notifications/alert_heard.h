@@ -4,9 +4,9 @@
 
 #include "rpc/cluster/signed_settings/alert_record.h"
 
-/* Of one node, or of all that answer. Zeroed: none answers. */
+/* The answer of one node, or of all nodes that answer. All zeros: no node answers. */
 struct alert_heard {
-    uint64_t node; /* Whose result it is. */
+    uint64_t node; /* The node from which `result` comes. */
     struct check_result result;
     bool has_details; /* Otherwise the node is of an older version, or does not tell this portal. */
     struct alert_record record;

@@ -90,7 +90,7 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
         plan->has_failed = plan->is_failing = false;
         plan->refusals = 0;
     }
-    if (now_ms - plan->seen_ms > plan->wait_ms) { /* It was frozen, and all it knows is old. */
+    if (now_ms - plan->seen_ms > plan->wait_ms) { /* The portal was frozen, so its state is old. */
         plan->started_ms = now_ms;
         plan->not_before_ms = now_ms + plan->wait_ms;
     }
@@ -124,7 +124,7 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
 
 /* ---- what is due ---- */
 
-/* From when on the first portal should send it, and how many come before this one. */
+/* A due step, the time from which the first portal should send it, and this portal's place. */
 struct due {
     enum alert_step step;
     int64_t from_ms;
@@ -188,12 +188,12 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
     const struct due due = next_due(plan, now_ms);
     const int64_t from_ms = later(due.from_ms, plan->not_before_ms);
     if (plan->has_failed || now_ms < due.from_ms) {
-        /* It also tries a server that has worked, to find a fault before an alert is needed. */
+        /* A server that has worked is tried too, to find a fault before an alert is needed. */
         const int64_t rest_ms = plan->has_failed ? 0 : ALERT_TRY_WAITS * plan->wait_ms;
         plan->is_failing = plan->is_failing && plan->has_failed;
         return now_ms >= plan->try_ms + rest_ms ? ALERT_TRY_SERVER : ALERT_NONE;
     }
-    /* The portals are further apart than their tries of a server that is coming back. */
+    /* The portals' turns are further apart than their retries of a server that is coming back. */
     if (now_ms < from_ms + due.place * (plan->wait_ms * 3 / 2)) {
         return ALERT_NONE;
     }
@@ -247,7 +247,7 @@ void alert_plan_done(
     plan->is_failing =
         step == ALERT_TRY_SERVER ? plan->is_failing || (had_failed && !is_accepted) : !is_accepted;
     if (step == ALERT_TRY_SERVER) {
-        /* This machine may have been cut off. So it first hears what the others have sent. */
+        /* This machine may have been cut off, so it first waits to hear what others have sent. */
         plan->try_ms = now_ms + plan->wait_ms;
         plan->not_before_ms = is_accepted && had_failed ? plan->try_ms : plan->not_before_ms;
     } else if (is_accepted) {

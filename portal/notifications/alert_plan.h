@@ -16,8 +16,8 @@ enum {
     ALERT_SIGN_WAITS = 5040
 };
 enum {
-    ALERT_RELAPSES_MAX = 6,  /* Then OK needs ALERT_QUIET_WAITS without a fault. */
-    ALERT_ADDITIONS_MAX = 6, /* Then a new fault waits for ALERT_QUIET_WAITS without an e-mail. */
+    ALERT_RELAPSES_MAX = 6,  /* After this many, OK needs ALERT_QUIET_WAITS without a fault. */
+    ALERT_ADDITIONS_MAX = 6, /* After this many, a new fault waits ALERT_QUIET_WAITS. */
     ALERT_UNTOLD_SIZE = 4000,
 };
 
@@ -44,7 +44,7 @@ struct alert_plan {
     bool is_failing;
     char
         untold[ALERT_UNTOLD_SIZE]; /* Lines that have lasted for the wait, and were in no e-mail. */
-    unsigned sign_place;           /* So many portals should send the sign of life before this. */
+    unsigned sign_place; /* The number of portals ahead of this one for the sign of life. */
 
     /* Private. Each `since` is far in the future while its condition is false. */
     unsigned rank, senders;
@@ -58,12 +58,12 @@ struct alert_plan {
     struct alert_record sending; /* The level, faults and address of the step under way. */
 };
 
-/* saved is the record of the portal's file, or zeroed. It keeps the caller's three fields. */
+/* `saved` is the record from the portal's file, or zeros. The caller's three fields are kept. */
 void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved, int64_t now_ms);
 
 void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, int64_t now_ms);
 enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms);
-/* is_accepted: by the mail server. */
+/* is_accepted says whether the mail server has accepted the step. */
 void alert_plan_done(
     struct alert_plan *plan, enum alert_step step, bool is_accepted, int64_t now_ms);
 

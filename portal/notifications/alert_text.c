@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { LINES_MAX = 1800, NAME_SIZE = 128 }; /* With them the rest of the text always has room. */
+enum { LINES_MAX = 1800, NAME_SIZE = 128 }; /* These limits leave room for the rest of the text. */
 
 static void add(struct alert_text *text, const char *part, size_t size)
 {
@@ -23,7 +23,7 @@ static void add_phrase(
 
 #define say(text, language, ...) add_phrase(text, language, FINDING_OF(__VA_ARGS__))
 
-/* "journal.example", in ASCII. */
+/* Writes the portal's host name in ASCII, such as "journal.example". */
 static void name_portal(const struct alert_origin *origin, char name[NAME_SIZE])
 {
     char link[MAIL_LINK_SIZE];
@@ -32,7 +32,7 @@ static void name_portal(const struct alert_origin *origin, char name[NAME_SIZE])
     (void)snprintf(name, NAME_SIZE, "%.*s", (int)strcspn(host, "/"), host);
 }
 
-/* check_result.h describes a line. That of an older node has no translation. Returns the next. */
+/* Adds a line (see check_result.h) and returns the next. Older nodes send no translation. */
 static const char *add_line(struct alert_text *text, enum language language, const char *line)
 {
     const size_t size = strcspn(line, "\n");
@@ -47,7 +47,7 @@ static const char *add_line(struct alert_text *text, enum language language, con
     return line + size + (line[size] != '\0');
 }
 
-/* A line is not over if it has only been merged with that of another machine since. */
+/* A fault is not over if its line has only been merged with the line of another machine. */
 static bool may_be_merged(const char *line, const char *lines)
 {
     const char *key = line + strcspn(line, "\t\n");
@@ -124,7 +124,7 @@ void alert_text_write(struct alert_text *text, const struct alert_plan *plan, en
     if (step == ALERT_SIGN && plan->sign_place > 0) {
         say(text, language, PHRASE_MAIL_STANDS_IN);
     }
-    /* Beside a fault, the sender's machine would be taken for the one that has it. */
+    /* With a fault, the sender's machine is left out: it would be taken for the faulty one. */
     if (plan->result.level > CHECK_LEVEL_OK && plan->result.has_leader) {
         say(text, language, PHRASE_MAIL_FOR_ALL);
     } else {

@@ -16,14 +16,14 @@
 
 enum { FILE_MAX = 1024, OPEN_AGAIN_MS = 10000, FAILURE_SIZE = 300, WHOSE_SIZE = 160 };
 
-/* The pool has it while step is not ALERT_NONE. */
+/* The pool owns this struct while step is not ALERT_NONE. */
 struct handing {
     uv_work_t work;
     enum alert_step step;
-    struct portal_config config; /* A copy, because a reload may change the portal's meanwhile. */
+    struct portal_config config; /* A copy, because a reload may change the original. */
     char address[MAIL_SETTING_VALUE_SIZE];
     struct alert_text text;
-    struct courier_answer answer; /* The first that is no success, if there is one. */
+    struct courier_answer answer; /* The first answer that is a failure, if there is one. */
     char whose[WHOSE_SIZE];       /* The address that got this answer. Empty: any would have. */
     bool is_accepted;             /* For at least one address. */
 };
@@ -37,15 +37,15 @@ struct alerts {
     struct alert_plan plan;
     bool has_news;
 
-    const struct signed_setting *setting;  /* That was last opened, */
+    const struct signed_setting *setting;  /* The setting that was last decrypted, */
     int64_t opened_ms;                     /* and when. */
     char address[MAIL_SETTING_VALUE_SIZE]; /* All, with spaces between. Empty: there is none. */
 
     char path[CONFIG_TEXT_SIZE + sizeof ".alerts"];
     struct alert_record saved;
     int64_t saved_ms;
-    const char *logged_reason;  /* Of the failures since the last e-mail. */
-    char failure[FAILURE_SIZE]; /* The last one. */
+    const char *logged_reason;  /* The logged reason of failures since the last e-mail. */
+    char failure[FAILURE_SIZE]; /* The last failure. */
     bool has_missed_one;        /* The last e-mail has reached only some of the addresses. */
 
     struct handing handing;
@@ -90,7 +90,7 @@ static void load(struct alerts *alerts, int64_t now_ms)
 
 /* ---- the address ---- */
 
-/* After a failure it tries again, because somebody may mend the key. */
+/* After a failure, the setting is decrypted again later, because somebody may repair the key. */
 static void follow_setting(struct alerts *alerts, int64_t now_ms)
 {
     uint8_t key[KEYS_KEY_SIZE];
@@ -118,7 +118,7 @@ static void follow_setting(struct alerts *alerts, int64_t now_ms)
     }
 }
 
-/* A portal that knows of its revocation has been taken away on purpose. */
+/* A portal that knows that it is revoked sends nothing: it was removed on purpose. */
 static bool can_send(const struct alerts *alerts)
 {
     return alerts->address[0] != '\0' && courier_has(alerts->config, COURIER_EMAIL) &&
@@ -241,7 +241,7 @@ static void hand_over(struct alerts *alerts, enum alert_step step)
     handing->config = *config;
     memcpy(handing->address, alerts->address, sizeof handing->address);
     alert_text_write(&handing->text, &alerts->plan, step, &origin);
-    /* It fails only without a function to run. */
+    /* This call fails only if the work function is NULL. */
     (void)uv_queue_work(alerts->loop, &handing->work, on_hand_over, on_handed_over);
 }
 
@@ -267,7 +267,7 @@ bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard)
         (void)fprintf(stderr, "zhurnal-portal: another portal has alerted the administrator: %s\n",
             check_level_word(plan->record.level));
     } else if (plan->record.number != 0 && now_ms - alerts->saved_ms >= MS_IN_HOUR) {
-        save(alerts, now_ms); /* For its ages. */
+        save(alerts, now_ms); /* Updates the ages in the file. */
     }
     const enum alert_step step =
         alerts->handing.step == ALERT_NONE ? alert_plan_next(plan, now_ms) : ALERT_NONE;

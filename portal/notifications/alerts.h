@@ -1,5 +1,5 @@
 /* Sends the e-mails to the administrator that alert_plan.h decides on, and keeps their record in a
- * file beside the orders. The portal of one school sends none.
+ * file beside the file of signed settings. The portal of one school sends none.
  *
  * Threads: the loop's. An e-mail is handed over on the pool. */
 #ifndef PORTAL_NOTIFICATIONS_ALERTS_H
@@ -23,7 +23,7 @@ void alerts_free(struct alerts *alerts);
 /* Call it several times a second. Returns whether the nodes should get a report soon. */
 bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard);
 
-/* Why it cannot send, although `admin` is set. Empty: it can. It quotes no whole address. */
+/* Why the portal cannot send although `admin` is set, or "". It quotes no whole address. */
 const char *alerts_failure(const struct alerts *alerts);
 
 /* Valid until the next call. NULL: this portal sends no alerts. */

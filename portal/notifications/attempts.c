@@ -23,7 +23,7 @@ struct place {
     uint64_t begun_ms;
 };
 
-/* Its thread owns it until has_ended. */
+/* The worker's thread owns this struct until has_ended is set. */
 struct worker {
     uv_thread_t thread;
     struct courier *courier; /* Keeps its connection for the next message. */
@@ -38,7 +38,7 @@ struct attempts {
     const struct portal_config *config;
     const atomic_bool *stop;
     struct courier_push *pushes;
-    struct place places[PLACES]; /* Those of one server stand together. */
+    struct place places[PLACES]; /* The places of one server are adjacent. */
     struct worker workers[FIRST_OF_PUSHES];
     size_t awaited; /* The place of the last e-mail or SMS that found its first place free. */
 };

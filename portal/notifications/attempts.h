@@ -1,20 +1,20 @@
-/* The messages that are being handed over, on all channels. Each server has places of its own, so
- * one that hangs at an address holds up neither its other addresses nor another server.
+/* The messages that are being handed over, on all channels. Each server has places of its own, so a
+ * server that hangs at one address delays neither its other addresses nor another server.
  *
- * Threads: that of the notices. An e-mail or an SMS gets a further one while it is under way,
- * because libcurl blocks until a mail server has answered the text. */
+ * Threads: that of the notifications. An e-mail or an SMS gets a further thread while it is under
+ * way, because libcurl blocks until a mail server has answered the text. */
 #ifndef PORTAL_NOTIFICATIONS_ATTEMPTS_H
 #define PORTAL_NOTIFICATIONS_ATTEMPTS_H
 
 #include "portal/notifications/pacing.h"
 
 enum {
-    /* An address that has failed may hang again. Such addresses leave the other places free. */
+    /* The most places for addresses that have failed before, because they may hang again. */
     ATTEMPTS_AGAIN_MAX = 4,
-    /* The next e-mail or SMS waits so long for the one before it. So a server that works sees one
-     * connection, and a portal that is killed has cut off one message. */
+    /* The next e-mail or SMS waits this long for the previous one. So a working server sees only
+     * one connection, and killing the portal interrupts only one message. */
     ATTEMPTS_PATIENCE_MS = 1000,
-    /* The same for pushes, of which so many go together. */
+    /* Pushes wait in the same way, but this many are sent together. */
     ATTEMPTS_PUSHES_MAX = 8,
     /* A server that hangs for everybody must not use up the portal's threads and connections. While
      * all schools together have so many messages under way to it, each has only one place. */
@@ -26,10 +26,10 @@ struct attempts;
 /* config and stop are borrowed, as by courier_open(). NULL: out of memory. */
 struct attempts *attempts_open(const struct portal_config *config,
     const uint8_t push_key[PUSH_SECRET_SIZE], const atomic_bool *stop);
-/* Cuts the pushes off, and waits for the others. Takes NULL. */
+/* Aborts the pushes, and waits for the other messages. Accepts NULL. */
 void attempts_close(struct attempts *attempts);
 
-/* Two attempts at one address never overlap. is_again: its last one has failed. */
+/* Two attempts at one address never overlap. is_again: the address's last attempt has failed. */
 bool attempts_have_room(const struct attempts *attempts, struct pacing_key key, bool is_again);
 /* There must be room. The message is copied. False: out of memory. */
 bool attempts_begin(

@@ -1,7 +1,7 @@
-/* Decides when the notices that were found are taken over.
+/* Decides when the notifications that were found are claimed.
  *
- * A device that was without a line sends its entries one by one. If each were taken over at once,
- * a family would get a message for each, and from several portals. So after a notice of a past day
+ * A device that was offline sends its entries one by one. If each were claimed at once, a family
+ * would get a message for each, and from several portals. So after a notification of a past day,
  * the portal waits for the rest. Pure; any thread. */
 #ifndef PORTAL_NOTIFICATIONS_BACKLOG_H
 #define PORTAL_NOTIFICATIONS_BACKLOG_H
@@ -11,8 +11,8 @@
 #include <stdbool.h>
 
 enum {
-    BACKLOG_QUIET_MS = 15000,     /* Without another notice of a past day, all has arrived. */
-    BACKLOG_WAIT_MAX_MS = 120000, /* Today's notices wait too, so the wait has an end. */
+    BACKLOG_QUIET_MS = 15000,     /* After this time without one of a past day, all have come. */
+    BACKLOG_WAIT_MAX_MS = 120000, /* The wait is limited, because today's ones wait too. */
     BACKLOG_NOTIFICATIONS_MAX = 10000,
 };
 
@@ -20,14 +20,14 @@ enum {
 struct backlog {
     size_t found;
     uint64_t progress_index;
-    uint64_t first_ms, last_ms; /* When notices of past days were found. 0: none was. */
+    uint64_t first_ms, last_ms; /* When notifications of past days were found. 0: never. */
 };
 
 /* today is the school's day; 0: it is not known. now_ms is of the steady clock. */
 void backlog_note(struct backlog *backlog, const Zhurnal__V1__ListNoticesResponse *reply,
     uint32_t today, uint64_t now_ms);
-/* Whether to take over what was found. is_more: the journal has entries that were not read yet.
- * The wait for the next entry is at most quiet_ms. */
+/* Whether to claim what was found. is_more: the journal has entries that were not read yet. The
+ * wait for the next entry is at most quiet_ms. */
 bool backlog_is_whole(
     const struct backlog *backlog, bool is_more, uint64_t now_ms, uint64_t quiet_ms);
 

@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-/* It wipes the rest, so that equal settings make equal bytes. */
+/* Copies the value and zeroes the rest of the field, so that equal settings have equal bytes. */
 static void put(char *field, size_t size, const char *value)
 {
     explicit_bzero(field, size);
@@ -41,7 +41,7 @@ static int open_and_put(struct portal_config *config, struct bytes sealed, struc
     return status;
 }
 
-/* The spool lies beside the orders, unless the file names one. */
+/* The spool is beside the file of signed settings, unless the configuration names a directory. */
 static int complete(struct portal_config *config, struct error *err)
 {
     char parent[DIRECTORY_PATH_SIZE];

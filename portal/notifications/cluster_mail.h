@@ -1,4 +1,5 @@
-/* The cluster's setting `mail`, for a portal whose file names no server. Threads: the orders'. */
+/* The cluster's setting `mail`, for a portal whose file names no server.
+ * Threads: only the thread that owns the signed settings. */
 #ifndef PORTAL_NOTIFICATIONS_CLUSTER_MAIL_H
 #define PORTAL_NOTIFICATIONS_CLUSTER_MAIL_H
 

@@ -34,9 +34,9 @@ enum {
 struct courier {
     const struct portal_config *config;
     const atomic_bool *stop;
-    uint64_t stopped_ms; /* When that was first seen; 0: not yet. */
+    uint64_t stopped_ms; /* When `stop` was first seen to be true. 0: not yet. */
     CURL *curl;          /* Keeps its connections for the next message. */
-    /* Of the conversation with a mail server. */
+    /* The state of the conversation with a mail server. */
     char command[WORD_SIZE]; /* The last one: "RCPT". */
     char reply[REPLY_SIZE];  /* The server's last line. */
     /* What an HTTP server has answered. */
@@ -152,7 +152,7 @@ void courier_check(const struct portal_config *config, struct config_file *file)
 {
     static const char *const names[] = {
         [COURIER_EMAIL] = "smtp", [COURIER_SMS] = "sms", [COURIER_APP] = "app"};
-    int line = config_line(file, "notices", "push"); /* Of the last server. */
+    int line = config_line(file, "notices", "push"); /* The line of the last server that is set. */
     for (int channel = COURIER_EMAIL; channel < COURIER_PUSH; channel++) {
         const char *value = url_of(config, (enum courier_channel)channel);
         line = value[0] != '\0' ? config_line(file, "notices", names[channel]) : line;
@@ -216,8 +216,8 @@ static bool is(const struct courier *courier, const char *command)
     return strcmp(courier->command, command) == 0;
 }
 
-/* Of CURLOPT_DEBUGFUNCTION. It alone tells which command the server has refused, and why. After a
- * refusal libcurl says QUIT, which is not of interest. */
+/* The callback of CURLOPT_DEBUGFUNCTION. It is the only way to learn which command the server has
+ * refused, and why. After a refusal libcurl sends QUIT, which is ignored. */
 static int on_dialogue(CURL *curl, curl_infotype type, char *data, size_t size, void *arg)
 {
     enum { WORD = 4 };
@@ -236,7 +236,7 @@ static int on_dialogue(CURL *curl, curl_infotype type, char *data, size_t size, 
     return 0;
 }
 
-/* The server has heard the address, so this may concern no other one. */
+/* Classifies a refusal after the server got the address. It may concern only that address. */
 static enum courier_outcome classify_refusal(const struct courier *courier, unsigned code)
 {
     enum { CLOSING = 421, PERMANENT = 500 };
@@ -316,7 +316,7 @@ static CURLcode send_email(struct courier *courier, const struct courier_message
     char sender[MAIL_ADDRESS_SIZE];
     char address[MAIL_ADDRESS_SIZE];
     courier->command[0] = courier->reply[0] = '\0';
-    /* Both were checked before, so only memory can be missing. */
+    /* Both addresses were checked before, so a failure means that there is no memory. */
     if (!mail_address_to_ascii(config->sender, sender) ||
         !mail_address_to_ascii(message->address, address)) {
         return CURLE_OUT_OF_MEMORY;
@@ -394,7 +394,7 @@ static void hand_over_email(
     if (answer->outcome == COURIER_HELD) {
         mailbox_block(mailbox, email_block_ms(courier->reply), wall_clock_ms());
     }
-    /* A server that falls silent after the text may have taken it. */
+    /* A server that stops answering after the text may have accepted the e-mail. */
     if (message->only_connects ||
         (code != CURLE_OK && (answer->code != 0 || !is(courier, "DATA")))) {
         mailbox_give_back(mailbox, taken_ms);
@@ -415,7 +415,7 @@ static size_t on_answer(char *data, size_t one, size_t size, void *arg)
     return size;
 }
 
-/* {"id": "a17"}, or anything else. */
+/* Reads the id from an answer such as {"id": "a17"}. Any other answer is ignored. */
 static void read_provider_id(const struct courier *courier, struct courier_answer *answer)
 {
     json_t *object = json_loads(courier->answer, 0, NULL);
@@ -433,7 +433,7 @@ uint64_t courier_asked_wait_ms(void *curl)
     return wait_s > 0 ? (uint64_t)(wait_s < S_IN_DAY ? wait_s : S_IN_DAY) * MS_IN_S : 0;
 }
 
-/* Of CURLOPT_PREREQFUNCTION, which runs just before the request leaves. */
+/* The callback of CURLOPT_PREREQFUNCTION, which runs just before the request is sent. */
 /* NOLINTNEXTLINE(readability-non-const-parameter): libcurl sets the type. */
 static int on_connected(void *arg, char *ip, char *own_ip, int port, int own_port)
 {
@@ -541,8 +541,8 @@ static void hand_over_request(
 
 /* ---- both ---- */
 
-/* Before a connection is closed. libcurl says QUIT to a mail server, and would wait for its answer
- * for minutes. */
+/* Call this before a connection is closed. Otherwise libcurl sends QUIT to a mail server, and may
+ * wait minutes for the answer. */
 static void stop_listening(struct courier *courier)
 {
     curl_socket_t socket = CURL_SOCKET_BAD;
@@ -552,7 +552,7 @@ static void stop_listening(struct courier *courier)
     }
 }
 
-/* Of CURLOPT_XFERINFOFUNCTION, which runs at least once a second. */
+/* The callback of CURLOPT_XFERINFOFUNCTION, which runs at least once a second. */
 static int on_progress(
     void *arg, curl_off_t all_in, curl_off_t in, curl_off_t all_out, curl_off_t out)
 {
@@ -613,7 +613,7 @@ void courier_close(struct courier *courier)
     }
 }
 
-/* A server's words go to a terminal. */
+/* Replaces control characters by spaces, because a server's text is printed on a terminal. */
 static void blank_controls(char *text)
 {
     uint32_t character;

@@ -20,8 +20,8 @@ enum {
     COURIER_PROVIDER_ID_SIZE = 64,
     COURIER_SERVICE_SIZE = 160,
     COURIER_CODE_SIZE = 24,
-    /* So many notices of a school may be under way to one server. That is more e-mails or SMS than
-     * can begin before the first one times out. */
+    /* The most notifications of a school that may be under way to one server. That is more e-mails
+     * or SMS than can begin before the first one times out. */
     COURIER_AT_ONCE_MAX = 64,
 };
 
@@ -47,13 +47,13 @@ struct courier_message {
     bool only_connects;       /* Of e-mails alone: it tries the server, and sends nothing. */
 };
 
-/* Whom an answer blames, on any channel. pacing.c alone says what follows from that. */
+/* The cause of a server's answer, on any channel. Only pacing.c decides what to do about it. */
 enum courier_outcome {
     COURIER_SENT,
     COURIER_WRONG_ADDRESS, /* The address does not exist. */
     COURIER_REFUSED,       /* The district's own gateway never takes this message. */
-    COURIER_ADDRESS_BUSY,  /* The address takes nothing now: a full mailbox. */
-    COURIER_DENIED,        /* It blames the address, as a server with wrong settings would too. */
+    COURIER_ADDRESS_BUSY,  /* The address accepts nothing now, as with a full mailbox. */
+    COURIER_DENIED,        /* The server blames the address, but its settings may be wrong. */
     COURIER_LATER,         /* Nothing was sent, and nobody is blamed. */
     COURIER_UNCLEAR,       /* The SMS may have gone out. */
     COURIER_FAILED,        /* The server fails, though perhaps only for some addresses. */
@@ -69,7 +69,7 @@ struct courier_answer {
     char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
     /* What went wrong, for whoever tests. May quote the address, so it is never logged. */
     char sentence[COURIER_SENTENCE_SIZE];
-    const char *reason; /* Of a failure, for the log: it quotes nothing. Otherwise NULL. */
+    const char *reason; /* The cause of a failure, for the log. It quotes nothing. Or NULL. */
     const char *russian;
     /* Of a push that failed: "web.push.apple.com (answer 403: BadJwtToken)". It names no device. */
     char service[COURIER_SERVICE_SIZE];
@@ -93,7 +93,7 @@ const char *courier_channel_name(enum courier_channel channel);
 const char *courier_code_text(const struct courier_answer *answer, char text[COURIER_CODE_SIZE]);
 /* Whether this portal can send there. */
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
-/* Whether the district has switched the channel off, so that its notices need not wait. */
+/* Whether the district has switched the channel off, so that its notifications need not wait. */
 bool courier_is_off(const struct portal_config *config, enum courier_channel channel);
 /* As quiet_hours.h reads them. "": the channel has none. */
 const char *courier_quiet_hours(const struct portal_config *config, enum courier_channel channel);

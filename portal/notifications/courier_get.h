@@ -9,8 +9,8 @@
 enum { COURIER_GETS_MAX = 16, COURIER_HEADER_SIZE = 512, COURIER_IP_SIZE = 48 };
 
 struct courier_get {
-    /* HOST or HOST:PORT, to which it connects in the place of the URL's. The certificate must still
-     * be for the URL's host. Empty: no other place. */
+    /* HOST or HOST:PORT to connect to instead of the URL's host. The certificate must still be for
+     * the URL's host. Empty: connect to the URL's host. */
     const char *via;
     char sent[COURIER_HEADER_SIZE]; /* The value of the header. */
 

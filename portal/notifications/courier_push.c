@@ -33,7 +33,7 @@ struct transfer {
     struct push_body body;
     size_t received;
     char answer[ANSWER_KEPT + 1];
-    bool is_private; /* The host's name has resolved to such an address. */
+    bool is_private; /* The host's name has resolved to a private address. */
 };
 
 struct token {
@@ -115,7 +115,7 @@ static bool add_headers(struct transfer *transfer, const char *token)
     return true;
 }
 
-/* Of CURLOPT_OPENSOCKETFUNCTION. It sees the very address to which libcurl connects. */
+/* The callback of CURLOPT_OPENSOCKETFUNCTION. It sees the exact address that libcurl uses. */
 static curl_socket_t on_socket(void *arg, curlsocktype purpose, struct curl_sockaddr *to)
 {
     struct transfer *transfer = arg;
@@ -150,7 +150,7 @@ static bool set_options(struct transfer *transfer)
     curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE, (long)transfer->body.size);
     curl_easy_setopt(curl, CURLOPT_POSTFIELDS, transfer->body.bytes);
     curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
-    curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L); /* It does not wait for a silent DNS server. */
+    curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L); /* Do not wait for a DNS server that hangs. */
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)SEND_MS);
     curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, on_answer);
     curl_easy_setopt(curl, CURLOPT_WRITEDATA, transfer);
@@ -209,14 +209,14 @@ static void read_reason(const char *body, char reason[REASON_SIZE])
     json_decref(object);
 }
 
-/* All devices of a service get the same token. */
+/* Whether the answer blames our token, which is the same for all devices of a service. */
 static bool blames_token(const char *body)
 {
     return strcasestr(body, "jwt") != NULL || strstr(body, "BadVapidPublicKey") != NULL ||
         strstr(body, "BadAuthorizationHeader") != NULL;
 }
 
-/* It is never COURIER_DOWN, because a service has many hosts. */
+/* The outcome is never COURIER_DOWN, because a service has many hosts. */
 static enum courier_outcome outcome_of(long code, const char *body)
 {
     enum {

@@ -9,7 +9,7 @@
 
 enum {
     COURIER_PUSHES_MAX = PUSH_SERVICES_MAX * COURIER_AT_ONCE_MAX,
-    COURIER_PUSH_TTL_S = 24 * 60 * 60, /* So long a service keeps it for a device that is off. */
+    COURIER_PUSH_TTL_S = 24 * 60 * 60, /* How long a service keeps a push for an offline device. */
 };
 
 struct courier_push;
@@ -20,15 +20,15 @@ void courier_push_check(const struct portal_config *config, struct config_file *
 /* config is borrowed. NULL: out of memory. */
 struct courier_push *courier_push_open(
     const struct portal_config *config, const uint8_t key[PUSH_SECRET_SIZE]);
-/* Cuts off what is under way. May be NULL. */
+/* Aborts the pushes that are under way. Accepts NULL. */
 void courier_push_close(struct courier_push *courier);
 
 /* The place is below COURIER_PUSHES_MAX, and has no push under way. False: out of memory. */
 bool courier_push_begin(struct courier_push *courier, size_t place,
     const struct push_address *address, const char *text);
-/* Lets the pushes move, and does not wait. True: the one at *place has ended. */
+/* Advances the pushes without waiting. Returns true if the push at *place has ended. */
 bool courier_push_step(struct courier_push *courier, size_t *place, struct courier_answer *answer);
-/* Waits at most so long, until a push can move or any thread calls courier_push_wake(). */
+/* Waits at most `ms`, until a push can advance or any thread calls courier_push_wake(). */
 void courier_push_sleep(struct courier_push *courier, unsigned ms);
 void courier_push_wake(struct courier_push *courier);
 

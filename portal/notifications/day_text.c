@@ -23,7 +23,7 @@ typedef Zhurnal__V1__PupilDay Day;
 struct run {
     Change change; /* The first. */
     uint32_t from, to;
-    size_t end; /* The notice's next change after them. */
+    size_t end; /* The index of the first change after this run. */
 };
 
 static bool follows(uint32_t day, uint32_t before)
@@ -43,7 +43,7 @@ static struct run run_from(const Notice *notification, size_t first)
         char next[NOTIFICATION_TEXT_SIZE] = "";
         const Change *change = notification->day_changes[run.end];
         day_words_add_frame(change, next);
-        /* A last day would say that a new timetable ends there. */
+        /* A new timetable gets no last day, or the text would say that it ends there. */
         const bool lasts = notification->lasting_from_day != 0 &&
             change->after->day >= notification->lasting_from_day;
         if (own[0] == '\0' || lasts || strcmp(own, next) != 0 ||

@@ -140,7 +140,7 @@ static void add_other_subject(
     }
 }
 
-/* The slot of a club says nothing to a family. */
+/* A club is named by its subject, because its lesson number means nothing to a family. */
 static void add_name(const Lesson *lesson, char out[NOTIFICATION_TEXT_SIZE])
 {
     if (lesson->subject_kind != 0) {
@@ -306,7 +306,7 @@ void day_words_add_headline(const Change *change, char out[NOTIFICATION_TEXT_SIZ
     }
 }
 
-/* Of ONLY_CLUB. */
+/* Returns the club's name for a change of the kind ONLY_CLUB. */
 static const char *club_name(const Day *day)
 {
     const Lesson *club = find_lesson(day, day->come_slot, 0);

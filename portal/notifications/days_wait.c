@@ -49,7 +49,7 @@ static bool has_waited(
         (now_ms - part->last_ms >= stable_ms || now_ms - part->first_ms >= max_ms);
 }
 
-/* A closed school does not wait for a deputy who goes on with the timetable of other days. */
+/* News that the school is closed does not wait for a deputy who is still editing other days. */
 bool days_wait_is_over(const struct days_wait *wait, int64_t now_ms, int64_t minute_ms)
 {
     if (!days_wait_has_difference(wait)) {

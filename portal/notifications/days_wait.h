@@ -17,8 +17,8 @@ enum {
     DAYS_WAIT_TODAY_MAX = 5,
     DAYS_WAIT_LATER = 10,
     DAYS_WAIT_LATER_MAX = 120,
-    /* Entries that change none of the coming days are claimed too. Otherwise August's calendar
-     * would be October's SMS. */
+    /* Entries that change none of the coming days are claimed too. Otherwise a calendar that was
+     * entered in August would cause an SMS in October. */
     DAYS_WAIT_UNCHANGED = 360,
 };
 
@@ -32,7 +32,7 @@ struct days_wait {
     uint32_t hashed_day;       /* and of the days from this one on. */
     struct days_part {
         uint64_t hash;
-        int64_t first_ms, last_ms; /* Since when it differs, and since when it differs so. */
+        int64_t first_ms, last_ms; /* When the part first differed, and when it last changed. */
     } today, later, closing;
 };
 

@@ -23,7 +23,7 @@ struct child {
     uint32_t day;                 /* Of the outlook. 0: there is none. */
 };
 
-/* False: notice i is not the first one about its child. */
+/* False: notification i is not the first one about its child. */
 static bool find_child(const struct summary *summary, size_t i, struct child *child)
 {
     if (!summary_begins_pupil(summary, i)) {
@@ -69,7 +69,7 @@ static bool has_task(const Line *line)
     return line->homework[0] != '\0' || line->files != 0;
 }
 
-/* Whether it is an absence on the outlook's day. Those are told in one line. */
+/* Whether the notification is an absence on the outlook's day. Those absences share one line. */
 static bool is_missed(const struct child *child, const Notice *notification)
 {
     return notification->ref->pupil == child->pupil && notification->day == child->day &&
@@ -89,7 +89,7 @@ static size_t count_missed(const struct child *child)
 static bool has_news(const struct child *child)
 {
     const struct summary *summary = child->summary;
-    uint32_t last_day = UINT32_MAX; /* Homework for a later day stands in a later digest. */
+    uint32_t last_day = UINT32_MAX; /* Homework for a later day is left to a later digest. */
     bool has = false;
     for (size_t i = 0; i < child->outlook.n_days; i++) {
         const Day *day = child->outlook.days[i];
@@ -190,7 +190,7 @@ const char *digest_subject(const struct summary *summary, char out[NOTIFICATION_
 
 /* ---- what has happened ---- */
 
-/* Whether an outlook says it. Homework for a later day stands in a later digest. */
+/* Whether the outlook covers the notification. Homework for a later day is in a later digest. */
 static bool is_left_to_outlook(const struct child *child, const Notice *notification)
 {
     if (child->outlook.n_days == 0) {
@@ -270,7 +270,7 @@ static void add_marks(
     }
 }
 
-/* A single fact stands behind its day, and several stand under it. */
+/* A single fact is written on the line of its day. Several facts are listed below the day. */
 static void add_past_day(const struct child *child, uint32_t day, struct summary_body *body)
 {
     const struct summary *summary = child->summary;

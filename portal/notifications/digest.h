@@ -1,5 +1,5 @@
-/* The e-mail that has several notices: for each child what has happened, and from its outlook what
- * is due next. A backlog has no outlooks, and reads the same otherwise. Pure; any thread. */
+/* The e-mail with several notifications: for each child what has happened, and from the outlook
+ * what is due next. A backlog has no outlooks, but is otherwise the same. Pure; any thread. */
 #ifndef PORTAL_NOTIFICATIONS_DIGEST_H
 #define PORTAL_NOTIFICATIONS_DIGEST_H
 

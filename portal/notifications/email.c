@@ -75,7 +75,7 @@ static void add_words(struct email *email, const char *text)
     }
 }
 
-/* Filters of mail read plain text best. */
+/* An ASCII subject is not encoded, because mail filters read plain text best. */
 static void add_subject(struct email *email, const char *subject)
 {
     bool is_plain = strstr(subject, "=?") == NULL;
@@ -106,7 +106,7 @@ void email_write(struct email *email, const char *sender, const struct courier_m
     add(email, "Message-ID: <%s%s>\r\n", message->id, strchr(sender, '@'));
     if (message->unsubscribe != NULL && mail_link_to_ascii(message->unsubscribe, link)) {
         add(email, "List-Unsubscribe: <%s>\r\n", link);
-        if (strncmp(link, "https://", strlen("https://")) == 0) { /* RFC 8058 takes no other. */
+        if (strncmp(link, "https://", strlen("https://")) == 0) { /* RFC 8058 requires HTTPS. */
             add(email, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
         }
     }

@@ -12,7 +12,7 @@ enum { EMAIL_SIZE = 49152, EMAIL_TEXT_MAX = 28000 };
 struct email {
     char text[EMAIL_SIZE];
     size_t size;
-    size_t sent; /* Of email_read(). */
+    size_t sent; /* The bytes that email_read() has returned so far. */
 };
 
 /* Both addresses must be ASCII. The text of the message is cut after EMAIL_TEXT_MAX bytes. */
@@ -22,9 +22,9 @@ void email_write(struct email *email, const char *sender, const struct courier_m
  * `count`. */
 size_t email_read(char *out, size_t one, size_t count, void *arg);
 
-/* Whether the last line of a refusal says for certain that the recipient does not exist, as
- * "550 5.1.1 …" does. A server also answers RCPT with its refusals of this machine and of the
- * sender, and those pass when an administrator mends its settings. */
+/* Whether the last line of a refusal says for certain that the recipient does not exist, as "550
+ * 5.1.1 …" does. A server also answers RCPT with its refusals of this machine and of the sender,
+ * and those end when an administrator corrects its settings. */
 bool email_is_wrong_address(const char *reply);
 /* Whether its status code is about the recipient's address or mailbox (RFC 3463). */
 bool email_blames_address(const char *reply);

@@ -22,7 +22,7 @@ enum {
     RESERVED_PART = 20,
     RESERVED_MAX = 200,
     UNUSED_MS = 5000,
-    FULL_MS = 60000, /* So long after a notice has found no room, the report says so. */
+    FULL_MS = 60000, /* How long the report shows that a notification has found no room. */
 };
 
 /* The e-mails of one portal. */
@@ -36,10 +36,10 @@ struct usage {
     uint64_t id; /* Of the mailbox. 0: there is none. */
     struct tally own, others[OTHERS_MAX];
     int64_t blocked_until_ms;
-    int64_t blocked_at_ms; /* When this portal learned of that. */
+    int64_t blocked_at_ms; /* When this portal learned of the block. */
     uint64_t reserved;
-    bool is_confirmed;        /* The reserved ones may be sent. */
-    uint64_t reserved_number; /* Of the first report that has them. */
+    bool is_confirmed;        /* The reserved e-mails may be sent. */
+    uint64_t reserved_number; /* The number of the first report with the reservation. */
     int64_t asked_ms, full_ms;
     bool has_changed; /* Since the last report. */
     bool is_urgent;
@@ -61,7 +61,7 @@ static uint32_t period_of(int64_t at_ms)
     return (uint32_t)(at_ms / MAILBOX_PERIOD_MS);
 }
 
-/* After a clock was set back, its counts stay for another day. */
+/* Moves the tally to the current period. If the clock was set back, the counts last a day more. */
 static void advance(struct tally *tally, int64_t now_ms)
 {
     const uint32_t period = period_of(now_ms);
@@ -82,7 +82,7 @@ static uint64_t sum_of(struct tally *tally, int64_t now_ms)
     return sum;
 }
 
-/* How many more may go, if this portal had reserved none. */
+/* How many more e-mails may be sent, without counting this portal's reservation. */
 static uint64_t room_for(struct mailbox *m, enum mailbox_use use, int64_t now_ms)
 {
     static const uint64_t percent[] = {[MAILBOX_NOTIFICATION] = MAILBOX_NOTIFICATIONS_PERCENT,
@@ -111,7 +111,7 @@ static bool is_within(int64_t since_ms, int64_t length_ms, int64_t now_ms)
     return since_ms <= now_ms && now_ms - since_ms < length_ms;
 }
 
-/* A later end is that of a wrong clock. */
+/* An end that is too far in the future comes from a wrong clock, and is ignored. */
 static bool is_block(int64_t until_ms, int64_t now_ms)
 {
     return until_ms > now_ms && until_ms - now_ms <= MAILBOX_BLOCK_MAX_MS + MS_IN_HOUR;
@@ -124,8 +124,8 @@ static void set_block(struct usage *u, int64_t until_ms, int64_t now_ms)
     note_news(u);
 }
 
-/* A block that began at a time which was taken back begins now. Small steps back do not count,
- * because threads read the clock before they get the mutex. */
+/* If the clock was set back to before the block began, the block begins again now. Small steps back
+ * are ignored, because threads read the clock before they get the mutex. */
 static void follow_clock(struct usage *u, int64_t now_ms)
 {
     if (u->blocked_until_ms != 0 && u->blocked_at_ms - now_ms > MS_IN_MINUTE) {
@@ -196,7 +196,7 @@ enum mailbox_state mailbox_take(struct mailbox *m, enum mailbox_use use, int64_t
         u->own.counts[0]++;
         u->reserved -= use == MAILBOX_NOTIFICATION;
         u->has_changed = true;
-        u->is_urgent |= use != MAILBOX_NOTIFICATION; /* The others know of a notice already. */
+        u->is_urgent |= use != MAILBOX_NOTIFICATION; /* Notifications were announced before. */
     }
     uv_mutex_unlock(&m->mutex);
     return state;
@@ -272,7 +272,7 @@ static void read_report(struct mailbox *m, const Zhurnal__V1__MailboxReport *rep
     }
 }
 
-/* What a portal that was killed had reserved counts as sent. */
+/* If the portal was killed, the e-mails that it had reserved count as sent. */
 static void load(struct mailbox *m, int64_t now_ms)
 {
     struct buffer file = {0};
@@ -379,7 +379,7 @@ int64_t mailbox_blocked_until_ms(struct mailbox *m, int64_t now_ms)
 
 /* ---- start and end ---- */
 
-/* The nodes see the result, and must not learn the address or the password from it. */
+/* A keyed hash, because the nodes see the result and must not learn the address or password. */
 static uint64_t name_texts(const uint8_t district[KEYS_KEY_SIZE], const char *const *texts)
 {
     uint8_t key[KEYS_KEY_SIZE], mac[crypto_auth_hmacsha256_BYTES];

@@ -11,9 +11,9 @@
 
 enum {
     MAILBOX_PERIOD_MS = 10 * 60 * 1000,
-    MAILBOX_PERIODS = 145, /* Any 24 hours lie within so many. */
+    MAILBOX_PERIODS = 145, /* Any 24 hours lie within this many periods. */
     MAILBOX_BLOCK_MAX_MS = 25 * 60 * 60 * 1000,
-    /* So much of the limit may be used up by notices, and by notices and codes. */
+    /* The part of the limit that notifications may use, and that they and codes may use. */
     MAILBOX_NOTIFICATIONS_PERCENT = 90,
     MAILBOX_CODES_PERCENT = 98,
 };
@@ -46,7 +46,7 @@ void mailbox_destroy(struct mailbox *mailbox);
 enum mailbox_state mailbox_take(struct mailbox *mailbox, enum mailbox_use use, int64_t now_ms);
 /* The server has certainly not taken the e-mail that was counted at taken_ms. */
 void mailbox_give_back(struct mailbox *mailbox, int64_t taken_ms);
-/* What mailbox_take() would say of a notice. It may begin to ask for room. */
+/* Returns what mailbox_take() would for a notification. It may begin to reserve room. */
 enum mailbox_state mailbox_ask(struct mailbox *mailbox, int64_t now_ms);
 
 void mailbox_block(struct mailbox *mailbox, int64_t for_ms, int64_t now_ms);

@@ -10,21 +10,21 @@ static bool is_in_digest(const struct item *item)
     return item->batch->spool.digest_hour != 0;
 }
 
-/* It is urgent, so it never hides among the marks of a backlog. */
+/* A change of the timetable is urgent, so it is never put among the marks of a backlog. */
 static bool is_change(const struct item *item)
 {
     return item->notification->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_TIMETABLE ||
         item->notification->topic == ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_SUBSTITUTION;
 }
 
-/* A device that has subscribed to pushes without texts gets none. */
+/* Whether the item describes changed days. A device may have subscribed without such texts. */
 static bool tells_days(const struct item *item)
 {
     return item->batch->spool.is_of_days &&
         (item->key.channel != COURIER_PUSH || item->notification->with_day_texts);
 }
 
-/* It has no text of its own, so it stands for all that waits. */
+/* A plain push has no text of its own, so one push covers all waiting notifications. */
 static bool is_push(const struct item *item)
 {
     return item->key.channel == COURIER_PUSH && !tells_days(item);

@@ -1,9 +1,9 @@
-/* Which of the waiting notices go out together, in one message: those of a digest, of a backlog, or
- * the changes of a timetable. Changed days share an e-mail, but each child has his own SMS and
- * push. Every other notice is a message of its own.
+/* Which of the waiting notifications go out together, in one message: those of a digest, of a
+ * backlog, or the changes of a timetable. Changed days share an e-mail, but each child has his own
+ * SMS and push. Every other notification is a message of its own.
  *
  * A message is gathered anew for each attempt. So whatever has piled up for an address meanwhile,
- * in any batch, goes with it. Threads: that of the notices. */
+ * in any batch, goes with it. Threads: that of the notifications. */
 #ifndef PORTAL_NOTIFICATIONS_MESSAGE_H
 #define PORTAL_NOTIFICATIONS_MESSAGE_H
 
@@ -11,22 +11,22 @@
 #include "portal/notifications/unsent.h"
 
 enum {
-    MESSAGE_NOTIFICATIONS_MAX = 1000, /* The others make a second message. */
-    /* So many notices are a backlog, if they are of several days or the oldest has waited long. */
+    MESSAGE_NOTIFICATIONS_MAX = 1000, /* The rest go into a second message. */
+    /* This many notifications are a backlog if they are of several days, or the oldest is old. */
     MESSAGE_BACKLOG_MIN = 3,
     MESSAGE_BACKLOG_AGE_MS = 30 * 60 * 1000,
 };
 
 /* Borrows from the batches, until one of its items is finished. It must not move. */
 struct message {
-    struct item *items[MESSAGE_NOTIFICATIONS_MAX]; /* Those of one batch stand together. */
+    struct item *items[MESSAGE_NOTIFICATIONS_MAX]; /* Items of one batch are adjacent. */
     const Zhurnal__V1__Notice *notifications[MESSAGE_NOTIFICATIONS_MAX];
     struct summary summary; /* Its count is that of both lists. */
-    struct arena renewed;   /* Has the notices that were read anew. Reset it at the end. */
+    struct arena renewed;   /* Has the notifications that were reread. Reset it at the end. */
 };
 
 /* The message that goes to the address of the item that is due. If batches is NULL, it has only
- * notices of the item's own batch. now_ms is since 1970 UTC. */
+ * notifications of the item's own batch. now_ms is since 1970 UTC. */
 void message_gather(
     struct message *message, struct batch_list *batches, struct item *due, int64_t now_ms);
 
@@ -34,10 +34,10 @@ void message_gather(
 void message_find(struct message *message, struct batch_list *batches, struct pacing_key key);
 
 /* Counts an attempt in which the message may have gone out. True: that was the last one for some of
- * its notices, and the message now has only these. */
+ * its notifications, and the message now has only these. */
 bool message_note_unclear(struct message *message);
 
-/* The id under which it goes out. It is the same each time that the same notices are sent. */
+/* The message's id. It is the same each time that the same notifications are sent. */
 void message_id(const struct message *message, char id[COURIER_ID_SIZE]);
 
 #endif

@@ -21,7 +21,7 @@ void notification_add(char out[NOTIFICATION_TEXT_SIZE], const char *format, ...)
     if (size < 0 || (size_t)size < NOTIFICATION_TEXT_SIZE - used) {
         return;
     }
-    size_t end = NOTIFICATION_TEXT_SIZE - 2; /* The last letter may be cut, so it goes. */
+    size_t end = NOTIFICATION_TEXT_SIZE - 2; /* Drop the last letter, which may be cut. */
     while (end > used && ((unsigned char)out[end] & 0xC0) == 0x80) {
         end--;
     }
@@ -122,7 +122,7 @@ void notification_add_mark(
     }
 }
 
-/* «отменена» stands first, because an SMS may lose its end. */
+/* «отменена» comes first, because an SMS may lose its end. */
 static void add_mark(const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE])
 {
     notification_add(out, "%s%sотметка", notification->taken_back ? "отменена " : "",
@@ -233,7 +233,7 @@ void notification_add_start(
     }
 }
 
-/* The slot of a club says nothing to a family. */
+/* The text has no lesson number, because that of a club means nothing to a family. */
 static void add_change_of_club(
     const Zhurnal__V1__Notice *notification, bool is_short, char out[NOTIFICATION_TEXT_SIZE])
 {

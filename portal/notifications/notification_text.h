@@ -1,4 +1,4 @@
-/* What a notice says to a family, in Russian and without a surname. Pure; any thread. */
+/* What a notification says to a family, in Russian and without a surname. Pure; any thread. */
 #ifndef PORTAL_NOTIFICATIONS_NOTIFICATION_TEXT_H
 #define PORTAL_NOTIFICATIONS_NOTIFICATION_TEXT_H
 
@@ -7,7 +7,7 @@
 #include <stdbool.h>
 
 enum { NOTIFICATION_TEXT_SIZE = 1600, NOTIFICATION_DATE_SIZE = 32 };
-enum { NOTIFICATION_MONTH = 100 }; /* A day, as 20261123, has its month above so much. */
+enum { NOTIFICATION_MONTH = 100 }; /* Splits a day such as 20261123 into month and day of month. */
 
 #define NOTIFICATION_REMINDER   "Школа напоминает о своём сообщении. Оно в дневнике."
 #define NOTIFICATION_NEW_ANSWER "Записан новый ответ вашей семьи. Он в дневнике."
@@ -46,11 +46,11 @@ void notification_add_line(
 /* «отметка 4», without the text of homework. */
 void notification_add_fact(
     const Zhurnal__V1__Notice *notification, bool is_short, char out[NOTIFICATION_TEXT_SIZE]);
-/* «, приходить к 8:50», if the notice changes when the pupil comes. */
+/* «, приходить к 8:50», if the notification changes when the pupil comes. */
 void notification_add_start(
     const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE]);
 
-/* As an SMS counts them. */
+/* Returns the number of letters, counted as for an SMS. */
 size_t notification_letters(const char *text);
 /* «с» or «со», before this number as an ordinal. */
 const char *notification_with(uint32_t number);
@@ -58,7 +58,7 @@ const char *notification_with(uint32_t number);
 const char *notification_date(uint32_t day, bool is_short, char out[NOTIFICATION_DATE_SIZE]);
 /* The name of its subject. A substitution may be for all subjects of a colleague. */
 const char *notification_lesson(const Zhurnal__V1__Notice *notification);
-/* Whether it tells of a message. A comment has that topic too, but is about a pupil's lesson. */
+/* Whether it is about a message. A comment has that topic too, but is about a pupil's lesson. */
 bool notification_is_letter(const Zhurnal__V1__Notice *notification);
 
 #endif

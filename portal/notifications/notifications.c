@@ -26,19 +26,19 @@
 static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* JavaScript holds it exactly. */
 
 enum {
-    POLL_MS = 1000,   /* Between two looks at the journal. */
+    POLL_MS = 1000,   /* The time between two polls of the journal. */
     STUCK_MS = 30000, /* `zhurnalctl check` does not warn of a shorter pause: a server restarts. */
     COUNT_MS = 250,   /* Between two counts of all that waits. */
-    /* So many are taken over and wait for their turn. The others stay in the journal. */
+    /* The most claimed notifications that wait for their turn. The rest stay in the journal. */
     OPEN_OF_ALL_MAX = 10000,
-    QUIET_ENTRIES = 20000, /* Progress is recorded after so many entries without a notice. */
+    QUIET_ENTRIES = 20000, /* Record progress after this many entries with nothing to send. */
     DAYS_POLLS_IN_MINUTE = 4,
 };
 
 /* What waits, as it was last counted. */
 struct waiting {
     size_t all, at_server[PACING_SERVERS];
-    size_t in_line; /* Without those of refused addresses, which must keep no others out. */
+    size_t in_line; /* Excludes refused addresses, which must not keep others out. */
     uint32_t lacking_channels;
     uint64_t waited_ms;
 };
@@ -49,24 +49,24 @@ struct notifications {
     const struct portal_config *config;
     struct attempts *attempts;
     struct spool spool;
-    int weekly; /* Of weekly_open(). */
+    int weekly; /* The file from weekly_open(). */
     struct batch_list batches;
     struct message message; /* The one that is being begun or ended. */
     uint64_t deliverer;
     uint64_t seen_index;    /* The journal is read up to here. */
-    struct backlog backlog; /* What was found there, and is not taken over yet. */
+    struct backlog backlog; /* What was found there, and is not claimed yet. */
     uint64_t looked_ms;     /* When the journal last had nothing more. */
     struct days_wait days;
     uint64_t days_looked_ms;
     struct pacing pacing;
-    enum mailbox_state mailbox; /* As it has last answered for a notice. */
+    enum mailbox_state mailbox; /* The mailbox's last answer for a notification. */
     struct {
-        uint64_t paused_at_ms; /* Since when notices wait because it takes none. 0: none do. */
-        char service[COURIER_SERVICE_SIZE]; /* Of its last answer after which a message waits. */
+        uint64_t paused_at_ms; /* Since when messages wait for this server. 0: none wait. */
+        char service[COURIER_SERVICE_SIZE]; /* From the last answer that made a message wait. */
     } servers[PACING_SERVERS];
     struct waiting counted;
     uint64_t counted_ms;
-    unsigned unable_ms; /* The last pause of wait_unable(). 0: a batch was taken over since. */
+    unsigned unable_ms; /* The last pause of wait_unable(). 0: a batch was claimed since. */
     /* The rest is shared with the loop's thread. */
     uv_mutex_t trouble_mutex;
     struct notifications_trouble trouble;
@@ -104,9 +104,8 @@ static void end_if_finished(struct notifications *n, struct batch *batch)
     }
 }
 
-/* Meanwhile no other portal may count on this one. notifications_set_registered() may end the wait,
- * but it never hears of a school that was missing only for seconds. So the first pauses are short.
- */
+/* Pauses while this portal cannot claim, so no other portal may count on it. The first pauses are
+ * short: notifications_set_registered() ends the wait, but misses an absence of a few seconds. */
 static void wait_unable(struct notifications *n)
 {
     const unsigned pause_ms = n->unable_ms == 0 ? PACING_FAILED_PAUSE_MS : 2 * n->unable_ms;
@@ -120,7 +119,7 @@ static void wait_unable(struct notifications *n)
     atomic_store(&n->cannot_take, false);
 }
 
-/* The journal has refused a NoticeProgress. Each refusal stands in its log, so do not hurry. */
+/* The journal has refused a NoticeProgress. It stores each refusal in its log, so retry slowly. */
 static void wait_after_refusal(struct notifications *n, enum grpc_code code)
 {
     if (code == GRPC_ABORTED) {
@@ -132,7 +131,7 @@ static void wait_after_refusal(struct notifications *n, enum grpc_code code)
     wait_unable(n);
 }
 
-/* The id of its entry is a UUIDv7. This goes by the wall clock, so no term may depend on it. */
+/* The batch's age, from its entry's UUIDv7. That is wall-clock time: base no time limit on it. */
 static uint64_t age_of(const struct spool_batch *spool)
 {
     enum { BITS_BEHIND_TIME = 16 };
@@ -155,8 +154,7 @@ static void insert_batch(struct notifications *n, struct batch *batch)
     }
 }
 
-/* Takes the batch over, also where that was begun before a restart, and reads what is to be sent.
- */
+/* Claims the batch, also if the claim began before a restart, and reads what is to be sent. */
 static void begin_batch(struct notifications *n, const struct spool_batch *spool, bool is_again)
 {
     enum grpc_code code = unsent_take_over(&n->unsent, spool, is_again);
@@ -173,7 +171,7 @@ static void begin_batch(struct notifications *n, const struct spool_batch *spool
     n->unable_ms = 0;
     struct batch *batch = calloc(1, sizeof *batch);
     if (batch == NULL) {
-        return; /* The next start finds it. */
+        return; /* The batch stays in the spool, where the next start finds it. */
     }
     batch->spool = *spool;
     batch->taken_ms = batch->reported_ms = steady_clock_ms();
@@ -188,18 +186,18 @@ static void begin_batch(struct notifications *n, const struct spool_batch *spool
                 pacing_key_of(n->config, (enum courier_channel)item->notification->ref->channel,
                     item->notification->address);
         }
-        n->counted_ms = 0; /* may_take() must know of these. */
+        n->counted_ms = 0; /* Count again, so that may_take() sees the new items. */
         end_if_finished(n, batch);
     }
 }
 
-/* Of spool_each(). */
+/* The callback for spool_each(). */
 static void resume(void *arg, const struct spool_batch *spool)
 {
     begin_batch(arg, spool, true);
 }
 
-/* ---- what the nodes hear ---- */
+/* ---- the report to the nodes ---- */
 
 static void count_item(struct notifications *n, const struct item *item)
 {
@@ -229,8 +227,8 @@ static void count_waiting(struct notifications *n)
     }
 }
 
-/* Only a notice that is sent ends a pause. So a pause without notices does not count: the portal
- * would never take one again. But where a server refuses all notices for good, none waits. */
+/* Only a sent notification ends a pause. So a pause counts only while some wait, or the portal
+ * would never claim again. The exception is a server that refuses all of them for good. */
 static bool is_paused(const struct notifications *n, unsigned server)
 {
     return pacing_drops_all(&n->pacing, server, n->counted_ms) ||
@@ -313,7 +311,7 @@ void notifications_set_registered(struct notifications *n, bool is_registered)
     }
 }
 
-/* ---- looking for more ---- */
+/* ---- polling the journal ---- */
 
 static void take(struct notifications *n, struct spool_batch spool)
 {
@@ -327,8 +325,8 @@ static void take(struct notifications *n, struct spool_batch spool)
     }
 }
 
-/* A batch has notices of all channels, so one pause is enough to leave it to another portal. A push
- * service would refuse that one too. */
+/* A batch has notifications of all channels, so one paused server is enough to leave it to another
+ * portal. Push services do not count, because they would refuse that portal too. */
 static bool leaves_to_other(const struct notifications *n)
 {
     for (unsigned i = COURIER_EMAIL; i < COURIER_PUSH; i++) {
@@ -366,7 +364,7 @@ static bool take_days(struct notifications *n, bool is_now)
     return true;
 }
 
-/* A closed mailbox is reported at the first look, because it may stay so for hours. */
+/* A full or blocked mailbox is reported at the first poll, because it may stay so for hours. */
 static void report_unreached(struct notifications *n)
 {
     const int64_t period_ms = UNSENT_DAYS_REPORT_MINUTES * unsent_days_minute_ms(&n->unsent);
@@ -396,7 +394,7 @@ static void look_at_days(struct notifications *n)
     n->days_looked_ms = steady_clock_ms();
 }
 
-/* The next answer begins after the newest NoticeProgress. */
+/* Resets the poll, so that the next answer begins after the newest NoticeProgress. */
 static void look_anew(struct notifications *n)
 {
     n->seen_index = 0;
@@ -411,7 +409,7 @@ static bool take_found(struct notifications *n, const Zhurnal__V1__ListNoticesRe
     const bool is_more = reply->through_index < reply->index;
     const uint64_t now = steady_clock_ms();
     if (n->seen_index != 0 && progress != n->backlog.progress_index) {
-        look_anew(n); /* Another portal has taken some over. */
+        look_anew(n); /* Another portal has claimed some notifications. */
         return true;
     }
     backlog_note(&n->backlog, reply, unsent_school_day(&n->unsent), now);
@@ -436,8 +434,7 @@ static bool look_for_more(struct notifications *n)
     bool is_more =
         may_take(n) && unsent_list(&n->unsent, n->seen_index, &arena, &message) == GRPC_OK;
     const Zhurnal__V1__ListNoticesResponse *reply = is_more ? message : NULL;
-    /* A digest may only name a change that is claimed. Otherwise nobody would tell of its undoing.
-     */
+    /* A digest may name only claimed changes. Otherwise nobody would report their undoing. */
     if (reply != NULL && reply->due_digest != NULL && !take_days(n, true)) {
         is_more = false;
     } else if (reply != NULL && reply->due_digest != NULL) {
@@ -519,7 +516,7 @@ static struct item *find_due(struct notifications *n)
     return first;
 }
 
-/* False: it holds all e-mails back, and is asked again soon. */
+/* If the mailbox is not open, holds back all e-mails for a short time and returns false. */
 static bool is_mailbox_open(struct notifications *n)
 {
     n->mailbox = mailbox_ask(n->config->mailbox, wall_clock_ms());
@@ -529,7 +526,7 @@ static bool is_mailbox_open(struct notifications *n)
     return n->mailbox == MAILBOX_OPEN;
 }
 
-/* Those of one batch stand together. The items may be freed. */
+/* Finishes the items, which may free them. The items of one batch must be adjacent. */
 static void finish(struct notifications *n, struct item *const *items, size_t count)
 {
     const struct spool_line *lines[MESSAGE_NOTIFICATIONS_MAX];
@@ -548,7 +545,7 @@ static void finish(struct notifications *n, struct item *const *items, size_t co
     }
 }
 
-/* The journal gets one outcome for the message, under its first notice. */
+/* The journal gets one outcome for the message, under its first notification. */
 static void finish_message(struct notifications *n, const struct courier_answer *answer)
 {
     struct spool_line *result = &n->message.items[0]->result;
@@ -618,22 +615,22 @@ static void note_answer(struct notifications *n, const struct courier_answer *an
         return;
     }
     memcpy(n->servers[first->key.server].service, answer->service, sizeof answer->service);
-    /* A push has no text of its own. Its oldest notice tells how long the device has waited, and
-     * its newest one has the longest term. The others would only fill the memory. */
+    /* A push has no text of its own. Keep its oldest notification, which shows how long the device
+     * has waited, and its newest, which expires last. The others would only fill the memory. */
     if (first->key.channel == COURIER_PUSH && n->message.summary.count > 2) {
         finish(n, n->message.items + 1, n->message.summary.count - 2);
     }
 }
 
-/* Between a fact and its notice hours may pass. False: the message is not to be sent now, or not as
- * it is. Its items that are not wanted any more are finished. */
+/* Hours may pass between a fact and its notification. Returns false if the message must not be sent
+ * now, or not as it is. Its items that are no longer wanted are finished. */
 static bool is_wanted_still(struct notifications *n, struct message *message)
 {
     enum grpc_code codes[MESSAGE_NOTIFICATIONS_MAX];
     size_t unwanted = 0;
     for (size_t i = 0; i < message->summary.count; i++) {
         const Zhurnal__V1__Notice *notification = message->notifications[i];
-        size_t first = 0; /* About this pupil. The journal is asked once for each. */
+        size_t first = 0; /* The first one about this pupil. The journal is asked once for each. */
         while (message->notifications[first]->ref->pupil != notification->ref->pupil) {
             first++;
         }
@@ -712,7 +709,7 @@ static void hand_over(struct notifications *n, struct item *item)
         .outcome = COURIER_FAILED, .reason = "the portal's settings name no server for them"};
     static const struct courier_answer no_memory = {
         .outcome = COURIER_DOWN, .reason = "out of memory"};
-    /* Younger notices still wait. */
+    /* Only the late batch is given up. Younger notifications continue to wait. */
     const bool is_late = pacing_is_late(item->batch->taken_ms, steady_clock_ms());
     if (!is_late && item->key.server == COURIER_EMAIL && !is_mailbox_open(n)) {
         return;
@@ -745,8 +742,8 @@ static void wait_for_answer(struct notifications *n, unsigned ms)
 
 /* ---- the thread ---- */
 
-/* After a restore no index in memory counts, and a notice that waits may be of a fact that is gone.
- * So all goes on as after a start: the journal says which batches of the spool it still has. */
+/* After a restore, the indexes in memory are invalid, and a waiting notification may be of a lost
+ * fact. So continue as after a start: the journal says which batches of the spool it still has. */
 static void begin_anew(struct notifications *n)
 {
     while (attempts_are_under_way(n->attempts, true)) {
@@ -766,7 +763,7 @@ static bool is_held_back(const struct notifications *n)
     return n->config->needs_confirmation && n->unsent.epoch != n->config->confirmed_epoch;
 }
 
-/* An attempt at an address that fails may take a while. New notices do not wait for many such. */
+/* Attempts at failing addresses may be slow. Poll between them, so new notifications get out. */
 static bool must_look_first(const struct notifications *n, const struct item *item)
 {
     return pacing_has_failed(&n->pacing, item->key) && steady_clock_ms() - n->looked_ms >= POLL_MS;
@@ -813,7 +810,7 @@ static void run(void *arg)
     arena_reset(&n->message.renewed);
 }
 
-/* The notices of a channel that is off are taken over too, or the nodes would find them overdue. */
+/* Notifications of a channel that is off are claimed too, or the nodes would find them overdue. */
 static bool is_wanted(const struct portal_config *config)
 {
     return config->smtp[0] != '\0' || config->sms[0] != '\0' || config->app[0] != '\0' ||

@@ -27,7 +27,7 @@ static const struct rule {
 struct pacing_address {
     struct pacing_key key;
     unsigned failures;
-    const struct rule *refusal; /* Of the last one. NULL: the server was only away. */
+    const struct rule *refusal; /* The rule of the last refusal. NULL: the server was just down. */
     uint64_t refused_since_ms, failed_ms, due_ms, rests_until_ms;
 };
 
@@ -57,7 +57,7 @@ struct pacing_key pacing_key_of(
         .hash = get_u64_be(hash)};
 }
 
-/* Where the address stands, or would stand. */
+/* Returns the index at which the address is, or would be inserted. */
 static size_t place_of(const struct pacing *pacing, struct pacing_key key)
 {
     size_t low = 0, high = pacing->count;
@@ -151,8 +151,8 @@ bool pacing_is_refused(const struct pacing *pacing, struct pacing_key key)
     return address != NULL && address->refusal != NULL;
 }
 
-/* Whether it has not refused an address that it served last. On a quiet day nothing else shows
- * that a server works. */
+/* Whether the server has not refused one of the last addresses that it served. On a quiet day,
+ * nothing else shows that a server works. */
 static bool serves_somebody(const struct pacing *pacing, const struct pacing_server *server)
 {
     for (size_t i = 0; i < sizeof server->served / sizeof *server->served; i++) {
@@ -225,8 +225,8 @@ static uint64_t doubled(uint64_t first_ms, unsigned failures)
     return first_ms << at_most(failures, DOUBLINGS_MAX);
 }
 
-/* Attempts that were under way together count once. So do those at one address: a setting may take
- * its fault for one of the account, and that must not lengthen the pause of all. */
+/* Parallel attempts lengthen the pause only once. So do attempts at one address: a setting may
+ * mistake its fault for one of the account, and that must not lengthen the pause for everybody. */
 static void pause_server(struct pacing_server *server, uint64_t hash, uint64_t now_ms)
 {
     if (server->pause_ms == 0) {
@@ -259,7 +259,7 @@ static unsigned count_unblamed(const struct pacing *pacing, unsigned server)
     return count;
 }
 
-/* A server may have only one address. So its own failure is enough, unless it has just worked. */
+/* A server may have only one address. So one COURIER_FAILED is enough, unless it just worked. */
 static void count_against(
     struct pacing_server *server, enum courier_outcome outcome, uint64_t now_ms)
 {
@@ -310,7 +310,7 @@ static enum pacing_verdict note_refusal(struct pacing *pacing, struct pacing_add
         server->refusals = PACING_REFUSALS_MAX;
     }
     server->unblamed = count_unblamed(pacing, address->key.server);
-    server->pause_ms = 0; /* It has answered. */
+    server->pause_ms = 0; /* The server has answered. */
     if (rule->verdict == PACING_REST ||
         (rule->blames_address && keeps_failing(server, address, now_ms))) {
         address->rests_until_ms = now_ms + MS_IN_DAY;

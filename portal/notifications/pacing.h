@@ -1,6 +1,6 @@
-/* The one rule for e-mail, SMS and push. A message is given up only when the answer blames its
- * address, or when its term is over. Otherwise it is tried again. What a server says after it has
- * heard an address makes no other address wait, unless it blames the sender's account.
+/* The retry rule for e-mail, SMS and push. A message is given up only when the answer blames its
+ * address, or when its time limit is over. Otherwise it is tried again. A server's answer about one
+ * address makes no other address wait, unless it blames the sender's account.
  *
  * It does no I/O. now_ms is of a steady clock. Threads: one. */
 #ifndef PORTAL_NOTIFICATIONS_PACING_H
@@ -10,16 +10,16 @@
 #include "portal/notifications/push_address.h"
 
 enum {
-    /* A server that takes nothing is left alone for so long, and then twice as long each time. */
+    /* The first pause for a server that accepts nothing. Each further pause is twice as long. */
     PACING_PAUSE_MS = 1000,
     PACING_PAUSE_MAX_MS = 600000,
-    /* The same for an address at which the server has failed, unless retry_ms is less. */
+    /* The first pause for an address at which the server has failed, unless retry_ms is less. */
     PACING_FAILED_PAUSE_MS = 10000,
-    /* A server that refuses so many new addresses in a row is failing, whatever its words. */
+    /* A server that refuses this many new addresses in a row is failing, whatever it answers. */
     PACING_REFUSALS_MAX = 3,
     /* An SMS that may have gone out costs money at each attempt, and its reader gets it again. */
     PACING_UNCLEAR_ATTEMPTS_MAX = 3,
-    /* A notice is given up after this, and an address that was blamed for so long rests. */
+    /* After this time a notification is given up, and an address that kept failing is suspended. */
     PACING_GIVE_UP_MS = 3 * 24 * 60 * 60 * 1000,
 };
 
@@ -33,16 +33,16 @@ struct pacing_key {
     uint64_t hash;
 };
 
-/* Zeroed at first, but for retry_ms. */
+/* Zero all fields at first, except retry_ms. */
 struct pacing {
-    uint64_t retry_ms; /* After the first refusal of an address. At last it is 64 times this. */
+    uint64_t retry_ms; /* The pause after an address's first refusal. It grows up to 64-fold. */
 
     /* Private. */
     struct pacing_server {
-        uint64_t until_ms, pause_ms; /* If it took nothing. */
-        uint64_t failed_hash;        /* The address at which it did so last. */
-        uint64_t accepted_ms;        /* When it last took a message. */
-        unsigned refusals;           /* Of new addresses since then, */
+        uint64_t until_ms, pause_ms; /* The pause after the server accepted nothing. */
+        uint64_t failed_hash;        /* The address at which that last happened. */
+        uint64_t accepted_ms;        /* When the server last accepted a message. */
+        unsigned refusals;           /* Refusals of new addresses since then, */
         uint64_t refused_ms;         /* and the time of the last one. */
         /* When a message was last given up because of its answer. 0: none since accepted_ms. */
         uint64_t dropped_ms;
@@ -50,12 +50,12 @@ struct pacing {
         uint64_t served[2]; /* The last two addresses whose messages it took. 0: none. */
         uint64_t held_until_ms;
     } servers[PACING_SERVERS];
-    struct pacing_address *addresses; /* Those that fail, sorted by their keys. */
+    struct pacing_address *addresses; /* The failing addresses, sorted by their keys. */
     size_t count, room;
 };
 
 enum pacing_verdict {
-    PACING_ENDED, /* The message was taken, or is refused for good. */
+    PACING_ENDED, /* The message was accepted, or is refused for good. */
     PACING_AGAIN,
     PACING_REST, /* The message is given up, and its address gets no others for now. */
 };
@@ -64,35 +64,35 @@ void pacing_deinit(struct pacing *pacing);
 struct pacing_key pacing_key_of(
     const struct portal_config *config, enum courier_channel channel, const char *address);
 
-/* Whether the term of a notice that was taken over at taken_ms is over. */
+/* Whether the time limit of a notification that was claimed at taken_ms is over. */
 bool pacing_is_late(uint64_t taken_ms, uint64_t now_ms);
 /* Whether a message for this address may be tried now. */
 bool pacing_is_due(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms);
-/* Whether its last attempt has failed. Such an address comes after all others. */
+/* Whether the address's last attempt has failed. Such an address comes after all others. */
 bool pacing_has_failed(const struct pacing *pacing, struct pacing_key key);
-/* Whether its server has heard the address, and has not taken its message. */
+/* Whether the server has received the address, and has not accepted its message. */
 bool pacing_is_refused(const struct pacing *pacing, struct pacing_key key);
-/* Whether that is the fault of this address, so that no administrator can help. */
+/* Whether the refusal is the fault of this address, so that no administrator can help. */
 bool pacing_is_to_blame(const struct pacing *pacing, struct pacing_key key);
 /* Takes the answer to an attempt. After COURIER_UNCLEAR, also call message_note_unclear(). */
 enum pacing_verdict pacing_note(struct pacing *pacing, struct pacing_key key,
     const struct courier_answer *answer, uint64_t now_ms);
 
-/* For a day after PACING_REST. */
+/* Whether the address is suspended. That lasts for a day after PACING_REST. */
 bool pacing_rests(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms);
-/* The journal has recorded the rest, and from now on says when it ends. */
+/* Call this when the journal has recorded the suspension. It then decides when that ends. */
 void pacing_forget(struct pacing *pacing, struct pacing_key key);
 
 /* Nothing is due at this server before that time, although it works. */
 void pacing_hold(struct pacing *pacing, unsigned server, uint64_t until_ms);
 
-/* Whether the server seems to take nothing. Only a message that it takes ends that. */
+/* Whether the server seems to accept nothing. Only an accepted message ends this state. */
 bool pacing_is_failing(const struct pacing *pacing, unsigned server);
-/* Whether it is failing, and has refused a message for good within the last day. That ends by
- * itself, because in the holidays no message may come that shows that the server works. */
+/* Whether the server is failing, and has refused a message for good within the last day. This state
+ * expires, because in the holidays no message may come to show that the server works. */
 bool pacing_drops_all(const struct pacing *pacing, unsigned server, uint64_t now_ms);
-/* Whether new notices are better left to another portal. After mere refusals that lasts only for a
- * while, because nothing but a new address can show that the server works. */
+/* Whether new notifications are better left to another portal. If the server has only refused
+ * addresses, this expires, because only a new address can show that the server works. */
 bool pacing_is_avoided(const struct pacing *pacing, unsigned server, uint64_t now_ms);
 
 #endif

@@ -21,7 +21,7 @@ static const char USUAL_HOSTS[] = "fcm.googleapis.com jmt17.google.com *.push.ap
 
 /* ---- hosts ---- */
 
-/* Its last label begins with a letter, so no resolver takes it for a number. */
+/* Whether the host is a name whose last label begins with a letter, and so is no IP address. */
 static bool is_name(const char *host)
 {
     const char *dot = strrchr(host, '.');
@@ -79,8 +79,7 @@ static bool find_service(const char *host, const char *hosts, unsigned *service)
 
 /* ---- an address ---- */
 
-/* It takes only URLs that every parser reads alike: no login, no escapes in the host, no fragment.
- */
+/* Accepts only URLs that every parser reads alike: no login, escapes in the host, or fragment. */
 static bool read_endpoint(struct push_address *address, const char *hosts)
 {
     char host[HOST_SIZE];

@@ -91,7 +91,7 @@ bool push_crypto_is_key(const uint8_t key[PUSH_PUBLIC_SIZE])
     return ok;
 }
 
-/* Writes base64url without padding, and a NUL. Returns where that stands. */
+/* Writes base64url without padding, and a NUL. Returns a pointer to the NUL. */
 static char *put_base64url(char *out, const void *data, size_t size)
 {
     const size_t length = base64_encode(bytes_of(data, size), out);
@@ -123,7 +123,7 @@ static bool derive(const uint8_t salt[PUSH_SALT_SIZE], const uint8_t secret[SHA2
                SHA256_SIZE, info.data, info.size, out, size) == 0;
 }
 
-/* What only this browser and we can compute. */
+/* Computes the shared secret, which only this browser and the portal can know. */
 static bool agree(
     struct pair *ours, const struct push_browser *browser, uint8_t secret[SHA256_SIZE])
 {
@@ -148,7 +148,7 @@ static bool agree(
     return ok;
 }
 
-/* The body has its header. */
+/* The body must already have its header. */
 static bool add_record(struct push_body *body, const uint8_t secret[SHA256_SIZE], const char *text)
 {
     static const char of_key[] = "Content-Encoding: aes128gcm",

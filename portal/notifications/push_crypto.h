@@ -47,7 +47,7 @@ bool push_crypto_encrypt(const struct push_browser *browser, const struct push_o
 bool push_crypto_public_key(
     const uint8_t secret[PUSH_SECRET_SIZE], char text[PUSH_PUBLIC_TEXT_SIZE]);
 
-/* Neither text has a sign that JSON would escape. */
+/* Neither text may contain a character that JSON would escape. */
 struct push_claims {
     const char *origin, *contact;
     int64_t expires_s; /* Since 1970 UTC. */

@@ -8,7 +8,7 @@
 struct sms_answer {
     bool was_asked;  /* The request has left this machine. */
     bool is_whole;   /* The answer has arrived to its end. */
-    unsigned status; /* Of HTTP. 0: there was none. */
+    unsigned status; /* The HTTP status. 0: there was none. */
     const char *body;
 };
 

@@ -18,8 +18,8 @@ enum { LINE_SIZE = COURIER_ID_SIZE + COURIER_PROVIDER_ID_SIZE + 16 };
 
 /* ---- the directory ---- */
 
-/* The orders may lie in the same directory, and saving them waits for its flock(). So this lock is
- * one of fcntl(). A directory takes only a shared one, so the portal looks for a second holder. */
+/* Saving the signed settings waits for an flock() on what may be the same directory. So this uses
+ * fcntl(). A directory allows only a shared lock, so the portal checks for a second holder. */
 static bool is_only_user(int directory)
 {
     struct flock own = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
@@ -160,7 +160,7 @@ static bool read_line(char *text, struct spool_line *line)
     enum { RESULT = COURIER_ID_SIZE, CODE = RESULT + 2, DECIMAL = 10 };
     size_t size = strcspn(text, "\n");
     if (text[size] != '\n' || size <= CODE) {
-        return false; /* It was cut off: that notice is sent again. */
+        return false; /* The line was cut off, so that notification is sent again. */
     }
     char *end;
     text[size] = '\0';

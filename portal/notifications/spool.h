@@ -1,8 +1,8 @@
-/* Remembers on disk which notices this portal has taken over and not handed over yet, so that it
- * goes on where it was killed. Holds numbers alone, and nothing personal.
+/* Remembers on disk which notifications this portal has claimed and not yet handed over, so that it
+ * can resume after it was killed. It stores only numbers, and nothing personal.
  *
- * A batch is the notices of some entries. It is a file whose name says which, and whose lines say
- * what has become of each notice. Everything is flushed. Threads: one. */
+ * A batch is the notifications of some entries. Its file's name says which entries, and the lines
+ * say what has become of each notification. Everything is flushed. Threads: one. */
 #ifndef PORTAL_NOTIFICATIONS_SPOOL_H
 #define PORTAL_NOTIFICATIONS_SPOOL_H
 
@@ -19,8 +19,8 @@ struct spool {
 
 struct spool_batch {
     uint64_t from_index, through_index; /* The entries after the first, up to the second. */
-    uint8_t entry_id[UUID_SIZE];        /* Of the NoticeProgress that takes them over. */
-    uint32_t day;                       /* Of its event. */
+    uint8_t entry_id[UUID_SIZE];        /* The id of the NoticeProgress that claims them. */
+    uint32_t day;                       /* The day of that event. */
     uint32_t digest_hour;               /* If it is not 0, that event is a DigestProgress. */
     bool is_of_days;                    /* That event is a DaysProgress. */
     uint64_t deliverer;
@@ -29,7 +29,7 @@ struct spool_batch {
                     */
 };
 
-/* What has become of a notice. */
+/* What has become of a notification. */
 struct spool_line {
     char id[COURIER_ID_SIZE];
     bool has_failed;
@@ -41,12 +41,12 @@ struct spool_line {
 int spool_open(struct spool *spool, const char *path, struct error *err);
 void spool_close(struct spool *spool);
 
-/* The numbers are filled in. False: the disk does not take it. */
+/* The caller has set the batch's numbers. Returns false if the file cannot be written. */
 bool spool_create(struct spool *spool, struct spool_batch *batch);
 /* The lines of one message are written at once, so that no part of it is sent again. */
 bool spool_add(
     const struct spool_batch *batch, const struct spool_line *const *lines, size_t count);
-/* The batch is finished, or was never taken over. Without this it stays for the next start. */
+/* Call this if the batch is finished or was never claimed. Otherwise the next start finds it. */
 void spool_remove(const struct spool_batch *batch);
 
 /* After a start: calls each() for all that is unfinished. */

@@ -10,7 +10,7 @@
 
 typedef Zhurnal__V1__Notice Notice;
 
-/* ---- what the notices have in common ---- */
+/* ---- what the notifications have in common ---- */
 
 /* In the order in which they are told. */
 enum heading {
@@ -30,7 +30,7 @@ enum heading {
 };
 
 static const struct {
-    const char *one, *few, *many; /* After 1, after 2 and after 5. */
+    const char *one, *few, *many; /* The Russian forms after the numbers 1, 2 and 5. */
 } words[HEADINGS] = {
     [SUBSTITUTIONS] = {"замена", "замены", "замен"},
     [CHANGES] = {"изменение уроков", "изменения уроков", "изменений уроков"},
@@ -250,7 +250,7 @@ size_t summary_sms_room(const char *text, size_t kept)
     return used < SUMMARY_SMS_LETTERS ? SUMMARY_SMS_LETTERS - used : 0;
 }
 
-/* The fact is what counts, so the name of the subject gives way to it. */
+/* The fact matters most, so the subject's name is shortened to make room for it. */
 static void add_single_sms(const Notice *notification, char out[NOTIFICATION_TEXT_SIZE])
 {
     enum { SUBJECT_MIN = 6, BEFORE_HOMEWORK = 16, HOMEWORK_MIN = 8 };

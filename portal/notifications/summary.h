@@ -1,4 +1,4 @@
-/* What one message says of its notices: of a single one, of a day's digest, or of a backlog.
+/* What one message says of its notifications: of a single one, of a day's digest, or of a backlog.
  * In Russian and without a surname. Pure; any thread. */
 #ifndef PORTAL_NOTIFICATIONS_SUMMARY_H
 #define PORTAL_NOTIFICATIONS_SUMMARY_H
@@ -7,18 +7,18 @@
 
 enum {
     SUMMARY_TEXT_SIZE = 24000,
-    /* One SMS with Cyrillic letters holds so many. It counts an emoji as two. */
+    /* The letters that fit into one Cyrillic SMS. An emoji counts as two. */
     SUMMARY_SMS_LETTERS = 70,
     SUMMARY_SMS_NAME_MAX = 16,
 };
 
-/* The notices of one subscriber, in the order of the journal. There is at least one. */
+/* The notifications of one subscriber, in the order of the journal. There is at least one. */
 struct summary {
     const Zhurnal__V1__Notice *const *notifications;
     size_t count;
     uint32_t digest_day; /* 0: it is no digest. */
     uint32_t today;      /* By the school's clocks. 0: it is not known. */
-    bool is_of_days;     /* All notices are of changed days. Some may have lost all their days. */
+    bool is_of_days;     /* All are about changed days. Some may have lost all their days. */
 };
 
 /* Each returns out. */
@@ -46,7 +46,7 @@ void summary_add_to_body(struct summary_body *body, const char *before, const ch
 /* How many letters an SMS has left beside this text and `kept` more. */
 size_t summary_sms_room(const char *text, size_t kept);
 
-/* Whether notice i is the first one about its pupil, or the first one about none. */
+/* Whether notification i is the first one about its pupil, or the first one about none. */
 bool summary_begins_pupil(const struct summary *summary, size_t i);
 /* «Майя и Лев: 3 отметки, 4 задания» */
 void summary_add_counts(

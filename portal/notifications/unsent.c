@@ -58,7 +58,7 @@ bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *noti
         notification->last_day < civil_day_of_number(trusted_ms / MS_IN_DAY);
 }
 
-/* After an attempt that has ended with this code. Bytes of a wrong form were never recorded. */
+/* Whether the outcome is still unknown after this attempt. A malformed entry is never recorded. */
 static bool stays_unknown(const struct unsent *unsent, bool was_unknown, enum grpc_code code)
 {
     bool is_settled =
@@ -206,9 +206,9 @@ bool unsent_report(struct unsent *unsent, const struct batch *batch)
     return code != GRPC_CANCELLED;
 }
 
-/* ---- the notices of a batch ---- */
+/* ---- the notifications of a batch ---- */
 
-/* Names the notice in the spool of its batch. */
+/* Names the notification in the spool of its batch. */
 static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *ref, char *id)
 {
     uint8_t hash[SHA256_SIZE];
@@ -227,7 +227,7 @@ static void make_id(const struct unsent *unsent, const Zhurnal__V1__NoticeRef *r
     (void)hex_encode(hash, COURIER_ID_SIZE / 2, id);
 }
 
-/* Nobody has proved that he reads what is sent there. */
+/* False if nobody has proved that the subscriber reads the messages at this address. */
 static bool is_proved(const struct unsent *unsent, const Zhurnal__V1__Notice *notification)
 {
     char code[KEYS_ADDRESS_CODE_SIZE];
@@ -299,7 +299,7 @@ static void end_outlooks(struct batch *batch, const Zhurnal__V1__NoticeRef *sent
     }
 }
 
-/* Of spool_read(). */
+/* The callback for spool_read(). */
 static void note_done(void *arg, const struct spool_line *line)
 {
     enum { CODES_OF_CLASS = 100, ACCEPTED = 2 }; /* In SMTP and in HTTP. */
@@ -353,7 +353,7 @@ enum grpc_code unsent_list(
     return code;
 }
 
-/* An older node does not know the call. The notices then go out without the name. */
+/* An older node does not know the call. The notifications are then sent without the name. */
 static void read_school_name(struct unsent *unsent)
 {
     Zhurnal__V1__ListSchoolsRequest request = ZHURNAL__V1__LIST_SCHOOLS_REQUEST__INIT;
@@ -372,8 +372,8 @@ static void read_school_name(struct unsent *unsent)
     arena_reset(&arena);
 }
 
-/* Adds the notices of one answer. It asks until it gets one. NULL: the caller was stopped, or the
- * cluster was restored, so that its log may never come to these indexes. */
+/* Adds the notifications of one answer, and retries until it gets one. NULL: the caller was
+ * stopped, or the cluster was restored, so that its log may never reach these indexes. */
 static const Zhurnal__V1__ListNoticesResponse *read_answer(
     struct unsent *unsent, struct batch *batch, Zhurnal__V1__ListNoticesRequest *request)
 {
@@ -459,7 +459,7 @@ static bool read_days(struct unsent *unsent, struct batch *batch)
     return reply != NULL;
 }
 
-/* Those of the first batch of all are not sent: they are older than the delivery. */
+/* The very first batch is not sent, because its notifications are from before delivery began. */
 bool unsent_read(struct unsent *unsent, struct batch *batch)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
@@ -479,8 +479,8 @@ bool unsent_read(struct unsent *unsent, struct batch *batch)
     return true;
 }
 
-/* Whether the notice still has this subscription, with this address, and that does not rest.
- * GRPC_NOT_FOUND: no. Otherwise *index is the subscription's. */
+/* Whether the notification still has this subscription, with this address, and the address is not
+ * suspended. GRPC_NOT_FOUND: no. Otherwise *index is the subscription's. */
 static enum grpc_code check_subscription(
     struct unsent *unsent, const Zhurnal__V1__Notice *notification, uint64_t *index)
 {
@@ -531,9 +531,9 @@ static enum grpc_code check_access(struct unsent *unsent, const Zhurnal__V1__Not
     return code == GRPC_OK && !may ? GRPC_NOT_FOUND : code;
 }
 
-/* Whether the journal still lists it: a message may be withdrawn, or its reader dismissed.
- * GRPC_NOT_FOUND: no. An older node ignores `only`, and knows no withdrawals. It never says no: it
- * reads on to the entry that took the notice over, or fills its answer. */
+/* Whether the journal still lists the notification: a message may be withdrawn, or its reader
+ * dismissed. GRPC_NOT_FOUND: no. An older node ignores `only`, and knows no withdrawals. It never
+ * says no: it reads on to the entry that claimed the notification, or fills its answer. */
 static enum grpc_code check_listed(struct unsent *unsent, Zhurnal__V1__NoticeRef *ref)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;

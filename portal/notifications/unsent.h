@@ -1,6 +1,6 @@
-/* The notices that are to be sent, as the journal has them: reading them, taking them over, and
- * telling what has become of them. Calls block; portal/notifications/notifications.h is the thread
- * that makes them. */
+/* The notifications that are to be sent, as the journal has them: reading them, claiming them, and
+ * recording what has become of them. The calls block. The thread of
+ * portal/notifications/notifications.h makes them. */
 #ifndef PORTAL_NOTIFICATIONS_UNSENT_H
 #define PORTAL_NOTIFICATIONS_UNSENT_H
 
@@ -18,11 +18,11 @@ struct unsent {
     struct nodes_blocking caller;
     const struct portal_config *config;
     const struct keys *keys;
-    uint64_t min_index;      /* Of our last NoticeProgress: a node that lags does not know it. */
-    uint64_t epoch;          /* Of all indexes that the notices keep in memory. 0: not known yet. */
+    uint64_t min_index;      /* The index of our last NoticeProgress, which a node may lack. */
+    uint64_t epoch;          /* The epoch of all indexes that are kept in memory. 0: unknown. */
     int64_t school_ahead_ms; /* How far the school's clocks are ahead of the steady clock. */
-    int64_t unsure_ms;       /* So much of that may be a wrong jump (ListNoticesResponse). */
-    bool knows_time;         /* An older node does not tell that. */
+    int64_t unsure_ms;       /* This much of it may be a wrong jump (ListNoticesResponse). */
+    bool knows_time;         /* An older node does not report the school's time. */
     int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
     uint64_t days_index; /* The through_index of the newest DaysProgress that a node has named. */
     char school_name[UNSENT_SCHOOL_NAME_SIZE]; /* "": not known. unsent_read() asks for it. */
@@ -32,15 +32,15 @@ struct item {
     const Zhurnal__V1__Notice *notification; /* In the arena of its batch. */
     struct batch *batch;
     bool is_done, is_under_way;
-    bool has_failed; /* Its message has. `result` says that only of the message's first notice. */
-    bool has_checkpoint;      /* Its e-mail that is under way has one (weekly.h). */
-    unsigned unclear;         /* How often it may have gone out. */
-    struct spool_line result; /* With the notice's id from the beginning. */
+    bool has_failed;     /* Its message failed. `result` says so only for a message's first item. */
+    bool has_checkpoint; /* Its e-mail that is under way has one (weekly.h). */
+    unsigned unclear;    /* How often it may have gone out. */
+    struct spool_line result; /* Its id is set from the beginning. */
     struct pacing_key key;
     uint64_t tried_ms; /* When it last failed. 0: never. */
 };
 
-/* Of a child who is to come at another time, or not at all. */
+/* The family of a child who must come at another time, or not at all. */
 struct family {
     uint64_t number;
     bool has_notification, is_reached;
@@ -54,7 +54,7 @@ struct batch {
     size_t count, room, open;
     uint64_t taken_ms;   /* When it was read, by the steady clock. */
     uint64_t earlier_ms; /* How long it had waited in the spool before. */
-    /* The rest is of changed days. */
+    /* The remaining fields are for a batch of changed days. */
     struct family *families;
     size_t n_families, room_of_families;
     uint32_t changed_day;
@@ -69,28 +69,27 @@ enum {
     UNSENT_PAUSE_MS = 1000,
 };
 
-/* True if the cluster was restored or recovered since the notices began, or since unsent_renew().
- */
+/* True if the cluster was restored or recovered since sending began, or since unsent_renew(). */
 bool unsent_is_outdated(struct unsent *unsent);
 void unsent_renew(struct unsent *unsent);
 
-/* What stands after this entry; 0: after the newest NoticeProgress. *reply is a
- * ListNoticesResponse in the arena. It also names digests that are due. */
+/* Lists the notifications after the index `after`, or with 0 after the newest NoticeProgress.
+ * *reply is a ListNoticesResponse in the arena. It also names the digests that are due. */
 enum grpc_code unsent_list(
     struct unsent *unsent, uint64_t after, struct arena *arena, const void **reply);
 
 /* Records the batch's NoticeProgress, DigestProgress or DaysProgress. is_again: an attempt before a
- * restart may have done it. GRPC_ABORTED: somebody else has these notices. GRPC_CANCELLED: nobody
- * knows, since the caller was stopped. */
+ * restart may have done it. GRPC_ABORTED: somebody else has these notifications. GRPC_CANCELLED:
+ * nobody knows, since the caller was stopped. */
 enum grpc_code unsent_take_over(
     struct unsent *unsent, const struct spool_batch *spool, bool is_again);
 
-/* Fills in the items of a batch that was taken over, without those that the spool has as done.
- * False: the caller was stopped, or the outbox is outdated. */
+/* Fills in the items of a claimed batch, without those that the spool has as done. Returns false if
+ * the caller was stopped, or unsent_is_outdated(). */
 bool unsent_read(struct unsent *unsent, struct batch *batch);
 
-/* Whether the notice is still to be sent: the subscription holds with this address, which does not
- * rest, and the subscriber may read about the pupil, or the message. GRPC_NOT_FOUND: no. */
+/* Whether the notification is still to be sent: the subscription has this address, which is not
+ * suspended, and the subscriber may read about the pupil, or the message. GRPC_NOT_FOUND: no. */
 enum grpc_code unsent_check(struct unsent *unsent, const struct item *item);
 
 /* Records an AddressRested, or a PushEnded for a device. False: the journal has not taken it, as it
@@ -108,13 +107,13 @@ enum grpc_code unsent_record_now(struct unsent *unsent, Zhurnal__V1__Event *even
 Zhurnal__V1__DigestProgress unsent_digests_of(const struct spool_batch *spool);
 Zhurnal__V1__ChangedDaysQuery unsent_query_of(const struct spool_batch *spool);
 
-/* UTC's: nothing is judged by the day of these events. */
+/* Today's date in UTC. That is enough, because no rule checks the day of these events. */
 uint32_t unsent_today(void);
-/* By the school's clocks. 0: the nodes have not told it. */
+/* Today's date by the school's clocks. 0: the nodes have not reported it. */
 uint32_t unsent_school_day(const struct unsent *unsent);
-/* The same in milliseconds since 1970. */
+/* The time by the school's clocks, in milliseconds since 1970. 0: not known. */
 int64_t unsent_school_time_ms(const struct unsent *unsent);
-/* Whether the notice is no news any more: the homework was due, or the lesson is over. */
+/* Whether the notification is outdated: the homework was due, or the lesson is over. */
 bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *notification);
 
 #endif

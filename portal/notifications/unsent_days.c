@@ -155,7 +155,7 @@ static int by_number(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Brothers and sisters have listed their family several times. */
+/* Sorts the families and removes duplicates, which come from brothers and sisters. */
 static void sort_families(struct batch *batch)
 {
     size_t kept = 0;
@@ -168,7 +168,7 @@ static void sort_families(struct batch *batch)
     batch->n_families = kept;
 }
 
-/* A notice that is dropped because it is no longer true leaves nobody to reach. */
+/* A notification that is dropped because it is no longer true leaves nobody to reach. */
 static void count_families(struct batch *batch, Zhurnal__V1__FamiliesUnreached *counts)
 {
     sort_families(batch);

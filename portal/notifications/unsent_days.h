@@ -6,7 +6,7 @@
 #include "portal/notifications/days_wait.h"
 #include "portal/notifications/message.h"
 
-/* So many minutes after a claim, and after each report, the deputy hears who is not reached yet. */
+/* The minutes after a claim, and after each report, until the next report of who is unreached. */
 enum { UNSENT_DAYS_REPORT_MINUTES = 5 };
 
 /* A minute, or `retry` of [notices] if that is less. */
@@ -16,8 +16,8 @@ int64_t unsent_days_minute_ms(const struct unsent *unsent);
  * no changed days. False: they have not answered. */
 bool unsent_days_poll(struct unsent *unsent, struct days_wait *wait);
 
-/* Reads the days of the message anew, in place of those that may be out of date. A notice may lose
- * all its days. Call it after unsent_check(). */
+/* Reads the days of the message anew, in place of those that may be out of date. A notification may
+ * lose all its days. Call it after unsent_check(). */
 enum grpc_code unsent_days_renew(struct unsent *unsent, struct message *message);
 
 /* Records a FamiliesUnreached if the batch is of changed days, and the number is news. False: the

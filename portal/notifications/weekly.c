@@ -21,7 +21,7 @@ enum {
     NOTE_MAX = 512
 };
 
-/* The file has one for each reader. It is not flushed: a lost record costs one more checkpoint. */
+/* One record for each reader. The file is not flushed: a lost record costs one more checkpoint. */
 struct sent {
     uint64_t person;
     int64_t at_ms;
