@@ -36,7 +36,7 @@ static bool has_key(const struct note_keys *keys, const struct note_key *key)
     return false;
 }
 
-/* The last key signs today, so it comes first if there is no room for all. */
+/* The last key is the current signing key, so it is added first in case not all keys fit. */
 void proof_reply_add_keys(const Zhurnal__V1__GetProofResponse *reply, struct note_keys *keys)
 {
     for (size_t i = reply->n_keys; i > 0 && keys->count < NOTE_KEYS_MAX; i--) {

@@ -13,9 +13,8 @@ bool proof_reply_continues(
 
 /* Adds the keys that the node knows. */
 void proof_reply_add_keys(const Zhurnal__V1__GetProofResponse *reply, struct note_keys *keys);
-/* Begins with the keys of the log.pub that lies beside this certificate of the authority, or with
- * none. A forger can make a node forget a key, and then an old printout would look false. It waits
- * for the disk. */
+/* Starts `keys` with those of the log.pub beside this certificate of the CA, or empty. A forger can
+ * make a node forget a key, and an old printout would then look false. Waits for the disk. */
 void proof_reply_own_keys(const char *authority, struct note_keys *keys);
 
 #endif

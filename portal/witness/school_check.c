@@ -55,7 +55,7 @@ const Zhurnal__V1__GetProofResponse *school_check_ask_proof(
         check, place, (struct nodes_question){.request = &request.base, .needs_newest = true});
 }
 
-/* Also a node that lags or is cut off answers this. It may be the only one that holds an alarm. */
+/* Even a node that lags or is cut off answers this call. It may be the only one with an alarm. */
 static const Zhurnal__V1__GetProofResponse *ask_at_any_age(
     struct school_check *check, unsigned place)
 {
@@ -73,7 +73,7 @@ static void note_failure(struct school_check *check, const struct error *err)
 
 /* ---- the portal as a witness ---- */
 
-/* Of witness_check(). */
+/* The callback for witness_check(). */
 static int ask_leaves(
     void *context, uint64_t leaves_from, struct witness_answer *answer, struct error *err)
 {
@@ -153,7 +153,7 @@ static void note_refusal(struct school_check *check)
         check->options->caller->sentence);
 }
 
-/* Not a node that is down or busy. */
+/* Whether the node refuses to give a proof, as opposed to being down or busy. */
 static bool is_refusal(enum grpc_code code)
 {
     return code == GRPC_FAILED_PRECONDITION || code == GRPC_UNIMPLEMENTED || code == GRPC_DATA_LOSS;
@@ -296,7 +296,7 @@ static json_t *all_cases(struct school_check *check)
     return cases;
 }
 
-/* The gravest word of the cases that are open. NULL: none is. */
+/* Returns the most serious result among the open alarms, or NULL if none is open. */
 static const char *word_of_cases(const json_t *cases)
 {
     for (enum witness_word word = WITNESS_CHANGED; word > WITNESS_SAME; word--) {
@@ -332,7 +332,7 @@ static const char *word_of_witnesses(const struct school_check *check)
     return word;
 }
 
-/* The earliest entry that an open case calls changed. */
+/* Returns the earliest entry that an open alarm reports as changed. */
 static json_t *changed_entry(struct school_check *check, const json_t *cases)
 {
     json_int_t first = 0;

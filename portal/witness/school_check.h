@@ -1,9 +1,9 @@
-/* One look of the portal at one school. It runs the comparison of a witness at every node, verifies
- * what the recorded witnesses have signed, and writes the report that «Подлинность» shows.
+/* One witness check of one school by the portal. It runs a witness's comparison at every node,
+ * verifies what the recorded witnesses have signed, and writes the report that «Подлинность» shows.
  * docs/api/portal-http.md describes the report.
  *
- * It waits for the nodes and the disk. Threads: any but the loop's, and one at a time for a school.
- */
+ * It waits for the nodes and the disk. Threads: any but the loop's, and one at a time for a
+ * school. */
 #ifndef PORTAL_WITNESS_SCHOOL_CHECK_H
 #define PORTAL_WITNESS_SCHOOL_CHECK_H
 
@@ -26,7 +26,7 @@ struct school_check_options {
     int64_t now;         /* Seconds since 1970. */
 };
 
-/* The caller releases the report. NULL: out of memory. What else fails stands in the report. */
+/* The caller releases the report. NULL: out of memory. Other failures are listed in the report. */
 struct json_t *school_check_run(const struct school_check_options *options);
 
 #endif

@@ -1,4 +1,4 @@
-/* What the files of this folder share: a look while it is made. */
+/* What the files of this folder share: the state of a running witness check. */
 #ifndef PORTAL_WITNESS_SCHOOL_CHECK_JOB_H
 #define PORTAL_WITNESS_SCHOOL_CHECK_JOB_H
 
@@ -17,10 +17,10 @@ struct school_check {
      * listed, `cases` what their statements have shown, and `outcomes` what the head has said. */
     json_t *memory, *witnesses, *cases, *outcomes;
     json_t *strangers; /* The names of witnesses that sign, but are not recorded. */
-    json_t *audits;    /* As the journal lists them. NULL: no node has. */
+    json_t *audits;    /* As the journal lists them. NULL: no node has listed them. */
 
     bool has_files;  /* `kept` is what the disk holds. */
-    bool may_save;   /* So is `memory`. */
+    bool may_save;   /* `memory` is what the disk holds. */
     bool has_closed; /* The head's outcome has ended a case. */
 
     struct arena reply;                /* Of the last call. */
@@ -28,9 +28,9 @@ struct school_check {
     bool answers[CONTACTS_NODES_MAX];  /* The nodes that are not down. */
     bool is_fresh[CONTACTS_NODES_MAX]; /* The nodes that have all that is committed. */
     unsigned place;                    /* The node that is being compared. */
-    struct checkpoint served;          /* The newest that a fresh node has signed. */
-    json_t *served_note;               /* NULL: none has. */
-    struct error failure;              /* The first one. */
+    struct checkpoint served;          /* The newest checkpoint signed by a fresh node. */
+    json_t *served_note;               /* NULL: no fresh node has signed one. */
+    struct error failure;              /* The first failure. */
     struct error refusal;              /* Why a node that answers gives no proof. */
     bool has_no_key;                   /* A node has said that it signs no checkpoints. */
 };
@@ -38,7 +38,7 @@ struct school_check {
 /* Asks one node. The reply lives until the next call. NULL: the call failed. */
 const void *school_check_ask(
     struct school_check *check, unsigned place, struct nodes_question question);
-/* The same for GetProof, at a node that must be fresh. */
+/* Like school_check_ask(), for GetProof at a node that must be fresh. */
 const Zhurnal__V1__GetProofResponse *school_check_ask_proof(
     struct school_check *check, unsigned place, uint64_t old_size, uint64_t leaves_from);
 
@@ -61,7 +61,7 @@ static inline void school_check_set(json_t *object, const char *name, json_int_t
 
 /* Adds the witnesses and audits that this node lists. False: it has not answered. */
 bool statements_list_witnesses(struct school_check *check, unsigned place);
-/* Takes what a node holds. It may have been written by anybody. */
+/* Reads the cosignatures and alarms that a node has. Anybody may have written them. */
 void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResponse *reply);
 /* Asks for the proof of each witness's newest cosignature, and ends the cases that are over. */
 void statements_check(struct school_check *check);

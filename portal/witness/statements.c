@@ -99,9 +99,9 @@ static bool is_same_case(const json_t *a, const json_t *b)
         school_check_number(a, "signedFrom") == school_check_number(b, "signedFrom");
 }
 
-/* Takes over `found`, and returns the case as it is kept. `since` tells apart the cases of one
- * witness. NULL: it is not kept. A witness whose key was stolen must not fill the disk, but its
- * first open case is always kept. */
+/* Takes ownership of `found`, and returns the case as it is kept, or NULL if it is not kept.
+ * `since` tells apart the cases of one witness. A witness whose key was stolen must not fill the
+ * disk, but its first open case is always kept. */
 static json_t *keep_case(
     struct school_check *check, const json_t *witness, json_t *found, int64_t since)
 {
@@ -207,9 +207,9 @@ void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResp
     }
 }
 
-/* ---- judging ---- */
+/* ---- checking ---- */
 
-/* What the fresh nodes say to a cosigned checkpoint: the gravest word. False: none has answered.
+/* Gets the fresh nodes' most serious result for a cosigned checkpoint. False: none has answered.
  * Without the leaves, a difference across a recovery can only be called lost. */
 static bool prove(
     struct school_check *check, const struct checkpoint *cosigned, enum witness_word *gravest)
