@@ -18,7 +18,7 @@ static bool can_read(
     return path[0] != '\0' && config_check_readable(file, config_line(file, section, name), path);
 }
 
-/* The orders may hold a longer certificate of the portal's key, and one for its school. */
+/* The signed settings may have a longer-lasting certificate of the key, and one for the school. */
 static void check_with_signed_settings(
     const struct portal_config *config, struct config_file *file, int line)
 {
@@ -50,7 +50,7 @@ static void check_with_signed_settings(
     trust_close(trust);
 }
 
-/* The portal replaces the file, and keeps others beside it. */
+/* The directory must be writable: the portal replaces the file, and keeps others beside it. */
 static void check_signed_settings_place(
     const struct portal_config *config, struct config_file *file)
 {

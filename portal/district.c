@@ -28,7 +28,7 @@ struct visited {
     struct buffer sent_by_others; /* The schools of has_other_sender, each a uint64_t. */
     bool needs_attention;
     struct alert_heard alerts;
-    bool has_complained; /* The log has the failure of its last exchange. */
+    bool has_complained; /* The failure of the last exchange was already logged. */
     struct settings_exchange exchange;
     Zhurnal__V1__PortalReport report;
     struct mailbox_report mailbox;
@@ -64,7 +64,7 @@ struct district {
 
 /* ---- members ---- */
 
-/* Otherwise a restart after all configured nodes were replaced would find no node. */
+/* Saves the learnt members, so that a restart finds a node after all configured ones are gone. */
 static void save_further(const struct district *district)
 {
     char text[CONTACTS_NODES_MAX * (CONFIG_NAME_SIZE + 1)];
@@ -119,14 +119,14 @@ static bool is_reached_already(const struct district *district, uint64_t node, c
     return is_configured(district, address);
 }
 
-/* A portal that keeps no files would forget them with each restart. It uses its configuration. */
+/* A portal that keeps no files learns no members, because each restart would forget them. */
 static void learn_further(struct district *district)
 {
     struct node_addresses further = {0};
     for (size_t i = 0; i < CONTACTS_NODES_MAX; i++) {
         const struct visited *visited = &district->visited[i];
         if (visited->reach == NODES_UNKNOWN && is_configured(district, visited->address)) {
-            return; /* It may turn out to be one of the members. */
+            return; /* This configured address may turn out to be one of the members. */
         }
     }
     if (district->members.count == 0 || district->path[0] == '\0') {
@@ -166,7 +166,7 @@ static bool is_member(const struct district *district, uint64_t node)
     return false;
 }
 
-/* A node that was removed may still answer, with a view that is old. */
+/* Combines the nodes' answers. A removed node may still answer, with an outdated view. */
 static void sum_up(struct district *district)
 {
     char why[NODES_WHY_SIZE];
@@ -400,7 +400,7 @@ static void forget_gone(struct district *district)
     }
 }
 
-/* A portal must hear of another one's alert before its own turn comes. */
+/* Short alert delays need short rounds: a portal must hear of another's alert before its turn. */
 static uint64_t round_ms(const struct district *district)
 {
     const uint64_t for_alerts_ms = (uint64_t)district->config->alert_wait_ms / 4;

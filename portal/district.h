@@ -1,6 +1,6 @@
-/* The portal's talk with the cluster as a whole, by the portal's own certificate. Every ten seconds
- * it asks each node for its Status, exchanges orders with it, and reports how the portal stands.
- * Threads: the loop's. */
+/* The portal's connection to the cluster as a whole, with the portal's own certificate. Every ten
+ * seconds it asks each node for its Status, exchanges signed settings with the node, and reports
+ * the portal's state. Threads: the loop's. */
 #ifndef PORTAL_DISTRICT_H
 #define PORTAL_DISTRICT_H
 
@@ -15,8 +15,8 @@ struct district;
 struct district_events {
     /* Fills a report. It may point to memory that stays until this is called again. */
     void (*report)(void *arg, Zhurnal__V1__PortalReport *report);
-    Zhurnal__V1__AlertReport *(*report_alerts)(void *arg); /* The same. It may return NULL. */
-    /* A node has answered. The orders may have grown, and all that district_said() has. */
+    Zhurnal__V1__AlertReport *(*report_alerts)(void *arg); /* Like report(). May return NULL. */
+    /* A node has answered. The signed settings and district_said() may have changed. */
     void (*answered)(void *arg);
     void *arg;
 };
@@ -24,11 +24,11 @@ struct district_events {
 /* What the nodes have said. */
 struct district_said {
     struct node_addresses addresses; /* Those of the configuration, and the further members. */
-    bool has_settings;               /* An exchange has ended, or the node knows no orders. */
+    bool has_settings; /* An exchange has ended, or the node has no signed settings. */
     bool needs_attention;
     struct alert_heard alerts;
     uint32_t level;
-    uint64_t epoch; /* The newest. 0: no node has answered yet. */
+    uint64_t epoch; /* The newest epoch. 0: no node has answered yet. */
 };
 
 /* Reads the members that were learnt before. config and trust are borrowed. NULL: out of memory. */
@@ -40,14 +40,14 @@ int district_start(struct district *district, uv_loop_t *loop, const struct dist
 void district_close(struct district *district);
 void district_free(struct district *district);
 
-/* Follows a change of the configuration's nodes, of the orders or of the certificate, which it
- * describes in *own. */
+/* Applies a change of the configured nodes, of the signed settings or of the certificate. Describes
+ * the certificate in *own. */
 int district_renew(struct district *district, struct certificate *own, struct error *err);
 /* Asks all nodes now, so that they hear of a change. */
 void district_hurry(struct district *district);
 
 const struct district_said *district_said(const struct district *district);
-/* Whether a node has just heard another portal that can send this school's notices. */
+/* Whether a node has just heard from another portal that can send this school's notifications. */
 bool district_has_other_sender(const struct district *district, uint64_t school);
 /* As nodes_reach(), by the last answers to Status. Never NODES_OLD. */
 enum nodes_reach district_reach(const struct district *district, char why[NODES_WHY_SIZE]);

@@ -67,7 +67,7 @@ bool health_is_of_cluster(enum portal_fault fault)
 
 /* ---- the key ---- */
 
-/* One that opens is enough: after a new key, only the newest credentials are sealed under it. */
+/* One credential that decrypts is enough: after a key change, only the newest use the new key. */
 static bool opens_one(
     const struct portal *portal, const Zhurnal__V1__SampleCredentialsResponse *reply)
 {
@@ -114,7 +114,7 @@ static void sample_if_due(struct school_health *health, struct portal *portal)
 
 /* ---- the school ---- */
 
-/* A fault of the school's own comes first: it stays when the cluster is back. */
+/* The school's own fault has priority, because it remains when the cluster is back. */
 enum portal_fault health_poll(
     struct school_health *health, struct portal *portal, char why[NODES_WHY_SIZE])
 {

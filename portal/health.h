@@ -8,7 +8,7 @@
 enum portal_fault {
     FAULT_STARTING,
     FAULT_NONE,
-    /* These three are faults of the cluster, so they come to all schools at once. */
+    /* These three are faults of the cluster, so they affect all schools at once. */
     FAULT_SILENT,
     FAULT_UNTRUSTED,
     FAULT_NO_MAJORITY,
@@ -26,7 +26,7 @@ struct school_health {
     enum portal_fault fault;
     enum health_answer is_registered; /* The site sets it, by ListSchools. */
     enum health_answer has_key;       /* The school's key opens one of its newest credentials. */
-    uint64_t sampled_ms;              /* 0: it is due. */
+    uint64_t sampled_ms;              /* 0: a sample of credentials is due. */
     bool is_sampling;
     struct portal *portal;
 };

@@ -13,7 +13,7 @@ int https_texts_read(
     const struct portal_config *config, struct https_texts *texts, struct error *err);
 void https_texts_release(struct https_texts *texts);
 
-/* Checks that the web server takes them. Opens no port. */
+/* Checks that the web server accepts the certificate and the key. Opens no port. */
 int https_texts_try(const struct portal_config *config, struct error *err);
 
 #endif

@@ -99,7 +99,7 @@ static int choose_school(const struct invocation *asked, uint64_t *school, struc
         : error_set(err, STATUS_INVALID, "this portal serves only school %" PRIu64, own);
 }
 
-/* It comes before the code, so the password holds if the journal refuses the card. */
+/* The card is issued before the code, so the password remains if the journal refuses the card. */
 static bool issue_card(struct issue *issue, uint64_t head, struct card_entry *entry)
 {
     card_entry_make(entry, &(struct keys_owner){issue->portal->config.school, head});
@@ -162,7 +162,7 @@ static int bind_name(const struct invocation *asked)
     return err.status == STATUS_OK ? set_code(asked, login) : fail(&err);
 }
 
-/* ---- notice ---- */
+/* ---- the command `notice` ---- */
 
 static int hand_over(struct portal_config *config, const char *address, struct error *err)
 {
@@ -196,7 +196,7 @@ static int hand_over(struct portal_config *config, const char *address, struct e
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
     mailbox_configure(
-        mailbox, config, wall_clock_ms()); /* It knows of a block by the portal's file. */
+        mailbox, config, wall_clock_ms()); /* It learns of a block from the portal's file. */
     random_bytes(id, sizeof id);
     (void)hex_encode(id, sizeof id, message.id);
     courier_send(courier, &message, &answer);
@@ -206,7 +206,7 @@ static int hand_over(struct portal_config *config, const char *address, struct e
                                           : error_set(err, STATUS_DENIED, "%s", answer.sentence);
 }
 
-/* By the file of orders, as the running portal has saved it. */
+/* Adds the cluster's setting `mail`, from the signed settings that the portal has saved. */
 static int add_cluster_mail(struct portal_config *config, struct error *err)
 {
     struct signed_settings *settings;
@@ -336,7 +336,7 @@ int main(int argc, char **argv)
     struct error err;
     int first;
     (void)signal(SIGPIPE, SIG_IGN); /* A node or a browser may close its connection. */
-    argv[0] = program;              /* getopt_long() begins its sentences with it. */
+    argv[0] = program;              /* getopt_long() begins its messages with argv[0]. */
     if (option_rows_read(&rows, argc - literal_operands(argc, argv), argv, &first, &err) !=
         STATUS_OK) {
         return fail(&err);

@@ -104,7 +104,7 @@ static void write_overload(FILE *out, const struct site *site)
         out, "zhurnal_portal_hash_refusals_total %" PRIu64 "\n", site->shared.hash_refusals);
 }
 
-/* The process's time would include heavy work, which has threads of its own. */
+/* Reports only the loop's thread: the process's time would include the pool's heavy work. */
 static void write_loop_cpu(FILE *out)
 {
     struct rusage used = {0};

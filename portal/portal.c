@@ -32,8 +32,8 @@ int portal_read_keys(
 
 /* ---- the school's copy of the configuration ---- */
 
-/* What the thread of notices reads. In a portal of all schools, each has a part of the spool and of
- * the address. */
+/* What the thread of notifications reads. In a portal of all schools, each has a part of the spool
+ * and of the address. */
 static void copy_for_notifications(
     struct portal_config *to, const struct portal_config *from, uint64_t school)
 {
@@ -95,8 +95,8 @@ int portal_reload(struct portal *portal, const struct portal_config *config, str
         memcpy(wanted, own, sizeof *wanted);
         copy_for_notifications(wanted, config, own->school);
     }
-    /* To stop the notices may take seconds, so it is done only for a change. The two were copied
-     * from each other, and so are equal also in their padding. */
+    /* Stopping the notifications may take seconds, so it is done only after a change. The two
+     * configurations were copied from each other, so their padding is equal too. */
     if (status == STATUS_OK &&
         (portal->notifications == NULL || memcmp(&keys, &portal->keys, sizeof keys) != 0 ||
             !bytes_equal(bytes_of(wanted, sizeof *wanted), bytes_of(own, sizeof *own)))) {

@@ -1,5 +1,5 @@
-/* One school of the portal: its key, its connections, its sessions and its notices. site.h has what
- * the schools share. Threads: the loop's. */
+/* One school of the portal: its key, its connections, its sessions and its notifications. site.h
+ * has what the schools share. Threads: the loop's. */
 #ifndef PORTAL_PORTAL_H
 #define PORTAL_PORTAL_H
 
@@ -11,14 +11,14 @@
 int portal_open(struct portal *portal, const struct portal_config *config, uint64_t school,
     const struct node_addresses *addresses, struct error *err);
 /* Begins what only a portal that serves browsers does: it records ended sessions, checks the
- * journal, and sends notices. */
+ * journal, and sends notifications. */
 int portal_start(struct portal *portal, struct error *err);
 /* Cancels its calls, so each open request gets an answer. Run the loop until it is empty, then call
  * portal_free(), which leaves the struct itself to the caller. */
 void portal_close(struct portal *portal);
 void portal_free(struct portal *portal);
 
-/* Follows a change of the nodes' addresses, of the orders or of the certificate. */
+/* Applies a change of the nodes' addresses, of the signed settings or of the certificate. */
 int portal_renew(struct portal *portal, const struct node_addresses *addresses, struct error *err);
 /* Takes the settings that may change while the portal runs, and reads the key anew. If the key
  * cannot be read, nothing changes. */

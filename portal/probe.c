@@ -14,7 +14,7 @@
 enum {
     EVERY_MS = 30000,
     AGAIN_MS = 5000,  /* After a failure that does not count yet. */
-    FAILURES_MIN = 3, /* In a row. So a restart of a portal or of its proxy raises no alarm. */
+    FAILURES_MIN = 3, /* Failures in a row. So a restart of a portal or proxy raises no alarm. */
     FILE_MAX = 16 << 10,
 };
 
@@ -49,9 +49,9 @@ struct probe {
     bool is_unsaved, has_complained;
     bool has_new_proof; /* An epoch of a target has changed since the last tick. */
     uint64_t due_ms;
-    uint64_t epoch; /* The cluster's when the last round began. */
+    uint64_t epoch; /* The cluster's epoch when the last round began. */
 
-    struct probe_round round; /* The thread's while it runs. */
+    struct probe_round round; /* The thread owns this while it runs. */
     uv_thread_t thread;
     bool is_running;
     atomic_bool is_done;
@@ -69,7 +69,7 @@ static struct target *find(struct targets *targets, const char *address, const c
     return NULL;
 }
 
-/* Whether it should lead to this portal. */
+/* Whether the target should lead to this portal. */
 static bool is_own(const struct probe *probe, const struct target *target)
 {
     return target->sub_name[0] == '\0' || strcmp(target->sub_name, probe->own.sub_name) == 0;
@@ -225,7 +225,7 @@ static bool take(struct probe *probe, struct target *target, const char *failure
     const char *ip = attempt->ip;
     const probe_result before = target->result;
     const bool works = failure[0] == '\0';
-    /* The name itself leads to several machines, so its address would change all the time. */
+    /* The main name leads to several machines, so its changing IP address is not saved. */
     if (target->sub_name[0] != '\0' && ip[0] != '\0' && strcmp(target->ip, ip) != 0) {
         (void)snprintf(target->ip, sizeof target->ip, "%s", ip);
         probe->is_unsaved = true;

@@ -32,9 +32,9 @@ void probe_note_browser(struct probe *probe, const char *host, uint64_t epoch);
 void probe_report(struct probe *probe, Zhurnal__V1__PortalReport *report);
 /* Writes a line of this metric for each address that has ever worked. */
 void probe_write_metric(const struct probe *probe, const char *metric, FILE *out);
-/* The same with 1 for each address through which a browser has come in this epoch, and else 0. */
+/* Like probe_write_metric(), with 1 if a browser came through the address in this epoch, or 0. */
 void probe_write_browsers(const struct probe *probe, uint64_t epoch, const char *metric, FILE *out);
-/* The same with the end of the certificate that each address shows. */
+/* Like probe_write_metric(), with the expiry of the certificate that each address shows. */
 void probe_write_ends(const struct probe *probe, const char *metric, FILE *out);
 
 /* What this portal answers to another one's challenge. NULL: nothing, as for a NULL challenge. */

@@ -33,7 +33,7 @@ const char *probe_prove(const uint8_t key[KEYS_KEY_SIZE], const char *challenge,
     return proof;
 }
 
-/* A part that is cut gives another proof. */
+/* If a part is too long and gets cut, the computed proof differs, and the check fails. */
 bool probe_verify(const uint8_t key[KEYS_KEY_SIZE], const char *challenge, const char *proof,
     struct probe_witness *witness)
 {
@@ -84,7 +84,7 @@ static bool is_in_hosts_file(const char *host)
     return found;
 }
 
-/* Whoever tries the manual's commands as they stand sends nothing to strangers. */
+/* Example names are not fetched, so copying the manual's commands sends nothing to strangers. */
 static bool leads_somewhere(const char *address, const char *sub_name)
 {
     char host[CONFIG_NAME_SIZE];

@@ -51,7 +51,7 @@ void probe_fetch(struct probe_round *round);
 /* The header of the answer. Returns proof. */
 const char *probe_prove(const uint8_t key[KEYS_KEY_SIZE], const char *challenge,
     const struct probe_witness *witness, char proof[PROBE_PROOF_SIZE]);
-/* Takes any text. *witness may be used only after true. */
+/* `proof` may be any text. *witness is valid only if the result is true. */
 bool probe_verify(const uint8_t key[KEYS_KEY_SIZE], const char *challenge, const char *proof,
     struct probe_witness *witness);
 

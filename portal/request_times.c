@@ -12,7 +12,7 @@ enum {
     SLOWEST_PART = 4, /* The report has the time of the slowest quarter. */
 };
 
-/* The limit of slowness is among them, so that no bucket has both slow and fast requests. */
+/* SLOW_SCREENS_MS is one of the limits, so that no bucket has both slow and fast requests. */
 const uint32_t request_times_limits_ms[REQUEST_TIMES_BUCKETS - 1] = {
     50, 100, 250, 500, 1000, SLOW_SCREENS_MS, 4000, 8000};
 

@@ -46,12 +46,12 @@ enum route_users {
     FOR_ALL_ROLES, /* Refuses a session with the roles of a family alone, or with a reserve code. */
     FOR_READERS_TOO,  /* A reserve code is enough. */
     FOR_FAMILIES_TOO, /* The function gives such a session only what a family may have. */
-    FOR_ANYBODY,      /* It needs no session, so it does not wait for the check of one. */
+    FOR_ANYBODY,      /* The route needs no session, and does not wait for a check of one. */
 };
 
 /* The first row that fits takes the request. Other paths name files. */
 static const struct route {
-    const char *path;   /* With a slash at its end: all that begins so. */
+    const char *path;   /* A final slash matches all paths with this prefix. */
     const char *method; /* NULL: any. */
     void (*take)(struct portal *portal, struct http_request *request);
     /* The Content-Type that a POST must have. A page of another site can send a form, but no other
@@ -62,8 +62,8 @@ static const struct route {
      * background, unless it is always finished. */
     enum admit_work work;
     bool is_always_finished;
-    /* A person waits for it, and it is quick on a healthy day. So its time says how the portal
-     * stands (request_times.h). */
+    /* A person waits for the request, and it is normally quick. So its time shows the portal's
+     * health (request_times.h). */
     bool is_timed;
 } ROUTES[] = {
     {"/api/session", "POST", .take = entrance_take_password, .users = FOR_ANYBODY},
@@ -191,8 +191,8 @@ static void take_admitted(struct portal *portal, struct http_request *request)
     }
 }
 
-/* Who has to take a turn with this request. NULL: it does not wait. A route that needs no session
- * must not keep one alive. */
+/* Returns the session under which the request must queue, or NULL if it does not queue. A route
+ * that needs no session must not keep one alive. */
 static struct portal_session *find_reader(
     struct portal *portal, const struct http_request *request, const struct route *route)
 {

@@ -26,7 +26,7 @@
 enum {
     POLL_EVERY_MS = 250,
     LIST_AGAIN_MS = 1000,
-    /* A certificate in the orders may begin later than it comes, so the choice is made anew. */
+    /* A certificate may become valid only after it arrives, so the choice is repeated. */
     RENEW_EVERY_MS = 10 * 60 * 1000,
     METRICS_CONNECTIONS = 32,
     OUTAGE_MIN_MS = 10000, /* A shorter fault of the cluster may be one of many. */
@@ -57,7 +57,7 @@ static int open_school(
     school->is_open = status == STATUS_OK;
     if (status == STATUS_OK && site->is_serving) {
         status = portal_start(&school->portal, err);
-        school->is_open = school->portal.listeners != NULL; /* It works without its notices. */
+        school->is_open = school->portal.listeners != NULL; /* Notifications are optional. */
     }
     return status;
 }
@@ -140,7 +140,7 @@ static void reload_school(struct site *site, struct site_school *school)
     int status = STATUS_OK;
     if (school->is_open) {
         status = portal_reload(portal, &site->config, &err);
-    } else if (portal->cluster == NULL) { /* Nothing of it is on the loop. */
+    } else if (portal->cluster == NULL) { /* The school has no handle on the loop. */
         portal_free(portal);
         status = open_school(site, school, portal->config.school, &err);
     }
@@ -150,7 +150,7 @@ static void reload_school(struct site *site, struct site_school *school)
     }
 }
 
-/* ---- following the orders and the members ---- */
+/* ---- following the signed settings and the members ---- */
 
 static void take_mail(struct site *site)
 {
@@ -240,7 +240,7 @@ static void on_answered(void *arg)
     }
 }
 
-/* All schools use the same push services, so the word of one is enough. */
+/* All schools use the same push services, so one school's refusal text is enough. */
 static void report_notifications(
     struct site *site, struct notifications *notifications, Zhurnal__V1__PortalSchool *one)
 {
@@ -258,7 +258,7 @@ static void on_report(void *arg, Zhurnal__V1__PortalReport *report)
 {
     static const Zhurnal__V1__PortalFault faults[FAULTS] = {
         [FAULT_WRONG_KEY] = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_KEY,
-        [FAULT_NOT_OPENED] = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_KEY, /* It is missing. */
+        [FAULT_NOT_OPENED] = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_KEY, /* Missing key. */
         [FAULT_WRONG_SCHOOL] = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_WRONG_SCHOOL,
         [FAULT_UNKNOWN_SCHOOL] = ZHURNAL__V1__PORTAL_FAULT__PORTAL_FAULT_UNKNOWN_SCHOOL};
     struct site *site = arg;
@@ -376,7 +376,7 @@ static void set_cluster_fault(struct site *site, enum portal_fault fault, const 
     } else if (site->fault != FAULT_STARTING) {
         (void)fputs("zhurnal-portal: the cluster answers again\n", stderr);
         district_hurry(site->district);
-        /* `check` has named the outage itself, and must not go on warning of its failures. */
+        /* `check` has reported the outage, and must not go on warning of the failed requests. */
         if (uv_now(&site->loop) - site->fault_since_ms >= OUTAGE_MIN_MS) {
             request_times_forget(&site->request_times);
         }
@@ -430,8 +430,8 @@ static bool is_same_address(const struct portal_address *a, const struct portal_
     return a->port == b->port && strcmp(a->host, b->host) == 0;
 }
 
-/* The rest of the file may be safe only together with these, so nothing of it is taken. NULL: none
- * has changed. */
+/* Returns the name of a changed key that needs a restart, or NULL. The rest of the file may be safe
+ * only together with that key, so none of the file is applied then. */
 static const char *needs_restart(const struct portal_config *a, const struct portal_config *b)
 {
     if (a->school != b->school) {

@@ -1,6 +1,6 @@
 /* The whole portal: the listener, and the schools behind it. With `school` in its configuration it
- * has that one, at the root. Otherwise it has every school for which the orders hold a certificate
- * of its key, each under /s/NUMBER/. Threads: the loop's. */
+ * serves that one school, at the root. Otherwise it serves every school for which the signed
+ * settings have a certificate of its key, each under /s/NUMBER/. Threads: the loop's. */
 #ifndef PORTAL_SITE_H
 #define PORTAL_SITE_H
 
@@ -54,8 +54,8 @@ struct site {
     Zhurnal__V1__PortalRequests reported_requests;
 };
 
-/* Reads the certificates and the orders. It writes no file, and opens no school yet. config is
- * copied. Call site_close() also after a failure. */
+/* Reads the certificates and the signed settings. It writes no file, and opens no school yet.
+ * config is copied. Call site_close() also after a failure. */
 int site_open(struct site *site, const struct portal_config *config, struct error *err);
 void site_close(struct site *site);
 

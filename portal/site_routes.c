@@ -28,8 +28,8 @@ static bool is_at_sub_name(const struct portal_config *config, const struct http
     return sub_names_kind(config, http_header(request, "Host")) == NAME_BELOW;
 }
 
-/* Browsers name an origin in each request whose answer a page could read, and in each that is no
- * GET. A paper hides its origin when it sends its form to its own host. */
+/* Browsers send Origin in each request whose answer a page could read, and in each that is not a
+ * GET. A printout hides its origin when it sends its form to its own host. */
 static bool is_of_other_page(const struct portal_config *config, const struct http_request *request)
 {
     const char *origin = http_header(request, "Origin");
@@ -74,7 +74,7 @@ static bool cross_origin_take(const struct portal_config *config, struct http_re
                 .headers = {{"Access-Control-Allow-Methods", "GET, POST, DELETE"},
                     {"Access-Control-Allow-Headers",
                         "Content-Type, Person, Epoch, Background, Range, If-Range"},
-                    {"Access-Control-Max-Age", "7200"}}}); /* Chromium keeps none for longer. */
+                    {"Access-Control-Max-Age", "7200"}}}); /* Chromium's maximum. */
     } else {
         return false;
     }
@@ -242,7 +242,7 @@ static void take_list(
     school_list_answer(request, form, schools, count);
 }
 
-/* A portal that has lost its orders knows no school until a node has answered. */
+/* A portal that has lost its signed settings knows no school until a node has answered. */
 static void take_without_school(const struct site *site, struct http_request *request)
 {
     const char *path = request->path;
@@ -260,7 +260,7 @@ static void take_without_school(const struct site *site, struct http_request *re
     }
 }
 
-/* Every browser calls itself so. The portals' probes and most monitors do not. */
+/* Every browser calls itself "Mozilla/". The portals' probes and most monitors do not. */
 static void note_browser(const struct site *site, const struct http_request *request)
 {
     const char *agent = http_header(request, "User-Agent");

@@ -14,7 +14,7 @@ unsigned site_routes_admit_large(void *arg, struct http_request *request);
 
 /* Whether /health answers 200. */
 bool site_routes_is_healthy(const struct site *site);
-/* The channels, those that are stuck, and the notices that wait, of all schools together. */
+/* The channels, those that are stuck, and the notifications that wait, of all schools together. */
 void site_routes_sum_notifications(const struct site *site, Zhurnal__V1__PortalSchool *sum);
 void site_routes_take_health(const struct site *site, struct http_request *request);
 
