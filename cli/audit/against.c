@@ -23,7 +23,7 @@ static struct against_school *find_school(const struct against *against, uint64_
     return NULL;
 }
 
-/* Call it before the school's first entry, so the recoveries up to now have kept none. */
+/* Call this before the school's first entry: the recoveries so far have kept no entry of it. */
 static int follow_school(struct against *against, uint64_t id)
 {
     if (find_school(against, id) != NULL) {
@@ -165,7 +165,7 @@ static void compare_report(const struct against *against, struct against_result 
     }
 }
 
-/* `school` has the record in its tree already. It is NULL if no evidence is about it. */
+/* The record is already in the tree of `school`, which is NULL if the school is not followed. */
 static void extend_digest(struct against *against, const struct record *record,
     const uint8_t of_verdict[SHA256_SIZE], const struct against_school *school)
 {
@@ -218,7 +218,7 @@ struct hashed {
     uint8_t data[TREE_LEAF_DATA_SIZE], leaf[SHA256_SIZE];
 };
 
-/* Whether the evidence knows another entry in the place of the school's newest one. */
+/* Whether the evidence has a different entry at the position of the school's newest entry. */
 static bool knows_another(
     const struct evidence *piece, const struct against_school *school, const struct hashed *entry)
 {
@@ -231,8 +231,8 @@ static bool knows_another(
         memcmp(piece->leaves.bytes + (size - 1) * SHA256_SIZE, entry->leaf, SHA256_SIZE) != 0;
 }
 
-/* A reader of one school gets no memberships. For him an epoch begins where the entries end that
- * its recovery has kept for certain. */
+/* Membership records are not sent when only one school is read. An epoch is then taken to begin
+ * after the entries that its recovery has kept for certain. */
 static int pass_bounds(struct against *against, struct against_school *school)
 {
     const struct proof_history shown = evidence_history(&school->recoveries);
@@ -342,7 +342,7 @@ int against_know_recoveries(
 
 /* ---- limits: how much no recovery since the evidence has touched ---- */
 
-/* The epoch in which a report was made. 0: it is none of this log's. */
+/* Returns the epoch in which a report was made, or 0 if that is no epoch of this log. */
 static uint64_t epoch_of_report(const struct against *against, const struct evidence_report *report)
 {
     const struct evidence_checkpoints trees = evidence_checkpoints(&report->checkpoints);
@@ -352,7 +352,7 @@ static uint64_t epoch_of_report(const struct against *against, const struct evid
     if (trees.count > 0) {
         return trees.at[0].epoch;
     }
-    /* Without checkpoints, only the auditor's clock tells whether he saw this very recovery. */
+    /* Without checkpoints, only the report's time shows whether it was made after this recovery. */
     const int64_t *next_ms = (const void *)against->next_times.bytes;
     const uint64_t last = report->recoveries - 1;
     return last < against->next_times.size / sizeof *next_ms &&

@@ -2,7 +2,7 @@
  *
  *     against_open()  →  against_take() for each record  →  against_end()  →  against_close()
  *
- * The words are those of a witness (proto/proof/comparison.h). A difference is "lost", and not
+ * The results are those of a witness (proto/proof/comparison.h). A difference is "lost", and not
  * "changed", if a recovery since the evidence has given up that part of the log.
  *
  * Threads: one. */
@@ -11,21 +11,21 @@
 
 #include "cli/audit/backdated.h"
 
-/* What became of one piece of evidence. */
+/* The result of comparing the log with one piece of evidence. */
 struct against_result {
     const struct evidence *evidence;
     enum witness_word word;
-    uint64_t size;  /* Of a report the records of the log, otherwise the entries of the school. */
-    uint64_t limit; /* So many of them no later recovery has touched, or COMPARISON_NO_LIMIT. */
+    uint64_t size;  /* For a report, the log's record count. Otherwise the school's entry count. */
+    uint64_t limit; /* How many of these no later recovery has touched, or COMPARISON_NO_LIMIT. */
     bool differs;   /* Otherwise the log is the same as far as it goes. */
-    /* So many records of a report have erased parts, and it has no checkpoint of their school. Its
-     * digest says nothing about them. */
+    /* The number of the report's records that have erased parts, and whose school has no checkpoint
+     * in the report. The report's digest proves nothing about these records. */
     uint64_t unvouched;
     /* A report's digest fits, but this one of its checkpoints does not. NULL: there is none. */
     const struct checkpoint *other_tree;
     /* The first entry that differs, if the evidence has leaves. Otherwise they are 0. */
     uint64_t school_index, index;
-    bool is_entry_intact;  /* The entry of a receipt has its bytes, but another past. */
+    bool is_entry_intact;  /* A receipt's entry is unchanged, but the history before it differs. */
     char *entry;           /* The entry as `replay` shows it. May be NULL. */
     struct buffer payload; /* Of that entry. Only with keeps_leaves, and not for a receipt. */
     int64_t last_s; /* The time of the entry with which a checkpoint ends. 0: there is none. */
@@ -38,8 +38,7 @@ struct against_school {
     struct buffer recoveries; /* An array of struct proof_recovery. */
     struct buffer leaves;     /* Only with keeps_leaves. */
     struct time_bounds bounds;
-    size_t recoveries_ahead; /* Of against_know_recoveries(): the log has not reached the last so
-                                many. */
+    size_t recoveries_ahead; /* How many of the last known recoveries the log has not reached. */
 };
 
 struct against {
@@ -48,8 +47,8 @@ struct against {
     size_t count;
     struct against_school *schools;
     size_t school_count, school_room;
-    /* Set it after against_open(): it follows every school that it meets, and keeps the leaves,
-     * as evidence for a later time. */
+    /* Set this after against_open() to follow every school in the log, and to keep its leaves as
+     * evidence for a later run. */
     bool keeps_leaves;
     uint64_t records;
     uint8_t digest[SHA256_SIZE];
@@ -59,7 +58,7 @@ struct against {
     struct backdated backdated;
 };
 
-/* `evidence` must outlive it. STATUS_OK or STATUS_NO_MEMORY; close it in both cases. */
+/* `evidence` must outlive `against`. Returns STATUS_OK or STATUS_NO_MEMORY. Always close it. */
 int against_open(struct against *against, const struct evidence_list *evidence, uint32_t group);
 void against_close(struct against *against);
 
@@ -68,7 +67,7 @@ void against_close(struct against *against);
  * STATUS_OK or STATUS_NO_MEMORY. */
 int against_take(
     struct against *against, const struct record *record, const struct verdict *verdict);
-/* For a reader of one school, who is told the recoveries by GetProof. */
+/* Supplies the recoveries when only one school is read. They then come from GetProof. */
 int against_know_recoveries(
     struct against *against, const struct checkpoint *present, const struct buffer *recoveries);
 
@@ -79,7 +78,7 @@ uint64_t against_index_of(const struct against *against, uint64_t school, uint64
  * out of memory. */
 char *against_describe(const struct record *record, const struct verdict *verdict);
 
-/* Gives each result its word. Returns the gravest. */
+/* Sets the `word` (the outcome) of each result. Returns the most serious one. */
 enum witness_word against_end(struct against *against);
 
 #endif

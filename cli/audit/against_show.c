@@ -15,7 +15,7 @@ static const char *const KINDS[] = {[EVIDENCE_REPORT] = "report",
     [EVIDENCE_RECEIPT] = "receipt",
     [EVIDENCE_LEAVES] = "leaves"};
 
-/* How many records of the log, or entries of its school, the piece speaks of. */
+/* Returns how many records of the log, or entries of its school, a piece of evidence covers. */
 static uint64_t covered_by(const struct evidence *piece)
 {
     return piece->kind == EVIDENCE_REPORT ? piece->report.records
@@ -25,7 +25,7 @@ static uint64_t covered_by(const struct evidence *piece)
 
 /* ---- sentences ---- */
 
-/* What the other pieces of the same log or school confirm. */
+/* Returns how many records or entries other evidence of the same log or school confirms. */
 static uint64_t confirmed_beside(const struct against *against, const struct evidence *piece)
 {
     uint64_t most = 0;
@@ -118,7 +118,7 @@ static void say_cause(const struct against_result *result)
     }
 }
 
-/* A checkpoint that somebody has mistyped or made up accuses nobody. */
+/* Reports on the signature, because a mistyped or invented checkpoint proves no change. */
 static void say_signature(const struct evidence *piece, const struct note_keys *keys)
 {
     struct checkpoint checkpoint;
@@ -139,7 +139,7 @@ void against_show_differences(const struct against *against, const struct note_k
 {
     for (size_t i = 0; i < against->count; i++) {
         const struct against_result *result = &against->results[i];
-        /* The checkpoint of a receipt follows it, and adds nothing to the same word. */
+        /* A receipt is followed by its checkpoint. If both have one result, print it once. */
         const bool is_said = i > 0 && result[-1].evidence->kind == EVIDENCE_RECEIPT &&
             result[-1].word == result->word;
         if (result->word != WITNESS_SAME && !is_said) {

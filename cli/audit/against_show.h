@@ -1,4 +1,4 @@
-/* Says what became of the evidence of `verify --against`. Threads: one. */
+/* Prints the results of comparing the log with the evidence of `verify --against`. Threads: one. */
 #ifndef CLI_AUDIT_AGAINST_SHOW_H
 #define CLI_AUDIT_AGAINST_SHOW_H
 
@@ -8,13 +8,13 @@
 
 #include <stdio.h>
 
-/* Explains on standard error each piece that the log does not confirm. `keys` tell whether the
- * cluster has signed it; they may be none. */
+/* Explains on standard error each piece of evidence that the log does not confirm. `keys`, which
+ * may be empty, are used to check whether the cluster has signed the piece. */
 void against_show_differences(const struct against *against, const struct note_keys *keys);
 
-/* The same for entries that are dated before they existed. False: confirmed evidence shows one. */
+/* Explains backdated entries in the same way. Returns false if confirmed evidence shows one. */
 bool against_show_backdated(const struct against *against);
-/* An array with an object for each of them. NULL: out of memory. */
+/* Returns an array with an object for each backdated entry, or NULL if memory runs out. */
 json_t *against_show_backdated_json(const struct backdated *found);
 
 /* Writes what one file holds, in Russian, for the report of a verification: "kept.txt: отчёт до

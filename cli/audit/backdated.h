@@ -1,8 +1,8 @@
-/* Finds entries that bear a time at which they did not exist yet.
+/* Finds backdated entries: entries with a timestamp at which they did not exist yet.
  *
- * Evidence says that a school had so many entries at some time. So the school's next entry, and
- * each entry of any school that follows it in the log, was recorded later. against.h calls this for
- * each record in their order.
+ * Evidence shows how many entries a school had at some time. So the school's next entry, and each
+ * entry of any school that follows it in the log, was recorded later. against.h passes each record
+ * to this module, in log order.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_BACKDATED_H
@@ -15,21 +15,21 @@
 /* An entry gets its time before a majority has stored it, and slow disks can delay that. */
 enum { BACKDATED_TOLERANCE_S = 3600 };
 
-/* A time, and the evidence that has it. */
+/* A time at which the history was seen, and the evidence file that gives this time. */
 struct time_bound {
     struct witness_time seen;
     const char *file;
 };
 
-/* Those of one school. Zero it to begin. */
+/* The time bounds of one school. Initialize it with zeros. */
 struct time_bounds {
     struct buffer all; /* An array of struct time_bound. */
-    size_t passed;     /* The log has gone beyond the sizes of so many. */
+    size_t passed;     /* The number of bounds whose size the log has passed. */
 };
 
 struct backdated_entry {
     uint64_t school, index;
-    int64_t time_s;          /* The time that it bears. */
+    int64_t time_s;          /* The entry's timestamp. */
     struct time_bound bound; /* The latest time at which it did not exist. */
     struct buffer payload;   /* Empty if too many were found before it. */
 };
@@ -37,19 +37,19 @@ struct backdated_entry {
 /* A place where the log's time does not simply go on: a recovery, or an entry whose time is before
  * that of the previous one. Only `clock reset` allows that. */
 struct clock_step {
-    uint64_t epoch;         /* That the recovery has begun. 0: the clocks were set back. */
+    uint64_t epoch;         /* The epoch that the recovery began. 0: the clocks were set back. */
     uint64_t school, index; /* Of the entry with the earlier time. */
     int64_t from_s, to_s;   /* Of the entries before and after it. 0: there is none. */
     struct buffer payload;  /* Of that entry, or of the recovery's record if that was read. */
 };
 
-/* Arrays with two elements have the unconfirmed one first. */
+/* In the arrays of two, [0] is for unconfirmed evidence and [1] for confirmed evidence. */
 struct backdated {
     int64_t now_s, previous_ms;
     uint64_t epoch;
     int64_t recovered_s;         /* The time of the last entry before this epoch. */
-    struct time_bound latest[2]; /* Of those that the log has gone beyond. */
-    /* A time after now_s, so one of the auditor's clocks is wrong. It bounds nothing. */
+    struct time_bound latest[2]; /* The latest of the bounds that the log has passed. */
+    /* A bound later than now_s, which means that an auditor's clock is wrong. It is not used. */
     struct time_bound future;
     struct backdated_entry *entries; /* Only accepted ones. */
     size_t count, room;
@@ -61,17 +61,17 @@ struct backdated {
 /* Adds the times of a piece. STATUS_OK or STATUS_NO_MEMORY. */
 int backdated_add_bounds(
     struct backdated *found, struct time_bounds *bounds, const struct evidence *piece);
-/* All later entries were recorded after this time. */
+/* Notes that all following entries were recorded after the time of `bound`. */
 void backdated_pass(struct backdated *found, struct time_bound bound);
-/* The log goes beyond `size` entries of a school. */
+/* Call this when the log goes beyond the first `size` entries of a school. */
 void backdated_pass_size(struct backdated *found, struct time_bounds *bounds, uint64_t size);
-/* The log begins with this epoch, or a recovery does. `membership` may be empty. Returns
- * STATUS_OK or STATUS_NO_MEMORY. */
+/* Call this for the first epoch of the log, and for each recovery. `membership` may be empty.
+ * Returns STATUS_OK or STATUS_NO_MEMORY. */
 int backdated_begin_epoch(struct backdated *found, uint64_t epoch, struct bytes membership);
-/* What follows a recovery is newer than all that was seen in earlier epochs, however many entries
- * were lost. Call it after backdated_begin_epoch(), at the recovery's own record. */
+/* Entries after a recovery are newer than everything seen in earlier epochs, however many entries
+ * were lost. Call this after backdated_begin_epoch(), at the recovery's own record. */
 void backdated_pass_epoch(struct backdated *found, const struct time_bounds *bounds);
-/* A recovery has kept entries after this index that a majority may never have had. */
+/* Notes that a recovery kept entries after `index` that a majority may never have stored. */
 void backdated_uncertain_after(struct backdated *found, uint64_t index);
 
 /* STATUS_OK or STATUS_NO_MEMORY. */

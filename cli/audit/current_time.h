@@ -16,7 +16,7 @@ struct current_time {
 struct current_time current_time_ask(
     struct cli_session *session, unsigned endpoint, uint64_t school);
 
-/* The earlier of the two, so that a clock that is ahead accuses nobody. */
+/* Returns the earlier time, so that a clock that is ahead makes no entry seem backdated. */
 static inline int64_t current_time_s(struct current_time time)
 {
     return time.own_s < time.cluster_s ? time.own_s : time.cluster_s;

@@ -202,7 +202,7 @@ uint64_t evidence_first_epoch(const struct proof_history *shown, const struct ch
     return shown->recovery_count > 0 ? FOUNDING_EPOCH : present->epoch;
 }
 
-/* If the log has never been in that epoch, a restore may have given up anything. */
+/* If the log has never been in that epoch, a restore may have dropped any of the entries. */
 uint64_t evidence_limit_since(
     uint64_t epoch, const struct proof_history *shown, uint64_t first_epoch)
 {

@@ -21,14 +21,14 @@ enum evidence_kind {
 struct evidence_report {
     uint64_t records;
     uint64_t recoveries;
-    int64_t made_s; /* Since 1970 UTC. 0: the report does not say it, nor its recoveries. */
+    int64_t made_s; /* Since 1970 UTC. 0: the report gives neither its time nor its recoveries. */
     uint8_t digest[SHA256_SIZE];
     /* The schools' trees at its last record, which also vouch for entries with erased texts.
      * Reports up to release 0.2.0 have none. */
     struct buffer checkpoints;
 };
 
-/* In the text of a report this word and their number stand before the checkpoints. */
+/* In the text of a report, the checkpoints follow this word and their count. */
 #define EVIDENCE_CHECKPOINTS_WORD "(checkpoints:"
 
 struct evidence_checkpoints {
@@ -48,12 +48,12 @@ struct evidence {
     struct buffer note;           /* The checkpoint with its signatures. It may have none. */
     struct evidence_report report;
 
-    uint64_t school_index; /* Of a receipt, as the next. */
+    uint64_t school_index; /* This and leaf_data are set for a receipt. */
     uint8_t leaf_data[TREE_LEAF_DATA_SIZE];
 
     struct buffer leaves;
     struct buffer recoveries; /* An array of struct proof_recovery. */
-    bool knows_recoveries;    /* Only a witness does. */
+    bool knows_recoveries;    /* Only a witness knows the recoveries. */
     struct buffer times;      /* An array of struct witness_time. A report has none. */
     uint32_t received_day;    /* When a printout has left the school. 0: it is no printout. */
 };
@@ -71,8 +71,8 @@ struct evidence_list {
     size_t room;
 };
 
-/* Adds what a file or a directory holds; "-" is the standard input. `path` must outlive the list.
- * It fails, and says why, if there is nothing, or if a piece is damaged. */
+/* Adds the evidence in a file or a directory; "-" is the standard input. `path` must outlive the
+ * list. Fails, with the reason in err, if there is no evidence or if a piece is damaged. */
 int evidence_read(struct evidence_list *list, const char *path, struct error *err);
 
 /* The same for the contents of a file. */
@@ -86,8 +86,8 @@ bool evidence_may_quote(const char *text);
 /* Moves the piece into the list. If that fails, the piece is freed. */
 int evidence_add(struct evidence_list *list, struct evidence *piece, struct error *err);
 
-/* The same for what a directory in a witness's form holds of one school. It may be nothing. It
- * takes kept->held away. last_s: one more time at which that was seen, or 0. */
+/* Adds the history of one school, which may be empty, from a directory in the witness format. Takes
+ * ownership of kept->held. last_s is one more time at which that history was seen, or 0. */
 int evidence_add_held(struct evidence_list *list, const char *directory,
     struct witness_school *kept, int64_t last_s, struct error *err);
 
@@ -105,11 +105,11 @@ struct proof_history evidence_history(const struct buffer *recoveries);
 /* The epoch in which a log began, for a caller that has only an answer of GetProof. */
 uint64_t evidence_first_epoch(const struct proof_history *shown, const struct checkpoint *present);
 
-/* So many first entries of its school no recovery since the piece has touched, or
- * COMPARISON_NO_LIMIT. The piece is no report. */
+/* Returns how many of the school's first entries were not touched by any recovery since the piece
+ * was made, or COMPARISON_NO_LIMIT. The piece must not be a report. */
 uint64_t evidence_limit(
     const struct evidence *piece, const struct proof_history *shown, uint64_t first_epoch);
-/* The same for what was seen in this epoch. */
+/* Like evidence_limit(), for a history that was seen in `epoch`. */
 uint64_t evidence_limit_since(
     uint64_t epoch, const struct proof_history *shown, uint64_t first_epoch);
 

@@ -26,7 +26,7 @@ static bool begins_with(struct bytes file, const char *start)
     return file.size >= strlen(start) && memcmp(file.data, start, strlen(start)) == 0;
 }
 
-/* NULL: it may be a text. */
+/* Describes the format of a file that is not plain text. Returns NULL if it may be plain text. */
 static const char *other_format(struct bytes file)
 {
     static const char *const formats[][2] = {
@@ -48,7 +48,7 @@ static const char *other_format(struct bytes file)
     return NULL;
 }
 
-/* 0 or 1: the file is UTF-16, and this byte of each pair is the low one. -1: it is not. */
+/* For a file in UTF-16, returns which byte of each pair is the low one: 0 or 1. Otherwise -1. */
 static int low_byte_of(struct bytes file)
 {
     size_t zeros[2] = {0};
@@ -85,8 +85,8 @@ static void narrow(struct bytes file, char *out)
     *out = '\0';
 }
 
-/* Mail programs send Russian text so (RFC 2045 section 6.7). Each Russian letter begins with one of
- * these two bytes. */
+/* Mail programs send Russian text as quoted-printable (RFC 2045 section 6.7). Each Russian letter,
+ * and each dash, then begins with one of the two byte sequences below. */
 static void undo_quoted_printable(char *text)
 {
     const bool is_quoted = strcasestr(text, "Encoding: quoted-printable") != NULL ||
@@ -182,8 +182,8 @@ static bool is_made_of(const char *word, const char *characters)
     return word[strspn(word, characters)] == '\0';
 }
 
-/* A terminal breaks a long word at the end of its line. Joins the rest to it, if that gives a word
- * of `size` such characters. A number at the end of its line is no such beginning. */
+/* A terminal breaks a long word at the end of a line. Joins the two parts if they give a word of
+ * `size` characters from `characters`. A word as short as a number is never joined. */
 static void join_broken(const char **at, char word[WORD_SIZE], const char *characters, size_t size)
 {
     char rest[WORD_SIZE];
@@ -218,7 +218,7 @@ static int no_memory(const struct parser *p)
 
 /* ---- checkpoints and receipts ---- */
 
-/* A scanner or a label may have put something before the origin. NULL: the word is none. */
+/* Finds a checkpoint's origin in the word, or returns NULL. A scanner or label may add a prefix. */
 static const char *origin_in(const char *word)
 {
     const char *origin = strstr(word, "zhurnal/");
@@ -243,7 +243,7 @@ static bool take_signature(const char **at, char name[WORD_SIZE], char signature
     return found;
 }
 
-/* Writes the checkpoint again as it was signed. `at` stands after its origin. */
+/* Rebuilds the text of the checkpoint as it was signed. `at` points behind its origin. */
 static int take_note(
     const struct parser *p, const char **at, const char *origin, struct evidence *to)
 {
@@ -299,7 +299,7 @@ static bool take_receipt_head(const char **at, char word[WORD_SIZE], struct buff
     return ok && add_line(text, "", "");
 }
 
-/* `at` stands after its first line. */
+/* `at` points behind the first line of the receipt. */
 static int take_receipt(const struct parser *p, const char **at)
 {
     char word[WORD_SIZE];
@@ -368,7 +368,7 @@ static int damaged_report(const struct parser *p, const char *why)
 }
 
 /* Somebody may have typed just the three lines that matter. Otherwise the counts must add up, so
- * that a slip of the pen does not look like a forgery. */
+ * that a typing error does not look like a forgery. */
 static int end_report(const struct parser *p, struct report_reader *r)
 {
     const uint64_t *n = r->counts;
@@ -420,7 +420,7 @@ static int take_report_word(
     return STATUS_OK;
 }
 
-/* Adds it to the report that was read last. */
+/* Adds the checkpoint to the report that was read last. */
 static int add_to_report(const struct parser *p, const struct checkpoint *checkpoint)
 {
     struct evidence *last = &p->list->pieces[p->list->count - 1];
@@ -451,7 +451,7 @@ static int take_report_checkpoint(const struct parser *p, const char **at)
     return status;
 }
 
-/* `at` stands before their number. */
+/* `at` points before the count of the checkpoints. */
 static int take_report_checkpoints(const struct parser *p, const char **at)
 {
     char word[WORD_SIZE];
@@ -483,7 +483,7 @@ static int parse_words(const struct parser *p, const char *text)
             status = check_report_ended(p, &report);
             status = status == STATUS_OK ? take_report_checkpoints(p, &at) : status;
         } else if (origin != NULL) {
-            report = (struct report_reader){0}; /* The report of one school ends so. */
+            report = (struct report_reader){0}; /* This ends a report of one school. */
             status = take_checkpoint(p, &at, origin);
         } else {
             status = take_report_word(p, &report, &at, word);
@@ -557,8 +557,8 @@ static char *end_of_object(char *open)
     return NULL;
 }
 
-/* Takes the object out of the text, which gets spaces in its place. A line break may stand anywhere
- * in it, because JSON comes as one long line. */
+/* Parses a JSON object, and replaces it with spaces in the text. JSON is printed as one long line,
+ * so a line break may have been inserted anywhere in it. */
 static int cut_object(const struct parser *p, char *open, const char *end)
 {
     size_t size = 0;
@@ -589,7 +589,7 @@ static int parse_objects(const struct parser *p, char *text)
 
 /* ---- a file ---- */
 
-/* JSON, quoted-printable and times need one of these signs. All else that counts is a long word. */
+/* JSON, quoted-printable and times need one of { = :. All other evidence has a long word. */
 bool evidence_may_quote(const char *text)
 {
     size_t word = 0;

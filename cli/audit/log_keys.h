@@ -12,8 +12,8 @@
  * either, keys->count is 0. Returns an exit code, after it has said what is wrong. */
 int log_keys_load(const struct context *context, const char *file, struct note_keys *keys);
 
-/* Opens the checkpoint of an answer about this school. Without keys it takes those that the node
- * names, which the node's certificate vouches for. Returns as above. */
+/* Verifies and parses the checkpoint in an answer. If `keys` is empty, takes the keys that the node
+ * sends, trusting the node's certificate. Returns an exit code, like log_keys_load(). */
 int log_keys_open(struct note_keys *keys, const Zhurnal__V1__GetProofResponse *answer,
     uint64_t school, struct checkpoint *checkpoint);
 

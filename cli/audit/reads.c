@@ -46,7 +46,7 @@ typedef Zhurnal__V1__RecordedRead recorded_read;
 
 /* ---- words ---- */
 
-/* A call of a newer node is shown by its name. */
+/* A call that is unknown here, because the node is newer, is shown by its name. */
 static const char *words_of_call(const char *call)
 {
     static const char *const words[][2] = {
@@ -61,7 +61,7 @@ static const char *words_of_call(const char *call)
     return call;
 }
 
-/* Names are people's texts: a tab or a line end in one must not move a cell. */
+/* People type the names, so a name may have a tab or a line end, which would break the table. */
 static void flatten(char *text)
 {
     for (; *text != '\0'; text++) {
@@ -288,7 +288,7 @@ static void reads_show_deinit(struct reads_shown *shown)
     table_deinit(&shown->table);
 }
 
-/* ---- what is asked ---- */
+/* ---- the options ---- */
 
 enum { USUAL_LINES = 100, PAGE_LINES = 1000, NAMESAKES_MAX = 10 };
 
@@ -300,7 +300,7 @@ static struct {
     Zhurnal__V1__Actor actor;
 } asked = {.actor = ZHURNAL__V1__ACTOR__INIT};
 
-/* ---- whom ---- */
+/* ---- finding the person ---- */
 
 static int choose_person(
     const Zhurnal__V1__ListPersonsResponse *list, const char *name, uint64_t *id)
@@ -367,7 +367,7 @@ static int find_both(struct cli_session *session, Zhurnal__V1__ListReadsRequest 
     return find_person(session, request, asked.reader, &request->reader);
 }
 
-/* ---- when ---- */
+/* ---- the period ---- */
 
 static bool check_day(const char *option, uint32_t day)
 {
@@ -384,8 +384,8 @@ static int64_t begin_of(uint32_t day, int32_t offset_minutes)
     return time_ms > 2 ? time_ms : 2; /* In a request, 0 is no limit. */
 }
 
-/* The days are the school's, and only an answer tells its time zone. So this asks for the first
- * millisecond of 1970, which needs no search. */
+/* Days are in the school's time zone, which only an answer of a node gives. So this first asks for
+ * the first millisecond of 1970, which needs no search. */
 static int set_period(struct cli_session *session, Zhurnal__V1__ListReadsRequest *request)
 {
     struct rpc_answer answer;

@@ -75,7 +75,7 @@ static int get(const struct context *context, const char *index)
 
 /* ---- verifying one ---- */
 
-/* What the tree of today says of a receipt. */
+/* The result of comparing a receipt with the school's current tree. */
 struct finding {
     enum witness_word word;
     bool is_later; /* Its entry is there, but a later one that its checkpoint covers is not. */
@@ -113,7 +113,7 @@ static struct finding finding_of(const struct evidence *piece,
                 : piece->school_index > present->size               ? WITNESS_BEHIND
                                                                     : WITNESS_CHANGED};
     }
-    /* A recovery, or a node that lags, takes nothing from the receipt of an entry that is there. */
+    /* If the entry is there, a recovery or a lagging node does not invalidate its receipt. */
     const bool is_later = old->size <= limit && old->size <= present->size &&
         !merkle_is_consistent(old->size, old->root, present->size, present->root, &consistency);
     return (struct finding){is_later ? WITNESS_CHANGED : WITNESS_SAME, is_later};

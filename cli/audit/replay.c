@@ -179,9 +179,9 @@ struct replay {
     enum grpc_code code;
     bool not_sent;
     char sentence[RPC_SENTENCE_MAX];
-    struct epoch_changed changed; /* Its epoch is 0, unless the call ended for that. */
+    struct epoch_changed changed; /* Its epoch is 0, unless an epoch change ended the call. */
     int failed;                   /* An exit code: a record could not be shown. */
-    bool unwritable;              /* Standard output does not take any more. main() says why. */
+    bool unwritable;              /* Standard output cannot be written. main() prints why. */
 };
 
 /* Without --follow the lines of two nodes are equal, so that they can be compared. */
@@ -281,7 +281,7 @@ static bool start(struct replay *replay)
     return true;
 }
 
-/* A reader such as head may leave when there is nothing to write, and then no write fails. */
+/* A reader such as `head` may exit while there is nothing to write, so no write would fail. */
 static void look_for_reader(uv_timer_t *timer)
 {
     struct replay *replay = timer->data;
@@ -293,7 +293,7 @@ static void look_for_reader(uv_timer_t *timer)
     }
 }
 
-/* A node ends a call with RESOURCE_EXHAUSTED if less, or who reads it, takes a while. */
+/* A node ends a call with RESOURCE_EXHAUSTED if the reader, such as `less`, is too slow. */
 static bool may_go_on(const struct replay *replay, bool has_shown, uint64_t lost_ms)
 {
     return (replay->code == GRPC_UNAVAILABLE ||
@@ -302,8 +302,8 @@ static bool may_go_on(const struct replay *replay, bool has_shown, uint64_t lost
         (replay->shown > 0 || !session_is_untrusted(&replay->session));
 }
 
-/* The cluster was restored or recovered. False: records that were read may be gone, and only who
- * has them can take them back. */
+/* Handles a restore or a recovery of the cluster. Returns false if records that were already read
+ * may be gone: only the program that has received them can discard them. */
 static bool enter_epoch(struct replay *replay)
 {
     const struct epoch_changed *changed = &replay->changed;

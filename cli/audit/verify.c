@@ -1,5 +1,5 @@
-/* zhurnalctl verify: judges the whole log anew, compares the nodes with each other, and what they
- * serve with the result. */
+/* zhurnalctl verify: validates the whole log again, compares the nodes' logs with each other, and
+ * compares the data that the nodes serve with the result of the validation. */
 #include "cli/audit/verify.h"
 
 #include "base/hex.h"
@@ -36,7 +36,7 @@ static struct {
     struct progress progress;      /* Of reading a node's log. */
     char *other_entry;             /* What a copy has where it differs from the longest one. */
     struct erased_findings erased; /* Of the copy that lacks most texts. */
-    uint64_t uncovered;            /* Erased parts of backups that no act covers. */
+    uint64_t uncovered;            /* Erased parts of backups that no erasure record covers. */
     struct verify_observer *observer;
     struct school_names names; /* Empty if the observer has them. */
 } verify;
@@ -46,7 +46,7 @@ static const struct school_names *school_names(void)
     return verify.observer->schools != NULL ? verify.observer->schools : &verify.names;
 }
 
-/* Only the report in Russian has names, and it can do without them. */
+/* Only the Russian report shows the names of schools. A failure to read them is ignored. */
 static void read_school_names(const struct context *context)
 {
     if (verify.observer->schools == NULL && !context->json && verify.session.tls != NULL) {
@@ -188,8 +188,8 @@ static int check_digests(const struct verify_copy *copy, struct error *err)
     return status;
 }
 
-/* A backup may come from a node that had got erased records from another one, and not yet their
- * act. So it gets only a warning. */
+/* A backup may come from a node that had received erased records from another node, but not yet
+ * their erasure record. So for a backup an uncovered part is only a warning. */
 static int check_erased(const struct verify_copy *copy, struct error *err)
 {
     struct erased_findings found;
@@ -237,7 +237,7 @@ static struct wrong_record find_wrong_record(size_t i)
         .index = verify.verifier.differing_index};
 }
 
-/* The longest copy is judged, and the others are compared with it. */
+/* The longest copy is validated, and the others are compared with it. */
 static int verify_copies(void)
 {
     struct error err = {0};
@@ -285,8 +285,8 @@ static const char *verified_by(void)
                                      : NULL;
 }
 
-/* The comparison takes the verifier on to newer records. The report is of those that all copies
- * were compared by, so its figures are taken first. */
+/* The comparison advances the verifier to newer records. The report covers only the records by
+ * which the copies were compared, so its figures are taken first. */
 static int compare_and_report(const struct context *context)
 {
     const struct verifier_counts counts = verify.verifier.counts;
@@ -420,7 +420,7 @@ static int check_schools_of_evidence(void)
     return EXIT_OK;
 }
 
-/* A difference in one school does not keep the others from their reports. */
+/* A difference in one school does not prevent the reports of the other schools. */
 static int verify_schools(void)
 {
     if (verify.count > 0) {

@@ -8,11 +8,11 @@
 
 extern const struct option_row verify_options[];
 
-/* What --against has named. The caller may add to it, and verify_run() frees it. */
+/* Returns the evidence given by --against. The caller may add to it, and verify_run() frees it. */
 struct evidence_list *verify_evidence(void);
-/* What --by has named, or NULL. */
+/* Returns the value of --by, or NULL. */
 const char *verify_named_by(void);
-/* What --keys has named, or NULL. */
+/* Returns the value of --keys, or NULL. */
 const char *verify_keys_file(void);
 /* Whether --no-names was given. */
 bool verify_hides_names(void);

@@ -63,7 +63,7 @@ struct opened {
     struct log log;
 };
 
-/* The node must not run: the lock says so. Nothing in the directory is changed. */
+/* Takes the lock, which fails if the node is running. Nothing in the directory is changed. */
 static int open_directory(struct opened *opened, const struct verify_copy *copy, struct error *err)
 {
     char path[CLI_PATH_SIZE];
@@ -109,7 +109,7 @@ static int describe_directory(struct verify_copy *copy)
         struct log_reader reader;
         log_reader_open(&reader, &opened.log);
         const struct log_bounds bounds = log_bounds(&reader);
-        /* The act of a scrub was committed, also if the log's own marker lags behind. */
+        /* The erasure record of a scrub is committed, even if the log's commit marker is behind. */
         const uint64_t erasure_record = log_scrubbed(&opened.log);
         copy->last = erasure_record > bounds.committed && erasure_record <= bounds.last_index
             ? erasure_record

@@ -13,14 +13,14 @@
 
 struct verify_copy {
     const char *name;      /* HOST:PORT, the directory or the file. */
-    const char *directory; /* NULL, as the next: a node that runs. */
+    const char *directory; /* This and `backup` are NULL for a running node. */
     const char *backup;
-    struct backup_paths paths;            /* Of a backup that has more names than that one. */
-    struct backup_chain *chain;           /* Of a backup that is described. */
+    struct backup_paths paths;            /* For a backup that is given as several paths. */
+    struct backup_chain *chain;           /* For a backup, after verify_copy_describe(). */
     const struct context *context;        /* Of a backup: where its private key may be. */
     const char *backup_key;               /* NULL: not given. */
     unsigned endpoint;                    /* Of a node that runs. */
-    struct served_comparison *comparison; /* Such a node is added to it. */
+    struct served_comparison *comparison; /* A running node is added to this comparison. */
     uint64_t node;
     char host[MACHINE_NAME_SIZE]; /* The name for people of a node that runs. Otherwise empty. */
     uint8_t cluster[UUID_SIZE];

@@ -310,7 +310,7 @@ bool verify_report_deliver(const struct verify_report *report, bool is_confirmed
     if (!observer->prints_nothing && is_confirmed) {
         status = verify_report_write(report, json, stdout);
     } else if (!observer->prints_nothing && json) {
-        /* Nothing that could be filed as a report, but only what became of each piece. */
+        /* Print only the result of each piece of evidence, so that it cannot pass for a report. */
         status = write_json(report, json_object(), stdout);
     }
     if (observer->take != NULL) {

@@ -43,7 +43,7 @@ struct wrong_record {
 /* For a command that runs a verification as a part of its work. `verify` leaves it zeroed. */
 struct verify_observer {
     const struct school_names *schools;
-    const char *past; /* The `file` of its own evidence, which may also be of other schools. */
+    const char *past; /* The `file` of the observer's evidence. It may cover other schools. */
     bool prints_nothing;
     /* Gets each report of a sound log. It may take the buffers out of report->against.
      * is_confirmed: the log agrees with all evidence. Only then what the nodes serve is compared.
@@ -54,21 +54,21 @@ struct verify_observer {
     void *arg;
 
     /* The verification sets these. */
-    bool is_log_wrong; /* It has failed at a difference, and not at an obstacle. */
+    bool is_log_wrong; /* The verification found a difference, rather than being unable to run. */
     struct wrong_record wrong;
     bool skips_comparison; /* --compare none */
-    bool lacks_answers;    /* Its exit code is that of --must-compare. */
+    bool lacks_answers;    /* The exit code is due to --must-compare. */
 };
 
-/* Prints the report, or the failure, and shows it to the observer. False: it could not be printed,
- * or entries are backdated and no observer takes the report to judge that. */
+/* Prints the report, or the failure, and passes it to the observer. Returns false if printing
+ * fails, or if entries are backdated and there is no observer to decide about that. */
 bool verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
     const struct verify_observer *observer);
 
 /* STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 int verify_report_write(const struct verify_report *report, bool json, FILE *out);
 
-/* Names the first erased part that no act covers, and says what that means. */
+/* Prints the first erased part that no erasure record covers, and explains what that means. */
 void verify_report_say_uncovered(
     const char *name, const struct erased_findings *found, bool is_backup);
 

@@ -103,7 +103,7 @@ static int fetch_tree(struct job *job, unsigned endpoint)
 
 /* ---- their entries ---- */
 
-/* Which parts an act covers follows from judging the log. So this check takes the node's word. */
+/* Only validating the log shows which parts an erasure record covers. So this trusts the node. */
 static void note_erased(void *arg, const Zhurnal__V1__ReplayResponse *response)
 {
     struct erased_findings *found = &((struct job *)arg)->erased;
@@ -153,7 +153,7 @@ static int take_entry(
         : error_set(err, status, "index %" PRIu64 ": %s", record->index, status_text(status));
 }
 
-/* A node may be behind the others, but not behind itself. */
+/* A node may be behind the other nodes, but not behind the tree that it has signed itself. */
 static int compare_with_trees(const struct job *job, unsigned endpoint)
 {
     const char *name = job->trees.pieces[endpoint].file;

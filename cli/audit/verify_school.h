@@ -1,5 +1,5 @@
 /* `verify --school`: compares the entries of one school with the tree that each node has signed. It
- * needs no entry of another school, and therefore cannot judge the entries anew.
+ * needs no entry of another school, and therefore cannot validate the entries again.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_VERIFY_SCHOOL_H
@@ -11,7 +11,7 @@
 struct verify_school {
     struct cli_session *session;
     uint64_t school;
-    const struct evidence_list *evidence; /* That of other schools is passed over. */
+    const struct evidence_list *evidence; /* Evidence about other schools is skipped. */
     struct note_keys *keys;               /* See log_keys_open(). */
     const char *by;
     const struct school_names *schools;

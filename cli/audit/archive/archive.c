@@ -26,7 +26,7 @@ static struct {
     struct year_archive *archive;
 } job;
 
-/* ---- what was found. verify.py prints the same lines, but for that about the tables ---- */
+/* ---- printing the findings. verify.py prints the same, except the line about the tables ---- */
 
 static void print_text(const struct archive_findings *found, const struct tables_check *tables)
 {
@@ -127,7 +127,7 @@ static int verify_files(
     return code;
 }
 
-/* Only --keys counts here: in 25 years log.pub may be of another cluster. */
+/* Uses only the keys of --keys, because in 25 years log.pub may belong to another cluster. */
 static int verify(const struct context *context, const char *directory)
 {
     uint8_t fingerprint[SHA256_SIZE];

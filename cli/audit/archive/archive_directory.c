@@ -18,7 +18,7 @@ enum { FILES_MAX = 10000, NAME_SIZE = 512 };
 
 /* ---- writing ---- */
 
-/* Without a slash at its end. */
+/* Copies the path without its trailing slashes. */
 static const char *trimmed(const char *path, char out[CLI_PATH_SIZE])
 {
     size_t size = strlen(path);
@@ -131,7 +131,7 @@ int archive_directory_read(const char *path, struct archive_files *files, struct
 {
     char top[CLI_PATH_SIZE];
     char sums[2 * CLI_PATH_SIZE];
-    /* The names stand behind the list, in the same memory. */
+    /* The file names are stored after the array, in the same allocation. */
     struct archive_file *all = calloc(FILES_MAX, sizeof *all + NAME_SIZE);
     *files = (struct archive_files){.at = all};
     (void)snprintf(sums, sizeof sums, "%s/" ARCHIVE_SUMS, trimmed(path, top));

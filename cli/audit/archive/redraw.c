@@ -24,7 +24,7 @@
         }                                                             \
     }
 
-/* All that the tables and journals ask for. */
+/* The read calls that are needed to build the tables and journals. */
 static const struct {
     const ProtobufCMessageDescriptor *request;
     struct reading_call call;
@@ -115,7 +115,7 @@ static int add_entries(
 
 /* ---- facts to tables ---- */
 
-/* A moment of that day in the school. No read of an archive asks for the hour. */
+/* Returns a time within that day in the school's zone. No read of an archive needs the hour. */
 static int64_t noon_of(const struct journal_reader *reader, uint64_t school, uint32_t day)
 {
     const int64_t utc_ms = civil_day_number(day) * (int64_t)MS_IN_DAY + MS_IN_DAY / 2;
@@ -167,7 +167,7 @@ static int draw(const struct journal_reader *reader, const struct year_archive_o
     return status == STATUS_OK ? year_archive_finish(*made, err) : status;
 }
 
-/* The witnesses' lines follow that of the cluster. The caller frees it. */
+/* Returns the checkpoint without the witnesses' signatures at its end. The caller frees it. */
 static char *checkpoint_of_cluster(struct archive_files files)
 {
     const struct bytes note = archive_files_find(files, "checkpoint")->bytes;

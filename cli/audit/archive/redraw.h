@@ -1,5 +1,5 @@
-/* Makes the tables of an archive again from its own entries. The facts stand in a temporary
- * directory meanwhile, without any text. Threads: one. */
+/* Rebuilds the tables of an archive from the archive's own entries. Meanwhile the facts are stored
+ * in a temporary directory, without any text. Threads: one. */
 #ifndef CLI_AUDIT_ARCHIVE_REDRAW_H
 #define CLI_AUDIT_ARCHIVE_REDRAW_H
 
@@ -8,8 +8,8 @@
 /* The highest feature level that an entry of the archive is stamped with. */
 uint32_t redraw_entries_level(struct archive_files files);
 
-/* archive_check() has passed the files, and found this. Every entry counts, whatever index `drawn`
- * names. drawn->day 0: that of its moment. The caller frees *made, also after a failure. */
+/* `found` is the result of a successful archive_check(). All entries are used, whatever index is in
+ * `drawn`. A drawn.day of 0 means the day of drawn.made_ms. Always free *made. */
 int redraw_archive(struct archive_files files, const struct archive_findings *found,
     struct archive_drawn drawn, struct year_archive **made, struct error *err);
 

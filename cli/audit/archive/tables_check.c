@@ -50,7 +50,7 @@ static json_t *text_or_sign(const char *text)
     return string != NULL ? string : json_string("(no UTF-8)");
 }
 
-/* The outcome is set apart from the list, which may lack memory. */
+/* Sets the outcome separately, because adding to the list can fail for lack of memory. */
 static void note_difference(void *arg, const struct archive_difference *d)
 {
     struct tables_check *check = arg;
@@ -81,15 +81,15 @@ static int read_drawn(
         : STATUS_OK;
 }
 
-/* A day more, for the time zone. Early days hide the absences of later periods. */
+/* Allows one more day for the time zone. A date that is too early hides later absences. */
 static bool is_dated_early(const struct archive_drawn *drawn, int64_t last_ms)
 {
     const int64_t day_ms = civil_day_number(drawn->day) * (int64_t)MS_IN_DAY;
     return (day_ms < drawn->made_ms ? day_ms : drawn->made_ms) + 2 * (int64_t)MS_IN_DAY < last_ms;
 }
 
-/* Its first page names the school below the title. Nothing tells its first time zone: that is UTC.
- */
+/* For an archive of an earlier release. The school's name is below the title on the first page. The
+ * school's first time zone is not stored, so UTC is used. */
 static int redraw_older(struct archive_files files, const struct archive_findings *found,
     struct year_archive **made, struct error *err)
 {
@@ -203,9 +203,9 @@ void tables_check_deinit(struct tables_check *check)
     year_archive_free(check->truth);
 }
 
-/* ---- saying ---- */
+/* ---- printing ---- */
 
-/* Prints nothing for an empty text, unless it stands in quotes. */
+/* Prints nothing for an empty text, unless the text is shown in quotes. */
 static void print_part(
     const json_t *difference, const char *before, const char *key, const char *after)
 {

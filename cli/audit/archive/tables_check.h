@@ -16,15 +16,15 @@ struct tables_check {
     enum tables_outcome outcome;
     const char *reason;         /* Why they are not compared. */
     struct archive_drawn drawn; /* It borrows from the files. */
-    bool lacks_label;           /* It has no file `drawn`, although its entries need one. */
-    bool has_other_guide;       /* Its verify.py or README.txt is of no release. */
-    bool is_dated_early;        /* Its day is before that of its last entry. */
+    bool lacks_label;           /* The file `drawn` is missing, but the entries require it. */
+    bool has_other_guide;       /* verify.py or README.txt matches no release. */
+    bool is_dated_early;        /* The archive's date is before its last entry. */
     json_t *differences;        /* As the command prints them. */
     struct year_archive *truth; /* NULL: the tables were not made again. */
 };
 
-/* archive_check() has passed the files, and found this. With needs_truth, the tables are made again
- * also where they cannot be compared. Call tables_check_deinit() in every case. */
+/* `found` is the result of a successful archive_check(). With needs_truth, the tables are rebuilt
+ * even if they cannot be compared. Call tables_check_deinit() in every case. */
 int tables_check_run(struct archive_files files, const struct archive_findings *found,
     bool needs_truth, struct tables_check *check, struct error *err);
 void tables_check_deinit(struct tables_check *check);

@@ -17,20 +17,20 @@ enum {
     REPORT_TIMEOUT_MS = 10 * 60 * 1000, /* The node may have to fill the school's tables first. */
 };
 
-/* One school at work. */
+/* The state of the comparison of one school. */
 struct asking {
     struct served_comparison *comparison;
     uint64_t school, next_school;
-    bool has_tables; /* It is registered, so it has tables of reports. */
+    bool has_tables; /* The school is registered, so it has tables of reports. */
     struct sample sample;
-    uint64_t school_ahead; /* Its tables are filled meanwhile, for sample_ahead. 0: none. */
+    uint64_t school_ahead; /* The school whose tables are filled in advance. 0: none. */
     struct sample sample_ahead;
     Zhurnal__V1__RowChoice choice;
     struct row_piece rebuilt;
     struct arena arenas[2], *arena; /* One has `rebuilt`, and the other one choice.from. */
     struct differences found;
     struct error tables; /* Why the rebuild has no tables of this school. */
-    struct error log;    /* A node has sent a wrong record. That ends all. */
+    struct error log;    /* Set if a node has sent a wrong record. That ends the comparison. */
     const char *log_node;
     size_t named; /* Differences of this school. */
 };
@@ -45,7 +45,7 @@ static void keep_version(struct compared_node *node, const char *version)
     }
 }
 
-/* Another release may have other rows. */
+/* Checks a node's status. A node of another release may store different rows. */
 static enum uncompared take_status(
     struct served_comparison *comparison, size_t i, const Zhurnal__V1__StatusResponse *status)
 {
@@ -61,7 +61,7 @@ static enum uncompared take_status(
     return status->epoch != node->source.epoch ? UNCOMPARED_EPOCH : UNCOMPARED_NOTHING;
 }
 
-/* Asks for the node's status. A node that is behind, or that starts again, may get some time. */
+/* Asks for the node's status. With is_patient, waits for a node that is behind or restarting. */
 static enum uncompared look_at_node(struct served_comparison *comparison, size_t i, bool is_patient)
 {
     struct asked_node *node = &comparison->nodes[i];
@@ -102,7 +102,7 @@ static void note_uncompared(
 
 /* ---- one piece ---- */
 
-/* A call for one piece. Whoever has made it frees the answer. */
+/* A call for one piece of rows. The code that makes the call frees the answer. */
 struct piece_call {
     const struct asking *asking;
     const struct rebuild_source *node;
@@ -119,7 +119,7 @@ static struct piece_call call_for(const struct asking *a, size_t i, bool is_list
         .min_index = rebuild_index(&a->comparison->rebuild)};
 }
 
-/* It does not touch the rebuild, so it may run on another thread. */
+/* This function does not touch the rebuild, so it may run on another thread. */
 static void make_call(void *arg)
 {
     struct piece_call *call = arg;
@@ -182,7 +182,7 @@ static enum uncompared read_rebuilt(
     return status == STATUS_OK ? UNCOMPARED_NOTHING : UNCOMPARED_HERE;
 }
 
-/* Also notes the next school. One that only the node has is compared too, so its rows are named. */
+/* Also notes the next school. A school that only the node has is compared too, to list its rows. */
 static bool take_hash(struct asking *a, const Zhurnal__V1__HashRowsResponse *served)
 {
     uint8_t own[SHA256_SIZE];
@@ -195,7 +195,7 @@ static bool take_hash(struct asking *a, const Zhurnal__V1__HashRowsResponse *ser
         row_piece_order(served->next, a->rebuilt.next) == 0;
 }
 
-/* What several nodes have alike is named once. */
+/* Records a difference. If several nodes have the same difference, it is listed once. */
 static void keep_difference(struct asking *a, size_t i, struct difference *found)
 {
     struct buffer *list = &a->comparison->outcome.differences;
@@ -231,7 +231,7 @@ static enum uncompared name_differences(struct asking *a, size_t i)
     return reason;
 }
 
-/* Makes the own piece while the node makes its piece. False: the own one is still to be made. */
+/* Hashes our piece while the node hashes its own. Returns false if ours is still to be hashed. */
 static bool hash_both(struct asking *a, size_t i, struct piece_call *call)
 {
     uv_thread_t thread;
@@ -257,7 +257,7 @@ static enum uncompared compare_piece(struct asking *a, size_t i)
     const bool differs =
         reason == UNCOMPARED_NOTHING && !take_hash(a, (const void *)call.answer.message);
     rpc_answer_deinit(&call.answer);
-    /* An honest node has other rows only if it was upgraded or restored since the last look. */
+    /* An honest node differs only if it was upgraded or restored since its last status. */
     reason = differs ? look_at_node(a->comparison, i, false) : reason;
     return differs && reason == UNCOMPARED_NOTHING ? name_differences(a, i) : reason;
 }
@@ -268,7 +268,7 @@ static enum uncompared try_piece(struct asking *a, size_t i)
     for (unsigned attempt = 1;; attempt++) {
         const uint64_t began_ms = steady_clock_ms();
         const enum uncompared reason = compare_piece(a, i);
-        /* A node that has filled the school's tables in vain would do so at each attempt. */
+        /* A node that failed after filling the school's tables would fail so at each attempt. */
         if (reason == UNCOMPARED_NOTHING || reason == UNCOMPARED_HERE || attempt == ATTEMPTS ||
             (reason == UNCOMPARED_REFUSED && a->choice.of_reports) ||
             steady_clock_ms() - began_ms >= REPORT_TIMEOUT_MS) {

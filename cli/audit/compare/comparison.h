@@ -1,7 +1,7 @@
 /* Compares the rows of running nodes with those of the auditor's own rebuild.
  *
- *     comparison_add_node() for each  →  comparison_begin()  →  each judged record: rebuild_keep()
- *         →  comparison_run()  →  comparison_close()
+ *     comparison_add_node() for each  →  comparison_begin()  →  each validated record:
+ *         rebuild_keep()  →  comparison_run()  →  comparison_close()
  *
  * It makes one call at a time, so it takes at most one thread of one node. After each answer the
  * rebuild reads the log up to that answer's index, so writes do not disturb it.
@@ -13,15 +13,15 @@
 #include "cli/audit/compare/outcome.h"
 #include "cli/audit/compare/rebuild.h"
 
-/* What a node has told last. */
+/* The last known state of a node that is being compared. */
 struct asked_node {
     struct rebuild_source source;
     uint64_t applied;
-    enum uncompared off; /* Why it is asked no more in this school. */
-    struct error why;    /* Of the last reason. */
+    enum uncompared off; /* Why the node is not asked again for this school. */
+    struct error why;    /* The details of the last failure. */
 };
 
-/* Zero it. Then set outcome.scope, outcome.seed and hides_texts. It may not move. */
+/* Zero this, then set outcome.scope, outcome.seed and hides_texts. It must not move in memory. */
 struct served_comparison {
     struct comparison_outcome outcome;
     bool hides_texts;
@@ -30,15 +30,14 @@ struct served_comparison {
     struct rebuild rebuild;
 };
 
-/* `status` is what the node has told before its log is read. */
+/* `status` is the node's answer to Status, from before its log is read. */
 void comparison_add_node(struct served_comparison *comparison, struct cli_session *session,
     unsigned endpoint, const Zhurnal__V1__StatusResponse *status);
-/* Before the verifier takes its first record. `directory` is the verifier's. */
+/* Call this before the verifier takes its first record. `directory` is the verifier's. */
 void comparison_begin(
     struct served_comparison *comparison, struct verifier *verifier, const char *directory);
-/* After all copies of the log are verified. The verifier goes on to newer records. Fills the
- * outcome and returns EXIT_OK, or says what is wrong with a newer record and returns EXIT_REFUSED.
- */
+/* Call this after all copies of the log are verified. The verifier continues with newer records.
+ * Fills the outcome and returns EXIT_OK, or prints why a newer record is wrong: EXIT_REFUSED. */
 int comparison_run(struct served_comparison *comparison);
 void comparison_close(struct served_comparison *comparison);
 

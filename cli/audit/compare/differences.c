@@ -57,7 +57,7 @@ static void set_name(char name[WORDS_NAME_SIZE], const char *text)
     (void)words_cut(name);
 }
 
-/* A lesson has a page, a page has a subject, and a pupil has a class. */
+/* Fills in missing ids: the page from the lesson, the subject from the page, the pupil's class. */
 static void complete_place(struct source *source, struct cell_place *place)
 {
     const struct fact_list lesson =
@@ -176,8 +176,8 @@ static void add_rows(struct differences *found, struct row_pair pair,
     }
 }
 
-/* Rows of other sizes make the pieces end at different rows. What only the longer one has is no
- * difference. */
+/* If rows differ in size, the two pieces end at different rows. The extra rows of the longer piece
+ * do not count as differences. */
 static void compare_rows(const Zhurnal__V1__ListRowsResponse *served,
     const struct journal_reader *reader, struct differences *found)
 {

@@ -25,7 +25,7 @@ enum shown_in {
 struct cell_value {
     enum {
         CELL_NOTHING,
-        CELL_RECORD, /* A whole row or event, which the other side lacks or has otherwise. */
+        CELL_RECORD, /* A whole row or event that is missing or different on the other side. */
         CELL_PLAIN,  /* A mark or a number. */
         CELL_TEXT,   /* It may hold a name. */
         CELL_HIDDEN, /* A text that is left out. */
@@ -33,7 +33,7 @@ struct cell_value {
     char text[WORDS_NAME_SIZE];
 };
 
-/* Where a value stands. 0 or empty: that is not known, or does not apply. */
+/* The location of a value. A field is 0 or empty if it is not known, or does not apply. */
 struct cell_place {
     uint64_t school, class_id, subject, page, lesson, period;
     uint64_t pupil; /* Or another person: see is_of_adult. */
@@ -55,7 +55,7 @@ struct difference {
     char school_name[WORDS_NAME_SIZE], class_name[WORDS_NAME_SIZE], subject_name[WORDS_NAME_SIZE],
         pupil_name[WORDS_NAME_SIZE], period_name[WORDS_SIZE];
     bool is_of_adult;
-    uint32_t nodes; /* A bit for each node that has it so. The caller sets it. */
+    uint32_t nodes; /* A bit for each node with this difference. The caller sets it. */
 };
 
 /* The first differences of one piece. */
@@ -71,7 +71,7 @@ struct differences {
 void differences_find(const Zhurnal__V1__ListRowsResponse *served, const struct row_piece *rebuilt,
     const struct journal_reader *reader, struct differences *found);
 
-/* Takes out all that may be the name of a person, or a text about one. */
+/* Removes everything that may be the name of a person, or a text about a person. */
 void difference_hide_texts(struct difference *difference);
 /* Whether its values are marks, of a lesson or of a period. */
 bool difference_is_of_mark(const struct difference *difference);
@@ -90,13 +90,13 @@ static inline struct bytes row_pair_bytes(ProtobufCBinaryData data)
     return bytes_of(data.data, data.len);
 }
 
-/* Each gets the difference of the whole rows, and says more exactly what differs. */
+/* Both functions take a difference of whole rows, and find more exactly what differs. */
 void fact_differences_add(struct differences *found, struct row_pair pair, struct difference whole);
 void table_differences_add(struct differences *found, struct row_pair pair, struct difference whole,
     struct bytes column_names);
-/* Does nothing if there are enough. */
+/* Does nothing if `found` is already full. */
 void differences_add(struct differences *found, const struct difference *difference);
-/* Control characters and cut letters cannot come into a report this way. */
+/* Copies a text so that no control character or cut UTF-8 character gets into a report. */
 void differences_set_text(char *out, size_t size, struct bytes text);
 
 #endif

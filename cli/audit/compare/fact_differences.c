@@ -112,7 +112,7 @@ static void show_other_member(struct difference *d, const struct fact *a, const 
     }
 }
 
-/* `d` has their place. One of the facts may be NULL. */
+/* `d` has the location of the two facts. One of the facts may be NULL. */
 static void add_facts(struct differences *found, struct difference d, const struct fact *served,
     const struct fact *rebuilt)
 {
@@ -139,7 +139,7 @@ static struct stored_facts read_facts(const struct fact_row *row, const Zhurnal_
     return facts;
 }
 
-/* Where the lists part, the longer rest has the fact that the other one lacks. */
+/* At a mismatch, the list with more remaining facts has the fact that the other list lacks. */
 static void compare_facts(struct differences *found, const struct difference *whole,
     struct stored_facts served, struct stored_facts rebuilt)
 {

@@ -58,7 +58,7 @@ static const struct {
     [SHOWN_IN_VIEWS] = {"views", {"the views", "данные сервера"}},
 };
 
-/* Other fields are said by their own names. */
+/* A field that is not listed here is printed under its own name. */
 static const char *const field_words[][1 + LANGUAGES] = {{"mark", "the mark", "отметка"},
     {"final_mark", "the final mark", "итоговая отметка"}, {"day", "the day", "дата"},
     {"decision", "the decision", "решение"}, {"author", "the author", "автор"},
@@ -172,7 +172,7 @@ static const char *field_in_words(const char *field, enum language language)
     return field;
 }
 
-/* NULL: the row is of no event, or of none that exists. */
+/* Returns NULL if the row is not about an event, or if the kind of event is unknown. */
 static const char *name_event(const struct cell_place *place, enum language language)
 {
     const struct event_row *row = event_table_find(place->event_kind);
@@ -385,7 +385,7 @@ static json_t *name_json(const char *name)
     return name[0] != '\0' ? json_out_text(name) : NULL;
 }
 
-/* true: there is a record, or a text that is left out. */
+/* Returns the JSON value true for a whole record, and for a text that is hidden. */
 static json_t *value_json(const struct cell_value *value)
 {
     return value->kind == CELL_NOTHING                          ? json_null()

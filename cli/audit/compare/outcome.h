@@ -15,7 +15,7 @@
 #include <stdio.h>
 
 enum comparison_scope { COMPARE_SAMPLE, COMPARE_ALL, COMPARE_NONE, COMPARE_SCOPES };
-/* As --compare takes them. */
+/* The names of the scopes, as values of --compare. */
 extern const char *const comparison_scope_names[COMPARE_SCOPES];
 
 /* Why something was not compared. */
@@ -38,7 +38,7 @@ enum uncompared {
 enum {
     COMPARED_VERSION_SIZE = 32,
     COMPARED_DETAIL_SIZE = 256,
-    DIFFERENCES_IN_SCHOOL = 50, /* So many are named. All pieces that differ are counted. */
+    DIFFERENCES_IN_SCHOOL = 50, /* The most that are listed. All pieces that differ are counted. */
 };
 
 struct compared_node {
@@ -76,7 +76,7 @@ struct comparison_outcome {
 /* Call it once for each endpoint that has answered. */
 void heard_nodes_add(struct heard_nodes *heard, uint64_t node, size_t members);
 
-/* Answers of all nodes that differ. */
+/* Returns how many answers, of all nodes together, differ from the rebuild. */
 uint64_t comparison_count_differing(const struct comparison_outcome *outcome);
 /* False if an answer that was to be compared was not. */
 bool compared_node_is_complete(const struct compared_node *node);

@@ -12,7 +12,7 @@ enum { BATCH_BYTES = 4 << 20 };
 
 /* ---- the log ---- */
 
-/* Closing gives the room of the log back to the verifier. */
+/* Closes the rebuild, which frees the disk space of its log for the verifier. */
 static void fail_rebuild(struct rebuild *rebuild, int status)
 {
     (void)error_set(&rebuild->failure, status, "%s", status_text(status));
@@ -72,7 +72,7 @@ void rebuild_keep(struct rebuild *rebuild, const struct record *record)
         fail_rebuild(rebuild, STATUS_NO_MEMORY);
         return;
     }
-    /* Replay tells no terms, and no row depends on them. */
+    /* Replay does not send Raft terms, and no row depends on them. */
     rebuild->batch[rebuild->batch_count++] = (struct record){.index = record->index,
         .term = 1,
         .kind = record->kind,

@@ -1,11 +1,11 @@
-/* The auditor's own copy of what a node has: the verifier's views, a log, and the tables of
- * reports. It gives their rows by the code of the nodes.
+/* The auditor's own copy of a node's data: the verifier's views, a log, and the tables of reports.
+ * Its rows are produced by the same code as on the nodes.
  *
- * Only the log holds names. Its files lose their names before anything is written to them, so
- * nothing of it is left when the process is killed.
+ * Only the log contains names of people. Its files are unlinked before anything is written to them,
+ * so nothing of the log is left when the process is killed.
  *
- * Threads: one. rebuild_fill_ahead() starts a second one, which only reads the log and the views.
- */
+ * Threads: one. rebuild_fill_ahead() starts a second one, which only reads the log and the
+ * views. */
 #ifndef CLI_AUDIT_COMPARE_REBUILD_H
 #define CLI_AUDIT_COMPARE_REBUILD_H
 
@@ -17,7 +17,7 @@
 
 enum { REBUILD_BATCH = 500 };
 
-/* The rebuild as it stands, for an auditor. It may not move. */
+/* A reader of the rebuild's current state, with an auditor's rights. It must not move in memory. */
 struct rebuild_view {
     struct txn views;
     struct log_reader log;
@@ -34,16 +34,16 @@ struct rebuild_ahead {
     const struct sample *sample;
 };
 
-/* Zero it. It may not move while it is open. */
+/* Initialize this with zeros. It must not move in memory while it is open. */
 struct rebuild {
     struct verifier *verifier;
     struct log_files files;
     struct log log;
-    struct record batch[REBUILD_BATCH]; /* Judged, and not in the log yet. */
+    struct record batch[REBUILD_BATCH]; /* Validated, and not in the log yet. */
     size_t batch_count;
     struct arena batch_arena;
     struct rebuild_ahead ahead;
-    struct error failure; /* Why it gives no rows any more. */
+    struct error failure; /* Why the rebuild can supply no more rows. */
 };
 
 /* `directory` is the verifier's. A failure stays in rebuild->failure: the log can still be verified
@@ -66,12 +66,12 @@ struct rebuild_source {
     unsigned endpoint;
     uint64_t epoch;
 };
-/* Reads and judges the node's records up to `index`. The caller sees by rebuild_index() how far it
- * has come. STATUS_CORRUPT: the node's log is wrong, and err says where. */
+/* Reads and validates the node's records up to `index`. rebuild_index() shows how far it got.
+ * Returns STATUS_CORRUPT if the node's log is wrong, and then err says where. */
 int rebuild_catch_up(struct rebuild *rebuild, const struct rebuild_source *source, uint64_t index,
     struct error *err);
 
-/* False: see rebuild->failure. Then the view needs no end. */
+/* On failure returns false and sets rebuild->failure. Do not call rebuild_end_view() then. */
 bool rebuild_begin_view(struct rebuild *rebuild, struct rebuild_view *view);
 void rebuild_end_view(struct rebuild_view *view);
 
@@ -90,9 +90,9 @@ void rebuild_drop_tables(struct rebuild *rebuild, uint64_t school);
 struct rebuilt_tables {
     struct rebuild *rebuild;
     uint64_t school;
-    const struct sample *sample; /* NULL: they are whole. */
+    const struct sample *sample; /* NULL: the tables are complete. */
 };
-/* Runs a report on them as a node would. The answer is in the arena. Returns a status. */
+/* Runs a report on these tables as a node would. The answer is in the arena. Returns a status. */
 int rebuild_run_report(struct rebuilt_tables tables, const struct query *query, struct arena *arena,
     struct query_answer *answer, struct error *err);
 

@@ -47,7 +47,7 @@ static void add_row_text(char texts[WORDS_NAME_SIZE], struct table_cell cell)
     }
 }
 
-/* A value of an enum, such as EXEMPT, is no text about anybody. */
+/* An enum value such as EXEMPT is not treated as a text, because it is not personal data. */
 static struct cell_value show_cell(struct table_cell cell)
 {
     struct cell_value value = {.kind = cell.type == SQLITE_NULL ? CELL_NOTHING : CELL_PLAIN};

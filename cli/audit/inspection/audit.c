@@ -68,8 +68,8 @@ static bool has_any_file(const char *dir)
     return count > DOT_AND_DOTS;
 }
 
-/* It writes nothing, so that a mistyped name leaves no trace. An inspector makes the first two
- * mistakes, so they are said in his language too. */
+/* Writes nothing, so that a mistyped name leaves no trace. The first two mistakes are made by
+ * inspectors, so their messages are also printed in Russian. */
 static int check_directory(const struct context *context, const char *dir)
 {
     if (context->tls == dir && access(dir, F_OK) != 0 && errno == ENOENT) {
@@ -116,7 +116,7 @@ static int take_directory(const char *dir, struct file_lock *lock)
 
 /* ---- the nodes ---- */
 
-/* It comes before all reading, so the verification has each entry that existed at that time. */
+/* Runs before the log is read, so that every entry that existed at this time gets verified. */
 static void find_current_time(struct cli_session *session)
 {
     struct inspection *found = &job.found;
@@ -129,7 +129,7 @@ static void find_current_time(struct cli_session *session)
     }
 }
 
-/* A node that is away must not keep the others from being verified. */
+/* Finds the nodes that answer. An unreachable node must not prevent verifying the others. */
 static void find_nodes(struct cli_session *session)
 {
     const struct context *context = session->context;
@@ -137,7 +137,7 @@ static void find_nodes(struct cli_session *session)
     struct context *answering = &found->answering;
     *answering = *context;
     answering->endpoint_count = 0;
-    answering->own_endpoints = true; /* So they are verified also beside a --backup. */
+    answering->own_endpoints = true; /* Verify the nodes even if --backup is given too. */
     for (unsigned i = 0; i < context->endpoint_count; i++) {
         struct rpc_answer answer;
         const Zhurnal__V1__StatusResponse *status = session_status(session, i, &answer);
@@ -228,7 +228,7 @@ static enum conclusion conclude(int code)
     if (comparison_count_differing(&job.found.comparison) > 0) {
         return CONCLUSION_WRONG_VIEWS;
     }
-    if (is_any_behind()) { /* The missing entries may be on the node that is away. */
+    if (is_any_behind()) { /* An unreachable node may have the missing entries. */
         return has_heard_all() ? CONCLUSION_BEHIND : CONCLUSION_FAILED;
     }
     if (word == WITNESS_LOST) {
@@ -248,8 +248,8 @@ static enum conclusion conclude(int code)
                                                                           : CONCLUSION_FIRST;
 }
 
-/* An incomplete run adds its entries too. Otherwise a forger could keep one node away, and nothing
- * would ever be kept. Backdated entries and a sheet that was cut leave the earlier hashes true. */
+/* An incomplete run saves its hashes too. Otherwise a forger could keep one node offline, and none
+ * would ever be saved. Backdated entries and a cut printout leave the earlier hashes valid. */
 static void keep_evidence(void)
 {
     struct inspection *found = &job.found;
@@ -312,7 +312,7 @@ static int path_of_file(char path[DIRECTORY_PATH_SIZE], const char *ending, stru
     return witness_file_path(path, job.folder, name, err);
 }
 
-/* Files are named by the local time. The lock keeps the name free. */
+/* Files are named by the local time. The lock keeps another run from taking the same name. */
 static void choose_name(void)
 {
     char digits[TIME_TEXT_SIZE];
@@ -329,7 +329,7 @@ static void choose_name(void)
     }
 }
 
-/* The files are private, because a difference may name a pupil. An empty text gets none. */
+/* The files are private, because a difference may name a pupil. An empty text gets no file. */
 static bool file_text(const char *ending, struct memory_text *draft)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -344,8 +344,7 @@ static bool file_text(const char *ending, struct memory_text *draft)
     return true;
 }
 
-/* A forger may undo what a run has found. A loss that the inspector accepts stays in the evidence.
- */
+/* Saves the finding, because a forger may undo the change. The evidence keeps an accepted loss. */
 static bool remember_finding(void)
 {
     struct error err;
@@ -361,7 +360,7 @@ static bool remember_finding(void)
     return true;
 }
 
-/* Call it after the page and its finding are on the disk: later runs will not repeat these. */
+/* Call this after the page and its finding are on disk: later runs skip what it marks reported. */
 static bool remember_reported(void)
 {
     struct error err;
@@ -403,7 +402,7 @@ static int print_json(bool is_filed)
             current.own_s != 0 ? json_integer(current.own_s - current.cluster_s) : NULL));
 }
 
-/* The page is shown also if it cannot be filed. False: it has said what is wrong. */
+/* Saves the page, and shows it even if saving fails. Returns false after printing an error. */
 static bool hand_over(const struct context *context)
 {
     say_also_to(NULL);

@@ -3,8 +3,8 @@
 #include "cli/audit/compare/stored.h"
 #include "cli/audit/inspection/lines.h"
 
-/* A comparison that has left something out vouches for nothing, because a forger may have chosen
- * what it leaves out. */
+/* An incomplete comparison proves nothing, because a forger may have chosen which data it leaves
+ * out. */
 static enum comparison_scope proven_scope(const struct inspection *in)
 {
     return in->has_compared && comparison_is_complete(&in->comparison) ? in->comparison.scope

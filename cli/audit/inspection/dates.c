@@ -16,7 +16,7 @@
 
 /* ---- what was reported ---- */
 
-/* A recovery may give the index to another entry, so the time belongs to its name. */
+/* A recovery may reuse an index for another entry, so index and time together identify an entry. */
 struct reported {
     uint64_t index, time_s, is_confirmed;
 };
@@ -55,7 +55,7 @@ static bool has_line(
             compare_reported) != NULL;
 }
 
-/* An earlier warning does not stand for a finding. */
+/* An earlier unconfirmed warning does not suppress a confirmed finding about the same entry. */
 static bool is_reported(const struct inspection *in, const struct backdated_entry *entry)
 {
     return has_line(in, entry, true) || has_line(in, entry, entry->bound.seen.is_confirmed);
@@ -84,7 +84,7 @@ int dates_keep(const char *folder, const struct inspection *inspection, struct e
 
 /* ---- what is new ---- */
 
-/* Each school that is verified by itself has the same recoveries. */
+/* When schools are verified one by one, each shows the same recoveries. Report each only once. */
 static bool is_new_recovery(const struct inspection *in, uint64_t epoch)
 {
     uint64_t held = 0;

@@ -10,10 +10,10 @@
 #include "cli/audit/inspection/inspection.h"
 
 int dates_read(const char *folder, struct inspection *inspection, struct error *err);
-/* Takes what is new out of `against`. The times of evidence count only if the log agrees with it:
- * is_confirmed. STATUS_OK or STATUS_NO_MEMORY. */
+/* Moves the findings that were not reported yet out of `against`. The times of the evidence count
+ * only if the log agrees with it (is_confirmed). Returns STATUS_OK or STATUS_NO_MEMORY. */
 int dates_note(struct against *against, bool is_confirmed, struct inspection *inspection);
-/* Later runs will not report these entries again. */
+/* Saves the backdated entries, so that later runs do not report them again. */
 int dates_keep(const char *folder, const struct inspection *inspection, struct error *err);
 
 /* Lines for «ЧТО НАЙДЕНО» and for «ЧТО УТОЧНИТЬ», with at most `most` items in a list. They may

@@ -27,7 +27,7 @@ const char *entry_lines_event_name(uint32_t kind)
 struct naming {
     struct cli_session *session; /* NULL: persons get only their numbers. */
     uint64_t school;
-    const char *before; /* The next person. */
+    const char *before; /* The text to print before the next person. */
 };
 
 static void write_named(struct naming *naming, uint64_t person, FILE *out)

@@ -14,7 +14,7 @@
 
 enum { DIFFERENCES_SHOWN = 10 };
 
-/* ---- an entry that is not what it was ---- */
+/* ---- an entry that has changed ---- */
 
 static void write_entry(
     const struct inspection *in, const struct inspected_school *school, FILE *out)
@@ -93,7 +93,7 @@ static const char *endpoint_of(const struct inspection *in, const struct compare
     return "не из вашего списка";
 }
 
-/* `nodes` has a bit for each. */
+/* `nodes` has one bit for each node to list. */
 static void write_nodes(const struct inspection *in, uint32_t nodes, FILE *out)
 {
     const struct comparison_outcome *outcome = &in->comparison;

@@ -4,7 +4,7 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* It may call a node for the names in an entry. True: there are more than `most` backdated ones. */
+/* May call a node for the names in an entry. Returns true if over `most` entries are backdated. */
 bool found_write(const struct inspection *inspection, size_t most, FILE *out);
 
 #endif

@@ -8,9 +8,9 @@
 enum conclusion {
     CONCLUSION_SAME,
     CONCLUSION_FIRST,      /* Nothing differs, and there was no past. */
-    CONCLUSION_INCOMPLETE, /* Nothing differs, but a node was not heard or not compared. */
+    CONCLUSION_INCOMPLETE, /* Nothing differs, but a node did not answer or was not compared. */
     CONCLUSION_FAILED,     /* The verification has not come to its end. */
-    CONCLUSION_BACKDATED,  /* From here on the run has found a difference. */
+    CONCLUSION_BACKDATED,  /* This and all later values mean that a difference was found. */
     CONCLUSION_LOST,
     CONCLUSION_BEHIND,
     CONCLUSION_CHANGED,
@@ -19,7 +19,7 @@ enum conclusion {
     CONCLUSIONS
 };
 
-/* School 0 is one too. Times are seconds since 1970, and 0 if they are not known. */
+/* School 0 has such a struct too. Times are seconds since 1970, or 0 if they are not known. */
 struct inspected_school {
     uint64_t school;
 
@@ -35,10 +35,10 @@ struct inspected_school {
     enum witness_word word;
     uint64_t entry; /* The first one that differs or is missing, as the school counts them. */
     int64_t seen_s; /* When a run first kept that one. */
-    uint64_t index; /* In the log, of the entry that stands in its place. 0: none does. */
+    uint64_t index; /* The log index of the entry that is now at that position. 0: none. */
     struct buffer payload;     /* Of that entry. */
     struct witness_copy shown; /* Its note is empty. */
-    bool has_changes;          /* They were computed. There may be none. */
+    bool has_changes;          /* `changes` was computed. It may be empty. */
     struct buffer changes;     /* A line of the page for each change of a signed result. */
 };
 
@@ -51,12 +51,12 @@ struct inspected_sheet {
     struct buffer note;
     uint32_t received_day;
     int64_t added_s;
-    bool is_new;  /* The command line names it. */
+    bool is_new;  /* The printout was given on this run's command line. */
     bool was_cut; /* An earlier run has reported that a recovery has cut it. */
 
     bool is_compared;
     enum witness_word word;
-    uint64_t shown_size; /* So many entries its school has now. */
+    uint64_t shown_size; /* How many entries its school has now. */
     int64_t last_s;      /* The time of the entry with which it ends. */
 };
 
@@ -79,7 +79,7 @@ enum { INSPECTION_NAME_SIZE = 32, INSPECTION_BY_SIZE = 1024 };
 struct inspection {
     enum conclusion conclusion;
     int64_t now_s;
-    char name[INSPECTION_NAME_SIZE]; /* With which the names of its files begin. */
+    char name[INSPECTION_NAME_SIZE]; /* The common prefix of the run's file names. */
     char by[INSPECTION_BY_SIZE];
     bool hides_names;
     struct buffer earlier; /* The lines of INSPECTION_FINDINGS. */
@@ -92,7 +92,7 @@ struct inspection {
 
     uint8_t cluster[UUID_SIZE]; /* Of the certificate. */
     uint64_t epoch;             /* The highest one that a node has. */
-    bool has_other_cluster;     /* What earlier runs have kept is of another one. */
+    bool has_other_cluster;     /* The saved evidence is of another cluster. */
     struct current_time current;
     struct buffer reported;     /* See dates.h. */
     struct backdated backdated; /* Only what no earlier run has reported. */
@@ -102,12 +102,12 @@ struct inspection {
     struct heard_nodes heard;
     struct context answering; /* It has only the endpoints that have answered. */
 
-    bool is_of_whole_log; /* Otherwise each school was verified by itself. */
-    bool has_compared;    /* What the nodes serve. Otherwise the next is empty. */
+    bool is_of_whole_log; /* If false, each school was verified separately. */
+    bool has_compared;    /* The nodes' data was compared. If false, `comparison` is empty. */
     struct comparison_outcome comparison;
     struct wrong_record wrong;
     bool has_other_evidence;
-    enum witness_word other_word; /* The gravest of what --against has named. */
+    enum witness_word other_word; /* The most serious result of the evidence of --against. */
 
     bool is_kept; /* The evidence has this run's entries. */
     bool cannot_keep;

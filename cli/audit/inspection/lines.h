@@ -4,7 +4,7 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* A space after which the next lines of the paragraph begin. */
+/* A space that sets the indentation of the following lines of the paragraph. */
 #define HANG "\t"
 #define DASH "–" HANG
 
@@ -16,7 +16,7 @@ void lines_begin_school(const struct inspection *inspection, uint64_t school, FI
 void lines_text(const char *before, const char *text, FILE *out);
 /* Whether a node has named this school. */
 bool lines_is_listed(const struct inspection *inspection, uint64_t school);
-/* Ends a list of `count` items. True: it has more than `most`, and this has said where they are. */
+/* Ends a list of `count` items. With over `most`, writes where the rest is, and returns true. */
 bool lines_more(const struct inspection *inspection, size_t count, size_t most, FILE *out);
 /* time_s may be 0. */
 const char *lines_time(
@@ -25,7 +25,7 @@ const char *lines_time(
 /* Removes the first line from *rest, and returns it without its end. */
 struct bytes lines_take(struct bytes *rest);
 size_t lines_count(struct bytes text);
-/* It changes the text. */
+/* Writes the text with its lines wrapped. This modifies `text`. */
 void lines_wrap(char *text, size_t size, FILE *out);
 
 #endif

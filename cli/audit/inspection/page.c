@@ -120,7 +120,7 @@ void inspection_page_write_finding(const struct inspection *inspection, FILE *ou
         (int)strcspn(sentence, ":,"), sentence);
 }
 
-/* A timer repeats a finding each week. The two ends of the list say when that began and ended. */
+/* A weekly run repeats a finding. The first and last lines show when it began and ended. */
 static void write_earlier(struct bytes findings, FILE *out)
 {
     const size_t count = lines_count(findings), half = FINDINGS_SHOWN / 2;
@@ -145,7 +145,7 @@ static void write_earlier(struct bytes findings, FILE *out)
 
 /* ---- what was compared ---- */
 
-/* Of the verified schools. */
+/* Totals over the verified schools. */
 struct totals {
     uint64_t entries;
     size_t schools, with_past;
@@ -185,7 +185,7 @@ static void write_present(const struct inspection *in, const struct totals *all,
     coverage_write_compared(in, out);
 }
 
-/* Mostly all schools have one last run. The others get a line each. */
+/* Usually all schools were last verified by the same run. Each other school gets its own line. */
 static void write_past(const struct inspection *in, const struct totals *all, FILE *out)
 {
     char time[LOCAL_TIME_SIZE];
@@ -243,7 +243,7 @@ static void write_compared(const struct inspection *in, const struct totals *all
     }
 }
 
-/* ---- what it cannot show ---- */
+/* ---- what the audit cannot show ---- */
 
 static void write_limits(const struct inspection *in, const struct totals *all, FILE *out)
 {

@@ -8,7 +8,7 @@
  * for the names in an entry. False: out of memory. */
 bool inspection_page_write(const struct inspection *inspection, FILE *out, FILE *full);
 
-/* The line by which later pages name this one. */
+/* Writes the line by which later pages refer to this page. */
 void inspection_page_write_finding(const struct inspection *inspection, FILE *out);
 
 #endif

@@ -247,7 +247,7 @@ static int make_note(struct witness_copy *copy, struct error *err)
     return status;
 }
 
-/* Checks again that nothing is replaced but what a recovery has given up. */
+/* Checks once more that only entries that a recovery has dropped are replaced. */
 static int open_case_of_loss(struct witness_school *kept, const struct inspected_school *school,
     int64_t now_s, struct error *err)
 {

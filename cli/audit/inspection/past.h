@@ -18,7 +18,7 @@
 int past_read(const char *dir, struct evidence_list *evidence, struct inspection *inspection,
     struct error *err);
 
-/* NULL: no run has met it. */
+/* Returns NULL if no run has seen this school. */
 struct inspected_school *past_find_school(const struct inspection *inspection, uint64_t id);
 /* Adds the school if it is new. NULL: no memory. */
 struct inspected_school *past_add_school(struct inspection *inspection, uint64_t id);
@@ -27,18 +27,18 @@ struct inspected_school *past_add_school(struct inspection *inspection, uint64_t
  * the buffers out of the report. STATUS_OK or STATUS_NO_MEMORY. */
 int past_note(const char *dir, const struct verify_report *report, struct inspection *inspection);
 
-/* The gravest word of the kept evidence and of --against. Sheets do not count. */
+/* Returns the most serious result of the saved evidence and of --against, without printouts. */
 enum witness_word past_word(const struct inspection *inspection);
 /* Whether an earlier run has kept entries of a school that was verified now. */
 bool past_has_a_school(const struct inspection *inspection);
 
-/* Whether an earlier run or a sheet speaks of this school. */
+/* Whether an earlier run or a printout has evidence about this school. */
 bool past_knows(const struct inspection *inspection, const struct inspected_school *school);
-/* Whether sheets give a past to all schools that have entries. */
+/* Whether printouts give evidence about every school that has entries. */
 bool past_is_in_sheets(const struct inspection *inspection);
 
-/* Adds the new entries of each verified school. If entries were lost, the old history stays as an
- * accepted case. No school may have another word than "same" or "lost". */
+/* Saves the new entries of each verified school. If entries were lost, the old history is kept as
+ * an accepted alarm. The result of every school must be "same" or "lost". */
 int past_keep(const char *dir, struct inspection *inspection, struct error *err);
 
 /* ---- `folder` is the directory above the evidence ---- */

@@ -70,7 +70,7 @@ void sheets_free(struct inspection *inspection)
     free(inspection->sheets);
 }
 
-/* ---- the command line. An inspector types it, so mistakes are said in his language too ---- */
+/* ---- the command line. An inspector types it, so errors are also printed in Russian ---- */
 
 bool sheets_take_source(void *arg, const char *text)
 {
@@ -232,7 +232,7 @@ static int read_kept(
     if (sheet != NULL) {
         sheet->received_day = sheet->is_new ? sheet->received_day : (uint32_t)day;
         sheet->added_s = (int64_t)added_s;
-        /* A further restore may have brought its entries back. */
+        /* A later restore may have brought the printout's entries back. */
         const bool is_tried_again =
             sheet->is_new && inspection->epoch != 0 && epoch != inspection->epoch;
         sheet->was_cut |= strstr(name, LOST) != NULL && !is_tried_again;

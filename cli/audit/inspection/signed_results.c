@@ -27,7 +27,7 @@ static const struct {
     {"remark", ". Замечание: ", false},
 };
 
-/* A mark is a number. */
+/* Returns a cell as text. A mark is stored as a number, and is formatted into `number`. */
 static const char *cell_of(const struct report *report, const Zhurnal__V1__Row *row,
     const char *name, char number[WORDS_SIZE])
 {
@@ -113,7 +113,7 @@ static void write_since(const struct inspection *in, int64_t since_s, FILE *out)
     }
 }
 
-/* The newest ones matter most at a first visit. */
+/* Shows the newest changes, because they matter most at an inspector's first visit. */
 static bool write_school(
     const struct inspection *in, const struct inspected_school *school, size_t most, FILE *out)
 {

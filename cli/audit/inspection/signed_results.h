@@ -8,7 +8,7 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* Fills school->changes. It says why if it cannot. */
+/* Fills school->changes. On failure it prints the reason. */
 void signed_results_find(const struct against *against, struct rebuilt_tables tables,
     bool hides_names, struct inspected_school *school);
 

@@ -16,7 +16,7 @@ static const char *const WORDS[] = {[FINDING_OK] = "OK",
     [FINDING_CRITICAL] = "CRITICAL",
     [FINDING_UNKNOWN] = "UNKNOWN"};
 
-/* An alarm stays the gravest also while no node answers. */
+/* The most serious level comes first. An alarm outranks the finding that no node answers. */
 static const enum finding_level GRAVEST_FIRST[] = {
     FINDING_CRITICAL, FINDING_UNKNOWN, FINDING_WARNING, FINDING_OK};
 

@@ -22,11 +22,11 @@ void findings_init(struct findings *findings);
 void findings_add(struct findings *findings, enum finding_level level, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Adds all that is to say about a school after the looks. `look` is NULL if no node was seen. */
+/* Adds all findings about a school after its checks. `check` is NULL if no node was checked. */
 void findings_add_school(struct findings *findings, const char *dir, uint64_t school,
     const struct witness_school *kept, const struct witness_finding *check);
 
-/* Prints and frees them. key is the witness's public key, or NULL. Returns the exit code. */
+/* Prints and frees the findings. Returns the exit code. key: the witness's public key, or NULL. */
 int findings_end(struct findings *findings, bool json, const char *key);
 
 #endif

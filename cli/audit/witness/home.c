@@ -20,7 +20,7 @@
 
 enum {
     FILE_MAX = 64 << 10,
-    /* A last look that is further ahead had a wrong clock, and no node took its statement. */
+    /* If the last check is dated further ahead, its clock was wrong, and no node accepted it. */
     AHEAD_SECONDS = 600,
 };
 

@@ -3,7 +3,7 @@
  *     signing.key   its private key
  *     witness.pub   its public key, which the head records
  *     log.pub       every key with which the cluster has signed
- *     last          the time of its last look
+ *     last          the time of its last check
  *     lock
  *
  * Threads: one. */
@@ -19,7 +19,7 @@ struct witness_home {
     struct note_signer signer;
     bool is_new; /* The key was made just now. */
     struct note_keys log_keys;
-    int64_t now; /* In seconds. It is later than at the last look, so that nodes can order them. */
+    int64_t now; /* In seconds. Later than the previous check, so that nodes can sort the checks. */
 };
 
 /* Makes what is missing. name is that of the witness's certificate. The keys of tls/log.pub are

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 struct round_node {
-    bool is_asked; /* It answers, and is in the newest epoch. */
+    bool is_asked; /* The node answers, and is in the newest epoch. */
     uint64_t epoch;
     bool has_checkpoint; /* Of the present school. */
     struct checkpoint checkpoint;
@@ -23,12 +23,12 @@ struct round {
     bool accept;
     struct round_node nodes[ENDPOINTS_MAX];
     unsigned node_count;
-    unsigned members; /* So many the cluster says it has. */
+    unsigned members; /* The number of members that the cluster reports. */
     bool lists_schools;
     uint64_t schools[WITNESS_SCHOOLS_MAX]; /* In ascending order. */
     size_t school_count;
     bool has_more_schools;
-    /* The node that had all entries at current_s. That is 0 if no majority has confirmed any. */
+    /* The node that had all entries at current_s, which is 0 if a majority confirmed no node. */
     unsigned current_node;
     int64_t current_s;
     struct witness_time current; /* What that node has of the present school. */
@@ -130,8 +130,8 @@ static void add_school(struct round *round, uint64_t school)
     round->schools[at] = school;
 }
 
-/* TLS has shown that the node is the cluster's. A witness that refused its new key would go blind,
- * and would not name a change that came with that key. */
+/* Accepts a new signing key, because TLS has shown that the node belongs to the cluster. A witness
+ * that refused the key could check nothing more, and would miss a change signed by it. */
 static int learn_key(struct round *round, const char *text, struct error *err)
 {
     struct note_key key;
@@ -269,7 +269,7 @@ static bool choose_longest(struct round *round)
     return longest != NULL;
 }
 
-/* True if a look at this checkpoint can tell nothing that the looks before have not. */
+/* Whether a check of this checkpoint can add nothing to the earlier checks. */
 static bool is_known(const struct checkpoint *checkpoint, struct witness_school *kept,
     const struct witness_finding *before)
 {
@@ -287,8 +287,8 @@ static bool is_known(const struct checkpoint *checkpoint, struct witness_school 
     return memcmp(checkpoint->root, root, SHA256_SIZE) == 0;
 }
 
-/* Looks at the longest history, and then at each that is not its beginning: a forger may have
- * changed only one node. Returns the status of the last look that failed, unless one succeeded. */
+/* Checks the longest history, and then each history that is not a prefix of it: a forger may have
+ * changed only one node. Returns the status of the last failed check, unless one succeeded. */
 static int look_at_nodes(struct round *round, struct witness_school *kept,
     struct witness_finding *gravest, struct error *err)
 {
@@ -364,7 +364,7 @@ static void watch_school(struct round *round, bool has_nodes)
         (finding.comparison.word == WITNESS_SAME || finding.accepted)) {
         status = witness_times_add(&kept, round->current, &err);
     }
-    /* Damaged leaves do not hide an alarm: the cases are read first. */
+    /* Damaged leaves do not hide an alarm, because the open alarms are read first. */
     findings_add_school(
         round->findings, home->dir, round->school, &kept, status == STATUS_OK ? &finding : NULL);
     if (status != STATUS_OK && (has_nodes || !is_read)) {
@@ -434,7 +434,7 @@ void witness_round(struct cli_session *session, struct witness_home *home,
     for (size_t i = 0; i < wish->school_count; i++) {
         add_school(&round, wish->schools[i]);
     }
-    /* The held ones come first: no list from a node can push them out, or leave them out. */
+    /* Add the saved schools first, so that a node's list cannot displace or omit them. */
     if (round.lists_schools) {
         add_held_schools(&round);
         add_school(&round, 0);

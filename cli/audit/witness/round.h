@@ -1,4 +1,4 @@
-/* One round of a witness: it looks at each school on each node, and hands its cosignature or its
+/* One round of a witness: it checks each school on each node, and sends its cosignature or its
  * alarm to each node.
  *
  * Threads: one. */
@@ -12,7 +12,7 @@
 enum { WITNESS_SCHOOLS_MAX = 1024 };
 
 struct witness_wish {
-    /* None: those of the cluster, and those that the directory has. */
+    /* If the list is empty, all schools of the cluster and of the directory are checked. */
     uint64_t schools[WITNESS_SCHOOLS_MAX];
     size_t school_count;
     bool accept;

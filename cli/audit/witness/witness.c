@@ -13,7 +13,7 @@
 
 struct pair {
     const char *dirs[2];
-    struct note_keys log_keys; /* Of the first. The second directory may come from anybody. */
+    struct note_keys log_keys; /* From dirs[0], because dirs[1] may come from anybody. */
     struct findings *findings;
 };
 
@@ -23,7 +23,7 @@ static void report(const struct pair *pair, uint64_t school, const struct witnes
     const struct proof_history a = witness_copy_history(mine);
     const struct proof_history b = witness_copy_history(theirs);
     bool is_shorter = a.leaves.size <= b.leaves.size;
-    /* One witness may have looked later, so only the shorter history must be in the longer. */
+    /* One witness may have checked later, so the shorter history must only be a prefix. */
     const struct proof_comparison found = comparison_of(is_shorter ? &a : &b, is_shorter ? &b : &a);
     uint64_t common = is_shorter ? mine->checkpoint.size : theirs->checkpoint.size;
     if (found.word == WITNESS_SAME) {
