@@ -25,7 +25,7 @@ struct found {
     char all[NAMES_SIZE]; /* For a sentence: cut if there are many. */
 };
 
-/* "NAME" for "NAME.pem". The authority's certificate is nobody's own. */
+/* Extracts "NAME" from "NAME.pem". Skips the CA's certificate, which is no caller's own. */
 static bool name_of(const char *file, char name[NAME_SIZE])
 {
     size_t size = strlen(file);
@@ -109,7 +109,7 @@ static bool locate(char out[CLI_PATH_SIZE], const char *given, const char *direc
     return size > 0 && size < CLI_PATH_SIZE;
 }
 
-/* A node refuses an expired certificate, but cannot say whose it is. */
+/* Warns here, because a node refuses an expired certificate but cannot say whose it is. */
 static void warn_of_expiry(
     const char *path, const struct certificate *certificate, char warning[CREDENTIALS_WARNING_SIZE])
 {
@@ -125,7 +125,7 @@ static void warn_of_expiry(
     say("%s", warning);
 }
 
-/* Each order costs the check of a signature, so a command takes only those that concern it. */
+/* Each signed item costs a signature check, so a command loads only the items that it needs. */
 static bool is_needed(void *arg, const struct signed_setting *item)
 {
     const struct certificate *own = arg;
@@ -137,7 +137,7 @@ static bool is_needed(void *arg, const struct signed_setting *item)
             certificate_can_replace(&item->certificate, own));
 }
 
-/* Faults of the certificates themselves are named when they are loaded. */
+/* Errors in the certificates themselves are reported later, when the certificates are loaded. */
 static int load_signed_settings(
     const struct context *context, const struct tls_files *files, struct signed_settings **settings)
 {

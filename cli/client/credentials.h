@@ -1,4 +1,4 @@
-/* The certificates of the one who calls. */
+/* Loads the caller's certificates. */
 #ifndef CLI_CLIENT_CREDENTIALS_H
 #define CLI_CLIENT_CREDENTIALS_H
 
@@ -7,9 +7,9 @@
 
 enum { CREDENTIALS_WARNING_SIZE = CLI_PATH_SIZE + 128 };
 
-/* Loads what --ca, --cert and --key name, or else what --tls and --as name. Returns EXIT_OK, or an
- * exit code after it has said why. If the certificate ends soon, it says so, and sets warning.
- * *orders has what a caller needs of the file `orders`; destroy it in every case. */
+/* Loads the files of --ca, --cert and --key, or else those of --tls and --as. Returns EXIT_OK, or
+ * an exit code after printing why. If the certificate expires soon, prints and sets `warning`.
+ * *settings gets the items of the file `orders` that a caller needs; destroy it in every case. */
 int credentials_load(const struct context *context, struct tls_context **tls,
     struct signed_settings **settings, char warning[CREDENTIALS_WARNING_SIZE]);
 

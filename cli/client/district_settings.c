@@ -53,7 +53,7 @@ static int load_signed_settings(struct district_settings *district, const char *
     return EXIT_OK;
 }
 
-/* Another copy of the directory may have renewed the authority. */
+/* Uses the CA certificate that expires last. Another copy of the directory may have renewed it. */
 static void adopt_longest(struct district_settings *district)
 {
     struct certificate own;
@@ -177,7 +177,7 @@ void district_settings_fetch(struct cli_session *session, unsigned endpoint, uin
             exchange_with(district.settings, session, endpoint, false, &err) &&
             signed_settings_version(district.settings) != district.saved_version) {
             (void)signed_settings_save(
-                district.settings, district.path, &err); /* It may be read-only. */
+                district.settings, district.path, &err); /* The directory may be read-only. */
         }
     }
     district_settings_close(&district);

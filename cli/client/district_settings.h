@@ -1,4 +1,4 @@
-/* The orders in the directory of --tls, for commands that sign or spread them.
+/* The signed settings in the directory of --tls, for commands that sign or spread them.
  *
  *     session_open(&session, context);
  *     district_settings_open(&district, context, true);
@@ -18,13 +18,13 @@ struct district_settings {
     struct signed_settings *settings;
     struct authority *authority; /* NULL: the directory has no ca.key. */
     uint64_t epoch;              /* For struct settings_signer. Only setup sets it. */
-    /* Of the last exchange: which endpoints have all orders, and how many these are. */
+    /* After the last exchange: which endpoints have all signed items, and how many endpoints do. */
     bool has_all[ENDPOINTS_MAX];
     unsigned reached;
-    struct error why_not[ENDPOINTS_MAX]; /* Of each endpoint that has not. */
+    struct error why_not[ENDPOINTS_MAX]; /* For each endpoint that lacks some: the reason. */
 
     /* Private. */
-    char path[CLI_PATH_SIZE]; /* Empty: the orders are not kept. */
+    char path[CLI_PATH_SIZE]; /* Empty: the signed settings are not saved. */
     size_t saved, saved_version;
     struct settings_signer signer;
 };
@@ -42,13 +42,13 @@ const struct settings_signer *district_settings_signer(
 /* Writes the file if the set has grown. Only a directory that has ca.key or `orders` gets one. */
 int district_settings_save(struct district_settings *district);
 
-/* Saves, exchanges the orders with every endpoint that answers, and saves again. The exit code is
- * that of saving. An endpoint that fails is no error: `reached` and `has_all` tell. */
+/* Saves, exchanges the signed settings with every endpoint that answers, and saves again. Returns
+ * the exit code of saving. An endpoint that fails is no error: see `reached` and `has_all`. */
 int district_settings_exchange(struct district_settings *district, struct cli_session *session);
 
-/* For commands that only look: adds the orders of a node, which is in this epoch, to the session's
- * directory. Either of them may be a rehearsal's. So it gives the node nothing, and takes nothing
- * from another epoch than the directory's. A failure is no error. */
+/* For read-only commands: adds the signed settings of a node, which is in `epoch`, to the session's
+ * directory. Either side may belong to a rehearsal. So this sends the node nothing, and takes
+ * nothing from an epoch other than the directory's. A failure is no error. */
 void district_settings_fetch(struct cli_session *session, unsigned endpoint, uint64_t epoch);
 
 #endif

@@ -21,7 +21,7 @@ static bool take(void *arg, const ProtobufCMessage *message, struct bytes encode
     return fetch->status == STATUS_OK;
 }
 
-/* If a node fails, the next one goes on. */
+/* If a node fails, the call continues on the next node. */
 static void call_stream(struct fetch *fetch)
 {
     struct cli_session *session = fetch->session;

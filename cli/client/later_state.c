@@ -23,7 +23,7 @@
 
 enum {
     ASK_MS = 2000,
-    /* A backup may lie in a home directory, or at the root of a disk. */
+    /* The search is limited, because a backup may be in a home directory or at a disk's root. */
     SEARCH_DEPTH = 6,
     SEARCH_FILES = 50000,
     SHOWN_OF_KIND = 5,
@@ -32,7 +32,7 @@ enum {
 
 struct later_sign {
     enum later_kind kind;
-    /* The school, the node, or the number of the setting. Of a backup or member its epoch. */
+    /* The school, the node, or the number of the setting. For a backup or a member, its epoch. */
     uint64_t id;
     uint64_t last_index; /* Of a backup or a member. */
     int64_t time_ms;
@@ -105,7 +105,7 @@ static int64_t signed_ms(const struct certificate *certificate)
     return (certificate->not_before_s + CERTIFICATE_EARLY_S) * MS_IN_S;
 }
 
-/* The short certificate of a node is for a read-only restore. */
+/* A short-lived node certificate is for a read-only restore. */
 static void note_certificate(struct later_state *later, const struct signed_setting *item)
 {
     const struct certificate *certificate = &item->certificate;
@@ -126,7 +126,7 @@ static void note_certificate(struct later_state *later, const struct signed_sett
     }
 }
 
-/* A certificate tells only its second. */
+/* The time in a certificate is exact only to a second. */
 static bool is_signed_later(const struct later_state *later, const struct signed_setting *item)
 {
     const bool counts_from_entry =
@@ -169,9 +169,9 @@ void later_state_read_signed_settings(
 
 /* ---- other logs ---- */
 
-/* The place in the log decides, because an older log may have a date from clocks that were ahead.
- * The time only tells whether the newest entry is the same: an election or a restore adds a record,
- * but no entry. */
+/* The position in the log decides, because an older log may have a date from clocks that were
+ * ahead. The time only shows whether the newest entry is the same: an election or a restore adds a
+ * record, but no entry. */
 static void note_log(struct later_state *later, struct later_sign log, const char *name)
 {
     const bool is_further = log.id > later->epoch || log.last_index > later->last_index;
@@ -211,7 +211,7 @@ void later_state_search(struct later_state *later, const char *path)
     struct stat st;
     (void)snprintf(copy, sizeof copy, "%s", path);
     if (stat(path, &st) != 0 || !(S_ISDIR(st.st_mode) || S_ISREG(st.st_mode))) {
-        return; /* A pipe has nothing beside it. */
+        return; /* A pipe has no directory to search. */
     }
     /* NOLINTNEXTLINE(concurrency-mt-unsafe): the dirname() of glibc changes only its argument. */
     char *roots[] = {S_ISDIR(st.st_mode) ? copy : dirname(copy), NULL};

@@ -28,13 +28,12 @@ enum later_kind {
 
 /* The caller sets the first group of fields, and zeroes the others. */
 struct later_state {
-    const char *what; /* The state, for a sentence. */
+    const char *what; /* The name of the state in messages. */
     uint8_t cluster[UUID_SIZE];
     uint64_t epoch, last_index;
     int64_t newest_ms; /* Of its newest entry. */
-    int64_t made_ms;   /* What was signed from then on is later. */
-    /* later_state_has() will be told of all its schools, so each other school since newest_ms
-     * counts. */
+    int64_t made_ms;   /* An item signed at or after this time counts as later. */
+    /* Set if all schools go to later_state_has(). Any other school since newest_ms then counts. */
     bool knows_schools;
 
     struct later_sign *signs;
@@ -45,8 +44,8 @@ struct later_state {
  * later settings and epochs. */
 void later_state_read_signed_settings(
     struct later_state *later, const struct signed_settings *settings, bool with_settings);
-/* The state has this school, node, or setting with this number. So that is no evidence, whatever
- * the clocks say. */
+/* Notes that the state has the school, node or setting with this number. Such an item is then no
+ * evidence, whatever its time is. */
 void later_state_has(struct later_state *later, enum later_kind kind, uint64_t id);
 
 /* Looks at the backups in and below this directory, or the directory of this file. It needs no key.

@@ -35,7 +35,7 @@ const Zhurnal__V1__StatusResponse *leader_ask(
         arena_init(&answer->arena, 0);
         return NULL;
     }
-    /* A node that was not there at the last question may have started since. */
+    /* A node that was unreachable at the last call may have started since. */
     if (cluster->session.channels[endpoint] != NULL) {
         rpc_channel_hurry(cluster->session.channels[endpoint]);
     }

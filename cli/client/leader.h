@@ -10,7 +10,7 @@
 
 struct leader_search {
     struct context context; /* A copy, to which addresses of members are added. */
-    unsigned named;         /* So many endpoints were named by the operator. */
+    unsigned named;         /* How many endpoints the operator gave. */
     struct cli_session session;
     unsigned leader;              /* The endpoint of the last known leader. */
     struct rpc_answer answers[2]; /* One is kept while the next node is asked. */
@@ -28,7 +28,7 @@ void leader_close(struct leader_search *cluster);
 /* Looks for the leader, and gets its status. False: there is none now. */
 bool leader_view(struct leader_search *cluster);
 
-/* Says why no node answers, and returns the exit code. */
+/* Prints why no node answers, and returns the exit code. */
 int leader_say_silence(struct leader_search *cluster);
 
 /* The status that leader_view() got; NULL: none. */

@@ -20,7 +20,7 @@ static int print(void *arg, const ProtobufCMessage *message)
         : object != NULL && object_table_write(object, text_columns(stdout), stdout) == STATUS_OK;
     free(line);
     json_decref(object);
-    printed = printed && fflush(stdout) == 0; /* A stream may wait for hours for its next one. */
+    printed = printed && fflush(stdout) == 0; /* A stream's next message may take hours. */
     if (!printed && !ferror(stdout)) {
         say("the answer cannot be shown: out of memory");
     }

@@ -76,7 +76,7 @@ static void list_names(
     }
 }
 
-/* Two periods for different grades may have the same name: then only the id says which. */
+/* Two periods for different grades may have the same name. The user must then give the id. */
 static int choose(
     const Zhurnal__V1__GetSchoolResponse *school, enum names_of of, const char *typed, uint64_t *id)
 {

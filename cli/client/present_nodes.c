@@ -29,7 +29,7 @@ static bool has_endpoint(const struct context *context, const char *address)
     return false;
 }
 
-/* A leader must not be able to hide a node that contradicts it. */
+/* Keeps other endpoints that answer, so that a leader cannot hide a node that contradicts it. */
 static void keep_answering(struct context *context, struct leader_search *cluster)
 {
     for (unsigned i = 0; i < cluster->named; i++) {

@@ -5,11 +5,11 @@
 
 #include "cli/common/command.h"
 
-/* If the endpoints are those of the district's directory, and lead to a leader, this adds its
- * members, and drops the other endpoints that are silent.
+/* If the endpoints come from the district's directory and lead to a leader, this adds the cluster's
+ * members, and drops the other endpoints that do not answer.
  *
- * fetches_signed_settings: the directory also gets the leader's orders. After a restore, only they
- * can name a machine that is newer than the backup. */
+ * With fetches_signed_settings the directory also gets the leader's signed settings. After a
+ * restore, only they can name a machine that is newer than the backup. */
 void present_nodes_find(struct context *context, bool fetches_signed_settings);
 
 #endif

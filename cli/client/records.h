@@ -20,11 +20,11 @@ struct records_taker {
     void *arg;
 };
 
-/* Asks for so many records, of all kinds. */
+/* Returns a request for `limit` records of all kinds. */
 Zhurnal__V1__ReplayRequest records_request_all(uint64_t limit);
 
-/* Calls taker for each record that the request asks for. Returns an exit code. EXIT_REFUSED with
- * err->status: the taker ended it, and the caller says why; otherwise it was said. */
+/* Calls taker for each requested record. Returns an exit code. EXIT_REFUSED with err->status set
+ * means that the taker stopped, and the caller prints why. Other errors are already printed. */
 int records_read(struct cli_session *session, unsigned endpoint,
     const Zhurnal__V1__ReplayRequest *request, const struct records_taker *taker,
     struct error *err);

@@ -2,7 +2,7 @@
 
 #include "cli/common/options.h"
 
-/* A command opens many sessions, and asks once. */
+/* A command opens many sessions, but asks the nodes only once. */
 static struct {
     uint64_t asked_epoch;
     bool is_open, is_explained;
@@ -34,9 +34,9 @@ static void look_for_way_back(const struct context *context, uint64_t epoch)
 {
     struct context of_directory = *context;
     of_directory.endpoint_count = 0;
-    way_back.asked_epoch = epoch; /* So the sessions for these questions ask none. */
+    way_back.asked_epoch = epoch; /* The sessions opened below must not ask again. */
     way_back.is_open = false;
-    way_back.is_explained = true; /* They also say nothing. */
+    way_back.is_explained = true; /* Nor may they print the explanation. */
     way_back.is_open = options_from_directory(&of_directory) && of_directory.endpoint_count > 0 &&
         session_find_living(context, epoch).epoch == 0 &&
         session_find_living(&of_directory, epoch).epoch == 0;

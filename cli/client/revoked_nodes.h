@@ -13,7 +13,7 @@
  * before the command opens a session. */
 enum way_back_use { WAY_BACK_NONE, WAY_BACK_TO_READ, WAY_BACK_TO_STAY };
 void revoked_nodes_allow(enum way_back_use use);
-/* Whether this command goes back only to look, and must not keep the lineage that it hears. */
+/* Whether this command goes back only to read, and must not save the lineage that it receives. */
 bool revoked_nodes_only_read(void);
 
 /* For a session that has just been opened. It may ask the nodes, by sessions of its own. */

@@ -78,7 +78,7 @@ int sealed_settings_set_admin(
     return code;
 }
 
-/* One of mail and addresses is NULL. The other one chooses the setting. */
+/* Exactly one of `mail` and `addresses` is NULL. The other one selects the setting to open. */
 static bool open_held(const struct signed_settings *settings, const char *directory,
     struct mail_setting *mail, char *addresses)
 {

@@ -13,7 +13,7 @@ int sealed_settings_key(const char *directory, uint8_t key[KEYS_KEY_SIZE]);
 /* One address, or several with spaces or commas between. Says what is wrong with it. */
 bool sealed_settings_is_address(const char *address);
 
-/* Signs the setting `admin`, which leads to a first e-mail. again: also if it has this address. */
+/* Signs the setting `admin`, which triggers a first e-mail. again: even if it is unchanged. */
 int sealed_settings_set_admin(
     const struct settings_signer *signer, const char *directory, const char *address, bool again);
 

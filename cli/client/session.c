@@ -126,7 +126,7 @@ void session_advise_on_endpoints(const struct context *context)
 
 struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoint)
 {
-    /* The loop stands still between calls. With its old time, a living node would seem silent. */
+    /* The loop's time is not updated between calls. A stale time would cause false time-outs. */
     uv_update_time(&session->loop);
     if (session->channels[endpoint] != NULL) {
         return session->channels[endpoint];
@@ -141,7 +141,7 @@ struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoi
         .is_refused = is_revoked,
         .user = session};
     has_called = has_called || !session->expects_silence;
-    (void)endpoint_split(text, host, sizeof host, &options.port); /* There are only such. */
+    (void)endpoint_split(text, host, sizeof host, &options.port); /* Already validated. */
     if (rpc_channel_open(&session->channels[endpoint], &session->loop, &options, &err) !=
         STATUS_OK) {
         say("%s: %s", text, err.text);

@@ -21,12 +21,12 @@ struct cli_session {
     struct tls_context *tls;
     struct signed_settings
         *settings; /* Only the revoked nodes, and longer certificates. NULL: none. */
-    char warning[CREDENTIALS_WARNING_SIZE]; /* The caller's certificate ends soon. Empty: not. */
+    char warning[CREDENTIALS_WARNING_SIZE];      /* Set if the caller's certificate expires soon. */
     struct rpc_channel *channels[ENDPOINTS_MAX]; /* NULL: not needed so far. */
     unsigned current;                            /* The endpoint that answered last. */
     unsigned closing;
-    bool expects_silence;   /* Its calls give session_advise_on_endpoints() no cause. */
-    bool slow_links;        /* A node has said so in its status. Then all get more time. */
+    bool expects_silence;   /* Failed calls do not trigger session_advise_on_endpoints(). */
+    bool slow_links;        /* A node has reported slow links, so all calls get more time. */
     struct max_age max_age; /* Of all reads. Set it after session_open(). */
 };
 
@@ -44,8 +44,8 @@ struct living_node {
 };
 struct living_node session_find_living(const struct context *context, uint64_t epoch);
 
-/* After a command has failed: if it has met no node at the addresses of the district's directory,
- * says that these may be old. */
+/* Call this after a command has failed. If no node answered at the addresses in the district's
+ * directory, it prints that these addresses may be out of date. */
 void session_advise_on_endpoints(const struct context *context);
 
 /* For the row of --max-age: arg is the struct max_age. */
@@ -61,10 +61,10 @@ void session_add_members(
     struct context *context, const Zhurnal__V1__StatusResponse *const *answers, unsigned count);
 /* Makes the next endpoint the current one. */
 void session_next(struct cli_session *session);
-/* Makes the one that has most entries the current one, for a call that reads the log. Another one
- * may lack what was recorded a moment ago. */
+/* Makes the endpoint with the most entries the current one, for a call that reads the log. Another
+ * endpoint may lack an entry that was recorded a moment ago. */
 void session_find(struct cli_session *session);
-/* Warns if this node has stopped at a crash, because its log then goes on beyond what it gives. */
+/* Warns if this node has stopped at a crash, because its log is then longer than what it serves. */
 void session_warn_of_crash(struct cli_session *session, unsigned endpoint);
 /* Every endpoint was tried, and each time one side refused the other's certificate. */
 bool session_is_untrusted(const struct cli_session *session);
@@ -109,8 +109,8 @@ struct session_stream {
 bool session_stream(struct cli_session *session, unsigned endpoint, const ProtobufCMessage *request,
     struct session_stream *stream);
 
-/* The name for people of the node at this endpoint. It does not rest on what the node says of its
- * address, because an auditor may doubt the node. Returns out. */
+/* Writes the display name of the node at this endpoint. The name does not depend on the address
+ * that the node reports, because an auditor may distrust the node. Returns out. */
 const char *session_name_node(const struct cli_session *session, unsigned endpoint, uint64_t node,
     char out[MACHINE_NAME_SIZE]);
 

@@ -102,7 +102,7 @@ void settings_round_find_portals(const struct settings_round *round, struct serv
     served_find(served, nodes, round->asked, wall_clock_ms());
 }
 
-/* Pairing calls a portal after the node on its machine, if there is one. */
+/* Pairing names a portal after the node on its machine, if there is one. */
 uint64_t settings_round_node_of(
     const struct settings_round *round, const struct served_portal *portal)
 {

@@ -1,7 +1,7 @@
-/* Brings the orders of a directory and of all members to one state, for the commands that list or
- * sign orders. The operator names some endpoints; the other members are found by asking them.
+/* Synchronizes the signed settings of a directory and of all members, for commands that list or
+ * sign them. The operator gives some endpoints, and these nodes name the other members.
  *
- * Functions that return an exit code have said what is wrong. Threads: one. */
+ * Functions that return an exit code have printed any error. Threads: one. */
 #ifndef CLI_CLIENT_SETTINGS_ROUND_H
 #define CLI_CLIENT_SETTINGS_ROUND_H
 
@@ -9,7 +9,7 @@
 #include "cli/client/leader.h"
 #include "rpc/cluster/health/served.h"
 
-/* It must not move. */
+/* This struct must not move in memory. */
 struct settings_round {
     struct district_settings district;
     struct context context; /* A copy, to which the addresses of members are added. */
@@ -21,17 +21,17 @@ struct settings_round {
     unsigned asked;                           /* Private. */
 };
 
-/* Opens the directory and exchanges its orders. Nodes that cannot be called are no error, because
- * the authority may be kept offline. Call settings_round_close() in every case. */
+/* Opens the directory and exchanges its signed settings. Unreachable nodes are no error, because
+ * the CA may be kept offline. Call settings_round_close() in every case. */
 int settings_round_open(
     struct settings_round *round, const struct context *context, bool must_sign);
 void settings_round_close(struct settings_round *round);
 
-/* After signing: saves, exchanges again, and says which nodes lack the orders and what to do.
- * Returns EXIT_UNREACHABLE if no node has them, and EXIT_REFUSED if a node is too old for them. */
+/* After signing: saves, exchanges again, and prints which nodes lack the new items and what to do.
+ * Returns EXIT_UNREACHABLE if no node has them, EXIT_REFUSED if a node is too old for them. */
 int settings_round_spread(struct settings_round *round);
 
-/* Asks all nodes for their status anew, to see what the orders have changed. */
+/* Asks all nodes for their status anew, to see what the signed items have changed. */
 void settings_round_ask_again(struct settings_round *round);
 
 /* How many nodes the cluster has, as far as the answers tell. */
@@ -55,7 +55,7 @@ uint64_t settings_round_node_of(
 const char *settings_round_name_portal(const struct settings_round *round,
     const struct served_portal *portal, char out[MACHINE_NAME_SIZE]);
 
-/* Prints how many nodes have the orders: as a sentence, or as the last line of JSON. */
+/* Prints how many nodes have the signed items: as a sentence, or as the last line of JSON. */
 void settings_round_print(const struct settings_round *round);
 
 #endif
