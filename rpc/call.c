@@ -401,7 +401,7 @@ void rpc_call_state_age(struct rpc_call *call, uint64_t (*age_ms)(const struct r
     call->age_ms = age_ms;
 }
 
-/* ---- who and what ---- */
+/* ---- accessors ---- */
 
 void *rpc_call_context(const struct rpc_call *call)
 {

@@ -115,7 +115,7 @@ void rpc_call_state_age(struct rpc_call *call, uint64_t (*age_ms)(const struct r
  * been accepted. Does nothing if they were sent or the call has ended. */
 void rpc_call_take_up(struct rpc_call *call);
 
-/* on_answer of the server hears of the next message, even if it has just heard of another. */
+/* Makes the server call on_answer for the next message, even if it has just done so for another. */
 void rpc_call_tell_of_next(struct rpc_call *call);
 
 /* Queues a copy of one message. Returns STATUS_OK if it is queued, even if rpc_call_writable() is

@@ -17,7 +17,7 @@ static void put(struct call_deadlines *d, size_t place, struct call_deadlines_pl
     content.deadline->place = place;
 }
 
-/* Puts the content where it belongs, above or below this free place. */
+/* Moves `content` up or down the heap, from the free position `place` to its correct position. */
 static void sift(struct call_deadlines *d, size_t place, struct call_deadlines_place content)
 {
     while (place > 1 && d->heap[place / 2].at_ms > content.at_ms) {

@@ -66,7 +66,7 @@ struct rpc_call {
     void *context;
     void *user;
     const ProtobufCMessage *request; /* For on_answer of the server, like the next field. */
-    uint64_t next_answer_ms;         /* By uv_now(). 0: it was not told of this call yet. */
+    uint64_t next_answer_ms;         /* By uv_now(). 0: on_answer was not called yet. */
     uint64_t (*age_ms)(const struct rpc_call *call); /* NULL: the answer states no age. */
     enum call_state state;
     atomic_bool is_open; /* state == CALL_OPEN, for other threads. */
@@ -75,8 +75,8 @@ struct rpc_call {
     bool responding; /* The response headers were sent. */
     bool remote_end;
     bool receiving;   /* The call takes one request, and it has not arrived yet. */
-    bool is_due;      /* It waits in caller->due. */
-    bool has_turn;    /* It has waited long enough (turns.h). */
+    bool is_due;      /* The call waits in caller->due. */
+    bool has_turn;    /* The call's turn has come (turns.h). */
     bool half_closed; /* on_half_close was called. */
     bool delivering;  /* on_message is running. */
     /* From the request's headers. */
@@ -95,7 +95,7 @@ struct rpc_call {
 
 /* Defined in server.c. Dropping the last reference frees the server. */
 void server_unref(struct rpc_server *server);
-/* Some memory of caller has changed its size. */
+/* Updates the memory counted for `caller` when an allocation changes its size. */
 void server_count(
     struct rpc_server *server, struct caller_limits *caller, size_t before, size_t after);
 /* False for clients, and for a node that is not a member. */

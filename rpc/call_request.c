@@ -126,7 +126,7 @@ static void received(struct rpc_call *call)
     call_deadlines_remove(deadlines, &call->deadline);
     if (call->deadline_ms != UINT64_MAX) {
         bool added = call_deadlines_add(deadlines, &call->deadline, call->deadline_ms);
-        assert(added); /* It takes the place that call_deadlines_remove() has just freed. */
+        assert(added); /* call_deadlines_remove() has just freed a slot in the heap. */
         (void)added;
     }
 }

@@ -14,11 +14,11 @@ struct caller_limits {
     LIST_ENTRY(caller_limits) link;
     uint8_t certificate_sha256[SHA256_SIZE];
     unsigned refs;                   /* One for each connection and each call. */
-    unsigned connections;            /* Places for clients that it uses. */
+    unsigned connections;            /* How many client connection slots it uses. */
     size_t held;                     /* Bytes of memory that its calls use. */
     struct http2_reading reading;    /* Of its connections. */
     TAILQ_HEAD(, rpc_call) due;      /* Requests that wait (turns.h). */
-    TAILQ_ENTRY(caller_limits) turn; /* Used while there are any. */
+    TAILQ_ENTRY(caller_limits) turn; /* In the queue of callers while `due` is not empty. */
     uint64_t reported_ms;            /* When one of its limits was last reported; 0: never. */
 };
 

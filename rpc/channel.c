@@ -197,7 +197,7 @@ static void start_attempt(struct rpc_channel *channel)
     }
 }
 
-/* ---- what becomes of it ---- */
+/* ---- the result of an attempt ---- */
 
 /* Returns true if the server is refused. Its connection then ends. */
 static bool turn_away(struct channel_connection *connection)
@@ -219,7 +219,7 @@ void rpc_channel_recheck(struct rpc_channel *channel)
     struct channel_connection *connection;
     LIST_FOREACH(connection, &channel->connections, link)
     {
-        /* One that is still in its handshake is checked when it is ready. */
+        /* A connection that is still in its handshake is checked when it is ready. */
         if (!channel->closing &&
             (connection != channel->current || channel->state == RPC_CHANNEL_READY)) {
             (void)turn_away(connection);
@@ -247,8 +247,8 @@ void channel_on_ready(struct http2_connection *http2)
     }
 }
 
-/* The handshake has reset the pause. But only after it does a node refuse a revoked caller, or a
- * proxy close a connection that it does not like. */
+/* A successful handshake resets the pause. But a node refuses a revoked caller, and a proxy closes
+ * an unwanted connection, only after the handshake. So these count as failures too. */
 static void rest_after_connection(struct rpc_channel *channel, const char *why)
 {
     const bool was_brief = uv_now(channel->loop) < channel->ready_ms + BRIEF_MS;
@@ -443,7 +443,7 @@ void rpc_channel_close(struct rpc_channel *channel, void (*closed)(void *arg), v
     uv_timer_start(&channel->teller, on_teller, 0, 0);
 }
 
-/* ---- how it stands ---- */
+/* ---- accessors ---- */
 
 enum rpc_channel_state rpc_channel_state(const struct rpc_channel *channel)
 {

@@ -81,7 +81,7 @@ uint64_t rpc_channel_round_trip_us(const struct rpc_channel *channel);
 void rpc_channel_flush(struct rpc_channel *channel);
 /* The new context is used from the next connection on. */
 void rpc_channel_set_tls(struct rpc_channel *channel, struct tls_context *tls);
-/* The same for this option. */
+/* The new timeout is used from the next connection on. */
 void rpc_channel_set_connect_timeout(struct rpc_channel *channel, unsigned ms);
 /* Asks is_refused again, and ends the open connections to a server that is refused by now. */
 void rpc_channel_recheck(struct rpc_channel *channel);

@@ -8,7 +8,7 @@
 
 struct epoch_changed {
     uint64_t epoch;         /* Of the cluster. Never 0. */
-    uint64_t certain_index; /* The reader is right up to here. */
+    uint64_t certain_index; /* The reader's records up to this index are still valid. */
 };
 
 /* Appends the whole google.rpc.Status, with FAILED_PRECONDITION. STATUS_OK or STATUS_NO_MEMORY. */

@@ -83,7 +83,7 @@ static void tell(struct watcher *watcher)
     (void)rpc_call_send(watcher->call, &response.base);
 }
 
-/* NULL: there is none, or the caller has its share. */
+/* Returns a free slot, or NULL if there is none or the caller has used up its share. */
 static struct watcher *free_watcher(struct health_service *health, const void *caller)
 {
     struct watcher *found = NULL;

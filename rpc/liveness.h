@@ -9,12 +9,12 @@ struct rpc_call;
 struct rpc_channel;
 
 struct rpc_liveness {
-    /* Data is on its way, and TCP's last acknowledgement is so old. 0: none is on its way. */
+    /* The age of TCP's last acknowledgement while data is in flight. 0: none is in flight. */
     uint64_t unacknowledged_ms;
     uint64_t round_trip_us;
 };
 
-/* Tells how the connection stands, and then sends a ping. Without a connection all is 0. */
+/* Returns the state of the connection, then sends a ping. Without a connection all is 0. */
 struct rpc_liveness rpc_channel_probe(struct rpc_channel *channel);
 
 /* The time in uv_now() when the last byte came on the call's connection. 0: the call has ended. */

@@ -59,7 +59,7 @@ struct rpc_result outcome_note(struct outcome *outcome, const struct rpc_result 
         return told;
     }
     told.code = result->code == GRPC_DEADLINE_EXCEEDED ? result->code : GRPC_UNAVAILABLE;
-    /* A node that was reached says more than "connection refused". */
+    /* Prefer the error of a node that was reached to "connection refused". */
     if (!result->not_sent || outcome->sentence[0] == '\0') {
         (void)snprintf(outcome->sentence, sizeof outcome->sentence,
             "nobody knows whether it was recorded: %s",

@@ -1,6 +1,6 @@
-/* What the attempts to make one call have shown. After some errors nobody knows whether a write was
- * recorded. That stays so until OK or a verdict comes: any other error speaks of its own attempt
- * alone. Any thread. */
+/* Tracks the outcome of one call over several attempts. After some errors it is unknown whether a
+ * write was recorded. It stays unknown until OK or a verdict comes, because any other error
+ * describes only its own attempt. Any thread. */
 #ifndef RPC_OUTCOME_H
 #define RPC_OUTCOME_H
 
@@ -18,12 +18,12 @@ struct outcome {
 /* Before the first attempt to send this request. */
 struct outcome outcome_of(const ProtobufCMessage *request);
 
-/* An attempt that was sent and has ended so may have been carried out. */
+/* Whether an attempt that was sent, and ended with this code, may have been carried out. */
 bool outcome_is_left_open(enum grpc_code code);
 
 /* Whether an upload was refused because the school's quota is used up. */
 bool outcome_names_quota(const char *sentence);
-/* Whether it was refused because this pupil or guardian has sent too much today. */
+/* Whether an upload was refused because this pupil or guardian has sent too much today. */
 bool outcome_names_daily_limit(const char *sentence);
 
 /* Notes the end of an attempt, and returns what to tell of the call. That is the result itself,

@@ -35,8 +35,8 @@ struct server_connection {
     struct http2_connection *http2;
     struct caller_limits *caller; /* NULL without TLS and during the handshake. */
     enum caller_place place;
-    bool leaving;                       /* It is being closed to make room. */
-    bool present;                       /* on_caller was told of it. */
+    bool leaving;                       /* The connection is being closed to make room. */
+    bool present;                       /* on_caller was called for this connection. */
     LIST_ENTRY(server_connection) link; /* The newest connection is first. */
 };
 

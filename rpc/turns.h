@@ -18,15 +18,15 @@ struct rpc_call;
 
 struct turns {
     uv_idle_t idle;                      /* Active while requests wait. */
-    TAILQ_HEAD(, caller_limits) waiting; /* Those whose requests wait. */
-    uint64_t loop_ms, deadline_ns; /* The loop's present turn, and until when it handles more. */
+    TAILQ_HEAD(, caller_limits) waiting; /* The callers whose requests wait. */
+    uint64_t loop_ms, deadline_ns; /* The loop's current turn, and the end of its time limit. */
 };
 
 void turns_start(struct turns *turns, uv_loop_t *loop);
 /* The request of the call is complete. True: handle it now. False: it waits, and call_deliver() is
  * called when its turn has come. */
 bool turns_admit(struct turns *turns, struct rpc_call *call);
-/* The call has ended. If it waits, it takes no more memory. */
+/* Call this when a call has ended. A waiting call is removed from the queue and released. */
 void turns_forget(struct turns *turns, struct rpc_call *call);
 /* All connections have ended. */
 void turns_stop(struct turns *turns, uv_close_cb closed);

@@ -250,7 +250,7 @@ int authority_adopt(struct authority *authority, struct bytes pem, struct error 
     }
     mbedtls_x509_crt_free(&authority->certificate);
     buffer_deinit(&authority->pem.certificate);
-    authority->certificate = crt; /* It points only to the heap, so it may move. */
+    authority->certificate = crt; /* crt points only to the heap, so it can be moved. */
     authority->pem.certificate = copy;
     return STATUS_OK;
 }
@@ -557,7 +557,7 @@ int authority_certify_again(const struct authority *authority, struct bytes der,
     return status;
 }
 
-/* A new name is written before the others, with its tag and length. So it can be searched there. */
+/* Adds a host, and fails for a duplicate: its encoded bytes are then among the older names. */
 static int add_new_host(struct certificate_names *names, const char *host, struct error *err)
 {
     const size_t old = names->begin;

@@ -77,8 +77,8 @@ int authority_certify(const struct authority *authority, const struct certificat
 int authority_certify_again(const struct authority *authority, struct bytes der, int64_t now_s,
     struct buffer *out, struct error *err);
 
-/* The same for a node that has moved: the new certificate names one more host, and ends when der
- * ends. So a key that was given up gains no time. STATUS_EXISTS: der names that host. */
+/* The same for a node that has moved. The new certificate has one more host and expires with `der`,
+ * so an abandoned key is not valid for longer. STATUS_EXISTS: `der` has that host. */
 int authority_certify_host(const struct authority *authority, struct bytes der, const char *host,
     int64_t now_s, struct buffer *out, struct error *err);
 

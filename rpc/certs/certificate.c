@@ -11,7 +11,7 @@
 #include <arpa/inet.h>
 #include <stdio.h>
 
-/* Returns their number. */
+/* Hashes the certificate's hosts, and returns how many there are. */
 static unsigned hash_hosts(const mbedtls_x509_crt *crt, uint8_t hash[SHA256_SIZE])
 {
     unsigned count = 0;
@@ -152,7 +152,7 @@ bool certificate_can_replace(const struct certificate *a, const struct certifica
 
 bool certificate_life_is_long(int64_t life_s)
 {
-    enum { ISSUED_DAYS_MAX = 3651 }; /* zhurnalctl cert issue makes no longer certificate. */
+    enum { ISSUED_DAYS_MAX = 3651 }; /* The longest validity of `zhurnalctl cert issue`. */
     return life_s > ISSUED_DAYS_MAX * (int64_t)S_IN_DAY;
 }
 

@@ -5,10 +5,10 @@
 #include "base/buffer.h"
 #include "rpc/certs/identity.h"
 
-enum { CERTIFICATE_EARLY_S = 3600 }; /* It begins so long before it is signed: clocks differ. */
+enum { CERTIFICATE_EARLY_S = 3600 }; /* Validity starts this early, because clocks differ. */
 
 struct certificate {
-    bool authority; /* Of an authority, only identity.cluster is set. */
+    bool authority; /* For a CA's certificate, only identity.cluster is set. */
     struct identity identity;
     int64_t not_before_s; /* Seconds since 1970 UTC. */
     int64_t not_after_s;
@@ -39,7 +39,7 @@ bool certificate_host(struct bytes der, unsigned position, char *host, size_t si
  * more hosts only by authority_certify_host(), which keeps the earlier ones. */
 bool certificate_can_replace(const struct certificate *a, const struct certificate *b);
 
-/* True for a life that only pairing and `cert renew` give. */
+/* Whether a validity period is so long that only pairing and `cert renew` issue it. */
 bool certificate_life_is_long(int64_t life_s);
 
 /* How long before its end a certificate should be renewed, in seconds: a fifth of its life, but at

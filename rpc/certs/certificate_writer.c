@@ -128,7 +128,7 @@ static int set_validity(mbedtls_x509write_cert *crt, const struct certificate_dr
 {
     char from[TIME_TEXT_SIZE];
     char to[TIME_TEXT_SIZE];
-    /* It refuses a text of any other length than that of YYYYMMDDhhmmss. */
+    /* mbedTLS refuses a time that is not exactly as long as YYYYMMDDhhmmss. */
     return mbedtls_x509write_crt_set_validity(crt,
         time_text_of_s(draft->not_before_s, TIME_AS_DIGITS, from),
         time_text_of_s(draft->not_after_s, TIME_AS_DIGITS, to));

@@ -1,6 +1,6 @@
-/* The certificate of a copy of the backups in another building: that of a witness whose name begins
- * with COPY_PREFIX. Older versions can pass such a certificate on and revoke it, and their nodes
- * give its holder nothing but proofs. As an operator he could remove members there.
+/* An off-site backup copy has the certificate of a witness whose name begins with COPY_PREFIX.
+ * Older versions can pass such a certificate on and revoke it, and their nodes give its holder
+ * nothing but proofs. With an operator's certificate, the copy could remove members there.
  *
  * Pure. */
 #ifndef RPC_CERTS_COPY_IDENTITY_H
@@ -14,7 +14,7 @@
 
 enum { COPY_TEXT_SIZE = 400 }; /* Of a text in its report, with the NUL. */
 
-/* What the administrator calls the copy. NULL: this is the certificate of somebody else. */
+/* Returns the administrator's name for the copy, or NULL if the certificate is not a copy's. */
 static inline const char *copy_name_of(enum identity_kind kind, const char *name)
 {
     return kind == IDENTITY_WITNESS && strncmp(name, COPY_PREFIX, strlen(COPY_PREFIX)) == 0

@@ -7,7 +7,7 @@
 
 #define DISTRICT_NAME "district"
 
-/* A revocation ends a name for good, so the next one is district-2. */
+/* A revoked name can never be used again, so the next name is district-2. */
 static inline bool district_is_own_name(const char *name)
 {
     const size_t size = strlen(DISTRICT_NAME);

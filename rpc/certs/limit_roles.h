@@ -1,5 +1,5 @@
 /* The roles that a limited certificate can name, for the command that issues it and for the node
- * that checks it. They are those of people: a portal acts as SYSTEM for sessions and notices. */
+ * that checks it. They are roles of people: a portal uses SYSTEM for sessions and notifications. */
 #ifndef RPC_CERTS_LIMIT_ROLES_H
 #define RPC_CERTS_LIMIT_ROLES_H
 

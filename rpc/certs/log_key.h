@@ -1,4 +1,4 @@
-/* The files of the key with which nodes sign checkpoints. Both stand beside the certificates.
+/* The files of the key with which nodes sign checkpoints. Both are stored beside the certificates.
  *
  *     log.key  the private key. The authority's directory and the nodes have it.
  *     log.pub  one verifier key a line: every key that the cluster has had, the newest last.

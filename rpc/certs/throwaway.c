@@ -7,7 +7,7 @@
 #include <mbedtls/ecp.h>
 #include <mbedtls/platform_util.h>
 
-/* It stands where the id of a cluster does, and names the version of pairing. */
+/* This text is used in place of a cluster id, and names the version of the pairing protocol. */
 static const uint8_t CLUSTER[UUID_SIZE + 1] = "zhurnal pairing1";
 static const char ISSUER[] = "O=zhurnal,CN=pairing";
 static const int64_t END_OF_9999_S = INT64_C(253402300799);

@@ -2,7 +2,7 @@
  * of the cluster. Both sides derive the same throwaway authority from a secret, and each certifies
  * its own key by it. So the usual mutual TLS succeeds only between two who know the secret.
  *
- * These certificates hold at any date, because a wrong clock is reported over this connection.
+ * These certificates are valid at any date, because a wrong clock is reported over this connection.
  * Any thread. */
 #ifndef RPC_CERTS_THROWAWAY_H
 #define RPC_CERTS_THROWAWAY_H

@@ -153,7 +153,7 @@ static void tick_keepalive(struct http2_connection *c)
     }
 }
 
-/* Only a server gives its clients a limit. */
+/* Reports streams that a client does not read. Only a server has this limit. */
 static void tick_unread(struct http2_connection *c)
 {
     struct http2_stream *stream;

@@ -37,17 +37,17 @@ enum {
     HTTP2_QUEUE_HIGH = 128 << 10, /* A stream is not writable when its queue reaches this size, */
     HTTP2_QUEUE_LOW = 64 << 10,   /* and writable again below this size. */
     HTTP2_HEADERS_MAX = 16 << 10, /* All headers of one stream. */
-    /* A server reads on up to here, so that it can say what is wrong. */
+    /* A server reads headers up to this size, so that it can say what is wrong. */
     HTTP2_HEADERS_READ_MAX = 4 * HTTP2_HEADERS_MAX,
     HTTP2_TRAILERS_MAX = 4,
     HTTP2_PEER_SIZE = 64,
     HTTP2_WHY_SIZE = 256,
     HTTP2_READING_MS = 10, /* See struct http2_reading. */
-    HTTP2_ROUND_TRIPS = 8, /* So many are measured at once, and then one each minute. */
+    HTTP2_ROUND_TRIPS = 8, /* This many are measured at first, then one each minute. */
 };
 
-/* What a server tells a caller with a valid certificate who speaks something else than gRPC. It
- * stands in JSON too, so it has no quotes. */
+/* The server's answer to a caller with a valid certificate that does not speak gRPC. The text is
+ * also put into JSON, so it must have no quotes. */
 #define HTTP2_ONLY_GRPC                                                                  \
     "This is a node of zhurnal. It speaks only gRPC over HTTP/2: use grpcurl, buf curl " \
     "--protocol "                                                                        \
@@ -148,8 +148,8 @@ void http2_connection_drain(struct http2_connection *connection, unsigned grace_
 /* Ends the connection in the next turn of the loop. Open streams are lost. */
 void http2_connection_close(struct http2_connection *connection, const char *why);
 
-/* For on_ready of a server: the connection has its part in this, with others of the same caller.
- * reading must exist until on_ended. */
+/* For on_ready of a server: makes the connection share a reading time limit with the caller's other
+ * connections. `reading` must exist until on_ended. */
 void http2_connection_share(struct http2_connection *connection, struct http2_reading *reading);
 
 /* For on_ready of a server: tells the peer that its certificate is revoked, and ends the

@@ -85,12 +85,12 @@ struct http2_connection {
     unsigned grace_ms;
     uint64_t began_ms, heard_ms, pinged_ms, lingered_ms;
     bool has_spoken; /* The peer has sent a byte. */
-    bool was_probe;  /* It has left without one. */
+    bool was_probe;  /* The peer has closed without sending a byte. */
     /* The next three fields follow a ping on a slow line. handed: bytes passed to the kernel or
      * libuv. */
     uint64_t handed;
     uint64_t ahead; /* The value of handed when the last ping was sent. */
-    uint64_t taken; /* Bytes that the peer's kernel had acknowledged at the last look. */
+    uint64_t taken; /* Bytes that the peer's kernel had acknowledged at the last check. */
     uint64_t provoked_since_ms; /* Start of the second for which provoked counts. */
     unsigned provoked;
 

@@ -36,7 +36,7 @@ void http2_round_trip_answered(struct http2_connection *c, const nghttp2_ping *p
     http2_round_trip_tick(c);
 }
 
-/* A queue or a busy peer only ever adds to a time, so the shortest one is that of the line. */
+/* A queue or a busy peer only adds time, so the shortest round trip is that of the network. */
 uint64_t http2_connection_round_trip_us(const struct http2_connection *connection)
 {
     uint64_t least = connection->trips.us[0];

@@ -205,7 +205,7 @@ static int verify(void *arg, mbedtls_x509_crt *crt, int depth, uint32_t *flags)
     return 0;
 }
 
-/* ---- life ---- */
+/* ---- creating and destroying ---- */
 
 static int set_up(struct tls_connection *connection, struct error *err)
 {

@@ -20,7 +20,7 @@ static const int SUITES[] = {
 
 /* mbedTLS keeps this pointer and takes it without const. */
 static const char *PROTOCOLS[] = {"h2", NULL};
-/* A server also shakes hands for HTTP/1, so that it can tell the caller what it speaks. */
+/* A server also accepts HTTP/1 in the handshake, to tell the caller that it speaks only gRPC. */
 static const char *SERVER_PROTOCOLS[] = {"h2", "http/1.1", "http/1.0", NULL};
 
 #if MBED_IS_3

@@ -5,8 +5,8 @@
 
 #include <assert.h>
 
-/* A node that was cut off may not know a new member, so the newest membership counts. A copy for
- * looking is the only member of its own cluster, and speaks for nobody. */
+/* A node that was cut off may not know a new member, so the newest membership counts. A read-only
+ * restore is the only member of its own cluster, and is ignored. */
 static const group_status *newest_membership(const struct health_node *nodes, unsigned count)
 {
     const group_status *newest = NULL;
@@ -89,8 +89,8 @@ void erasure_assess(
     check_copies(progress, act_index);
 }
 
-/* The age is that of the act, not of the member's lack. So an old copy of a node that comes back
- * is named as soon as it has caught up. */
+/* The age counts from the erasure record, not from when the member fell behind. So an old copy of a
+ * node that comes back is reported as soon as it has caught up. */
 void health_check_erasure(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {

@@ -1,9 +1,9 @@
-/* Whether an act of erasure is complete, and who is missing. This is the one home of that rule:
- * `zhurnalctl erasures` asks here, and so does a node for the portal.
+/* Whether an erasure is complete, and who has not finished it. The rule is only here: `zhurnalctl
+ * erasures` uses it, and so does a node for the portal.
  *
- * An act is complete when every member says that its log, its backups, its other copies and its
- * files of homework are clean up to the act's index. A member that does not answer is missing.
- * Each copy in another building must have reported the same of its disk.
+ * An erasure is complete when every member reports that its log, backups, other copies and homework
+ * files are clean up to the index of the erasure record. A member that does not answer has not
+ * finished. Each off-site backup copy must have reported the same of its disk.
  *
  * Pure. */
 #ifndef RPC_CLUSTER_HEALTH_ERASURE_H
@@ -15,8 +15,8 @@
 enum {
     ERASURE_MEMBERS_MAX = 16,
     ERASURE_OBSTACLES_MAX = 4,
-    ERASURE_WARN_DAYS = 20, /* `check` warns of an act that is so old and not complete. */
-    ERASURE_DUE_DAYS = 30,  /* The law gives so many. */
+    ERASURE_WARN_DAYS = 20, /* `check` warns of an incomplete erasure of this age. */
+    ERASURE_DUE_DAYS = 30,  /* The time limit set by law. */
 };
 
 struct erasure_member {
@@ -27,7 +27,7 @@ struct erasure_member {
     unsigned obstacle_count; /* 0: it is done. */
 };
 
-/* It borrows from the answers. */
+/* This struct points into the nodes' answers. */
 struct cluster_erasure {
     struct erasure_member members[ERASURE_MEMBERS_MAX];
     unsigned count; /* 0: no node has named the members. */
@@ -36,7 +36,7 @@ struct cluster_erasure {
     bool is_complete;
 };
 
-/* It sets is_old of the nodes, as health_check() does. act_index is above 0. */
+/* Also sets is_old of the nodes, as health_check() does. The erasure record's index is above 0. */
 void erasure_assess(struct cluster_erasure *progress, struct health_node *nodes, unsigned count,
     uint64_t act_index);
 

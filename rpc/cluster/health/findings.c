@@ -29,7 +29,7 @@ static const struct finding_row sent_rows[] = {
 
 enum { UTF8_KIND = 0xc0, UTF8_FOLLOWS = 0x80, ITEMS_SHOWN = 20, NUMBER_SIZE = 24 };
 
-/* Stands between the items of a list, which may have commas themselves. */
+/* Separates the items of a list, which may contain commas themselves. */
 static const char BETWEEN[] = "\x1f";
 static const char NAME_ENDS[] = "}.?";
 
@@ -230,7 +230,7 @@ void finding_join_lists(struct finding *into, const struct finding *other)
     }
 }
 
-/* If two lists differed, the line would say that each host has the fault of each school. */
+/* Only one list may differ. Otherwise the line would say that each host has each school's fault. */
 bool finding_merge(struct finding *into, const struct finding *other)
 {
     const struct names names = names_of(&finding_rows[into->key]);
@@ -323,7 +323,7 @@ struct detail detail_date(int64_t ms)
 
 /* ---- texts that were sent ---- */
 
-/* Each argument takes the text up to the first place where the pattern's next words stand. */
+/* Each argument takes the text up to the first occurrence of the pattern's next words. */
 static bool match(const char *pattern, const char *text, struct detail *arguments)
 {
     size_t size = strcspn(pattern, "{");

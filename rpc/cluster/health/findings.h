@@ -28,8 +28,8 @@ enum language language_of(const char *value);
 /* One argument, in each language. */
 struct detail {
     char in[LANGUAGES][DETAIL_SIZE];
-    unsigned more;     /* A list has so many items after its first, */
-    unsigned left_out; /* and so many of them had no room. */
+    unsigned more;     /* For a list: the number of items after the first. */
+    unsigned left_out; /* How many of these items did not fit. */
 };
 
 struct finding {
@@ -45,7 +45,7 @@ struct finding {
 const char *finding_text(
     const struct finding *finding, enum language language, char line[FINDING_LINE_SIZE]);
 
-/* Returns true if `into` now says what both said. That needs the same key, and the same arguments
+/* Merges `other` into `into` and returns true, if both have the same key, and the same arguments
  * except for one list. */
 bool finding_merge(struct finding *into, const struct finding *other);
 bool finding_has_list(enum finding_key key);

@@ -13,7 +13,7 @@ static void remove_line(struct health *health, unsigned at)
     }
 }
 
-/* Returns the line before `end` that has taken the finding in, or `end`. */
+/* Merges the finding into a line before `end`. Returns that line, or `end` if none matches. */
 static unsigned merge(
     struct health *health, unsigned end, enum health_level level, const struct finding *finding)
 {
@@ -37,7 +37,7 @@ void health_add(struct health *health, enum health_level level, const struct fin
         return;
     }
     health->problems += level > HEALTH_WARNING;
-    /* The lines decide the verdict, so without room a worse one takes the place of the last. */
+    /* The lines decide the result. If the list is full, a worse finding replaces the last. */
     const bool is_full = health->line_count == HEALTH_LINES_MAX;
     at = is_full ? HEALTH_LINES_MAX - 1 : health->line_count++;
     if (!is_full || level > health->levels[at]) {
@@ -80,8 +80,7 @@ bool health_all_members_answer(const struct health_node *nodes, unsigned count)
     return named > 0;
 }
 
-/* Whether the nodes know the addresses of all members, and none has this one. It may have two
- * names. */
+/* Whether all members' addresses are known, and none is this one. A node may have two names. */
 static bool is_of_no_member(const struct health_node *nodes, unsigned count, const char *endpoint)
 {
     unsigned others = 0;
@@ -135,7 +134,7 @@ static void check_members(struct health *health, const struct health_view *view,
 
 /* ---- two clusters after a recovery ---- */
 
-/* A copy for looking has the newest epoch, but is not the cluster. It is judged only by itself. */
+/* A read-only restore has the newest epoch, but is not the cluster. It is only checked alone. */
 void health_find_old(struct health_node *nodes, unsigned count)
 {
     uint64_t newest = 0;
@@ -226,8 +225,8 @@ static bool has_lost_data(const struct health_node *node)
     return group != NULL && group->refill != NULL && group->refill[0] != '\0';
 }
 
-/* What must be done before this voter records entries again. FINDING_KEYS: nothing. The leader
- * knows of those that are no endpoint. */
+/* Returns what must be done before this voter records entries again; FINDING_KEYS: nothing. For a
+ * voter that is not an endpoint, the leader's information is used. */
 static enum finding_key cure_of(
     const struct health_node *node, const Zhurnal__V1__MemberStatus *member, unsigned silent_ms)
 {
@@ -242,7 +241,7 @@ static enum finding_key cure_of(
     return has_lost_data(node) || member->refills ? PHRASE_AWAIT_DATA : FINDING_KEYS;
 }
 
-/* A node may lead, and yet nobody gets a write confirmed. */
+/* Checks that a majority can record. Even with a leader, it may be that no write is confirmed. */
 static void check_writes(
     struct health *health, const struct health_view *view, const group_status *leading)
 {
@@ -271,8 +270,7 @@ static void check_writes(
     }
 }
 
-/* Who has lost data gives no vote until a leader has given it back. Who is in doubt waits for that.
- */
+/* Nodes that lost data vote only after a leader resyncs them. Uncertain nodes wait for that. */
 static void check_losses(struct health *health, const struct health_view *view)
 {
     const struct health_node *nodes = view->nodes;
@@ -409,7 +407,7 @@ uint64_t health_committed(struct health_node *nodes, unsigned count)
     return committed;
 }
 
-/* Only a copy for looking is judged. It needs no portals, no voters and no backups. */
+/* Whether the node being checked is a read-only restore: it needs no portals, voters or backups. */
 static bool is_copy(const struct health_node *nodes, unsigned count)
 {
     for (unsigned i = 0; i < count; i++) {
@@ -454,7 +452,7 @@ void health_check(struct health *health, struct health_node *nodes, unsigned cou
         const struct detail name = health_host(&view, nodes[i].status->node);
         check_leader(health, &view, name, group, leading);
         health_check_machine(health, name, nodes[i].status, now_ms);
-        /* With a full disk it is behind too, but the advice to wait would be wrong. */
+        /* A node with a full disk is behind too, but advice to wait would be wrong. */
         health_check_progress(health, &view, name, group,
             nodes[i].status->disk_full ? 0 : committed, health_has_slow_disk(nodes[i].status));
         if (group->leader == nodes[i].status->node) {

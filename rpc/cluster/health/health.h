@@ -1,5 +1,5 @@
-/* Whether all is well with a cluster, from its nodes' answers to Status: the one judgement behind
- * `status` and `check`. Pure. */
+/* Checks the health of a cluster, from its nodes' answers to Status. Both `status` and `check` use
+ * this one implementation. Pure. */
 #ifndef RPC_CLUSTER_HEALTH_HEALTH_H
 #define RPC_CLUSTER_HEALTH_HEALTH_H
 
@@ -12,16 +12,16 @@
 
 enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_HINTS_MAX = 40 };
 
-/* A `reads_failure` that begins so is a warning, and any other one is a notice. Nodes of other
- * versions send these words too, so they must not change. */
+/* A `reads_failure` that begins with this text is a warning, and any other one is a hint. Nodes of
+ * other versions send these words too, so they must not change. */
 #define HEALTH_LOST_READS "a day of reads is damaged or lost"
 
 struct health_node {
     const char *endpoint;
     const Zhurnal__V1__StatusResponse *status; /* NULL: the node does not answer. */
     const char *error;                         /* Why it does not answer. */
-    /* Set by the functions below: it is not of the cluster that is judged. Another node that
-     * answers is in a newer epoch, or this one is a copy for looking into an old state. */
+    /* Set by the functions below if the node is not part of the cluster being checked: another node
+     * that answers is in a newer epoch, or this node is a read-only restore. */
     bool is_old;
 };
 
@@ -31,11 +31,11 @@ enum health_level {
     HEALTH_CRITICAL, /* Writes are refused, a node's journal cannot be trusted, or both are near. */
 };
 
-/* Worth knowing, but no fault: it changes no exit code. */
+/* Advice that is not about a fault. It does not change the exit code. */
 struct health_hint {
     const char *kind;    /* For programs: "mixed-versions". */
     bool is_of_links;    /* It advises on the keys `links` and `prefer`. */
-    bool is_of_settings; /* It says where a setting of the cluster does not hold. */
+    bool is_of_settings; /* It says where a cluster setting is not in effect. */
     struct finding finding;
     char text[FINDING_LINE_SIZE]; /* The finding in English. */
 };
@@ -66,7 +66,7 @@ void health_check(struct health *health, struct health_node *nodes, unsigned cou
 /* Adds warnings about what is missing for bad days. A cluster may be well without it. */
 void health_advise(struct health *health, const struct health_node *nodes, unsigned count);
 
-/* Finds the notices. Call it after health_check(). */
+/* Finds the hints. Call it after health_check(). */
 void health_hint(struct health *health, const struct health_node *nodes, unsigned count);
 
 /* The name of a node for people. The rule is in machine_name.h. */
@@ -80,13 +80,13 @@ const char *health_fault_of_member(
 /* The cluster's setting `language`. */
 enum language health_language(const struct health_node *nodes, unsigned count);
 
-/* How long people's screens take where that is no fault. False: nobody has used a portal lately. */
+/* Reports the load times of screens where they are no fault. False: no portal was used lately. */
 bool health_screen_times(const struct health *health, const struct health_node *nodes,
     unsigned count, struct finding *out);
 
 /* Whether it is time to renew a certificate. begins_ms is 0 if it is not known. */
 bool health_ends_soon(int64_t begins_ms, int64_t ends_ms, int64_t now_ms);
-/* Whether the end of this holder's certificate is a fault also while nobody calls with it. */
+/* Whether the expiry of this holder's certificate is a fault even while nobody calls with it. */
 bool health_watches_unused(enum identity_kind kind, const char *name);
 
 /* The front ends that have called one node in the last minute, for its metrics. */
@@ -96,8 +96,7 @@ struct health_callers {
 };
 struct health_callers health_count_callers(const Zhurnal__V1__StatusResponse *status);
 
-/* Whether this is one of the SETTING_REQUIRE_* that is on while it is not set. orders may be NULL.
- */
+/* Whether `id` is a SETTING_REQUIRE_* that is on while it is not set. `settings` may be NULL. */
 bool health_requires_by_default(const Zhurnal__V1__OrdersStatus *settings, enum setting_id id);
 
 #endif

@@ -15,7 +15,7 @@ enum {
      */
     FIRST_REPORT_MS = 62 * 60 * 1000,
     IN_USE_DAYS = 7,
-    FORGOTTEN_DAYS = 30, /* Then a silent portal that was not paired counts as taken down. */
+    FORGOTTEN_DAYS = 30, /* After this, a silent unpaired portal counts as removed. */
     WHO_SIZE = IDENTITY_NAME_SIZE + 64,
 };
 
@@ -29,7 +29,7 @@ struct sighting {
     const Zhurnal__V1__Configured *configured;
 };
 
-/* Goes through the callers of all nodes. Zeroed at first. */
+/* An iterator over the callers of all nodes. Initialize it with zeros. */
 struct caller_walk {
     unsigned node;
     size_t next;
@@ -112,7 +112,7 @@ static bool join(const struct health_view *view, struct sighting *seen)
     return true;
 }
 
-/* ---- who has taken whose place ---- */
+/* ---- certificates that have replaced others ---- */
 
 static bool serves(const struct sighting *seen, uint64_t school)
 {
@@ -142,7 +142,7 @@ static bool has_same_job(const struct sighting *a, const struct sighting *b)
     return same && is_same_name(a->caller, b->caller);
 }
 
-/* Its holder has shown another certificate since. */
+/* Whether the certificate's holder has used another certificate since. */
 static bool is_replaced(const struct health_view *view, const struct sighting *seen)
 {
     for (struct caller_walk walk = {0}; walk_on(view, &walk);) {
@@ -218,7 +218,7 @@ static struct detail who(const struct health_view *view, const caller_status *ca
         name_of(view, caller));
 }
 
-/* A portal reports to one node. So every member must have been asked, and have run long enough. */
+/* A portal reports to one node. To call it silent, all members must be asked and up long enough. */
 static bool can_tell_silence(const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
@@ -254,7 +254,7 @@ static void check_portal(
     if (is_refused(view, portal->caller)) {
         return;
     }
-    /* A portal that was started with another certificate is judged by that one at once. */
+    /* A portal that was restarted with another certificate is checked by that one at once. */
     bool is_older = has_reported(view, portal, portal->reported_ms);
     if (silent_ms <= SILENT_MS && (!is_older || portal->last_ms == view->now_ms)) {
         health_check_report(health, view, name_of(view, portal->caller), portal->report);
@@ -316,7 +316,7 @@ bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t
     return settings != NULL && settings->newest_begins_ms >= now_ms - FIRST_REPORT_MS;
 }
 
-/* Orders only grow, so the node that knows the most is right. NULL: none knows the name. */
+/* Signed settings only grow, so the node with the most is right. NULL: no node knows the name. */
 static const Zhurnal__V1__PortalOrders *signed_settings_about(
     const struct health_view *view, const char *name)
 {
@@ -348,7 +348,7 @@ static bool can_tell_removal(const struct health_view *view)
     return false;
 }
 
-/* portal has the state that it would have without the orders. */
+/* portal.state is the state without regard to the signed settings, which are applied here. */
 static void add_portal(
     const struct health_view *view, struct served *served, struct served_portal portal)
 {
@@ -383,7 +383,7 @@ static void add_reporting(
     }
 }
 
-/* Nodes that were restored have no reports, but the orders name each portal that was paired. */
+/* Restored nodes have no reports, but the signed settings name each portal that was paired. */
 static void add_paired(const struct health_view *view, struct served *served, const char *name)
 {
     const Zhurnal__V1__PortalOrders *settings = signed_settings_about(view, name);
@@ -432,7 +432,7 @@ static bool ends_soon(const struct health_view *view, const struct sighting *see
         is_in_use(view, seen);
 }
 
-/* A copy is judged with its reports, in health_copies.c. */
+/* An off-site backup copy is checked together with its reports, in health_copies.c. */
 bool health_watches_unused(enum identity_kind kind, const char *name)
 {
     return kind == IDENTITY_WITNESS ? copy_name_of(kind, name) == NULL : district_is_own_name(name);
@@ -443,8 +443,8 @@ static bool is_witness(const Zhurnal__V1__Principal *principal)
     return (int)principal->kind == IDENTITY_WITNESS;
 }
 
-/* The directory takes up its renewed certificates by itself, so only the orders tell of those. A
- * witness may go on with an old one. */
+/* The district's directory switches to renewed certificates by itself, so those are checked only in
+ * the signed settings. A witness may keep using an old certificate. */
 static bool is_checked_by_use(const caller_status *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;

@@ -13,7 +13,7 @@ static const char LOST_ENTRIES[] = " has entries that the log lacks";
 
 /* ---- joining what the nodes know ---- */
 
-/* A node that was off may not have the order yet. */
+/* Asks all nodes, because a node that was off may not have the revocation yet. */
 static bool is_retired(const struct health_node *nodes, unsigned count, const char *name)
 {
     char caller[2 * IDENTITY_NAME_SIZE];
@@ -86,7 +86,7 @@ void health_find_copies(
     }
 }
 
-/* ---- warnings and notices ---- */
+/* ---- warnings and hints ---- */
 
 static uint64_t newest_erasure(const struct health_view *view)
 {
@@ -114,9 +114,9 @@ static void check_age(struct health *health, const struct health_copy *copy, int
     }
 }
 
-/* A cluster of an earlier release may have kept such a file for years, and its monitoring must not
- * change by the upgrade. So there it is only a notice, until `setup` has followed a restore.
- * The copy has a report. */
+/* A cluster of an earlier release may have kept such a file for years, and an upgrade must not
+ * change its monitoring. So there this is only a hint, until `setup` has followed a restore. `copy`
+ * must have a report. */
 static bool warns_of_lost_entries(const struct health_view *view, const struct health_copy *copy)
 {
     bool is_required = health_requires(view, SETTING_REQUIRE_COPY);
@@ -164,7 +164,7 @@ void health_check_copies(struct health *health, const struct health_view *view)
     }
 }
 
-/* A certificate alone saves nothing. */
+/* A copy that has a certificate but has saved no backup does not meet the requirement. */
 void health_require_copy(struct health *health, const struct health_view *view)
 {
     struct health_copies copies;
@@ -174,7 +174,7 @@ void health_require_copy(struct health *health, const struct health_view *view)
     }
     health_find_copies(&copies, view->nodes, view->count);
     for (unsigned i = 0; i < copies.count; i++) {
-        /* check_age() names a copy that has had its time. */
+        /* A copy that has had enough time is reported by check_age(). */
         if (copies.at[i].saved_ms != 0 ||
             llabs(view->now_ms - copies.at[i].certificate->begins_ms) > OLD_MS) {
             return;
@@ -188,7 +188,7 @@ void health_require_copy(struct health *health, const struct health_view *view)
     }
 }
 
-/* Without a recipient a copy gets no backup, and another notice comes first. */
+/* Without a recipient a copy gets no backup, and another hint comes first. */
 void health_hint_no_copy(struct health_hint *hint, const struct health_view *view)
 {
     struct health_copies copies;

@@ -12,14 +12,14 @@ enum {
     COPY_OLD_HOURS = 48, /* Its timer runs twice a day. */
 };
 
-/* It borrows from the answers. */
+/* This struct points into the nodes' answers. */
 struct health_copy {
     const char *name;
     const Zhurnal__V1__CallerStatus *certificate;
     const Zhurnal__V1__CopyReport *report; /* The newest. NULL: no node has one. */
     int64_t silent_ms;                     /* Since that report. */
     int64_t saved_ms;                      /* As in the newest report that has it, or 0. */
-    uint64_t last_index;                   /* The same. */
+    uint64_t last_index;                   /* From the same report as saved_ms. */
     uint64_t clean_index;                  /* 0 also if the report is about another epoch. */
 };
 

@@ -1,8 +1,8 @@
-/* Notices: what the operator should know of a cluster that works. They change no exit code.
+/* Hints: what the operator should know about a cluster that works. They change no exit code.
  *
  * Monitors and scripts rely on the exit codes of `status` and `check`. So whatever may be true of a
- * healthy cluster that was set up by the manual of an earlier release is a notice, never a warning.
- * To add one, write a row of findings.def, a function and a row of NOTICES, and list it in
+ * healthy cluster that was set up by the manual of an earlier release is a hint, never a warning.
+ * To add one, write a row of findings.def, a function and a row of HINTS, and list it in
  * docs/man/zhurnalctl.1.in. */
 #include "rpc/cluster/health/health_private.h"
 
@@ -51,8 +51,8 @@ static void mixed_versions(struct health_hint *hint, const struct health_view *v
     }
 }
 
-/* A member that has not answered may know less. A node that rebuilds its views is still at a level
- * of the past. */
+/* A member that has not answered may support only a lower feature level. A node that rebuilds its
+ * views still reports an earlier level. */
 static void low_level(struct health_hint *hint, const struct health_view *view)
 {
     const struct health_node *nodes = view->nodes;

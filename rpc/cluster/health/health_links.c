@@ -99,7 +99,7 @@ static uint64_t commit_us(const node_status *status)
     return least != UINT64_MAX ? least : 0;
 }
 
-/* It does not depend on who leads now, because each election may choose another node. */
+/* The result does not depend on the current leader, because an election may choose another. */
 void health_hint_far_voter(struct health_hint *hint, const struct health_view *view)
 {
     const node_status *near = NULL;
@@ -122,7 +122,7 @@ void health_hint_far_voter(struct health_hint *hint, const struct health_view *v
     }
 }
 
-/* A node that is behind may not know a new member, so the word of any node counts. */
+/* A node that is behind may not know a new member, so it is enough if any node lists it. */
 static bool is_any_member(const struct health_view *view, uint64_t node)
 {
     for (unsigned i = 0; i < view->count; i++) {

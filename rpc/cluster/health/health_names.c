@@ -1,4 +1,4 @@
-/* The name by which people come, and how many machines serve it. */
+/* The host name that users open in their browsers, and how many machines serve it. */
 #include "base/config/config_keys.h"
 #include "rpc/cluster/health/health_private.h"
 
@@ -40,7 +40,7 @@ static bool share_a_name(const struct health_view *view)
     return false;
 }
 
-/* Beside a shared name, a further portal under a name of its own is no risk. */
+/* If some portals share a name, one more portal with a name of its own is no risk. */
 void health_hint_one_portal(struct health_hint *hint, const struct health_view *view)
 {
     char name[ADDRESS_SIZE];

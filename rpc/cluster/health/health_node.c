@@ -1,4 +1,4 @@
-/* What one node says of itself, and the leader of the clocks. */
+/* Checks what one node reports about itself, and what the leader reports about the clocks. */
 #include "base/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster/health/health_private.h"
@@ -54,7 +54,7 @@ struct detail health_detail_of_end(const struct health *health, int64_t ends_ms)
         ends_ms <= health->now_ms ? PHRASE_EXPIRED : PHRASE_EXPIRES, detail_date(ends_ms));
 }
 
-/* Only a certificate that is still shown can be renewed. */
+/* An expired certificate gets other advice: only one that is still in use can be renewed. */
 void health_check_end(struct health *health, struct detail whose, int64_t ends_ms)
 {
     health_add(health, health_level_of_end(health, ends_ms),
@@ -76,7 +76,7 @@ static void check_certificates(
     }
 }
 
-/* One may fail, and a large one takes a while. */
+/* A single backup may fail, and a large backup takes a while. */
 static void check_backup(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms)
 {
@@ -259,7 +259,7 @@ static bool is_off(const Zhurnal__V1__MemberStatus *member)
     return member->clock_heard && llabs(member->clock_ahead_ms) > CLOCK_OFF_MS;
 }
 
-/* The others may be wrong alike. This machine is one more witness. */
+/* The other members may all be equally wrong, so this machine's clock is one more opinion. */
 static bool agrees_with_us(
     const group_status *group, const Zhurnal__V1__MemberStatus *member, int64_t now_ms)
 {
@@ -319,8 +319,8 @@ static void check_agreement(
     }
 }
 
-/* The leader says how the clocks of all members stand. clock_ms is 0 if its software is older than
- * this field. */
+/* Checks the members' clocks, as the leader reports them. clock_ms is 0 if the leader's software is
+ * older than this field. */
 void health_check_clocks(
     struct health *health, const struct health_view *view, const group_status *group)
 {

@@ -1,4 +1,4 @@
-/* What one portal reports: its schools, its notices and alerts, and the certificates for HTTPS. */
+/* Checks a portal's report: its schools, notifications, alerts, and certificates for HTTPS. */
 #include "base/time_units.h"
 #include "rpc/cluster/health/health_private.h"
 #include "rpc/cluster/health/served.h"
@@ -15,7 +15,7 @@ enum {
 
 static const char FIRST_WITH_CARDS[] = "0.3.0";
 
-/* ---- schools and notices ---- */
+/* ---- schools and notifications ---- */
 
 static void check_school(
     struct health *health, struct detail name, const Zhurnal__V1__PortalSchool *at)
@@ -46,8 +46,8 @@ uint64_t health_count_waiting(const Zhurnal__V1__PortalReport *report)
     return count;
 }
 
-/* False: the mailbox is not why e-mails wait. A block also stops codes and alerts, so it is named
- * while no notice waits. */
+/* Returns false if the mailbox is not why e-mails wait. A blocked mailbox also stops codes and
+ * alerts, so it is reported even while no notification waits. */
 static bool check_mailbox(struct health *health, struct detail name,
     const Zhurnal__V1__PortalReport *report, bool is_stuck, int64_t now_ms)
 {
@@ -137,7 +137,7 @@ static void check_https(struct health *health, enum finding_key key, struct deta
     health_add(health, level, FINDING_OF(key, shown_by, health_detail_of_end(health, ends_ms)));
 }
 
-/* The name itself leads to one of the machines, and that is the better one to name. */
+/* The shared name leads to one of the machines, and it is better to report that machine. */
 static bool is_named_otherwise(
     const Zhurnal__V1__PortalReport *report, const Zhurnal__V1__PortalProbe *probe)
 {
@@ -167,7 +167,7 @@ static void check_certificates(
 
 /* ---- versions ---- */
 
-/* It compares the numbers of the releases, without the commits behind them. */
+/* Compares the release numbers, and ignores the commit suffix of a version. */
 static bool is_older(const char *version, const char *than)
 {
     static const char NUMBER[] = "0123456789.";
@@ -227,7 +227,7 @@ static void check_requests(
     }
 }
 
-/* Strangers alone say nothing about screens, and a warning has its own line. */
+/* Skips portals without requests of signed-in people, and slow ones, which get a warning. */
 bool health_screen_times(const struct health *health, const struct health_node *nodes,
     unsigned count, struct finding *out)
 {

@@ -16,7 +16,7 @@ static inline const group_status *group_of(const struct health_node *node)
     return counts ? node->status->groups[0] : NULL;
 }
 
-/* NULL also if the node's version knows no orders, or if a front end has asked. */
+/* Also NULL if the node's version has no signed settings, or if a front end has asked. */
 static inline const Zhurnal__V1__OrdersStatus *signed_settings_of(const struct health_node *node)
 {
     return group_of(node) != NULL ? node->status->orders : NULL;
@@ -27,13 +27,12 @@ static inline bool is_same_bytes(ProtobufCBinaryData a, ProtobufCBinaryData b)
     return bytes_equal(bytes_of(a.data, a.len), bytes_of(b.data, b.len));
 }
 
-/* All answers, and the time by which they are judged. */
+/* The answers of all nodes, and the time at which they are checked. */
 struct health_view {
     const struct health_node *nodes;
     unsigned count;
     int64_t now_ms;
-    bool
-        is_of_one_node; /* What it knows of portals is believed, although there are more members. */
+    bool is_of_one_node; /* Trust this node about portals, although there are more members. */
 };
 
 /* The node may have lost the last entries that it confirmed. group->doubt says why. */
@@ -58,7 +57,7 @@ void health_add(struct health *health, enum health_level level, const struct fin
 #define warning(health, ...)  health_add(health, HEALTH_WARNING, FINDING_OF(__VA_ARGS__))
 #define problem(health, ...)  health_add(health, HEALTH_PROBLEM, FINDING_OF(__VA_ARGS__))
 #define critical(health, ...) health_add(health, HEALTH_CRITICAL, FINDING_OF(__VA_ARGS__))
-/* A notice has one finding. Each further call only adds to its lists. */
+/* A hint has one finding. Each further call only adds to its lists. */
 #define hint_add(hint, ...) health_hint_add(hint, FINDING_OF(__VA_ARGS__))
 void health_hint_add(struct health_hint *hint, const struct finding *finding);
 
@@ -66,7 +65,7 @@ void health_hint_add(struct health_hint *hint, const struct finding *finding);
 /* name is that in the portal's certificate. */
 struct detail health_portal_host(const struct health_view *view, const char *name);
 struct detail health_host(const struct health_view *view, uint64_t node);
-/* removed has a principal. */
+/* removed->principal must not be NULL. */
 struct detail health_removed_host(
     const struct health_view *view, const Zhurnal__V1__CallerStatus *removed);
 /* A silent portal whose node does not answer either has no line of its own. This turns the node's
@@ -90,7 +89,7 @@ void health_check_machine(
     struct health *health, struct detail name, const node_status *status, int64_t now_ms);
 void health_check_progress(struct health *health, const struct health_view *view,
     struct detail name, const group_status *group, uint64_t committed, bool has_slow_disk);
-/* The leader says how the clocks of all members stand. */
+/* Checks the clocks of all members, as the leader reports them. */
 void health_check_clocks(
     struct health *health, const struct health_view *view, const group_status *group);
 
@@ -102,7 +101,7 @@ void health_check_erasure(
 void health_check_callers(struct health *health, const struct health_view *view);
 void health_hint_people(struct health_hint *hint, const struct health_view *view);
 
-/* Goes through the portals that are in use. Zeroed at first. */
+/* An iterator over the portals that are in use. Initialize it with zeros. */
 struct health_portal {
     const char *name;
     const Zhurnal__V1__Configured *configured; /* NULL: no node knows it. */
@@ -115,7 +114,7 @@ bool health_next_portal(const struct health_view *view, struct health_portal *po
 struct served;
 /* Fills all but the probes. */
 void health_list_portals(const struct health_view *view, struct served *served);
-/* Whether a portal may not have taken up its newest certificate yet. orders may be NULL. */
+/* Whether a portal may not be using its newest certificate yet. `settings` may be NULL. */
 bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t now_ms);
 
 /* health_crashes.c */
@@ -144,7 +143,7 @@ void health_check_settings(struct health *health, const struct health_view *view
 void health_hint_overridden(struct health_hint *hint, const struct health_view *view);
 bool health_has_alert_sender(const struct health_view *view);
 /* id is one of the SETTING_REQUIRE_*. What is required and not proven is a warning, and otherwise
- * only a notice. */
+ * only a hint. */
 bool health_requires(const struct health_view *view, enum setting_id id);
 bool health_is_switched_off(const struct health_view *view, enum setting_id id);
 void health_require_alerts(struct health *health, const struct health_view *view);
@@ -158,9 +157,9 @@ void health_hint_no_copy(struct health_hint *hint, const struct health_view *vie
 void health_hint_left_in_copies(struct health_hint *hint, const struct health_view *view);
 
 /* health_signed_settings.c */
-/* caller is like "operator duty". The node refuses him by its configuration or by an order. */
+/* Whether the node's configuration or a revocation refuses `caller`, such as "operator duty". */
 bool health_refuses(const node_status *status, const char *caller);
-/* Whose key was stolen must find no node that still trusts it, such as a new one. */
+/* Reports callers that one node refuses and another accepts: a stolen key must work nowhere. */
 void health_compare_refusals(struct health *health, const struct health_view *view,
     const node_status *strict, const node_status *status);
 void health_check_signed_settings(struct health *health, const struct health_view *view,

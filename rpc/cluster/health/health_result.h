@@ -1,4 +1,4 @@
-/* The level and the lines that `zhurnalctl check` makes of a judgement. Pure. */
+/* Turns the result of a health check into the level and the lines of `zhurnalctl check`. Pure. */
 #ifndef RPC_CLUSTER_HEALTH_HEALTH_RESULT_H
 #define RPC_CLUSTER_HEALTH_HEALTH_RESULT_H
 

@@ -37,7 +37,7 @@ bool health_has_protection(const struct health_view *view, uint64_t school)
     return found != NULL && found->has_protection;
 }
 
-/* The schools stand behind the colon, so that one more of them causes no new alert. */
+/* The schools are listed after the colon, so that one more school causes no new alert. */
 void health_check_overdue(struct health *health, const struct health_view *view)
 {
     const Zhurnal__V1__SchoolsStatus *all = newest(view);

@@ -1,11 +1,10 @@
-/* Where the settings of the cluster do not hold: a file wins, or a program has not taken them up.
- */
+/* Finds cluster settings that are not in effect: a file overrides them, or a program lacks them. */
 #include "rpc/cluster/health/health_private.h"
 #include "rpc/cluster/health/served.h"
 
 enum { FIRST_REPORTS_MS = 60000 }; /* A node that has run for so long has heard each portal. */
 
-/* A node that is behind may lack an order, so the word of any node counts. value NULL: any. */
+/* A node that is behind may lack a setting, so any node's answer counts. value NULL: any value. */
 static bool is_set_to(const struct health_view *view, enum setting_id id, const char *value)
 {
     for (unsigned i = 0; i < view->count; i++) {
@@ -152,7 +151,7 @@ bool health_has_alert_sender(const struct health_view *view)
     return false;
 }
 
-/* A portal that should send and cannot says why, and one that is silent is named as that. */
+/* A portal that fails to send, or that does not report, gets a finding of its own. */
 static bool lacks_alert_sender(const struct health_view *view)
 {
     bool has_heard_all = false;

@@ -1,4 +1,4 @@
-/* Whether all nodes follow the orders, and where orders and configurations differ. */
+/* Whether all nodes apply the signed settings, and where these differ from the configurations. */
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "proto/feature_levels.h"
@@ -46,7 +46,7 @@ void health_compare_refusals(struct health *health, const struct health_view *vi
     for (size_t i = 0; strict->orders != NULL && i < strict->orders->n_revoked; i++) {
         const char *caller = strict->orders->revoked[i];
         if (!health_refuses(status, caller)) {
-            /* With equal orders, it takes one that names its epoch for one of a later version. */
+            /* Equal items, but no lineage: the node is too old to read a revocation of an epoch. */
             const bool is_old = status->orders == NULL ||
                 (status->orders->lineage == NULL && strict->orders->lineage != NULL &&
                     is_same_bytes(status->orders->digest, strict->orders->digest));
@@ -114,7 +114,7 @@ void health_check_signed_settings(struct health *health, const struct health_vie
     }
 }
 
-/* ---- notices ---- */
+/* ---- hints ---- */
 
 static bool is_known_anywhere(const struct health_view *view, const char *caller)
 {
@@ -205,7 +205,7 @@ void health_hint_clear_backups(struct health_hint *hint, const struct health_vie
     }
 }
 
-/* At a level that knows orders, the leader records them within moments. */
+/* At a feature level that has signed settings, the leader records them within moments. */
 void health_hint_unrecorded(struct health_hint *hint, const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count && hint->text[0] == '\0'; i++) {

@@ -28,8 +28,8 @@ static const portal_probe *probe_by(const struct served_portal *prober, const ch
     return NULL;
 }
 
-/* One success is enough, because a failure may be that of the prober's own network. But a machine
- * may reach itself while its building is closed to others, so their word counts first. */
+/* One success is enough, because a failure may be due to the prober's own network. But a machine
+ * may reach itself while others cannot reach it, so probes by other machines count first. */
 static int weight_of(const portal_probe *probe, bool is_of_itself)
 {
     if (probe == NULL || (probe->result != WORKS && probe->result != FAILS)) {
@@ -57,7 +57,7 @@ static const portal_probe *best_probe(
     return best;
 }
 
-/* Then a failure under the shared name may be that machine's alone. */
+/* Whether a machine is down. A failure under the shared name may then be that machine's alone. */
 static bool is_a_machine_out(const struct served *served, const struct served_portal *portal)
 {
     for (size_t i = 0; i < portal->report->n_probes; i++) {
@@ -163,8 +163,8 @@ bool served_works(const struct served *served, const struct served_portal *porta
                       : health_is_just_certified(portal->settings, served->now_ms);
 }
 
-/* When all its portals have ended, the last of them tells whether that was meant. A school that the
- * journal lacks has no people who could miss it. */
+/* If all portals of a school are revoked, the last revocation shows whether that was intended. A
+ * school that is not in the journal has no users who could miss a portal. */
 static bool is_out(const struct served *served, uint64_t school)
 {
     bool has_portal = false, was_lost = false;
@@ -250,7 +250,7 @@ static bool has_heir(const struct served *served, const struct served_portal *po
     return false;
 }
 
-/* Otherwise the advice to remove a record would leave the name without any. */
+/* Without another working portal, advice to remove a DNS record would leave the name with none. */
 static bool has_working_sibling(const struct served *served, const struct served_portal *portal)
 {
     for (const struct served_portal *at = served->portals; at < served->portals + served->count;
@@ -310,8 +310,8 @@ void health_check_served(struct health *health, const struct health_view *view)
 
 enum proof { PROOF_NONE, PROOF_FROM_BEFORE_RESTORE, PROOF_HOLDS };
 
-/* A probe that has worked is judged by its results from then on. A portal that has ended may have
- * been on another machine, so its word does not count. */
+/* Once a probe has worked, its results decide. A revoked or removed portal may have been on another
+ * machine, so its probes do not count. */
 static enum proof find_proof(const struct health_view *view, const struct served *served,
     const struct served_portal *portal, const char *sub_name)
 {
@@ -344,7 +344,7 @@ static bool is_required(const struct health_view *view, enum proof proof)
         : proof == PROOF_NONE && health_requires(view, SETTING_REQUIRE_ADDRESS);
 }
 
-/* It is written as a browser takes it. */
+/* The finding shows the address in the form that is typed into a browser. */
 static void require_address(struct health *health, const struct health_view *view,
     const struct served *served, const struct served_portal *portal, const char *sub_name)
 {

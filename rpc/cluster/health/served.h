@@ -21,7 +21,7 @@ struct served_portal {
     enum served_state state;
     const Zhurnal__V1__PortalReport *report; /* The newest. NULL: no node has one. */
     int64_t reported_ms;
-    const Zhurnal__V1__PortalOrders *settings; /* NULL: they say nothing of it. */
+    const Zhurnal__V1__PortalOrders *settings; /* NULL: no signed item is about this portal. */
     /* The probe that tells best whether people reach it. NULL: nothing is known. */
     const Zhurnal__V1__PortalProbe *probe;
 };

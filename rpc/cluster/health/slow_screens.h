@@ -13,7 +13,7 @@ enum {
     SLOW_SCREENS_MOMENTS_MIN = 5,
 };
 
-/* Both take NULL. */
+/* Both functions accept NULL. */
 static inline bool screens_are_slow(const Zhurnal__V1__PortalRequests *requests)
 {
     return requests != NULL && requests->took_ms > SLOW_SCREENS_MS &&

@@ -1,7 +1,7 @@
 /* What a node passes on to the portals that send e-mails to the administrator
  * (portal/notifications/): its verdict, their ranks, and the newest record of what was sent. It
  * needs no leader. It is only in memory, because each portal repeats its part with each exchange of
- * orders.
+ * items.
  *
  * now_ms is of a steady clock. Threads: the loop's. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_ALERT_BOARD_H
@@ -21,7 +21,7 @@ struct alert_sender {
 
 /* Zeroed at first. */
 struct alert_board {
-    struct check_result result; /* The patrol sets it. */
+    struct check_result result; /* Set by the node's patrol. */
 
     /* Private. */
     struct alert_record record;

@@ -1,6 +1,6 @@
 #include "rpc/cluster/signed_settings/alert_record.h"
 
-/* Centuries. No sum of such ages overflows. */
+/* Several centuries. The limit keeps sums of ages from overflowing. */
 static const uint64_t AGE_MAX_MS = UINT64_C(1) << 44;
 
 static int64_t time_of(uint64_t age_ms, int64_t now_ms)

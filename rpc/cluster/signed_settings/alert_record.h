@@ -1,5 +1,5 @@
 /* What the administrator was told: zhurnal.v1.AlertRecord, with times in place of its ages. It
- * travels between the portals with their exchanges of orders.
+ * travels between the portals with their exchanges of signed settings.
  *
  * Times are milliseconds of the holder's steady clock, and may be negative. Pure. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_ALERT_RECORD_H
@@ -37,8 +37,8 @@ Zhurnal__V1__AlertRecord *alert_record_write(
     const struct alert_record *record, int64_t now_ms, struct alert_record_message *out);
 
 bool alert_record_is_newer(const struct alert_record *record, const struct alert_record *other);
-/* Ages are never too high, but a holder that was off has missed some time. So if both are the same
- * record, `record` gets the earlier times. */
+/* An age is never too high, but is too low if its holder was switched off for a time. So if both
+ * are the same record, `record` gets the earlier times. */
 void alert_record_repair_ages(struct alert_record *record, const struct alert_record *other);
 
 #endif

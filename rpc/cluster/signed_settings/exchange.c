@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-/* Enough to move a full set, with room for orders that arrive meanwhile. */
+/* Enough to move a full set, with room for items that arrive meanwhile. */
 enum {
     CALLS_MAX = 2 * (SIGNED_SETTINGS_CERTIFICATES_MAX + SIGNED_SETTINGS_STATEMENTS_MAX) /
         SETTINGS_EXCHANGE_BATCH
@@ -109,8 +109,7 @@ static bool got_all_wanted(const struct settings_exchange *exchange)
 int settings_exchange_take(struct settings_exchange *exchange,
     const Zhurnal__V1__ExchangeOrdersResponse *response, struct error *err)
 {
-    /* The set may have grown since the request, so the node's silence about ids goes by that one.
-     */
+    /* The set may have grown since the request, so compare with the digest that was sent. */
     bool was_equal = has_digest(exchange->digest, response->digest);
     exchange->again = false;
     if (response->n_orders > SETTINGS_EXCHANGE_BATCH ||

@@ -1,14 +1,14 @@
 /* Both sides of ClusterService.ExchangeOrders, without the call itself. A caller does this:
  *
  *     struct settings_exchange exchange;
- *     settings_exchange_begin(&exchange, orders);
+ *     settings_exchange_begin(&exchange, settings);
  *     do {
  *         call ExchangeOrders with exchange.request;
  *         status = settings_exchange_take(&exchange, response, &err);
  *     } while (status == STATUS_OK && exchange.again);
  *
  * Then it saves the set if signed_settings_version() has changed. If both sides have the same
- * orders, that is one small call. An exchange owns no memory, and may be dropped at any point.
+ * items, that is one small call. An exchange owns no memory, and may be dropped at any point.
  * Several may use one set at the same time.
  *
  * Threads: the set's. */
@@ -18,17 +18,17 @@
 #include "base/arena.h"
 #include "rpc/cluster/signed_settings/signed_settings.h"
 
-/* So many orders travel in one message, because the receiver's loop checks their signatures. */
+/* The most signed items in one message: the receiver checks their signatures on its event loop. */
 enum { SETTINGS_EXCHANGE_BATCH = 16 };
 
-/* It points into itself, so do not move it. */
+/* This struct points into itself, so do not move it. */
 struct settings_exchange {
     /* To send next. A portal sets request.portal after settings_exchange_begin(); it stays. */
     Zhurnal__V1__ExchangeOrdersRequest request;
     bool again; /* The two sets still differ: call once more. */
     /* A node sets it after settings_exchange_begin(), because it has a lineage of its own. */
     bool keeps_lineage;
-    /* Set it after settings_exchange_begin() to fetch the node's orders, and give it none. */
+    /* Set this after settings_exchange_begin() to fetch the node's items and send it none. */
     bool only_takes;
 
     /* Private. */
@@ -45,15 +45,15 @@ void settings_exchange_begin(struct settings_exchange *exchange, struct signed_s
 /* A node or a portal also tells what its file sets (config_keys.h). The text is borrowed. */
 void settings_exchange_tell(struct settings_exchange *exchange, const char *configured);
 
-/* Adds the orders of the answer, and prepares the next request. Returns the errors of
+/* Adds the items of the answer, and prepares the next request. Returns the errors of
  * signed_settings_add(), and STATUS_MALFORMED with a sentence if the node does not send or keep
  * what it should. */
 int settings_exchange_take(struct settings_exchange *exchange,
     const Zhurnal__V1__ExchangeOrdersResponse *response, struct error *err);
 
-/* The node's side: adds the orders of the request, and fills the answer, which points into the
+/* The node's side: adds the items of the request, and fills the answer, which points into the
  * arena and the set. Returns the errors of signed_settings_add(), and STATUS_INVALID for a request
- * above the limits. The orders before a bad one stay in the set. */
+ * above the limits. The items before a bad one stay in the set. */
 int settings_exchange_answer(struct signed_settings *settings,
     const Zhurnal__V1__ExchangeOrdersRequest *request, struct arena *arena,
     Zhurnal__V1__ExchangeOrdersResponse *response, struct error *err);

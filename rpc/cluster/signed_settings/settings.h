@@ -1,5 +1,5 @@
-/* The settings that live in the cluster, as orders: their keys, and which keys of a configuration
- * file win over them. No verdict on an entry may depend on a setting.
+/* The values of `zhurnalctl set`: their keys, and which keys of a configuration file override them.
+ * No verdict on an entry may depend on a setting.
  *
  * Threads: any for the table, and otherwise the set's. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_H
@@ -27,7 +27,7 @@ enum {
 
 struct setting {
     const char *key;
-    const char *section;                 /* Of the file in which a key wins over it. */
+    const char *section;                 /* The section of the file that can override it. */
     bool (*is_valid)(const char *value); /* NULL: the value is sealed, and is for portals. */
     const char *needs;                   /* It completes the sentence "links needs …". */
 };
@@ -39,7 +39,7 @@ static inline bool settings_is_sealed(enum setting_id id)
     return setting_table[id].is_valid == NULL;
 }
 
-/* The order that gives the setting its value. NULL: it is not set. */
+/* The item that gives the setting its value. NULL: it is not set. */
 const struct signed_setting *settings_held(
     const struct signed_settings *settings, enum setting_id id);
 
@@ -47,12 +47,12 @@ const struct signed_setting *settings_held(
 bool settings_overridden(const char *configured, enum setting_id id);
 
 /* Each restore and recovery begins an epoch. A confirmation is a setting whose key names the epoch,
- * so that of a rehearsal takes nothing from the real cluster. */
+ * so a confirmation in a rehearsal does not affect the real cluster. */
 const char *settings_epoch_key(
     const char *prefix, uint64_t epoch, char key[SIGNED_SETTING_KEY_SIZE]);
 bool settings_confirmed(const struct signed_settings *settings, const char *prefix, uint64_t epoch);
 
-/* Notices may go by the setting `mail`. */
+/* Confirms that notifications may be sent through the setting `mail`. */
 #define SETTINGS_PREFIX_MAIL "mail"
 /* `setup` confirms this for the epoch in which it creates or restores a cluster. So an upgrade
  * alone turns no requirement on, and neither does a rehearsal. */

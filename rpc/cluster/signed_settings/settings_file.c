@@ -13,7 +13,7 @@
 
 enum {
     SIGNED_SETTING_LINE_MAX = BASE64_SIZE(SIGNED_SETTING_ENCODED_MAX),
-    FILE_MAX = 128 << 20, /* More than a full set of the largest orders takes. */
+    FILE_MAX = 128 << 20, /* More than a full set of the largest items takes. */
     REMARK_SIZE = 128,
 };
 
@@ -86,7 +86,7 @@ int signed_settings_read_text(struct signed_settings *settings, struct bytes tex
         if (status == STATUS_INVALID) {
             loading->bad_lines++;
         } else if (status == STATUS_FULL) {
-            /* A revocation may still follow behind too many certificates. */
+            /* Keep reading: a revocation may follow after too many certificates. */
             full = error_set(err, status, "%s", why.text);
         } else if (status != STATUS_OK) {
             return error_set(err, status, "%s", why.text);

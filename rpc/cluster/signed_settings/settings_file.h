@@ -1,6 +1,6 @@
-/* The file `orders`. It is text with one order in each line, so damage costs only the orders that
- * it hits, and two files can be joined with cat. It holds no secret. One more line has the
- * lineage. It is read only into a set that has none.
+/* The file `orders`. It is text with one signed item in each line, so damage loses only the items
+ * that it hits, and two files can be joined with cat. It contains no secret. One more line has the
+ * lineage. That line is loaded only if the set has no lineage yet.
  *
  * Threads: the set's. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_FILE_H
@@ -11,17 +11,16 @@
 #define SIGNED_SETTINGS_FILE "orders"
 
 struct settings_loading {
-    /* Optional. Only the orders that it accepts are checked and added. It saves time for a program
+    /* Optional. Only the items that it accepts are checked and added. It saves time for a program
      * that needs few of them, and that never saves this set. If it accepts none, the set may be
      * NULL. */
     bool (*wants)(void *arg, const struct signed_setting *unchecked);
     void *arg;
-    /* The result: so many lines were left out, because they are damaged or not by this authority.
-     */
+    /* Output: the number of lines skipped, because they are damaged or not signed by this CA. */
     size_t bad_lines;
 };
 
-/* Adds the orders of a file. A missing file is an empty one. loading may be NULL. Returns
+/* Adds the items of a file. A missing file is an empty one. loading may be NULL. Returns
  * STATUS_IO, STATUS_TOO_LARGE, STATUS_FULL or STATUS_NO_MEMORY, each with a sentence. */
 int signed_settings_load(struct signed_settings *settings, const char *path,
     struct settings_loading *loading, struct error *err);
@@ -36,7 +35,7 @@ int signed_settings_save(struct signed_settings *settings, const char *path, str
 /* The contents of the file, for its only writer, whose loop must not wait for the disk.
  * Appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
 int signed_settings_text(const struct signed_settings *settings, struct buffer *out);
-/* The same for the lines of one order. */
+/* The same for the lines of one item. */
 int signed_settings_append_text(const struct signed_setting *item, struct buffer *out);
 /* The same for the line of the lineage, if there is one. */
 int signed_settings_append_lineage(const struct signed_settings *settings, struct buffer *out);

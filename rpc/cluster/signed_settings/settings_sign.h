@@ -1,4 +1,4 @@
-/* Makes orders with the authority's key, and adds them to a set. For a certificate, call
+/* Makes signed items with the authority's key, and adds them to a set. For a certificate, call
  * authority_certify() or authority_issue(), and then signed_settings_add_pem().
  *
  * now_ms is the time in milliseconds since 1970 UTC. why may be NULL. Threads: the set's. Errors:
@@ -14,7 +14,7 @@ struct settings_signer {
     const struct authority *authority;
     int64_t now_ms;
     const char *why;
-    /* The revocations of machines and of their portals name this epoch. 0: they hold everywhere. */
+    /* The epoch for revocations of machines and their portals. 0: they apply in all epochs. */
     uint64_t epoch;
 };
 
@@ -34,7 +34,7 @@ int signed_settings_revoke_machine(
     const struct settings_signer *signer, uint64_t node, struct error *err);
 
 /* The id in the name of a portal is that of the node on its machine. If the machine has had earlier
- * portals, their number stands before it, as a ninth digit. 0: there is no such id. */
+ * portals, their count comes before it, as a ninth digit. 0: there is no such id. */
 uint64_t signed_settings_portal_id(uint64_t node, unsigned earlier);
 uint64_t signed_settings_portal_node(uint64_t id);
 /* The same, for a name such as "portal-ID". 0: the name has no id. */
@@ -45,12 +45,12 @@ uint64_t signed_settings_node_of_portal(const char *name);
 int signed_settings_remove_portal(
     const struct settings_signer *signer, const char *name, struct error *err);
 
-/* Names the public key for which backups are encrypted. Does nothing if it holds already. */
+/* Sets the public key for which backups are encrypted. Does nothing if it is already set. */
 int signed_settings_set_recipient(const struct settings_signer *signer,
     const uint8_t recipient[SIGNED_RECIPIENT_SIZE], struct error *err);
 
-/* Sets a key of settings.h, or unsets it if value and sealed are empty. It signs also what seems to
- * hold already, because the set may lack a later order. */
+/* Sets a key of settings.h, or unsets it if value and sealed are empty. It signs even a value that
+ * seems to be in force already, because the set may lack a later item. */
 int signed_settings_set(const struct settings_signer *signer, const char *key, const char *value,
     struct bytes sealed, struct error *err);
 

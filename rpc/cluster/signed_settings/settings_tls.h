@@ -1,7 +1,7 @@
-/* A machine uses the longest certificate for its own key that it finds in the orders, and the
- * longest one of the authority. So `zhurnalctl cert renew` needs no file to be copied.
+/* A machine uses the longest certificate for its own key that it finds in the signed settings, and
+ * the longest one of the authority. So `zhurnalctl cert renew` needs no file to be copied.
  *
- * orders may be NULL where certificates are chosen: the given ones then count.
+ * `settings` may be NULL where certificates are chosen: the given ones then count.
  *
  * now_s is the time in seconds since 1970 UTC. Threads: the set's. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_TLS_H

@@ -29,7 +29,7 @@ static struct bytes bytes_of_field(ProtobufCBinaryData field)
 
 void signed_setting_statement_id(struct bytes statement, uint8_t id[SIGNED_SETTING_ID_SIZE])
 {
-    /* With its NUL. No certificate begins so, and neither can pass for the other. */
+    /* Hashed with its NUL. No certificate begins like this, so the two cannot be confused. */
     static const char PREFIX[] = "zhurnal order";
     struct sha256 sha;
     sha256_init(&sha);
@@ -213,7 +213,7 @@ int signed_setting_encode(const struct signed_setting *item, struct buffer *out)
     return STATUS_OK;
 }
 
-/* ---- believing ---- */
+/* ---- verifying ---- */
 
 int signed_setting_verifier_create(
     struct signed_setting_verifier **verifier, struct bytes authority, struct error *err)

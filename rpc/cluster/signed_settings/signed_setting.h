@@ -1,8 +1,7 @@
-/* One order: something that the cluster's authority has signed. proto/zhurnal/v1/order.proto has
- * its form. An order never changes. Believe it only after signed_setting_verify(), or if a set
- * holds it.
+/* One signed item: something that the cluster's CA has signed (proto/zhurnal/v1/order.proto). An
+ * item never changes. Trust it only after signed_setting_verify(), or if it is in a set.
  *
- * Threads: an order may be read by any; an signed_setting_verifier belongs to one at a time. */
+ * Threads: any may read an item. A signed_setting_verifier belongs to one thread at a time. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_SIGNED_SETTING_H
 #define RPC_CLUSTER_SIGNED_SETTINGS_SIGNED_SETTING_H
 
@@ -29,7 +28,7 @@ enum signed_setting_kind {
     SIGNED_UNKNOWN,  /* A statement of a later version. It is kept and passed on. */
 };
 
-/* All pointers lead into the order's own memory. */
+/* All pointers lead into the item's own memory. */
 struct signed_setting {
     enum signed_setting_kind kind;
     /* The hash that the authority has signed. Anybody can turn one ECDSA signature into another
@@ -45,7 +44,7 @@ struct signed_setting {
     uint64_t number;
     char why[SIGNED_SETTING_WHY_MAX + 1]; /* Text from people: escape it. */
     bool is_removal; /* Of SIGNED_REVOCATION: no portal is expected in its place. */
-    /* Of an SIGNED_REVOCATION that names its epoch, and otherwise 0. machine is a node's id. */
+    /* For a SIGNED_REVOCATION that names its epoch, and otherwise 0. machine is a node's id. */
     uint64_t epoch, machine;
     uint8_t recipient[SIGNED_RECIPIENT_SIZE];
     /* Of SIGNED_VALUE. With an empty value and nothing sealed, it unsets the key. */
@@ -64,14 +63,14 @@ int signed_setting_verifier_create(
 /* NULL is allowed. */
 void signed_setting_verifier_destroy(struct signed_setting_verifier *verifier);
 
-/* Reads an order without believing it: for its id, or to learn whether it is worth the time of
- * signed_setting_verify(). Release *order with free(); it is NULL on failure. Returns
- * STATUS_INVALID with a sentence, or STATUS_NO_MEMORY. */
+/* Parses an item without verifying it: to get its id, or to decide whether it is worth the time of
+ * signed_setting_verify(). Release *item with free(); it is NULL on failure. Returns STATUS_INVALID
+ * with a sentence, or STATUS_NO_MEMORY. */
 int signed_setting_parse(
     struct signed_setting **item, const Zhurnal__V1__Order *message, struct error *err);
 /* The same for an encoded zhurnal.v1.Order. */
 int signed_setting_decode(struct signed_setting **item, struct bytes encoded, struct error *err);
-/* Returns STATUS_INVALID with a sentence unless this authority has signed the order for its own
+/* Returns STATUS_INVALID with a sentence unless this authority has signed the item for its own
  * cluster. The dates of a certificate do not matter. It takes about 2 ms. */
 int signed_setting_verify(
     struct signed_setting_verifier *verifier, const struct signed_setting *item, struct error *err);
@@ -82,7 +81,7 @@ int signed_setting_encode(const struct signed_setting *item, struct buffer *out)
 /* The hash that the authority signs for an encoded OrderStatement. */
 void signed_setting_statement_id(struct bytes statement, uint8_t id[SIGNED_SETTING_ID_SIZE]);
 
-/* Whether the order says that the authority with this key was replaced. */
+/* Whether the item says that the authority with this key was replaced. */
 bool signed_setting_replaces(
     const struct signed_setting *item, const uint8_t key_sha256[SHA256_SIZE]);
 

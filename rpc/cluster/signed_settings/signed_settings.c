@@ -134,9 +134,9 @@ static bool has_had(const Zhurnal__V1__Lineage *lineage, uint64_t epoch)
         is_in(lineage->earlier_epochs, lineage->n_earlier_epochs, epoch);
 }
 
-/* A lineage is not signed, and a stolen node may have told the known one. So it outranks another
- * only if it has all epochs of that one, and with them their revocations. A file may have the epoch
- * of a rehearsal, so any other epoch takes the place of that one. */
+/* A lineage is not signed, and the known one may come from a stolen node. So it outranks another
+ * only if it has all epochs of that one, and with them their revocations. A lineage from a file may
+ * have the epoch of a rehearsal, so any other epoch replaces it. */
 static bool is_behind(const struct signed_settings *settings, const Zhurnal__V1__Lineage *heard)
 {
     const Zhurnal__V1__Lineage *known = settings->lineage;
@@ -178,7 +178,7 @@ bool signed_settings_ignore(
 
 /* ---- searching ---- */
 
-/* The position of the first order whose id is not below this one. */
+/* The position of the first item whose id is not below this one. */
 static size_t position_of_id(
     const struct signed_settings *settings, const uint8_t id[SIGNED_SETTING_ID_SIZE])
 {
@@ -272,7 +272,7 @@ static bool is_later(const struct signed_setting *a, const struct signed_setting
                                   : memcmp(a->id, b->id, SIGNED_SETTING_ID_SIZE) > 0;
 }
 
-/* Of the revocations of one name, those that hold everywhere come first, and then the earliest. */
+/* Of the revocations of one name, those for all epochs come first, and then the earliest. */
 static bool comes_after(const struct signed_setting *a, const struct signed_setting *b)
 {
     const int by_name = compare_name(a, b->certificate.identity.kind, b->certificate.identity.name);

@@ -1,8 +1,8 @@
-/* A set of orders (signed_setting.h). It only grows, and takes only what its authority has signed.
- * So two sets are merged by adding each to the other, in any sequence and through anybody's hands.
+/* A set of signed items (signed_setting.h). It only grows, and accepts only what its CA signed. So
+ * two sets are merged by adding each to the other, in any sequence and through any carrier.
  *
- * The set owns its orders. A pointer to one is valid until signed_settings_destroy(), but its
- * position changes when the set grows.
+ * The set owns its items. A pointer to an item is valid until signed_settings_destroy(), but the
+ * item's position changes when the set grows.
  *
  * Threads: one at a time. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_SIGNED_SETTINGS_H
@@ -10,13 +10,13 @@
 
 #include "rpc/cluster/signed_settings/signed_setting.h"
 
-/* They are counted apart, so that certificates never take the room of a revocation. */
+/* The two kinds have separate limits, so that certificates never take the room of a revocation. */
 enum { SIGNED_SETTINGS_CERTIFICATES_MAX = 4096, SIGNED_SETTINGS_STATEMENTS_MAX = 4096 };
 
 struct signed_settings;
 
-/* Creates an empty set. authority is the text of ca.pem, and is copied. The caller owns *orders; it
- * is NULL on failure. */
+/* Creates an empty set. authority is the text of ca.pem, and is copied. The caller owns *settings,
+ * which is NULL on failure. */
 int signed_settings_create(
     struct signed_settings **settings, struct bytes authority, struct error *err);
 /* The same with the path of ca.pem. */
@@ -27,8 +27,8 @@ void signed_settings_destroy(struct signed_settings *settings);
 
 /* ---- adding ---- */
 
-/* Checks the signature and adds a copy. An order that the set has already is no error, and costs no
- * check. Returns STATUS_INVALID with a sentence for a forged or malformed order, STATUS_FULL or
+/* Checks the signature and adds a copy. An item that the set has already is no error, and costs no
+ * check. Returns STATUS_INVALID with a sentence for a forged or malformed item, STATUS_FULL or
  * STATUS_NO_MEMORY. */
 int signed_settings_add(
     struct signed_settings *settings, const Zhurnal__V1__Order *message, struct error *err);
@@ -42,42 +42,41 @@ int signed_settings_take(
 /* ---- the whole set ---- */
 
 size_t signed_settings_count(const struct signed_settings *settings);
-/* It grows with each new order or lineage, so it tells whether there is something to follow. */
+/* Returns a number that grows with each new item or lineage, so callers can detect changes. */
 size_t signed_settings_version(const struct signed_settings *settings);
-/* position < signed_settings_count(). The orders are sorted by id. */
+/* position < signed_settings_count(). The items are sorted by id. */
 const struct signed_setting *signed_settings_at(
     const struct signed_settings *settings, size_t position);
-/* NULL: the set has no such order. */
+/* NULL: the set has no such item. */
 const struct signed_setting *signed_settings_find(
     const struct signed_settings *settings, struct bytes id);
-/* Releases before 0.4.0 cannot read a limited certificate, and take no order that follows it in a
- * message. So what goes to them is without these. */
+/* Releases before 0.4.0 cannot read a limited certificate, and accept no item that follows it in a
+ * message. So such certificates are left out for them (with_limited is false). */
 bool signed_settings_includes(const struct signed_setting *item, bool with_limited);
 /* Equal for equal sets. */
 void signed_settings_digest(
     const struct signed_settings *settings, bool with_limited, uint8_t digest[SHA256_SIZE]);
 /* The text that the set was created with. */
 struct bytes signed_settings_authority_pem(const struct signed_settings *settings);
-/* For checking an order that is not to be added. Borrowed as long as the set. */
+/* For checking an item that is not to be added. Borrowed as long as the set. */
 struct signed_setting_verifier *signed_settings_verifier(struct signed_settings *settings);
 
 /* ---- the holder's cluster ---- */
 
-/* It decides whether a revocation that names its epoch holds. NULL: the set knows none, and ignores
- * all of those. Valid until the lineage changes. */
+/* The lineage decides whether a revocation that names its epoch applies. NULL: the set has no
+ * lineage, and ignores all such revocations. The result is valid until the lineage changes. */
 const Zhurnal__V1__Lineage *signed_settings_lineage(const struct signed_settings *settings);
 /* Keeps a copy. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int signed_settings_set_lineage(
     struct signed_settings *settings, const Zhurnal__V1__Lineage *lineage);
-/* The same for what a node has answered, which may be NULL. It is passed over if that node is
- * behind. */
+/* The same for a lineage from a node's answer, or NULL. It is ignored if that node is behind. */
 int signed_settings_hear_lineage(
     struct signed_settings *settings, const Zhurnal__V1__Lineage *lineage);
-/* Whether the order is a revocation that does not hold in the holder's cluster. */
+/* Whether the item is a revocation that does not apply in the holder's cluster. */
 bool signed_settings_ignore(
     const struct signed_settings *settings, const struct signed_setting *item);
 
-/* ---- what the orders say ---- */
+/* ---- queries ---- */
 
 /* The revocation of this kind and name, whatever the certificate. One that names no epoch comes
  * first. NULL: there is none, or it is ignored. */
@@ -93,7 +92,7 @@ static inline bool signed_settings_revoked(
     return signed_settings_revocation(settings, identity->kind, identity->name) != NULL;
 }
 
-/* The order by which `portal remove` has revoked this front end. NULL: there is none. */
+/* The item by which `portal remove` has revoked this front end. NULL: there is none. */
 const struct signed_setting *signed_settings_removal(
     const struct signed_settings *settings, const char *name);
 
@@ -104,7 +103,7 @@ bool signed_settings_certify(
 /* The recipient with the highest number. NULL: there is none. */
 const struct signed_setting *signed_settings_recipient(const struct signed_settings *settings);
 
-/* Of the orders about this setting, the one with the highest number. It may be one that unsets the
+/* Of the items about this setting, the one with the highest number. It may be one that unsets the
  * key. NULL: there is none. */
 const struct signed_setting *signed_settings_value(
     const struct signed_settings *settings, const char *key);
