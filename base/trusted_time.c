@@ -1,14 +1,10 @@
 #include "base/trusted_time.h"
 
 #include "base/integer.h"
+#include "base/numbers.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-static int64_t lesser(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
 
 /* ---- following the clocks ---- */
 
@@ -17,7 +13,7 @@ static void add_jump(struct trusted_time *time, struct trusted_time_jump jump)
 {
     struct trusted_time_jump *jumps = time->jumps;
     if (time->jump_count == TRUSTED_TIME_JUMPS_MAX) {
-        jumps[1].offset_before_ms = lesser(jumps[0].offset_before_ms, jumps[1].offset_before_ms);
+        jumps[1].offset_before_ms = min_i64(jumps[0].offset_before_ms, jumps[1].offset_before_ms);
         time->jump_count--;
         memmove(jumps, jumps + 1, time->jump_count * sizeof *jumps);
     }
@@ -29,7 +25,7 @@ static void follow_offset(struct trusted_time *time, int64_t run_ms)
     const bool is_uncertain =
         time->least_offset_ms > time->trusted_offset_ms + TRUSTED_TIME_JUMP_MS;
     if (is_uncertain) {
-        time->least_offset_ms = lesser(time->least_offset_ms, time->offset_ms);
+        time->least_offset_ms = min_i64(time->least_offset_ms, time->offset_ms);
     } else if (time->least_offset_ms != time->offset_ms) {
         time->least_offset_ms = time->offset_ms;
         time->uncertain_run_ms = run_ms;
@@ -89,7 +85,7 @@ int64_t trusted_time_age_ms(
     for (unsigned i = 0; i < time->jump_count; i++) {
         const struct trusted_time_jump *next = &time->jumps[i];
         if (index <= next->index) {
-            return run_ms - lesser(recorded_ms - next->offset_before_ms, next->run_ms);
+            return run_ms - min_i64(recorded_ms - next->offset_before_ms, next->run_ms);
         }
     }
     return time->jump_count > 0 ? run_ms - (recorded_ms - time->offset_ms) : INT64_MAX;

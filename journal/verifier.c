@@ -1,6 +1,7 @@
 #include "journal/verifier.h"
 
 #include "base/array.h"
+#include "base/numbers.h"
 #include "journal/entry/day_fields.h"
 #include "journal/entry/entry.h"
 #include "journal/entry/leaf.h"
@@ -340,18 +341,12 @@ static struct verdict validated_at(struct verifier *verifier, uint64_t index)
     return verdict;
 }
 
-static int compare_indexes(const void *left, const void *right)
-{
-    const uint64_t *a = left, *b = right;
-    return (*a > *b) - (*a < *b);
-}
-
 static bool is_erased_in_first(const struct verifier *verifier, uint64_t index)
 {
     const struct bytes indexes = buffer_bytes(&verifier->erased_indexes);
     return indexes.size > 0 &&
-        bsearch(&index, indexes.data, indexes.size / sizeof index, sizeof index, compare_indexes) !=
-        NULL;
+        bsearch(&index, indexes.data, indexes.size / sizeof index, sizeof index,
+            numbers_compare_at) != NULL;
 }
 
 /* The leaf of an erased record does not depend on what is left of it. The leaf in its school's tree

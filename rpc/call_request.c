@@ -1,4 +1,5 @@
 /* The request side of a call: headers, then messages for the handler. */
+#include "base/numbers.h"
 #include "proto/codec/guard.h"
 #include "rpc/call_private.h"
 #include "rpc/certs/copy_identity.h"
@@ -97,20 +98,15 @@ static bool takes_one(const struct rpc_call *call)
     return call->method->kind == RPC_UNARY || call->method->kind == RPC_SERVER_STREAM;
 }
 
-static uint64_t sooner(uint64_t ms, uint64_t other_ms)
-{
-    return ms < other_ms ? ms : other_ms;
-}
-
 static bool set_deadline(struct rpc_call *call)
 {
     const struct rpc_server_options *options = &call->server->options;
     uint64_t now = uv_now(call->server->loop);
     uint64_t most = call->method->time_max_ms > 0 ? call->method->time_max_ms : UINT64_MAX;
-    uint64_t ms = sooner(call->timeout_ms, most);
+    uint64_t ms = min_u64(call->timeout_ms, most);
     call->deadline_ms = ms == UINT64_MAX ? UINT64_MAX : now + ms;
     uint64_t at_ms =
-        call->receiving ? sooner(call->deadline_ms, now + options->receive_ms) : call->deadline_ms;
+        call->receiving ? min_u64(call->deadline_ms, now + options->receive_ms) : call->deadline_ms;
     return at_ms == UINT64_MAX ||
         call_deadlines_add(&call->server->deadlines, &call->deadline, at_ms);
 }

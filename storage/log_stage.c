@@ -1,5 +1,6 @@
 /* The newest part of the logs in memory. The writer stages a change, writes it to a file, and then
  * publishes it to readers. */
+#include "base/numbers.h"
 #include "storage/log_private.h"
 
 #include <assert.h>
@@ -19,11 +20,6 @@ static size_t count_of(const struct log_view *view)
     return (size_t)(view->bounds.last_index + 1 - view->first);
 }
 
-static uint64_t greater(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
-}
-
 static uint64_t last_after(const struct log_view *view, const struct log_write *write)
 {
     uint64_t last = view->bounds.last_index;
@@ -38,7 +34,7 @@ bool log_fits(const struct log_group *group, const struct log_write *write)
         return false;
     }
     uint64_t last = last_after(&group->staged, write);
-    uint64_t committed = greater(write->committed, bounds->committed);
+    uint64_t committed = max_u64(write->committed, bounds->committed);
     uint64_t term = write->truncate_from > 0 ? 0 : bounds->last_term;
     for (size_t i = 0; i < write->count; i++) {
         const struct record *record = &write->records[i];
@@ -48,7 +44,7 @@ bool log_fits(const struct log_group *group, const struct log_write *write)
         term = record->term;
     }
     return committed <= last &&
-        greater(write->membership_index, bounds->membership_index) <= committed;
+        max_u64(write->membership_index, bounds->membership_index) <= committed;
 }
 
 /* ---- staging ---- */
@@ -142,9 +138,9 @@ int log_stage(struct log_group *group, const struct log_write *write)
     if (status != STATUS_OK) {
         return status;
     }
-    bounds->committed = greater(bounds->committed, write->committed);
-    bounds->membership_index = greater(bounds->membership_index, write->membership_index);
-    bounds->write_term = greater(bounds->write_term, write->write_term);
+    bounds->committed = max_u64(bounds->committed, write->committed);
+    bounds->membership_index = max_u64(bounds->membership_index, write->membership_index);
+    bounds->write_term = max_u64(bounds->write_term, write->write_term);
     if (write->last_stamp_ms > bounds->last_stamp_ms) {
         bounds->last_stamp_ms = write->last_stamp_ms;
     }

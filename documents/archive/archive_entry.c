@@ -1,5 +1,6 @@
 #include "documents/archive/archive_entry.h"
 
+#include "base/numbers.h"
 #include "base/status.h"
 #include "base/uuid.h"
 #include "proto/codec/wire.h"
@@ -328,23 +329,17 @@ int archive_entry_note_erased(const struct archive_entry *entry, struct archive_
     return status;
 }
 
-static int compare_ids(const void *left, const void *right)
-{
-    const uint64_t *a = left, *b = right;
-    return (*a > *b) - (*a < *b);
-}
-
 uint64_t archive_erasures_find_unblocked(struct archive_erasures *erasures)
 {
     const struct archive_erased_name *names = (const void *)erasures->names.bytes;
     const size_t count = erasures->blocked.size / sizeof(uint64_t);
     if (count > 0) {
-        qsort(erasures->blocked.bytes, count, sizeof(uint64_t), compare_ids);
+        qsort(erasures->blocked.bytes, count, sizeof(uint64_t), numbers_compare_at);
     }
     for (size_t i = 0; i < erasures->names.size / sizeof *names; i++) {
         if (count == 0 ||
             bsearch(&names[i].person, erasures->blocked.bytes, count, sizeof(uint64_t),
-                compare_ids) == NULL) {
+                numbers_compare_at) == NULL) {
             return names[i].entry;
         }
     }

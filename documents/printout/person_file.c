@@ -1,6 +1,7 @@
 #include "documents/printout/person_file.h"
 
 #include "base/memory_text.h"
+#include "base/numbers.h"
 #include "base/status.h"
 #include "documents/printout/html.h"
 #include "proto/words/collate.h"
@@ -258,20 +259,15 @@ int person_file_add(struct person_file *file, const Zhurnal__V1__ExportPersonRes
 
 /* ---- writing ---- */
 
-static int compare(uint64_t a, uint64_t b)
-{
-    return (a > b) - (a < b);
-}
-
 static int by_place(const void *left, const void *right)
 {
     const struct person_file_line *a = left;
     const struct person_file_line *b = right;
-    int order = compare(a->section, b->section);
-    order = order != 0 ? order : compare(a->year, b->year);
+    int order = numbers_compare(a->section, b->section);
+    order = order != 0 ? order : numbers_compare(a->year, b->year);
     order = order != 0 ? order : collate(a->subject, b->subject);
-    order = order != 0 ? order : compare(a->day, b->day);
-    return order != 0 ? order : compare(a->order, b->order);
+    order = order != 0 ? order : numbers_compare(a->day, b->day);
+    return order != 0 ? order : numbers_compare(a->order, b->order);
 }
 
 static bool begins_section(const struct person_file *file, size_t i)

@@ -1,6 +1,7 @@
 #include "journal/model/bells.h"
 
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "base/time_units.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
@@ -103,15 +104,6 @@ static bool counts_on(const struct bells_classes *classes, size_t i, uint32_t da
     return is_first || classes->since[i] <= day;
 }
 
-static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
-{
-    bool has = false;
-    for (size_t i = 0; i < count && !has; i++) {
-        has = ids[i] == id;
-    }
-    return has;
-}
-
 /* ---- days ---- */
 
 static bool has_grade(const Zhurnal__V1__CalendarDaySet *set, uint32_t grade)
@@ -137,7 +129,7 @@ static bool is_day_for(struct bells *bells, const struct bells_event *e, const s
         const struct fact *formed = classes->formed[i];
         is = !counts_on(classes, i, e->fact->day) || has_grade(set, formed->class_formed.grade) ||
             (!ignores_classes &&
-                has_id(set->class_ids, set->n_class_ids, formed->class_formed.class_id));
+                numbers_have(set->class_ids, set->n_class_ids, formed->class_formed.class_id));
     }
     return is;
 }
@@ -184,7 +176,7 @@ static bool is_day_of_pupil(struct bells *bells, const struct bells_event *e, ui
     }
     const struct fact *enrolled = people_enrolment(&bells->source->facts, pupil, e->fact->day);
     return enrolled != NULL &&
-        (has_id(set->class_ids, set->n_class_ids, enrolled->move.to) ||
+        (numbers_have(set->class_ids, set->n_class_ids, enrolled->move.to) ||
             has_grade(set, source_class_grade(bells->source, enrolled->move.to)));
 }
 
@@ -277,7 +269,7 @@ static bool rings_for_class(const struct bells_event *e, const struct class_on_d
     const Zhurnal__V1__BellScheduleSet *set = e->event->bell_schedule_set;
     const bool has_ended = class->shift_set != NULL && is_before(e->fact, class->shift_set);
     return set->shift == class->shift ||
-        (!has_ended && has_id(set->class_ids, set->n_class_ids, class->class_id));
+        (!has_ended && numbers_have(set->class_ids, set->n_class_ids, class->class_id));
 }
 
 /* Bells apply to a group's page if they ring for the classes of all its pupils. */

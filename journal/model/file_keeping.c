@@ -2,6 +2,7 @@
 
 #include "base/array.h"
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "base/time_units.h"
 #include "journal/facts/clock_resets.h"
 #include "journal/facts/handed_in.h"
@@ -14,11 +15,6 @@
 #include <stdlib.h>
 
 /* ---- times ---- */
-
-static int64_t earlier(int64_t a, int64_t b)
-{
-    return a < b ? a : b;
-}
 
 /* If the record cannot be read, the log's reader fails, and nothing is decided. */
 static int64_t time_of(struct source *source, uint64_t index)
@@ -113,11 +109,11 @@ static int64_t of_work_ms(struct source *source, struct fact_list lesson, const 
     const struct fact *next = replaced_by(source, work);
     const int64_t until_ms = days_after_fact(source, work, FILE_KEEPING_FAMILY_DAYS);
     if (next != NULL) {
-        return earlier(until_ms, days_after_fact(source, next, FILE_KEEPING_FAMILY_UNUSED_DAYS));
+        return min_i64(until_ms, days_after_fact(source, next, FILE_KEEPING_FAMILY_UNUSED_DAYS));
     }
     return facts_in_force(&source->facts, work)
         ? until_ms
-        : earlier(until_ms, days_after_end(source, work, FILE_KEEPING_FAMILY_UNUSED_DAYS));
+        : min_i64(until_ms, days_after_end(source, work, FILE_KEEPING_FAMILY_UNUSED_DAYS));
 }
 
 int64_t file_keeping_until_ms(struct source *source, struct fact_list row, const struct fact *fact)
@@ -131,7 +127,7 @@ int64_t file_keeping_until_ms(struct source *source, struct fact_list row, const
     const int64_t until_ms = after_year_ms(source, fact);
     return facts_in_force(&source->facts, fact)
         ? until_ms
-        : earlier(until_ms, days_after_end(source, fact, FILE_KEEPING_UNUSED_DAYS));
+        : min_i64(until_ms, days_after_end(source, fact, FILE_KEEPING_UNUSED_DAYS));
 }
 
 /* ---- one file ---- */

@@ -1,26 +1,17 @@
 #include "journal/person/whom.h"
 
+#include "base/numbers.h"
 #include "journal/facts/guardians.h"
 #include "proto/short_names.h"
 
-static bool has(const uint64_t *ids, size_t count, uint64_t id)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (ids[i] == id) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool whom_is_person(const struct whom *whom, uint64_t id)
 {
-    return has(whom->person.at, whom->person.count, id);
+    return numbers_have(whom->person.at, whom->person.count, id);
 }
 
 bool whom_is_guardian(const struct whom *whom, uint64_t id)
 {
-    return has(whom->guardian.at, whom->guardian.count, id);
+    return numbers_have(whom->guardian.at, whom->guardian.count, id);
 }
 
 bool whom_is_either(const struct whom *whom, uint64_t id)
@@ -30,7 +21,7 @@ bool whom_is_either(const struct whom *whom, uint64_t id)
 
 bool whom_lists(const struct whom_ids *ids, uint64_t id)
 {
-    return has(ids->at, ids->count, id);
+    return numbers_have(ids->at, ids->count, id);
 }
 
 /* A refused message has no facts that say what it is about. So any link counts that is closed

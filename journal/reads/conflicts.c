@@ -1,5 +1,6 @@
 #include "journal/reads/conflicts.h"
 
+#include "base/numbers.h"
 #include "journal/facts/people.h"
 #include "journal/reads/stale_changes.h"
 
@@ -112,20 +113,11 @@ static bool binds_pupils(const struct whole_school_lesson *lesson)
         kind != ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_AFTER_SCHOOL;
 }
 
-static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
-{
-    bool has = false;
-    for (size_t i = 0; i < count && !has; i++) {
-        has = ids[i] == id;
-    }
-    return has;
-}
-
 static bool share_class(const Zhurnal__V1__PageSummary *a, const Zhurnal__V1__PageSummary *b)
 {
     bool share = false;
     for (size_t i = 0; i < a->n_class_ids && !share; i++) {
-        share = has_id(b->class_ids, b->n_class_ids, a->class_ids[i]);
+        share = numbers_have(b->class_ids, b->n_class_ids, a->class_ids[i]);
     }
     return share;
 }
@@ -145,7 +137,8 @@ static bool find_common_pupil(struct answer *a, struct pair pair, bool *is_found
         const uint64_t pupil = few->pupils.at[i];
         struct page_list on_few = {0};
         struct page_list on_other = {0};
-        if (other->summary->class_id != 0 || has_id(other->pupils.at, other->pupils.count, pupil)) {
+        if (other->summary->class_id != 0 ||
+            numbers_have(other->pupils.at, other->pupils.count, pupil)) {
             ok = pages_add_enrolments(a->source, few->opened, pupil, day, &on_few) &&
                 pages_add_enrolments(a->source, other->opened, pupil, day, &on_other);
             *is_found = on_few.n_at > 0 && on_other.n_at > 0;

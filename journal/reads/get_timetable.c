@@ -1,5 +1,6 @@
 /* GetTimetable: planned lessons of some days, what changed them, and what was held. */
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "journal/facts/days.h"
 #include "journal/facts/people.h"
 #include "journal/model/away.h"
@@ -380,20 +381,15 @@ static bool add_lesson(struct timetable *t, struct planned_page *page,
 
 /* ---- all lessons ---- */
 
-static int compare(uint64_t a, uint64_t b)
-{
-    return (a > b) - (a < b);
-}
-
 static int by_slot(const void *left, const void *right)
 {
     const Zhurnal__V1__PlannedLesson *a = (*(struct whole_school_lesson *const *)left)->shown;
     const Zhurnal__V1__PlannedLesson *b = (*(struct whole_school_lesson *const *)right)->shown;
-    int order = compare(a->day, b->day);
-    order = order != 0 ? order : compare(a->slot, b->slot);
-    order = order != 0 ? order : compare(a->page->page, b->page->page);
-    order = order != 0 ? order : compare(a->n_holders == 0, b->n_holders == 0);
-    return order != 0 ? order : compare(b->substitute, a->substitute);
+    int order = numbers_compare(a->day, b->day);
+    order = order != 0 ? order : numbers_compare(a->slot, b->slot);
+    order = order != 0 ? order : numbers_compare(a->page->page, b->page->page);
+    order = order != 0 ? order : numbers_compare(a->n_holders == 0, b->n_holders == 0);
+    return order != 0 ? order : numbers_compare(b->substitute, a->substitute);
 }
 
 /* A substitute with a subject of his own writes on a page that may be his anyway: he sees the

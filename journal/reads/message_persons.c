@@ -1,5 +1,6 @@
 #include "journal/reads/message_persons.h"
 
+#include "base/numbers.h"
 #include "journal/facts/conversations.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -15,16 +16,6 @@ static bool is_child(const struct read_rights *access, const Zhurnal__V1__Grant 
 {
     return grant->role == (int)ROLE(GUARDIAN) &&
         (access->role == 0 || access->role == ROLE(GUARDIAN));
-}
-
-static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (ids[i] == id) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* The children whom a conversation is about, as far as the actor may know them. Where it names
@@ -71,13 +62,13 @@ bool message_persons_put_pupils(struct reading *reading, const struct fact *fact
     for (size_t i = 0; i < sent->n_pupils; i++) {
         uint64_t pupil = sent->pupils[i];
         if (read_rights_to_person(access, READ_RIGHTS_ROSTER, pupil) &&
-            !has_id(message->pupils, count, pupil)) {
+            !numbers_have(message->pupils, count, pupil)) {
             message->pupils[count++] = pupil;
         }
     }
     for (size_t i = 0; i < access->count && sent->class_id != 0; i++) {
         uint64_t pupil = access->grants[i]->pupil;
-        if (is_child(access, access->grants[i]) && !has_id(message->pupils, count, pupil) &&
+        if (is_child(access, access->grants[i]) && !numbers_have(message->pupils, count, pupil) &&
             messages_class_of(access->facts, fact, pupil) == sent->class_id) {
             message->pupils[count++] = pupil;
         }
@@ -181,7 +172,7 @@ static bool add_addressees(void *arg, uint32_t k, const struct fact *fact)
     }
     bool ok = addressees_pupils(m->source, fact, &pupils);
     for (size_t i = 0; ok && receipts != NULL && i < pupils.count; i++) {
-        ok = has_id(m->counted.at, m->counted.count, pupils.at[i]) ||
+        ok = numbers_have(m->counted.at, m->counted.count, pupils.at[i]) ||
             add_family(m, receipts, pupils.at[i]);
     }
     return ok;
@@ -238,7 +229,7 @@ static bool has_these_pupils(struct making *m, const struct fact *page, struct p
     for (size_t i = 0; i < ever.count; i++) {
         const struct fact *joined =
             people_on_page(&m->source->facts, page, ever.at[i], m->sent->day);
-        if (has_id(m->message->pupils, m->message->n_pupils, ever.at[i])) {
+        if (numbers_have(m->message->pupils, m->message->n_pupils, ever.at[i])) {
             count += joined != NULL;
         } else if (joined != NULL && joined->index < m->sent->index) {
             return false;

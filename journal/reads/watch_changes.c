@@ -1,5 +1,6 @@
 #include "journal/reads/watch_changes.h"
 
+#include "base/numbers.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -48,16 +49,6 @@ static bool add_change(struct response *r, const struct fact *fact, uint64_t pag
     change->kind = fact->kind;
     change->index = r->summed_index;
     return true;
-}
-
-static bool has_id(const uint64_t *ids, size_t count, uint64_t id)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (ids[i] == id) {
-            return true;
-        }
-    }
-    return false;
 }
 
 static bool wants_all(const struct response *r)
@@ -188,13 +179,13 @@ static bool add_changes(struct response *r, const struct fact *fact, struct even
                                           : concerns_actor(r, fact, about.person);
         return !wants_all(r) || !concerns || add_change(r, fact, 0, 0);
     }
-    bool is_wanted = wants_all(r) || has_id(r->asked->pages, r->asked->n_pages, about.page);
+    bool is_wanted = wants_all(r) || numbers_have(r->asked->pages, r->asked->n_pages, about.page);
     if (about.page != 0) {
         bool may = is_wanted && read_rights_to_page(access, pages_find(r->source, about.page));
         return may ? add_change(r, fact, about.page, about.person)
                    : add_for_pupils(r, fact, &about);
     }
-    is_wanted = wants_all(r) || has_id(r->asked->pupils, r->asked->n_pupils, about.person);
+    is_wanted = wants_all(r) || numbers_have(r->asked->pupils, r->asked->n_pupils, about.person);
     bool may = about.is_private ? read_rights_to_private(access, about.person)
         : about.person != 0     ? read_rights_to_person(access, READ_RIGHTS_ROSTER, about.person)
                                 : read_rights_to_school(access);

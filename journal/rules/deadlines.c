@@ -1,6 +1,7 @@
 #include "journal/rules/deadlines.h"
 
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "base/time_units.h"
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
@@ -17,11 +18,6 @@ enum {
 };
 
 /* ---- the school's time ---- */
-
-static int64_t latest(int64_t a, int64_t b)
-{
-    return a > b ? a : b;
-}
 
 struct zone {
     int64_t offset_ms;
@@ -81,10 +77,10 @@ uint32_t deadlines_day_at(struct facts *facts, int64_t at_ms)
     struct zone zone = zone_at(facts, looks_back ? at_ms - ZONES_APART_MS : at_ms);
     int64_t shown_ms = INT64_MIN;
     while (zone.until_ms != INT64_MAX && zone.until_ms <= at_ms) {
-        shown_ms = latest(shown_ms, zone.until_ms + zone.offset_ms);
+        shown_ms = max_i64(shown_ms, zone.until_ms + zone.offset_ms);
         zone = zone_at(facts, zone.until_ms);
     }
-    return civil_day_of_number(day_number_at(latest(shown_ms, at_ms + zone.offset_ms)));
+    return civil_day_of_number(day_number_at(max_i64(shown_ms, at_ms + zone.offset_ms)));
 }
 
 /* Returns when the school's clocks first reach `minutes` after the day's midnight. So a new time
@@ -102,7 +98,7 @@ static int64_t moment(
         from_ms = zone.until_ms;
         zone = zone_at(facts, from_ms);
     }
-    return latest(from_ms, local_ms - zone.offset_ms);
+    return max_i64(from_ms, local_ms - zone.offset_ms);
 }
 
 /* ---- the school's policy ---- */
@@ -281,8 +277,8 @@ void deadlines_validate(
     const struct limits limits = limits_of(facts, question);
     int64_t at_ms = question->recorded_at_ms;
     int64_t extended_ms = extend(facts, question, limits.on_time_ms);
-    int64_t late_ms = latest(extended_ms, extend(facts, question, limits.late_ms));
-    late_ms = latest(late_ms, possible_until(facts, question));
+    int64_t late_ms = max_i64(extended_ms, extend(facts, question, limits.late_ms));
+    late_ms = max_i64(late_ms, possible_until(facts, question));
     result->due_at_ms = late_ms;
     if (at_ms < limits.on_time_ms) {
         result->timeliness = ZHURNAL__V1__TIMELINESS__TIMELINESS_ON_TIME;

@@ -1,6 +1,7 @@
 #include "journal/rules/lessons.h"
 
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "journal/facts/days.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -14,11 +15,6 @@
 #include "proto/short_names.h"
 
 /* ---- where ---- */
-
-static int64_t later(int64_t a, int64_t b)
-{
-    return a > b ? a : b;
-}
 
 /* Level 1 opened years without days, and pages without years: those have no bounds. */
 bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day)
@@ -74,10 +70,10 @@ static bool open_page(struct validation *j, uint64_t page, uint8_t slot, struct 
     }
     place->is_opened = lock == LOCK_OPENED;
     place->until_limit = grant.until_limit;
-    place->possible_since_ms = later(grant.since_ms, rights_since_ms(j, place->page, day));
+    place->possible_since_ms = max_i64(grant.since_ms, rights_since_ms(j, place->page, day));
     if (j->level >= LEVEL_OF_SECOND_YEAR) {
         place->possible_since_ms =
-            later(place->possible_since_ms, closing_undone_at_ms(j->facts, day));
+            max_i64(place->possible_since_ms, closing_undone_at_ms(j->facts, day));
     }
     j->found->place = *place;
     j->found->place_changes = j->facts->changes + 1;
@@ -134,7 +130,7 @@ bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_pla
             validator_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
     }
     place->possible_since_ms =
-        later(place->possible_since_ms, rights_since_ms(j, enrolled, place->day));
+        max_i64(place->possible_since_ms, rights_since_ms(j, enrolled, place->day));
     return true;
 }
 

@@ -1,5 +1,6 @@
 #include "journal/rules/means.h"
 
+#include "base/numbers.h"
 #include "journal/entry/costs.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -115,13 +116,6 @@ static bool add_pages_of(struct question *q, struct means_pupil *pupil, uint64_t
     return ok;
 }
 
-static int by_number(const void *left, const void *right)
-{
-    uint64_t a = *(const uint64_t *)left;
-    uint64_t b = *(const uint64_t *)right;
-    return (a > b) - (a < b);
-}
-
 /* A pupil may come back to a class: its pages count once. */
 static bool find_pages(struct question *q, struct means_pupil *pupil)
 {
@@ -135,7 +129,7 @@ static bool find_pages(struct question *q, struct means_pupil *pupil)
         owners[count] = people_entered(move);
         count += owners[count] != 0;
     }
-    qsort(owners, count, sizeof *owners, by_number);
+    qsort(owners, count, sizeof *owners, numbers_compare_at);
     bool ok = true;
     for (size_t i = 0; ok && i < count; i++) {
         ok = (i > 0 && owners[i] == owners[i - 1]) || add_pages_of(q, pupil, owners[i]);

@@ -6,6 +6,7 @@
  * does without one that it does not understand. */
 #include "base/buffer.h"
 #include "base/file.h"
+#include "base/numbers.h"
 #include "node/access_log/day_file.h"
 #include "storage/disk/crc32c.h"
 
@@ -60,19 +61,12 @@ uint32_t day_key_of_gaps(void)
     return key_of('G', 0, 0);
 }
 
-static int by_number(const void *left, const void *right)
-{
-    uint64_t a = *(const uint64_t *)left;
-    uint64_t b = *(const uint64_t *)right;
-    return (a > b) - (a < b);
-}
-
 /* Returns how many numbers the buffer holds. */
 static size_t sort(struct buffer *numbers)
 {
     size_t count = numbers->size / sizeof(uint64_t);
     if (count > 1) {
-        qsort(numbers->bytes, count, sizeof(uint64_t), by_number);
+        qsort(numbers->bytes, count, sizeof(uint64_t), numbers_compare_at);
     }
     return count;
 }

@@ -2,6 +2,7 @@
 
 #include "base/array.h"
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "base/time_units.h"
 
 #include <stdlib.h>
@@ -35,16 +36,6 @@ void found_deinit(struct found_reads *found)
 
 /* ---- the filter ---- */
 
-static bool has(const uint64_t *ids, size_t count, uint64_t id)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (ids[i] == id) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool is_of_object(const scan_filter *filter, const struct read_line *line)
 {
     for (size_t i = 0; i < filter->n_objects; i++) {
@@ -63,11 +54,12 @@ static bool is_wanted(const scan_filter *filter, const struct read_line *line)
     /* A backup, or a replay of the whole log, is a read of every school. */
     bool is_of_school = filter->n_schools == 0 ||
         (line->school == 0 && line->kind == READ_OBJECT_SCHOOL) ||
-        has(filter->schools, filter->n_schools, line->school);
+        numbers_have(filter->schools, filter->n_schools, line->school);
     const char *name = strchr(filter->certificate, '/') != NULL ? line->certificate
                                                                 : read_line_name(line->certificate);
     return is_of_school && line->time_ms >= filter->from_ms && line->time_ms <= filter->to_ms &&
-        (filter->n_readers == 0 || has(filter->readers, filter->n_readers, line->person)) &&
+        (filter->n_readers == 0 ||
+            numbers_have(filter->readers, filter->n_readers, line->person)) &&
         (filter->certificate[0] == '\0' || strcmp(filter->certificate, name) == 0) &&
         (filter->call[0] == '\0' || strcmp(filter->call, line->call) == 0) &&
         is_of_object(filter, line);

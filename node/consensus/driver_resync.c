@@ -19,6 +19,7 @@
  * logs that are equal at one index are equal up to there.
  *
  * Then the node goes on in the leader's term, with its vote spent, and starts again. */
+#include "base/numbers.h"
 #include "node/consensus/driver_private.h"
 #include "storage/state.h"
 
@@ -72,11 +73,6 @@ static void learn_members(struct driver *d, const Zhurnal__Peer__V1__Remembered 
 }
 
 /* ---- which term ---- */
-
-static uint64_t later(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
-}
 
 /* The vote of a new term is spent: this node may have given it already. */
 static bool enter(struct driver *d, uint64_t term)
@@ -146,10 +142,10 @@ static bool find_term(const struct driver *d, uint64_t *term)
             return false;
         }
         others++;
-        *term = later(*term, peer->remembers_term);
+        *term = max_u64(*term, peer->remembers_term);
         if (!(peer->loss & STATE_PROMISES_LOST)) {
             whole++;
-            *term = later(*term, peer->newest.term);
+            *term = max_u64(*term, peer->newest.term);
         }
     }
     return whole > (others + 1) / 2;
@@ -177,7 +173,7 @@ void driver_resync_answered(
     uint64_t term;
     learn_members(d, answer);
     peer->answered = true;
-    peer->remembers_term = later(peer->remembers_term, answer->promised_term);
+    peer->remembers_term = max_u64(peer->remembers_term, answer->promised_term);
     if (peer->remembers_term > d->raft.current_term && !(d->loss & STATE_PROMISES_LOST)) {
         d->loss |= STATE_PROMISES_LOST;
         if (d->hooks->mark(d->arg, d->loss) != STATUS_OK) {

@@ -1,5 +1,6 @@
 #include "node/erasure/erasure_progress.h"
 
+#include "base/numbers.h"
 #include "base/wall_clock.h"
 #include "storage/chain/backup_disk.h"
 #include "storage/chain/backup_retention.h"
@@ -12,11 +13,6 @@
 static struct erasure_progress *progress_of(struct pool_job *job)
 {
     return (void *)((char *)job - offsetof(struct erasure_progress, job));
-}
-
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
 }
 
 /* ---- on the pool ---- */
@@ -72,8 +68,8 @@ static void run(struct pool_job *job)
     }
     search_disks(progress);
 
-    uint64_t clean =
-        least(progress->own_index, least(found->copies.own_scrubbed, found->copies.other_scrubbed));
+    uint64_t clean = min_u64(
+        progress->own_index, min_u64(found->copies.own_scrubbed, found->copies.other_scrubbed));
     txn_begin_read(&views, &journal->views.env);
     const struct coverage_erasure open = coverage_erasure_after(&views, journal, clean);
     found->open = views.status == STATUS_OK ? open : found->open;
@@ -155,8 +151,8 @@ static void follow_scrubbed(struct erasure_progress *progress)
         copies->own_scrubbed != UINT64_MAX ? copies->own_scrubbed : out->act_index;
     out->other_copies_index =
         copies->other_scrubbed != UINT64_MAX ? copies->other_scrubbed : out->act_index;
-    out->clean_index = least(least(out->log_index, out->files_index),
-        least(out->own_backups_index, out->other_copies_index));
+    out->clean_index = min_u64(min_u64(out->log_index, out->files_index),
+        min_u64(out->own_backups_index, out->other_copies_index));
     out->scrub_failure = (char *)service->store->scrub_failure.text;
 }
 
@@ -190,7 +186,7 @@ void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log
             progress->backups_erasure = 0;
         }
         /* Unknown indexes are ignored, or `check` would warn of old erasures after each start. */
-        progress->own_index = least(waits_for_log ? UINT64_MAX : out->log_index,
+        progress->own_index = min_u64(waits_for_log ? UINT64_MAX : out->log_index,
             service->file_counts.compared ? out->files_index : UINT64_MAX);
         progress->job = (struct pool_job){.run = run,
             .done = done,

@@ -1,11 +1,8 @@
 #include "node/upkeep/slow_flush.h"
 
-#include <stdbool.h>
+#include "base/numbers.h"
 
-static uint64_t larger(uint64_t a, uint64_t b)
-{
-    return a > b ? a : b;
-}
+#include <stdbool.h>
 
 static void move_on(struct slow_flush *flush, uint64_t now_ms)
 {
@@ -21,8 +18,8 @@ static void move_on(struct slow_flush *flush, uint64_t now_ms)
 uint64_t slow_flush_note(struct slow_flush *flush, uint64_t now_ms, uint64_t took_ms)
 {
     move_on(flush, now_ms);
-    flush->present = larger(flush->present, took_ms);
-    flush->unlogged = larger(flush->unlogged, took_ms);
+    flush->present = max_u64(flush->present, took_ms);
+    flush->unlogged = max_u64(flush->unlogged, took_ms);
     bool may_log = flush->line_ms == 0 || now_ms - flush->line_ms >= SLOW_FLUSH_LINE_EACH_MS;
     if (flush->unlogged <= SLOW_FLUSH_MS || !may_log) {
         return 0;
@@ -36,5 +33,5 @@ uint64_t slow_flush_note(struct slow_flush *flush, uint64_t now_ms, uint64_t too
 uint64_t slow_flush_slowest(struct slow_flush *flush, uint64_t now_ms)
 {
     move_on(flush, now_ms);
-    return larger(flush->present, flush->last);
+    return max_u64(flush->present, flush->last);
 }

@@ -1,5 +1,6 @@
 #include "portal/notifications/alert_plan.h"
 
+#include "base/numbers.h"
 #include "portal/notifications/alert_faults.h"
 #include "rpc/cluster/health/health_result.h"
 
@@ -9,19 +10,9 @@ enum { DOUBLINGS_MAX = 5 };
 
 static const int64_t NEVER = INT64_MAX / 2;
 
-static int64_t later(int64_t a_ms, int64_t b_ms)
-{
-    return a_ms > b_ms ? a_ms : b_ms;
-}
-
-static int64_t earlier(int64_t a_ms, int64_t b_ms)
-{
-    return a_ms < b_ms ? a_ms : b_ms;
-}
-
 static void track(int64_t *since_ms, bool holds, int64_t now_ms)
 {
-    *since_ms = holds ? earlier(*since_ms, now_ms) : NEVER;
+    *since_ms = holds ? min_i64(*since_ms, now_ms) : NEVER;
 }
 
 void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved, int64_t now_ms)
@@ -57,7 +48,7 @@ static void take_record(struct alert_plan *plan, const struct alert_record *reco
     }
     plan->record = *record;
     /* Otherwise all portals would send at once what is overdue by the new record. */
-    plan->not_before_ms = later(plan->not_before_ms, now_ms);
+    plan->not_before_ms = max_i64(plan->not_before_ms, now_ms);
 }
 
 static void see_result(struct alert_plan *plan, int64_t now_ms)
@@ -78,7 +69,7 @@ static void see_result(struct alert_plan *plan, int64_t now_ms)
         now_ms);
     if (now_ms >= plan->new_since_ms + plan->wait_ms) {
         alert_faults_copy_new(plan->untold, sizeof plan->untold, plan->result.lines, told);
-        plan->untold_ms = earlier(plan->untold_ms, now_ms);
+        plan->untold_ms = min_i64(plan->untold_ms, now_ms);
     }
 }
 
@@ -101,7 +92,7 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
     alert_record_repair_ages(&plan->record, &heard->record);
     if (heard->senders > 0) {
         if (heard->rank < plan->rank) { /* Otherwise two that move up could be due at once. */
-            plan->not_before_ms = later(plan->not_before_ms, now_ms);
+            plan->not_before_ms = max_i64(plan->not_before_ms, now_ms);
         }
         plan->rank = heard->rank;
         plan->senders = heard->senders;
@@ -148,16 +139,16 @@ static struct due change_due(const struct alert_plan *plan)
             ALERT_CHANGE, plan->at_least_since_ms[told->level + 1] + plan->wait_ms, plan->rank};
     }
     if (plan->result.level == CHECK_LEVEL_OK) {
-        const int64_t good_ms = later(plan->good_since_ms, told->sent_ms) +
+        const int64_t good_ms = max_i64(plan->good_since_ms, told->sent_ms) +
             (told->relapses >= ALERT_RELAPSES_MAX ? quiet_ms : settled_ms);
-        const int64_t untold_ms = later(later(plan->untold_ms, quiet_end_ms), good_ms);
+        const int64_t untold_ms = max_i64(max_i64(plan->untold_ms, quiet_end_ms), good_ms);
         return (struct due){
             ALERT_CHANGE, told->level > CHECK_LEVEL_OK ? good_ms : untold_ms, place_for_news(plan)};
     }
-    const int64_t from_ms = earlier(plan->untold_ms, plan->repaired_since_ms + settled_ms);
+    const int64_t from_ms = min_i64(plan->untold_ms, plan->repaired_since_ms + settled_ms);
     const int64_t addition_ms =
         told->additions < ALERT_ADDITIONS_MAX ? plan->unnamed_since_ms + plan->wait_ms : NEVER;
-    return (struct due){ALERT_CHANGE, earlier(addition_ms, later(from_ms, quiet_end_ms)),
+    return (struct due){ALERT_CHANGE, min_i64(addition_ms, max_i64(from_ms, quiet_end_ms)),
         plan->new_since_ms != NEVER ? plan->rank : place_for_news(plan)};
 }
 
@@ -186,7 +177,7 @@ enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms)
         return ALERT_NONE;
     }
     const struct due due = next_due(plan, now_ms);
-    const int64_t from_ms = later(due.from_ms, plan->not_before_ms);
+    const int64_t from_ms = max_i64(due.from_ms, plan->not_before_ms);
     if (plan->has_failed || now_ms < due.from_ms) {
         /* A server that has worked is tried too, to find a fault before an alert is needed. */
         const int64_t rest_ms = plan->has_failed ? 0 : ALERT_TRY_WAITS * plan->wait_ms;

@@ -2,6 +2,7 @@
 
 #include "base/file.h"
 #include "base/integer.h"
+#include "base/numbers.h"
 #include "base/time_units.h"
 #include "base/uuid.h"
 #include "proto/codec/guard.h"
@@ -96,11 +97,6 @@ static uint64_t room_for(struct mailbox *m, enum mailbox_use use, int64_t now_ms
     return most > used ? most - used : 0;
 }
 
-static uint64_t smaller(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 static void note_news(struct usage *u)
 {
     u->has_changed = u->is_urgent = true;
@@ -171,7 +167,7 @@ static enum mailbox_state ask(struct mailbox *m, enum mailbox_use use, int64_t n
         return MAILBOX_FULL;
     }
     /* Half of what is left, because other portals may ask at the same time. */
-    u->reserved = smaller(smaller(m->limit / RESERVED_PART + 1, RESERVED_MAX), (room + 1) / 2);
+    u->reserved = min_u64(min_u64(m->limit / RESERVED_PART + 1, RESERVED_MAX), (room + 1) / 2);
     u->is_confirmed = false;
     u->reserved_number = u->own.number + 1;
     u->full_ms = 0;

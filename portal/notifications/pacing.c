@@ -2,6 +2,7 @@
 
 #include "base/array.h"
 #include "base/integer.h"
+#include "base/numbers.h"
 #include "base/sha256.h"
 #include "base/time_units.h"
 
@@ -214,15 +215,10 @@ void pacing_hold(struct pacing *pacing, unsigned server, uint64_t until_ms)
     pacing->servers[server].held_until_ms = until_ms;
 }
 
-static uint64_t at_most(uint64_t value, uint64_t most)
-{
-    return value < most ? value : most;
-}
-
 /* Each earlier failure doubles the pause, up to 64 times the first. */
 static uint64_t doubled(uint64_t first_ms, unsigned failures)
 {
-    return first_ms << at_most(failures, DOUBLINGS_MAX);
+    return first_ms << min_u64(failures, DOUBLINGS_MAX);
 }
 
 /* Parallel attempts lengthen the pause only once. So do attempts at one address: a setting may
@@ -232,7 +228,7 @@ static void pause_server(struct pacing_server *server, uint64_t hash, uint64_t n
     if (server->pause_ms == 0) {
         server->pause_ms = PACING_PAUSE_MS;
     } else if (hash != server->failed_hash && now_ms >= server->until_ms) {
-        server->pause_ms = at_most(2 * server->pause_ms, PACING_PAUSE_MAX_MS);
+        server->pause_ms = min_u64(2 * server->pause_ms, PACING_PAUSE_MAX_MS);
     }
     server->failed_hash = hash;
     server->until_ms = now_ms + server->pause_ms;
@@ -243,8 +239,8 @@ static uint64_t pause_after(
 {
     uint64_t pause_ms = doubled(pacing->retry_ms, failures);
     if (answer->outcome == COURIER_FAILED) {
-        pause_ms = at_most(pause_ms, doubled(PACING_FAILED_PAUSE_MS, failures));
-        pause_ms = at_most(pause_ms, PACING_PAUSE_MAX_MS);
+        pause_ms = min_u64(pause_ms, doubled(PACING_FAILED_PAUSE_MS, failures));
+        pause_ms = min_u64(pause_ms, PACING_PAUSE_MAX_MS);
     }
     return answer->wait_ms > pause_ms ? answer->wait_ms : pause_ms;
 }

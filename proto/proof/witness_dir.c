@@ -2,6 +2,7 @@
 
 #include "base/array.h"
 #include "base/integer.h"
+#include "base/numbers.h"
 #include "base/time_text.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/proof_text.h"
@@ -377,13 +378,6 @@ const struct witness_case *witness_school_alarm(const struct witness_school *kep
 
 /* ---- a school ---- */
 
-static int compare_numbers(const void *a, const void *b)
-{
-    uint64_t x = *(const uint64_t *)a;
-    uint64_t y = *(const uint64_t *)b;
-    return (x > y) - (x < y);
-}
-
 int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, struct error *err)
 {
     *schools = NULL;
@@ -412,7 +406,7 @@ int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, stru
     }
     closedir(stream);
     if (*count > 1) {
-        qsort(*schools, *count, sizeof **schools, compare_numbers);
+        qsort(*schools, *count, sizeof **schools, numbers_compare_at);
     }
     return status;
 }

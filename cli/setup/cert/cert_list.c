@@ -1,4 +1,5 @@
 /* zhurnalctl cert list: lists the signed settings, and shows which certificates are in use. */
+#include "base/numbers.h"
 #include "base/time_text.h"
 #include "base/time_units.h"
 #include "cli/client/revoked_nodes.h"
@@ -47,11 +48,6 @@ static const char *kind_of(const struct signed_setting *item)
                                           : identity_kind_text(item->certificate.identity.kind);
 }
 
-static int compare_numbers(uint64_t a, uint64_t b)
-{
-    return (a > b) - (a < b);
-}
-
 /* The authority first, then the certificates by name, then the statements by their time. */
 static int compare_signed_settings(const void *first, const void *second)
 {
@@ -59,11 +55,11 @@ static int compare_signed_settings(const void *first, const void *second)
     const struct signed_setting *b = *(const struct signed_setting *const *)second;
     const struct certificate *x = &a->certificate;
     const struct certificate *y = &b->certificate;
-    const int steps[] = {compare_numbers(a->number, b->number),
+    const int steps[] = {numbers_compare(a->number, b->number),
         (int)x->identity.kind - (int)y->identity.kind, strcmp(x->identity.name, y->identity.name),
-        compare_numbers((uint64_t)x->not_after_s, (uint64_t)y->not_after_s),
+        numbers_compare((uint64_t)x->not_after_s, (uint64_t)y->not_after_s),
         memcmp(x->key_sha256, y->key_sha256, SHA256_SIZE),
-        compare_numbers(x->identity.schools[0], y->identity.schools[0])};
+        numbers_compare(x->identity.schools[0], y->identity.schools[0])};
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         if (steps[i] != 0) {
             return steps[i];

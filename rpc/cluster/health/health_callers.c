@@ -1,5 +1,6 @@
 /* The certificates that callers use, and the portals. Each node tells what it has seen, and this
  * file joins that. */
+#include "base/numbers.h"
 #include "base/time_units.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/certs/copy_identity.h"
@@ -81,11 +82,6 @@ static bool is_same_name(const caller_status *a, const caller_status *b)
         strcmp(a->principal->name, b->principal->name) == 0;
 }
 
-static int64_t later_of(int64_t a_ms, int64_t b_ms)
-{
-    return a_ms > b_ms ? a_ms : b_ms;
-}
-
 /* Adds what the other nodes know. Returns false if an earlier node has named this certificate. */
 static bool join(const struct health_view *view, struct sighting *seen)
 {
@@ -98,8 +94,8 @@ static bool join(const struct health_view *view, struct sighting *seen)
         if (!is_first) {
             return false;
         }
-        seen->last_ms = later_of(seen->last_ms, walk.at.last_ms);
-        seen->expired_ms = later_of(seen->expired_ms, walk.at.expired_ms);
+        seen->last_ms = max_i64(seen->last_ms, walk.at.last_ms);
+        seen->expired_ms = max_i64(seen->expired_ms, walk.at.expired_ms);
         if (walk.at.configured != NULL &&
             (seen->configured == NULL || walk.at.reported_ms > seen->reported_ms)) {
             seen->configured = walk.at.configured;
@@ -169,7 +165,7 @@ static bool is_refused(const struct health_view *view, const caller_status *call
 
 static bool is_in_use(const struct health_view *view, const struct sighting *seen)
 {
-    int64_t heard_ms = later_of(seen->last_ms, seen->expired_ms);
+    int64_t heard_ms = max_i64(seen->last_ms, seen->expired_ms);
     int64_t days = seen->report != NULL ? FORGOTTEN_DAYS : IN_USE_DAYS;
     return heard_ms > view->now_ms - days * (int64_t)MS_IN_DAY && !is_refused(view, seen->caller) &&
         !is_replaced(view, seen);
@@ -525,7 +521,7 @@ struct health_callers health_count_callers(const node_status *status)
     for (struct caller_walk walk = {0}; walk_on(&view, &walk);) {
         int64_t ends_ms = walk.at.caller->ends_ms;
         /* A front end that has moved to another node may have a new certificate there. */
-        bool is_here = later_of(walk.at.last_ms, walk.at.expired_ms) > view.now_ms - SILENT_MS;
+        bool is_here = max_i64(walk.at.last_ms, walk.at.expired_ms) > view.now_ms - SILENT_MS;
         if (is_frontend(walk.at.caller) && is_here && is_in_use(&view, &walk.at)) {
             bool is_first = found.first_end_ms == 0 || ends_ms < found.first_end_ms;
             found.first_end_ms = is_first ? ends_ms : found.first_end_ms;

@@ -1,5 +1,6 @@
 #include "rpc/cluster/signed_settings/signed_settings.h"
 
+#include "base/numbers.h"
 #include "rpc/certs/pem_file.h"
 
 #include <assert.h>
@@ -117,21 +118,11 @@ int signed_settings_set_lineage(
     return STATUS_OK;
 }
 
-static bool is_in(const uint64_t *list, size_t count, uint64_t wanted)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (list[i] == wanted) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool has_had(const Zhurnal__V1__Lineage *lineage, uint64_t epoch)
 {
     enum { FIRST_EPOCH = 1 };
     return epoch == FIRST_EPOCH || epoch == lineage->epoch ||
-        is_in(lineage->earlier_epochs, lineage->n_earlier_epochs, epoch);
+        numbers_have(lineage->earlier_epochs, lineage->n_earlier_epochs, epoch);
 }
 
 /* A lineage is not signed, and the known one may come from a stolen node. So it outranks another
@@ -173,7 +164,7 @@ bool signed_settings_ignore(
         return item->epoch != 0;
     }
     return !has_had(lineage, item->epoch) &&
-        is_in(lineage->members, lineage->n_members, item->machine);
+        numbers_have(lineage->members, lineage->n_members, item->machine);
 }
 
 /* ---- searching ---- */
