@@ -17,9 +17,20 @@ static inline struct bytes bytes_of(const void *data, size_t size)
     return (struct bytes){.data = data, .size = size};
 }
 
+/* The bytes do not include the text's final NUL. */
+static inline struct bytes bytes_of_text(const char *text)
+{
+    return bytes_of(text, strlen(text));
+}
+
 static inline bool bytes_equal(struct bytes a, struct bytes b)
 {
     return a.size == b.size && (a.size == 0 || memcmp(a.data, b.data, a.size) == 0);
+}
+
+static inline bool bytes_equal_text(struct bytes bytes, const char *text)
+{
+    return bytes_equal(bytes, bytes_of_text(text));
 }
 
 /* Lets the processor fetch the first bytes, up to a page, while it does other work. It can only

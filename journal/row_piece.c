@@ -79,7 +79,7 @@ static void hash_bytes(struct sha256 *sha, struct bytes bytes)
 
 void row_piece_add(struct row_piece *piece, const char *table, struct bytes key, struct bytes value)
 {
-    const struct bytes name = bytes_of(table, strlen(table));
+    const struct bytes name = bytes_of_text(table);
     piece->size += ROW_FRAME_SIZE + name.size + key.size + value.size;
     if (!piece->is_list) {
         hash_bytes(&piece->sha, name);

@@ -200,8 +200,8 @@ void portal_metrics_take(void *arg, struct http_request *request)
         site_routes_take_health(arg, request);
     } else {
         http_answer(request,
-            &(struct http_answer){.status = answer_status(GRPC_NOT_FOUND),
-                .body = bytes_of(missing, strlen(missing))});
+            &(struct http_answer){
+                .status = answer_status(GRPC_NOT_FOUND), .body = bytes_of_text(missing)});
     }
 }
 

@@ -81,7 +81,7 @@ static bool is_own(const struct probe *probe, const struct target *target)
 void probe_report(struct probe *probe, Zhurnal__V1__PortalReport *report)
 {
     struct targets *targets = &probe->targets;
-    if (!guard_is_text(bytes_of(targets->address, strlen(targets->address)))) {
+    if (!guard_is_text(bytes_of_text(targets->address))) {
         return;
     }
     report->address = targets->address;

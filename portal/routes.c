@@ -1,5 +1,6 @@
 #include "portal/routes.h"
 
+#include "base/text_match.h"
 #include "portal/admission/admit.h"
 #include "portal/api/answer.h"
 #include "portal/api/archiving.h"
@@ -122,17 +123,12 @@ static const struct route {
     {API, .take = take_unknown, .users = FOR_FAMILIES_TOO},
 };
 
-static bool begins_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 static const struct route *find(const struct http_request *request)
 {
     for (size_t i = 0; i < sizeof ROUTES / sizeof *ROUTES; i++) {
         const struct route *route = &ROUTES[i];
         bool is_start = route->path[strlen(route->path) - 1] == '/';
-        if ((is_start ? begins_with(request->path, route->path)
+        if ((is_start ? text_begins_with(request->path, route->path)
                       : strcmp(request->path, route->path) == 0) &&
             (route->method == NULL || strcmp(request->method, route->method) == 0)) {
             return route;
@@ -153,7 +149,8 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
         : NULL;
     const char *needed = route->type != NULL ? route->type : "application/json";
     const char *type = http_header(request, "Content-Type");
-    if (strcmp(request->method, "POST") == 0 && !begins_with(type != NULL ? type : "", needed)) {
+    if (strcmp(request->method, "POST") == 0 &&
+        !text_begins_with(type != NULL ? type : "", needed)) {
         char message[MESSAGE_SIZE];
         (void)snprintf(message, sizeof message, "send Content-Type: %s", needed);
         answer_error(
@@ -233,10 +230,10 @@ unsigned routes_admit_large(struct portal *portal, struct http_request *request)
     if (session == NULL) {
         return answer_status(why);
     }
-    if (begins_with(request->path, ATTACHMENTS_PATH)) {
+    if (text_begins_with(request->path, ATTACHMENTS_PATH)) {
         return attachments_admit_large(portal, request, session);
     }
-    if (begins_with(request->path, IMPORTS_PATH)) {
+    if (text_begins_with(request->path, IMPORTS_PATH)) {
         request->body_max = IMPORTS_BODY_MAX;
     }
     return calls_admit(portal, request, session, SHARE_OF_LARGE)
@@ -246,7 +243,7 @@ unsigned routes_admit_large(struct portal *portal, struct http_request *request)
 
 void routes_refuse_body(struct http_request *request, unsigned status)
 {
-    const bool is_file = begins_with(request->path, ATTACHMENTS_PATH);
+    const bool is_file = text_begins_with(request->path, ATTACHMENTS_PATH);
     answer_refused_body(request, status,
         is_file ? attachments_why_too_large(request)
                 : "Слишком много данных за один раз. Разделите их на части.");

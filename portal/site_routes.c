@@ -1,6 +1,7 @@
 #include "portal/site_routes.h"
 
 #include "base/steady_clock.h"
+#include "base/text_match.h"
 #include "base/wall_clock.h"
 #include "portal/api/answer.h"
 #include "portal/api/school_list.h"
@@ -38,18 +39,13 @@ static bool is_of_other_page(const struct portal_config *config, const struct ht
         (site == NULL || strcmp(site, "same-origin") != 0);
 }
 
-static bool begins_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 static bool is_served_at_sub_name(const char *path)
 {
-    if (begins_with(path, "/s/")) {
+    if (text_begins_with(path, "/s/")) {
         path += strlen("/s/");
         path += strspn(path, "0123456789");
     }
-    return begins_with(path, "/api/") || begins_with(path, "/paper/") ||
+    return text_begins_with(path, "/api/") || text_begins_with(path, "/paper/") ||
         strcmp(path, "/print.js") == 0 || strcmp(path, "/health") == 0;
 }
 
@@ -112,7 +108,7 @@ static void answer_with_proof(
     struct http_request *request, enum grpc_code code, const char *text, const char *proof)
 {
     const struct http_answer answer = {.status = answer_status(code),
-        .body = bytes_of(text, strlen(text)),
+        .body = bytes_of_text(text),
         .headers = {{"Content-Type", "text/plain; charset=utf-8"}, {"Cache-Control", "no-store"},
             {"X-Content-Type-Options", "nosniff"}, {PROBE_HEADER, proof}}};
     http_answer(request, &answer);
@@ -246,10 +242,10 @@ static void take_list(
 static void take_without_school(const struct site *site, struct http_request *request)
 {
     const char *path = request->path;
-    if (strncmp(path, PREFIX, strlen(PREFIX)) == 0 && !site->shared.has_settings) {
+    if (text_begins_with(path, PREFIX) && !site->shared.has_settings) {
         answer_plain(
             request, GRPC_UNAVAILABLE, "Журнал сейчас недоступен. Повторите чуть позже.\n");
-    } else if (strncmp(path, PREFIX, strlen(PREFIX)) == 0) {
+    } else if (text_begins_with(path, PREFIX)) {
         take_list(site, request, SCHOOL_LIST_NOT_FOUND);
     } else if (strcmp(path, "/") == 0 || strcmp(path, "/index.html") == 0) {
         take_list(site, request, SCHOOL_LIST_PAGE);
@@ -267,7 +263,7 @@ static void note_browser(const struct site *site, const struct http_request *req
     const char *forwarded = http_last_header(request, "X-Forwarded-Host");
     const char *host = forwarded != NULL ? forwarded : http_header(request, "Host");
     if (host != NULL &&
-        (request->is_signed_in || (agent != NULL && begins_with(agent, "Mozilla/")))) {
+        (request->is_signed_in || (agent != NULL && text_begins_with(agent, "Mozilla/")))) {
         probe_note_browser(site->probe, host, district_said(site->district)->epoch);
     }
 }

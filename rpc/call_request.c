@@ -1,4 +1,5 @@
 /* The request side of a call: headers, then messages for the handler. */
+#include "base/bytes.h"
 #include "base/numbers.h"
 #include "proto/codec/guard.h"
 #include "rpc/call_private.h"
@@ -17,11 +18,6 @@ static void refuse(struct rpc_call *call, enum grpc_code code, const char *sente
 
 /* ---- headers ---- */
 
-static bool is(struct bytes text, const char *word)
-{
-    return bytes_equal(text, bytes_of(word, strlen(word)));
-}
-
 /* application/grpc, application/grpc+proto, application/grpc; … */
 static bool is_grpc_type(struct bytes value)
 {
@@ -39,20 +35,20 @@ static bool is_grpc_type(struct bytes value)
 void call_on_header(void *user, struct bytes name, struct bytes value)
 {
     struct rpc_call *call = user;
-    if (is(name, ":path")) {
+    if (bytes_equal_text(name, ":path")) {
         const struct registry_entry *entry = registry_find(&call->server->registry, value);
         call->method = entry != NULL ? entry->method : NULL;
         call->context = entry != NULL ? entry->context : NULL;
-    } else if (is(name, ":method")) {
-        call->is_post = is(value, "POST");
-        call->is_head = is(value, "HEAD");
-    } else if (is(name, "content-type")) {
+    } else if (bytes_equal_text(name, ":method")) {
+        call->is_post = bytes_equal_text(value, "POST");
+        call->is_head = bytes_equal_text(value, "HEAD");
+    } else if (bytes_equal_text(name, "content-type")) {
         call->is_grpc = is_grpc_type(value);
-    } else if (is(name, "grpc-encoding")) {
-        call->is_gzip = is(value, "gzip");
-    } else if (is(name, "grpc-timeout")) {
+    } else if (bytes_equal_text(name, "grpc-encoding")) {
+        call->is_gzip = bytes_equal_text(value, "gzip");
+    } else if (bytes_equal_text(name, "grpc-timeout")) {
         call->bad_timeout = !metadata_timeout_decode(value, &call->timeout_ms);
-    } else if (is(name, METADATA_MAX_AGE)) {
+    } else if (bytes_equal_text(name, METADATA_MAX_AGE)) {
         bool is_second = call->max_age_ms != RPC_AGE_UNKNOWN;
         call->bad_max_age |= is_second || !metadata_age_decode(value, &call->max_age_ms);
     }

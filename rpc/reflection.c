@@ -1,5 +1,6 @@
 #include "rpc/reflection.h"
 
+#include "base/bytes.h"
 #include "rpc/call_private.h"
 #include "rpc/descriptors.h"
 #include <grpc/reflection/v1/reflection.pb-c.h>
@@ -20,11 +21,6 @@ enum { REQUEST_MAX = 4 << 10, SERVICES_MAX = 32 };
 struct conversation {
     uint64_t sent; /* The files that the caller has got, a bit for each. */
 };
-
-static struct bytes text_of(const char *text)
-{
-    return bytes_of(text, strlen(text));
-}
 
 /* A wrong name is no reason to end the call: tools try several. */
 static void send_error(
@@ -87,7 +83,7 @@ static void send_services(struct rpc_call *call, Response response)
     size_t count = descriptors_services(all, SERVICES_MAX);
     list.service = pointers;
     for (size_t i = 0; i < count; i++) {
-        if (registry_find(&call->server->registry, text_of(all[i].first_path)) != NULL) {
+        if (registry_find(&call->server->registry, bytes_of_text(all[i].first_path)) != NULL) {
             grpc__reflection__v1__service_response__init(&rows[i]);
             rows[i].name = all[i].name;
             pointers[list.n_service++] = &rows[i];
@@ -110,12 +106,12 @@ static void on_message(struct rpc_call *call, const ProtobufCMessage *message, s
     if (asked == ASKS(LIST_SERVICES)) {
         send_services(call, response);
     } else if ((asked == ASKS(FILE_BY_FILENAME) &&
-                   descriptors_find_file(text_of(request->file_by_filename), &file)) ||
+                   descriptors_find_file(bytes_of_text(request->file_by_filename), &file)) ||
         (asked == ASKS(FILE_CONTAINING_SYMBOL) &&
-            descriptors_find_symbol(text_of(request->file_containing_symbol), &file))) {
+            descriptors_find_symbol(bytes_of_text(request->file_containing_symbol), &file))) {
         send_file(call, response, file);
     } else if (asked == ASKS(ALL_EXTENSION_NUMBERS_OF_TYPE) &&
-        descriptors_find_symbol(text_of(request->all_extension_numbers_of_type), &file)) {
+        descriptors_find_symbol(bytes_of_text(request->all_extension_numbers_of_type), &file)) {
         send_no_extensions(call, response, request->all_extension_numbers_of_type);
     } else if (asked == 0) {
         send_error(call, response, GRPC_INVALID_ARGUMENT,

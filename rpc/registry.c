@@ -19,7 +19,7 @@ static size_t slot_of(const struct registry *registry, struct bytes path)
     size_t slot = hash(path) % REGISTRY_SLOTS;
     while (registry->slots[slot].method != NULL) {
         const char *other = registry->slots[slot].method->path;
-        if (bytes_equal(path, bytes_of(other, strlen(other)))) {
+        if (bytes_equal(path, bytes_of_text(other))) {
             break;
         }
         slot = (slot + 1) % REGISTRY_SLOTS;
@@ -30,7 +30,7 @@ static size_t slot_of(const struct registry *registry, struct bytes path)
 int registry_add(struct registry *registry, const struct rpc_method *method, void *context)
 {
     assert(method->path != NULL && method->path[0] == '/' && method->on_message != NULL);
-    size_t slot = slot_of(registry, bytes_of(method->path, strlen(method->path)));
+    size_t slot = slot_of(registry, bytes_of_text(method->path));
     if (registry->slots[slot].method != NULL) {
         return STATUS_EXISTS;
     }

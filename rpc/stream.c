@@ -1,4 +1,5 @@
 #include "base/base64.h"
+#include "base/bytes.h"
 #include "proto/codec/api_method.h"
 #include "proto/codec/guard.h"
 #include "rpc/client_private.h"
@@ -216,11 +217,6 @@ static void on_writable(void *user)
 
 /* ---- the answer ---- */
 
-static bool is(struct bytes text, const char *word)
-{
-    return bytes_equal(text, bytes_of(word, strlen(word)));
-}
-
 static void keep_details(struct rpc_stream *stream, struct bytes value)
 {
     free(stream->details);
@@ -237,19 +233,19 @@ static void on_header(void *user, struct bytes name, struct bytes value)
     if (stream->ended) {
         return;
     }
-    if (is(name, ":status")) {
+    if (bytes_equal_text(name, ":status")) {
         stream->http_status =
             (value.data[0] - '0') * 100 + (value.data[1] - '0') * 10 + (value.data[2] - '0');
-    } else if (is(name, "content-type")) {
+    } else if (bytes_equal_text(name, "content-type")) {
         stream->is_grpc = value.size >= 16 && memcmp(value.data, "application/grpc", 16) == 0;
-    } else if (is(name, "grpc-status")) {
+    } else if (bytes_equal_text(name, "grpc-status")) {
         stream->has_status = true;
         stream->code = metadata_code_decode(value);
-    } else if (is(name, "grpc-message")) {
+    } else if (bytes_equal_text(name, "grpc-message")) {
         metadata_percent_decode(value, stream->sentence, sizeof stream->sentence);
-    } else if (is(name, "grpc-status-details-bin")) {
+    } else if (bytes_equal_text(name, "grpc-status-details-bin")) {
         keep_details(stream, value);
-    } else if (is(name, METADATA_AGE)) {
+    } else if (bytes_equal_text(name, METADATA_AGE)) {
         stream->has_age = true;
         if (!metadata_age_decode(value, &stream->age_ms)) {
             stream->age_ms = RPC_AGE_UNKNOWN;

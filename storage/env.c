@@ -512,8 +512,7 @@ void txn_read_ahead(struct txn *txn, const char *name, struct bytes from, struct
 {
     const struct env_table tables = {.dbi = TABLE_OF_TABLES};
     struct bytes record;
-    if (txn_get(txn, tables, bytes_of(name, strlen(name)), &record) &&
-        record.size == PAGES_TREE_SIZE) {
+    if (txn_get(txn, tables, bytes_of_text(name), &record) && record.size == PAGES_TREE_SIZE) {
         pages_read_ahead(txn->env->free_list.file, pages_tree_of(record.data), from, to);
     }
 }

@@ -516,7 +516,7 @@ static int take_json_report(const struct parser *p, json_t *object)
     for (size_t i = 0; status == STATUS_OK && i < json_array_size(checkpoints); i++) {
         const char *text = json_string_value(json_array_get(checkpoints, i));
         struct checkpoint checkpoint;
-        status = text != NULL && checkpoint_parse_text(bytes_of(text, strlen(text)), &checkpoint)
+        status = text != NULL && checkpoint_parse_text(bytes_of_text(text), &checkpoint)
             ? add_to_report(p, &checkpoint)
             : damaged_report(p, "one of its \"checkpoints\" is not a valid checkpoint");
     }
@@ -531,7 +531,7 @@ static int take_json(const struct parser *p, json_t *object)
         return json_object_get(object, "digest") != NULL ? take_json_report(p, object) : STATUS_OK;
     }
     struct buffer plain = {0};
-    int status = kept_text_read(bytes_of(text, strlen(text)), &plain, p->err);
+    int status = kept_text_read(bytes_of_text(text), &plain, p->err);
     status = status == STATUS_OK ? parse_words(p, (const char *)plain.bytes) : status;
     buffer_deinit(&plain);
     return status;

@@ -35,10 +35,10 @@ int log_keys_open(struct note_keys *keys, const Zhurnal__V1__GetProofResponse *a
     struct error err;
     for (size_t i = 0, own = keys->count; own == 0 && i < answer->n_keys && i < NOTE_KEYS_MAX;
          i++) {
-        const struct bytes line = bytes_of(answer->keys[i], strlen(answer->keys[i]));
+        const struct bytes line = bytes_of_text(answer->keys[i]);
         keys->count += note_key_parse(line, &keys->keys[keys->count], &err) == STATUS_OK;
     }
-    const struct bytes note = bytes_of(answer->checkpoint, strlen(answer->checkpoint));
+    const struct bytes note = bytes_of_text(answer->checkpoint);
     if (checkpoint_open(note, keys, checkpoint, &err) != STATUS_OK) {
         say("the node's checkpoint is not signed with a key of your log.pub: %s", err.text);
         say("if the cluster has got a new key, ask the administrator for the new log.pub");

@@ -32,7 +32,7 @@ static int print_receipt(const struct context *context, const char *text, uint64
     struct receipt receipt;
     struct checkpoint checkpoint;
     struct error err;
-    if (receipt_parse(bytes_of(text, strlen(text)), &receipt, &err) != STATUS_OK ||
+    if (receipt_parse(bytes_of_text(text), &receipt, &err) != STATUS_OK ||
         checkpoint_open(receipt.note, &job.keys, &checkpoint, &err) != STATUS_OK) {
         return say_error(&err);
     }

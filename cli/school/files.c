@@ -186,8 +186,7 @@ static bool parse_hash(const char *text, uint8_t sha256[SHA256_SIZE])
     if (strlen(text) != BASE64_SIZE((size_t)SHA256_SIZE)) {
         return hex_decode(text, sha256, SHA256_SIZE);
     }
-    bool is_hash =
-        base64_decode(bytes_of(text, strlen(text)), decoded, &size) && size == SHA256_SIZE;
+    bool is_hash = base64_decode(bytes_of_text(text), decoded, &size) && size == SHA256_SIZE;
     if (is_hash) {
         memcpy(sha256, decoded, SHA256_SIZE);
     }

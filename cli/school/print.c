@@ -2,6 +2,7 @@
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/status.h"
+#include "base/text_match.h"
 #include "base/wall_clock.h"
 #include "cli/client/document_fetch.h"
 #include "cli/client/names.h"
@@ -132,12 +133,6 @@ static struct {
 
 /* ---- the file ---- */
 
-static bool ends_with(const char *text, const char *end)
-{
-    size_t size = strlen(text);
-    return size >= strlen(end) && strcmp(text + size - strlen(end), end) == 0;
-}
-
 static int write_file(const char *path, struct bytes text)
 {
     struct error err;
@@ -153,7 +148,7 @@ static int write_pdf(const char *path, struct bytes html)
     if (status != STATUS_NOT_FOUND) {
         return status == STATUS_OK ? EXIT_OK : say_error(&err);
     }
-    size_t size = strlen(path) - (ends_with(path, ".pdf") ? strlen(".pdf") : 0);
+    size_t size = strlen(path) - (text_ends_with(path, ".pdf") ? strlen(".pdf") : 0);
     snprintf(other, sizeof other, "%.*s.html", (int)size, path);
     int code = write_file(other, html);
     if (code == EXIT_OK) {
@@ -168,12 +163,12 @@ static int write_printout(const struct printout *printout)
     int code = EXIT_REFUSED;
     if (html == NULL) {
         say("out of memory");
-    } else if (ends_with(asked.output, ".txt")) {
+    } else if (text_ends_with(asked.output, ".txt")) {
         code = write_file(asked.output, printout_text(printout));
-    } else if (ends_with(asked.output, ".html")) {
-        code = write_file(asked.output, bytes_of(html, strlen(html)));
+    } else if (text_ends_with(asked.output, ".html")) {
+        code = write_file(asked.output, bytes_of_text(html));
     } else {
-        code = write_pdf(asked.output, bytes_of(html, strlen(html)));
+        code = write_pdf(asked.output, bytes_of_text(html));
     }
     free(html);
     if (code == EXIT_OK && printout_index(printout) != 0) {
@@ -228,7 +223,7 @@ static bool read_code(void)
         say("the code says which printout it is: give only --school and -o with it");
         return false;
     }
-    if (!printout_name_find(bytes_of(asked.code, strlen(asked.code)), &name)) {
+    if (!printout_name_find(bytes_of_text(asked.code), &name)) {
         say("this code does not specify a printout: it must have paper=KIND.ID… For an older "
             "printout give its kind and id, and the number of its entry by --as-of");
         return false;

@@ -1,5 +1,6 @@
 #include "documents/archive/archive_check.h"
 
+#include "base/text_match.h"
 #include "documents/archive/archive_entry.h"
 #include "proto/codec/wire.h"
 #include "proto/proof/merkle.h"
@@ -22,17 +23,11 @@ struct checker {
 
 #define DAMAGED(c, ...) error_set((c)->err, STATUS_CORRUPT, __VA_ARGS__)
 
-static bool begins_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 /* Returns the position of the file, or files.count if there is no such file. */
 static size_t place_of(struct archive_files files, struct bytes name)
 {
     size_t i = 0;
-    while (i < files.count &&
-        !bytes_equal(name, bytes_of(files.at[i].name, strlen(files.at[i].name)))) {
+    while (i < files.count && !bytes_equal(name, bytes_of_text(files.at[i].name))) {
         i++;
     }
     return i;
@@ -40,7 +35,7 @@ static size_t place_of(struct archive_files files, struct bytes name)
 
 const struct archive_file *archive_files_find(struct archive_files files, const char *name)
 {
-    const size_t i = place_of(files, bytes_of(name, strlen(name)));
+    const size_t i = place_of(files, bytes_of_text(name));
     return i < files.count ? &files.at[i] : NULL;
 }
 
@@ -57,8 +52,8 @@ bool archive_ignores(const char *name)
 {
     const char *slash = strrchr(name, '/');
     const char *last = slash != NULL ? slash + 1 : name;
-    return begins_with(name, ARCHIVE_SUMS) || begins_with(name, "__pycache__/") || *last == '.' ||
-        strcmp(last, "Thumbs.db") == 0 || strcmp(last, "desktop.ini") == 0;
+    return text_begins_with(name, ARCHIVE_SUMS) || text_begins_with(name, "__pycache__/") ||
+        *last == '.' || strcmp(last, "Thumbs.db") == 0 || strcmp(last, "desktop.ini") == 0;
 }
 
 static int check_sum(struct checker *c, struct bytes *rest, bool *is_listed)
@@ -200,7 +195,7 @@ static int check_checkpoints(struct checker *c)
     int status = check_note(c, "checkpoint", note, NOTE_KEY_LOG);
     for (size_t i = 0; status == STATUS_OK && i < c->files.count; i++) {
         const struct archive_file *file = &c->files.at[i];
-        if (begins_with(file->name, "cosigned/") && !archive_ignores(file->name)) {
+        if (text_begins_with(file->name, "cosigned/") && !archive_ignores(file->name)) {
             status = check_note(c, file->name, file->bytes, NOTE_KEY_WITNESS);
         }
     }

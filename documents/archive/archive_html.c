@@ -293,7 +293,7 @@ static struct bytes begin_element(
     }
     if (strcmp(element->name, "title") ==
         0) { /* It is not shown, so no paragraph may become one. */
-        add_letters(r, bytes_of("<title>", strlen("<title>")));
+        add_letters(r, bytes_of_text("<title>"));
     } else if (strcmp(element->name, "a") == 0) {
         add_letters(r, bytes_of("<", 1));
         add_letters(r, take_attribute(&form, " href=\"", path_letters));
@@ -317,7 +317,7 @@ static const struct element *take_name(struct bytes *tag)
         bytes_of(tag->data, space != NULL ? (size_t)(space - tag->data) : tag->size);
     *tag = bytes_of(tag->data + name.size, tag->size - name.size);
     for (size_t i = 0; i < sizeof ELEMENTS / sizeof *ELEMENTS; i++) {
-        if (bytes_equal(name, bytes_of(ELEMENTS[i].name, strlen(ELEMENTS[i].name)))) {
+        if (bytes_equal(name, bytes_of_text(ELEMENTS[i].name))) {
             return &ELEMENTS[i];
         }
     }

@@ -135,7 +135,7 @@ static int write_printout(struct year_archive *a, struct error *err)
     if (html == NULL) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    struct archive_member *member = archive_add(a, name, bytes_of(html, strlen(html)));
+    struct archive_member *member = archive_add(a, name, bytes_of_text(html));
     free(html);
     if (member != NULL) {
         member->heading = planned->kind == PRINTOUT_JOURNAL ? ARCHIVE_JOURNALS

@@ -2,6 +2,7 @@
  *
  * Every entry of the checkpoint is in the archive, whole or as a hash. So none can be dropped
  * unnoticed: neither a correction that came after the year, nor a name from before it. */
+#include "base/bytes.h"
 #include "documents/archive/archive_job.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/alarm.h"
@@ -10,11 +11,6 @@
 
 #include <assert.h>
 #include <inttypes.h>
-
-static struct bytes text_bytes(const char *text)
-{
-    return bytes_of(text, strlen(text));
-}
 
 int archive_proof_open(struct year_archive *a, struct bytes message, struct error *err)
 {
@@ -31,10 +27,11 @@ int archive_proof_open(struct year_archive *a, struct bytes message, struct erro
     }
     for (size_t i = 0; a->options.keys.size == 0 && i < a->proof->n_keys && i < NOTE_KEYS_MAX;
          i++) {
-        keys->count += note_key_parse(text_bytes(a->proof->keys[i]), &keys->keys[keys->count],
+        keys->count += note_key_parse(bytes_of_text(a->proof->keys[i]), &keys->keys[keys->count],
                            err) == STATUS_OK;
     }
-    if (checkpoint_open(text_bytes(a->proof->checkpoint), keys, &a->checkpoint, err) != STATUS_OK) {
+    if (checkpoint_open(bytes_of_text(a->proof->checkpoint), keys, &a->checkpoint, err) !=
+        STATUS_OK) {
         return error_wrap(
             err, STATUS_CORRUPT, "no key of log.pub has signed the node's checkpoint");
     }
@@ -218,7 +215,7 @@ static void add_cosigned(
         return;
     }
     (void)snprintf(name, sizeof name, "cosigned/%08" PRIx32, witness->id);
-    (void)archive_add(a, name, text_bytes(cosigned));
+    (void)archive_add(a, name, bytes_of_text(cosigned));
 }
 
 static void take_statement(
@@ -230,16 +227,16 @@ static void take_statement(
     struct error err;
     int64_t cosigned_s = 0;
     int64_t alarm_s = 0;
-    if (note_key_parse(text_bytes(statement->key), &key, &err) != STATUS_OK ||
+    if (note_key_parse(bytes_of_text(statement->key), &key, &err) != STATUS_OK ||
         key.type != NOTE_KEY_WITNESS) {
         return;
     }
-    const bool has_cosigned = checkpoint_open_cosigned(text_bytes(statement->cosigned), &key, &seen,
-                                  &cosigned_s, &err) == STATUS_OK &&
+    const bool has_cosigned = checkpoint_open_cosigned(bytes_of_text(statement->cosigned), &key,
+                                  &seen, &cosigned_s, &err) == STATUS_OK &&
         seen.school == a->checkpoint.school && seen.size <= a->checkpoint.size &&
         memcmp(seen.cluster, a->checkpoint.cluster, UUID_SIZE) == 0;
     const bool has_alarm =
-        alarm_open(text_bytes(statement->alarm), &key, &alarm, &alarm_s, &err) == STATUS_OK &&
+        alarm_open(bytes_of_text(statement->alarm), &key, &alarm, &alarm_s, &err) == STATUS_OK &&
         alarm_s >= cosigned_s;
     const bool agrees = has_cosigned && has_root(a, &seen);
     if (has_alarm || (has_cosigned && !agrees)) {
@@ -261,7 +258,7 @@ int archive_proof_write(struct year_archive *a, struct error *err)
     }
     (void)archive_add(a, "leaves", buffer_bytes(&a->leaves));
     (void)snprintf(text, sizeof text, "%" PRIu64 "\n", a->year->year);
-    (void)archive_add(a, "year", text_bytes(text));
+    (void)archive_add(a, "year", bytes_of_text(text));
     struct archive_member *checkpoint = archive_begin(a, "checkpoint");
     struct archive_member *keys = archive_begin(a, "keys");
     if (checkpoint != NULL && keys != NULL) {
@@ -276,7 +273,7 @@ int archive_proof_write(struct year_archive *a, struct error *err)
     size_t at = 0;
     const Zhurnal__V1__Event *registered =
         archive_next_event(a, ZHURNAL__V1__EVENT__KIND_SCHOOL_REGISTERED, &at);
-    a->drawn.name = text_bytes(registered != NULL ? registered->school_registered->name : "");
+    a->drawn.name = bytes_of_text(registered != NULL ? registered->school_registered->name : "");
     a->drawn.utc_offset_minutes =
         registered != NULL ? registered->school_registered->utc_offset_minutes : 0;
     struct archive_member *drawn = archive_begin(a, ARCHIVE_DRAWN);

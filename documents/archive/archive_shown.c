@@ -14,7 +14,7 @@ static void note_text(struct year_archive *a, const char *text)
 {
     uint8_t hash[SHA256_SIZE];
     if (*text != '\0') {
-        sha256_of(bytes_of(text, strlen(text)), hash);
+        sha256_of(bytes_of_text(text), hash);
         a->has_failed |= buffer_append(&a->shown, hash, sizeof hash) != STATUS_OK;
     }
 }

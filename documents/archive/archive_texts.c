@@ -92,7 +92,7 @@ void archive_texts_write(struct year_archive *a)
     for (const char *name = archive_fixed_files; *name != '\0';) {
         const char *text = name + strlen(name) + 1;
         if (a->options.redraw == NULL || strcmp(name, "README.txt") == 0) {
-            (void)archive_add(a, name, bytes_of(text, strlen(text)));
+            (void)archive_add(a, name, bytes_of_text(text));
         }
         name = text + strlen(text) + 1;
     }

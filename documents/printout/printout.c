@@ -142,7 +142,7 @@ static int take_checkpoint(
     struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     const Zhurnal__V1__GetProofResponse *proof = (const void *)reply;
-    const struct bytes note = bytes_of(proof->checkpoint, strlen(proof->checkpoint));
+    const struct bytes note = bytes_of_text(proof->checkpoint);
     struct checkpoint checkpoint;
     struct error ignored;
     (void)err;

@@ -78,8 +78,7 @@ static int take_proof(struct printout *printout, const ProtobufCMessage *reply, 
     const Zhurnal__V1__GetProofResponse *proof = (const void *)reply;
     const struct printout_name *name = &printout->options.named;
     struct checkpoint served;
-    int status =
-        checkpoint_parse(bytes_of(proof->checkpoint, strlen(proof->checkpoint)), &served, err);
+    int status = checkpoint_parse(bytes_of_text(proof->checkpoint), &served, err);
     if (status != STATUS_OK) {
         return status;
     }

@@ -128,7 +128,7 @@ static int end_cell(struct office *o)
     if (status == STATUS_OK) {
         const char *text = (const char *)buffer_bytes(&o->text).data;
         text = o->is_iso ? cell_number_of_iso(text, o->value) : o->value[0] ? o->value : text;
-        status = reader_clean(o->reader, bytes_of(text, strlen(text)), &cell);
+        status = reader_clean(o->reader, bytes_of_text(text), &cell);
     }
     for (uint32_t i = 0; i < o->repeat && cell[0] != '\0' && status == STATUS_OK; i++) {
         status = reader_put(o->reader, o->column + i, cell);

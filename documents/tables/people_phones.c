@@ -1,4 +1,5 @@
 /* Finds the owner of each telephone number in a row of a list of people. */
+#include "base/text_match.h"
 #include "documents/tables/people_private.h"
 #include "documents/tables/phone_number.h"
 
@@ -60,11 +61,6 @@ static unsigned named_by_heading(const char *heading)
     return value_has(heading, "1|перв*") ? FIRST : value_has(heading, "2|втор*") ? SECOND : 0;
 }
 
-static bool ends_with(const char *text, const char *end)
-{
-    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
-}
-
 /* SHEET_WHOLE: the parent is in another row than the cell. */
 static size_t column_of(const struct phone_cell *cell, const struct listed_parent *parent)
 {
@@ -79,9 +75,9 @@ static unsigned who_is(const struct phone_cell *cell, const struct listed_parent
 {
     const size_t column = column_of(cell, parent);
     const char *patronymic = parent->name.patronymic;
-    const unsigned by_name = ends_with(patronymic, "на") ? MOTHER
-        : ends_with(patronymic, "ич")                    ? FATHER
-                                                         : 0;
+    const unsigned by_name = text_ends_with(patronymic, "на") ? MOTHER
+        : text_ends_with(patronymic, "ич")                    ? FATHER
+                                                              : 0;
     return column != SHEET_WHOLE ? by_name | named_by_heading(cell->r->table->headings[column]) : 0;
 }
 

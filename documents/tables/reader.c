@@ -399,7 +399,7 @@ int reader_sheet(struct reader *reader, const char *name, bool is_hidden)
     struct workbook *book = reader->book;
     int status = reader_end_sheet(reader);
     if (status == STATUS_OK && name != NULL) {
-        status = reader_clean(reader, bytes_of(name, strlen(name)), &name);
+        status = reader_clean(reader, bytes_of_text(name), &name);
     }
     if (status != STATUS_OK) {
         return status;

@@ -168,8 +168,7 @@ static int put_cell(struct receiver *r, uint32_t row, uint32_t column, const cha
         status =
             reader_row(r->reader, row + 1, (r->sheet->hidden_rows[row / 8] >> row % 8 & 1) != 0);
     }
-    return status != STATUS_OK ? status
-                               : reader_text(r->reader, column, bytes_of(text, strlen(text)));
+    return status != STATUS_OK ? status : reader_text(r->reader, column, bytes_of_text(text));
 }
 
 /* Puts the results of the formulas that are above this row. */

@@ -302,7 +302,7 @@ static int put_value(struct xlsx *x, const char *value)
         enum number_style style = x->style < styles.size ? styles.data[x->style] : NUMBER_PLAIN;
         value = cell_number_text(number, style, x->is_1904, written);
     }
-    return reader_text(x->reader, x->column, bytes_of(value, strlen(value)));
+    return reader_text(x->reader, x->column, bytes_of_text(value));
 }
 
 static struct place place_of_cell(const struct xlsx *x)

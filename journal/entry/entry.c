@@ -353,7 +353,7 @@ static bool same_part(const Zhurnal__V1__Personal *sent, const struct sealed_par
     if (stored->hash.size > 0) {
         return sent->salt.len == 0 || has_hash(sent, stored->hash);
     }
-    return bytes_equal(stored->text, bytes_of(sent->text, strlen(sent->text))) &&
+    return bytes_equal(stored->text, bytes_of_text(sent->text)) &&
         (sent->salt.len == 0 ||
             bytes_equal(stored->salt, bytes_of(sent->salt.data, sent->salt.len)));
 }

@@ -445,7 +445,7 @@ static struct part part_of(struct source *source, const struct fact *fact, uint3
     }
     const char *shortened = source->reader->text_max != 0 ? source_text(source, part.text) : NULL;
     if (shortened != NULL) {
-        part.text = bytes_of(shortened, strlen(shortened));
+        part.text = bytes_of_text(shortened);
     }
     /* A recovery may have lost the block and the erasure record of an erased part. But Replay sends
      * a blocked part as if it were erased, so a block's state takes priority. */
@@ -526,7 +526,7 @@ void source_name_of(struct source *source, uint64_t person, struct source_name *
             words_hidden_name(
                 name->state == STATE(ERASED), number_of_hidden(source, person), words));
         if (placeholder != NULL) {
-            name->surname = bytes_of(placeholder, strlen(placeholder));
+            name->surname = bytes_of_text(placeholder);
         }
     }
 }

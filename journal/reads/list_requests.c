@@ -69,7 +69,7 @@ static bool is_own(struct response *r, const struct fact *request)
 static char *text_of(struct response *r, const struct fact *fact, uint32_t part)
 {
     const char *text = source_part(r->source, fact, part);
-    return text != NULL ? recording_beginning(r->source, bytes_of(text, strlen(text))) : NULL;
+    return text != NULL ? recording_beginning(r->source, bytes_of_text(text)) : NULL;
 }
 
 static bool tell_answer(

@@ -20,14 +20,14 @@ static bool is_recorded(const char *path)
 {
     static const char *const others[] = {
 #define UNRECORDED(service, Method) #service "Service/" #Method,
+#include "base/text_match.h"
 #include "journal/reads/calls.def"
 #include "proto/codec/values.h"
     };
-    if (strncmp(path, "/grpc.", strlen("/grpc.")) == 0 ||
-        strncmp(path, "/zhurnal.peer.", strlen("/zhurnal.peer.")) == 0) {
+    if (text_begins_with(path, "/grpc.") || text_begins_with(path, "/zhurnal.peer.")) {
         return false;
     }
-    bool is_public = strncmp(path, PUBLIC, strlen(PUBLIC)) == 0;
+    bool is_public = text_begins_with(path, PUBLIC);
     for (size_t i = 0; is_public && i < sizeof others / sizeof *others; i++) {
         if (strcmp(path + strlen(PUBLIC), others[i]) == 0) {
             return false;
@@ -132,7 +132,7 @@ static uint64_t digest_of(const char *session)
     if (session[0] == '\0') {
         return 0;
     }
-    sha256_of(bytes_of(session, strlen(session)), digest);
+    sha256_of(bytes_of_text(session), digest);
     return get_u64_be(digest);
 }
 

@@ -1,5 +1,7 @@
 #include "node/access_log/read_line.h"
 
+#include "base/bytes.h"
+
 #include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -58,11 +60,6 @@ size_t read_line_format(const struct read_line *line, char text[READ_LINE_SIZE])
 
 /* ---- reading ---- */
 
-static bool is(struct bytes field, const char *word)
-{
-    return bytes_equal(field, bytes_of(word, strlen(word)));
-}
-
 static bool split(struct bytes text, struct bytes fields[FIELDS])
 {
     for (size_t i = 0; i + 1 < FIELDS; i++) {
@@ -108,7 +105,7 @@ static bool take_word(struct bytes field, char word[READ_LINE_WORD_SIZE])
 static bool take_role(struct bytes field, uint32_t *role)
 {
     for (*role = 0; *role < ROLE_COUNT; ++*role) {
-        if (is(field, ROLES[*role])) {
+        if (bytes_equal_text(field, ROLES[*role])) {
             return true;
         }
     }
@@ -133,7 +130,7 @@ static bool take_object(struct bytes field, struct read_line *line)
 static bool take_status(struct bytes field, enum grpc_code *status)
 {
     for (int code = GRPC_OK; code <= GRPC_UNAUTHENTICATED; code++) {
-        if (is(field, grpc_code_name(code))) {
+        if (bytes_equal_text(field, grpc_code_name(code))) {
             *status = (enum grpc_code)code;
             return true;
         }

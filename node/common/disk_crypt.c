@@ -1,6 +1,7 @@
 #include "node/common/disk_crypt.h"
 
 #include "base/directory.h"
+#include "base/text_match.h"
 
 #include <dirent.h>
 #include <stdbool.h>
@@ -13,11 +14,6 @@
 
 enum { LAYERS_MAX = 16, UUID_TEXT_SIZE = 160 };
 
-static bool begins_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 /* cryptsetup gives the prefix CRYPT- also to devices that only check their data. */
 static bool encrypts(const char *device)
 {
@@ -29,8 +25,8 @@ static bool encrypts(const char *device)
     }
     bool is_read = fgets(uuid, sizeof uuid, file) != NULL;
     (void)fclose(file);
-    return is_read && begins_with(uuid, "CRYPT-") && !begins_with(uuid, "CRYPT-VERITY") &&
-        !begins_with(uuid, "CRYPT-INTEGRITY") && !begins_with(uuid, "CRYPT-SUBDEV");
+    return is_read && text_begins_with(uuid, "CRYPT-") && !text_begins_with(uuid, "CRYPT-VERITY") &&
+        !text_begins_with(uuid, "CRYPT-INTEGRITY") && !text_begins_with(uuid, "CRYPT-SUBDEV");
 }
 
 static bool is_partition(const char *device)

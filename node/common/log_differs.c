@@ -59,7 +59,7 @@ void log_differs_save(struct log_differs *differs)
     char text[TEXT_SIZE];
     if (atomic_exchange(&differs->is_unsaved, false)) {
         (void)snprintf(text, sizeof text, "%" PRIu64 "\n", log_differs_index(differs));
-        int status = file_create(differs->path, bytes_of(text, strlen(text)), FILE_PRIVATE, NULL);
+        int status = file_create(differs->path, bytes_of_text(text), FILE_PRIVATE, NULL);
         atomic_store(&differs->is_unsaved, status != STATUS_OK && status != STATUS_EXISTS);
     }
 }

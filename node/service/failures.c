@@ -84,8 +84,7 @@ static void repeat_upload(struct pool_job *job)
 static void show(struct failure *failure, const struct error *err)
 {
     const bool has_failed = failure->shown.status != STATUS_OK;
-    const bool has_text =
-        err->text[0] != '\0' && guard_is_text(bytes_of(err->text, strlen(err->text)));
+    const bool has_text = err->text[0] != '\0' && guard_is_text(bytes_of_text(err->text));
     failure->shown = (struct error){0};
     if (err->status != STATUS_OK) {
         error_set(

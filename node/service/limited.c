@@ -1,5 +1,6 @@
 #include "node/service/limited.h"
 
+#include "base/text_match.h"
 #include "journal/entry/submission.h"
 #include "journal/rules/event_table.h"
 #include "node/common/logline.h"
@@ -12,8 +13,7 @@
 
 static bool is_always_open(const char *path)
 {
-    return strncmp(path, "/grpc.", strlen("/grpc.")) == 0 ||
-        strcmp(path, PATH(Cluster, Status)) == 0;
+    return text_begins_with(path, "/grpc.") || strcmp(path, PATH(Cluster, Status)) == 0;
 }
 
 static bool has_row(const char *path)

@@ -155,9 +155,9 @@ static int take_key(struct key_read *own, const Zhurnal__V1__SetLogKeyRequest *r
     if (read->caller.kind != IDENTITY_OPERATOR) {
         return error_set(&read->err, STATUS_DENIED, "only an operator gives a node its key");
     }
-    int status = log_key_parse(bytes_of(request->private_key, strlen(request->private_key)),
-        bytes_of(request->public_keys, strlen(request->public_keys)),
-        read->service->store->state.identity.cluster, &own->key, &read->err);
+    int status =
+        log_key_parse(bytes_of_text(request->private_key), bytes_of_text(request->public_keys),
+            read->service->store->state.identity.cluster, &own->key, &read->err);
     return status == STATUS_OK ? check_key(&read->service->signing, &own->key, &read->err) : status;
 }
 

@@ -1,5 +1,6 @@
 #include "node/service/statements.h"
 
+#include "base/bytes.h"
 #include "base/file.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
@@ -22,16 +23,11 @@ enum {
     FILE_NAME_SIZE = 32 + NOTE_NAME_SIZE,
 };
 
-static struct bytes text_bytes(const char *text)
-{
-    return bytes_of(text, strlen(text));
-}
-
 int statement_read(const struct statements *statements, const char *key, const char *note,
     struct statement *statement, struct error *err)
 {
     *statement = (struct statement){0};
-    if (note_key_parse(text_bytes(key), &statement->key, err) != STATUS_OK) {
+    if (note_key_parse(bytes_of_text(key), &statement->key, err) != STATUS_OK) {
         return error_wrap(err, STATUS_INVALID, "key");
     }
     if (strlen(note) > STATEMENT_NOTE_MAX) {
@@ -39,11 +35,11 @@ int statement_read(const struct statements *statements, const char *key, const c
     }
     struct witness_alarm alarm;
     struct statement_note *kept = &statement->alarm;
-    int status = alarm_open(text_bytes(note), &statement->key, &alarm, &kept->time, err);
+    int status = alarm_open(bytes_of_text(note), &statement->key, &alarm, &kept->time, err);
     if (status == STATUS_INVALID) {
         kept = &statement->cosigned;
         status = checkpoint_open_cosigned(
-            text_bytes(note), &statement->key, &alarm.shown, &kept->time, err);
+            bytes_of_text(note), &statement->key, &alarm.shown, &kept->time, err);
     }
     if (status != STATUS_OK) {
         return error_wrap(err, STATUS_INVALID, "note");
@@ -202,7 +198,7 @@ static int copy_cosignature(
     const struct statement *statement, struct arena *arena, struct cosignature *copy)
 {
     const struct note_keys own = {.count = 1, .keys = {statement->key}};
-    const struct bytes whole = text_bytes(statement->cosigned.text);
+    const struct bytes whole = bytes_of_text(statement->cosigned.text);
     struct signed_note note;
     struct buffer kept = {0};
     if (checkpoint_parse(whole, &copy->checkpoint, NULL) == STATUS_OK &&

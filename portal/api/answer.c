@@ -67,7 +67,7 @@ static const struct http_field no_header = {0};
 static void send_text(struct http_request *request, unsigned status, const char *text,
     const struct http_field fields[OWN_HEADERS])
 {
-    struct bytes body = bytes_of(text, strlen(text));
+    struct bytes body = bytes_of_text(text);
     char as_of[NUMBER_SIZE];
     snprintf(as_of, sizeof as_of, "%" PRId64, request->as_of_ms);
     char epoch[NUMBER_SIZE];

@@ -30,7 +30,7 @@ bool manifest_take(const struct portal *portal, struct http_request *request)
         : NULL;
     const bool is_made = text != NULL;
     if (is_made) {
-        files_answer_made(request, bytes_of(text, strlen(text)));
+        files_answer_made(request, bytes_of_text(text));
     }
     free(text);
     json_decref(manifest);

@@ -87,7 +87,7 @@ static void write_policy(const char *style, char policy[POLICY_SIZE])
 {
     uint8_t hash[SHA256_SIZE];
     char text[BASE64_SIZE(SHA256_SIZE) + 1];
-    sha256_of(bytes_of(style, strlen(style)), hash);
+    sha256_of(bytes_of_text(style), hash);
     text[base64_encode(bytes_of(hash, sizeof hash), text)] = '\0';
     snprintf(policy, POLICY_SIZE,
         "default-src 'none'; style-src 'sha256-%s='; script-src 'self'; img-src 'self'; "

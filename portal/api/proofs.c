@@ -216,9 +216,8 @@ static void read_pasted(struct check *check)
     json_t *body = body_read(check->request);
     const char *text = body_text(body, "text", PASTED_MAX);
     if (text != NULL) {
-        check->has_checkpoint =
-            printed_proof_read(bytes_of(text, strlen(text)), &check->printed_proof);
-        check->has_name = printout_name_find(bytes_of(text, strlen(text)), &check->name);
+        check->has_checkpoint = printed_proof_read(bytes_of_text(text), &check->printed_proof);
+        check->has_name = printout_name_find(bytes_of_text(text), &check->name);
     }
     json_decref(body);
 }

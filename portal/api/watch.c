@@ -99,7 +99,7 @@ static void end_answer(struct watch *watch, bool is_refused)
 static void send_line(struct watch *watch, const char *line)
 {
     if (!watch->is_ended &&
-        (!http_feed_send(watch->feed, bytes_of(line, strlen(line))) ||
+        (!http_feed_send(watch->feed, bytes_of_text(line)) ||
             !http_feed_send(watch->feed, bytes_of("\n", 1)))) {
         end_feed(watch);
     }

@@ -219,7 +219,7 @@ static bool take_credential(
         .school = check->portal->config.school, .person = credential->person};
     bool is_over = credential->expires_ms != 0 && credential->expires_ms <= wall_clock_ms();
     struct accounts_found found = check->found;
-    sha256_of(bytes_of(credential->secret, strlen(credential->secret)), found.credential);
+    sha256_of(bytes_of_text(credential->secret), found.credential);
     found.by_mail = check->takes_mail_code &&
         keys_is_mail_code(
             &check->portal->keys, &owner, found.credential, wall_clock_ms(), check->typed);
@@ -421,7 +421,7 @@ static void on_hashed(void *arg)
     if (change->is_hashed) {
         const char *sealed = change->entry.sealed;
         if (change->hash_out != NULL) {
-            sha256_of(bytes_of(sealed, strlen(sealed)), change->hash_out);
+            sha256_of(bytes_of_text(sealed), change->hash_out);
         }
         change->entry.builder.request.session = change->session;
         nodes_append(

@@ -99,7 +99,7 @@ struct portal_session *sessions_adopt(struct sessions *sessions, const struct po
     }
     *session = *from;
     session->seen_ms = now_ms;
-    sha256_of(bytes_of(token, strlen(token)), session->token_sha256);
+    sha256_of(bytes_of_text(token), session->token_sha256);
     add_as_newest(sessions, session);
     TAILQ_INSERT_TAIL(bucket_of(sessions, session->token_sha256), session, bucket);
     sessions->count++;
@@ -141,7 +141,7 @@ struct portal_session *sessions_peek(struct sessions *sessions, const char *toke
     if (token == NULL) {
         return NULL;
     }
-    sha256_of(bytes_of(token, strlen(token)), sha256);
+    sha256_of(bytes_of_text(token), sha256);
     return sessions_of_token(sessions, sha256);
 }
 
@@ -152,7 +152,7 @@ struct portal_session *sessions_find(struct sessions *sessions, const char *toke
         return NULL;
     }
     end_idle(sessions, now_ms);
-    sha256_of(bytes_of(token, strlen(token)), sha256);
+    sha256_of(bytes_of_text(token), sha256);
     struct portal_session *session = sessions_of_token(sessions, sha256);
     if (session != NULL) {
         session->seen_ms = now_ms;

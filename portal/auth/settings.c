@@ -165,8 +165,7 @@ void settings_take_password(struct portal *portal, struct http_request *request)
             "Чтобы сменить пароль, войдите с кодом с карточки или на своём устройстве. Если не "
             "получается, попросите в школе новый листок с кодом.");
         free(renewal);
-    } else if (secret == NULL ||
-        request_limits_letters(bytes_of(secret, strlen(secret))) < PASSWORD_MIN) {
+    } else if (secret == NULL || request_limits_letters(bytes_of_text(secret)) < PASSWORD_MIN) {
         answer_code(request, GRPC_INVALID_ARGUMENT, "В пароле должно быть не меньше 10 знаков.");
         free(renewal);
     } else if (strlen(secret) > KEYS_SECRET_MAX) {

@@ -100,8 +100,8 @@ static void begin_reads(
         struct error err;
         read->start = start;
         if (calls_find(asked[i].name, &read->method) &&
-            calls_translate(&read->method, bytes_of(asked[i].body, strlen(asked[i].body)), session,
-                &arena, &message, &err) == STATUS_OK) {
+            calls_translate(&read->method, bytes_of_text(asked[i].body), session, &arena, &message,
+                &err) == STATUS_OK) {
             start->awaited++;
             nodes_call(cluster, message, on_start_read, read);
         }

@@ -1,6 +1,7 @@
 #include "portal/common/config.h"
 
 #include "base/endpoint.h"
+#include "base/text_match.h"
 #include "portal/common/sub_names.h"
 
 #include <inttypes.h>
@@ -32,10 +33,9 @@ static bool parse_node(const struct ini_line *line, void *field)
 static bool parse_address(const struct ini_line *line, void *field)
 {
     const char *text = line->value;
-    const char *host = strncmp(text, "https://", strlen("https://")) == 0
-        ? text + strlen("https://")
-        : strncmp(text, "http://", strlen("http://")) == 0 ? text + strlen("http://")
-                                                           : "";
+    const char *host = text_begins_with(text, "https://") ? text + strlen("https://")
+        : text_begins_with(text, "http://")               ? text + strlen("http://")
+                                                          : "";
     bool is_valid = host[0] != '\0' && host[0] != '/' && strlen(text) < CONFIG_NAME_SIZE;
     for (const char *at = host; *at != '\0'; at++) {
         is_valid &= (unsigned char)*at > ' ' && strchr("\x7f<>\"?#", *at) == NULL;
@@ -66,8 +66,8 @@ static bool parse_yes(const struct ini_line *line, void *field)
 static bool parse_sign_out(const struct ini_line *line, void *field)
 {
     const char *text = line->value;
-    bool is_valid = text[0] == '/' || strncmp(text, "https://", strlen("https://")) == 0 ||
-        strncmp(text, "http://", strlen("http://")) == 0;
+    bool is_valid =
+        text[0] == '/' || text_begins_with(text, "https://") || text_begins_with(text, "http://");
     for (const char *at = text; *at != '\0'; at++) {
         is_valid &= *at > ' ' && *at <= '~';
     }

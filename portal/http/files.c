@@ -125,7 +125,7 @@ static void answer_app(
     if (policy == NULL || whole == NULL) {
         http_answer(request, &(struct http_answer){.status = HTTP_UNAVAILABLE});
     } else {
-        const struct http_answer file = {.status = HTTP_OK, .body = bytes_of(whole, strlen(whole))};
+        const struct http_answer file = {.status = HTTP_OK, .body = bytes_of_text(whole)};
         answer_with(request, ".html", &file, has_origins ? policy : POLICY(""),
             has_origins ? "strict-origin" : "no-referrer");
     }

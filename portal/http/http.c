@@ -89,7 +89,7 @@ static bool read_chain(struct chain *chain, const char *certificate, const char 
 static bool https_use(const char *certificate, const char *key)
 {
     uint8_t sha256[SHA256_SIZE];
-    sha256_of(bytes_of(certificate, strlen(certificate)), sha256);
+    sha256_of(bytes_of_text(certificate), sha256);
     if (newest != NULL && memcmp(newest->sha256, sha256, sizeof sha256) == 0) {
         return true;
     }

@@ -1,6 +1,7 @@
 #include "portal/notifications/email.h"
 
 #include "base/control_chars.h"
+#include "base/text_match.h"
 
 #include <sodium/utils.h>
 
@@ -106,7 +107,7 @@ void email_write(struct email *email, const char *sender, const struct courier_m
     add(email, "Message-ID: <%s%s>\r\n", message->id, strchr(sender, '@'));
     if (message->unsubscribe != NULL && mail_link_to_ascii(message->unsubscribe, link)) {
         add(email, "List-Unsubscribe: <%s>\r\n", link);
-        if (strncmp(link, "https://", strlen("https://")) == 0) { /* RFC 8058 requires HTTPS. */
+        if (text_begins_with(link, "https://")) { /* RFC 8058 requires HTTPS. */
             add(email, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
         }
     }
@@ -173,8 +174,7 @@ int64_t email_block_ms(const char *reply)
         {"4", "ratelimit exceeded for mailbox", MAILBOX_PERIOD_MS}, /* Mail.ru. */
     };
     for (size_t i = 0; i < sizeof blocks / sizeof *blocks; i++) {
-        if (strncmp(reply, blocks[i].start, strlen(blocks[i].start)) == 0 &&
-            strcasestr(reply, blocks[i].text) != NULL) {
+        if (text_begins_with(reply, blocks[i].start) && strcasestr(reply, blocks[i].text) != NULL) {
             return blocks[i].ms;
         }
     }

@@ -73,7 +73,7 @@ bool weekly_text(int file, struct unsent *unsent, const Zhurnal__V1__NoticeRef *
     struct checkpoint checkpoint;
     struct error err;
     if (strlen(note) <= NOTE_MAX &&
-        checkpoint_parse(bytes_of(note, strlen(note)), &checkpoint, &err) == STATUS_OK) {
+        checkpoint_parse(bytes_of_text(note), &checkpoint, &err) == STATUS_OK) {
         (void)snprintf(out, WEEKLY_TEXT_SIZE,
             "\r\nНиже отпечаток журнала на сегодня. Сохраните письмо: потом отпечаток можно "
             "сверить с журналом (в меню: «Проверить распечатку»).\r\n\r\n%s",

@@ -79,8 +79,7 @@ const char *printed_proof_compare(const struct printed_proof *proof, const struc
         memcmp(printed.cluster, served.cluster, UUID_SIZE) != 0) {
         return "foreign";
     }
-    if (checkpoint_open(bytes_of(proof->note, strlen(proof->note)), keys, &printed, &err) !=
-        STATUS_OK) {
+    if (checkpoint_open(bytes_of_text(proof->note), keys, &printed, &err) != STATUS_OK) {
         return "unsigned";
     }
     return witness_word_text(proof_reply_continues(reply, &printed) ? WITNESS_SAME

@@ -10,8 +10,7 @@
 bool proof_reply_checkpoint(const Zhurnal__V1__GetProofResponse *reply, struct checkpoint *served)
 {
     struct error err;
-    return checkpoint_parse(bytes_of(reply->checkpoint, strlen(reply->checkpoint)), served, &err) ==
-        STATUS_OK;
+    return checkpoint_parse(bytes_of_text(reply->checkpoint), served, &err) == STATUS_OK;
 }
 
 bool proof_reply_continues(const Zhurnal__V1__GetProofResponse *reply, const struct checkpoint *old)
@@ -43,7 +42,7 @@ void proof_reply_add_keys(const Zhurnal__V1__GetProofResponse *reply, struct not
         const char *line = reply->keys[i - 1];
         struct note_key key;
         struct error err;
-        if (note_key_parse(bytes_of(line, strlen(line)), &key, &err) == STATUS_OK &&
+        if (note_key_parse(bytes_of_text(line), &key, &err) == STATUS_OK &&
             key.type == NOTE_KEY_LOG && !has_key(keys, &key)) {
             keys->keys[keys->count++] = key;
         }

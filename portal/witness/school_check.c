@@ -92,7 +92,7 @@ static int ask_leaves(
         recoveries[i] =
             (struct proof_recovery){reply->recoveries[i]->epoch, reply->recoveries[i]->kept};
     }
-    answer->checkpoint = bytes_of(reply->checkpoint, strlen(reply->checkpoint));
+    answer->checkpoint = bytes_of_text(reply->checkpoint);
     answer->history = (struct proof_history){
         bytes_of(reply->leaves.data, reply->leaves.len), recoveries, reply->n_recoveries};
     return STATUS_OK;
@@ -270,7 +270,7 @@ static void save_memory(struct school_check *check)
     struct error err;
     char *text = check->may_save ? json_dumps(check->memory, JSON_INDENT(1)) : NULL;
     if (text != NULL &&
-        witness_file_replace(check->kept.path, MEMORY_FILE, bytes_of(text, strlen(text)), &err) !=
+        witness_file_replace(check->kept.path, MEMORY_FILE, bytes_of_text(text), &err) !=
             STATUS_OK) {
         note_failure(check, &err);
     }

@@ -1,5 +1,6 @@
 /* What outside witnesses have signed. The nodes only carry it, and a forger can drop or replace it.
  * So each statement is verified with a recorded key, and the portal keeps what it has once seen. */
+#include "base/bytes.h"
 #include "base/time_units.h"
 #include "portal/witness/school_check_job.h"
 #include "proto/proof/witness_times.h"
@@ -14,11 +15,6 @@ enum {
     CASES_OF_WITNESS_MAX = 100,
     STRANGERS_MAX = 16,
 };
-
-static struct bytes bytes_of_text(const char *text)
-{
-    return bytes_of(text, strlen(text));
-}
 
 static bool has_text(const json_t *object, const char *name, const char *text)
 {

@@ -10,7 +10,7 @@ enum { ASCII_MAX = 0x7f };
 void name_text(char *out, size_t size, const char *text)
 {
     (void)snprintf(out, size, "%s", text);
-    bool is_valid = guard_is_text(bytes_of(out, strlen(out)));
+    bool is_valid = guard_is_text(bytes_of_text(out));
     for (char *at = out; !is_valid && *at != '\0'; at++) {
         if ((unsigned char)*at > ASCII_MAX) {
             *at = '?';

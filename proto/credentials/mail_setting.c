@@ -67,7 +67,7 @@ static const char *take_line(struct mail_setting *mail, struct bytes line)
     const struct bytes value = trim(line.data + before + 1, line.size - before - 1);
     for (size_t i = 0; i < FIELD_COUNT; i++) {
         char *field = (char *)mail + FIELDS[i].offset;
-        if (!bytes_equal(name, bytes_of(FIELDS[i].name, strlen(FIELDS[i].name)))) {
+        if (!bytes_equal(name, bytes_of_text(FIELDS[i].name))) {
             continue;
         }
         if (field[0] != '\0') {

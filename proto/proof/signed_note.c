@@ -179,7 +179,7 @@ int note_signer_make(
     struct note_signer *signer, const char *name, enum note_key_type type, struct error *err)
 {
     *signer = (struct note_signer){.key.type = type};
-    if (!name_is_valid(bytes_of(name, strlen(name)))) {
+    if (!name_is_valid(bytes_of_text(name))) {
         return error_set(err, STATUS_INVALID,
             "the name of a key has 1 to %d ASCII characters, and no space or plus",
             NOTE_NAME_SIZE - 1);
@@ -264,7 +264,7 @@ static bool take_line(struct bytes *rest, struct signature_line *line)
 
 static bool line_names(const struct signature_line *line, const struct note_key *key)
 {
-    return line->id == key->id && bytes_equal(line->name, bytes_of(key->name, strlen(key->name)));
+    return line->id == key->id && bytes_equal(line->name, bytes_of_text(key->name));
 }
 
 int signed_note_parse(struct bytes whole, struct signed_note *note, struct error *err)

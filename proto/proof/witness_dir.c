@@ -245,7 +245,7 @@ static int write_time(const char *folder, const char *name, int64_t time, struct
 {
     char line[LINE_SIZE];
     snprintf(line, sizeof line, "%" PRId64 "\n", time);
-    return witness_file_replace(folder, name, bytes_of(line, strlen(line)), err);
+    return witness_file_replace(folder, name, bytes_of_text(line), err);
 }
 
 int witness_school_behind(
@@ -344,7 +344,7 @@ int witness_school_open_case(struct witness_school *kept, const struct witness_a
     }
     status = status != STATUS_OK ? status : case_folder(kept, one.number, "", folder, err);
     if (status == STATUS_OK) {
-        status = witness_file_replace(folder, "alarm", bytes_of(text, strlen(text)), err);
+        status = witness_file_replace(folder, "alarm", bytes_of_text(text), err);
     }
     return status != STATUS_OK ? status : add_case(kept, &one, err);
 }

@@ -78,8 +78,7 @@ int witness_times_add(
     } else {
         snprintf(line, sizeof line, "%" PRId64 " %" PRIu64 "\n", seen.time, seen.size);
     }
-    return witness_file_extend(
-        kept->path, name, from + lines.size, bytes_of(line, strlen(line)), err);
+    return witness_file_extend(kept->path, name, from + lines.size, bytes_of_text(line), err);
 }
 
 static bool take_line(struct bytes *rest, struct witness_time *line)

@@ -55,7 +55,7 @@ void certificate_names_add(
 void certificate_names_add_text(
     struct certificate_names *names, enum certificate_name kind, const char *value)
 {
-    certificate_names_add(names, kind, bytes_of(value, strlen(value)));
+    certificate_names_add(names, kind, bytes_of_text(value));
 }
 
 static int set_names(mbedtls_x509write_cert *crt, const struct certificate_names *names)

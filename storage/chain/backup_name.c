@@ -1,5 +1,6 @@
 #include "storage/chain/backup_name.h"
 
+#include "base/text_match.h"
 #include "base/time_units.h"
 
 #include <inttypes.h>
@@ -55,9 +56,7 @@ int64_t backup_name_time(uint64_t node, const char *name)
 uint64_t backup_name_node(const char *name)
 {
     enum { HEX = 16 };
-    return strncmp(name, PROGRAM, strlen(PROGRAM)) == 0
-        ? strtoull(name + strlen(PROGRAM), NULL, HEX)
-        : 0;
+    return text_begins_with(name, PROGRAM) ? strtoull(name + strlen(PROGRAM), NULL, HEX) : 0;
 }
 
 /* If the head has no number, only the time distinguishes the backup from one named by hand. */

@@ -3,6 +3,7 @@
 #include "base/array.h"
 #include "base/hex.h"
 #include "base/integer.h"
+#include "base/text_match.h"
 #include "storage/disk/crc32c.h"
 
 #include <assert.h>
@@ -295,12 +296,6 @@ bool backup_copies_purge(const char *directory, const struct stored_file *file)
     return !roots.has_failed;
 }
 
-static bool ends_with(const char *name, const char *ending)
-{
-    size_t size = strlen(name);
-    return size >= strlen(ending) && strcmp(name + size - strlen(ending), ending) == 0;
-}
-
 static bool keep_list(struct roots *roots, const char *name)
 {
     char(*grown)[NAMES_SIZE] =
@@ -335,9 +330,9 @@ static bool add_needs(void *arg, const char *name)
     struct stat st;
     if (directory_join(path, roots->directory, name) != STATUS_OK || stat(path, &st) != 0 ||
         !S_ISREG(st.st_mode) || backup_open(&backup, path, &err) != STATUS_OK) {
-        return !ends_with(name, ".backup");
+        return !text_ends_with(name, ".backup");
     }
-    backup.head.has_list &= !ends_with(name, ".new"); /* Its list is not written yet. */
+    backup.head.has_list &= !text_ends_with(name, ".new"); /* Its list is not written yet. */
     int status = backup_copies_init(&copies, path, &backup.head, NULL);
     backup_close(&backup);
     return status == STATUS_OK && add_list(roots, &copies);
@@ -347,7 +342,7 @@ static bool remove_list(void *arg, const char *name)
 {
     const struct roots *roots = arg;
     char path[DIRECTORY_PATH_SIZE];
-    bool is_kept = !ends_with(name, ".list");
+    bool is_kept = !text_ends_with(name, ".list");
     for (size_t i = 0; i < roots->list_count && !is_kept; i++) {
         is_kept = strcmp(roots->lists[i], name) == 0;
     }

@@ -268,7 +268,7 @@ void tables_check_print(const struct tables_check *check)
         const char *name = year_archive_school_name(check->truth);
         const struct bytes first = check->drawn.name;
         text_write(name, strlen(name), stdout);
-        if (!bytes_equal(first, bytes_of(name, strlen(name)))) { /* No entry vouches for it. */
+        if (!bytes_equal(first, bytes_of_text(name))) { /* No entry vouches for it. */
             printf("», registered as «");
             text_write((const char *)first.data, first.size, stdout);
         }

@@ -161,7 +161,7 @@ static void add_rows(struct differences *found, struct row_pair pair,
     struct difference whole = whole_rows(found->rebuilt);
     whole.served.kind = pair.served != NULL ? CELL_RECORD : CELL_NOTHING;
     whole.rebuilt.kind = pair.rebuilt != NULL ? CELL_RECORD : CELL_NOTHING;
-    differences_set_text(whole.place.table, WORDS_SIZE, bytes_of(table, strlen(table)));
+    differences_set_text(whole.place.table, WORDS_SIZE, bytes_of_text(table));
     if (found->rebuilt->choice->of_reports) {
         const bool is_known = headings != NULL && strcmp(headings->table, table) == 0;
         table_differences_add(

@@ -283,7 +283,7 @@ static int keep_listed(const struct witness_school *kept, const struct inspected
     }
     (void)snprintf(line, sizeof line, "%" PRId64 " %" PRIu64 " %" PRIu64 "\n", listed.time,
         listed.size, listed.epoch);
-    return witness_file_replace(kept->path, LISTED, bytes_of(line, strlen(line)), err);
+    return witness_file_replace(kept->path, LISTED, bytes_of_text(line), err);
 }
 
 static int keep_school(const char *dir, struct inspected_school *school,
@@ -304,7 +304,7 @@ static int keep_school(const char *dir, struct inspected_school *school,
     }
     status = status == STATUS_OK ? witness_school_accept(&kept, now_s, err) : status;
     if (status == STATUS_OK) {
-        status = witness_file_replace(kept.path, AUDITED, bytes_of(time, strlen(time)), err);
+        status = witness_file_replace(kept.path, AUDITED, bytes_of_text(time), err);
     }
     if (status == STATUS_OK && inspection->current.own_s != 0) {
         const struct witness_time current = {.time = current_time_s(inspection->current),
@@ -349,7 +349,7 @@ int past_keep_zone(const char *folder, int32_t minutes, struct error *err)
 {
     char number[NUMBER_SIZE];
     (void)snprintf(number, sizeof number, "%" PRId32 "\n", minutes);
-    return witness_file_replace(folder, ZONE, bytes_of(number, strlen(number)), err);
+    return witness_file_replace(folder, ZONE, bytes_of_text(number), err);
 }
 
 void past_read_zone(const char *folder, struct school_names *names)

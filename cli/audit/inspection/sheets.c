@@ -125,9 +125,8 @@ static int read_source(const char *source, struct evidence_list *list)
         say("Файла «%s» нет. Проверьте его имя.", source);
         return EXIT_WRONG_USE;
     }
-    const int status = is_file
-        ? evidence_read(list, source, &err)
-        : evidence_parse(list, "--sheet", bytes_of(source, strlen(source)), &err);
+    const int status = is_file ? evidence_read(list, source, &err)
+                               : evidence_parse(list, "--sheet", bytes_of_text(source), &err);
     return status == STATUS_OK
         ? EXIT_OK
         : refuse(err.text,

@@ -1,5 +1,6 @@
 #include "cli/audit/witness/round.h"
 
+#include "base/bytes.h"
 #include "cli/audit/current_time.h"
 #include "proto/proof/merkle.h"
 #include "proto/proof/witness_times.h"
@@ -39,11 +40,6 @@ struct round {
     bool has_answer;
     struct proof_recovery recoveries[WITNESS_RECOVERIES_MAX];
 };
-
-static struct bytes text_bytes(const char *text)
-{
-    return bytes_of(text, strlen(text));
-}
 
 static void note_failure(struct round *round, unsigned at, const struct error *err)
 {
@@ -103,7 +99,7 @@ static int ask(
         round->recoveries[i] = (struct proof_recovery){
             .epoch = response->recoveries[i]->epoch, .kept = response->recoveries[i]->kept};
     }
-    *answer = (struct witness_answer){.checkpoint = text_bytes(response->checkpoint),
+    *answer = (struct witness_answer){.checkpoint = bytes_of_text(response->checkpoint),
         .history = {.leaves = bytes_of(response->leaves.data, response->leaves.len),
             .recoveries = round->recoveries,
             .recovery_count = response->n_recoveries}};
@@ -137,7 +133,7 @@ static int learn_key(struct round *round, const char *text, struct error *err)
     struct note_key key;
     char name[CHECKPOINT_KEY_NAME_SIZE];
     checkpoint_key_name(tls_context_identity(round->session->tls)->cluster, name);
-    if (note_key_parse(text_bytes(text), &key, NULL) != STATUS_OK || key.type != NOTE_KEY_LOG ||
+    if (note_key_parse(bytes_of_text(text), &key, NULL) != STATUS_OK || key.type != NOTE_KEY_LOG ||
         strcmp(key.name, name) != 0) {
         return error_set(err, STATUS_INVALID, "the node reports no log key of this cluster");
     }
@@ -164,7 +160,7 @@ static int greet(struct round *round, struct error *err)
         : learn_key(round, response->keys[response->n_keys - 1], err);
     if (status == STATUS_OK) {
         status = checkpoint_open(
-            text_bytes(response->checkpoint), &round->home->log_keys, &checkpoint, err);
+            bytes_of_text(response->checkpoint), &round->home->log_keys, &checkpoint, err);
     }
     if (status != STATUS_OK) {
         return status;
@@ -238,7 +234,7 @@ static void fetch_checkpoints(struct round *round)
         }
         const Zhurnal__V1__GetProofResponse *response = get_proof(round, 0, &err);
         node->has_checkpoint = response != NULL &&
-            checkpoint_open(text_bytes(response->checkpoint), &round->home->log_keys,
+            checkpoint_open(bytes_of_text(response->checkpoint), &round->home->log_keys,
                 &node->checkpoint, &err) == STATUS_OK;
         if (!node->has_checkpoint) {
             note_failure(round, round->at, &err);

@@ -408,8 +408,8 @@ static int save_markup(struct import *import, const json_t *preview)
         ? json_dumps(import->markups, JSON_INDENT(2))
         : NULL;
     const int code = text == NULL ? import_status(STATUS_NO_MEMORY)
-        : file_replace(import->request.markups, bytes_of(text, strlen(text)), FILE_BY_UMASK,
-              &err) == STATUS_OK
+        : file_replace(import->request.markups, bytes_of_text(text), FILE_BY_UMASK, &err) ==
+            STATUS_OK
         ? EXIT_OK
         : say_error(&err);
     if (code == EXIT_OK) {

@@ -71,7 +71,7 @@ static bool key_at(const struct giving *giving, unsigned endpoint, struct note_k
 {
     const Zhurnal__V1__StatusResponse *status = giving->round.status[endpoint];
     return status != NULL && status->log_key[0] != '\0' &&
-        note_key_parse(bytes_of(status->log_key, strlen(status->log_key)), key, NULL) == STATUS_OK;
+        note_key_parse(bytes_of_text(status->log_key), key, NULL) == STATUS_OK;
 }
 
 /* Old checkpoints must stay verifiable, also if this copy of the directory never had their key. */

@@ -140,7 +140,7 @@ static void learn(struct inventory *inventory, const Zhurnal__V1__CallerStatus *
         return;
     }
     static_assert((int)PAIRING_PIN_SIZE <= (int)SHA256_SIZE, "a hash fills a pin");
-    sha256_of(bytes_of(principal->name, strlen(principal->name)), hash);
+    sha256_of(bytes_of_text(principal->name), hash);
     memcpy(portal.pin, hash, sizeof portal.pin);
     (void)snprintf(portal.portal, sizeof portal.portal, "%s", principal->name);
     if (strncmp(principal->name, "school-", strlen("school-")) == 0 && principal->n_schools > 0) {

@@ -1,5 +1,6 @@
 #include "cli/setup/pairing/assignment.h"
 
+#include "base/bytes.h"
 #include "cli/setup/pairing/pairing_wire.h"
 #include "cli/setup/pairing/sub_name.h"
 #include "proto/codec/guard.h"
@@ -172,11 +173,6 @@ static int read_portal(
     return STATUS_OK;
 }
 
-static struct bytes of_text(const char *text)
-{
-    return bytes_of(text, strlen(text));
-}
-
 static int read_log_keys(struct assignment *assignment, struct error *err)
 {
     const Zhurnal__Pairing__V1__Assignment *message = assignment->message;
@@ -184,12 +180,12 @@ static int read_log_keys(struct assignment *assignment, struct error *err)
     int status = STATUS_OK;
     for (size_t i = 0; i < message->n_log_public_keys && status == STATUS_OK; i++) {
         struct note_key one;
-        status = note_key_parse(of_text(message->log_public_keys[i]), &one, err);
+        status = note_key_parse(bytes_of_text(message->log_public_keys[i]), &one, err);
         status =
             status == STATUS_OK ? log_key_list(&key->keys, &one, assignment->cluster, err) : status;
     }
     if (status == STATUS_OK && message->node != NULL && message->node->log_key[0] != '\0') {
-        status = note_signer_parse(of_text(message->node->log_key), &key->signer, err);
+        status = note_signer_parse(bytes_of_text(message->node->log_key), &key->signer, err);
         if (status == STATUS_OK) {
             status = log_key_list(&key->keys, &key->signer.key, assignment->cluster, err);
         }

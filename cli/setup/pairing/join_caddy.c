@@ -196,8 +196,8 @@ static bool bind_to_portal(void)
     for (size_t i = 0; i < sizeof PLACES / sizeof *PLACES; i++) {
         if (access(PLACES[i], R_OK) == 0) {
             return make_public(OF_CADDY) && make_public(OF_PORTAL) &&
-                file_replace_if_changed(OF_PORTAL DROP_IN, bytes_of(WANTS, strlen(WANTS)),
-                    FILE_PUBLIC, NULL) == STATUS_OK &&
+                file_replace_if_changed(
+                    OF_PORTAL DROP_IN, bytes_of_text(WANTS), FILE_PUBLIC, NULL) == STATUS_OK &&
                 file_remove(OF_CADDY DROP_IN, NULL) == STATUS_OK &&
                 symlink(PLACES[i], OF_CADDY DROP_IN) == 0;
         }

@@ -12,8 +12,7 @@ static bool is_unknown(const struct note_keys *known, const Zhurnal__V1__StatusR
 {
     struct note_key key;
     return status != NULL && status->log_key[0] != '\0' &&
-        note_key_parse(bytes_of(status->log_key, strlen(status->log_key)), &key, NULL) ==
-        STATUS_OK &&
+        note_key_parse(bytes_of_text(status->log_key), &key, NULL) == STATUS_OK &&
         log_key_place(known, &key) == known->count;
 }
 

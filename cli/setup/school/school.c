@@ -2,6 +2,7 @@
  * It also reads the command line of school list, change, close and reopen. */
 #include "cli/setup/school/school.h"
 
+#include "base/text_match.h"
 #include "base/zone_text.h"
 #include "cli/common/json_out.h"
 #include "cli/common/moment.h"
@@ -289,8 +290,7 @@ static bool is_portal(const struct signed_settings *settings, const struct signe
 {
     const struct identity *identity = &item->certificate.identity;
     return item->kind == SIGNED_CERTIFICATE && identity->kind == IDENTITY_FRONTEND &&
-        strncmp(identity->name, "portal-", strlen("portal-")) == 0 &&
-        !signed_settings_revoked(settings, identity);
+        text_begins_with(identity->name, "portal-") && !signed_settings_revoked(settings, identity);
 }
 
 static bool serves(

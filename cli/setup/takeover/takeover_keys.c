@@ -213,7 +213,7 @@ static int take_log_keys(const struct takeover *t, bool makes_key)
         for (size_t k = 0; k < count && status == STATUS_OK; k++) {
             const char *text = t->holdings[i]->log_public_keys[k];
             struct note_key key;
-            status = note_key_parse(bytes_of(text, strlen(text)), &key, &err);
+            status = note_key_parse(bytes_of_text(text), &key, &err);
             if (status == STATUS_OK && log_key_place(&own, &key) == own.count) {
                 status = log_key_list(&all, &key, cluster, &err);
             }

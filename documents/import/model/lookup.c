@@ -81,7 +81,7 @@ void *lookup_claim(struct lists *l, struct lookup *table, struct lookup_key key,
 uint64_t lookup_text(const char *text)
 {
     uint8_t digest[SHA256_SIZE];
-    sha256_of(bytes_of(text, strlen(text)), digest);
+    sha256_of(bytes_of_text(text), digest);
     return get_u64_be(digest);
 }
 

@@ -22,7 +22,7 @@ static int sign(
     const struct settings_signer *signer, Zhurnal__V1__OrderStatement *statement, struct error *err)
 {
     const char *why = signer->why != NULL ? signer->why : "";
-    if (strlen(why) > SIGNED_SETTING_WHY_MAX || !guard_is_text(bytes_of(why, strlen(why)))) {
+    if (strlen(why) > SIGNED_SETTING_WHY_MAX || !guard_is_text(bytes_of_text(why))) {
         return error_set(err, STATUS_INVALID, "a reason is UTF-8 text of at most %d bytes",
             SIGNED_SETTING_WHY_MAX);
     }
