@@ -9,6 +9,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/common/text_buffer.h"
+#include "proto/codec/field_bytes.h"
 #include "rpc/cluster/health/machine_name.h"
 #include "storage/backup.h"
 #include "storage/files/backup_copies.h"
@@ -253,8 +254,7 @@ void later_state_ask_members(struct later_state *later, const struct context *co
             ? (const void *)answer.message
             : NULL;
         if (its != NULL && its->n_groups > 0 && !its->look_only &&
-            bytes_equal(bytes_of(its->cluster.data, its->cluster.len),
-                bytes_of(later->cluster, UUID_SIZE))) {
+            bytes_equal(field_bytes(its->cluster), bytes_of(later->cluster, UUID_SIZE))) {
             session_add_members(&all, &its, 1);
             note_log(later,
                 (struct later_sign){.kind = LATER_MEMBER,

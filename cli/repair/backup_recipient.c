@@ -2,6 +2,7 @@
 #include "cli/client/settings_round.h"
 #include "cli/common/json_out.h"
 #include "cli/repair/backup.h"
+#include "proto/codec/field_bytes.h"
 
 #include <assert.h>
 #include <unistd.h>
@@ -51,7 +52,7 @@ static int read_key(
 
 static bool is_key(ProtobufCBinaryData field, struct bytes key)
 {
-    return bytes_equal(bytes_of(field.data, field.len), key);
+    return bytes_equal(field_bytes(field), key);
 }
 
 static void print_recipient(const struct settings_round *round)
@@ -73,8 +74,7 @@ static void print_recipient(const struct settings_round *round)
         if (status != NULL && status->orders != NULL && status->backup_recipient.len > 0 &&
             !is_key(
                 status->backup_recipient, bytes_of(recipient->recipient, SIGNED_RECIPIENT_SIZE)) &&
-            !is_key(status->backup_recipient,
-                bytes_of(status->orders->recipient.data, status->orders->recipient.len))) {
+            !is_key(status->backup_recipient, field_bytes(status->orders->recipient))) {
             say("the configuration of %s names another recipient, which takes precedence. Remove "
                 "recipient there, and reload the node",
                 round->context.endpoints[i]);

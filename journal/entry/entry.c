@@ -1,6 +1,7 @@
 #include "journal/entry/entry.h"
 
 #include "journal/levels.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/frozen.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
@@ -341,7 +342,7 @@ static bool next_part(struct wire_reader *reader, struct sealed_part *part)
 static bool has_hash(const Zhurnal__V1__Personal *sent, struct bytes hash)
 {
     uint8_t own[SHA256_SIZE];
-    submission_part_hash(sent, bytes_of(sent->salt.data, sent->salt.len), own);
+    submission_part_hash(sent, field_bytes(sent->salt), own);
     return bytes_equal(bytes_of(own, sizeof own), hash);
 }
 
@@ -354,8 +355,7 @@ static bool same_part(const Zhurnal__V1__Personal *sent, const struct sealed_par
         return sent->salt.len == 0 || has_hash(sent, stored->hash);
     }
     return bytes_equal(stored->text, bytes_of_text(sent->text)) &&
-        (sent->salt.len == 0 ||
-            bytes_equal(stored->salt, bytes_of(sent->salt.data, sent->salt.len)));
+        (sent->salt.len == 0 || bytes_equal(stored->salt, field_bytes(sent->salt)));
 }
 
 bool entry_same(const struct submission *submission, struct bytes payload)

@@ -4,6 +4,7 @@
 #include "journal/entry/day_fields.h"
 #include "journal/entry/form.h"
 #include "proto/codec/decode.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
 #include <zhurnal/v1/journal.pb-c.h>
@@ -285,9 +286,8 @@ static int check_bound_parts(const struct submission *submission, struct error *
                 SALT_SIZE);
         }
         uint8_t hash[SHA256_SIZE];
-        submission_part_hash(part, bytes_of(part->salt.data, part->salt.len), hash);
-        if (!bytes_equal(
-                bytes_of(hash, sizeof hash), bytes_of(draft->parts[i].data, draft->parts[i].len))) {
+        submission_part_hash(part, field_bytes(part->salt), hash);
+        if (!bytes_equal(bytes_of(hash, sizeof hash), field_bytes(draft->parts[i]))) {
             return error_set(err, STATUS_INVALID,
                 "part %zu does not match its hash in Draft.parts: it is SHA-256(salt, subject as 8 "
                 "bytes big-endian, basis as 1 byte, text)",

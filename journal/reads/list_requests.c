@@ -8,6 +8,7 @@
 #include "journal/reads/calls.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/legal_days.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/short_names.h"
 
 /* An answer ends after this many requests, but never within an entry. */
@@ -120,8 +121,7 @@ static bool add_request(struct response *r, const struct fact *fact, const struc
 static bool is_same_ref(const Zhurnal__V1__EventRef *a, const Zhurnal__V1__EventRef *b)
 {
     return a != NULL && a->event == b->event &&
-        bytes_equal(bytes_of(a->entry_id.data, a->entry_id.len),
-            bytes_of(b->entry_id.data, b->entry_id.len));
+        bytes_equal(field_bytes(a->entry_id), field_bytes(b->entry_id));
 }
 
 static bool add_block(struct response *r, const struct fact *block)

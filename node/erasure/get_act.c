@@ -11,6 +11,7 @@
 #include "node/service/access.h"
 #include "node/service/read.h"
 #include "proto/codec/encode.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 
 #include <assert.h>
@@ -40,8 +41,7 @@ struct erasure_record_read {
 static bool is_same_event(const Zhurnal__V1__EventRef *a, const Zhurnal__V1__EventRef *b)
 {
     return a != NULL && b != NULL && a->event == b->event &&
-        bytes_equal(bytes_of(a->entry_id.data, a->entry_id.len),
-            bytes_of(b->entry_id.data, b->entry_id.len));
+        bytes_equal(field_bytes(a->entry_id), field_bytes(b->entry_id));
 }
 
 /* An answer borrows from the log, and is needed after the reader has closed it. */

@@ -17,6 +17,7 @@
  * was at most half of the limit for GROUP_LIGHT_AFTER_MS. */
 #include "journal/entry/entry.h"
 #include "node/group/group_private.h"
+#include "proto/codec/field_bytes.h"
 
 enum {
     LOAD_MAX = 500,
@@ -139,8 +140,7 @@ void group_note_urgent(struct group *g, const Zhurnal__Peer__V1__Frame *frame)
     const Zhurnal__Peer__V1__AppendEntries *entries = frame->append_entries;
     for (size_t i = 0; i < entries->n_records; i++) {
         const Zhurnal__Peer__V1__Record *record = entries->records[i];
-        if (record->kind != RECORD_COMMAND ||
-            entry_school(bytes_of(record->payload.data, record->payload.len)) == 0) {
+        if (record->kind != RECORD_COMMAND || entry_school(field_bytes(record->payload)) == 0) {
             group_gather_briefly(g);
         }
     }

@@ -5,6 +5,7 @@
 #include "journal/facts/setting_entries.h"
 #include "node/group/group_private.h"
 #include "proto/codec/draft_builder.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/feature_levels.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
@@ -60,11 +61,6 @@ static int note_recorded(struct settings_log *log, const struct signed_setting *
 
 /* ---- from the log ---- */
 
-static bool is_same_field(ProtobufCBinaryData a, ProtobufCBinaryData b)
-{
-    return bytes_equal(bytes_of(a.data, a.len), bytes_of(b.data, b.len));
-}
-
 /* A known item counts as recorded only with a valid signature. Otherwise a stolen member could keep
  * a revocation out of the backups, by recording it with a false signature. */
 static int take_signed_setting(struct group *g, struct bytes encoded)
@@ -82,8 +78,8 @@ static int take_signed_setting(struct group *g, struct bytes encoded)
     if (known == NULL) {
         status = signed_settings_take(settings, item, &err);
     } else {
-        bool is_same = is_same_field(item->message.signature, known->message.signature) &&
-            is_same_field(item->message.certificate, known->message.certificate);
+        bool is_same = field_bytes_equal(item->message.signature, known->message.signature) &&
+            field_bytes_equal(item->message.certificate, known->message.certificate);
         status = is_same ? STATUS_OK
                          : signed_setting_verify(signed_settings_verifier(settings), item, &err);
         free(item);
@@ -110,7 +106,7 @@ static int take_entry(struct group *g, uint64_t index)
         const Zhurnal__V1__Event *event = entry.draft->events[i];
         if (event->kind_case == ZHURNAL__V1__EVENT__KIND_ORDER_RECORDED) {
             const ProtobufCBinaryData item = event->order_recorded->order;
-            status = take_signed_setting(g, bytes_of(item.data, item.len));
+            status = take_signed_setting(g, field_bytes(item));
         }
     }
     (void)log_reader_close(&reader);

@@ -8,6 +8,7 @@
 #include "node/service/access.h"
 #include "node/service/limited.h"
 #include "proto/codec/encode.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/wire.h"
 #include "rpc/status_details.h"
 
@@ -463,8 +464,7 @@ void append_take_forwarded(struct service *service, struct rpc_call *call,
         rpc_call_fail(call, &err);
         return;
     }
-    struct append *append =
-        begin(service, call, bytes_of(request->request.data, request->request.len));
+    struct append *append = begin(service, call, field_bytes(request->request));
     if (append != NULL) {
         append->forwarded = request->principal;
         take_place(append, request->principal);

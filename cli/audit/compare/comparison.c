@@ -191,7 +191,7 @@ static bool take_hash(struct asking *a, const Zhurnal__V1__HashRowsResponse *ser
     if (served->next_school > a->school) {
         a->next_school = row_piece_lower_school(a->next_school, served->next_school);
     }
-    return bytes_equal(row_pair_bytes(served->sha256), bytes_of(own, sizeof own)) &&
+    return bytes_equal(field_bytes(served->sha256), bytes_of(own, sizeof own)) &&
         row_piece_order(served->next, a->rebuilt.next) == 0;
 }
 

@@ -129,8 +129,8 @@ void difference_hide_texts(struct difference *difference)
 static void find_entry(struct cell_place *place, const Zhurnal__V1__StoredRow *own,
     const struct journal_reader *reader)
 {
-    struct row_reader key = row_reader_of(row_pair_bytes(own->key));
-    struct row_reader value = row_reader_of(row_pair_bytes(own->value));
+    struct row_reader key = row_reader_of(field_bytes(own->key));
+    struct row_reader value = row_reader_of(field_bytes(own->value));
     if (strcmp(own->table, "entries") == 0) {
         place->entry = row_get_number(&value);
     } else if (strcmp(own->table, "verdicts") == 0) {
@@ -165,7 +165,7 @@ static void add_rows(struct differences *found, struct row_pair pair,
     if (found->rebuilt->choice->of_reports) {
         const bool is_known = headings != NULL && strcmp(headings->table, table) == 0;
         table_differences_add(
-            found, pair, whole, is_known ? row_pair_bytes(headings->value) : bytes_of("", 0));
+            found, pair, whole, is_known ? field_bytes(headings->value) : bytes_of("", 0));
     } else if (strcmp(table, "facts") == 0) {
         fact_differences_add(found, pair, whole);
     } else {
@@ -199,7 +199,7 @@ static void compare_rows(const Zhurnal__V1__ListRowsResponse *served,
         k += pair.rebuilt != NULL;
         headings = pair.rebuilt != NULL && pair.rebuilt->key.len == 0 ? pair.rebuilt : headings;
         if (pair.served == NULL || pair.rebuilt == NULL ||
-            !bytes_equal(row_pair_bytes(pair.served->value), row_pair_bytes(pair.rebuilt->value))) {
+            !bytes_equal(field_bytes(pair.served->value), field_bytes(pair.rebuilt->value))) {
             add_rows(found, pair, headings, reader);
         }
     }

@@ -6,6 +6,7 @@
 
 #include "journal/model/source.h"
 #include "journal/row_piece.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/words/words.h"
 
 enum { DIFFERENCES_IN_PIECE = 10 };
@@ -85,11 +86,6 @@ struct row_pair {
     const Zhurnal__V1__StoredRow *served, *rebuilt;
     const Zhurnal__V1__StoredRow *named; /* `rebuilt` if there is one. Never NULL. */
 };
-static inline struct bytes row_pair_bytes(ProtobufCBinaryData data)
-{
-    return bytes_of(data.data, data.len);
-}
-
 /* Both functions take a difference of whole rows, and find more exactly what differs. */
 void fact_differences_add(struct differences *found, struct row_pair pair, struct difference whole);
 void table_differences_add(struct differences *found, struct row_pair pair, struct difference whole,

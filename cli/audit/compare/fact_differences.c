@@ -18,7 +18,7 @@ struct stored_facts {
 
 static struct fact_row row_of_key(ProtobufCBinaryData key)
 {
-    struct row_reader reader = row_reader_of(row_pair_bytes(key));
+    struct row_reader reader = row_reader_of(field_bytes(key));
     struct fact_row row = {.school = row_get_u64(&reader)};
     row.kind = row_get_u8(&reader);
     row.a = row_get_u64(&reader);
@@ -129,7 +129,7 @@ static void add_facts(struct differences *found, struct difference d, const stru
 /* The caller frees `at`. A row that is missing has no facts. */
 static struct stored_facts read_facts(const struct fact_row *row, const Zhurnal__V1__StoredRow *of)
 {
-    const struct bytes packed = of != NULL ? row_pair_bytes(of->value) : bytes_of("", 0);
+    const struct bytes packed = of != NULL ? field_bytes(of->value) : bytes_of("", 0);
     struct stored_facts facts = {.count = packed_count(packed)};
     facts.at = calloc(facts.count + 1, sizeof *facts.at);
     if (facts.at != NULL && of != NULL && !packed_read(row, packed, facts.at)) {

@@ -75,8 +75,8 @@ void table_differences_add(struct differences *found, struct row_pair pair, stru
 {
     const Zhurnal__V1__StoredRow *other = pair.served != NULL ? pair.served : pair.named;
     struct row_reader names = row_reader_of(column_names);
-    struct row_reader own = row_reader_of(row_pair_bytes(pair.named->value));
-    struct row_reader served = row_reader_of(row_pair_bytes(other->value));
+    struct row_reader own = row_reader_of(field_bytes(pair.named->value));
+    struct row_reader served = row_reader_of(field_bytes(other->value));
     struct table_cell name, a, b;
     whole.place.event_kind = kind_of_table(whole.place.table);
     if (whole.place.event_kind == KIND(FINAL_MARK_SET)) {

@@ -4,6 +4,7 @@
 #include "base/time_units.h"
 #include "base/wall_clock.h"
 #include "cli/common/text_buffer.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 
 #include <ctype.h>
@@ -292,8 +293,7 @@ static bool is_of_district(
 {
     const struct authority *authority = district->settings.authority;
     return authority != NULL &&
-        bytes_equal(bytes_of(offer->cluster.data, offer->cluster.len),
-            bytes_of(authority_cluster(authority), UUID_SIZE));
+        bytes_equal(field_bytes(offer->cluster), bytes_of(authority_cluster(authority), UUID_SIZE));
 }
 
 static int reach(struct district_directory *district, struct newcomer *newcomer)

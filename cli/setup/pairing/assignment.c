@@ -3,16 +3,12 @@
 #include "base/bytes.h"
 #include "cli/setup/pairing/pairing_wire.h"
 #include "cli/setup/pairing/sub_name.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "storage/founding.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-static struct bytes of_field(ProtobufCBinaryData field)
-{
-    return bytes_of(field.data, field.len);
-}
 
 bool assignment_name_is_valid(const char *name)
 {
@@ -27,7 +23,7 @@ bool assignment_name_is_valid(const char *name)
 static int read_authority(
     struct assignment *assignment, const Zhurnal__Pairing__V1__Offer *offer, struct error *err)
 {
-    const struct bytes der = of_field(assignment->message->authority);
+    const struct bytes der = field_bytes(assignment->message->authority);
     struct certificate authority;
     struct buffer pem = {0};
     int status = certificate_parse_der(der, &authority, err);
@@ -39,7 +35,7 @@ static int read_authority(
     }
     memcpy(assignment->cluster, authority.identity.cluster, UUID_SIZE);
     if (offer->node != 0 &&
-        !bytes_equal(of_field(offer->cluster), bytes_of(assignment->cluster, UUID_SIZE))) {
+        !bytes_equal(field_bytes(offer->cluster), bytes_of(assignment->cluster, UUID_SIZE))) {
         return error_set(err, STATUS_EXISTS, "the machine holds the journal of another cluster");
     }
     status = certificate_to_pem(der, &pem, err);
@@ -104,7 +100,7 @@ static int read_node(struct assignment *assignment, const Zhurnal__Pairing__V1__
     const Zhurnal__Pairing__V1__NodeAssignment *node = assignment->message->node;
     struct identity identity = {0};
     int status = read_certificate(
-        assignment, of_field(node->certificate), IDENTITY_NODE, public_key, &identity, err);
+        assignment, field_bytes(node->certificate), IDENTITY_NODE, public_key, &identity, err);
     if (status != STATUS_OK) {
         return status;
     }
@@ -154,8 +150,8 @@ static int read_portal(
 {
     const Zhurnal__Pairing__V1__PortalAssignment *portal = assignment->message->portal;
     struct identity identity = {0};
-    int status = read_certificate(assignment, of_field(portal->certificate), IDENTITY_FRONTEND,
-        of_field(offer->portal_public_key), &identity, err);
+    int status = read_certificate(assignment, field_bytes(portal->certificate), IDENTITY_FRONTEND,
+        field_bytes(offer->portal_public_key), &identity, err);
     if (status != STATUS_OK) {
         return status;
     }

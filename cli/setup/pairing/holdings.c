@@ -1,13 +1,9 @@
 #include "cli/setup/pairing/holdings.h"
 
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "rpc/certs/signer.h"
 #include "storage/founding.h"
-
-static struct bytes of_field(ProtobufCBinaryData field)
-{
-    return bytes_of(field.data, field.len);
-}
 
 /* Neither a certificate nor a signed setting begins with this prefix. */
 static void hash_request(
@@ -96,7 +92,7 @@ int holdings_check_authority(
     struct certificate given;
     if (certificate_parse_der(authority, &given, NULL) != STATUS_OK || !given.authority ||
         !bytes_equal(
-            of_field(offer->new_authority), bytes_of(given.key_sha256, FINGERPRINT_SIZE))) {
+            field_bytes(offer->new_authority), bytes_of(given.key_sha256, FINGERPRINT_SIZE))) {
         return error_set(err, STATUS_DENIED,
             "root has not approved this CA with zhurnalctl join --new-authority");
     }
@@ -108,13 +104,13 @@ int holdings_check_request(const Zhurnal__Pairing__V1__Assignment *message,
 {
     const Zhurnal__Pairing__V1__HoldingsRequest *request = message->holdings_request;
     uint8_t hash[SHA256_SIZE];
-    int status = holdings_check_authority(of_field(message->authority), offer, err);
+    int status = holdings_check_authority(field_bytes(message->authority), offer, err);
     if (status != STATUS_OK) {
         return status;
     }
     if (request->box_key.len == SEALED_BOX_KEY_SIZE) {
         hash_request(request->box_key.data, machine_key, hash);
-        if (signer_verify(of_field(message->authority), hash, of_field(request->signature))) {
+        if (signer_verify(field_bytes(message->authority), hash, field_bytes(request->signature))) {
             return STATUS_OK;
         }
     }

@@ -3,6 +3,7 @@
 #include "base/config/ini.h"
 #include "base/file.h"
 #include "cli/common/set_aside.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/credentials/keys.h"
 #include "rpc/cluster/signed_settings/settings_file.h"
 #include "storage/files/blob.h"
@@ -109,8 +110,7 @@ int join_authority_admit(const struct join_machine *machine,
     struct error *err)
 {
     const Zhurnal__Pairing__V1__Assignment *message = assignment->message;
-    int status = holdings_check_authority(
-        bytes_of(message->authority.data, message->authority.len), offer, err);
+    int status = holdings_check_authority(field_bytes(message->authority), offer, err);
     if (status != STATUS_OK) {
         return status;
     }

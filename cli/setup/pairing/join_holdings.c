@@ -2,6 +2,7 @@
 #include "base/file.h"
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/pairing_wire.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/credentials/keys.h"
 #include "rpc/certs/pem_file.h"
 #include "rpc/cluster/signed_settings/settings_file.h"
@@ -262,8 +263,7 @@ int join_holdings(struct join_machine *machine, const Zhurnal__Pairing__V1__Offe
     int status =
         holdings_check_request(message, offer, buffer_bytes(&machine->node.key.public_key), err);
     if (status == STATUS_OK) {
-        status = certificate_parse_der(
-            bytes_of(message->authority.data, message->authority.len), &g.authority, err);
+        status = certificate_parse_der(field_bytes(message->authority), &g.authority, err);
     }
     status = status == STATUS_OK ? gather(&g, offer) : status;
     if (status == STATUS_OK) {

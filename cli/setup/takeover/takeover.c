@@ -2,6 +2,7 @@
 
 #include "cli/setup/guard/slip_guard.h"
 #include "cli/setup/pairing/holdings.h"
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 
 #include <inttypes.h>
@@ -24,7 +25,7 @@ static int check_fingerprint(const struct takeover *t, const struct newcomer *ma
     char text[FINGERPRINT_TEXT_SIZE];
     const bool is_in_use = offer != NULL && (offer->node != 0 || offer->portal[0] != '\0');
     const bool is_wrong = has_fingerprint(machine)
-        ? !bytes_equal(bytes_of(offer->new_authority.data, offer->new_authority.len),
+        ? !bytes_equal(field_bytes(offer->new_authority),
               bytes_of(t->authority.key_sha256, FINGERPRINT_SIZE))
         : is_in_use && signed_settings_takeover(t->district->settings.settings) == NULL;
     if (is_wrong) {
@@ -60,8 +61,7 @@ static int ask(struct takeover *t, size_t i)
         const ProtobufCBinaryData sealed = receipt->sealed_holdings;
         status = receipt->failure[0] != '\0'
             ? error_set(&err, STATUS_DENIED, "%s", receipt->failure)
-            : holdings_open(
-                  &asking, bytes_of(sealed.data, sealed.len), &t->arena, &t->holdings[i], &err);
+            : holdings_open(&asking, field_bytes(sealed), &t->arena, &t->holdings[i], &err);
     }
     holdings_asking_deinit(&asking);
     buffer_deinit(&answer);

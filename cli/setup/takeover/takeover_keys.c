@@ -5,6 +5,7 @@
 #include "cli/common/set_aside.h"
 #include "cli/setup/school/school.h"
 #include "cli/setup/takeover/takeover.h"
+#include "proto/codec/field_bytes.h"
 #include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <inttypes.h>
@@ -16,11 +17,6 @@
 static int exit_code_of(int status, const struct error *err)
 {
     return status == STATUS_OK ? EXIT_OK : say_error(err);
-}
-
-static struct bytes of_field(ProtobufCBinaryData field)
-{
-    return bytes_of(field.data, field.len);
 }
 
 /* ---- what the former authority had signed ---- */
@@ -50,7 +46,7 @@ int takeover_keep_former(struct takeover *t)
         struct buffer pem = {0};
         if (t->holdings[i] != NULL && t->holdings[i]->former_authority.len > 0 &&
             !district_has(t->district, FORMER_AUTHORITY)) {
-            status = certificate_to_pem(of_field(t->holdings[i]->former_authority), &pem, &err);
+            status = certificate_to_pem(field_bytes(t->holdings[i]->former_authority), &pem, &err);
             status = status == STATUS_OK
                 ? file_replace(district_path(t->district, FORMER_AUTHORITY, path),
                       buffer_bytes(&pem), FILE_PRIVATE, &err)
@@ -65,8 +61,8 @@ int takeover_keep_former(struct takeover *t)
     /* A thief may have filled the set of signed items, and that must not stop the takeover. */
     for (size_t i = 0; i < t->count && (status == STATUS_OK || status == STATUS_FULL); i++) {
         if (t->holdings[i] != NULL) {
-            status =
-                signed_settings_read_text(t->former, of_field(t->holdings[i]->orders), NULL, &err);
+            status = signed_settings_read_text(
+                t->former, field_bytes(t->holdings[i]->orders), NULL, &err);
         }
     }
     if (status == STATUS_OK || status == STATUS_FULL) {
@@ -250,7 +246,7 @@ static int sign_takeovers(const struct takeover *t)
     for (size_t i = 0; i < t->count && status == STATUS_OK; i++) {
         if (t->holdings[i] != NULL && t->holdings[i]->former_authority.len > 0) {
             status =
-                certificate_parse_der(of_field(t->holdings[i]->former_authority), &former, &err);
+                certificate_parse_der(field_bytes(t->holdings[i]->former_authority), &former, &err);
             takeover.former_key_sha256 =
                 (ProtobufCBinaryData){.data = former.key_sha256, .len = SHA256_SIZE};
             status =

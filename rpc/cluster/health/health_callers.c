@@ -73,7 +73,7 @@ static bool walk_on(const struct health_view *view, struct caller_walk *walk)
 
 static bool is_same_certificate(const caller_status *a, const caller_status *b)
 {
-    return is_same_bytes(a->principal->certificate_sha256, b->principal->certificate_sha256);
+    return field_bytes_equal(a->principal->certificate_sha256, b->principal->certificate_sha256);
 }
 
 static bool is_same_name(const caller_status *a, const caller_status *b)

@@ -3,6 +3,7 @@
 #define RPC_CLUSTER_HEALTH_HEALTH_PRIVATE_H
 
 #include "base/bytes.h"
+#include "proto/codec/field_bytes.h"
 #include "rpc/cluster/health/health.h"
 #include "rpc/cluster/signed_settings/settings.h"
 
@@ -20,11 +21,6 @@ static inline const group_status *group_of(const struct health_node *node)
 static inline const Zhurnal__V1__OrdersStatus *signed_settings_of(const struct health_node *node)
 {
     return group_of(node) != NULL ? node->status->orders : NULL;
-}
-
-static inline bool is_same_bytes(ProtobufCBinaryData a, ProtobufCBinaryData b)
-{
-    return bytes_equal(bytes_of(a.data, a.len), bytes_of(b.data, b.len));
 }
 
 /* The answers of all nodes, and the time at which they are checked. */

@@ -49,7 +49,7 @@ void health_compare_refusals(struct health *health, const struct health_view *vi
             /* Equal items, but no lineage: the node is too old to read a revocation of an epoch. */
             const bool is_old = status->orders == NULL ||
                 (status->orders->lineage == NULL && strict->orders->lineage != NULL &&
-                    is_same_bytes(status->orders->digest, strict->orders->digest));
+                    field_bytes_equal(status->orders->digest, strict->orders->digest));
             problem(health, is_old ? FINDING_REVOCATION_UNREAD : FINDING_REVOCATION_UNHEARD, name,
                 detail_plain(caller));
         }
@@ -174,8 +174,8 @@ void health_hint_recipients(struct health_hint *hint, const struct health_view *
         if (settings != NULL && view->nodes[i].status->backup_recipient.len > 0) {
             const ProtobufCBinaryData used = view->nodes[i].status->backup_recipient;
             first = first.len > 0 ? first : used;
-            differ = differ || !is_same_bytes(first, used) ||
-                (settings->recipient.len > 0 && !is_same_bytes(settings->recipient, used));
+            differ = differ || !field_bytes_equal(first, used) ||
+                (settings->recipient.len > 0 && !field_bytes_equal(settings->recipient, used));
         }
     }
     for (unsigned i = 0; differ && i < view->count; i++) {
@@ -183,7 +183,7 @@ void health_hint_recipients(struct health_hint *hint, const struct health_view *
         const node_status *status = view->nodes[i].status;
         const Zhurnal__V1__OrdersStatus *settings = signed_settings_of(&view->nodes[i]);
         if (settings != NULL && status->backup_recipient.len >= SHOWN) {
-            const bool is_signed = is_same_bytes(settings->recipient, status->backup_recipient);
+            const bool is_signed = field_bytes_equal(settings->recipient, status->backup_recipient);
             hint_add(hint, FINDING_MIXED_RECIPIENTS,
                 detail_phrase(is_signed ? PHRASE_KEY_OF_SETTINGS : PHRASE_KEY_OF_FILE,
                     health_host(view, status->node),

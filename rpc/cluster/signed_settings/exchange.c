@@ -1,5 +1,7 @@
 #include "rpc/cluster/signed_settings/exchange.h"
 
+#include "proto/codec/field_bytes.h"
+
 #include <stdlib.h>
 
 /* Enough to move a full set, with room for items that arrive meanwhile. */
@@ -8,14 +10,9 @@ enum {
         SETTINGS_EXCHANGE_BATCH
 };
 
-static struct bytes id_of(ProtobufCBinaryData field)
-{
-    return bytes_of(field.data, field.len);
-}
-
 static bool has_digest(const uint8_t digest[SHA256_SIZE], ProtobufCBinaryData other)
 {
-    return bytes_equal(bytes_of(digest, SHA256_SIZE), bytes_of(other.data, other.len));
+    return bytes_equal(bytes_of(digest, SHA256_SIZE), field_bytes(other));
 }
 
 static int add_all(struct signed_settings *settings, Zhurnal__V1__Order *const *messages,
@@ -87,7 +84,7 @@ static void want(
 {
     size_t *count = &exchange->request.n_wanted;
     for (size_t i = 0; i < response->n_ids && *count < SETTINGS_EXCHANGE_BATCH; i++) {
-        if (signed_settings_find(exchange->settings, id_of(response->ids[i])) == NULL) {
+        if (signed_settings_find(exchange->settings, field_bytes(response->ids[i])) == NULL) {
             uint8_t *id =
                 memcpy(exchange->wanted_ids[*count], response->ids[i].data, SIGNED_SETTING_ID_SIZE);
             exchange->wanted[(*count)++] =
@@ -99,7 +96,7 @@ static void want(
 static bool got_all_wanted(const struct settings_exchange *exchange)
 {
     for (size_t i = 0; i < exchange->request.n_wanted; i++) {
-        if (signed_settings_find(exchange->settings, id_of(exchange->wanted[i])) == NULL) {
+        if (signed_settings_find(exchange->settings, field_bytes(exchange->wanted[i])) == NULL) {
             return false;
         }
     }
@@ -185,7 +182,7 @@ int settings_exchange_answer(struct signed_settings *settings,
     }
     for (size_t i = 0; i < request->n_wanted; i++) {
         const struct signed_setting *item =
-            signed_settings_find(settings, id_of(request->wanted[i]));
+            signed_settings_find(settings, field_bytes(request->wanted[i]));
         if (item != NULL) {
             response->orders[response->n_orders++] = (Zhurnal__V1__Order *)&item->message;
         }

@@ -1,5 +1,6 @@
 #include "rpc/cluster/signed_settings/signed_setting.h"
 
+#include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "rpc/certs/identity_uri.h"
 #include "rpc/certs/mbed.h"
@@ -18,11 +19,6 @@ struct signed_setting_verifier {
 static int no_memory(struct error *err)
 {
     return error_set(err, STATUS_NO_MEMORY, "signed settings: out of memory");
-}
-
-static struct bytes bytes_of_field(ProtobufCBinaryData field)
-{
-    return bytes_of(field.data, field.len);
 }
 
 /* ---- reading ---- */
@@ -117,7 +113,7 @@ static int read_fields(struct signed_setting *item, const Zhurnal__V1__OrderStat
         item->kind = SIGNED_VALUE;
         item->key = copy_text(statement->setting->key, &room);
         item->value = copy_text(statement->setting->value, &room);
-        item->sealed = bytes_of_field(copy_field(statement->setting->sealed, &room));
+        item->sealed = field_bytes(copy_field(statement->setting->sealed, &room));
     } else if (statement->takeover != NULL) {
         const Zhurnal__V1__Takeover *takeover = statement->takeover;
         item->kind = SIGNED_TAKEOVER;
@@ -133,7 +129,7 @@ static int read_fields(struct signed_setting *item, const Zhurnal__V1__OrderStat
 
 static int read_statement(struct signed_setting *item, uint8_t *room, struct error *err)
 {
-    const struct bytes encoded = bytes_of_field(item->message.statement);
+    const struct bytes encoded = field_bytes(item->message.statement);
     struct arena arena;
     arena_init(&arena, guard_arena_limit(SIGNED_SETTING_STATEMENT_MAX));
     const ProtobufCMessage *statement =
@@ -249,7 +245,7 @@ void signed_setting_verifier_destroy(struct signed_setting_verifier *verifier)
 /* Like TLS, this trusts every authority in ca.pem. */
 static bool is_signed(struct signed_setting_verifier *verifier, const struct signed_setting *item)
 {
-    const struct bytes signature = bytes_of_field(item->message.signature);
+    const struct bytes signature = field_bytes(item->message.signature);
     for (mbedtls_x509_crt *root = &verifier->roots; root != NULL; root = root->next) {
         if (mbedtls_pk_verify(&root->pk, MBEDTLS_MD_SHA256, item->id, SIGNED_SETTING_ID_SIZE,
                 signature.data, signature.size) == 0) {
