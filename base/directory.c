@@ -47,16 +47,24 @@ int directory_sync_parent(const char *path)
     return directory_sync(directory_parent(path, parent));
 }
 
-static bool is_directory(const char *path)
+bool directory_exists(const char *path)
 {
     struct stat st;
     return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
+bool directory_is_same(const char *one, const char *other)
+{
+    struct stat a;
+    struct stat b;
+    return stat(one, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
+        a.st_ino == b.st_ino;
+}
+
 static int make_in(const char *parent, const char *path, mode_t mode, struct error *err)
 {
     bool made = mkdir(path, mode) == 0;
-    if (!made && (errno != EEXIST || !is_directory(path))) {
+    if (!made && (errno != EEXIST || !directory_exists(path))) {
         int status = errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO;
         return error_set(err, status, "cannot make directory %s: %s", path, strerrordesc_np(errno));
     }
@@ -86,8 +94,8 @@ static int make_private(const char *path, struct error *err)
 static int make_if_missing(const char *path, struct error *err)
 {
     char parent[DIRECTORY_PATH_SIZE];
-    return is_directory(path) ? STATUS_OK
-                              : make_in(directory_parent(path, parent), path, ACCESSPERMS, err);
+    return directory_exists(path) ? STATUS_OK
+                                  : make_in(directory_parent(path, parent), path, ACCESSPERMS, err);
 }
 
 static int make_each(

@@ -7,10 +7,16 @@
 
 #include "base/status.h"
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* The longest path that this program builds. */
 enum { DIRECTORY_PATH_SIZE = 4096 };
+
+bool directory_exists(const char *path);
+
+/* Whether both paths exist and lead to the same directory or file, also through links. */
+bool directory_is_same(const char *one, const char *other);
 
 /* Makes path and the directories above it, if they are missing, with mode 0700. Flushes the name
  * of each one, also of those that exist: the process that made them may have been killed before it

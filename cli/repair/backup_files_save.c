@@ -1,5 +1,6 @@
 /* backup save also downloads the homework files. The node encrypts them, and this stores them. */
 #include "base/buffer.h"
+#include "base/directory.h"
 #include "cli/common/progress.h"
 #include "cli/repair/backup_files.h"
 #include <zhurnal/v1/backup.pb-c.h>
@@ -65,14 +66,6 @@ static bool on_listed(void *p, const ProtobufCMessage *message, struct bytes enc
     return true;
 }
 
-static bool is_same_directory(const char *one, const char *other)
-{
-    struct stat a;
-    struct stat b;
-    return stat(one, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev &&
-        a.st_ino == b.st_ino;
-}
-
 /* Returns the files listed by earlier backups of the chain. Only those in this directory count. */
 static struct stored_files listed_before(const struct pulling *p)
 {
@@ -81,7 +74,7 @@ static struct stored_files listed_before(const struct pulling *p)
         const struct backup_link *link = p->chain->links[i];
         struct backup_copies copies;
         if (backup_copies_init(&copies, link->path, &link->head, NULL) == STATUS_OK &&
-            is_same_directory(copies.directory, p->copies.directory)) {
+            directory_is_same(copies.directory, p->copies.directory)) {
             (void)backup_copies_read_list(&copies, &listed);
         }
     }

@@ -1,5 +1,6 @@
 #include "cli/repair/backup_find.h"
 
+#include "base/directory.h"
 #include "base/hex.h"
 #include "base/time_text.h"
 #include "base/wall_clock.h"
@@ -113,22 +114,13 @@ static void say_what_is_left(struct backup_chain *chain)
         left->path, left->head.last_index, wanted->last_index, newest_entry(&left->head, time));
 }
 
-/* A file that is specified both by name and by its directory is in the catalogue twice. */
-static bool is_same_file(const char *a, const char *b)
-{
-    struct stat one;
-    struct stat other;
-    return stat(a, &one) == 0 && stat(b, &other) == 0 && one.st_dev == other.st_dev &&
-        one.st_ino == other.st_ino;
-}
-
 static void say_other_copies(
     const struct backup_catalogue *catalogue, const struct backup_link *broken)
 {
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct backup_link *link = &catalogue->links[i];
         if (link != broken && !link->is_cut && is_same_link(link, broken) &&
-            !is_same_file(link->path, broken->path)) {
+            !directory_is_same(link->path, broken->path)) {
             say("%s is another copy of it: name that file first, or leave out %s", link->path,
                 broken->path);
         }
@@ -342,7 +334,7 @@ void backup_find_read_others(const struct backup_chain *chain, struct backup_oth
         const struct backup_link *link = &chain->catalogue.links[i];
         struct error err;
         if (is_taken(chain, link) &&
-            is_same_file(link->path, chain->links[link->head.previous.links]->path)) {
+            directory_is_same(link->path, chain->links[link->head.previous.links]->path)) {
             continue;
         }
         const int status = read_other(chain, link, &err);
@@ -385,16 +377,10 @@ static int find_up_to(struct backup_chain *chain, struct backup_paths paths)
 
 /* ---- directories and several files ---- */
 
-static bool is_directory(const char *path)
-{
-    struct stat st;
-    return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
-}
-
 /* A file that cannot be read is skipped here. say_unreadable() reports it later. */
 static int add_named(struct backup_catalogue *catalogue, const char *path, struct error *err)
 {
-    if (is_directory(path)) {
+    if (directory_exists(path)) {
         return backup_catalogue_add_directory(catalogue, path, err);
     }
     int status = backup_catalogue_add_file(catalogue, path, err);
@@ -449,7 +435,7 @@ static bool may_hide_newer(
     struct unreadable search = {.last = last};
     for (size_t i = 0; i < paths.count; i++) {
         search.directory = paths.at[i];
-        if (is_directory(paths.at[i])) {
+        if (directory_exists(paths.at[i])) {
             (void)blob_each(paths.at[i], look_at_entry, &search);
         } else {
             say_unreadable(&search, paths.at[i]);
@@ -524,7 +510,7 @@ static int find_furthest(struct backup_chain *chain, struct backup_paths paths)
     }
     const size_t named = chain->catalogue.count;
     for (size_t i = 0; i < paths.count && status == STATUS_OK; i++) {
-        if (!is_directory(paths.at[i])) {
+        if (!directory_exists(paths.at[i])) {
             status = backup_catalogue_add_beside(&chain->catalogue, paths.at[i], &err);
         }
     }
@@ -550,8 +536,9 @@ void backup_find_say_left_out(const struct backup_chain *chain)
 
 int backup_find(struct backup_chain *chain, struct backup_paths paths)
 {
-    const int code = paths.count == 1 && !is_directory(paths.at[0]) ? find_up_to(chain, paths)
-                                                                    : find_furthest(chain, paths);
+    const int code = paths.count == 1 && !directory_exists(paths.at[0])
+        ? find_up_to(chain, paths)
+        : find_furthest(chain, paths);
     if (code == EXIT_OK && !paths.is_quiet) {
         backup_find_say_left_out(chain);
     }

@@ -29,11 +29,6 @@ struct hours {
     Zhurnal__V1__GetDiaryResponse *reply;
 };
 
-static uint32_t days_later(uint32_t day, int64_t count)
-{
-    return civil_day_add(day, count);
-}
-
 static struct schedule schedule_of(struct hours *h, const struct fact *opened)
 {
     return (struct schedule){
@@ -215,11 +210,11 @@ static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, 
     int count = 0;
     bool ok = true;
     for (; ok && first == NULL && count < BACK_DAYS; count++) {
-        ok = schedule_read_day(schedule, days_later(day, -count - 1), &before[count]) &&
+        ok = schedule_read_day(schedule, civil_day_add(day, -count - 1), &before[count]) &&
             schedule_find_first(schedule, &before[count], &first);
     }
     for (; ok && count > 0; count--) {
-        ok = note_day(h, schedule, days_later(day, -count), &before[count - 1], left);
+        ok = note_day(h, schedule, civil_day_add(day, -count), &before[count - 1], left);
     }
     return ok;
 }
@@ -259,7 +254,7 @@ static bool add_planned(
 static uint32_t first_day_of(const struct page_enrolment *enrolment, uint32_t from)
 {
     while (from < enrolment->days.from && from <= enrolment->days.to) {
-        from = days_later(from, 1);
+        from = civil_day_add(from, 1);
     }
     return from;
 }
@@ -270,7 +265,7 @@ static bool add_enrolment(struct hours *h, const struct page_enrolment *enrolmen
     struct left left = {0};
     uint32_t day = first_day_of(enrolment, from);
     bool ok = look_back(h, &schedule, day, &left);
-    for (; ok && day <= enrolment->days.to; day = days_later(day, 1)) {
+    for (; ok && day <= enrolment->days.to; day = civil_day_add(day, 1)) {
         struct schedule_day lessons;
         ok = schedule_read_day(&schedule, day, &lessons);
         for (size_t i = 0; ok && i < lessons.n_at; i++) {
@@ -460,14 +455,14 @@ static bool has_planned(const struct schedule_day *lessons)
 static bool find_next_day(struct hours *h, uint32_t after)
 {
     struct page_list pages = {0};
-    const struct day_span days = {days_later(after, 1), days_later(after, AHEAD_DAYS)};
+    const struct day_span days = {civil_day_add(after, 1), civil_day_add(after, AHEAD_DAYS)};
     uint32_t first = UINT32_MAX;
     bool ok = pages_of_pupil(h->source, h->pupil, days, &pages);
     for (size_t i = 0; ok && i < pages.n_at; i++) {
         const struct page_enrolment *enrolment = pages.at[i];
         struct schedule schedule = schedule_of(h, enrolment->opened);
         for (uint32_t day = first_day_of(enrolment, days.from);
-             ok && day <= enrolment->days.to && day < first; day = days_later(day, 1)) {
+             ok && day <= enrolment->days.to && day < first; day = civil_day_add(day, 1)) {
             struct schedule_day lessons;
             ok = schedule_read_day(&schedule, day, &lessons);
             first = ok && has_planned(&lessons) ? day : first;
@@ -508,7 +503,7 @@ static bool add_days(struct hours *h, struct day_span days)
 {
     size_t next = 0;
     sort_hours(h);
-    for (uint32_t date = days.from; date <= days.to; date = days_later(date, 1)) {
+    for (uint32_t date = days.from; date <= days.to; date = civil_day_add(date, 1)) {
         Zhurnal__V1__PupilDay *day = source_new(h->source, &zhurnal__v1__pupil_day__descriptor);
         if (day == NULL) {
             return false;

@@ -30,11 +30,6 @@ struct listing {
     Zhurnal__V1__ListAbsencesResponse *reply;
 };
 
-static uint32_t days_after(uint32_t day, int64_t count)
-{
-    return civil_day_add(day, count);
-}
-
 /* ---- what the school has said ---- */
 
 static const struct fact *find_answer(struct listing *l, const struct fact *report)
@@ -76,12 +71,12 @@ static bool put_overdue(struct listing *l, const struct fact *fact, Zhurnal__V1_
     if (!pages_of_pupil(l->source, out->pupil, (struct day_span){told, l->today}, &pages)) {
         return false;
     }
-    for (int i = 1; i <= WAITING_DAYS_MAX && days_after(told, i) < l->today; i++) {
+    for (int i = 1; i <= WAITING_DAYS_MAX && civil_day_add(told, i) < l->today; i++) {
         for (size_t k = 0; k < pages.n_at; k++) {
             struct schedule schedule = {
                 .source = l->source, .bells = &l->bells, .opened = pages.at[k]->opened};
             struct schedule_day lessons;
-            if (!schedule_read_day(&schedule, days_after(told, i), &lessons)) {
+            if (!schedule_read_day(&schedule, civil_day_add(told, i), &lessons)) {
                 return false;
             }
             if (lessons.n_at > 0) {
@@ -160,7 +155,7 @@ static bool add_reports(struct listing *l, uint64_t pupil)
     struct fact_list list;
     bool ok = true;
     facts_walk_open(&walk, &l->source->facts, ROW_MESSAGES, pupil,
-        fact_month(days_after(l->from_day, -ABSENCES_AHEAD_DAYS)));
+        fact_month(civil_day_add(l->from_day, -ABSENCES_AHEAD_DAYS)));
     while (ok && facts_walk_next(&walk, &row, &list)) {
         FOR_EACH_FACT_IN (fact, &l->source->facts, list, KIND(ABSENCE_REPORTED)) {
             ok = ok && (fact->excuse.to_day < l->from_day || add_report(l, fact));

@@ -2,6 +2,7 @@
 
 #include "base/array.h"
 #include "base/civil_day.h"
+#include "base/directory.h"
 #include "base/file.h"
 #include "base/integer.h"
 #include "base/status.h"
@@ -134,12 +135,6 @@ static int may_be_folder(const struct dirent *entry)
     return entry->d_name[0] != '.' && entry->d_type != DT_REG;
 }
 
-static bool is_folder(const char *path)
-{
-    struct stat found;
-    return stat(path, &found) == 0 && S_ISDIR(found.st_mode);
-}
-
 /* Each of these two functions returns the first failure, and goes on after it. */
 static int each_below(
     const char *parent, const char *except, folder_cb each, void *arg, struct error *err)
@@ -156,7 +151,7 @@ static int each_below(
     for (int i = 0; i < count; i++) {
         char path[DIRECTORY_PATH_SIZE];
         if (directory_join(path, parent, names[i]->d_name) == STATUS_OK &&
-            strcmp(path, except) != 0 && is_folder(path)) {
+            strcmp(path, except) != 0 && directory_exists(path)) {
             int own = each(arg, path, status == STATUS_OK ? err : NULL);
             status = status == STATUS_OK ? own : status;
         }

@@ -1,5 +1,6 @@
 /* zhurnalctl cert log-key: makes the key that signs checkpoints, and gives it to all nodes. And the
  * part of `cert issue` that hands its files on. */
+#include "base/directory.h"
 #include "base/node_name.h"
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
@@ -12,14 +13,6 @@
 #include <sys/stat.h>
 
 /* ---- cert issue ---- */
-
-static bool is_same_directory(const char *a, const char *b)
-{
-    struct stat first;
-    struct stat second;
-    return stat(a, &first) == 0 && stat(b, &second) == 0 && first.st_dev == second.st_dev &&
-        first.st_ino == second.st_ino;
-}
 
 /* `cert issue --name log` writes a file of the same name, which must not be replaced. */
 static int hand_on_private(
@@ -40,7 +33,7 @@ void cert_hand_on_log_key(
 {
     struct note_keys keys;
     struct error err;
-    if (is_same_directory(from, to)) {
+    if (directory_is_same(from, to)) {
         return;
     }
     int status = is_node ? hand_on_private(from, to, cluster, &err) : STATUS_NOT_FOUND;
