@@ -1,11 +1,13 @@
 /* Turns an answered call into lines of the access log. The server reports every call, so a call is
  * recorded unless its row in journal/reads/calls.def is UNRECORDED. */
 #include "base/integer.h"
+#include "base/text_match.h"
 #include "base/time_units.h"
 #include "journal/reports/catalogue.h"
 #include "node/access_log/readers_private.h"
 #include "node/service/limited.h"
 #include "node/service/read.h"
+#include "proto/codec/values.h"
 #include <zhurnal/v1/log.pb-c.h>
 
 #include <stdio.h>
@@ -20,9 +22,7 @@ static bool is_recorded(const char *path)
 {
     static const char *const others[] = {
 #define UNRECORDED(service, Method) #service "Service/" #Method,
-#include "base/text_match.h"
 #include "journal/reads/calls.def"
-#include "proto/codec/values.h"
     };
     if (text_begins_with(path, "/grpc.") || text_begins_with(path, "/zhurnal.peer.")) {
         return false;
