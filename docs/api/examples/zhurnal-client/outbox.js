@@ -75,9 +75,19 @@ export class Outbox {
     return fs.readdirSync(this.folder).filter((name) => name.endsWith(`.${ending}`)).map((name) => name.split('.')[0]).sort();
   }
 
+  /** Gives null if the file is missing. Another program may delete it at any moment. @param {string} name */
+  textOf(name) {
+    try {
+      return fs.readFileSync(this.file(name), 'utf8').trim();
+    } catch (/** @type {any} */ error) {
+      if (error.code === 'ENOENT') return null;
+      throw error;
+    }
+  }
+
   /** The text of a file of the outbox. Empty if it is missing or damaged. @param {string} name @param {RegExp} form */
   recall(name, form) {
-    const text = this.has(name) ? fs.readFileSync(this.file(name), 'utf8').trim() : '';
+    const text = this.textOf(name) ?? '';
     return form.test(text) ? text : '';
   }
 
@@ -182,8 +192,8 @@ export class Outbox {
 
   /** Gives null if the entry is not set aside. @param {string} entry */
   refusal(entry) {
-    if (!this.has(`${entry}.refused`)) return null;
-    const reason = this.recall(`${entry}.refused`, /./);
+    const reason = this.textOf(`${entry}.refused`);
+    if (reason === null) return null;
     const failure = Object.assign(new Refused(`entry ${entry} is not recorded: ${reason}`), {entry});
     try {
       const {code, rule, russian} = JSON.parse(this.recall(`${entry}.error`, /./));
