@@ -4,6 +4,7 @@
 #include "journal/levels.h"
 #include "proto/codec/field.h"
 #include "proto/codec/values.h"
+#include "tests/lib/environment.h"
 #include "tests/lib/event_examples.h"
 #include "tests/lib/every_request.h"
 #include "tests/lib/story.h"
@@ -18,6 +19,11 @@ struct trial {
     uint32_t level; /* Of the entry. */
     bool has_field;
 };
+
+static bool has_reports(void)
+{
+    return from_environment("ZHURNAL_WALK_REPORTS", 1) != 0;
+}
 
 /* NULL: it has no message of this name, at any depth. */
 static ProtobufCMessage *find_message(const ProtobufCMessage *message, const char *name)
@@ -88,7 +94,7 @@ static void add_answers(struct rules_fixture *f, struct rules_event event, struc
             .pages = {PAGE},
             .classes = {CLASS},
             .refs = {event},
-            .with_reports = actors[i] == HEAD,
+            .with_reports = actors[i] == HEAD && has_reports(),
             .check = add_answer,
             .arg = sha});
     }
@@ -171,7 +177,7 @@ static void check_field(const struct frozen_row *row, uint32_t field)
         fail_msg("no example in rights_events.json has a %s: add one", row->message);
     } else if (field_counts(trial, row->level - 1)) {
         fail_msg("field %u of %s counts in an older entry", field, row->message);
-    } else if (!field_counts(trial, row->level)) {
+    } else if (has_reports() && !field_counts(trial, row->level)) {
         fail_msg("field %u of %s counts nowhere: let a read show it", field, row->message);
     }
 }

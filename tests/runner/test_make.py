@@ -46,7 +46,7 @@ count.expect("each test is in a tier", set().union(*tiers) == EVERY_TEST, set().
 twice = {name for name in EVERY_TEST if sum(name in tier for tier in tiers) > 1}
 SHORTENED_BY = {"node/test_simulation": "ZHURNAL_SIM_LIVES", "journal/test_every_event": "ZHURNAL_WALK_REPORTS",
                 "journal/test_ended_rights": "ZHURNAL_WALK_REPORTS", "journal/test_timetable_random": "ZHURNAL_SHAPES",
-                "journal/test_days_random": "ZHURNAL_SHAPES"}
+                "journal/test_days_random": "ZHURNAL_SHAPES", "journal/test_new_fields": "ZHURNAL_WALK_REPORTS"}
 count.expect("a test is in two only if the quick tier shortens it, and the long tier does not",
              twice == set(SHORTENED_BY) and all(name in quick and name not in long for name in SHORTENED_BY.values()),
              twice)
