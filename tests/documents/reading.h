@@ -47,11 +47,6 @@ static inline const char *capital(size_t i)
     return TEXT("%.*s", CAPITAL_SIZE, CAPITALS + i * CAPITAL_SIZE);
 }
 
-static inline struct bytes bytes_of_text(const char *text)
-{
-    return bytes_of(text, strlen(text));
-}
-
 /* Forgets the sheets and notes of the file before. The arena stays. */
 static inline int read_bytes(const char *file, struct bytes content)
 {
