@@ -253,7 +253,7 @@ void rpc_call_finish(
     }
     if (send_end(call, trailers, count) == STATUS_OK) {
         end(call, code);
-    } else { /* No memory for the trailers. */
+    } else { /* There is no memory for the trailers. */
         break_off(call, NGHTTP2_INTERNAL_ERROR, code);
     }
 }

@@ -30,16 +30,16 @@ struct rpc_call;
 
 enum rpc_kind { RPC_UNARY, RPC_SERVER_STREAM, RPC_CLIENT_STREAM, RPC_BIDI_STREAM };
 
-/* The age of data that may be older than any number says. As a limit: there is none. */
+/* An unknown age: the data may be arbitrarily old. As a maximum age, it means no limit. */
 #define RPC_AGE_UNKNOWN UINT64_MAX
 
 struct rpc_method {
-    const char *path; /* "/zhurnal.v1.JournalService/Append" */
+    const char *path; /* For example "/zhurnal.v1.JournalService/Append". */
     enum rpc_kind kind;
 
     size_t request_max; /* Maximum size of one message in bytes; 0: the server's limit. */
 
-    /* The deadline of a call without one, or with a later one; 0: none. */
+    /* The time limit of a call that has no deadline, or a later one. 0: no limit. */
     unsigned time_max_ms;
 
     /* The method is answered even if other calls have used up the memory. Only for small messages.
@@ -70,9 +70,9 @@ struct rpc_method {
     void (*on_done)(struct rpc_call *call);
 };
 
-/* The context that was passed to rpc_server_register(). */
+/* Returns the context that was passed to rpc_server_register(). */
 void *rpc_call_context(const struct rpc_call *call);
-/* The row of that table. */
+/* Returns the call's row in the table that was passed to rpc_server_register(). */
 const struct rpc_method *rpc_call_method(const struct rpc_call *call);
 
 /* A pointer for the handler's own use; NULL at first. */
@@ -95,11 +95,11 @@ enum grpc_code rpc_call_code(const struct rpc_call *call);
 /* The caller's identity; NULL without TLS. Borrowed while the call is open. */
 const struct identity *rpc_call_identity(const struct rpc_call *call);
 
-/* The same pointer for all calls with one certificate; NULL without TLS. Valid until the call is
- * freed. */
+/* Returns a pointer that is the same for all calls with one certificate, or NULL without TLS. It is
+ * valid until the call is freed. */
 const void *rpc_call_caller(const struct rpc_call *call);
 
-/* "127.0.0.1:4000"; valid until the call is freed. */
+/* Returns the caller's address, such as "127.0.0.1:4000". It is valid until the call is freed. */
 const char *rpc_call_peer(const struct rpc_call *call);
 
 /* The time in uv_now() of the loop when the deadline passes; UINT64_MAX if there is none. */
@@ -124,7 +124,7 @@ void rpc_call_tell_of_next(struct rpc_call *call);
  * UNAVAILABLE and STATUS_NO_MEMORY if memory or the caller's share of it is used up. UNAVAILABLE,
  * because the request may have been carried out. */
 int rpc_call_send(struct rpc_call *call, const ProtobufCMessage *message);
-/* The same for an encoded message. */
+/* Like rpc_call_send(), for a message that is already encoded. */
 int rpc_call_send_encoded(struct rpc_call *call, struct bytes message);
 
 /* False when the queue has reached its high mark. Wait for on_writable before sending more;

@@ -5,7 +5,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-/* The time is here too, so that a comparison reads only the heap. */
+/* The deadline's time is copied here, so that a comparison reads only the heap. */
 struct call_deadlines_place {
     uint64_t at_ms;
     struct call_deadline *deadline;

@@ -33,7 +33,7 @@ void call_deadlines_start(struct call_deadlines *deadlines, uv_loop_t *loop,
 void call_deadlines_stop(
     struct call_deadlines *deadlines, void (*closed)(struct call_deadlines *deadlines));
 
-/* Returns false without memory. */
+/* Returns false if memory runs out. */
 bool call_deadlines_add(
     struct call_deadlines *deadlines, struct call_deadline *deadline, uint64_t at_ms);
 

@@ -36,7 +36,7 @@ struct rpc_server {
     struct http2_handshakes handshakes;
     LIST_HEAD(, server_connection) connections;
     size_t connection_count;
-    size_t places[PLACES]; /* Of these connections. */
+    size_t places[PLACES]; /* How many connections count towards each limit. */
     struct callers callers;
     struct turns turns;
     size_t call_count;
@@ -56,17 +56,17 @@ struct rpc_call {
     /* Must be first: on_deadline() casts it to the call. Until the request has arrived, it is the
      * earlier one of deadline_ms and the limit for receiving. */
     struct call_deadline deadline;
-    uint64_t deadline_ms; /* Of the client, or the method's limit. */
+    uint64_t deadline_ms; /* The client's deadline, or the method's limit. */
     unsigned refs;
     struct rpc_server *server;
     struct caller_limits *caller; /* NULL without TLS. */
     struct http2_connection *connection;
-    struct http2_stream *stream; /* NULL after it has closed. It holds one reference. */
+    struct http2_stream *stream; /* NULL after the stream has closed. It holds one reference. */
     const struct rpc_method *method;
     void *context;
     void *user;
-    const ProtobufCMessage *request; /* For on_answer of the server, like the next field. */
-    uint64_t next_answer_ms;         /* By uv_now(). 0: on_answer was not called yet. */
+    const ProtobufCMessage *request; /* Kept for the server's on_answer, like the next field. */
+    uint64_t next_answer_ms;         /* In uv_now() time. 0: on_answer was not called yet. */
     uint64_t (*age_ms)(const struct rpc_call *call); /* NULL: the answer states no age. */
     enum call_state state;
     atomic_bool is_open; /* state == CALL_OPEN, for other threads. */
@@ -79,7 +79,7 @@ struct rpc_call {
     bool has_turn;    /* The call's turn has come (turns.h). */
     bool half_closed; /* on_half_close was called. */
     bool delivering;  /* on_message is running. */
-    /* From the request's headers. */
+    /* These fields come from the request's headers. */
     bool is_post, is_head, is_grpc, is_gzip, bad_timeout, bad_max_age;
     uint64_t timeout_ms; /* UINT64_MAX if there is none. */
     uint64_t max_age_ms; /* RPC_AGE_UNKNOWN if there is none. */
@@ -87,7 +87,7 @@ struct rpc_call {
     struct buffer unpacked; /* The last message, if it came packed. */
     size_t unconsumed; /* Bytes received for which the stream's window has not been reopened. */
     struct arena arena;
-    TAILQ_ENTRY(rpc_call) due; /* In caller->due. */
+    TAILQ_ENTRY(rpc_call) due; /* The link in the queue caller->due. */
     size_t used;               /* Bytes that the handler uses, as it told rpc_call_use(). */
     size_t counted;            /* Bytes of this call that are counted in server->held. */
     char peer[HTTP2_PEER_SIZE];
@@ -98,9 +98,9 @@ void server_unref(struct rpc_server *server);
 /* Updates the memory counted for `caller` when an allocation changes its size. */
 void server_count(
     struct rpc_server *server, struct caller_limits *caller, size_t before, size_t after);
-/* False for clients, and for a node that is not a member. */
+/* Returns false for clients, and for a node that is not a member. */
 bool server_is_member(const struct rpc_server *server, const struct identity *identity);
-/* Reports a limit for the log, unless one of this caller was reported within the last minute. */
+/* Logs that a caller has reached a limit, unless that was logged for it within the last minute. */
 void server_report(struct rpc_server *server, struct caller_limits *caller,
     const struct http2_connection *connection, const char *why);
 
@@ -123,7 +123,7 @@ const char *call_lacks_room(const struct rpc_call *call, size_t size);
 /* Updates the memory that is counted for this call. */
 void call_count(struct rpc_call *call);
 
-/* The deadline has passed. The call may have ended, with an answer that the client has not read. */
+/* Call this when the deadline passes. The call may have ended, with an answer still unread. */
 void call_expire(struct rpc_call *call);
 
 /* Defined in call_request.c: */

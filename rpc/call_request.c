@@ -18,7 +18,7 @@ static void refuse(struct rpc_call *call, enum grpc_code code, const char *sente
 
 /* ---- headers ---- */
 
-/* application/grpc, application/grpc+proto, application/grpc; … */
+/* Accepts "application/grpc", "application/grpc+proto" and "application/grpc; …". */
 static bool is_grpc_type(struct bytes value)
 {
     static const char type[] = "application/grpc";

@@ -15,7 +15,7 @@ enum {
     KEEPALIVE_TIMEOUT_MS = 10000,
     PAUSE_MIN_MS = 100,
     PAUSE_MAX_MS = 5000,
-    BRIEF_MS = 1000, /* A connection that ends so soon counts as a failed attempt. */
+    BRIEF_MS = 1000, /* A connection that ends within this time counts as a failed attempt. */
     PORT_TEXT_SIZE = 8,
 };
 

@@ -33,19 +33,19 @@ enum rpc_channel_state {
     RPC_CHANNEL_CLOSED,
 };
 
-/* 0 means the default in brackets. */
+/* A field that is 0 gets the default that its comment gives in brackets. */
 struct rpc_channel_options {
     const char *host; /* Name or address, copied. Looked up again for every attempt. */
     int port;
-    struct tls_context *tls; /* Of a client; borrowed until the channel is closed. NULL: no TLS. */
+    struct tls_context *tls; /* A client context, borrowed until closing. NULL: no TLS. */
     /* The node that must answer at this address; 0: any node of the cluster. */
     uint64_t expect_node;
     size_t reply_max;              /* Maximum size of one message from the server [4 MiB - 1]. */
     unsigned waiting_max;          /* Maximum number of calls that wait for a connection [256]. */
     unsigned connect_timeout_ms;   /* Limit for TCP, TLS and HTTP/2 together [5 s]. */
-    unsigned keepalive_ms;         /* Send a ping after so long a silence [30 s]. */
+    unsigned keepalive_ms;         /* Send a ping after a silence of this length [30 s]. */
     unsigned keepalive_timeout_ms; /* Limit for the answer to the ping [10 s]. */
-    bool measures_round_trip;      /* For rpc_channel_round_trip_us(). */
+    bool measures_round_trip;      /* Set this to use rpc_channel_round_trip_us(). */
     /* Optional. The state has changed. why is a sentence if the connection or the attempt failed,
      * otherwise NULL. */
     void (*on_state)(struct rpc_channel *channel, enum rpc_channel_state state, const char *why);
@@ -68,8 +68,8 @@ void rpc_channel_close(struct rpc_channel *channel, void (*closed)(void *arg), v
 enum rpc_channel_state rpc_channel_state(const struct rpc_channel *channel);
 uv_loop_t *rpc_channel_loop(const struct rpc_channel *channel);
 void *rpc_channel_user(const struct rpc_channel *channel);
-/* The last attempt failed because one side refused the other's certificate. Attempts will fail
- * until one of the certificates is replaced. */
+/* Whether the last attempt failed because one side refused the other's certificate. Attempts will
+ * fail until one of the certificates is replaced. */
 bool rpc_channel_untrusted(const struct rpc_channel *channel);
 /* The time in uv_now() when the last data arrived, including answers to pings; 0 if not connected.
  */
@@ -151,7 +151,7 @@ bool rpc_stream_writable(const struct rpc_stream *stream);
 /* Bytes in the queue that have not been passed to the connection. */
 size_t rpc_stream_unsent(const struct rpc_stream *stream);
 
-/* No more messages will be sent. Call it once. */
+/* Tells the server that no more messages will be sent. Call it once. */
 void rpc_stream_half_close(struct rpc_stream *stream);
 
 /* Ends the call with GRPC_CANCELLED. on_status does not run inside this function. */

@@ -27,14 +27,14 @@ struct rpc_channel {
     enum rpc_channel_state state;
     char why[CHANNEL_WHY_SIZE];
     bool untrusted; /* The last attempt failed because of a certificate. */
-    /* Looking up and connecting. */
+    /* The state of the DNS lookup and of the attempt to connect. */
     uv_getaddrinfo_t lookup;
     bool looking;
     struct addrinfo *addresses, *next_address;
     uv_timer_t timer; /* Limits an attempt, or the pause between two. */
     unsigned failures;
     unsigned refusals; /* Connections in a row that were ready, and then refused or soon closed. */
-    uint64_t ready_ms; /* When the last one became ready, by uv_now(). */
+    uint64_t ready_ms; /* When the last connection became ready, by uv_now(). */
     struct channel_connection *current; /* NULL: none. */
     LIST_HEAD(, channel_connection) connections;
     TAILQ_HEAD(, rpc_stream) waiting; /* Streams that wait for a connection. */
@@ -65,7 +65,7 @@ struct rpc_stream {
     struct framing framing;
     size_t unconsumed;
     uint64_t heard_ms;
-    /* From the response. */
+    /* These fields come from the response. */
     bool is_grpc, has_status, answered, has_age;
     uint64_t age_ms;
     int http_status;
@@ -74,7 +74,7 @@ struct rpc_stream {
     char sentence[RPC_SENTENCE_MAX];
     uint8_t *details;
     size_t details_size;
-    TAILQ_ENTRY(rpc_stream) queue_link; /* In channel->waiting or channel->ended. */
+    TAILQ_ENTRY(rpc_stream) queue_link; /* The link in channel->waiting or channel->ended. */
     LIST_ENTRY(rpc_stream) link;
 };
 

@@ -96,7 +96,7 @@ static bool find_inner(enum kind outer, uint32_t field, enum kind *inner)
     return false;
 }
 
-/* The depth is that of our own files, whatever the symbol is. */
+/* The recursion is only as deep as our own .proto files nest, whatever the symbol is. */
 /* NOLINTNEXTLINE(misc-no-recursion) */
 static bool declares(struct bytes scope, enum kind kind, struct bytes symbol)
 {

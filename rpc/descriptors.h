@@ -19,7 +19,7 @@ bool descriptors_find_file(struct bytes name, unsigned *file);
  * is its full name, such as "zhurnal.v1.LogService.Replay". */
 bool descriptors_find_symbol(struct bytes symbol, unsigned *file);
 
-/* Returns the file and all that it imports, directly or not: bit n stands for file n. */
+/* Returns the file and all that it imports, directly or not, as a mask: bit n is file n. */
 uint64_t descriptors_with_imports(unsigned file);
 
 struct descriptors_service {

@@ -7,7 +7,7 @@
 #include "base/bytes.h"
 
 struct epoch_changed {
-    uint64_t epoch;         /* Of the cluster. Never 0. */
+    uint64_t epoch;         /* The cluster's epoch. Never 0. */
     uint64_t certain_index; /* The reader's records up to this index are still valid. */
 };
 
@@ -15,7 +15,7 @@ struct epoch_changed {
 int epoch_changed_encode(
     const struct epoch_changed *changed, const char *sentence, struct buffer *out);
 
-/* False: the details say no such thing. */
+/* Returns false if the details have no EpochChanged. */
 bool epoch_changed_decode(struct bytes details, struct epoch_changed *changed);
 
 #endif

@@ -15,7 +15,7 @@ struct framing {
     size_t message_max;
     size_t taken;      /* Bytes at the front of the buffer that framing_take() has returned. */
     bool takes_packed; /* Compressed messages are returned too, as they are. */
-    bool was_packed;   /* Of the message that framing_take() has returned last. */
+    bool was_packed;   /* The last message from framing_take() was compressed. */
 };
 
 void framing_init(struct framing *framing, size_t message_max);

@@ -12,7 +12,7 @@ struct health_service;
 
 enum {
     HEALTH_SERVICE_SERVICES_MAX = 16,
-    /* Calls of Watch, one certificate a quarter. Further ones get RESOURCE_EXHAUSTED. */
+    /* The most calls of Watch. One certificate gets a quarter. More get RESOURCE_EXHAUSTED. */
     HEALTH_SERVICE_WATCHERS_MAX = 256,
     HEALTH_SERVICE_NAME_SIZE = 128, /* With the NUL. */
 };

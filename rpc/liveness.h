@@ -14,7 +14,7 @@ struct rpc_liveness {
     uint64_t round_trip_us;
 };
 
-/* Returns the state of the connection, then sends a ping. Without a connection all is 0. */
+/* Returns the state of the connection, then sends a ping. Without a connection all fields are 0. */
 struct rpc_liveness rpc_channel_probe(struct rpc_channel *channel);
 
 /* The time in uv_now() when the last byte came on the call's connection. 0: the call has ended. */

@@ -31,7 +31,7 @@ static uint64_t timeout_unit(uint8_t unit)
     }
 }
 
-/* False unless text has 1 to `most` decimal digits and nothing else. */
+/* Returns false unless text has 1 to `most` decimal digits and nothing else. */
 static bool read_digits(struct bytes text, size_t most, uint64_t *number)
 {
     if (text.size == 0 || text.size > most) {

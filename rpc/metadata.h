@@ -37,7 +37,7 @@ void metadata_percent_decode(struct bytes text, char *out, size_t capacity);
 /* Reads grpc-status; GRPC_UNKNOWN if text is invalid. */
 enum grpc_code metadata_code_decode(struct bytes text);
 
-/* The status of a call that ended without grpc-status. */
+/* These return the gRPC status for a call that ended without grpc-status. */
 enum grpc_code metadata_code_of_http(int http_status);
 enum grpc_code metadata_code_of_http2(uint32_t http2_error);
 

@@ -12,10 +12,10 @@ struct outcome {
     /* A node has refused the upload, and no other has settled it. Its disk may be the only full
      * one, so ask the next. The call keeps this refusal if the others cannot be reached. */
     bool needs_other_node;
-    char sentence[RPC_SENTENCE_MAX]; /* In these two cases: for people. */
+    char sentence[RPC_SENTENCE_MAX]; /* The message if is_unknown or needs_other_node is set. */
 };
 
-/* Before the first attempt to send this request. */
+/* Returns the initial state. Call this before the first attempt to send the request. */
 struct outcome outcome_of(const ProtobufCMessage *request);
 
 /* Whether an attempt that was sent, and ended with this code, may have been carried out. */
@@ -26,12 +26,12 @@ bool outcome_names_quota(const char *sentence);
 /* Whether an upload was refused because this pupil or guardian has sent too much today. */
 bool outcome_names_daily_limit(const char *sentence);
 
-/* Notes the end of an attempt, and returns what to tell of the call. That is the result itself,
- * unless the outcome is unknown: then it is UNAVAILABLE or DEADLINE_EXCEEDED, and its sentence,
- * which lives in *outcome, says so. */
+/* Notes the end of an attempt, and returns the result to report for the call. That is `result`
+ * itself, unless the outcome is unknown: then it is UNAVAILABLE or DEADLINE_EXCEEDED, and its
+ * sentence, which is stored in *outcome, says so. */
 struct rpc_result outcome_note(struct outcome *outcome, const struct rpc_result *result);
 
-/* The same in place. */
+/* Like outcome_note(), but changes `answer` in place. */
 void outcome_note_answer(struct outcome *outcome, struct rpc_answer *answer);
 
 #endif

@@ -17,7 +17,7 @@ typedef Grpc__Reflection__V1__ServerReflectionResponse Response;
 
 enum { REQUEST_MAX = 4 << 10, SERVICES_MAX = 32 };
 
-/* Of one call. */
+/* The state of one call. */
 struct conversation {
     uint64_t sent; /* The files that the caller has got, a bit for each. */
 };
@@ -72,7 +72,7 @@ static void send_no_extensions(struct rpc_call *call, Response response, char *t
     (void)rpc_call_send(call, &response.base);
 }
 
-/* Only those that this server has registered. */
+/* Lists only the services that this server has registered. */
 static void send_services(struct rpc_call *call, Response response)
 {
     struct descriptors_service all[SERVICES_MAX];

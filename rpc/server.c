@@ -24,10 +24,10 @@ struct listener {
     uv_tcp_t tcp;
     /* Accepts and closes connections for which there is no memory. */
     uv_tcp_t refused;
-    bool refusing;    /* refused is in use. */
+    bool refusing;    /* The handle `refused` is in use. */
     unsigned handles; /* Handles that are not closed yet. */
     struct rpc_server *server;
-    bool is_any_ipv4, is_any_ipv6; /* It listens on 0.0.0.0, or on ::. */
+    bool is_any_ipv4, is_any_ipv6; /* The listener's address is 0.0.0.0, or ::. */
 };
 
 struct server_connection {
@@ -97,7 +97,7 @@ static size_t clients_max(const struct rpc_server *server)
     return most > reserved ? most - reserved : 1;
 }
 
-/* Two at least, so that a client can connect again before its old connection has ended. */
+/* A caller gets at least two connections, so it can reconnect before its old one has ended. */
 static size_t connections_of_one(const struct rpc_server *server)
 {
     enum { LEAST = 2 };

@@ -38,7 +38,7 @@ enum {
     RPC_LISTENERS_MAX = 8,
 };
 
-/* 0 means the default in brackets. */
+/* A field that is 0 gets the default that its comment gives in brackets. */
 struct rpc_server_options {
     struct tls_context *tls; /* Borrowed until the server is destroyed; NULL: no TLS. */
     size_t request_max;      /* Maximum size of one message from a client [RPC_REQUEST_MAX]. */
@@ -48,11 +48,11 @@ struct rpc_server_options {
      * eighth is reserved for handshakes. RPC_NODES_MAX and RPC_OPERATORS_MAX come in addition. */
     unsigned connections_max;
     unsigned streams_max;          /* Open calls on one connection [RPC_STREAMS_MAX]. */
-    unsigned keepalive_ms;         /* Send a ping after so long a silence [30 s]. */
+    unsigned keepalive_ms;         /* Send a ping after a silence of this length [30 s]. */
     unsigned keepalive_timeout_ms; /* Limit for the answer to the ping [10 s]. */
     unsigned handshake_timeout_ms; /* Limit for TLS and HTTP/2 together [10 s]. */
     unsigned receive_ms;           /* Limit for receiving a call's only request [60 s]. */
-    unsigned unread_ms;            /* End a call if its client takes nothing for so long [30 s]. */
+    unsigned unread_ms;            /* End a call if its client reads nothing this long [30 s]. */
 
     /* Optional, for the log. A connection was established (why is NULL) or has ended. identity is
      * NULL without TLS and if the handshake failed. */

@@ -49,8 +49,8 @@ bool status_details_has(struct bytes details, const char *type_url);
 /* Finds the first detail of this type. */
 bool status_details_find(
     struct bytes details, const char *type_url, struct arena *arena, struct bytes *value);
-/* The same, decoded. Returns NULL if there is none, or an empty one. The type must not contain
- * itself: decode others by guard_decode(). */
+/* Finds and decodes the first detail of this type. Returns NULL if there is none, or if it is
+ * empty. The type must not contain itself: decode such types by guard_decode(). */
 const void *status_details_find_message(
     struct bytes details, const ProtobufCMessageDescriptor *type, struct arena *arena);
 /* Returns the sentence in this language, as status_details_add_text() wrote it, or NULL. */

@@ -255,7 +255,7 @@ static void on_header(void *user, struct bytes name, struct bytes value)
 
 static void on_headers_end(void *user, bool complete)
 {
-    (void)complete; /* Otherwise the stream is reset. */
+    (void)complete; /* A client resets the stream if the headers are incomplete. */
     struct rpc_stream *stream = user;
     bool taken_up = !stream->has_status && stream->http_status == 200 && stream->is_grpc;
     if (taken_up && !stream->ended && stream->options.on_taken_up != NULL) {

@@ -1,6 +1,6 @@
-/* Which request is handled next. Some take milliseconds, and one program can send a thousand at
- * once. So requests are handled for at most TURNS_MS in one turn of the loop. The others wait, and
- * their callers take turns, while the loop does its other work: Raft's messages and timers.
+/* Decides which request is handled next. Some take milliseconds, and one program can send a
+ * thousand at once. So requests are handled for at most TURNS_MS in one turn of the loop. The
+ * others wait, and their callers take turns, while the loop handles Raft's messages and timers.
  *
  * Private to the server. Threads: the loop's. */
 #ifndef RPC_TURNS_H
@@ -23,12 +23,12 @@ struct turns {
 };
 
 void turns_start(struct turns *turns, uv_loop_t *loop);
-/* The request of the call is complete. True: handle it now. False: it waits, and call_deliver() is
- * called when its turn has come. */
+/* Call this when a call's request is complete. Returns true if it may be handled now. Otherwise the
+ * call waits, and call_deliver() is called when its turn has come. */
 bool turns_admit(struct turns *turns, struct rpc_call *call);
 /* Call this when a call has ended. A waiting call is removed from the queue and released. */
 void turns_forget(struct turns *turns, struct rpc_call *call);
-/* All connections have ended. */
+/* Call this when all connections have ended. */
 void turns_stop(struct turns *turns, uv_close_cb closed);
 
 #endif

@@ -437,11 +437,11 @@ static int check_issued(struct bytes pem, const struct identity *identity, struc
     return status;
 }
 
-/* What a certificate says, except for its key. */
+/* The contents of a certificate, except for its key. */
 struct contents {
     struct identity identity;
     struct certificate_names names;
-    struct certificate_draft draft; /* With the dates. */
+    struct certificate_draft draft; /* This includes the dates. */
 };
 
 static int set_contents(struct contents *contents, const struct authority *authority,

@@ -59,7 +59,7 @@ void authority_destroy(struct authority *authority);
 
 /* Both results are borrowed and valid as long as the authority. */
 const uint8_t *authority_cluster(const struct authority *authority);
-struct bytes authority_certificate(const struct authority *authority); /* PEM */
+struct bytes authority_certificate(const struct authority *authority); /* In PEM. */
 
 /* Call issued_deinit() on *issued in every case, also on failure. */
 int authority_issue(const struct authority *authority, const struct certificate_request *request,
@@ -77,15 +77,15 @@ int authority_certify(const struct authority *authority, const struct certificat
 int authority_certify_again(const struct authority *authority, struct bytes der, int64_t now_s,
     struct buffer *out, struct error *err);
 
-/* The same for a node that has moved. The new certificate has one more host and expires with `der`,
- * so an abandoned key is not valid for longer. STATUS_EXISTS: `der` has that host. */
+/* Like authority_certify_again(), for a node that has moved. Adds one host. The result expires with
+ * `der`, so an abandoned key is not valid for longer. STATUS_EXISTS: `der` has that host. */
 int authority_certify_host(const struct authority *authority, struct bytes der, const char *host,
     int64_t now_s, struct buffer *out, struct error *err);
 
 /* Gives the authority a new certificate of AUTHORITY_DAYS, with the same name and key. So all that
  * it has signed stays valid. Only the memory changes. */
 int authority_renew(struct authority *authority, int64_t now_s, struct error *err);
-/* The same with a certificate that an earlier renewal has made, as PEM text. */
+/* Like authority_renew(), but takes the certificate of an earlier renewal, as PEM text. */
 int authority_adopt(struct authority *authority, struct bytes pem, struct error *err);
 
 /* Appends an ECDSA signature of the hash, in DER, to out. */
@@ -96,7 +96,7 @@ int authority_sign(const struct authority *authority, const uint8_t hash[SHA256_
 int issued_save(
     const struct issued *issued, const char *certificate, const char *key, struct error *err);
 
-/* Also erases the key from memory. */
+/* Frees both texts, and erases the key from memory. */
 void issued_deinit(struct issued *issued);
 
 #endif

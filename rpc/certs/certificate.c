@@ -113,7 +113,7 @@ int certificate_to_pem(struct bytes der, struct buffer *out, struct error *err)
     if (code != 0) {
         return error_set(err, STATUS_NO_MEMORY, "certificate: out of memory");
     }
-    buffer_commit(out, size - 1); /* Without the NUL. */
+    buffer_commit(out, size - 1); /* The final NUL is left out. */
     return STATUS_OK;
 }
 

@@ -12,9 +12,9 @@ struct certificate {
     struct identity identity;
     int64_t not_before_s; /* Seconds since 1970 UTC. */
     int64_t not_after_s;
-    uint8_t key_sha256[SHA256_SIZE];    /* Of the public key, as SubjectPublicKeyInfo in DER. */
-    uint8_t hosts_sha256[SHA256_SIZE];  /* Of the DNS names and addresses. */
-    uint8_t signed_sha256[SHA256_SIZE]; /* Of the part that the authority has signed. */
+    uint8_t key_sha256[SHA256_SIZE];    /* Hash of the public key: SubjectPublicKeyInfo in DER. */
+    uint8_t hosts_sha256[SHA256_SIZE];  /* Hash of the DNS names and addresses. */
+    uint8_t signed_sha256[SHA256_SIZE]; /* Hash of the part that the authority has signed. */
     unsigned host_count;
 };
 
@@ -22,17 +22,17 @@ struct certificate {
  * identity. */
 int certificate_describe(const char *path, struct certificate *certificate, struct error *err);
 
-/* The same for PEM text in memory. */
+/* Like certificate_describe(), for PEM text in memory. */
 int certificate_parse(struct bytes pem, struct certificate *certificate, struct error *err);
-/* The same for DER. */
+/* Like certificate_describe(), for DER in memory. */
 int certificate_parse_der(struct bytes der, struct certificate *certificate, struct error *err);
 
-/* Append the first certificate of PEM text to out as DER, and the other way round. */
+/* These convert the first certificate of PEM text to DER, or DER to PEM, and append it to out. */
 int certificate_to_der(struct bytes pem, struct buffer *out, struct error *err);
 int certificate_to_pem(struct bytes der, struct buffer *out, struct error *err);
 
 /* Copies a DNS name or an address of the certificate, as text. The name that each node has from its
- * id does not count. False: there is none at this position. */
+ * id does not count. Returns false if there is no host at this position. */
 bool certificate_host(struct bytes der, unsigned position, char *host, size_t size);
 
 /* True if both have the same key and identity, and a has the hosts of b or more hosts. A key gets

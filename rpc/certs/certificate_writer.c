@@ -134,7 +134,7 @@ static int set_validity(mbedtls_x509write_cert *crt, const struct certificate_dr
         time_text_of_s(draft->not_after_s, TIME_AS_DIGITS, to));
 }
 
-/* Random, positive and of full length (RFC 5280 §4.1.2.2). */
+/* The serial number is random, positive and of full length (RFC 5280 §4.1.2.2). */
 static int set_serial(mbedtls_x509write_cert *crt)
 {
     unsigned char serial[SERIAL_SIZE];

@@ -13,7 +13,7 @@
 /* Tags of GeneralName (RFC 5280 §4.2.1.6). */
 enum certificate_name { CERTIFICATE_DNS = 0x82, CERTIFICATE_URI = 0x86, CERTIFICATE_IP = 0x87 };
 
-/* Larger than all schools of a frontend or all hosts of a node. */
+/* This is enough for all schools of a frontend, or for all hosts of a node. */
 enum { CERTIFICATE_NAMES_SIZE = 12 * 1024 };
 
 /* Encoded alternative names. Each new name is written before the previous one. */
@@ -39,7 +39,7 @@ struct certificate_draft {
     int64_t not_before_s;
     int64_t not_after_s;
     const struct certificate_names *names;
-    bool authority; /* May sign certificates and nothing else. */
+    bool authority; /* A CA's certificate: it may sign certificates and nothing else. */
     /* Extended key usages of certificates that are not an authority's. */
     bool server;
     bool client;

@@ -1,4 +1,4 @@
-/* The name in the certificates with which a district's directory calls. Pure. */
+/* The name in the client certificates of a district's directory. Pure. */
 #ifndef RPC_CERTS_DISTRICT_NAME_H
 #define RPC_CERTS_DISTRICT_NAME_H
 

@@ -56,7 +56,7 @@ enum identity_kind {
 enum identity_limit { IDENTITY_ROLES, IDENTITY_CALLS, IDENTITY_EVENTS, IDENTITY_LIMITS };
 
 struct identity_limits {
-    /* Such as "guardian,pupil". Empty: the certificate does not have this limit. */
+    /* Each list is a text such as "guardian,pupil". It is empty if there is no such limit. */
     char lists[IDENTITY_LIMITS][IDENTITY_LIST_SIZE];
 };
 
@@ -69,7 +69,7 @@ struct identity {
     uint64_t schools[IDENTITY_SCHOOLS_MAX];
     size_t school_count;
     struct identity_limits limits;
-    uint8_t certificate_sha256[SHA256_SIZE]; /* Of the complete DER. */
+    uint8_t certificate_sha256[SHA256_SIZE]; /* The hash of the complete DER. */
 };
 
 /* Reads one certificate. Returns STATUS_UNAUTHENTICATED with a sentence if it breaks a rule above;
@@ -83,7 +83,7 @@ int identity_check_cluster(
 /* Checks the identity of a server: it must be a node, and this node unless node is 0. */
 int identity_check_node(const struct identity *identity, uint64_t node, struct error *err);
 
-/* True if this is a frontend of that school, and not limited. Only such a one is trusted with
+/* True if this is a frontend of that school, and not limited. Only such a frontend is trusted with
  * accounts, and with signing cookies. */
 bool identity_serves(const struct identity *identity, uint64_t school);
 /* True if the certificate names that school, whatever its kind is. */
@@ -99,13 +99,13 @@ bool identity_is_limited(const struct identity *identity);
  * letters does not count. */
 bool identity_allows(const struct identity *identity, enum identity_limit limit, const char *word);
 bool identity_limits_equal(const struct identity_limits *a, const struct identity_limits *b);
-/* "roles", "calls" or "events"; static text. */
+/* Returns "roles", "calls" or "events", as a static text. */
 const char *identity_limit_text(enum identity_limit limit);
 
 /* True if both have the same kind, name, schools and limits. Their certificates may differ. */
 bool identity_equal(const struct identity *a, const struct identity *b);
 
-/* "node", "frontend", …; static text. */
+/* Returns the kind's word, such as "node" or "frontend", as a static text. */
 const char *identity_kind_text(enum identity_kind kind);
 /* Returns false for an unknown word. */
 bool identity_kind_parse(const char *text, enum identity_kind *kind);

@@ -11,7 +11,7 @@ static int write_public(mbedtls_pk_context *key, struct buffer *out, struct erro
     if (size <= 0) {
         return mbed_error(err, STATUS_INVALID, size, "the public key cannot be written");
     }
-    /* mbedTLS writes from the end of the room. */
+    /* mbedTLS writes at the end of the buffer. */
     return buffer_append(out, der + sizeof der - size, (size_t)size) == STATUS_OK
         ? STATUS_OK
         : error_set(err, STATUS_NO_MEMORY, "key: out of memory");

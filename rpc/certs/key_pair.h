@@ -7,7 +7,7 @@
 
 /* A P-256 key that has no certificate yet. */
 struct key_pair {
-    struct buffer key;        /* PEM */
+    struct buffer key;        /* The private key in PEM. */
     struct buffer public_key; /* A SubjectPublicKeyInfo in DER. */
 };
 

@@ -5,8 +5,8 @@
 
 #include <zhurnal/v1/school.pb-c.h>
 
-/* The word for a zhurnal.v1.Role in a certificate; static text. NULL: no certificate names it. The
- * roles that have a word are numbered from 1 on, without a gap. */
+/* Returns the static word for a zhurnal.v1.Role in a certificate, or NULL if no certificate can
+ * name the role. The roles that have a word are numbered from 1 on, without a gap. */
 static inline const char *limit_role_word(unsigned role)
 {
     static const char *const words[] = {

@@ -16,7 +16,7 @@
 /* Erase it with log_key_wipe(). */
 struct log_keys {
     struct note_signer signer;
-    struct note_keys keys; /* The signer's is among them. */
+    struct note_keys keys; /* The signer's public key is among these. */
 };
 
 /* Reads dir/log.pub. STATUS_NOT_FOUND: there is no such file. */
@@ -26,7 +26,7 @@ int log_key_read_public(const char *dir, struct note_keys *keys, struct error *e
  * STATUS_NOT_FOUND: there is no log.key. */
 int log_key_read(
     const char *dir, const uint8_t cluster[UUID_SIZE], struct log_keys *key, struct error *err);
-/* The same for the texts of the two files. public_text may be empty. */
+/* Like log_key_read(), for the contents of the two files. public_text may be empty. */
 int log_key_parse(struct bytes private_text, struct bytes public_text,
     const uint8_t cluster[UUID_SIZE], struct log_keys *key, struct error *err);
 
@@ -35,8 +35,8 @@ int log_key_create(const char *dir, const uint8_t cluster[UUID_SIZE], struct err
 /* Removes both files, and what an interrupted write has left of them. */
 void log_key_remove(const char *dir);
 
-/* Each replaces its files at once, and flushes them. log.pub is written first, so that no crash
- * leaves a key that signs and is not listed. */
+/* Both functions replace their files atomically, and flush them. log.pub is written first, so that
+ * no crash leaves a key that signs and is not listed. */
 int log_key_save(const char *dir, const struct log_keys *key, struct error *err);
 int log_key_save_public(const char *dir, const struct note_keys *keys, struct error *err);
 
@@ -48,7 +48,7 @@ int log_key_public_text(const struct note_keys *keys, struct buffer *out);
 int log_key_list(struct note_keys *keys, const struct note_key *key,
     const uint8_t cluster[UUID_SIZE], struct error *err);
 
-/* The place of the key in the list, from 0. keys->count: it is not there. */
+/* Returns the key's index in the list, from 0, or keys->count if it is not there. */
 size_t log_key_place(const struct note_keys *keys, const struct note_key *key);
 
 void log_key_wipe(struct log_keys *key);

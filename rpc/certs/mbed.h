@@ -28,7 +28,7 @@ int mbed_error(struct error *err, int status, int code, const char *what);
  * it after. */
 int mbed_parse_certificates(mbedtls_x509_crt *chain, struct bytes pem, struct error *err);
 int mbed_parse_key(mbedtls_pk_context *key, struct bytes pem, struct error *err);
-/* Exactly one certificate, with nothing behind it. */
+/* Parses exactly one certificate. Extra bytes after it are an error. */
 int mbed_parse_der(mbedtls_x509_crt *crt, struct bytes der, struct error *err);
 
 /* True if crt has the name and the key of one of the roots. A renewed root has both. */

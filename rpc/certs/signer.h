@@ -18,7 +18,7 @@ int signer_create(struct signer **signer, struct bytes key, struct error *err);
 /* NULL is allowed. */
 void signer_destroy(struct signer *signer);
 
-/* Returns the size of the signature. 0: out of memory. */
+/* Returns the size of the signature, or 0 if memory runs out. */
 size_t signer_sign(
     struct signer *signer, const uint8_t hash[SHA256_SIZE], uint8_t out[SIGNER_SIGNATURE_MAX]);
 

@@ -20,7 +20,7 @@ static int derive_key(mbedtls_pk_context *key, struct bytes secret, struct error
     sha256_update(&sha, CLUSTER, UUID_SIZE);
     sha256_update(&sha, secret.data, secret.size);
     sha256_final(&sha, scalar);
-    scalar[0] &= 0x7f; /* So it is below the order of P-256. */
+    scalar[0] &= 0x7f; /* This keeps the scalar below the order of P-256. */
     int code = mbedtls_pk_setup(key, mbedtls_pk_info_from_type(MBEDTLS_PK_ECKEY));
     mbedtls_ecp_keypair *pair = code == 0 ? mbedtls_pk_ec(*key) : NULL;
     if (pair != NULL) {

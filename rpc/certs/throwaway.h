@@ -1,6 +1,6 @@
-/* The certificates under which a new machine and the administrator meet, before the machine has one
- * of the cluster. Both sides derive the same throwaway authority from a secret, and each certifies
- * its own key by it. So the usual mutual TLS succeeds only between two who know the secret.
+/* Temporary certificates for the connection between a new machine and the administrator, before the
+ * machine has a certificate of the cluster. Both sides derive the same throwaway authority from a
+ * secret, and sign their own keys with it. So mutual TLS succeeds only if both know the secret.
  *
  * These certificates are valid at any date, because a wrong clock is reported over this connection.
  * Any thread. */
@@ -14,8 +14,7 @@ struct throwaway {
     struct buffer authority, certificate;
 };
 
-/* Certifies the key as the side that listens, or that calls. Call throwaway_deinit() in every
- * case. */
+/* Certifies the key for the server (`listens`) or the client. Always call throwaway_deinit(). */
 int throwaway_make(struct throwaway *made, struct bytes secret, const struct key_pair *pair,
     bool listens, struct error *err);
 void throwaway_deinit(struct throwaway *made);

@@ -50,7 +50,7 @@ static void close_streams(struct http2_connection *c)
     }
 }
 
-/* The handshake is over. */
+/* Call this when the handshake is over. */
 static void close_shake(struct http2_connection *c)
 {
     uv_handle_t *done = (uv_handle_t *)&c->shake.done;
@@ -277,7 +277,7 @@ void http2_established(struct http2_connection *c)
     http2_wake(c);
 }
 
-/* TCP is connected. */
+/* Call this when TCP is connected. */
 static void begin(struct http2_connection *c)
 {
     (void)uv_tcp_nodelay(&c->tcp, 1);

@@ -74,7 +74,7 @@ struct http2_events {
     /* The peer has sent everything. */
     void (*on_remote_end)(void *user);
     void (*on_writable)(void *user);
-    /* Of a server: the peer has taken nothing of the stream's queue for unread_ms. The stream
+    /* Only on a server: the peer has taken nothing of the stream's queue for unread_ms. The stream
      * should be abandoned. */
     void (*on_unread)(void *user);
     /* The last event of a stream. error is a code of RFC 9113 §7; 0 means a normal end. */
@@ -102,16 +102,16 @@ struct http2_options {
     bool measures_round_trip;
     const struct http2_events *events;
     struct tls_context *tls; /* NULL: no TLS. Used only while the connection is created. */
-    uint64_t expect_node;    /* Of a client: the node that must answer. */
-    struct http2_handshakes *handshakes; /* Of a server: shared by its connections. */
-    uint32_t streams_max;                /* Of a server: maximum number of open streams. */
+    uint64_t expect_node;    /* Client only: the node that must answer. */
+    struct http2_handshakes *handshakes; /* Server only: shared by its connections. */
+    uint32_t streams_max;                /* Server only: maximum number of open streams. */
     unsigned keepalive_ms, keepalive_timeout_ms, handshake_timeout_ms; /* None may be 0. */
-    unsigned unread_ms; /* Of a server, see on_unread. */
+    unsigned unread_ms; /* Server only: see on_unread. */
 };
 
 /* ---- Connections ---- */
 
-/* Return NULL and set err if the connection cannot be started; on_ended is then not called. */
+/* These return NULL and set err if the connection cannot start. on_ended is then not called. */
 struct http2_connection *http2_accept(
     uv_stream_t *listener, const struct http2_options *options, void *user, struct error *err);
 struct http2_connection *http2_connect(uv_loop_t *loop, const struct sockaddr *address,
@@ -125,17 +125,17 @@ const struct identity *http2_connection_identity(const struct http2_connection *
 struct bytes http2_connection_certificate(const struct http2_connection *connection);
 /* See tls_expired_peer(). Only for on_ended. */
 const struct identity *http2_connection_expired(const struct http2_connection *connection);
-/* The connection ended because one side refused the other's certificate. */
+/* Whether the connection ended because one side refused the other's certificate. */
 bool http2_connection_untrusted(const struct http2_connection *connection);
 
 /* The time in uv_now() when data last arrived, or when the connection was created. */
 uint64_t http2_connection_heard_ms(const struct http2_connection *connection);
-/* The shortest of the last HTTP2_ROUND_TRIPS round trips. 0: not so many are measured. */
+/* Returns the shortest of the last HTTP2_ROUND_TRIPS round trips, or 0 if fewer are measured. */
 uint64_t http2_connection_round_trip_us(const struct http2_connection *connection);
 /* See rpc_channel_probe(). */
 struct rpc_liveness http2_connection_probe(struct http2_connection *connection);
-/* The peer has closed without sending a byte, as a monitor or a load balancer does to see whether
- * the port is open. */
+/* Whether the peer has closed without sending a byte, as a monitor or a load balancer does to see
+ * whether the port is open. */
 bool http2_connection_was_probe(const struct http2_connection *connection);
 
 /* Sends now what would be sent in the next turn of the loop. Never call it from an event. */
@@ -167,7 +167,7 @@ void http2_stream_destroy(struct http2_stream *stream);
  * stream is then unchanged. */
 int http2_stream_open(struct http2_stream *stream, struct http2_connection *connection,
     const nghttp2_nv *headers, size_t count);
-/* The request headers were passed to the connection. */
+/* Whether the request headers were passed to the connection. */
 bool http2_stream_was_sent(const struct http2_stream *stream);
 
 /* Sends a server's response headers. end: there is no body. */

@@ -33,8 +33,8 @@ struct http2_stream {
     bool full;          /* The queue has reached its high mark, and not yet its low mark again. */
     bool drained;       /* The stream is in connection->drained. */
     bool headers_done;  /* The peer's headers have ended. */
-    bool headers_cut;   /* Some of them were dropped. */
-    bool informational; /* Of a client: the last headers were a 1xx response. */
+    bool headers_cut;   /* Some of the peer's headers were dropped. */
+    bool informational; /* Client only: the last headers were a 1xx response. */
     bool remote_end;
     bool sent;
     LIST_ENTRY(http2_stream) link;
@@ -51,7 +51,7 @@ struct http2_connection {
     int handles; /* Handles that are not closed yet. The last one frees the memory. */
 
     struct http2_options options;
-    struct http2_reading *reading; /* NULL: it is always read. */
+    struct http2_reading *reading; /* NULL if the reading time is not limited. */
     void *user;
     enum http2_state state;
     bool silent;  /* http2_accept() or http2_connect() fails: do not call on_ended. */
@@ -62,7 +62,7 @@ struct http2_connection {
     bool untrusted; /* One side refused the other's certificate. */
     bool waits;     /* The connection is in handshakes->waiting. */
     bool off_loop;  /* The thread of a handshake is using tls, plain and shake. */
-    bool paused;    /* It is read again in the next turn of the loop. */
+    bool paused;    /* Reading continues in the next turn of the loop. */
 
     nghttp2_session *session;
     struct tls_connection *tls;
@@ -137,9 +137,9 @@ void http2_round_trip_answered(struct http2_connection *c, const nghttp2_ping *p
 /* Ends the connection now, or after the current step of its handshake. Never call it from a
  * callback of nghttp2. */
 void http2_end(struct http2_connection *c, const char *why);
-/* TCP, and TLS if used, are established. */
+/* Call this when TCP, and TLS if it is used, are established. */
 void http2_established(struct http2_connection *c);
-/* All data is sent; the connection waits for the peer to close. */
+/* Call this when all data is sent. The connection then waits for the peer to close. */
 void http2_linger(struct http2_connection *c);
 
 /* Defined in http2_stream.c: */

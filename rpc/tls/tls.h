@@ -45,7 +45,7 @@ struct tls_credentials {
     struct bytes key;
 };
 
-/* The same as paths of PEM files. */
+/* Like struct tls_credentials, but with the paths of PEM files. */
 struct tls_files {
     const char *authority;
     const char *certificate;
@@ -100,28 +100,28 @@ void tls_close(struct tls_connection *connection);
 
 /* Tells the peer that its certificate is revoked. Only tls_close() may follow. */
 void tls_refuse(struct tls_connection *connection);
-/* What that peer reports, whether the refusal reaches it with the handshake or during a call. */
+/* The error that a refused peer reports, both during the handshake and during a call. */
 #define TLS_REFUSED_TEXT "the node refuses this certificate: it is revoked"
 
 /* Ciphertext to send. The caller consumes what it has sent. */
 struct buffer *tls_output(struct tls_connection *connection);
 
-/* The handshake is complete and the peer was accepted. Stays true after a later failure. */
+/* Whether the handshake is complete and the peer was accepted. Stays true after a later failure. */
 bool tls_established(const struct tls_connection *connection);
 
-/* Both sides have agreed on HTTP/2. Only after the handshake. */
+/* Whether both sides have agreed on HTTP/2. Call this only after the handshake. */
 bool tls_is_http2(const struct tls_connection *connection);
 
-/* The peer sent close_notify. If the connection ends without it, data may be missing. */
+/* Whether the peer sent close_notify. If the connection ends without it, data may be missing. */
 bool tls_ended(const struct tls_connection *connection);
 
 /* The peer's identity. Only after the handshake; borrowed as long as the connection. */
 const struct identity *tls_peer(const struct tls_connection *connection);
-/* The peer's certificate as DER, on the same terms. */
+/* The peer's certificate as DER. Only after the handshake; borrowed as long as the connection. */
 struct bytes tls_peer_der(const struct tls_connection *connection);
 
-/* Whose certificate it was, if the handshake failed only because it has expired; otherwise NULL.
- * Our authority has signed it, but the peer has not proved that it has the key. */
+/* Returns the peer's identity if the handshake failed only because its certificate has expired, or
+ * else NULL. Our authority has signed it, but the peer has not proved that it has the key. */
 const struct identity *tls_expired_peer(const struct tls_connection *connection);
 
 /* The name of the cipher suite; static text. Only after the handshake. */

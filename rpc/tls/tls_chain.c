@@ -11,7 +11,7 @@ enum {
     CERTIFICATE = 11,
     LENGTH_SIZE = 3,
     MESSAGE_HEAD = 1 + LENGTH_SIZE,
-    MESSAGE_MAX = 16 << 10, /* mbedTLS accepts no longer ones. */
+    MESSAGE_MAX = 16 << 10, /* mbedTLS accepts no longer messages. */
 };
 
 void tls_chain_deinit(struct tls_chain *chain)
@@ -55,11 +55,11 @@ static int check_certificates(const mbedtls_x509_crt *authority, struct bytes bo
 {
     struct bytes der;
     if (body.size < LENGTH_SIZE) {
-        return STATUS_OK; /* mbedTLS refuses it. */
+        return STATUS_OK; /* mbedTLS will refuse this message. */
     }
     struct bytes list = bytes_of(body.data + LENGTH_SIZE, body.size - LENGTH_SIZE);
     const mbedtls_x509_crt *allowed = authority;
-    (void)next_certificate(&list, &der); /* The peer's own. */
+    (void)next_certificate(&list, &der); /* Skips the peer's own certificate. */
     while (next_certificate(&list, &der)) {
         if (allowed == NULL || !is_trusted(authority, der)) {
             return STATUS_UNAUTHENTICATED;

@@ -16,9 +16,9 @@
 
 enum { TLS_CHAIN_HEAD = 5 };
 
-/* Zeroed at first. */
+/* Initialize this with zeros. */
 struct tls_chain {
-    uint8_t head[TLS_CHAIN_HEAD]; /* Of the current record. */
+    uint8_t head[TLS_CHAIN_HEAD]; /* The header of the current record. */
     size_t head_size;
     size_t record_left;    /* Bytes of the current record that have not arrived. */
     struct buffer message; /* The handshake messages that are not complete. */
@@ -27,9 +27,9 @@ struct tls_chain {
 
 void tls_chain_deinit(struct tls_chain *chain);
 
-/* Looks at received data of a handshake, in pieces of any size. Returns STATUS_UNAUTHENTICATED for
- * a certificate that is not the peer's own and has not the name and key of one in authority,
- * STATUS_NO_MEMORY, or STATUS_OK. */
+/* Checks received data of a handshake, in pieces of any size. Returns STATUS_UNAUTHENTICATED for a
+ * certificate that is not the peer's own and lacks the name and key of one in `authority`.
+ * Otherwise returns STATUS_OK or STATUS_NO_MEMORY. */
 int tls_chain_check(
     struct tls_chain *chain, const mbedtls_x509_crt *authority, struct bytes received);
 

@@ -2,8 +2,8 @@
  *
  * mbedTLS has ChaCha20-Poly1305 in plain C, and libsodium has it with vector instructions. So the
  * last two functions have the names of two functions of mbedTLS. As the program defines them too,
- * the dynamic linker gives them to mbedTLS instead of its own. Where this does not work, all is as
- * right, but slower. */
+ * the dynamic linker gives them to mbedTLS instead of its own. Where this does not work, TLS is
+ * still correct, but slower. */
 #include "base/integer.h"
 #include "rpc/certs/mbed.h"
 #include "rpc/tls/tls.h"

@@ -22,9 +22,9 @@ enum {
 struct erasure_member {
     uint64_t node;
     const char *address;
-    const Zhurnal__V1__StatusResponse *status; /* NULL: it does not answer. */
+    const Zhurnal__V1__StatusResponse *status; /* NULL if the member does not answer. */
     Zhurnal__V1__ActObstacle obstacles[ERASURE_OBSTACLES_MAX];
-    unsigned obstacle_count; /* 0: it is done. */
+    unsigned obstacle_count; /* 0 if the member has finished. */
 };
 
 /* This struct points into the nodes' answers. */
@@ -32,7 +32,7 @@ struct cluster_erasure {
     struct erasure_member members[ERASURE_MEMBERS_MAX];
     unsigned count; /* 0: no node has named the members. */
     struct health_copies copies;
-    Zhurnal__V1__ActObstacle copy_obstacles[COPIES_MAX]; /* Of each. UNSPECIFIED: it is done. */
+    Zhurnal__V1__ActObstacle copy_obstacles[COPIES_MAX]; /* For each copy. UNSPECIFIED: finished. */
     bool is_complete;
 };
 

@@ -53,14 +53,14 @@ enum language language_of(const char *value)
 
 /* ---- the arguments of a row ---- */
 
-/* In the order in which the English text first names them. */
+/* The names of a row's arguments, in the order in which the English text first uses them. */
 struct names {
     const char *at[FINDING_ARGUMENTS_MAX];
     bool is_list[FINDING_ARGUMENTS_MAX];
     unsigned count;
 };
 
-/* names->count: there is no such argument. */
+/* Returns the argument's index, or names->count if there is no such argument. */
 static unsigned index_of(const struct names *names, const char *name)
 {
     const size_t size = strcspn(name, NAME_ENDS);

@@ -1,4 +1,4 @@
-/* The texts of findings.def in each language, and how equal findings become one. Pure. */
+/* Writes the texts of findings.def in each language, and merges equal findings. Pure. */
 #ifndef RPC_CLUSTER_HEALTH_FINDINGS_H
 #define RPC_CLUSTER_HEALTH_FINDINGS_H
 
@@ -22,10 +22,10 @@ enum finding_key {
 /* A Russian letter takes two bytes. */
 enum { FINDING_ARGUMENTS_MAX = 5, DETAIL_SIZE = 700, FINDING_LINE_SIZE = 1400 };
 
-/* "en" or "ru", as in the setting `language`. Anything else is English. */
+/* Parses "en" or "ru", as in the setting `language`. Anything else is English. */
 enum language language_of(const char *value);
 
-/* One argument, in each language. */
+/* One argument of a finding, in each language. */
 struct detail {
     char in[LANGUAGES][DETAIL_SIZE];
     unsigned more;     /* For a list: the number of items after the first. */
@@ -34,7 +34,7 @@ struct detail {
 
 struct finding {
     enum finding_key key;
-    struct detail arguments[FINDING_ARGUMENTS_MAX + 1]; /* The last is for FINDING_OF(). */
+    struct detail arguments[FINDING_ARGUMENTS_MAX + 1]; /* The last is FINDING_OF()'s filler. */
 };
 
 /* FINDING_OF(key, arguments...) points to a finding that lives until the end of the block. */
@@ -52,21 +52,21 @@ bool finding_has_list(enum finding_key key);
 /* Adds the items of all lists, whatever the other arguments are. */
 void finding_join_lists(struct finding *into, const struct finding *other);
 
-/* A name, an address or a command: the same in each language. */
+/* Makes an argument that is the same in each language, such as a name, an address or a command. */
 struct detail detail_plain(const char *text);
 struct detail detail_number(uint64_t number);
 struct detail detail_duration(int64_t ms);
 struct detail detail_date(int64_t ms);
 struct detail detail_time(int64_t ms); /* To the minute, in UTC. */
-/* An English text that a node or a portal has sent. The rows SENT translate what they know. */
+/* Makes an argument of an English text from a node or a portal. The SENT rows may translate it. */
 struct detail detail_sent(const char *text);
-/* detail_phrase(PHRASE_X, arguments...) */
+/* Makes an argument from a PHRASE row. Use it as detail_phrase(PHRASE_X, arguments...). */
 #define detail_phrase(...) detail_of(FINDING_OF(__VA_ARGS__))
 struct detail detail_of(const struct finding *phrase);
 /* Adds an item to a list, unless it is there. A list is zeroed at first. */
 void detail_add(struct detail *list, struct detail item);
 
-/* A row SENT has no key. */
+/* A row of findings.def. A SENT row has no key. */
 struct finding_row {
     const char *key;
     const char *cause[LANGUAGES];

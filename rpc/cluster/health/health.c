@@ -29,7 +29,7 @@ void health_add(struct health *health, enum health_level level, const struct fin
 {
     unsigned at = merge(health, health->line_count, level, finding);
     if (at < health->line_count) {
-        /* With its last school, the line of one portal may equal that of another. */
+        /* After its last school is added, the line of one portal may equal that of another. */
         if (merge(health, at, level, &health->findings[at]) < at) {
             remove_line(health, at);
             health->problems -= level > HEALTH_WARNING;
@@ -98,7 +98,7 @@ static bool is_of_no_member(const struct health_node *nodes, unsigned count, con
 
 /* ---- what nodes say of each other ---- */
 
-/* Such a member has a line of its own, which says that it does not answer. */
+/* Whether the member is an endpoint that does not answer. It then has a finding of its own. */
 static bool is_silent_endpoint(
     const struct health_view *view, const Zhurnal__V1__MemberStatus *member)
 {
@@ -110,7 +110,7 @@ static bool is_silent_endpoint(
     return false;
 }
 
-/* What a node says of another one. Both may say that one refuses the other: it is added once. */
+/* Checks what a node reports about other members. If both report one refusal, it is added once. */
 static void check_members(struct health *health, const struct health_view *view, struct detail name,
     const group_status *group)
 {
@@ -209,7 +209,7 @@ static uint64_t majority_leader(const struct health_node *nodes, unsigned count)
     return 0;
 }
 
-/* NULL: no node leads, or it has not answered. */
+/* Returns the leader's group status, or NULL if no node leads or the leader has not answered. */
 static const group_status *group_that_leads(
     const struct health *health, const struct health_node *nodes, unsigned count)
 {
@@ -277,7 +277,7 @@ static void check_losses(struct health *health, const struct health_view *view)
     size_t voters = 0;
     size_t lost = 0;
     size_t uncertain = 0;
-    const struct health_node *whole = NULL; /* The one with the longest log. */
+    const struct health_node *whole = NULL; /* The node with the longest log. */
     uint64_t last_index = 0;
     for (unsigned i = 0; i < view->count; i++) {
         const group_status *group = group_of(&nodes[i]);
@@ -342,7 +342,7 @@ static void check_leader(struct health *health, const struct health_view *view, 
     }
 }
 
-/* The digests that a node names, by ascending index; the last is the one at its applied index. */
+/* Gets a node's digest number i, and returns its log index. The last is at the applied index. */
 static uint64_t digest_at(const group_status *group, size_t i, struct bytes *digest)
 {
     bool last = i >= group->n_digests;
@@ -351,7 +351,7 @@ static uint64_t digest_at(const group_status *group, size_t i, struct bytes *dig
     return last ? group->applied_index : group->digests[i]->index;
 }
 
-/* The first index at which the digests of two nodes are not equal; 0: there is none. */
+/* Returns the first index at which the digests of two nodes differ, or 0 if there is none. */
 static uint64_t first_difference(const group_status *a, const group_status *b)
 {
     for (size_t i = 0, j = 0; i <= a->n_digests && j <= b->n_digests;) {
@@ -368,7 +368,7 @@ static uint64_t first_difference(const group_status *a, const group_status *b)
     return 0;
 }
 
-/* A new node may have got the example configuration. */
+/* Warns of unencrypted backups, because a new node may have got the example configuration. */
 static void compare_backups(struct health *health, const struct health_view *view,
     const node_status *strict, const node_status *status)
 {

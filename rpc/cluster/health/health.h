@@ -18,24 +18,24 @@ enum { HEALTH_LINES_MAX = 40, HEALTH_LINE_SIZE = 400, HEALTH_HINTS_MAX = 40 };
 
 struct health_node {
     const char *endpoint;
-    const Zhurnal__V1__StatusResponse *status; /* NULL: the node does not answer. */
-    const char *error;                         /* Why it does not answer. */
+    const Zhurnal__V1__StatusResponse *status; /* NULL if the node does not answer. */
+    const char *error;                         /* Why the node does not answer. */
     /* Set by the functions below if the node is not part of the cluster being checked: another node
      * that answers is in a newer epoch, or this node is a read-only restore. */
     bool is_old;
 };
 
 enum health_level {
-    HEALTH_WARNING,  /* It may become a problem. */
-    HEALTH_PROBLEM,  /* The journal goes on without this node, or for now. */
+    HEALTH_WARNING,  /* This may become a problem. */
+    HEALTH_PROBLEM,  /* The journal still works: without this node, or for now. */
     HEALTH_CRITICAL, /* Writes are refused, a node's journal cannot be trusted, or both are near. */
 };
 
 /* Advice that is not about a fault. It does not change the exit code. */
 struct health_hint {
-    const char *kind;    /* For programs: "mixed-versions". */
-    bool is_of_links;    /* It advises on the keys `links` and `prefer`. */
-    bool is_of_settings; /* It says where a cluster setting is not in effect. */
+    const char *kind;    /* A name for programs, such as "mixed-versions". */
+    bool is_of_links;    /* The hint is about the keys `links` and `prefer`. */
+    bool is_of_settings; /* The hint says where a cluster setting is not in effect. */
     struct finding finding;
     char text[FINDING_LINE_SIZE]; /* The finding in English. */
 };
@@ -43,15 +43,15 @@ struct health_hint {
 struct health {
     int64_t now_ms;
     unsigned answers;
-    uint64_t leader;   /* All nodes that answer name this one. 0: there is none. */
-    uint64_t leads;    /* A majority of the members name this one. 0: none is known. */
+    uint64_t leader;   /* The leader that all answering nodes name. 0: there is none. */
+    uint64_t leads;    /* The leader that a majority of the members name. 0: none is known. */
     unsigned problems; /* 0: all is well. */
-    unsigned behind;   /* Of the problems: nodes that lack entries, and may have them soon. */
-    /* One for each problem, and some for what may become one. Equal ones are merged. */
+    unsigned behind;   /* How many problems are nodes that lack entries, and may have them soon. */
+    /* A finding for each problem, and warnings of possible problems. Equal findings are merged. */
     struct finding findings[HEALTH_LINES_MAX];
-    enum health_level levels[HEALTH_LINES_MAX]; /* Of each line. */
+    enum health_level levels[HEALTH_LINES_MAX]; /* The level of each finding. */
     unsigned line_count;
-    struct finding no_leader; /* What to say if leader and leads are 0. */
+    struct finding no_leader; /* The finding to print if `leader` and `leads` are 0. */
     struct health_hint hints[HEALTH_HINTS_MAX];
     unsigned hint_count;
 };
@@ -59,17 +59,17 @@ struct health {
 /* The highest index that a node knows to be committed. */
 uint64_t health_committed(struct health_node *nodes, unsigned count);
 
-/* committed: up to there every node must have applied the log. now_ms: since 1970 UTC. */
+/* Every node must have applied the log up to the index `committed`. now_ms is since 1970 UTC. */
 void health_check(struct health *health, struct health_node *nodes, unsigned count,
     uint64_t committed, int64_t now_ms);
 
-/* Adds warnings about what is missing for bad days. A cluster may be well without it. */
+/* Adds warnings about missing precautions against failures. A cluster may work without them. */
 void health_advise(struct health *health, const struct health_node *nodes, unsigned count);
 
 /* Finds the hints. Call it after health_check(). */
 void health_hint(struct health *health, const struct health_node *nodes, unsigned count);
 
-/* The name of a node for people. The rule is in machine_name.h. */
+/* Returns a node's name for messages. machine_name.h has the rule. */
 struct detail health_node_host(const struct health_node *nodes, unsigned count, uint64_t node);
 
 /* Why a member is failing, as words that follow its name. NULL: it works, or recovers by itself.
@@ -77,10 +77,10 @@ struct detail health_node_host(const struct health_node *nodes, unsigned count, 
 const char *health_fault_of_member(
     const Zhurnal__V1__MemberStatus *member, const Zhurnal__V1__StatusResponse *status);
 
-/* The cluster's setting `language`. */
+/* Returns the cluster's setting `language`. */
 enum language health_language(const struct health_node *nodes, unsigned count);
 
-/* Reports the load times of screens where they are no fault. False: no portal was used lately. */
+/* Reports the screens' load times where they are no fault. False if no portal was used lately. */
 bool health_screen_times(const struct health *health, const struct health_node *nodes,
     unsigned count, struct finding *out);
 

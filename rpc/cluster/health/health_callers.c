@@ -1,5 +1,5 @@
-/* The certificates that callers use, and the portals. Each node tells what it has seen, and this
- * file joins that. */
+/* Checks the callers' certificates and the portals. Each node reports the callers that it has seen,
+ * and this file combines the reports. */
 #include "base/numbers.h"
 #include "base/time_units.h"
 #include "rpc/certs/certificate.h"
@@ -26,7 +26,7 @@ typedef Zhurnal__V1__CallerStatus caller_status;
 struct sighting {
     const caller_status *caller;
     int64_t last_ms, expired_ms, reported_ms;
-    const Zhurnal__V1__PortalReport *report; /* The newest. NULL: this is no portal. */
+    const Zhurnal__V1__PortalReport *report; /* The newest report. NULL if this is not a portal. */
     const Zhurnal__V1__Configured *configured;
 };
 
@@ -34,7 +34,7 @@ struct sighting {
 struct caller_walk {
     unsigned node;
     size_t next;
-    struct sighting at; /* By that node alone. */
+    struct sighting at; /* What the current node alone knows of the caller. */
 };
 
 static int64_t our_time(const struct health_view *view, const node_status *status, int64_t at_ms)
@@ -123,7 +123,7 @@ static bool serves(const struct sighting *seen, uint64_t school)
     return found;
 }
 
-/* The portals of several schools may have one name, so the name alone does not tell. */
+/* The portals of several schools may have one name, so the schools are compared too. */
 static bool has_same_job(const struct sighting *a, const struct sighting *b)
 {
     const Zhurnal__V1__Principal *principal = a->caller->principal;
@@ -192,8 +192,8 @@ static bool is_paired(const struct health_view *view, const caller_status *calle
     return false;
 }
 
-/* "portal (school 77)". Portals that were set up by hand may share a name, and then their schools
- * tell them apart. A paired portal has one certificate for each of many schools. */
+/* Returns a name such as "portal (school 77)". Portals that were set up by hand may share a name,
+ * so their schools are shown. A paired portal has one certificate for each of many schools. */
 static struct detail name_of(const struct health_view *view, const caller_status *caller)
 {
     const Zhurnal__V1__Principal *principal = caller->principal;
@@ -206,7 +206,7 @@ static struct detail name_of(const struct health_view *view, const caller_status
         detail_number(principal->schools[0]));
 }
 
-/* "frontend portal (school 77)". The kind is the word that `cert issue` takes. */
+/* Returns a name such as "frontend portal (school 77)". The kind is the word of `cert issue`. */
 static struct detail who(const struct health_view *view, const caller_status *caller)
 {
     return detail_phrase(PHRASE_CALLER,
@@ -331,8 +331,8 @@ static const Zhurnal__V1__PortalOrders *signed_settings_about(
     return best;
 }
 
-/* A node of release 0.2.0 does not say whether a revocation was by `portal remove`. It also says
- * nothing of its file. */
+/* A node of release 0.2.0 does not report whether a revocation was made by `portal remove`. Such a
+ * node is recognized by the missing field `configured`. */
 static bool can_tell_removal(const struct health_view *view)
 {
     for (unsigned i = 0; i < view->count; i++) {
@@ -412,7 +412,7 @@ void health_list_portals(const struct health_view *view, struct served *served)
                 add_paired(view, served, settings->portal_orders[k]->name);
             }
         }
-        for (size_t k = 0; settings != NULL && k < settings->n_portals; k++) { /* Of older nodes. */
+        for (size_t k = 0; settings != NULL && k < settings->n_portals; k++) { /* Older nodes. */
             if (settings->portals[k]->principal != NULL) {
                 add_paired(view, served, settings->portals[k]->principal->name);
             }
@@ -463,7 +463,7 @@ static void check_end(
     }
 }
 
-/* A certificate that has ended long ago, and whose holder does not call, was given up. */
+/* A certificate that expired long ago, and whose holder does not call, counts as abandoned. */
 static void check_ending(struct health *health, const struct health_view *view,
     const Zhurnal__V1__OrdersStatus *settings)
 {

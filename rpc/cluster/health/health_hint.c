@@ -71,7 +71,7 @@ static void low_level(struct health_hint *hint, const struct health_view *view)
     }
 }
 
-/* A node of an earlier release says nothing of this key, and mixed_versions() names it. */
+/* An older node reports nothing about this key. mixed_versions() names such a node. */
 static void no_log_key(struct health_hint *hint, const struct health_view *view)
 {
     char reason[DETAIL_SIZE];
@@ -79,7 +79,7 @@ static void no_log_key(struct health_hint *hint, const struct health_view *view)
         const node_status *status = view->nodes[i].status;
         if (group_of(&view->nodes[i]) != NULL && !status->look_only &&
             status->log_key_failure[0] != '\0') {
-            /* The node's sentence ends with the action that the finding has too. */
+            /* Cut the advice off the node's sentence, because the finding gives the same advice. */
             const char *end = strstr(status->log_key_failure, ". Give it the key");
             (void)snprintf(reason, sizeof reason, "%.*s",
                 end != NULL ? (int)(end - status->log_key_failure) : DETAIL_SIZE - 1,

@@ -5,8 +5,8 @@
 #include "rpc/cluster/health/machine_name.h"
 #include "rpc/cluster/signed_settings/settings_sign.h"
 
-/* Empty: no node knows it. A node that is cut off may not know a new member, and one that is alone
- * may not know its own address. */
+/* Returns the node's address, or "" if no node knows it. A node that is cut off may not know a new
+ * member, and a node that is alone may not know its own address. */
 static const char *address_of(const struct health_node *nodes, unsigned count, uint64_t node)
 {
     const char *endpoint = "";

@@ -14,13 +14,13 @@ struct trip {
     uint64_t from, to, us;
 };
 
-/* NULL: the node does not answer. */
+/* Returns NULL if the node does not answer. */
 static const node_status *status_of(const struct health_view *view, unsigned i)
 {
     return group_of(&view->nodes[i]) != NULL ? view->nodes[i].status : NULL;
 }
 
-/* As `set prefer` takes it. */
+/* Formats a node's id in the form that `set prefer` takes. */
 static struct detail id_of(uint64_t node)
 {
     char id[sizeof "0123456789abcdef"];

@@ -6,7 +6,7 @@
 
 enum { ADDRESS_SIZE = 100 };
 
-/* False: the portal is that of one school, or its address is not known. */
+/* Gets the portal's host name. Returns false for a portal of one school, or an unknown address. */
 static bool name_of(const struct health_portal *portal, char name[ADDRESS_SIZE])
 {
     char address[ADDRESS_SIZE];

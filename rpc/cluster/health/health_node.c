@@ -20,7 +20,7 @@ enum {
 
 static const int64_t EXPIRES_SOON_MS = INT64_C(30) * 24 * 60 * 60 * 1000;
 
-/* The error without the endpoint's address, which the line already names. */
+/* Reports the error without the endpoint's address, because the line already names it. */
 void health_check_silent(struct health *health, const struct health_node *node, bool is_stranger)
 {
     const char *why = strstr(node->error, node->endpoint);

@@ -10,14 +10,14 @@
 typedef Zhurnal__V1__StatusResponse node_status;
 typedef Zhurnal__V1__GroupStatus group_status;
 
-/* NULL: the node does not answer, or belongs to the cluster as it was before a recovery. */
+/* Returns NULL if the node does not answer, or belongs to the cluster from before a recovery. */
 static inline const group_status *group_of(const struct health_node *node)
 {
     bool counts = node->status != NULL && !node->is_old && node->status->n_groups > 0;
     return counts ? node->status->groups[0] : NULL;
 }
 
-/* Also NULL if the node's version has no signed settings, or if a front end has asked. */
+/* NULL as for group_of(), and if the node is too old for signed settings or a front end asked. */
 static inline const Zhurnal__V1__OrdersStatus *signed_settings_of(const struct health_node *node)
 {
     return group_of(node) != NULL ? node->status->orders : NULL;
@@ -31,13 +31,13 @@ struct health_view {
     bool is_of_one_node; /* Trust this node about portals, although there are more members. */
 };
 
-/* The node may have lost the last entries that it confirmed. group->doubt says why. */
+/* Whether the node may have lost the last entries that it confirmed. group->doubt says why. */
 static inline bool is_uncertain(const group_status *group)
 {
     return group->doubt != NULL && group->doubt[0] != '\0';
 }
 
-/* NULL: this node has not answered. */
+/* Returns NULL if this node has not answered. */
 const struct health_node *health_find(
     const struct health_node *nodes, unsigned count, uint64_t node);
 /* Sets is_old of each node. */
@@ -49,7 +49,7 @@ bool health_all_members_answer(const struct health_node *nodes, unsigned count);
 /* Adds a finding, or merges it with an equal one. */
 void health_add(struct health *health, enum health_level level, const struct finding *finding);
 
-/* Each takes a key of findings.def, and its arguments. */
+/* Each macro takes a key of findings.def, and that finding's arguments. */
 #define warning(health, ...)  health_add(health, HEALTH_WARNING, FINDING_OF(__VA_ARGS__))
 #define problem(health, ...)  health_add(health, HEALTH_PROBLEM, FINDING_OF(__VA_ARGS__))
 #define critical(health, ...) health_add(health, HEALTH_CRITICAL, FINDING_OF(__VA_ARGS__))
@@ -58,7 +58,7 @@ void health_add(struct health *health, enum health_level level, const struct fin
 void health_hint_add(struct health_hint *hint, const struct finding *finding);
 
 /* health_hosts.c */
-/* name is that in the portal's certificate. */
+/* `name` is the name in the portal's certificate. */
 struct detail health_portal_host(const struct health_view *view, const char *name);
 struct detail health_host(const struct health_view *view, uint64_t node);
 /* removed->principal must not be NULL. */
@@ -68,15 +68,15 @@ struct detail health_removed_host(
  * line into FINDING_MACHINE_SILENT, and returns it. NULL: there is no such line. */
 struct finding *health_silent_machine(
     struct health *health, const struct health_view *view, const char *portal);
-enum { MACHINE_SILENT_UNSENT = 2, MACHINE_SILENT_RECORD }; /* Its arguments that the caller sets. */
+enum { MACHINE_SILENT_UNSENT = 2, MACHINE_SILENT_RECORD }; /* The arguments that the caller sets. */
 
 /* health_node.c */
-/* How bad it is that a certificate ends then, and "expires on DATE" or "expired on DATE". */
+/* For a certificate's expiry, these return its level and "expires on DATE" or "expired on DATE". */
 enum health_level health_level_of_end(const struct health *health, int64_t ends_ms);
 struct detail health_detail_of_end(const struct health *health, int64_t ends_ms);
-/* For a certificate that ends soon, and needs the usual action. */
+/* Adds the finding with the usual advice for a certificate that expires soon. */
 void health_check_end(struct health *health, struct detail whose, int64_t ends_ms);
-/* ": " and the text that was sent, or nothing if that is empty. */
+/* Returns ": " and the text that was sent, or nothing if that text is empty. */
 struct detail health_reason(const char *sent);
 bool health_has_slow_disk(const node_status *status);
 /* is_stranger: no member has the address of this endpoint. */
@@ -100,7 +100,7 @@ void health_hint_people(struct health_hint *hint, const struct health_view *view
 /* An iterator over the portals that are in use. Initialize it with zeros. */
 struct health_portal {
     const char *name;
-    const Zhurnal__V1__Configured *configured; /* NULL: no node knows it. */
+    const Zhurnal__V1__Configured *configured; /* NULL if no node knows it. */
     const Zhurnal__V1__PortalReport *report;
     unsigned node; /* Private, like the next field. */
     size_t next;
@@ -108,7 +108,7 @@ struct health_portal {
 bool health_next_portal(const struct health_view *view, struct health_portal *portal);
 
 struct served;
-/* Fills all but the probes. */
+/* Fills `served`, except for the probes. */
 void health_list_portals(const struct health_view *view, struct served *served);
 /* Whether a portal may not be using its newest certificate yet. `settings` may be NULL. */
 bool health_is_just_certified(const Zhurnal__V1__PortalOrders *settings, int64_t now_ms);
@@ -123,7 +123,7 @@ bool health_has_protection(const struct health_view *view, uint64_t school);
 void health_check_overdue(struct health *health, const struct health_view *view);
 
 /* health_portal.c */
-/* For a portal that has just sent this report. name is how the lines call it. */
+/* Checks the report that a portal has just sent. `name` is the portal's name in the findings. */
 void health_check_report(struct health *health, const struct health_view *view, struct detail name,
     const Zhurnal__V1__PortalReport *report);
 uint64_t health_count_waiting(const Zhurnal__V1__PortalReport *report);
@@ -138,8 +138,8 @@ void health_hint_unproven(struct health_hint *hint, const struct health_view *vi
 void health_check_settings(struct health *health, const struct health_view *view);
 void health_hint_overridden(struct health_hint *hint, const struct health_view *view);
 bool health_has_alert_sender(const struct health_view *view);
-/* id is one of the SETTING_REQUIRE_*. What is required and not proven is a warning, and otherwise
- * only a hint. */
+/* `id` is one of the SETTING_REQUIRE_*. A thing that is not proven gets a warning if it is
+ * required, and otherwise only a hint. */
 bool health_requires(const struct health_view *view, enum setting_id id);
 bool health_is_switched_off(const struct health_view *view, enum setting_id id);
 void health_require_alerts(struct health *health, const struct health_view *view);

@@ -1,7 +1,7 @@
 /* What the nodes have read in the journal about each school. */
 #include "rpc/cluster/health/health_private.h"
 
-/* A node that is behind has not seen what was taken over since. NULL: no node knows. */
+/* Returns the newest list of schools, or NULL. A node that is behind has an outdated one. */
 static const Zhurnal__V1__SchoolsStatus *newest(const struct health_view *view)
 {
     const Zhurnal__V1__SchoolsStatus *best = NULL;

@@ -2,7 +2,7 @@
 #include "rpc/cluster/health/health_private.h"
 #include "rpc/cluster/health/served.h"
 
-enum { FIRST_REPORTS_MS = 60000 }; /* A node that has run for so long has heard each portal. */
+enum { FIRST_REPORTS_MS = 60000 }; /* After this uptime a node has heard from each portal. */
 
 /* A node that is behind may lack a setting, so any node's answer counts. value NULL: any value. */
 static bool is_set_to(const struct health_view *view, enum setting_id id, const char *value)
@@ -49,7 +49,7 @@ bool health_requires(const struct health_view *view, enum setting_id id)
     return is_on && !health_is_switched_off(view, id);
 }
 
-/* A node that is behind may have an older value, and one of an older version does not tell it. */
+/* A node that is behind may have an older value, and an older version reports no value. */
 enum language health_language(const struct health_node *nodes, unsigned count)
 {
     const char *value = "";
@@ -70,7 +70,7 @@ enum language health_language(const struct health_node *nodes, unsigned count)
     return language_of(value);
 }
 
-/* NULL: the node does not answer, or its version knows no settings. */
+/* Returns NULL if the node does not answer, or if its version has no settings. */
 static const Zhurnal__V1__Configured *configured_of(const struct health_node *node)
 {
     return signed_settings_of(node) != NULL ? signed_settings_of(node)->configured : NULL;
@@ -131,7 +131,7 @@ void health_hint_pending(struct health_hint *hint, const struct health_view *vie
                     health_host(view, node->status->node)));
         }
     }
-    /* An older node does not keep what a portal says of its file. */
+    /* An older node does not keep a portal's report about its configuration file. */
     for (struct health_portal portal = {0}; all_know && health_next_portal(view, &portal);) {
         if (portal.configured == NULL && is_set(view, SETTING_MAIL)) {
             hint_add(hint, FINDING_PENDING_SETTINGS,

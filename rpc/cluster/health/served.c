@@ -38,7 +38,7 @@ static int weight_of(const portal_probe *probe, bool is_of_itself)
     return 2 + (probe->result == WORKS) + (is_of_itself ? 0 : 2);
 }
 
-/* What the portals with the same address have found at this sub-name, or with "" at the name. */
+/* Returns the best probe of this sub-name ("": the name) among portals with the same address. */
 static const portal_probe *best_probe(
     const struct served *served, const struct served_portal *portal, const char *sub_name)
 {
@@ -193,7 +193,7 @@ static bool is_out(const struct served *served, uint64_t school)
     return has_portal || was_lost;
 }
 
-/* The lowest school above `after` that has no working address. 0: there is none. */
+/* Returns the lowest school above `after` that has no working address, or 0 if there is none. */
 static uint64_t next_out(const struct served *served, uint64_t after)
 {
     for (;;) {
@@ -236,7 +236,7 @@ static void check_schools(
     }
 }
 
-/* A replacement takes over the sub-name. */
+/* Whether a newer portal has replaced this one, and has taken over its sub-name. */
 static bool has_heir(const struct served *served, const struct served_portal *portal)
 {
     for (const struct served_portal *at = served->portals; at < served->portals + served->count;

@@ -1,5 +1,5 @@
 /* The portals of a cluster, and whether each school has a working address. `check`, `portal list`
- * and `portal remove` all ask here. Pure. All pointers lead into the nodes' answers. */
+ * and `portal remove` all use this module. Pure. All pointers point into the nodes' answers. */
 #ifndef RPC_CLUSTER_HEALTH_SERVED_H
 #define RPC_CLUSTER_HEALTH_SERVED_H
 
@@ -9,20 +9,20 @@ enum { SERVED_PORTALS_MAX = 1024 };
 
 enum served_state {
     SERVED_REPORTS,
-    SERVED_AWAITED, /* It has not reported lately, but it or a node may just have started. */
+    SERVED_AWAITED, /* No recent report, but the portal or a node may just have started. */
     SERVED_SILENT,
     SERVED_REVOKED,
-    SERVED_REMOVED, /* By `portal remove`. */
+    SERVED_REMOVED, /* Revoked by `portal remove`. */
 };
 
 /* Portals that were set up by hand may share a name. */
 struct served_portal {
     const char *name;
     enum served_state state;
-    const Zhurnal__V1__PortalReport *report; /* The newest. NULL: no node has one. */
+    const Zhurnal__V1__PortalReport *report; /* The newest report. NULL if no node has one. */
     int64_t reported_ms;
     const Zhurnal__V1__PortalOrders *settings; /* NULL: no signed item is about this portal. */
-    /* The probe that tells best whether people reach it. NULL: nothing is known. */
+    /* The probe that best shows whether people can reach the portal. NULL if nothing is known. */
     const Zhurnal__V1__PortalProbe *probe;
 };
 
@@ -34,19 +34,19 @@ struct served {
 
 void served_find(struct served *served, struct health_node *nodes, unsigned count, int64_t now_ms);
 
-/* The lowest school above `after` that the portal serves, or should. 0: there is none. */
+/* Returns the lowest school above `after` that the portal serves or should serve, or else 0. */
 uint64_t served_next_school(const struct served_portal *portal, uint64_t after);
 
 /* Whether people can use this school at this portal, as far as anybody can tell. */
 bool served_works(const struct served *served, const struct served_portal *portal, uint64_t school);
 
-/* The last known IP address of the portal's sub-name. Empty: there is none. */
+/* Returns the last known IP address of the portal's sub-name, or "" if there is none. */
 const char *served_ip(const struct served *served, const struct served_portal *portal);
 
-/* "journal.example", of "https://journal.example:8443/". Returns host. */
+/* Writes and returns a URL's host: "journal.example" for "https://journal.example:8443/". */
 const char *served_host(const char *address, char host[HEALTH_LINE_SIZE]);
 
-/* How many schools have no working address, as this node alone sees it. For its metrics. */
+/* Returns how many schools have no working address, as this node alone sees it. For metrics. */
 unsigned served_count_out(const Zhurnal__V1__StatusResponse *status);
 
 static inline bool served_has_ended(const struct served_portal *portal)

@@ -1,4 +1,4 @@
-/* When a portal's answers to people are too slow, or fail too often. Pure. */
+/* Decides whether a portal's answers to people are too slow, or fail too often. Pure. */
 #ifndef RPC_CLUSTER_HEALTH_SLOW_SCREENS_H
 #define RPC_CLUSTER_HEALTH_SLOW_SCREENS_H
 

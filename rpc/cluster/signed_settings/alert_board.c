@@ -4,8 +4,8 @@
 
 #include <stdio.h>
 
-/* A portal reports every ten seconds. One that is lost gives up its rank before the alert about its
- * loss is due. It counts as a sender for a day. */
+/* A portal reports every ten seconds. A lost portal gives up its rank before the alert about its
+ * loss is due. It still counts as a sender for a day. */
 enum { RANK_MS = 60000 };
 
 static bool counts(
@@ -21,7 +21,7 @@ static int compare(const struct alert_sender *a, const struct alert_sender *b)
     return order != 0 ? order : (a->id > b->id) - (a->id < b->id);
 }
 
-/* The sender's own place, or else that of the one that has been silent for the longest time. */
+/* Returns the sender's own slot, or else the slot of the sender that has been silent longest. */
 static struct alert_sender *place_of(struct alert_board *board, const struct alert_sender *sender)
 {
     struct alert_sender *oldest = board->senders;

@@ -1,9 +1,8 @@
-/* What a node passes on to the portals that send e-mails to the administrator
- * (portal/notifications/): its verdict, their ranks, and the newest record of what was sent. It
- * needs no leader. It is only in memory, because each portal repeats its part with each exchange of
- * items.
+/* A node gives this to the portals that send e-mails to the administrator (portal/notifications/):
+ * its check result, their ranks, and the newest record of what was sent. The board needs no leader.
+ * It is only in memory, because each portal repeats its part with each exchange of signed items.
  *
- * now_ms is of a steady clock. Threads: the loop's. */
+ * now_ms comes from a steady clock. Threads: the loop's. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_ALERT_BOARD_H
 #define RPC_CLUSTER_SIGNED_SETTINGS_ALERT_BOARD_H
 
@@ -14,16 +13,16 @@
 enum { ALERT_BOARD_SENDERS_MAX = 16 };
 
 struct alert_sender {
-    char name[IDENTITY_NAME_SIZE]; /* Empty: the place is free. */
+    char name[IDENTITY_NAME_SIZE]; /* Empty if this slot is free. */
     uint64_t id;
     int64_t reported_ms;
 };
 
-/* Zeroed at first. */
+/* Initialize this with zeros. */
 struct alert_board {
     struct check_result result; /* Set by the node's patrol. */
 
-    /* Private. */
+    /* The following fields are private. */
     struct alert_record record;
     struct alert_sender senders[ALERT_BOARD_SENDERS_MAX];
 };
@@ -40,7 +39,7 @@ void alert_board_exchange(struct alert_board *board, const struct signed_setting
     const char *name, const Zhurnal__V1__AlertReport *report, int64_t now_ms,
     struct alert_board_answer *answer);
 
-/* How many portals can send. */
+/* Returns how many portals can send alerts. */
 unsigned alert_board_senders(
     const struct alert_board *board, const struct signed_settings *settings, int64_t now_ms);
 

@@ -1,5 +1,5 @@
-/* What the administrator was told: zhurnal.v1.AlertRecord, with times in place of its ages. It
- * travels between the portals with their exchanges of signed settings.
+/* The record of the alerts that the administrator got: zhurnal.v1.AlertRecord, with times in place
+ * of its ages. It travels between the portals with their exchanges of signed settings.
  *
  * Times are milliseconds of the holder's steady clock, and may be negative. Pure. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_ALERT_RECORD_H
@@ -14,7 +14,7 @@ struct alert_faults {
     unsigned count;
 };
 
-/* Zeroed: nothing was sent. */
+/* A zeroed record means that nothing was sent. */
 struct alert_record {
     uint64_t number, sender, address_order;
     enum check_level level;

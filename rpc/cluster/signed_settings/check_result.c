@@ -15,7 +15,7 @@ enum check_level check_level_of(Zhurnal__V1__CheckLevel level)
     return (unsigned)level < CHECK_LEVELS ? (enum check_level)level : CHECK_LEVEL_CRITICAL;
 }
 
-/* Returns the new end. The room must be there. */
+/* Appends a column at `end`, and returns the new end. The caller ensures that there is room. */
 static char *add_column(char *end, const char *before, const char *text)
 {
     for (end = stpcpy(end, before); *text != '\0'; text++) {

@@ -1,5 +1,5 @@
-/* What `zhurnalctl check` would say, as a node tells it to portals: one level, and its lines. Pure.
- */
+/* The result of `zhurnalctl check`, as a node sends it to portals: one level, and its lines.
+ * Pure. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_CHECK_RESULT_H
 #define RPC_CLUSTER_SIGNED_SETTINGS_CHECK_RESULT_H
 
@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-/* As in zhurnal.v1.CheckLevel. */
+/* The values are those of zhurnal.v1.CheckLevel. */
 enum check_level {
     CHECK_LEVEL_UNKNOWN,
     CHECK_LEVEL_OK,
@@ -22,21 +22,21 @@ enum { CHECK_LINES_SIZE = 24576 };
 struct check_result {
     enum check_level level;
     bool has_leader;
-    /* The worst first, as many as have room. Each begins with the word for its level, and ends with
-     * a line break. Before that it may have a tab, a key, a tab and its text in Russian. Lines with
-     * the same key may be merged into one; the key of the others is empty. There is no other
-     * control character. */
+    /* The lines that fit, the worst first. Each begins with the word for its level, and ends with a
+     * line break. Before the break it may have a tab, a key, a tab and its text in Russian. Lines
+     * with the same key may be merged into one; the key of the other lines is empty. There is no
+     * other control character. */
     char lines[CHECK_LINES_SIZE];
 };
 
-/* Adds a line behind the others, and raises the level to it. russian NULL: it has only the text. */
+/* Appends a line, and raises the result's level to `level`. `russian` may be NULL. */
 void check_result_add(struct check_result *result, enum check_level level, const char *text,
     const char *key, const char *russian);
 
 /* Copies the lines without their keys and translations, as an older portal expects them. */
 void check_result_copy_english(const struct check_result *result, char out[CHECK_LINES_SIZE]);
 
-/* "OK", "WARNING", "CRITICAL" or "UNKNOWN". */
+/* Returns "OK", "WARNING", "CRITICAL" or "UNKNOWN". */
 const char *check_level_word(enum check_level level);
 
 /* A level that a later version has added counts as the worst one. */

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-/* Enough to move a full set, with room for items that arrive meanwhile. */
+/* This many calls can transfer a full set, and the items that arrive meanwhile. */
 enum {
     CALLS_MAX = 2 * (SIGNED_SETTINGS_CERTIFICATES_MAX + SIGNED_SETTINGS_STATEMENTS_MAX) /
         SETTINGS_EXCHANGE_BATCH

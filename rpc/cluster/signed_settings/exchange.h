@@ -23,15 +23,15 @@ enum { SETTINGS_EXCHANGE_BATCH = 16 };
 
 /* This struct points into itself, so do not move it. */
 struct settings_exchange {
-    /* To send next. A portal sets request.portal after settings_exchange_begin(); it stays. */
+    /* The next request. A portal sets request.portal once, after settings_exchange_begin(). */
     Zhurnal__V1__ExchangeOrdersRequest request;
     bool again; /* The two sets still differ: call once more. */
-    /* A node sets it after settings_exchange_begin(), because it has a lineage of its own. */
+    /* A node sets this after settings_exchange_begin(), because it has a lineage of its own. */
     bool keeps_lineage;
     /* Set this after settings_exchange_begin() to fetch the node's items and send it none. */
     bool only_takes;
 
-    /* Private. */
+    /* The following fields are private. */
     struct signed_settings *settings;
     unsigned calls;
     Zhurnal__V1__Configured configured;
@@ -42,7 +42,7 @@ struct settings_exchange {
 };
 
 void settings_exchange_begin(struct settings_exchange *exchange, struct signed_settings *settings);
-/* A node or a portal also tells what its file sets (config_keys.h). The text is borrowed. */
+/* Adds the keys that a node's or portal's file sets (config_keys.h). The text is borrowed. */
 void settings_exchange_tell(struct settings_exchange *exchange, const char *configured);
 
 /* Adds the items of the answer, and prepares the next request. Returns the errors of

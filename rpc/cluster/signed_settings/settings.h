@@ -21,7 +21,7 @@ enum setting_id {
 };
 
 enum {
-    SETTINGS_CHANGES_MAX = 2048, /* The other statements are for revocations. */
+    SETTINGS_CHANGES_MAX = 2048, /* The remaining statements are reserved for revocations. */
     SETTINGS_QUOTA_MIB_MAX = 10000000,
 };
 
@@ -39,11 +39,11 @@ static inline bool settings_is_sealed(enum setting_id id)
     return setting_table[id].is_valid == NULL;
 }
 
-/* The item that gives the setting its value. NULL: it is not set. */
+/* Returns the item that gives the setting its value, or NULL if the setting is not set. */
 const struct signed_setting *settings_held(
     const struct signed_settings *settings, enum setting_id id);
 
-/* Whether a file with these keys (config_keys.h) wins over the setting. */
+/* Whether a configuration file with these keys (config_keys.h) overrides the setting. */
 bool settings_overridden(const char *configured, enum setting_id id);
 
 /* Each restore and recovery begins an epoch. A confirmation is a setting whose key names the epoch,

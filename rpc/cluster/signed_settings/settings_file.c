@@ -13,18 +13,18 @@
 
 enum {
     SIGNED_SETTING_LINE_MAX = BASE64_SIZE(SIGNED_SETTING_ENCODED_MAX),
-    FILE_MAX = 128 << 20, /* More than a full set of the largest items takes. */
+    FILE_MAX = 128 << 20, /* A full set of the largest items is smaller than this. */
     REMARK_SIZE = 128,
 };
 
 static const char HEAD[] =
     "# The orders of a zhurnal cluster: see zhurnalctl cert list. Do not edit.\n";
-/* Older versions take this line for a remark. */
+/* Older versions treat this line as a comment. */
 static const char LINEAGE[] = "# lineage: ";
 
 /* ---- reading ---- */
 
-/* Other remarks are passed over, and so is a damaged lineage: the next exchange brings it back. */
+/* Other comments are skipped, and so is a damaged lineage: the next exchange brings it back. */
 static int read_remark(struct signed_settings *settings, struct bytes line)
 {
     const size_t skipped = sizeof LINEAGE - 1;
@@ -112,7 +112,7 @@ int signed_settings_load(struct signed_settings *settings, const char *path,
 
 /* ---- writing ---- */
 
-/* A line for people, which no program reads. */
+/* Appends a comment line for people. No program reads it. */
 static int append_remark(const struct signed_setting *item, struct buffer *out)
 {
     static const char *const WORDS[] = {[SIGNED_CERTIFICATE] = "certificate",

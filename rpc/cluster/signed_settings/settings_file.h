@@ -24,20 +24,20 @@ struct settings_loading {
  * STATUS_IO, STATUS_TOO_LARGE, STATUS_FULL or STATUS_NO_MEMORY, each with a sentence. */
 int signed_settings_load(struct signed_settings *settings, const char *path,
     struct settings_loading *loading, struct error *err);
-/* The same for the contents of a file. */
+/* Like signed_settings_load(), for the contents of a file. */
 int signed_settings_read_text(struct signed_settings *settings, struct bytes text,
     struct settings_loading *loading, struct error *err);
 
-/* First adds what another process may have saved meanwhile. Then replaces the file at once, and
- * flushes it and its directory. */
+/* Saves the set. First adds the items that another process may have saved meanwhile. Then replaces
+ * the file atomically, and flushes it and its directory. */
 int signed_settings_save(struct signed_settings *settings, const char *path, struct error *err);
 
-/* The contents of the file, for its only writer, whose loop must not wait for the disk.
- * Appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
+/* Appends the contents of the file to out. Use this if you are the file's only writer, and your
+ * loop must not wait for the disk. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int signed_settings_text(const struct signed_settings *settings, struct buffer *out);
-/* The same for the lines of one item. */
+/* Like signed_settings_text(), for the lines of one item. */
 int signed_settings_append_text(const struct signed_setting *item, struct buffer *out);
-/* The same for the line of the lineage, if there is one. */
+/* Like signed_settings_text(), for the line of the lineage, if there is one. */
 int signed_settings_append_lineage(const struct signed_settings *settings, struct buffer *out);
 
 #endif

@@ -18,12 +18,12 @@ struct settings_signer {
     uint64_t epoch;
 };
 
-/* Ends all certificates of this name for good. A node's name is its id with 16 digits. Does nothing
- * if the name is revoked already. */
+/* Revokes all certificates of this name permanently. A node's name is its id with 16 digits. Does
+ * nothing if the name is revoked already. */
 int signed_settings_revoke(const struct settings_signer *signer, enum identity_kind kind,
     const char *name, struct error *err);
 
-/* The same for a portal on the machine of this node. 0: that machine has no node. */
+/* Like signed_settings_revoke(), for a portal. `node` is the node on its machine, or 0 if none. */
 int signed_settings_revoke_portal(
     const struct settings_signer *signer, const char *name, uint64_t node, struct error *err);
 
@@ -37,7 +37,7 @@ int signed_settings_revoke_machine(
  * portals, their count comes before it, as a ninth digit. 0: there is no such id. */
 uint64_t signed_settings_portal_id(uint64_t node, unsigned earlier);
 uint64_t signed_settings_portal_node(uint64_t id);
-/* The same, for a name such as "portal-ID". 0: the name has no id. */
+/* Like signed_settings_portal_node(), for a name such as "portal-ID". 0: the name has no id. */
 uint64_t signed_settings_node_of_portal(const char *name);
 
 /* Revokes a front end, and notes that no portal is expected in its place. It also signs for a name
@@ -58,8 +58,8 @@ int signed_settings_set(const struct settings_signer *signer, const char *key, c
 int signed_settings_confirm(
     const struct settings_signer *signer, const char *prefix, uint64_t epoch, struct error *err);
 
-/* Says that this authority has taken the place of another one. Does nothing if the set says so
- * already. */
+/* Signs a statement that this authority has replaced another one. Does nothing if the set has such
+ * a statement already. */
 int signed_settings_take_over(
     const struct settings_signer *signer, const Zhurnal__V1__Takeover *takeover, struct error *err);
 

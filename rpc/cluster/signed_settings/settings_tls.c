@@ -4,7 +4,7 @@
 
 #include <time.h>
 
-/* Appends the longer certificate to out, if there is one, and describes the one that counts. */
+/* Appends the longer-lasting certificate to out, if there is one, and describes the chosen one. */
 static int choose(const struct signed_settings *settings, struct bytes given, int64_t now_s,
     struct certificate *chosen, struct buffer *out)
 {
@@ -27,7 +27,7 @@ int signed_settings_choose(const struct signed_settings *settings,
     *choice = (struct settings_choice){0};
     int status =
         choose(settings, given->authority, now_s, &choice->of_authority, &choice->authority);
-    /* The given file stays behind the longer certificate, because it may hold further ones. */
+    /* The given file is appended after the longer certificate, because it may have more CAs. */
     if (status == STATUS_OK) {
         status = buffer_append(&choice->authority, given->authority.data, given->authority.size);
     }

@@ -1,7 +1,7 @@
-/* A machine uses the longest certificate for its own key that it finds in the signed settings, and
- * the longest one of the authority. So `zhurnalctl cert renew` needs no file to be copied.
+/* A machine uses the longest-lasting certificates that the signed settings have for its own key and
+ * for the authority. So no file has to be copied after `zhurnalctl cert renew`.
  *
- * `settings` may be NULL where certificates are chosen: the given ones then count.
+ * `settings` may be NULL where certificates are chosen: the given ones are then used.
  *
  * now_s is the time in seconds since 1970 UTC. Threads: the set's. */
 #ifndef RPC_CLUSTER_SIGNED_SETTINGS_SETTINGS_TLS_H
@@ -10,7 +10,7 @@
 #include "rpc/cluster/signed_settings/signed_settings.h"
 #include "rpc/tls/tls.h"
 
-/* PEM text for struct tls_credentials, and what it says. Zeroed at first. */
+/* PEM texts for struct tls_credentials, and their parsed contents. Initialize it with zeros. */
 struct settings_choice {
     struct buffer authority, certificate;
     struct certificate of_authority, of_certificate;
@@ -23,7 +23,7 @@ int signed_settings_choose(const struct signed_settings *settings,
     struct error *err);
 void settings_choice_deinit(struct settings_choice *choice);
 
-/* Whether signed_settings_choose() would now find something longer than this choice. */
+/* Whether signed_settings_choose() would now find a certificate that expires later. */
 bool signed_settings_have_longer(
     const struct signed_settings *settings, const struct settings_choice *choice, int64_t now_s);
 

@@ -11,7 +11,7 @@
 enum { SIGNATURE_MAX = 160 };
 
 struct signed_setting_verifier {
-    mbedtls_x509_crt roots; /* ca.pem may hold several. */
+    mbedtls_x509_crt roots; /* ca.pem may have several certificates. */
     uint8_t cluster[UUID_SIZE];
     bool has_cluster; /* False for an authority that zhurnalctl has not made. */
 };
@@ -25,7 +25,7 @@ static int no_memory(struct error *err)
 
 void signed_setting_statement_id(struct bytes statement, uint8_t id[SIGNED_SETTING_ID_SIZE])
 {
-    /* Hashed with its NUL. No certificate begins like this, so the two cannot be confused. */
+    /* Hash the NUL too. No certificate has this prefix, so none can pass for a statement. */
     static const char PREFIX[] = "zhurnal order";
     struct sha256 sha;
     sha256_init(&sha);

@@ -13,13 +13,13 @@ enum {
     SIGNED_SETTING_ID_SIZE = SHA256_SIZE,
     SIGNED_RECIPIENT_SIZE = 32,
     SIGNED_SETTING_WHY_MAX = 500,                       /* In bytes. */
-    SIGNED_SETTING_KEY_SIZE = 48,                       /* Of a setting, with its NUL. */
+    SIGNED_SETTING_KEY_SIZE = 48,                       /* A setting's key, with its NUL. */
     SIGNED_SETTING_STATEMENT_MAX = 2048,                /* Older versions refuse a larger one. */
-    SIGNED_SETTING_ENCODED_MAX = IDENTITY_DER_MAX + 64, /* Of a zhurnal.v1.Order. */
+    SIGNED_SETTING_ENCODED_MAX = IDENTITY_DER_MAX + 64, /* An encoded zhurnal.v1.Order. */
 };
 
 enum signed_setting_kind {
-    SIGNED_CERTIFICATE, /* Of a node or a caller. */
+    SIGNED_CERTIFICATE, /* A certificate of a node or a caller. */
     SIGNED_AUTHORITY,   /* A certificate of the authority itself, with its name and key. */
     SIGNED_REVOCATION,
     SIGNED_RECIPIENT,
@@ -36,22 +36,22 @@ struct signed_setting {
     uint8_t id[SIGNED_SETTING_ID_SIZE];
     Zhurnal__V1__Order message;
 
-    /* Of SIGNED_CERTIFICATE and SIGNED_AUTHORITY. Of a statement only the cluster in its identity
-     * is set, and of a revocation also the kind, the name and the node. */
+    /* Set for SIGNED_CERTIFICATE and SIGNED_AUTHORITY. A statement sets only the cluster in the
+     * identity, and a revocation also the kind, the name and the node. */
     struct certificate certificate;
 
-    /* Of statements. */
+    /* `number` and `why` are set only for statements. */
     uint64_t number;
     char why[SIGNED_SETTING_WHY_MAX + 1]; /* Text from people: escape it. */
-    bool is_removal; /* Of SIGNED_REVOCATION: no portal is expected in its place. */
+    bool is_removal; /* For SIGNED_REVOCATION: no other portal is expected in its place. */
     /* For a SIGNED_REVOCATION that names its epoch, and otherwise 0. machine is a node's id. */
     uint64_t epoch, machine;
     uint8_t recipient[SIGNED_RECIPIENT_SIZE];
-    /* Of SIGNED_VALUE. With an empty value and nothing sealed, it unsets the key. */
+    /* These are set for SIGNED_VALUE. An empty value with nothing sealed unsets the key. */
     const char *key, *value; /* Escape the value. */
     struct bytes sealed;
-    /* Of SIGNED_TAKEOVER. */
-    uint8_t former_key_sha256[SHA256_SIZE]; /* Zeros: it is not known. */
+    /* These are set for SIGNED_TAKEOVER. */
+    uint8_t former_key_sha256[SHA256_SIZE]; /* All zeros if it is not known. */
     bool is_stolen, has_new_portal_key;
 };
 
@@ -68,7 +68,7 @@ void signed_setting_verifier_destroy(struct signed_setting_verifier *verifier);
  * with a sentence, or STATUS_NO_MEMORY. */
 int signed_setting_parse(
     struct signed_setting **item, const Zhurnal__V1__Order *message, struct error *err);
-/* The same for an encoded zhurnal.v1.Order. */
+/* Like signed_setting_parse(), for an encoded zhurnal.v1.Order. */
 int signed_setting_decode(struct signed_setting **item, struct bytes encoded, struct error *err);
 /* Returns STATUS_INVALID with a sentence unless this authority has signed the item for its own
  * cluster. The dates of a certificate do not matter. It takes about 2 ms. */
@@ -78,7 +78,7 @@ int signed_setting_verify(
 /* Appends the encoded zhurnal.v1.Order to out. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int signed_setting_encode(const struct signed_setting *item, struct buffer *out);
 
-/* The hash that the authority signs for an encoded OrderStatement. */
+/* Computes the hash that the authority signs for an encoded OrderStatement. */
 void signed_setting_statement_id(struct bytes statement, uint8_t id[SIGNED_SETTING_ID_SIZE]);
 
 /* Whether the item says that the authority with this key was replaced. */

@@ -17,9 +17,9 @@ struct signed_settings {
     const struct signed_setting *revocations[SIGNED_SETTINGS_STATEMENTS_MAX];
     size_t revocation_count;
     const struct signed_setting *recipient;
-    Zhurnal__V1__Lineage *lineage; /* One block, with its lists. */
+    Zhurnal__V1__Lineage *lineage; /* One allocation, including the lineage's lists. */
     size_t lineage_changes;
-    bool is_lineage_heard; /* From a node, and not from a file. */
+    bool is_lineage_heard; /* The lineage came from a node, and not from a file. */
 };
 
 int signed_settings_create(
@@ -263,7 +263,7 @@ static bool is_later(const struct signed_setting *a, const struct signed_setting
                                   : memcmp(a->id, b->id, SIGNED_SETTING_ID_SIZE) > 0;
 }
 
-/* Of the revocations of one name, those for all epochs come first, and then the earliest. */
+/* Sorts by name. For one name, revocations for all epochs come first, and then the earliest. */
 static bool comes_after(const struct signed_setting *a, const struct signed_setting *b)
 {
     const int by_name = compare_name(a, b->certificate.identity.kind, b->certificate.identity.name);

@@ -19,7 +19,7 @@ struct signed_settings;
  * which is NULL on failure. */
 int signed_settings_create(
     struct signed_settings **settings, struct bytes authority, struct error *err);
-/* The same with the path of ca.pem. */
+/* Like signed_settings_create(), with the path of ca.pem. */
 int signed_settings_create_for(
     struct signed_settings **settings, const char *authority_path, struct error *err);
 /* NULL is allowed. */
@@ -32,10 +32,10 @@ void signed_settings_destroy(struct signed_settings *settings);
  * STATUS_NO_MEMORY. */
 int signed_settings_add(
     struct signed_settings *settings, const Zhurnal__V1__Order *message, struct error *err);
-/* The same for a certificate, as DER or as the first one of PEM text. */
+/* Like signed_settings_add(), for a certificate in DER, or for the first one in PEM text. */
 int signed_settings_add_der(struct signed_settings *settings, struct bytes der, struct error *err);
 int signed_settings_add_pem(struct signed_settings *settings, struct bytes pem, struct error *err);
-/* The same for the result of signed_setting_parse(). The set takes it over, also on failure. */
+/* Like signed_settings_add(), for a parsed item. The set takes ownership, also on failure. */
 int signed_settings_take(
     struct signed_settings *settings, struct signed_setting *item, struct error *err);
 
@@ -47,18 +47,18 @@ size_t signed_settings_version(const struct signed_settings *settings);
 /* position < signed_settings_count(). The items are sorted by id. */
 const struct signed_setting *signed_settings_at(
     const struct signed_settings *settings, size_t position);
-/* NULL: the set has no such item. */
+/* Returns NULL if the set has no such item. */
 const struct signed_setting *signed_settings_find(
     const struct signed_settings *settings, struct bytes id);
 /* Releases before 0.4.0 cannot read a limited certificate, and accept no item that follows it in a
  * message. So such certificates are left out for them (with_limited is false). */
 bool signed_settings_includes(const struct signed_setting *item, bool with_limited);
-/* Equal for equal sets. */
+/* Computes a digest of the set. Equal sets have equal digests. */
 void signed_settings_digest(
     const struct signed_settings *settings, bool with_limited, uint8_t digest[SHA256_SIZE]);
-/* The text that the set was created with. */
+/* Returns the text of ca.pem that the set was created with. */
 struct bytes signed_settings_authority_pem(const struct signed_settings *settings);
-/* For checking an item that is not to be added. Borrowed as long as the set. */
+/* Returns a verifier to check an item without adding it. It is valid as long as the set. */
 struct signed_setting_verifier *signed_settings_verifier(struct signed_settings *settings);
 
 /* ---- the holder's cluster ---- */
@@ -69,7 +69,7 @@ const Zhurnal__V1__Lineage *signed_settings_lineage(const struct signed_settings
 /* Keeps a copy. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int signed_settings_set_lineage(
     struct signed_settings *settings, const Zhurnal__V1__Lineage *lineage);
-/* The same for a lineage from a node's answer, or NULL. It is ignored if that node is behind. */
+/* Sets the lineage from a node's answer, unless `lineage` is NULL or that node is behind. */
 int signed_settings_hear_lineage(
     struct signed_settings *settings, const Zhurnal__V1__Lineage *lineage);
 /* Whether the item is a revocation that does not apply in the holder's cluster. */
@@ -78,11 +78,11 @@ bool signed_settings_ignore(
 
 /* ---- queries ---- */
 
-/* The revocation of this kind and name, whatever the certificate. One that names no epoch comes
- * first. NULL: there is none, or it is ignored. */
+/* Returns the revocation of this kind and name, whatever the certificate. One that names no epoch
+ * is preferred. Returns NULL if there is none, or if it is ignored. */
 const struct signed_setting *signed_settings_revocation(
     const struct signed_settings *settings, enum identity_kind kind, const char *name);
-/* The same, also if it is ignored. */
+/* Like signed_settings_revocation(), but also returns a revocation that is ignored. */
 const struct signed_setting *signed_settings_any_revocation(
     const struct signed_settings *settings, enum identity_kind kind, const char *name);
 
@@ -92,7 +92,7 @@ static inline bool signed_settings_revoked(
     return signed_settings_revocation(settings, identity->kind, identity->name) != NULL;
 }
 
-/* The item by which `portal remove` has revoked this front end. NULL: there is none. */
+/* Returns the item by which `portal remove` has revoked this front end, or NULL. */
 const struct signed_setting *signed_settings_removal(
     const struct signed_settings *settings, const char *name);
 
@@ -100,20 +100,20 @@ const struct signed_setting *signed_settings_removal(
 bool signed_settings_certify(
     const struct signed_settings *settings, enum identity_kind kind, const char *name);
 
-/* The recipient with the highest number. NULL: there is none. */
+/* Returns the recipient of backups with the highest number, or NULL if there is none. */
 const struct signed_setting *signed_settings_recipient(const struct signed_settings *settings);
 
-/* Of the items about this setting, the one with the highest number. It may be one that unsets the
- * key. NULL: there is none. */
+/* Returns the item about this setting with the highest number, or NULL if there is none. That item
+ * may be one that unsets the key. */
 const struct signed_setting *signed_settings_value(
     const struct signed_settings *settings, const char *key);
 
-/* The takeover with the highest number. NULL: the authority is the cluster's first one. */
+/* Returns the takeover with the highest number, or NULL for the cluster's first authority. */
 const struct signed_setting *signed_settings_takeover(const struct signed_settings *settings);
 
-/* Of the certificates with the key, the identity and the hosts of `own` that have begun at now_s,
- * the one that lasts longest, and of those the one with most hosts. own may be the authority's.
- * NULL: none is better than own. */
+/* Returns the longest-lasting certificate that has the key, the identity and the hosts of `own`,
+ * and is valid from now_s or earlier. A tie goes to the one with most hosts. `own` may be the
+ * authority's certificate. Returns NULL if none is better than `own`. */
 const struct signed_setting *signed_settings_longest(
     const struct signed_settings *settings, const struct certificate *own, int64_t now_s);
 
