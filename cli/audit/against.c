@@ -149,7 +149,7 @@ static bool has_tree_of(const struct evidence_report *report, const struct again
     return found;
 }
 
-/* The log has just been read up to the report's last record. */
+/* Call this when the log has just been read up to the report's last record. */
 static void compare_report(const struct against *against, struct against_result *result)
 {
     const struct evidence_report *report = &result->evidence->report;
@@ -308,7 +308,7 @@ int against_take(
     if (note_time(against, record) != STATUS_OK) {
         return STATUS_NO_MEMORY;
     }
-    /* An entry that does not decode is in no tree. */
+    /* An entry that cannot be decoded is in no school's tree: its school_index is 0. */
     if (against->keeps_leaves && verdict->school_index != 0 &&
         follow_school(against, verdict->school) != STATUS_OK) {
         return STATUS_NO_MEMORY;
@@ -393,7 +393,7 @@ enum witness_word against_end(struct against *against)
     enum witness_word gravest = WITNESS_SAME;
     for (size_t i = 0; i < against->school_count; i++) {
         (void)pass_bounds(
-            against, &against->schools[i]); /* For recoveries that no entry follows. */
+            against, &against->schools[i]); /* Handles recoveries that no entry follows. */
     }
     for (size_t i = 0; i < against->count; i++) {
         validate(against, &against->results[i]);

@@ -17,26 +17,26 @@ struct against_result {
     enum witness_word word;
     uint64_t size;  /* For a report, the log's record count. Otherwise the school's entry count. */
     uint64_t limit; /* How many of these no later recovery has touched, or COMPARISON_NO_LIMIT. */
-    bool differs;   /* Otherwise the log is the same as far as it goes. */
+    bool differs;   /* If false, the log agrees with the evidence as far as the log goes. */
     /* The number of the report's records that have erased parts, and whose school has no checkpoint
      * in the report. The report's digest proves nothing about these records. */
     uint64_t unvouched;
     /* A report's digest fits, but this one of its checkpoints does not. NULL: there is none. */
     const struct checkpoint *other_tree;
-    /* The first entry that differs, if the evidence has leaves. Otherwise they are 0. */
+    /* The first entry that differs, if the evidence has leaves. Otherwise both fields are 0. */
     uint64_t school_index, index;
     bool is_entry_intact;  /* A receipt's entry is unchanged, but the history before it differs. */
     char *entry;           /* The entry as `replay` shows it. May be NULL. */
-    struct buffer payload; /* Of that entry. Only with keeps_leaves, and not for a receipt. */
+    struct buffer payload; /* That entry's bytes. Only with keeps_leaves, and not for a receipt. */
     int64_t last_s; /* The time of the entry with which a checkpoint ends. 0: there is none. */
 };
 
 struct against_school {
     uint64_t school;
     struct merkle_stream tree;
-    struct buffer indexes;    /* In the log, as uint64_t: one for each entry. */
+    struct buffer indexes;    /* The log index of each entry, as an array of uint64_t. */
     struct buffer recoveries; /* An array of struct proof_recovery. */
-    struct buffer leaves;     /* Only with keeps_leaves. */
+    struct buffer leaves;     /* Filled only if against->keeps_leaves is set. */
     struct time_bounds bounds;
     size_t recoveries_ahead; /* How many of the last known recoveries the log has not reached. */
 };
@@ -53,8 +53,8 @@ struct against {
     uint64_t records;
     uint8_t digest[SHA256_SIZE];
     uint64_t first_epoch, epoch;
-    struct buffer recoveries; /* Of the whole log: each struct proof_recovery counts records. */
-    struct buffer next_times; /* For each of them that an entry follows, its time as int64_t ms. */
+    struct buffer recoveries; /* The whole log's struct proof_recovery. Each counts records. */
+    struct buffer next_times; /* For each recovery, the next entry's time, if any: int64_t ms. */
     struct backdated backdated;
 };
 
@@ -67,15 +67,15 @@ void against_close(struct against *against);
  * STATUS_OK or STATUS_NO_MEMORY. */
 int against_take(
     struct against *against, const struct record *record, const struct verdict *verdict);
-/* Supplies the recoveries when only one school is read. They then come from GetProof. */
+/* Supplies the recoveries from an answer of GetProof. Use this when only one school is read. */
 int against_know_recoveries(
     struct against *against, const struct checkpoint *present, const struct buffer *recoveries);
 
-/* The index in the log of the last of a school's first `size` entries. 0: there is none. */
+/* Returns the log index of the last of a school's first `size` entries, or 0 if there is none. */
 uint64_t against_index_of(const struct against *against, uint64_t school, uint64_t size);
 
-/* A command in one line, with its author and its marks. `verdict` may be NULL. Free the text. NULL:
- * out of memory. */
+/* Describes a command in one line, with its author and its marks. `verdict` may be NULL. The caller
+ * frees the text. Returns NULL if memory runs out. */
 char *against_describe(const struct record *record, const struct verdict *verdict);
 
 /* Sets the `word` (the outcome) of each result. Returns the most serious one. */

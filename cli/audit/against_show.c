@@ -260,7 +260,7 @@ json_t *against_show_json(const struct against *against)
     for (size_t i = 0; i < against->count && all != NULL; i++) {
         const struct against_result *result = &against->results[i];
         const struct evidence *piece = result->evidence;
-        /* A name that is no UTF-8 is left out. */
+        /* A file name that is not valid UTF-8 is left out. */
         json_t *one = json_pack("{so* ss so* sI ss so* so* so* so* so*}", "file",
             json_string(piece->file), "kind", KINDS[piece->kind], "school",
             number_if(piece->kind != EVIDENCE_REPORT, piece->checkpoint.school), "size",

@@ -21,7 +21,7 @@ json_t *against_show_backdated_json(const struct backdated *found);
  * записи 1500". *next is the first result of that file, and gets the first of the next one. */
 void against_show_file(const struct against *against, size_t *next, FILE *out);
 
-/* An array with an object for each piece. NULL: out of memory. */
+/* Returns an array with an object for each piece of evidence, or NULL if memory runs out. */
 json_t *against_show_json(const struct against *against);
 
 #endif

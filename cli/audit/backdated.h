@@ -30,17 +30,17 @@ struct time_bounds {
 struct backdated_entry {
     uint64_t school, index;
     int64_t time_s;          /* The entry's timestamp. */
-    struct time_bound bound; /* The latest time at which it did not exist. */
-    struct buffer payload;   /* Empty if too many were found before it. */
+    struct time_bound bound; /* The latest time at which the entry did not exist yet. */
+    struct buffer payload;   /* Empty if too many entries were found before this one. */
 };
 
-/* A place where the log's time does not simply go on: a recovery, or an entry whose time is before
- * that of the previous one. Only `clock reset` allows that. */
+/* A break in the log's time: a recovery, or an entry whose time is before the time of the previous
+ * entry. Only `clock reset` allows such an entry. */
 struct clock_step {
     uint64_t epoch;         /* The epoch that the recovery began. 0: the clocks were set back. */
-    uint64_t school, index; /* Of the entry with the earlier time. */
-    int64_t from_s, to_s;   /* Of the entries before and after it. 0: there is none. */
-    struct buffer payload;  /* Of that entry, or of the recovery's record if that was read. */
+    uint64_t school, index; /* These identify the entry with the earlier time. */
+    int64_t from_s, to_s;   /* The times of the entries before and after the step. 0: none. */
+    struct buffer payload;  /* That entry's bytes, or the recovery's record if it was read. */
 };
 
 /* In the arrays of two, [0] is for unconfirmed evidence and [1] for confirmed evidence. */
@@ -51,14 +51,14 @@ struct backdated {
     struct time_bound latest[2]; /* The latest of the bounds that the log has passed. */
     /* A bound later than now_s, which means that an auditor's clock is wrong. It is not used. */
     struct time_bound future;
-    struct backdated_entry *entries; /* Only accepted ones. */
+    struct backdated_entry *entries; /* Only accepted entries are listed. */
     size_t count, room;
     size_t payload_bytes[2];
     struct clock_step *steps;
     size_t step_count, step_room;
 };
 
-/* Adds the times of a piece. STATUS_OK or STATUS_NO_MEMORY. */
+/* Adds the times of a piece of evidence to `bounds`. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int backdated_add_bounds(
     struct backdated *found, struct time_bounds *bounds, const struct evidence *piece);
 /* Notes that all following entries were recorded after the time of `bound`. */
@@ -74,7 +74,7 @@ void backdated_pass_epoch(struct backdated *found, const struct time_bounds *bou
 /* Notes that a recovery kept entries after `index` that a majority may never have stored. */
 void backdated_uncertain_after(struct backdated *found, uint64_t index);
 
-/* STATUS_OK or STATUS_NO_MEMORY. */
+/* Checks the time of the next record. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int backdated_take(
     struct backdated *found, const struct record *record, const struct verdict *verdict);
 

@@ -1,4 +1,4 @@
-/* Makes sure that what is read from a node next has all entries that exist now. Only then can the
+/* Makes sure that the next read from a node includes all entries that exist now. Only then can the
  * reader later claim that a further entry did not exist at this time.
  *
  * Threads: one. */

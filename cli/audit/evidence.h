@@ -23,8 +23,8 @@ struct evidence_report {
     uint64_t recoveries;
     int64_t made_s; /* Since 1970 UTC. 0: the report gives neither its time nor its recoveries. */
     uint8_t digest[SHA256_SIZE];
-    /* The schools' trees at its last record, which also vouch for entries with erased texts.
-     * Reports up to release 0.2.0 have none. */
+    /* The schools' checkpoints at the report's last record. They also prove entries with erased
+     * texts. Reports up to release 0.2.0 have none. */
     struct buffer checkpoints;
 };
 
@@ -43,8 +43,8 @@ static inline struct evidence_checkpoints evidence_checkpoints(const struct buff
 
 struct evidence {
     enum evidence_kind kind;
-    const char *file;             /* As the command line names it. */
-    struct checkpoint checkpoint; /* A report has only the cluster. */
+    const char *file;             /* The path as given on the command line. */
+    struct checkpoint checkpoint; /* A report sets only the cluster here. */
     struct buffer note;           /* The checkpoint with its signatures. It may have none. */
     struct evidence_report report;
 
@@ -55,16 +55,16 @@ struct evidence {
     struct buffer recoveries; /* An array of struct proof_recovery. */
     bool knows_recoveries;    /* Only a witness knows the recoveries. */
     struct buffer times;      /* An array of struct witness_time. A report has none. */
-    uint32_t received_day;    /* When a printout has left the school. 0: it is no printout. */
+    uint32_t received_day;    /* The day on which a printout left the school. 0: not a printout. */
 };
 
-/* Whether it is a printout that was given to `audit` by --sheet, now or at an earlier run. */
+/* Whether the piece is a printout given to `audit` by --sheet, now or at an earlier run. */
 static inline bool evidence_is_sheet(const struct evidence *piece)
 {
     return piece->received_day != 0;
 }
 
-/* Zero it to begin. */
+/* Initialize this with zeros. */
 struct evidence_list {
     struct evidence *pieces;
     size_t count;
@@ -75,12 +75,12 @@ struct evidence_list {
  * list. Fails, with the reason in err, if there is no evidence or if a piece is damaged. */
 int evidence_read(struct evidence_list *list, const char *path, struct error *err);
 
-/* The same for the contents of a file. */
+/* Like evidence_read(), for the contents of a file. */
 int evidence_parse(
     struct evidence_list *list, const char *name, struct bytes file, struct error *err);
 
-/* Whether a report may quote this text. No part of it can then be taken for evidence, or for a sign
- * of damage. */
+/* Whether a report may quote this text. It may if no part of the text can be mistaken for evidence,
+ * or for damaged evidence. */
 bool evidence_may_quote(const char *text);
 
 /* Moves the piece into the list. If that fails, the piece is freed. */
@@ -91,7 +91,7 @@ int evidence_add(struct evidence_list *list, struct evidence *piece, struct erro
 int evidence_add_held(struct evidence_list *list, const char *directory,
     struct witness_school *kept, int64_t last_s, struct error *err);
 
-/* Under this name `audit` signs the checkpoints that it has computed itself. */
+/* `audit` uses this name to sign the checkpoints that it has computed itself. */
 #define EVIDENCE_AUDIT_SIGNER "zhurnalctl-audit"
 bool evidence_is_of_audit(const struct evidence *piece);
 
@@ -102,7 +102,7 @@ void evidence_free(struct evidence_list *list);
 /* Borrows an array of struct proof_recovery. The history has no leaves. */
 struct proof_history evidence_history(const struct buffer *recoveries);
 
-/* The epoch in which a log began, for a caller that has only an answer of GetProof. */
+/* Returns the epoch in which a log began, for a caller that has only an answer of GetProof. */
 uint64_t evidence_first_epoch(const struct proof_history *shown, const struct checkpoint *present);
 
 /* Returns how many of the school's first entries were not touched by any recovery since the piece

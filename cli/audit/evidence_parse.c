@@ -14,10 +14,9 @@
 
 /* ---- undoing what has happened to a text ---- */
 
-/* A text as people keep it: saved by Windows, mailed and quoted, or copied from a terminal. All
- * that a report, a checkpoint or a receipt proves is written in ASCII. So the other letters are
- * dropped, and it does not matter in which encoding they came, or whether a shell has garbled them.
- */
+/* People may save a text on Windows, mail and quote it, or copy it from a terminal. Everything that
+ * a report, a checkpoint or a receipt proves is written in ASCII. So the other letters are dropped,
+ * and it does not matter in which encoding they came, or whether a shell has garbled them. */
 
 enum { LOOKED_AT = 512 };
 
@@ -68,7 +67,7 @@ static char plain_of(unsigned character)
     return (char)(stays ? character : ' ');
 }
 
-/* out has room for the file and a NUL. */
+/* Converts the file to one byte per character. `out` must have room for the file and a NUL. */
 static void narrow(struct bytes file, char *out)
 {
     const int low = low_byte_of(file);
@@ -124,9 +123,9 @@ static void drop_quotation_marks(char *text)
     *out = '\0';
 }
 
-/* Appends the text to `plain` in printable ASCII, with lines that end in \n and begin without the
- * marks of a quotation, and with a NUL at the end. Any other character becomes a space. Returns
- * STATUS_INVALID, and says what the file is, if it is no text. */
+/* Appends the text to `plain` in printable ASCII, with a NUL at the end. Lines end in LF, and lose
+ * the marks of a mail quotation at their start. Any other character becomes a space. If the file is
+ * not a text, returns STATUS_INVALID and names its format in err. */
 static int kept_text_read(struct bytes file, struct buffer *plain, struct error *err)
 {
     const char *format = other_format(file);
@@ -149,7 +148,7 @@ static int kept_text_read(struct bytes file, struct buffer *plain, struct error 
 #define DIGITS     "0123456789"
 #define HEX_DIGITS DIGITS "abcdefABCDEF"
 #define BASE64     DIGITS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz+/="
-#define BETWEEN    " \n<>" /* The brackets are those of HTML. */
+#define BETWEEN    " \n<>" /* The brackets separate words in HTML. */
 
 enum {
     WORD_SIZE = 256,
@@ -167,7 +166,7 @@ struct parser {
 
 /* ---- words ---- */
 
-/* Takes the next word. One that is too long is cut. False: the text has ended. */
+/* Takes the next word, and cuts it if it is too long. Returns false at the end of the text. */
 static bool take_word(const char **at, char word[WORD_SIZE])
 {
     *at += strspn(*at, BETWEEN);
@@ -196,7 +195,7 @@ static void join_broken(const char **at, char word[WORD_SIZE], const char *chara
     }
 }
 
-/* A report has its numbers before a comma or a bracket. */
+/* Parses a number. In a report, a comma or a bracket may follow it. */
 static bool number_of(const char *word, uint64_t *number)
 {
     const size_t digits = strspn(word, DIGITS);
@@ -280,8 +279,7 @@ static int take_checkpoint(const struct parser *p, const char **at, const char *
     return evidence_add(p->list, &piece, p->err);
 }
 
-/* Writes the lines of a receipt again, up to the origin of its checkpoint, which stays in `word`.
- */
+/* Rebuilds the lines of a receipt up to the origin of its checkpoint, which is left in `word`. */
 static bool take_receipt_head(const char **at, char word[WORD_SIZE], struct buffer *text)
 {
     enum { EXTRA_DIGITS = 104 };
@@ -337,14 +335,14 @@ enum count { ACCEPTED, EVENTS, REFUSED, DUPLICATES, OTHERS, RECOVERIES, COUNTS }
 struct report_reader {
     struct evidence piece;
     bool has_cluster;
-    unsigned numbers; /* Between the cluster and the first time. */
-    unsigned times;   /* After the cluster. */
+    unsigned numbers; /* How many numbers came between the cluster and the first time. */
+    unsigned times;   /* How many times came after the cluster. */
     uint64_t counts[COUNTS];
     unsigned count_count;
     int64_t last_time_s;
 };
 
-/* Takes "26.12.2026 15:04:05 UTC", of which `word` is the first word. */
+/* Reads a time such as "26.12.2026 15:04:05 UTC". `word` is its first word. */
 static bool take_time(const char **at, const char *word, int64_t *time_s)
 {
     char clock[WORD_SIZE];
@@ -410,7 +408,7 @@ static int take_report_word(
     if (take_time(at, word, &r->last_time_s)) {
         r->times++;
     } else if (!number_of(word, &number)) {
-        /* It is no part of what is compared. */
+        /* This word is not a number, and is not compared. */
     } else if (r->has_cluster && r->times == 0) {
         r->piece.report.records = number;
         r->numbers++;
@@ -429,8 +427,8 @@ static int add_to_report(const struct parser *p, const struct checkpoint *checkp
         : no_memory(p);
 }
 
-/* Passes over other text, such as the heading of a page. A checkpoint with a signature, or one
- * after the next report, is not of this report. */
+/* Skips other text, such as the heading of a page. A checkpoint that has a signature, or that comes
+ * after the next report, does not belong to this report. */
 static int take_report_checkpoint(const struct parser *p, const char **at)
 {
     char word[WORD_SIZE];
@@ -537,7 +535,7 @@ static int take_json(const struct parser *p, json_t *object)
     return status;
 }
 
-/* The end of the object that begins at `open`, or NULL. */
+/* Returns the end of the JSON object that begins at `open`, or NULL. */
 static char *end_of_object(char *open)
 {
     enum { DEPTH_MAX = 8, OBJECT_MAX = 1 << 20 };

@@ -9,7 +9,7 @@
 #include <zhurnal/v1/proof.pb-c.h>
 
 /* Reads `file`, or if that is NULL log.pub in the directory of --tls. If there is no such file
- * either, keys->count is 0. Returns an exit code, after it has said what is wrong. */
+ * either, keys->count is 0. Returns an exit code, after printing any error. */
 int log_keys_load(const struct context *context, const char *file, struct note_keys *keys);
 
 /* Verifies and parses the checkpoint in an answer. If `keys` is empty, takes the keys that the node

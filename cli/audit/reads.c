@@ -22,7 +22,6 @@
 
 enum { READS_TEXT_SIZE = 512 };
 
-/* Private. */
 struct reads_shown {
     const Zhurnal__V1__ListReadsRequest *request;
     struct cli_table table;
@@ -30,7 +29,7 @@ struct reads_shown {
     size_t count;
     bool has_more, has_silent;
     uint32_t first_day;
-    /* One for each member that has failed on any page, or has lost reads. */
+    /* One warning for each member that has failed on any page, or has lost reads. */
     struct {
         uint64_t node;
         char text[READS_TEXT_SIZE];
@@ -104,7 +103,7 @@ static void name_object(const recorded_read *read, char out[READS_TEXT_SIZE])
     }
 }
 
-/* "class teacher" */
+/* Writes the reader's role in words, such as "class teacher". */
 static void name_role(const recorded_read *read, char out[ROLE_SIZE])
 {
     const int role = (int)(read->role != 0 ? read->role : read->reader_role);
@@ -325,7 +324,7 @@ static bool is_number(const char *text)
     return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
 }
 
-/* text is an id, or the beginning of a name. */
+/* `text` is a person's id, or the beginning of a name. */
 static int find_person(struct cli_session *session, const Zhurnal__V1__ListReadsRequest *request,
     const char *text, uint64_t *id)
 {
@@ -381,7 +380,7 @@ static bool check_day(const char *option, uint32_t day)
 static int64_t begin_of(uint32_t day, int32_t offset_minutes)
 {
     int64_t time_ms = civil_day_number(day) * MS_IN_DAY - (int64_t)offset_minutes * MS_IN_MINUTE;
-    return time_ms > 2 ? time_ms : 2; /* In a request, 0 is no limit. */
+    return time_ms > 2 ? time_ms : 2; /* In a request, 0 means no limit. */
 }
 
 /* Days are in the school's time zone, which only an answer of a node gives. So this first asks for

@@ -78,7 +78,7 @@ static int get(const struct context *context, const char *index)
 /* The result of comparing a receipt with the school's current tree. */
 struct finding {
     enum witness_word word;
-    bool is_later; /* Its entry is there, but a later one that its checkpoint covers is not. */
+    bool is_later; /* The receipt's entry is there, but a later entry of its checkpoint is not. */
 };
 
 static struct merkle_proof proof_of(const ProtobufCBinaryData *hashes, size_t count)

@@ -34,8 +34,8 @@ struct replay_effect {
 };
 
 struct replay_count {
-    uint64_t kinds[REPLAY_COUNT_KINDS];       /* By their number; 0: unknown kinds. */
-    uint64_t outcomes[REPLAY_COUNT_OUTCOMES]; /* By their number; 0: unknown outcomes. */
+    uint64_t kinds[REPLAY_COUNT_KINDS];       /* Indexed by kind. [0] counts unknown kinds. */
+    uint64_t outcomes[REPLAY_COUNT_OUTCOMES]; /* Indexed by outcome. [0] counts unknown ones. */
     uint64_t hidden; /* Accepted entries whose id the caller may not see. */
     struct replay_effect *effects;
     size_t effect_count, effect_capacity;
@@ -115,7 +115,7 @@ static size_t count_distinct(struct replay_count *count)
     return distinct;
 }
 
-/* STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+/* Prints the counts. Returns STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 static int replay_count_write(struct replay_count *count, bool json, FILE *out)
 {
     static const char text[] = "%" PRIu64 " records: %" PRIu64 " commands, %" PRIu64
@@ -168,8 +168,8 @@ struct replay {
     const char *raw_name;
     FILE *raw;
     uint64_t from, limit, shown;
-    uint64_t epoch;       /* Of the records before `from`. 0: not known. */
-    uint64_t given_epoch; /* By --epoch. */
+    uint64_t epoch;       /* The epoch of the records before `from`. 0: not known. */
+    uint64_t given_epoch; /* The value of --epoch. */
     uint64_t schools[SCHOOLS_MAX];
     size_t school_count;
     Zhurnal__V1__RecordKind kinds[KINDS_MAX];
@@ -184,7 +184,7 @@ struct replay {
     bool unwritable;              /* Standard output cannot be written. main() prints why. */
 };
 
-/* Without --follow the lines of two nodes are equal, so that they can be compared. */
+/* Without --follow the age is left out, so that the outputs of two nodes can be compared. */
 static int show_json(
     const struct replay *replay, const Zhurnal__V1__ReplayResponse *record, struct error *err)
 {
@@ -195,7 +195,7 @@ static int show_json(
     return replay_show_json(&shown, stdout, err);
 }
 
-/* Returns EXIT_OK, or an exit code after it has said why. */
+/* Prints a record. Returns EXIT_OK, or an exit code after printing why. */
 static int show(struct replay *replay, const Zhurnal__V1__ReplayResponse *record)
 {
     struct error err;
@@ -218,7 +218,7 @@ static int show(struct replay *replay, const Zhurnal__V1__ReplayResponse *record
     return EXIT_OK;
 }
 
-/* No more records are wanted. */
+/* Whether no more records are wanted. */
 static bool is_over(const struct replay *replay)
 {
     return replay->failed != EXIT_OK || replay->unwritable ||
@@ -326,8 +326,8 @@ static bool enter_epoch(struct replay *replay)
     return false;
 }
 
-/* After a lost connection it continues behind the last record. The time-out begins anew after each
- * call that had reached its node. */
+/* After a lost connection the replay continues after the last record. The time-out starts again
+ * after each call that had reached its node. */
 static int replay_all(struct replay *replay)
 {
     uint64_t reached_at_ms = steady_clock_ms();
@@ -337,7 +337,7 @@ static int replay_all(struct replay *replay)
         if (!start(replay)) {
             return EXIT_REFUSED;
         }
-        (void)uv_run(&replay->session.loop, UV_RUN_DEFAULT); /* on_status() stops it. */
+        (void)uv_run(&replay->session.loop, UV_RUN_DEFAULT); /* on_status() stops the loop. */
         if (replay->code == GRPC_OK || is_over(replay)) {
             return replay->failed;
         }

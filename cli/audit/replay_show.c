@@ -26,7 +26,7 @@ struct decoded {
     const Zhurnal__Peer__V1__Membership *membership;
 };
 
-/* The caller frees it by arena_reset(&decoded->arena). */
+/* The caller frees the messages with arena_reset(&decoded->arena). */
 static void decode(const Zhurnal__V1__ReplayResponse *record, struct decoded *decoded)
 {
     struct bytes payload = bytes_of(record->entry.data, record->entry.len);
@@ -86,14 +86,14 @@ static const char *event_text(const Zhurnal__V1__Event *event)
     return field != NULL ? field->name : "unknown_event";
 }
 
-/* For text that comes from a caller or a server. */
+/* Prints untrusted text that comes from a caller or a server. */
 static void show_text(const char *before, const char *text, FILE *out)
 {
     (void)fputs(before, out);
     text_write(text, strlen(text), out);
 }
 
-/* "mark_set ×3": equal kinds in a row are counted. */
+/* Prints the kinds of the events. A run of equal kinds is counted, as in "mark_set ×3". */
 static void show_events(const Zhurnal__V1__Draft *draft, FILE *out)
 {
     for (size_t i = 0; i < draft->n_events;) {

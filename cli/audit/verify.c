@@ -33,12 +33,12 @@ static struct {
     struct against against;
     struct served_comparison comparison;
     bool has_scope, must_compare;
-    struct progress progress;      /* Of reading a node's log. */
-    char *other_entry;             /* What a copy has where it differs from the longest one. */
-    struct erased_findings erased; /* Of the copy that lacks most texts. */
+    struct progress progress;      /* The progress of reading a node's log. */
+    char *other_entry;             /* A copy's entry that differs from the longest copy. */
+    struct erased_findings erased; /* The findings of the copy that lacks the most texts. */
     uint64_t uncovered;            /* Erased parts of backups that no erasure record covers. */
     struct verify_observer *observer;
-    struct school_names names; /* Empty if the observer has them. */
+    struct school_names names; /* Empty if the observer has the names. */
 } verify;
 
 static const struct school_names *school_names(void)
@@ -221,8 +221,8 @@ static int take_quietly(
     return verifier_compare(arg, record, said, err);
 }
 
-/* A wrong digest does not say which record was changed. If the first copy has one, the second copy
- * shows the record. Only an observer is told of it, so a plain `verify` does not read that copy. */
+/* A wrong digest does not say which record was changed. If the first copy's digest is wrong, the
+ * second copy shows the record. Only an observer needs that, so a plain `verify` skips it. */
 static struct wrong_record find_wrong_record(size_t i)
 {
     const struct records_taker taker = {
@@ -400,7 +400,7 @@ static bool is_about_the_schools(const char *file)
     return false;
 }
 
-/* A file that is compared with nothing must not look confirmed. */
+/* Refuses evidence that would be compared with nothing, so that it does not look confirmed. */
 static int check_schools_of_evidence(void)
 {
     for (size_t i = 0; i < verify.evidence.count; i++) {
@@ -471,7 +471,7 @@ static bool take_scope(void *arg, const char *text)
 
 static int verify_with_nodes(const struct context *given)
 {
-    static struct context present; /* The copies point to it. */
+    static struct context present; /* Static, because the copies point to it. */
     const struct context *context = &present;
     present = *given;
     present_nodes_find(&present, true);
@@ -512,8 +512,8 @@ bool verify_hides_names(void)
 int verify_run(const struct context *context, struct verify_observer *observer)
 {
     verify.observer = observer;
-    /* Nobody who changes a node may know the sample beforehand. The seed is short enough to type.
-     */
+    /* A person who changes a node must not know the sample beforehand. The seed is short to
+     * type. */
     uint64_t *seed = &verify.comparison.outcome.seed;
     *seed = *seed != 0 ? *seed : 1 + random_id() % SEED_MAX;
     int code = log_keys_load(context, verify.keys_file, &verify.keys);

@@ -1,4 +1,4 @@
-/* The verification, for a command that runs it as a part of its work. A process runs it once.
+/* Lets another command run `verify` as a part of its work. A process may run it only once.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_VERIFY_H
@@ -17,7 +17,7 @@ const char *verify_keys_file(void);
 /* Whether --no-names was given. */
 bool verify_hides_names(void);
 
-/* Returns the exit code of `verify`, after it has said what is wrong. */
+/* Returns the exit code of `verify`, after printing any error. */
 int verify_run(const struct context *context, struct verify_observer *observer);
 
 #endif

@@ -1,5 +1,5 @@
-/* A copy of the log to verify: that of a node that runs, that of the data directory of one that
- * does not, or a backup.
+/* A copy of the log to verify. It comes from a running node, from the data directory of a stopped
+ * node, or from a backup.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_VERIFY_COPY_H
@@ -15,14 +15,14 @@ struct verify_copy {
     const char *name;      /* HOST:PORT, the directory or the file. */
     const char *directory; /* This and `backup` are NULL for a running node. */
     const char *backup;
-    struct backup_paths paths;            /* For a backup that is given as several paths. */
-    struct backup_chain *chain;           /* For a backup, after verify_copy_describe(). */
-    const struct context *context;        /* Of a backup: where its private key may be. */
-    const char *backup_key;               /* NULL: not given. */
-    unsigned endpoint;                    /* Of a node that runs. */
+    struct backup_paths paths;            /* Set for a backup that is given as several paths. */
+    struct backup_chain *chain;           /* verify_copy_describe() sets this for a backup. */
+    const struct context *context;        /* Tells where the private key of a backup may be. */
+    const char *backup_key;               /* NULL if no key was given. */
+    unsigned endpoint;                    /* The endpoint of a running node. */
     struct served_comparison *comparison; /* A running node is added to this comparison. */
     uint64_t node;
-    char host[MACHINE_NAME_SIZE]; /* The name for people of a node that runs. Otherwise empty. */
+    char host[MACHINE_NAME_SIZE]; /* A running node's name in messages. Otherwise empty. */
     uint8_t cluster[UUID_SIZE];
     uint32_t group;
     uint64_t last; /* The last index to read: it is committed, and a running node has applied it. */
@@ -34,7 +34,7 @@ struct verify_copy {
     size_t digest_count;
 };
 
-/* Fills in the copy, from its name on. Returns an exit code, after it has said what is wrong. */
+/* Fills in the fields that the caller has not set. Returns an exit code, after printing errors. */
 int verify_copy_describe(struct verify_copy *copy, struct cli_session *session);
 void verify_copy_close(struct verify_copy *copy);
 

@@ -16,7 +16,7 @@
 
 enum { NODES_SIZE = 2048 };
 
-/* "a1 до 1500, a2 до 1498, резервная копия узла a1 до 900" */
+/* Lists the copies, for example "a1 до 1500, a2 до 1498, резервная копия узла a1 до 900". */
 static void name_nodes(const struct verify_report *report, char text[NODES_SIZE])
 {
     char name[NODE_NAME_SIZE];

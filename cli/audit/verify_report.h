@@ -16,47 +16,46 @@
 
 struct verify_report {
     const struct verifier_counts *counts;
-    /* A report of the whole log has these four. All copies are equal. */
+    /* A report of the whole log sets the next four fields. All its copies are equal. */
     const uint8_t *digest;
-    struct buffer checkpoints; /* Of verifier_list_checkpoints(). */
+    struct buffer checkpoints; /* The result of verifier_list_checkpoints(). */
     const struct verify_copy *copies;
     size_t copy_count;
-    /* A report of one school has these two: what each node has signed, and the largest of them. */
+    /* A report of one school sets these two: the tree that each node signed, and the largest. */
     const struct evidence_list *trees;
     const struct evidence *tree;
     struct against *against;
     const struct school_names *schools;
     const struct comparison_outcome *comparison;
-    struct erased_findings erased; /* Of the copy that lacks most texts. */
+    struct erased_findings erased; /* The findings of the copy that lacks the most texts. */
     uint8_t cluster[UUID_SIZE];
-    const char *by; /* NULL: nobody is named. */
-    int64_t now_s;  /* Since 1970 UTC. */
+    const char *by; /* Who ran the verification. May be NULL. */
+    int64_t now_s;  /* Seconds since 1970 UTC. */
 };
 
 /* Where a log is wrong. The names are those of copies, and last as long as the process. */
 struct wrong_record {
-    const char *copy;  /* NULL: it is not known. */
-    const char *other; /* Not NULL: that copy has another record, and either may be the true one. */
-    uint64_t index;    /* 0: it is not known. */
+    const char *copy;  /* NULL if the wrong copy is not known. */
+    const char *other; /* If set, this copy has a different record. Either may be the true one. */
+    uint64_t index;    /* 0 if the wrong record is not known. */
 };
 
-/* For a command that runs a verification as a part of its work. `verify` leaves it zeroed. */
+/* Gives the results to a command that runs a verification. `verify` itself leaves it zeroed. */
 struct verify_observer {
     const struct school_names *schools;
     const char *past; /* The `file` of the observer's evidence. It may cover other schools. */
     bool prints_nothing;
-    /* Gets each report of a sound log. It may take the buffers out of report->against.
-     * is_confirmed: the log agrees with all evidence. Only then what the nodes serve is compared.
-     */
+    /* Gets each report of a valid log, and may take the buffers out of report->against.
+     * is_confirmed: the log agrees with all evidence. Only then is the nodes' data compared. */
     void (*take)(void *arg, const struct verify_report *report, bool is_confirmed);
     /* Gets each school's rebuilt tables of reports, before `take` gets the report. May be NULL. */
     void (*use_tables)(void *arg, const struct against *against, struct rebuilt_tables tables);
     void *arg;
 
-    /* The verification sets these. */
+    /* The verification sets the following fields. */
     bool is_log_wrong; /* The verification found a difference, rather than being unable to run. */
     struct wrong_record wrong;
-    bool skips_comparison; /* --compare none */
+    bool skips_comparison; /* --compare none was given. */
     bool lacks_answers;    /* The exit code is due to --must-compare. */
 };
 
@@ -65,7 +64,7 @@ struct verify_observer {
 bool verify_report_deliver(const struct verify_report *report, bool is_confirmed, bool json,
     const struct verify_observer *observer);
 
-/* STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+/* Returns STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 int verify_report_write(const struct verify_report *report, bool json, FILE *out);
 
 /* Prints the first erased part that no erasure record covers, and explains what that means. */

@@ -13,12 +13,12 @@
 
 struct job {
     const struct verify_school *wanted;
-    struct evidence_list trees; /* What each endpoint has signed, in their order. */
+    struct evidence_list trees; /* The tree that each endpoint has signed, in endpoint order. */
     struct evidence_list kept;  /* The caller's evidence about this school. It is borrowed. */
     struct against signed_trees, against_kept;
     bool is_longest; /* The node that is read now has the largest tree. */
     struct verifier_counts counts;
-    struct erased_findings erased; /* Of the node that is read now. */
+    struct erased_findings erased; /* The findings of the node that is read now. */
     struct erased_findings most_erased;
     struct progress progress;
 };

@@ -18,8 +18,7 @@ struct verify_school {
     struct verify_observer *observer;
 };
 
-/* Reads from every endpoint, and prints the report. Returns an exit code, after it has said what is
- * wrong. */
+/* Reads from every endpoint and prints the report. Returns an exit code, after printing errors. */
 int verify_school(const struct verify_school *wanted);
 
 #endif

@@ -22,7 +22,7 @@ struct found {
     unsigned count;
     bool has_default;
     char one[NAME_SIZE];
-    char all[NAMES_SIZE]; /* For a sentence: cut if there are many. */
+    char all[NAMES_SIZE]; /* The names for a message, cut if there are many. */
 };
 
 /* Extracts "NAME" from "NAME.pem". Skips the CA's certificate, which is no caller's own. */
@@ -88,7 +88,7 @@ static int choose(const char *directory, char name[NAME_SIZE])
     return EXIT_OK;
 }
 
-/* The directory of setup has a certificate for each kind of work. */
+/* Whether this is a directory made by setup, with the certificate that the command usually uses. */
 static bool has_usual(const struct context *context)
 {
     char path[CLI_PATH_SIZE];
@@ -100,7 +100,7 @@ static bool has_usual(const struct context *context)
     return access(path, F_OK) == 0;
 }
 
-/* The path that was given, or else directory/name.suffix. */
+/* Writes the path that was given, or else directory/name.suffix. */
 static bool locate(char out[CLI_PATH_SIZE], const char *given, const char *directory,
     const char *name, const char *suffix)
 {

@@ -64,7 +64,7 @@ static void adopt_longest(struct district_settings *district)
     }
     const struct signed_setting *longer =
         signed_settings_longest(district->settings, &own, (int64_t)time(NULL));
-    /* After a failure the authority goes on with the certificate that it has. */
+    /* After a failure the authority keeps the certificate that it has. */
     if (longer != NULL && certificate_to_pem(signed_setting_der(longer), &pem, NULL) == STATUS_OK) {
         (void)authority_adopt(district->authority, buffer_bytes(&pem), NULL);
     }
@@ -140,7 +140,7 @@ int district_settings_save(struct district_settings *district)
     return EXIT_OK;
 }
 
-/* Returns false with the reason in why. */
+/* On failure returns false, with the reason in `why`. */
 static bool exchange_with(struct signed_settings *settings, struct cli_session *session,
     unsigned endpoint, bool gives, struct error *why)
 {
@@ -188,7 +188,7 @@ int district_settings_exchange(struct district_settings *district, struct cli_se
     unsigned count = session->context->endpoint_count;
     size_t has[ENDPOINTS_MAX] = {0};
     int code = district_settings_save(district);
-    /* The second round gives the earlier nodes what only a later one had. */
+    /* The second round gives the earlier nodes the items that only a later node had. */
     for (unsigned turn = 0; turn < 2 * count; turn++) {
         unsigned i = turn < count ? turn : turn - count;
         if (turn < count ||

@@ -17,13 +17,13 @@
 struct district_settings {
     struct signed_settings *settings;
     struct authority *authority; /* NULL: the directory has no ca.key. */
-    uint64_t epoch;              /* For struct settings_signer. Only setup sets it. */
+    uint64_t epoch;              /* The epoch for struct settings_signer. Only setup sets it. */
     /* After the last exchange: which endpoints have all signed items, and how many endpoints do. */
     bool has_all[ENDPOINTS_MAX];
     unsigned reached;
-    struct error why_not[ENDPOINTS_MAX]; /* For each endpoint that lacks some: the reason. */
+    struct error why_not[ENDPOINTS_MAX]; /* Why an endpoint lacks some signed items. */
 
-    /* Private. */
+    /* The following fields are private. */
     char path[CLI_PATH_SIZE]; /* Empty: the signed settings are not saved. */
     size_t saved, saved_version;
     struct settings_signer signer;
@@ -35,20 +35,20 @@ int district_settings_open(
     struct district_settings *district, const struct context *context, bool must_sign);
 void district_settings_close(struct district_settings *district);
 
-/* For the functions of settings_sign.h, with the present time. Valid until the next call. */
+/* Returns a signer for settings_sign.h, with the current time. It is valid until the next call. */
 const struct settings_signer *district_settings_signer(
     struct district_settings *district, const char *why);
 
-/* Writes the file if the set has grown. Only a directory that has ca.key or `orders` gets one. */
+/* Writes the file if the set has grown, but only in a directory that has ca.key or `orders`. */
 int district_settings_save(struct district_settings *district);
 
 /* Saves, exchanges the signed settings with every endpoint that answers, and saves again. Returns
  * the exit code of saving. An endpoint that fails is no error: see `reached` and `has_all`. */
 int district_settings_exchange(struct district_settings *district, struct cli_session *session);
 
-/* For read-only commands: adds the signed settings of a node, which is in `epoch`, to the session's
- * directory. Either side may belong to a rehearsal. So this sends the node nothing, and takes
- * nothing from an epoch other than the directory's. A failure is no error. */
+/* Adds the signed settings of a node, which is in `epoch`, to the session's directory. Read-only
+ * commands use this. Either side may belong to a rehearsal, so this sends the node nothing, and
+ * takes nothing from an epoch other than the directory's. A failure is ignored. */
 void district_settings_fetch(struct cli_session *session, unsigned endpoint, uint64_t epoch);
 
 #endif

@@ -7,9 +7,9 @@
 struct fetch {
     struct cli_session *session;
     const struct document_calls *calls;
-    int status; /* Of the document, with err. */
+    int status; /* The status of building the document. `err` has the reason. */
     struct error err;
-    enum grpc_code code; /* Of the last call, with sentence. */
+    enum grpc_code code; /* The result of the last call. `sentence` has the reason. */
     char sentence[RPC_SENTENCE_MAX];
 };
 

@@ -35,7 +35,7 @@ struct later_sign {
     enum later_kind kind;
     /* The school, the node, or the number of the setting. For a backup or a member, its epoch. */
     uint64_t id;
-    uint64_t last_index; /* Of a backup or a member. */
+    uint64_t last_index; /* Set only for a backup or a member. */
     int64_t time_ms;
     char name[DIRECTORY_PATH_SIZE];
 };
@@ -50,7 +50,7 @@ static struct later_sign *find(const struct later_state *later, enum later_kind 
     return NULL;
 }
 
-/* Within a kind the newest comes first. Of two logs, that is the one of the later epoch. */
+/* Within a kind the newest comes first. For two logs, the newer one has the later epoch. */
 static bool comes_before(const struct later_sign *a, const struct later_sign *b)
 {
     if (a->kind != b->kind) {
@@ -60,7 +60,7 @@ static bool comes_before(const struct later_sign *a, const struct later_sign *b)
     return is_log ? a->id > b->id : a->time_ms > b->time_ms;
 }
 
-/* Of the backups or members of one epoch, only the one that reaches furthest is kept. */
+/* Adds a sign. Among the backups or members of one epoch, only the longest log is kept. */
 static void note(struct later_state *later, struct later_sign sign, const char *name)
 {
     struct later_sign *known = find(later, sign.kind, sign.id);
@@ -271,8 +271,8 @@ void later_state_ask_members(struct later_state *later, const struct context *co
 /* ---- showing it ---- */
 
 static const struct {
-    const char *key;            /* For programs. */
-    const char *before, *after; /* Around the name. */
+    const char *key;            /* The name of the kind in JSON. */
+    const char *before, *after; /* The words before and after the sign's name. */
     const char *several;
 } KINDS[LATER_KINDS] = {
     [LATER_BACKUP] = {"backup", "the backup ", " has", "backups"},

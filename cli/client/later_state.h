@@ -31,7 +31,7 @@ struct later_state {
     const char *what; /* The name of the state in messages. */
     uint8_t cluster[UUID_SIZE];
     uint64_t epoch, last_index;
-    int64_t newest_ms; /* Of its newest entry. */
+    int64_t newest_ms; /* The time of the state's newest entry. */
     int64_t made_ms;   /* An item signed at or after this time counts as later. */
     /* Set if all schools go to later_state_has(). Any other school since newest_ms then counts. */
     bool knows_schools;
@@ -48,14 +48,13 @@ void later_state_read_signed_settings(
  * evidence, whatever its time is. */
 void later_state_has(struct later_state *later, enum later_kind kind, uint64_t id);
 
-/* Looks at the backups in and below this directory, or the directory of this file. It needs no key.
- */
+/* Inspects the backups in and below this directory, or this file's directory. No key is needed. */
 void later_state_search(struct later_state *later, const char *path);
 
 /* Asks the endpoints and the members that they name. It waits only briefly for each. */
 void later_state_ask_members(struct later_state *later, const struct context *context);
 
-/* After only later_state_search(): the path of the newest backup. NULL: there is none. */
+/* Returns the path of the newest backup, or NULL. Use it only after later_state_search() alone. */
 const char *later_state_newest(const struct later_state *later);
 
 /* Prints nothing if there is no evidence. With -o json it prints on standard error. */

@@ -4,16 +4,15 @@
 
 #include "cli/client/session.h"
 
-/* take returns an exit code. Any but EXIT_OK ends the call, and take has then said what is wrong.
- */
+/* `take` returns EXIT_OK, or prints an error and returns an exit code that ends the call. */
 struct method_taker {
     int (*take)(void *arg, const ProtobufCMessage *message);
     void *arg;
 };
 
-/* Gives each message of the answer to the taker. Without one, it prints them: as tables, or with
- * -o json as lines of JSON. While no answer comes it tries the next endpoint. Returns the exit
- * code, after it has said what is wrong. */
+/* Gives each message of the answer to the taker. Without a taker, prints the messages as tables, or
+ * with -o json as lines of JSON. Tries the next endpoint while no answer comes. Returns the exit
+ * code, after printing any error. */
 int method_call(
     struct cli_session *session, const ProtobufCMessage *request, const struct method_taker *taker);
 

@@ -10,7 +10,7 @@
 
 enum { DECIMAL = 10, NAME_SIZE = 64, LIST_SIZE = 1024 };
 
-/* "half-year-1", by the name of the kind in the contract. A year has no number. */
+/* Builds a name such as "half-year-1" from the kind's enum name. A year has no number. */
 static void name_period(const Zhurnal__V1__PeriodDefined *period, char name[NAME_SIZE])
 {
     const ProtobufCEnumValue *kind = protobuf_c_enum_descriptor_get_value(
@@ -29,7 +29,7 @@ static void name_period(const Zhurnal__V1__PeriodDefined *period, char name[NAME
     }
 }
 
-/* Returns the id; 0: the event is about something else. */
+/* Writes the name and returns the id, or returns 0 if the event is about something else. */
 static uint64_t read_name(const Zhurnal__V1__Event *event, enum names_of of, char name[NAME_SIZE])
 {
     if (event == NULL) {
@@ -47,7 +47,7 @@ static uint64_t read_name(const Zhurnal__V1__Event *event, enum names_of of, cha
     return 0;
 }
 
-/* The first name after `after`, with «5А» before «10А». False: there is none. */
+/* Finds the first name after `after`, with «5А» before «10А». Returns false if there is none. */
 static bool next_name(const Zhurnal__V1__GetSchoolResponse *school, enum names_of of,
     const char *after, char next[NAME_SIZE])
 {

@@ -1,5 +1,5 @@
-/* For commands that must hear every node. An old copy of the district's directory names nodes that
- * were replaced since, and lacks their successors. Threads: one. */
+/* Finds the current nodes, for commands that must reach every node. An old copy of the district's
+ * directory names nodes that were replaced since, and lacks their successors. Threads: one. */
 #ifndef CLI_CLIENT_PRESENT_NODES_H
 #define CLI_CLIENT_PRESENT_NODES_H
 

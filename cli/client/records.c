@@ -12,7 +12,7 @@ enum { TRIES = 10, PAUSE_MS = 100 };
 struct reading {
     const struct records_taker *taker;
     struct error *err;
-    struct arena arena; /* Of one verdict. */
+    struct arena arena; /* Memory for one verdict. */
 };
 
 static int take(

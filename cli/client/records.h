@@ -1,4 +1,4 @@
-/* The records of the log with their verdicts, from one node.
+/* Reads the records of the log with their verdicts, from one node.
  *
  * Threads: one. */
 #ifndef CLI_CLIENT_RECORDS_H
@@ -9,8 +9,8 @@
 #include "storage/record.h"
 #include <zhurnal/v1/log.pb-c.h>
 
-/* said is the verdict of a command; NULL: it is no command, or the source has no verdicts. Returns
- * a status; with any but STATUS_OK the reading ends, and err says what is wrong. */
+/* `said` is a command's verdict. It is NULL for other records, and if the source has no verdicts.
+ * `take` returns a status. Any status but STATUS_OK ends the reading, and err says why. */
 struct records_taker {
     int (*take)(
         void *arg, const struct record *record, const struct verdict *said, struct error *err);

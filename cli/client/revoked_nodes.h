@@ -9,14 +9,14 @@
 
 #include "cli/client/session.h"
 
-/* The node may be stolen after all. So only commands that send nothing secret may go back. Call it
- * before the command opens a session. */
+/* A revoked node may really be stolen, so only commands that send nothing secret may go back to it.
+ * Call revoked_nodes_allow() before the command opens a session. */
 enum way_back_use { WAY_BACK_NONE, WAY_BACK_TO_READ, WAY_BACK_TO_STAY };
 void revoked_nodes_allow(enum way_back_use use);
 /* Whether this command goes back only to read, and must not save the lineage that it receives. */
 bool revoked_nodes_only_read(void);
 
-/* For a session that has just been opened. It may ask the nodes, by sessions of its own. */
+/* Call this right after a session is opened. It may open its own sessions to ask the nodes. */
 void revoked_nodes_prepare(const struct cli_session *session);
 
 bool revoked_nodes_refuse(const struct cli_session *session, const struct identity *server);

@@ -11,21 +11,21 @@ enum { LOCAL_TIME_SIZE = 56 };
 /* A zeroed struct knows no school and no zone. */
 struct school_names {
     struct rpc_answer answer;
-    Zhurnal__V1__ListedSchool *const *at; /* By ascending id. */
+    Zhurnal__V1__ListedSchool *const *at; /* Sorted by ascending id. */
     size_t count;
     bool has_zone;
-    int32_t zone_minutes; /* Today's, of the first school. */
+    int32_t zone_minutes; /* The first school's offset from UTC today. */
 };
 
-/* False: names->answer says why. Call school_names_free() in every case. */
+/* On failure returns false, and names->answer says why. Always call school_names_free(). */
 bool school_names_read(struct school_names *names, struct cli_session *session);
 void school_names_free(struct school_names *names);
 
 /* Writes "«Лицей» (77)", or only the id of a school that is not listed. */
 void school_names_write(const struct school_names *names, uint64_t school, FILE *out);
-/* Seconds from UTC: those of the schools, or else those of this machine at that time. */
+/* Returns the schools' offset from UTC in seconds, or else this machine's offset at that time. */
 int64_t school_names_offset_s(const struct school_names *names, int64_t unix_s);
-/* "17.12.2026 17:03 (UTC+03:00)". Returns text. */
+/* Formats a time like "17.12.2026 17:03 (UTC+03:00)". Returns `text`. */
 const char *school_names_time(
     const struct school_names *names, int64_t unix_s, char text[LOCAL_TIME_SIZE]);
 

@@ -1,6 +1,6 @@
-/* The settings that are sealed under the portal.key of the directory of --tls.
+/* The settings that are encrypted with the portal.key in the directory of --tls.
  *
- * Functions that return an exit code have said what is wrong. They never quote a secret. */
+ * Functions that return an exit code have printed any error. They never print a secret. */
 #ifndef CLI_CLIENT_SEALED_SETTINGS_H
 #define CLI_CLIENT_SEALED_SETTINGS_H
 
@@ -10,18 +10,18 @@
 /* Wipe the key after use. */
 int sealed_settings_key(const char *directory, uint8_t key[KEYS_KEY_SIZE]);
 
-/* One address, or several with spaces or commas between. Says what is wrong with it. */
+/* Checks one e-mail address, or several separated by spaces or commas. Prints what is wrong. */
 bool sealed_settings_is_address(const char *address);
 
-/* Signs the setting `admin`, which triggers a first e-mail. again: even if it is unchanged. */
+/* Signs the setting `admin`, which triggers a first e-mail. With `again`, even if unchanged. */
 int sealed_settings_set_admin(
     const struct settings_signer *signer, const char *directory, const char *address, bool again);
 
-/* Opens the setting `mail`, and says nothing. False: it is not set, or the directory lacks the key.
- * Wipe *mail after use. */
+/* Decrypts the setting `mail`, and prints nothing. Returns false if it is not set, or if the
+ * directory lacks the key. Wipe *mail after use. */
 bool sealed_settings_mail(
     const struct signed_settings *settings, const char *directory, struct mail_setting *mail);
-/* The same for the setting `admin`. */
+/* Like sealed_settings_mail(), for the setting `admin`. */
 bool sealed_settings_admin(const struct signed_settings *settings, const char *directory,
     char addresses[MAIL_SETTING_VALUE_SIZE]);
 

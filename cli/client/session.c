@@ -17,7 +17,7 @@
 
 enum { CONNECT_TIMEOUT_MS = 3000 };
 
-/* Of all sessions of this command. */
+/* These flags cover all sessions of this command. */
 static _Atomic bool has_called, has_met_node;
 
 bool session_take_max_age(void *arg, const char *text)
@@ -141,7 +141,7 @@ struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoi
         .is_refused = is_revoked,
         .user = session};
     has_called = has_called || !session->expects_silence;
-    (void)endpoint_split(text, host, sizeof host, &options.port); /* Already validated. */
+    (void)endpoint_split(text, host, sizeof host, &options.port); /* Validated earlier. */
     if (rpc_channel_open(&session->channels[endpoint], &session->loop, &options, &err) !=
         STATUS_OK) {
         say("%s: %s", text, err.text);

@@ -9,7 +9,7 @@
 #include "rpc/outcome.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
-/* --max-age */
+/* The value of the option --max-age. */
 struct max_age {
     bool is_set;
     uint64_t ms;
@@ -20,26 +20,26 @@ struct cli_session {
     uv_loop_t loop;
     struct tls_context *tls;
     struct signed_settings
-        *settings; /* Only the revoked nodes, and longer certificates. NULL: none. */
+        *settings; /* Has only the revoked nodes and longer certificates. May be NULL. */
     char warning[CREDENTIALS_WARNING_SIZE];      /* Set if the caller's certificate expires soon. */
     struct rpc_channel *channels[ENDPOINTS_MAX]; /* NULL: not needed so far. */
     unsigned current;                            /* The endpoint that answered last. */
     unsigned closing;
     bool expects_silence;   /* Failed calls do not trigger session_advise_on_endpoints(). */
     bool slow_links;        /* A node has reported slow links, so all calls get more time. */
-    struct max_age max_age; /* Of all reads. Set it after session_open(). */
+    struct max_age max_age; /* Applies to all reads. Set it after session_open(). */
 };
 
-/* Returns EXIT_OK, or an exit code after it has said what is wrong. */
+/* Returns EXIT_OK, or an exit code after printing the error. */
 int session_open(struct cli_session *session, const struct context *context);
 void session_close(struct cli_session *session);
 
-/* Whether --tls names a directory of setup. */
+/* Whether --tls names a directory that `setup` has made. */
 bool session_is_of_district(const struct context *context);
 
-/* Looks for a node of this epoch (0: of any) among endpoints that may well be gone. */
+/* session_find_living() searches for a node of `epoch` (0: any). The endpoints may be gone. */
 struct living_node {
-    uint64_t epoch; /* 0: none answers. */
+    uint64_t epoch; /* 0 if no node answers. */
     char address[ENDPOINT_SIZE];
 };
 struct living_node session_find_living(const struct context *context, uint64_t epoch);
@@ -48,12 +48,12 @@ struct living_node session_find_living(const struct context *context, uint64_t e
  * directory, it prints that these addresses may be out of date. */
 void session_advise_on_endpoints(const struct context *context);
 
-/* For the row of --max-age: arg is the struct max_age. */
+/* The handler of the option --max-age. `arg` is the struct max_age. */
 bool session_take_max_age(void *arg, const char *text);
 
-/* Returns NULL after it has said what is wrong. */
+/* On failure prints the error and returns NULL. */
 struct rpc_channel *session_channel(struct cli_session *session, unsigned endpoint);
-/* Adds the address if it is new. Returns its place, or ENDPOINTS_MAX if it cannot have one. */
+/* Adds the address if it is new. Returns its index, or ENDPOINTS_MAX if it cannot be added. */
 unsigned session_add_endpoint(struct context *context, const char *address);
 /* Adds the addresses of the members that these answers name, unless they have answered themselves.
  * An answer may be NULL. context is that of a session, which then calls them too. */
@@ -66,7 +66,7 @@ void session_next(struct cli_session *session);
 void session_find(struct cli_session *session);
 /* Warns if this node has stopped at a crash, because its log is then longer than what it serves. */
 void session_warn_of_crash(struct cli_session *session, unsigned endpoint);
-/* Every endpoint was tried, and each time one side refused the other's certificate. */
+/* Whether every endpoint was tried, and each time one side refused the other's certificate. */
 bool session_is_untrusted(const struct cli_session *session);
 
 /* ---- Calls. The request names its method. Call rpc_answer_deinit() in every case. ---- */
@@ -76,13 +76,13 @@ bool session_is_untrusted(const struct cli_session *session);
  * is unknown ends as outcome_note() says. */
 enum grpc_code session_call(
     struct cli_session *session, const ProtobufCMessage *request, struct rpc_answer *answer);
-/* The same for a request that may have been sent before. */
+/* Like session_call(), for a request that may have been sent before. */
 enum grpc_code session_call_again(struct cli_session *session, const ProtobufCMessage *request,
     struct outcome *outcome, struct rpc_answer *answer);
-/* Calls one endpoint. timeout_ms 0: as long as --timeout says. */
+/* Calls one endpoint. If timeout_ms is 0, the value of --timeout is used. */
 enum grpc_code session_call_at(struct cli_session *session, unsigned endpoint,
     const ProtobufCMessage *request, uint64_t timeout_ms, struct rpc_answer *answer);
-/* Asks an endpoint for its status. The result is part of answer; NULL: answer says why. */
+/* Asks an endpoint for its status. The result points into `answer`. If NULL, `answer` says why. */
 const Zhurnal__V1__StatusResponse *session_status(
     struct cli_session *session, unsigned endpoint, struct rpc_answer *answer);
 
@@ -90,22 +90,22 @@ const Zhurnal__V1__StatusResponse *session_status(
 
 /* The caller sets the first group of fields. */
 struct session_stream {
-    /* False cancels the call, and no further message comes. */
+    /* Return false to cancel the call. No further message then comes. */
     bool (*take)(void *arg, const ProtobufCMessage *message, struct bytes encoded);
     void *arg;
     bool stays_encoded;      /* `take` gets no decoded message. */
     uint64_t timeout_ms;     /* 0: no deadline. */
-    struct outcome *outcome; /* For a request that may be a write. Otherwise NULL. */
+    struct outcome *outcome; /* Set this if the request may be a write. Otherwise NULL. */
 
     bool has_begun;    /* A message has come. */
-    bool is_cancelled; /* By `take`. */
+    bool is_cancelled; /* `take` has cancelled the call. */
     bool is_answered;  /* The node itself has sent the code. */
     bool is_over;
     enum grpc_code code;
     char sentence[RPC_SENTENCE_MAX];
 };
-/* Calls one endpoint, and waits for the end. False: the call cannot be made. The code is then
- * GRPC_UNAVAILABLE, and the sentence says so. */
+/* Calls one endpoint, and waits for the end. Returns false if the call cannot be made. The code is
+ * then GRPC_UNAVAILABLE, and the sentence says so. */
 bool session_stream(struct cli_session *session, unsigned endpoint, const ProtobufCMessage *request,
     struct session_stream *stream);
 

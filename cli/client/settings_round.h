@@ -15,7 +15,7 @@ struct settings_round {
     struct context context; /* A copy, to which the addresses of members are added. */
     bool is_online;         /* There are endpoints, and a certificate to call them with. */
     struct cli_session session;
-    /* Each endpoint's answer to Status, of the last exchange. NULL: it gave none. */
+    /* Each endpoint's answer to Status in the last exchange, or NULL if it gave none. */
     const Zhurnal__V1__StatusResponse *status[ENDPOINTS_MAX];
     struct rpc_answer answers[ENDPOINTS_MAX]; /* Private. */
     unsigned asked;                           /* Private. */
@@ -34,10 +34,10 @@ int settings_round_spread(struct settings_round *round);
 /* Asks all nodes for their status anew, to see what the signed items have changed. */
 void settings_round_ask_again(struct settings_round *round);
 
-/* How many nodes the cluster has, as far as the answers tell. */
+/* Returns how many nodes the cluster has, according to the answers. */
 unsigned settings_round_count_nodes(const struct settings_round *round);
 
-/* The members, as the first answer that has this node names them. NULL: it is no member. */
+/* Returns the group of the first answer that lists this node, or NULL if it is not a member. */
 const Zhurnal__V1__GroupStatus *settings_round_group_of(
     const struct settings_round *round, uint64_t node);
 
@@ -46,12 +46,12 @@ static inline bool settings_round_has_member(const struct settings_round *round,
     return settings_round_group_of(round, node) != NULL;
 }
 
-/* The portals, as the answers tell of them. Valid until the nodes are asked again. */
+/* Lists the portals that the answers name. The list is valid until the nodes are asked again. */
 void settings_round_find_portals(const struct settings_round *round, struct served *served);
-/* The node on the portal's machine. 0: there is none. */
+/* Returns the node on the portal's machine, or 0 if there is none. */
 uint64_t settings_round_node_of(
     const struct settings_round *round, const struct served_portal *portal);
-/* The portal's name for people: its machine, if that is known. Returns out. */
+/* Writes the portal's name for messages, which is its machine if that is known. Returns `out`. */
 const char *settings_round_name_portal(const struct settings_round *round,
     const struct served_portal *portal, char out[MACHINE_NAME_SIZE]);
 

@@ -87,7 +87,7 @@ static int print_json(const struct archive_findings *found, const struct tables_
     return json_out_print(object);
 }
 
-/* tables: NULL for an archive that was just made. */
+/* `tables` is NULL for an archive that was just made. */
 static int print_findings(const struct context *context, const struct archive_findings *found,
     const struct tables_check *tables)
 {

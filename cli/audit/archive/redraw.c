@@ -88,13 +88,13 @@ static int add_registration(
         : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
-/* Raises *index to that of the last entry. */
+/* Adds the entries to the extract, and raises *index to the index of the last one. */
 static int add_entries(
     struct extract *extract, struct bytes rest, uint64_t school, uint64_t *index, struct error *err)
 {
     struct archive_entry entry;
     struct arena arena;
-    uint64_t last = 1; /* Of the registration. */
+    uint64_t last = 1; /* Index 1 is used for the school's registration. */
     int status = STATUS_OK;
     arena_init(&arena, SIZE_MAX);
     while (status == STATUS_OK && archive_entry_take(&rest, &entry)) {

@@ -5,7 +5,7 @@
 
 #include "documents/archive/year_archive.h"
 
-/* The highest feature level that an entry of the archive is stamped with. */
+/* Returns the highest feature level that an entry of the archive is stamped with. */
 uint32_t redraw_entries_level(struct archive_files files);
 
 /* `found` is the result of a successful archive_check(). All entries are used, whatever index is in

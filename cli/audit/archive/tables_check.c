@@ -88,8 +88,8 @@ static bool is_dated_early(const struct archive_drawn *drawn, int64_t last_ms)
     return (day_ms < drawn->made_ms ? day_ms : drawn->made_ms) + 2 * (int64_t)MS_IN_DAY < last_ms;
 }
 
-/* For an archive of an earlier release. The school's name is below the title on the first page. The
- * school's first time zone is not stored, so UTC is used. */
+/* Rebuilds an archive of an earlier release. The school's name is read from below the title on the
+ * first page. The school's first time zone is not stored, so UTC is used. */
 static int redraw_older(struct archive_files files, const struct archive_findings *found,
     struct year_archive **made, struct error *err)
 {
@@ -117,7 +117,7 @@ static bool has_tables(struct archive_files files)
     return false;
 }
 
-/* Every release writes tables, and one that knows these entries writes `drawn` too. */
+/* Every release writes tables. A release that can read these entries writes `drawn` too. */
 static void check_unlabelled(struct archive_files files, uint32_t level, struct tables_check *check)
 {
     struct archive_difference missing = {
@@ -268,7 +268,7 @@ void tables_check_print(const struct tables_check *check)
         const char *name = year_archive_school_name(check->truth);
         const struct bytes first = check->drawn.name;
         text_write(name, strlen(name), stdout);
-        if (!bytes_equal(first, bytes_of_text(name))) { /* No entry vouches for it. */
+        if (!bytes_equal(first, bytes_of_text(name))) { /* No entry proves the registered name. */
             printf("», registered as «");
             text_write((const char *)first.data, first.size, stdout);
         }

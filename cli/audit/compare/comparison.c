@@ -27,12 +27,12 @@ struct asking {
     struct sample sample_ahead;
     Zhurnal__V1__RowChoice choice;
     struct row_piece rebuilt;
-    struct arena arenas[2], *arena; /* One has `rebuilt`, and the other one choice.from. */
+    struct arena arenas[2], *arena; /* One arena has `rebuilt`, and the other has choice.from. */
     struct differences found;
     struct error tables; /* Why the rebuild has no tables of this school. */
     struct error log;    /* Set if a node has sent a wrong record. That ends the comparison. */
     const char *log_node;
-    size_t named; /* Differences of this school. */
+    size_t named; /* How many differences of this school are listed. */
 };
 
 /* ---- the state of a node ---- */
@@ -93,7 +93,7 @@ static void note_uncompared(
 {
     struct compared_node *node = &comparison->outcome.nodes[i];
     if (!node->uncompared[reason].holds) {
-        const struct error why = comparison->nodes[i].why; /* A copy: gcc suspects an overlap. */
+        const struct error why = comparison->nodes[i].why; /* Copied: gcc suspects an overlap. */
         (void)snprintf(node->uncompared[reason].detail, COMPARED_DETAIL_SIZE, "%s", why.text);
     }
     node->uncompared[reason].holds = true;
@@ -159,7 +159,7 @@ static enum uncompared follow_answer(struct asking *a, size_t i, const struct rp
     return rebuild_index(rebuild) == index ? UNCOMPARED_NOTHING : UNCOMPARED_INDEX;
 }
 
-/* Fills a->rebuilt. For a list it also fills a->found, by the node's rows if there are any. */
+/* Fills a->rebuilt. With is_list, also fills a->found, using the node's rows if there are any. */
 static enum uncompared read_rebuilt(
     struct asking *a, size_t i, bool is_list, const Zhurnal__V1__ListRowsResponse *served)
 {
@@ -182,7 +182,7 @@ static enum uncompared read_rebuilt(
     return status == STATUS_OK ? UNCOMPARED_NOTHING : UNCOMPARED_HERE;
 }
 
-/* Also notes the next school. A school that only the node has is compared too, to list its rows. */
+/* Compares the hashes, and notes the next school, even if only the node has that school. */
 static bool take_hash(struct asking *a, const Zhurnal__V1__HashRowsResponse *served)
 {
     uint8_t own[SHA256_SIZE];
@@ -212,7 +212,7 @@ static void keep_difference(struct asking *a, size_t i, struct difference *found
         a->named < DIFFERENCES_IN_SCHOOL && buffer_append(list, found, sizeof *found) == STATUS_OK;
 }
 
-/* The hash was wrong, so this is a difference whatever the node answers now. */
+/* Lists the differing rows. The hash was wrong, so it counts whatever the node answers now. */
 static enum uncompared name_differences(struct asking *a, size_t i)
 {
     struct piece_call call = call_for(a, i, true);
@@ -244,7 +244,7 @@ static bool hash_both(struct asking *a, size_t i, struct piece_call *call)
     return is_made;
 }
 
-/* If it returns UNCOMPARED_NOTHING, a->rebuilt is the piece that was compared. */
+/* If this returns UNCOMPARED_NOTHING, a->rebuilt is the piece that was compared. */
 static enum uncompared compare_piece(struct asking *a, size_t i)
 {
     struct piece_call call = call_for(a, i, false);
@@ -268,7 +268,7 @@ static enum uncompared try_piece(struct asking *a, size_t i)
     for (unsigned attempt = 1;; attempt++) {
         const uint64_t began_ms = steady_clock_ms();
         const enum uncompared reason = compare_piece(a, i);
-        /* A node that failed after filling the school's tables would fail so at each attempt. */
+        /* A node that failed after filling the school's tables would do so at each attempt. */
         if (reason == UNCOMPARED_NOTHING || reason == UNCOMPARED_HERE || attempt == ATTEMPTS ||
             (reason == UNCOMPARED_REFUSED && a->choice.of_reports) ||
             steady_clock_ms() - began_ms >= REPORT_TIMEOUT_MS) {
@@ -327,12 +327,12 @@ static uint64_t count_rows(struct source *source, enum fact_row_kind kind)
     return count;
 }
 
-/* Filling a school's tables takes about as long as comparing it. So the next school's are filled
- * meanwhile. False: there is nothing to fill. */
+/* Filling a school's tables takes about as long as comparing the school. So the next school's
+ * tables are filled meanwhile. Returns false if there is nothing to fill. */
 static bool choose_school_ahead(struct asking *a, const struct journal_reader *reader)
 {
     struct source source;
-    /* A school that only a node has may have come in between. */
+    /* A school that only a node has may have come before the school that was filled ahead. */
     if (a->school_ahead > a->school) {
         rebuild_drop_tables(&a->comparison->rebuild, a->school_ahead);
     }
@@ -344,7 +344,7 @@ static bool choose_school_ahead(struct asking *a, const struct journal_reader *r
     return a->school_ahead != 0;
 }
 
-/* False: the rebuild has failed. */
+/* Returns false if the rebuild has failed. */
 static bool begin_school(struct asking *a)
 {
     uint64_t *covered = a->comparison->outcome.covered;
@@ -442,7 +442,7 @@ void comparison_begin(
 
 int comparison_run(struct served_comparison *comparison)
 {
-    static struct asking a; /* It is too large for a stack. */
+    static struct asking a; /* This struct is too large for the stack. */
     const struct rebuild *rebuild = &comparison->rebuild;
     a = (struct asking){.comparison = comparison};
     a.arena = a.arenas;

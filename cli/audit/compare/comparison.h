@@ -25,7 +25,7 @@ struct asked_node {
 struct served_comparison {
     struct comparison_outcome outcome;
     bool hides_texts;
-    void (*use_tables)(struct rebuilt_tables tables); /* After each school. May be NULL. */
+    void (*use_tables)(struct rebuilt_tables tables); /* Called after each school. May be NULL. */
     struct asked_node nodes[ENDPOINTS_MAX];
     struct rebuild rebuild;
 };

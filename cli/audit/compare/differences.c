@@ -125,7 +125,7 @@ void difference_hide_texts(struct difference *difference)
 
 /* ---- rows ---- */
 
-/* The rows of `entries` and `verdicts` are about one entry. */
+/* A row of the table `entries` or `verdicts` is about one entry. This finds that entry. */
 static void find_entry(struct cell_place *place, const Zhurnal__V1__StoredRow *own,
     const struct journal_reader *reader)
 {

@@ -19,7 +19,7 @@ enum shown_in {
     SHOWN_IN_DIARY,
     SHOWN_IN_CARD,
     SHOWN_IN_REPORT,
-    SHOWN_IN_VIEWS, /* None of these, or it is not known. */
+    SHOWN_IN_VIEWS, /* None of the places above, or an unknown place. */
     SHOWN_IN_KINDS
 };
 
@@ -28,7 +28,7 @@ struct cell_value {
         CELL_NOTHING,
         CELL_RECORD, /* A whole row or event that is missing or different on the other side. */
         CELL_PLAIN,  /* A mark or a number. */
-        CELL_TEXT,   /* It may hold a name. */
+        CELL_TEXT,   /* A text, which may contain a name. */
         CELL_HIDDEN, /* A text that is left out. */
     } kind;
     char text[WORDS_NAME_SIZE];
@@ -37,9 +37,9 @@ struct cell_value {
 /* The location of a value. A field is 0 or empty if it is not known, or does not apply. */
 struct cell_place {
     uint64_t school, class_id, subject, page, lesson, period;
-    uint64_t pupil; /* Or another person: see is_of_adult. */
-    uint64_t entry; /* The index of the entry that it comes from. */
-    uint64_t row;   /* In a table of reports: the number in its first column. */
+    uint64_t pupil; /* This may also be an adult: see is_of_adult. */
+    uint64_t entry; /* The index of the entry that the value comes from. */
+    uint64_t row;   /* In a table of reports, the number in the row's first column. */
     uint32_t day, from_day, to_day;
     uint32_t event_kind;
     char table[WORDS_SIZE], column[WORDS_SIZE];
@@ -52,7 +52,7 @@ struct difference {
     struct cell_place place;
     struct cell_value served, rebuilt;
     char row_texts[WORDS_NAME_SIZE]; /* The first texts of a row in a table of reports. */
-    /* Empty where the place has no such thing. */
+    /* A name is empty if `place` has no such school, class, subject, pupil or period. */
     char school_name[WORDS_NAME_SIZE], class_name[WORDS_NAME_SIZE], subject_name[WORDS_NAME_SIZE],
         pupil_name[WORDS_NAME_SIZE], period_name[WORDS_SIZE];
     bool is_of_adult;
@@ -66,17 +66,17 @@ struct differences {
     size_t count;
 };
 
-/* The pieces begin at the same row and are of one index, and their hashes differ. So it finds at
- * least one difference, also if `served` is NULL because the node has not listed its rows. The
- * reader is the rebuild's, and gives the names. */
+/* The two pieces must begin at the same row, be read at the same index, and have different hashes.
+ * So at least one difference is found, even if `served` is NULL because the node has not listed its
+ * rows. `reader` reads the rebuild, and gives the names. */
 void differences_find(const Zhurnal__V1__ListRowsResponse *served, const struct row_piece *rebuilt,
     const struct journal_reader *reader, struct differences *found);
 
 /* Removes everything that may be the name of a person, or a text about a person. */
 void difference_hide_texts(struct difference *difference);
-/* Whether its values are marks, of a lesson or of a period. */
+/* Whether the values that differ are marks, of a lesson or of a period. */
 bool difference_is_of_mark(const struct difference *difference);
-/* Whether it is the same cell, with the same two values. */
+/* Whether both differences are in the same cell, with the same two values. */
 bool difference_is_same(const struct difference *a, const struct difference *b);
 
 /* ---- for fact_differences.c and table_differences.c ---- */
@@ -84,7 +84,7 @@ bool difference_is_same(const struct difference *a, const struct difference *b);
 /* Two rows with one key. One may be NULL. Nothing in `served` can be trusted. */
 struct row_pair {
     const Zhurnal__V1__StoredRow *served, *rebuilt;
-    const Zhurnal__V1__StoredRow *named; /* `rebuilt` if there is one. Never NULL. */
+    const Zhurnal__V1__StoredRow *named; /* `rebuilt`, or else `served`. Never NULL. */
 };
 /* Both functions take a difference of whole rows, and find more exactly what differs. */
 void fact_differences_add(struct differences *found, struct row_pair pair, struct difference whole);

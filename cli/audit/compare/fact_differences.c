@@ -1,4 +1,4 @@
-/* Says which facts of a row of the views differ, and whom they are about. */
+/* Finds which facts in a row of the views differ, and whom they are about. */
 #include "cli/audit/compare/differences.h"
 #include "journal/facts/packed.h"
 #include "journal/facts/row.h"
@@ -89,7 +89,7 @@ static struct cell_value show_number(uint64_t number)
     return value;
 }
 
-/* For two facts with the same mark, or with none. */
+/* Finds the member that differs between two facts that have the same mark, or no mark. */
 static void show_other_member(struct difference *d, const struct fact *a, const struct fact *b)
 {
     const bool is_decision = b->kind == KIND(YEAR_DECIDED);

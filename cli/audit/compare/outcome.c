@@ -124,7 +124,7 @@ static void write_quoted(const char *text, FILE *out)
     (void)fputs("»", out);
 }
 
-/* ", class «5А» (110)" */
+/* Writes a name and an id, for example: class «5А» (110). */
 static void write_named(const char *word, const char *name, uint64_t id, FILE *out)
 {
     if (name[0] == '\0' && id == 0) {
@@ -179,7 +179,7 @@ static const char *name_event(const struct cell_place *place, enum language lang
     return row == NULL ? NULL : language == RUSSIAN ? row->russian : event_table_name(row->kind);
 }
 
-/* "the page 3, the mark" */
+/* Writes which value differs, for example "the page 3, the mark". */
 static void write_what(const struct difference *d, enum language language, FILE *out)
 {
     const struct cell_place *place = &d->place;
@@ -393,7 +393,7 @@ static json_t *value_json(const struct cell_value *value)
                                                                 : json_true();
 }
 
-/* NULL: the difference is not in the tables of reports. */
+/* Returns NULL if the difference is not in the tables of reports. */
 static const char *name_report(const struct difference *d)
 {
     if (d->shown_in == SHOWN_IN_REPORT) {

@@ -39,19 +39,19 @@ struct rebuild {
     struct verifier *verifier;
     struct log_files files;
     struct log log;
-    struct record batch[REBUILD_BATCH]; /* Validated, and not in the log yet. */
+    struct record batch[REBUILD_BATCH]; /* Validated records that are not in the log yet. */
     size_t batch_count;
     struct arena batch_arena;
     struct rebuild_ahead ahead;
     struct error failure; /* Why the rebuild can supply no more rows. */
 };
 
-/* `directory` is the verifier's. A failure stays in rebuild->failure: the log can still be verified
- * without a copy of it. */
+/* `directory` is the verifier's directory. A failure is only stored in rebuild->failure, because
+ * the log can still be verified without a copy of it. */
 void rebuild_open(struct rebuild *rebuild, struct verifier *verifier, const char *directory);
 void rebuild_close(struct rebuild *rebuild);
 
-/* For a struct records_taker whose arg is the verifier: passes on what a node has withheld. */
+/* A `note` callback of records_taker. Tells the verifier (`arg`) what a node has withheld. */
 void rebuild_note_withheld(void *arg, const Zhurnal__V1__ReplayResponse *response);
 /* Keeps a record that the verifier has just taken. Does nothing unless the rebuild is open. */
 void rebuild_keep(struct rebuild *rebuild, const struct record *record);
@@ -75,14 +75,14 @@ int rebuild_catch_up(struct rebuild *rebuild, const struct rebuild_source *sourc
 bool rebuild_begin_view(struct rebuild *rebuild, struct rebuild_view *view);
 void rebuild_end_view(struct rebuild_view *view);
 
-/* Fills the piece as a node would. The tables of reports are filled first, for this sample; NULL:
- * whole. A school's sample stays the same until rebuild_drop_tables(). Returns a status. */
+/* Fills the piece as a node would. First fills the tables of reports for `sample`, or completely if
+ * it is NULL. Keep a school's sample the same until rebuild_drop_tables(). Returns a status. */
 int rebuild_read_piece(struct rebuild_view *view, const struct sample *sample,
     struct row_piece *piece, struct error *err);
 /* Begins to fill a school's tables on a second thread, so that rebuild_read_piece() finds little
- * left to do. A failure shows there. The sample is borrowed until rebuild_wait(). */
+ * left to do. That function reports any failure. The sample is borrowed until rebuild_wait(). */
 void rebuild_fill_ahead(struct rebuild *rebuild, uint64_t school, const struct sample *sample);
-/* Call it before those tables are read or dropped, and before the next school is filled ahead. */
+/* Call this before the tables filled ahead are read or dropped, and before the next fill ahead. */
 void rebuild_wait(struct rebuild *rebuild);
 /* Deletes a school's tables of reports, so that those of only two schools take room. */
 void rebuild_drop_tables(struct rebuild *rebuild, uint64_t school);

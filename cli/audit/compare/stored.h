@@ -10,12 +10,12 @@ enum stored_coverage { STORED_COMPARED, STORED_SAMPLED, STORED_NOT_COMPARED, STO
 
 enum { STORED_WORDS_SIZE = 1024 };
 
-/* Lists what gets this coverage in a run with this scope, with semicolons between the topics. It
- * leaves out the entries themselves, which every run verifies. False: the list is empty. */
+/* Lists the topics that get this coverage in a run with this scope, separated by semicolons. The
+ * entries are left out, because every run verifies them. Returns false if the list is empty. */
 bool stored_list(
     enum comparison_scope scope, enum stored_coverage coverage, char words[STORED_WORDS_SIZE]);
 
-/* What a table of the views is about. NULL: there is no such table. */
+/* Returns the topic of a table of the views, or NULL if there is no such table. */
 const char *stored_name_views_table(const char *table);
 
 #endif

@@ -1,4 +1,4 @@
-/* Says which cell of a row in the tables of reports differs, and whom the row is about. */
+/* Finds which cell of a row in the tables of reports differs, and whom the row is about. */
 #include "cli/audit/compare/differences.h"
 #include "journal/reports/schema.h"
 #include "journal/reports/table_rows.h"
@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The table `mark_set_all` has the events of the kind `mark_set`. 0: it is another table. */
+/* Returns the kind of event in a table, such as `mark_set` for `mark_set_all`. 0: another table. */
 static uint32_t kind_of_table(const char *table)
 {
     char name[SCHEMA_NAME_SIZE];

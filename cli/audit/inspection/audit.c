@@ -212,7 +212,7 @@ static bool is_any_behind(void)
     return is_behind;
 }
 
-/* `code` is that of the verification. A difference counts, whatever has failed after it. */
+/* `code` is the verification's exit code. A difference counts even if something failed later. */
 static enum conclusion conclude(int code)
 {
     const struct verify_observer *observer = &job.observer;

@@ -4,9 +4,9 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* Under «ЧТО СВЕРЕНО». */
+/* Writes the lines of the section «ЧТО СВЕРЕНО». */
 void coverage_write_compared(const struct inspection *inspection, FILE *out);
-/* Under «ЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ». */
+/* Writes the lines of the section «ЧЕГО ЭТА ПРОВЕРКА НЕ ПОКАЗЫВАЕТ». */
 void coverage_write_limits(const struct inspection *inspection, FILE *out);
 
 #endif

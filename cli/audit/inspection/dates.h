@@ -16,8 +16,8 @@ int dates_note(struct against *against, bool is_confirmed, struct inspection *in
 /* Saves the backdated entries, so that later runs do not report them again. */
 int dates_keep(const char *folder, const struct inspection *inspection, struct error *err);
 
-/* Lines for «ЧТО НАЙДЕНО» and for «ЧТО УТОЧНИТЬ», with at most `most` items in a list. They may
- * call a node for names. True: a list is longer. */
+/* These write the lines for «ЧТО НАЙДЕНО» and for «ЧТО УТОЧНИТЬ», with at most `most` items in a
+ * list. They may call a node for names. They return true if a list has more items. */
 bool dates_write_found(const struct inspection *inspection, size_t most, FILE *out);
 bool dates_write_uncertainties(const struct inspection *inspection, size_t most, FILE *out);
 

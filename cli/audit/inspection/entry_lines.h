@@ -1,4 +1,4 @@
-/* Says what an entry records, with its persons and marks, as the lines of lines.h. */
+/* Describes an entry, with its persons and marks, in the line format of lines.h. */
 #ifndef CLI_AUDIT_INSPECTION_ENTRY_LINES_H
 #define CLI_AUDIT_INSPECTION_ENTRY_LINES_H
 
@@ -11,14 +11,14 @@ struct entry_lines {
     struct cli_session session;
 };
 
-/* An indented item for each event. Writes nothing if the payload is no entry. */
+/* Writes an indented item for each event, or nothing if the payload is not an entry. */
 void entry_lines_write(struct entry_lines *lines, struct bytes payload, FILE *out);
 void entry_lines_close(struct entry_lines *lines);
 
-/* Adds a sentence to the present line, if the entry is a ClockReset. */
+/* If the entry is a ClockReset, adds a sentence with its reason to the current line. */
 void entry_lines_write_reset_reason(struct bytes payload, FILE *out);
 
-/* The name, or the number if the name is empty. */
+/* Writes the person's name, or the person's number if the name is empty. */
 void entry_lines_write_person(const char *before, const char *name, uint64_t person, FILE *out);
 const char *entry_lines_event_name(uint32_t kind);
 

@@ -1,5 +1,5 @@
-/* «Запись журнала №» is always an index of the log, as in receipts and reports. The place of an
- * entry among those of its school is «13-я по счёту». */
+/* On the page, «Запись журнала №» is always an index of the log, as in receipts and reports. The
+ * position of an entry among the entries of its school is written like «13-я по счёту». */
 #include "cli/audit/inspection/found.h"
 
 #include "base/time_units.h"

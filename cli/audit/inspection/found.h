@@ -1,4 +1,4 @@
-/* The section «ЧТО НАЙДЕНО» of the page, as the lines of lines.h. */
+/* Writes the section «ЧТО НАЙДЕНО» of the page, in the line format of lines.h. */
 #ifndef CLI_AUDIT_INSPECTION_FOUND_H
 #define CLI_AUDIT_INSPECTION_FOUND_H
 

@@ -8,11 +8,11 @@
 #define HANG "\t"
 #define DASH "–" HANG
 
-/* A whole item of a list. */
+/* Writes a whole item of a list. */
 void lines_item(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Begins an item with "Школа «Лицей» (77)". */
+/* Begins an item with the school's name and id, such as "Школа «Лицей» (77)". */
 void lines_begin_school(const struct inspection *inspection, uint64_t school, FILE *out);
-/* For a text from people or nodes. Writes nothing if it is empty. */
+/* Writes a text that comes from people or nodes. Writes nothing if the text is empty. */
 void lines_text(const char *before, const char *text, FILE *out);
 /* Whether a node has named this school. */
 bool lines_is_listed(const struct inspection *inspection, uint64_t school);

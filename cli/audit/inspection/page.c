@@ -87,8 +87,8 @@ static void write_school(const struct inspection *in, uint64_t school, FILE *out
     (void)fputc('\n', out);
 }
 
-/* The whole log covers each listed school, also one without entries. A run that has verified no
- * school names those that it was meant for. */
+/* A run over the whole log names each listed school, even one without entries. A run that has
+ * verified no school names the schools that it should have verified. */
 static void write_head(const struct inspection *in, bool has_verified, FILE *out)
 {
     char now[LOCAL_TIME_SIZE];
@@ -305,7 +305,7 @@ static void write_advice(const struct inspection *in, bool has_uncertainties, FI
 
 /* ---- the whole ---- */
 
-/* Most pages have no such section. False: out of memory. */
+/* Writes the section «ЧТО УТОЧНИТЬ», which most pages lack. Returns false if memory runs out. */
 static bool write_uncertainties(const struct inspection *in, size_t most, bool *has_more, FILE *out)
 {
     struct memory_text items;

@@ -4,8 +4,8 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* If a list is too long for the page, `full` gets the page with all its items. It may call a node
- * for the names in an entry. False: out of memory. */
+/* Writes the page. If a list is too long for it, `full` gets the page with all items. This may call
+ * a node for the names in an entry. Returns false if memory runs out. */
 bool inspection_page_write(const struct inspection *inspection, FILE *out, FILE *full);
 
 /* Writes the line by which later pages refer to this page. */

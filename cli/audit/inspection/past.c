@@ -67,7 +67,7 @@ static int64_t read_last_time(const struct witness_school *kept)
     return is_known ? (int64_t)time : witness_times_seen(kept, kept->held.checkpoint.size);
 }
 
-/* Release 0.4.0 has listed nothing, so the list begins at its last run. */
+/* Release 0.4.0 did not list changes, so after it the list begins at its last run. */
 static struct witness_time read_listed(const struct witness_school *kept, int64_t last_s)
 {
     struct buffer text = {0};
@@ -233,8 +233,8 @@ bool past_is_in_sheets(const struct inspection *inspection)
 
 /* ---- keeping ---- */
 
-/* The directory holds signed notes. This checkpoint was computed here, so a key signs it that is
- * then thrown away: the signature only says where it is from. */
+/* The directory stores signed notes. This checkpoint was computed here, so it is signed with a key
+ * that is then thrown away. The signature only says where the checkpoint comes from. */
 static int make_note(struct witness_copy *copy, struct error *err)
 {
     struct note_signer signer;

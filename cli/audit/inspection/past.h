@@ -20,11 +20,11 @@ int past_read(const char *dir, struct evidence_list *evidence, struct inspection
 
 /* Returns NULL if no run has seen this school. */
 struct inspected_school *past_find_school(const struct inspection *inspection, uint64_t id);
-/* Adds the school if it is new. NULL: no memory. */
+/* Returns the school, and adds it if it is new. Returns NULL if memory runs out. */
 struct inspected_school *past_add_school(struct inspection *inspection, uint64_t id);
 
-/* Notes what the log has of each school, and how that compares with the evidence of `dir`. It takes
- * the buffers out of the report. STATUS_OK or STATUS_NO_MEMORY. */
+/* Notes each school's history in the log, and how it compares with the evidence of `dir`. Takes the
+ * buffers out of the report. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int past_note(const char *dir, const struct verify_report *report, struct inspection *inspection);
 
 /* Returns the most serious result of the saved evidence and of --against, without printouts. */
@@ -48,7 +48,7 @@ int past_read_findings(const char *folder, struct inspection *inspection, struct
 int past_add_finding(const char *folder, struct bytes line, struct error *err);
 
 int past_keep_zone(const char *folder, int32_t minutes, struct error *err);
-/* Gives `names` the zone that was kept, if there is one. */
+/* Sets the time zone of `names` to the saved one, if there is one. */
 void past_read_zone(const char *folder, struct school_names *names);
 
 void past_free(struct inspection *inspection);

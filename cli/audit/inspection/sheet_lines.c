@@ -17,7 +17,8 @@ bool sheet_lines_has_match(const struct inspection *inspection)
     return found;
 }
 
-/* The sheets are sorted by school and size. `step` is -1 or 1. NULL: there is none. */
+/* Returns the school's previous (step -1) or next (step 1) printout that agrees with the journal,
+ * or NULL. The printouts are sorted by school and size. */
 static const struct inspected_sheet *next_match(const struct inspection *in, size_t from, int step)
 {
     const uint64_t school = in->sheets[from].checkpoint.school;
@@ -36,7 +37,7 @@ static bool is_newer_than_its_day(const struct inspected_sheet *sheet)
     return sheet->last_s / S_IN_DAY > civil_day_number(sheet->received_day) + 1;
 }
 
-/* A school's largest sheet covers the others. So only it and the new ones get a line. */
+/* A school's largest printout covers the others, so only it and the new ones get a line. */
 void sheet_lines_compared(const struct inspection *inspection, FILE *out)
 {
     char day[WORDS_SIZE];

@@ -1,13 +1,13 @@
-/* What the page says about the sheets of sheets.h, as the lines of lines.h. */
+/* Writes the page's lines about the printouts of sheets.h, in the line format of lines.h. */
 #ifndef CLI_AUDIT_INSPECTION_SHEET_LINES_H
 #define CLI_AUDIT_INSPECTION_SHEET_LINES_H
 
 #include "cli/audit/inspection/inspection.h"
 
-/* Whether the journal agrees with a sheet. */
+/* Whether the journal agrees with at least one printout. */
 bool sheet_lines_has_match(const struct inspection *inspection);
 
-/* For «ЧТО СВЕРЕНО», for «ЧТО НАЙДЕНО» and for «ЧТО УТОЧНИТЬ». */
+/* These write the lines of «ЧТО СВЕРЕНО», «ЧТО НАЙДЕНО» and «ЧТО УТОЧНИТЬ». */
 void sheet_lines_compared(const struct inspection *inspection, FILE *out);
 void sheet_lines_found(const struct inspection *inspection, FILE *out);
 void sheet_lines_uncertainties(const struct inspection *inspection, FILE *out);

@@ -39,7 +39,7 @@ static struct inspected_sheet *find_sheet(const struct inspection *inspection, c
     return NULL;
 }
 
-/* Takes the note out of the piece, if the sheet is new. NULL: no memory. */
+/* Finds or adds the printout. A new one takes the note out of the piece. NULL: out of memory. */
 static struct inspected_sheet *sheet_of(struct inspection *inspection, struct evidence *piece)
 {
     char root[2 * ROOT_BYTES_IN_NAME + 1];
@@ -134,7 +134,7 @@ static int read_source(const char *source, struct evidence_list *list)
               "бумаги, PDF или фотографии прочитайте телефоном и сохраните в текстовый файл.");
 }
 
-/* The administrator supplies log.pub too. So a key that it lacks is no reason to refuse a sheet. */
+/* The administrator supplies log.pub too, so a printout is not refused for a key missing there. */
 static int check_piece(
     const struct evidence *piece, const struct cli_session *session, const struct note_keys *keys)
 {

@@ -8,7 +8,7 @@
 
 #include "cli/audit/inspection/inspection.h"
 
-/* For the rows of --sheet and --received. */
+/* The handlers of the options --sheet and --received. */
 bool sheets_take_source(void *arg, const char *text);
 bool sheets_take_day(void *arg, const char *text);
 
@@ -23,7 +23,7 @@ int sheets_read_kept(const char *folder, struct evidence_list *evidence,
 void sheets_note(const struct against_result *result, struct inspection *inspection);
 /* Whether the printout was compared, and the journal agrees with it. */
 bool sheets_is_same(const struct inspected_sheet *sheet);
-/* Whether the journal agrees with a sheet of this school. */
+/* Whether the journal agrees with a printout of this school. */
 bool sheets_match(const struct inspection *inspection, uint64_t school);
 /* Returns the most serious result among the printouts that were compared. */
 enum witness_word sheets_word(const struct inspection *inspection);
@@ -31,7 +31,7 @@ enum witness_word sheets_word(const struct inspection *inspection);
 /* Saves the new printouts that were compared, and sets aside those that a recovery has cut. */
 int sheets_keep(const char *folder, const struct inspection *inspection, struct error *err);
 
-/* NULL: out of memory. */
+/* Returns NULL if memory runs out. */
 json_t *sheets_json(const struct inspection *inspection);
 void sheets_free(struct inspection *inspection);
 

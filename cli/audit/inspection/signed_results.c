@@ -9,7 +9,7 @@
 
 /* ---- the register ---- */
 
-/* The columns in the order of the sentence. */
+/* The columns of the register, in the order in which the page prints them. */
 static const struct {
     const char *column, *before;
     bool may_name_a_person;

@@ -1,5 +1,5 @@
-/* What a run of `zhurnalctl witness` has found. It is printed at the end, the gravest first, as
- * `check` prints its own.
+/* The findings of a run of `zhurnalctl witness`. They are printed at the end, the most serious
+ * first, in the same form as the findings of `check`.
  *
  * Threads: one. */
 #ifndef CLI_AUDIT_WITNESS_FINDINGS_H

@@ -22,13 +22,13 @@ struct witness_home {
     int64_t now; /* In seconds. Later than the previous check, so that nodes can sort the checks. */
 };
 
-/* Makes what is missing. name is that of the witness's certificate. The keys of tls/log.pub are
- * added to the directory's; tls may be NULL. Call witness_home_close() in every case. */
+/* Creates the missing files. `name` is the name in the witness's certificate. The keys of
+ * tls/log.pub are added to the directory's; tls may be NULL. Always call witness_home_close(). */
 int witness_home_open(struct witness_home *home, const char *dir, const char *name, const char *tls,
     struct error *err);
 void witness_home_close(struct witness_home *home);
 
-/* Adds a key to log.pub. STATUS_EXISTS, without a sentence: it is there already. */
+/* Adds a key to log.pub. If the key is there already, returns STATUS_EXISTS and no sentence. */
 int witness_home_add_log_key(
     struct witness_home *home, const struct note_key *key, struct error *err);
 

@@ -12,9 +12,9 @@
 struct round_node {
     bool is_asked; /* The node answers, and is in the newest epoch. */
     uint64_t epoch;
-    bool has_checkpoint; /* Of the present school. */
+    bool has_checkpoint; /* `checkpoint` is set for the current school. */
     struct checkpoint checkpoint;
-    struct error failure; /* The first one. Each node gets one line at most. */
+    struct error failure; /* The first failure. Each node gets one line at most. */
 };
 
 struct round {
@@ -32,8 +32,8 @@ struct round {
     /* The node that had all entries at current_s, which is 0 if a majority confirmed no node. */
     unsigned current_node;
     int64_t current_s;
-    struct witness_time current; /* What that node has of the present school. */
-    /* The present question, and its answer. */
+    struct witness_time current; /* That node's history of the current school. */
+    /* The school and the node that are being asked, and the answer. */
     uint64_t school;
     unsigned at;
     struct rpc_answer answer;
@@ -247,7 +247,7 @@ static void fetch_checkpoints(struct round *round)
         .is_confirmed = round->current_s != 0 && node->has_checkpoint};
 }
 
-/* Chooses the node with the longest history among those that are left. False: none is. */
+/* Chooses the remaining node with the longest history. Returns false if no node remains. */
 static bool choose_longest(struct round *round)
 {
     struct round_node *longest = NULL;

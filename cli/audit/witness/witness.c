@@ -9,11 +9,11 @@
 
 /* ---- --compare ---- */
 
-/* Compares what two witnesses hold. It calls no node, and changes nothing. */
+/* Compares the histories that two witnesses have saved. It calls no node, and changes nothing. */
 
 struct pair {
     const char *dirs[2];
-    struct note_keys log_keys; /* From dirs[0], because dirs[1] may come from anybody. */
+    struct note_keys log_keys; /* Read from dirs[0], because dirs[1] may come from anybody. */
     struct findings *findings;
 };
 
@@ -51,7 +51,7 @@ static void report(const struct pair *pair, uint64_t school, const struct witnes
             (json_int_t)mine->checkpoint.size, "other", (json_int_t)theirs->checkpoint.size));
 }
 
-/* Returns false if one of the two has never seen the school. */
+/* Returns false if one of the two witnesses has never seen the school. */
 static bool compare_school(const struct pair *pair, uint64_t school)
 {
     static struct witness_school kept[2];
