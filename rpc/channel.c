@@ -129,7 +129,6 @@ static int connect_to(
     return STATUS_OK;
 }
 
-/* Tries the next address of the host name. */
 static void try_next(struct rpc_channel *channel, const char *why)
 {
     struct error err;

@@ -8,8 +8,6 @@
 
 enum { PAYLOAD_BYTES_MAX = 32 << 20 };
 
-/* ---- bounds ---- */
-
 static size_t count_of(const struct time_bounds *bounds)
 {
     return bounds->all.size / sizeof(struct time_bound);
@@ -118,8 +116,6 @@ void backdated_uncertain_after(struct backdated *found, uint64_t index)
         found->entries[i - 1].bound.seen.is_confirmed = false;
     }
 }
-
-/* ---- entries ---- */
 
 static int add_entry(struct backdated *found, struct backdated_entry entry, struct bytes payload)
 {

@@ -418,7 +418,6 @@ static int take_report_word(
     return STATUS_OK;
 }
 
-/* Adds the checkpoint to the report that was read last. */
 static int add_to_report(const struct parser *p, const struct checkpoint *checkpoint)
 {
     struct evidence *last = &p->list->pieces[p->list->count - 1];

@@ -218,7 +218,6 @@ static int show(struct replay *replay, const Zhurnal__V1__ReplayResponse *record
     return EXIT_OK;
 }
 
-/* Whether no more records are wanted. */
 static bool is_over(const struct replay *replay)
 {
     return replay->failed != EXIT_OK || replay->unwritable ||

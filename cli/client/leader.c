@@ -23,8 +23,6 @@ void leader_close(struct leader_search *cluster)
     session_close(&cluster->session);
 }
 
-/* ---- addresses ---- */
-
 const Zhurnal__V1__StatusResponse *leader_ask(
     struct leader_search *cluster, const char *address, struct rpc_answer *answer)
 {
@@ -41,8 +39,6 @@ const Zhurnal__V1__StatusResponse *leader_ask(
     }
     return session_status(&cluster->session, endpoint, answer);
 }
-
-/* ---- the leader ---- */
 
 const Zhurnal__V1__GroupStatus *leader_group(const struct leader_search *cluster)
 {
@@ -87,7 +83,6 @@ static bool ask(struct leader_search *cluster, unsigned endpoint)
     return leads;
 }
 
-/* Asks the node that the last answer names as the leader. */
 static bool ask_named_leader(struct leader_search *cluster)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);

@@ -16,7 +16,6 @@ static void forget_answers(struct settings_round *round)
     }
 }
 
-/* Asks the endpoints that have not been asked. */
 static void ask(struct settings_round *round)
 {
     for (; round->asked < round->context.endpoint_count; round->asked++) {

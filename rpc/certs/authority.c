@@ -75,7 +75,6 @@ static bool is_called_so(const struct authority *authority)
     return n > 0 && strcmp(subject, expected) == 0;
 }
 
-/* Parses the PEM text in authority->pem. */
 static int parse(struct authority *authority, struct error *err)
 {
     mbedtls_x509_crt *crt = &authority->certificate;

@@ -90,7 +90,6 @@ bool identity_serves(const struct identity *identity, uint64_t school);
 bool identity_names_school(const struct identity *identity, uint64_t school);
 /* True for an auditor of some schools, who learns nothing of the others, nor of school 0. */
 bool identity_audits_some(const struct identity *identity);
-/* True if certificates of this kind may name schools. */
 bool identity_kind_has_schools(enum identity_kind kind);
 
 /* True if the certificate has any limit. NULL is allowed. */

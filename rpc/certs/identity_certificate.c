@@ -8,8 +8,6 @@
 
 #include <assert.h>
 
-/* ---- usages ---- */
-
 struct usages {
     bool server;
     bool client;
@@ -46,8 +44,6 @@ static int check_usages(
         node ? "a node's certificate must be for servers and clients, and nothing else"
              : "the certificate of a client must be for clients, and nothing else");
 }
-
-/* ---- hosts ---- */
 
 /* A node's certificate may contain no other node's name under .zhurnal. Otherwise it could answer
  * for that node. */
@@ -92,8 +88,6 @@ static int check_hosts(
     }
     return STATUS_OK;
 }
-
-/* ---- the whole ---- */
 
 static int read_names(struct identity *identity, const mbedtls_x509_crt *crt, struct error *err)
 {

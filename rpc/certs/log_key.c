@@ -30,8 +30,6 @@ static int path_in(char path[PATH_MAX], const char *dir, const char *file, struc
                                  : error_set(err, STATUS_INVALID, "%s: the path is too long", dir);
 }
 
-/* ---- reading ---- */
-
 static int read_file(const char *dir, const char *file, struct buffer *text, struct error *err)
 {
     char path[PATH_MAX];
@@ -117,8 +115,6 @@ int log_key_read(
     buffer_deinit(&public_text);
     return status;
 }
-
-/* ---- writing ---- */
 
 int log_key_public_text(const struct note_keys *keys, struct buffer *out)
 {

@@ -289,7 +289,6 @@ void http2_fed(struct http2_connection *c, int status, const char *why)
     }
 }
 
-/* Decrypts data and passes it to the session. */
 static void feed_tls(struct http2_connection *c, struct bytes ciphertext)
 {
     struct error err = {.text = ""};

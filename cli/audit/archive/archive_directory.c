@@ -16,8 +16,6 @@
 
 enum { FILES_MAX = 10000, NAME_SIZE = 512 };
 
-/* ---- writing ---- */
-
 /* Copies the path without its trailing slashes. */
 static const char *trimmed(const char *path, char out[CLI_PATH_SIZE])
 {
@@ -89,8 +87,6 @@ int archive_directory_write(const char *path, struct archive_files files, struct
     }
     return directory_sync_parent(path) == STATUS_OK ? STATUS_OK : file_error(err, "flush", path);
 }
-
-/* ---- reading ---- */
 
 static int map_file(const char *path, struct bytes *bytes, struct error *err)
 {

@@ -14,8 +14,6 @@ struct stored_facts {
     size_t count;
 };
 
-/* ---- the place ---- */
-
 static struct fact_row row_of_key(ProtobufCBinaryData key)
 {
     struct row_reader reader = row_reader_of(field_bytes(key));
@@ -65,8 +63,6 @@ static void place_fact(struct difference *d, const struct fact *fact)
         : place->pupil != 0                        ? SHOWN_IN_DIARY
                                                    : SHOWN_IN_VIEWS;
 }
-
-/* ---- the values ---- */
 
 static struct cell_value show_fact(const struct fact *fact)
 {
@@ -123,8 +119,6 @@ static void add_facts(struct differences *found, struct difference d, const stru
     }
     differences_add(found, &d);
 }
-
-/* ---- the rows ---- */
 
 /* The caller frees `at`. A row that is missing has no facts. */
 static struct stored_facts read_facts(const struct fact_row *row, const Zhurnal__V1__StoredRow *of)

@@ -172,7 +172,6 @@ static const char *field_in_words(const char *field, enum language language)
     return field;
 }
 
-/* Returns NULL if the row is not about an event, or if the kind of event is unknown. */
 static const char *name_event(const struct cell_place *place, enum language language)
 {
     const struct event_row *row = event_table_find(place->event_kind);
@@ -393,7 +392,6 @@ static json_t *value_json(const struct cell_value *value)
                                                                 : json_true();
 }
 
-/* Returns NULL if the difference is not in the tables of reports. */
 static const char *name_report(const struct difference *d)
 {
     if (d->shown_in == SHOWN_IN_REPORT) {

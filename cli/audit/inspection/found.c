@@ -93,7 +93,6 @@ static const char *endpoint_of(const struct inspection *in, const struct compare
     return "не из вашего списка";
 }
 
-/* `nodes` has one bit for each node to list. */
 static void write_nodes(const struct inspection *in, uint32_t nodes, FILE *out)
 {
     const struct comparison_outcome *outcome = &in->comparison;

@@ -30,7 +30,6 @@ static bool is_retired(const struct health_node *nodes, unsigned count, const ch
     return false;
 }
 
-/* Returns NULL if the list is full. */
 static struct health_copy *find_or_add(struct health_copies *copies, const char *name)
 {
     for (unsigned i = 0; i < copies->count; i++) {

@@ -14,7 +14,6 @@ struct trip {
     uint64_t from, to, us;
 };
 
-/* Returns NULL if the node does not answer. */
 static const node_status *status_of(const struct health_view *view, unsigned i)
 {
     return group_of(&view->nodes[i]) != NULL ? view->nodes[i].status : NULL;

@@ -22,8 +22,6 @@ static const char HEAD[] =
 /* Older versions treat this line as a comment. */
 static const char LINEAGE[] = "# lineage: ";
 
-/* ---- reading ---- */
-
 /* Other comments are skipped, and so is a damaged lineage: the next exchange brings it back. */
 static int read_remark(struct signed_settings *settings, struct bytes line)
 {
@@ -109,8 +107,6 @@ int signed_settings_load(struct signed_settings *settings, const char *path,
     buffer_deinit(&text);
     return status;
 }
-
-/* ---- writing ---- */
 
 /* Appends a comment line for people. No program reads it. */
 static int append_remark(const struct signed_setting *item, struct buffer *out)
