@@ -2,7 +2,6 @@
 #include "rpc/call_private.h"
 #include "rpc/certs/identity.h"
 #include "rpc/metadata.h"
-#include "rpc/status_details.h"
 
 #include <assert.h>
 #include <stdio.h>

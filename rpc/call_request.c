@@ -54,14 +54,6 @@ void call_on_header(void *user, struct bytes name, struct bytes value)
     }
 }
 
-static nghttp2_nv header_of(const char *name, const char *value)
-{
-    return (nghttp2_nv){.name = (uint8_t *)name,
-        .namelen = strlen(name),
-        .value = (uint8_t *)value,
-        .valuelen = strlen(value)};
-}
-
 /* The body is an error of the Connect protocol. Its clients show the message, and so does curl. */
 static int send_sentence(struct http2_stream *stream)
 {
@@ -80,7 +72,7 @@ static int send_sentence(struct http2_stream *stream)
 static void refuse_http(struct rpc_call *call, const char *status)
 {
     const nghttp2_nv headers[] = {
-        header_of(":status", status), header_of("content-type", "application/json")};
+        http2_header(":status", status), http2_header("content-type", "application/json")};
     call->state = CALL_OVER;
     call->code = GRPC_UNIMPLEMENTED;
     if (http2_stream_respond(call->stream, headers, 2, call->is_head) != STATUS_OK ||

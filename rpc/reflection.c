@@ -6,7 +6,6 @@
 #include <grpc/reflection/v1/reflection.pb-c.h>
 
 #include <stdlib.h>
-#include <string.h>
 
 /* The messages of v1alpha have the same bytes, so those of v1 serve both. */
 typedef Grpc__Reflection__V1__ServerReflectionRequest Request;

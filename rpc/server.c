@@ -4,7 +4,6 @@
 #include "rpc/certs/identity.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 enum {

@@ -11,12 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NV(NAME, VALUE)                      \
-    ((nghttp2_nv){.name = (uint8_t *)(NAME), \
-        .value = (uint8_t *)(VALUE),         \
-        .namelen = sizeof(NAME) - 1,         \
-        .valuelen = strlen(VALUE)})
-
 /* ---- beginning ---- */
 
 static uint64_t left_ms(const struct rpc_stream *stream)
@@ -33,22 +27,22 @@ void stream_open(struct rpc_stream *stream)
     char age[METADATA_AGE_SIZE];
     enum { ALWAYS = 7, OPTIONAL = 2 };
     nghttp2_nv headers[ALWAYS + OPTIONAL] = {
-        NV(":method", "POST"),
-        NV(":scheme", channel->options.tls != NULL ? "https" : "http"),
-        NV(":path", stream->path),
-        NV(":authority", channel->authority),
-        NV("te", "trailers"),
-        NV("content-type", "application/grpc"),
-        NV("user-agent", "zhurnal"),
+        http2_header(":method", "POST"),
+        http2_header(":scheme", channel->options.tls != NULL ? "https" : "http"),
+        http2_header(":path", stream->path),
+        http2_header(":authority", channel->authority),
+        http2_header("te", "trailers"),
+        http2_header("content-type", "application/grpc"),
+        http2_header("user-agent", "zhurnal"),
     };
     size_t count = ALWAYS;
     if (stream->options.timeout_ms > 0) {
         (void)metadata_timeout_encode(left_ms(stream), timeout);
-        headers[count++] = NV("grpc-timeout", timeout);
+        headers[count++] = http2_header("grpc-timeout", timeout);
     }
     if (stream->options.has_max_age) {
         (void)metadata_age_encode(stream->options.max_age_ms, age);
-        headers[count++] = NV(METADATA_MAX_AGE, age);
+        headers[count++] = http2_header(METADATA_MAX_AGE, age);
     }
     if (stream->waits) {
         stream->waits = false;

@@ -4,7 +4,6 @@
 #include "rpc/client.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 struct sync {
     struct rpc_answer *answer;

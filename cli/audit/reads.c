@@ -282,11 +282,6 @@ static int reads_show_end(struct reads_shown *shown, bool wants_table)
     return code == EXIT_OK && shown->has_silent ? EXIT_UNREACHABLE : code;
 }
 
-static void reads_show_deinit(struct reads_shown *shown)
-{
-    table_deinit(&shown->table);
-}
-
 /* ---- the options ---- */
 
 enum { USUAL_LINES = 100, PAGE_LINES = 1000, NAMESAKES_MAX = 10 };
@@ -475,7 +470,7 @@ static int run(const struct context *context, int argc, char **argv)
     code = code == EXIT_OK ? ask(&session, &request, &shown) : code;
     session_close(&session);
     code = code == EXIT_OK ? reads_show_end(&shown, !context->json) : code;
-    reads_show_deinit(&shown);
+    table_deinit(&shown.table);
     return code;
 }
 

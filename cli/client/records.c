@@ -3,7 +3,6 @@
 #include "proto/codec/wire.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 
 /* A field of zhurnal.v1.ReplayResponse, and the largest verdict in memory. */
 enum { RESPONSE_VERDICT = 4, VERDICT_ARENA = 16 << 20 };

@@ -156,18 +156,11 @@ int authority_create(struct authority **authority, const uint8_t cluster[UUID_SI
     return STATUS_OK;
 }
 
-static int path_in(char path[PATH_MAX], const char *dir, const char *file, struct error *err)
-{
-    int n = snprintf(path, PATH_MAX, "%s/%s", dir, file);
-    return n > 0 && n < PATH_MAX ? STATUS_OK
-                                 : error_set(err, STATUS_INVALID, "%s: the path is too long", dir);
-}
-
 static int paths_in(
     char certificate[PATH_MAX], char key[PATH_MAX], const char *dir, struct error *err)
 {
-    int status = path_in(certificate, dir, "ca.pem", err);
-    return status == STATUS_OK ? path_in(key, dir, "ca.key", err) : status;
+    int status = pem_file_path(certificate, dir, "ca.pem", err);
+    return status == STATUS_OK ? pem_file_path(key, dir, "ca.key", err) : status;
 }
 
 int authority_save(const struct authority *authority, const char *dir, struct error *err)

@@ -6,8 +6,6 @@
 
 #include <mbedtls/oid.h>
 
-#include <assert.h>
-
 struct usages {
     bool server;
     bool client;

@@ -23,17 +23,10 @@ void log_key_wipe(struct log_keys *key)
     key->keys.count = 0;
 }
 
-static int path_in(char path[PATH_MAX], const char *dir, const char *file, struct error *err)
-{
-    int n = snprintf(path, PATH_MAX, "%s/%s", dir, file);
-    return n > 0 && n < PATH_MAX ? STATUS_OK
-                                 : error_set(err, STATUS_INVALID, "%s: the path is too long", dir);
-}
-
 static int read_file(const char *dir, const char *file, struct buffer *text, struct error *err)
 {
     char path[PATH_MAX];
-    int status = path_in(path, dir, file, err);
+    int status = pem_file_path(path, dir, file, err);
     return status == STATUS_OK ? pem_file_read(path, text, err) : status;
 }
 
@@ -131,7 +124,7 @@ int log_key_public_text(const struct note_keys *keys, struct buffer *out)
 static int write_file(const char *dir, const char *file, struct bytes text, struct error *err)
 {
     char path[PATH_MAX];
-    int status = path_in(path, dir, file, err);
+    int status = pem_file_path(path, dir, file, err);
     return status == STATUS_OK ? file_replace(path, text, FILE_PRIVATE, err) : status;
 }
 
@@ -193,7 +186,7 @@ void log_key_remove(const char *dir)
         LOG_KEY_FILE, LOG_KEY_FILE ".new", LOG_KEY_PUBLIC_FILE, LOG_KEY_PUBLIC_FILE ".new"};
     char path[PATH_MAX];
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
-        if (path_in(path, dir, files[i], NULL) == STATUS_OK) {
+        if (pem_file_path(path, dir, files[i], NULL) == STATUS_OK) {
             (void)unlink(path);
         }
     }

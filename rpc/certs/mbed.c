@@ -5,7 +5,6 @@
 #include <mbedtls/error.h>
 #include <mbedtls/platform_util.h>
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 

@@ -1,5 +1,6 @@
 #include "rpc/http2/http2.h"
 
+#include "base/numbers.h"
 #include "rpc/http2/http2_private.h"
 
 #include <arpa/inet.h>
@@ -195,17 +196,12 @@ static void on_timer(uv_timer_t *timer)
 /* Ticks often enough for the shortest timeout. */
 static unsigned tick_ms(const struct http2_options *options)
 {
-    unsigned shortest = options->handshake_timeout_ms;
-    if (options->keepalive_ms < shortest) {
-        shortest = options->keepalive_ms;
+    uint64_t shortest = min_u64(options->handshake_timeout_ms, options->keepalive_ms);
+    shortest = min_u64(shortest, options->keepalive_timeout_ms);
+    if (options->server) {
+        shortest = min_u64(shortest, options->unread_ms);
     }
-    if (options->keepalive_timeout_ms < shortest) {
-        shortest = options->keepalive_timeout_ms;
-    }
-    if (options->server && options->unread_ms < shortest) {
-        shortest = options->unread_ms;
-    }
-    unsigned tick = shortest / 4;
+    unsigned tick = (unsigned)(shortest / 4);
     return tick < TICK_MIN_MS ? TICK_MIN_MS : tick > TICK_MAX_MS ? TICK_MAX_MS : tick;
 }
 

@@ -158,6 +158,14 @@ void http2_connection_refuse(struct http2_connection *connection, const char *wh
 
 /* ---- Streams ---- */
 
+static inline nghttp2_nv http2_header(const char *name, const char *value)
+{
+    return (nghttp2_nv){.name = (uint8_t *)name,
+        .namelen = strlen(name),
+        .value = (uint8_t *)value,
+        .valuelen = strlen(value)};
+}
+
 /* Creates a client's stream. It can be written to before it is opened. Returns NULL without memory.
  */
 struct http2_stream *http2_stream_create(void *user);

@@ -1,9 +1,5 @@
 #include "rpc/http2/http2_private.h"
 
-#include <assert.h>
-#include <stdio.h>
-#include <stdlib.h>
-
 enum {
     STREAM_WINDOW = 256 << 10,
     CONNECTION_WINDOW = 4 << 20,

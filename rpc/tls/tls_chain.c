@@ -2,8 +2,6 @@
 
 #include "rpc/certs/mbed.h"
 
-#include <assert.h>
-
 /* RFC 5246 §6.2.1 and §7.4. */
 enum {
     CHANGE_CIPHER_SPEC = 20,

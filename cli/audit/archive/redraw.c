@@ -7,7 +7,6 @@
 #include "journal/reads/calls.h"
 #include "journal/reports/extract.h"
 #include "journal/rules/deadlines.h"
-#include "journal/rules/validator.h"
 #include "proto/codec/encode.h"
 #include "proto/feature_levels.h"
 #include "proto/words/words.h"

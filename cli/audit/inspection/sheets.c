@@ -2,7 +2,6 @@
 
 #include "base/array.h"
 #include "base/civil_day.h"
-#include "base/directory.h"
 #include "base/file.h"
 #include "base/hex.h"
 #include "base/time_units.h"

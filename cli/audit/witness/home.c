@@ -9,11 +9,8 @@
 #include "proto/proof/proof_text.h"
 #include "proto/proof/witness_files.h"
 
-#include <errno.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #define SIGNING_KEY "signing.key"
 #define LOG_KEYS    "log.pub"

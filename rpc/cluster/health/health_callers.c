@@ -2,7 +2,6 @@
  * and this file combines the reports. */
 #include "base/numbers.h"
 #include "base/time_units.h"
-#include "rpc/certs/certificate.h"
 #include "rpc/certs/copy_identity.h"
 #include "rpc/certs/district_name.h"
 #include "rpc/cluster/health/health_private.h"
@@ -113,10 +112,7 @@ static bool join(const struct health_view *view, struct sighting *seen)
 static bool serves(const struct sighting *seen, uint64_t school)
 {
     const Zhurnal__V1__Principal *principal = seen->caller->principal;
-    bool found = false;
-    for (size_t i = 0; i < principal->n_schools; i++) {
-        found = found || principal->schools[i] == school;
-    }
+    bool found = numbers_have(principal->schools, principal->n_schools, school);
     for (size_t i = 0; seen->report != NULL && i < seen->report->n_schools; i++) {
         found = found || seen->report->schools[i]->school == school;
     }

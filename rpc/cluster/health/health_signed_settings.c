@@ -4,7 +4,6 @@
 #include "proto/feature_levels.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/cluster/health/health_private.h"
-#include "rpc/cluster/signed_settings/signed_setting.h"
 
 #include <stdio.h>
 
