@@ -321,7 +321,7 @@ static bool deliver_next(struct rpc_call *call)
 }
 
 /* For calls that take one message: refuse a second or too large one before buffering it. */
-static void look_ahead(struct rpc_call *call)
+static void check_before_buffering(struct rpc_call *call)
 {
     struct bytes message;
     int status = framing_peek(&call->framing, &message);
@@ -348,7 +348,7 @@ void call_deliver(struct rpc_call *call)
     rpc_call_ref(call);
     if (call->state == CALL_OPEN && takes_one(call)) {
         if (call->receiving) {
-            look_ahead(call);
+            check_before_buffering(call);
         }
         if (call->state == CALL_OPEN && call->remote_end && call->receiving &&
             turns_admit(&call->server->turns, call)) {

@@ -41,7 +41,7 @@ static void on_timer(uv_timer_t *timer)
     struct rpc_channel *channel = timer->data;
     if (channel->current != NULL) {
         http2_connection_close(channel->current->http2, "no connection in time");
-    } else if (channel->looking) {
+    } else if (channel->is_resolving) {
         (void)uv_cancel((uv_req_t *)&channel->lookup);
     } else {
         start_attempt(channel);
@@ -146,7 +146,7 @@ static void try_next(struct rpc_channel *channel, const char *why)
 static void on_looked_up(uv_getaddrinfo_t *lookup, int status, struct addrinfo *addresses)
 {
     struct rpc_channel *channel = lookup->data;
-    channel->looking = false;
+    channel->is_resolving = false;
     channel->addresses = channel->next_address = addresses;
     if (channel->closing) {
         forget_addresses(channel);
@@ -187,11 +187,11 @@ static void start_attempt(struct rpc_channel *channel)
         return;
     }
     channel->lookup.data = channel;
-    channel->looking = true;
+    channel->is_resolving = true;
     int error =
         uv_getaddrinfo(channel->loop, &channel->lookup, on_looked_up, channel->host, port, &hints);
     if (error != 0) {
-        channel->looking = false;
+        channel->is_resolving = false;
         attempt_failed(channel, uv_strerror(error));
     }
 }
@@ -405,7 +405,7 @@ static void on_deadlines_closed(struct call_deadlines *deadlines)
 /* When nothing is in progress any more, closes the handles; then the memory is freed. */
 static void part(struct rpc_channel *channel)
 {
-    if (channel->parting || channel->looking || !LIST_EMPTY(&channel->connections) ||
+    if (channel->parting || channel->is_resolving || !LIST_EMPTY(&channel->connections) ||
         !TAILQ_EMPTY(&channel->ended)) {
         return;
     }
@@ -425,7 +425,7 @@ void rpc_channel_close(struct rpc_channel *channel, void (*closed)(void *arg), v
     channel->closed_arg = arg;
     uv_timer_stop(&channel->timer);
     forget_addresses(channel);
-    if (channel->looking) {
+    if (channel->is_resolving) {
         (void)uv_cancel((uv_req_t *)&channel->lookup);
     }
     struct rpc_stream *stream;

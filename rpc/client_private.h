@@ -29,7 +29,7 @@ struct rpc_channel {
     bool untrusted; /* The last attempt failed because of a certificate. */
     /* The state of the DNS lookup and of the attempt to connect. */
     uv_getaddrinfo_t lookup;
-    bool looking;
+    bool is_resolving;
     struct addrinfo *addresses, *next_address;
     uv_timer_t timer; /* Limits an attempt, or the pause between two. */
     unsigned failures;

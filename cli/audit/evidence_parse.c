@@ -18,7 +18,7 @@
  * a report, a checkpoint or a receipt proves is written in ASCII. So the other letters are dropped,
  * and it does not matter in which encoding they came, or whether a shell has garbled them. */
 
-enum { LOOKED_AT = 512 };
+enum { PROBED_BYTES = 512 };
 
 static bool begins_with(struct bytes file, const char *start)
 {
@@ -54,7 +54,7 @@ static int low_byte_of(struct bytes file)
     if (begins_with(file, "\xFF\xFE") || begins_with(file, "\xFE\xFF")) {
         return file.data[0] == 0xFE;
     }
-    for (size_t i = 0; i < file.size && i < LOOKED_AT; i++) {
+    for (size_t i = 0; i < file.size && i < PROBED_BYTES; i++) {
         zeros[i % 2] += file.data[i] == 0;
     }
     return zeros[0] + zeros[1] == 0 ? -1 : zeros[0] > zeros[1];

@@ -281,7 +281,7 @@ static bool start(struct replay *replay)
 }
 
 /* A reader such as `head` may exit while there is nothing to write, so no write would fail. */
-static void look_for_reader(uv_timer_t *timer)
+static void poll_reader(uv_timer_t *timer)
 {
     struct replay *replay = timer->data;
     if (reader_has_left()) {
@@ -428,7 +428,7 @@ static int replay_with(struct replay *replay, const struct context *context)
         (void)uv_timer_init(&replay->session.loop, &replay->poll_timer);
         replay->poll_timer.data = replay;
         if (replay->follow && replay->raw == NULL) {
-            (void)uv_timer_start(&replay->poll_timer, look_for_reader, POLL_MS, POLL_MS);
+            (void)uv_timer_start(&replay->poll_timer, poll_reader, POLL_MS, POLL_MS);
         }
         code = replay_all(replay);
         uv_close((uv_handle_t *)&replay->poll_timer, NULL);

@@ -46,7 +46,7 @@ static void add(struct found *found, const char *name)
     found->count++;
 }
 
-static bool look(const char *directory, struct found *found)
+static bool list_certificates(const char *directory, struct found *found)
 {
     char name[NAME_SIZE];
     char key[CLI_PATH_SIZE];
@@ -73,7 +73,7 @@ static bool look(const char *directory, struct found *found)
 static int choose(const char *directory, char name[NAME_SIZE])
 {
     struct found found = {0};
-    if (!look(directory, &found)) {
+    if (!list_certificates(directory, &found)) {
         return EXIT_REFUSED;
     }
     if (found.count == 0) {

@@ -181,7 +181,7 @@ static void note_log(struct later_state *later, struct later_sign log, const cha
     }
 }
 
-static void look_at_file(struct later_state *later, const char *path)
+static void inspect_file(struct later_state *later, const char *path)
 {
     struct backup backup;
     struct error err;
@@ -224,7 +224,7 @@ void later_state_search(struct later_state *later, const char *path)
     unsigned files = 0;
     for (FTSENT *at; files < SEARCH_FILES && (at = fts_read(tree)) != NULL; files++) {
         if (at->fts_info == FTS_F) {
-            look_at_file(later, at->fts_path);
+            inspect_file(later, at->fts_path);
         } else if (at->fts_info == FTS_D && at->fts_level > 0 &&
             (at->fts_level > SEARCH_DEPTH || strcmp(at->fts_name, BACKUP_COPIES_NAME) == 0 ||
                 (at->fts_statp->st_size == 0 && at->fts_statp->st_dev != st.st_dev))) {

@@ -30,7 +30,7 @@ static bool has_revoked_in_epoch(const struct signed_settings *settings)
     return false;
 }
 
-static void look_for_way_back(const struct context *context, uint64_t epoch)
+static void check_way_back(const struct context *context, uint64_t epoch)
 {
     struct context of_directory = *context;
     of_directory.endpoint_count = 0;
@@ -48,7 +48,7 @@ void revoked_nodes_prepare(const struct cli_session *session)
     if (way_back.use != WAY_BACK_NONE && session->context->own_endpoints &&
         has_revoked_in_epoch(session->settings) &&
         way_back.asked_epoch != signed_settings_lineage(session->settings)->epoch) {
-        look_for_way_back(session->context, signed_settings_lineage(session->settings)->epoch);
+        check_way_back(session->context, signed_settings_lineage(session->settings)->epoch);
     }
 }
 

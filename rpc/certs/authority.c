@@ -64,7 +64,7 @@ static char *authority_subject(const uint8_t cluster[UUID_SIZE], char out[SUBJEC
 
 /* Issued certificates name their issuer by the text of authority_subject(). Verification fails when
  * the authority's own certificate has another subject, so check it here. */
-static bool is_called_so(const struct authority *authority)
+static bool has_expected_subject(const struct authority *authority)
 {
     char expected[SUBJECT_SIZE];
     char digits[2 * UUID_SIZE + 1];
@@ -92,7 +92,7 @@ static int parse(struct authority *authority, struct error *err)
     if (!mbed_is_pair(&crt->pk, &authority->key)) {
         return error_set(err, STATUS_INVALID, "ca.key is not the key of ca.pem");
     }
-    if (!is_called_so(authority)) {
+    if (!has_expected_subject(authority)) {
         return error_set(err, STATUS_INVALID, "ca.pem was not made by zhurnalctl");
     }
     return STATUS_OK;

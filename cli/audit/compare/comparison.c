@@ -62,7 +62,7 @@ static enum uncompared take_status(
 }
 
 /* Asks for the node's status. With is_patient, waits for a node that is behind or restarting. */
-static enum uncompared look_at_node(struct served_comparison *comparison, size_t i, bool is_patient)
+static enum uncompared poll_node(struct served_comparison *comparison, size_t i, bool is_patient)
 {
     struct asked_node *node = &comparison->nodes[i];
     struct cli_session *session = node->source.session;
@@ -258,7 +258,7 @@ static enum uncompared compare_piece(struct asking *a, size_t i)
         reason == UNCOMPARED_NOTHING && !take_hash(a, (const void *)call.answer.message);
     rpc_answer_deinit(&call.answer);
     /* An honest node differs only if it was upgraded or restored since its last status. */
-    reason = differs ? look_at_node(a->comparison, i, false) : reason;
+    reason = differs ? poll_node(a->comparison, i, false) : reason;
     return differs && reason == UNCOMPARED_NOTHING ? name_differences(a, i) : reason;
 }
 
@@ -275,7 +275,7 @@ static enum uncompared try_piece(struct asking *a, size_t i)
             return reason;
         }
         uv_sleep(attempt * PAUSE_MS);
-        const enum uncompared off = look_at_node(a->comparison, i, true);
+        const enum uncompared off = poll_node(a->comparison, i, true);
         if (off != UNCOMPARED_NOTHING) {
             return node->off = off;
         }
@@ -392,7 +392,7 @@ static void compare_school(struct asking *a)
     for (size_t i = 0; i < comparison->outcome.node_count && a->log.status == STATUS_OK; i++) {
         struct asked_node *node = &comparison->nodes[i];
         progress_at(&progress, i);
-        node->off = look_at_node(comparison, i, node->off == UNCOMPARED_NOTHING);
+        node->off = poll_node(comparison, i, node->off == UNCOMPARED_NOTHING);
         compare_pieces(a, i, false);
         if (a->has_tables) {
             compare_pieces(a, i, true);

@@ -285,7 +285,7 @@ static bool is_known(const struct checkpoint *checkpoint, struct witness_school 
 
 /* Checks the longest history, and then each history that is not a prefix of it: a forger may have
  * changed only one node. Returns the status of the last failed check, unless one succeeded. */
-static int look_at_nodes(struct round *round, struct witness_school *kept,
+static int check_nodes(struct round *round, struct witness_school *kept,
     struct witness_finding *gravest, struct error *err)
 {
     struct witness_check check = {.school = round->school,
@@ -354,7 +354,7 @@ static void watch_school(struct round *round, bool has_nodes)
     int status = witness_school_read_end(&kept, home->dir, round->school, &err);
     bool is_read = status == STATUS_OK;
     if (is_read) {
-        status = look_at_nodes(round, &kept, &finding, &err);
+        status = check_nodes(round, &kept, &finding, &err);
     }
     if (status == STATUS_OK && round->current.is_confirmed &&
         (finding.comparison.word == WITNESS_SAME || finding.accepted)) {

@@ -30,7 +30,7 @@ static void note_if(bool is_so, struct erasure_member *member, Zhurnal__V1__ActO
     }
 }
 
-static void find_obstacles(struct erasure_member *member, uint64_t act_index)
+static void find_obstacles(struct erasure_member *member, uint64_t record_index)
 {
     const Zhurnal__V1__ErasureStatus *erasure =
         member->status != NULL ? member->status->erasure : NULL;
@@ -40,21 +40,21 @@ static void find_obstacles(struct erasure_member *member, uint64_t act_index)
                                    : ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_OLD_VERSION);
         return;
     }
-    note_if(erasure->log_index < act_index, member, ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_LOG);
-    note_if(erasure->own_backups_index < act_index, member,
+    note_if(erasure->log_index < record_index, member, ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_LOG);
+    note_if(erasure->own_backups_index < record_index, member,
         ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_OWN_BACKUPS);
-    note_if(erasure->other_copies_index < act_index, member,
+    note_if(erasure->other_copies_index < record_index, member,
         ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_OTHER_COPIES);
     note_if(
-        erasure->files_index < act_index, member, ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_FILES);
+        erasure->files_index < record_index, member, ZHURNAL__V1__ACT_OBSTACLE__ACT_OBSTACLE_FILES);
 }
 
-static void check_copies(struct cluster_erasure *progress, uint64_t act_index)
+static void check_copies(struct cluster_erasure *progress, uint64_t record_index)
 {
     progress->is_complete &= !progress->copies.has_more;
     for (unsigned i = 0; i < progress->copies.count; i++) {
         const struct health_copy *copy = &progress->copies.at[i];
-        if (copy->clean_index >= act_index) {
+        if (copy->clean_index >= record_index) {
             continue;
         }
         progress->is_complete = false;
@@ -67,10 +67,10 @@ static void check_copies(struct cluster_erasure *progress, uint64_t act_index)
     }
 }
 
-void erasure_assess(
-    struct cluster_erasure *progress, struct health_node *nodes, unsigned count, uint64_t act_index)
+void erasure_assess(struct cluster_erasure *progress, struct health_node *nodes, unsigned count,
+    uint64_t record_index)
 {
-    assert(act_index > 0);
+    assert(record_index > 0);
 
     health_find_old(nodes, count);
     const group_status *group = newest_membership(nodes, count);
@@ -82,11 +82,11 @@ void erasure_assess(
         member->node = group->members[i]->node;
         member->address = group->members[i]->address;
         member->status = node != NULL ? node->status : NULL;
-        find_obstacles(member, act_index);
+        find_obstacles(member, record_index);
         progress->is_complete &= member->obstacle_count == 0;
     }
     health_find_copies(&progress->copies, nodes, count);
-    check_copies(progress, act_index);
+    check_copies(progress, record_index);
 }
 
 /* The age counts from the erasure record, not from when the member fell behind. So an old copy of a

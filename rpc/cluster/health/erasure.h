@@ -38,6 +38,6 @@ struct cluster_erasure {
 
 /* Also sets is_old of the nodes, as health_check() does. The erasure record's index is above 0. */
 void erasure_assess(struct cluster_erasure *progress, struct health_node *nodes, unsigned count,
-    uint64_t act_index);
+    uint64_t record_index);
 
 #endif
