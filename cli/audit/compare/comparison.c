@@ -182,7 +182,8 @@ static enum uncompared read_rebuilt(
     return status == STATUS_OK ? UNCOMPARED_NOTHING : UNCOMPARED_HERE;
 }
 
-/* Compares the hashes, and notes the next school, even if only the node has that school. */
+/* Compares the hashes, and notes the next school. A school that only the node has is compared too,
+ * so that its rows are listed as differences. */
 static bool take_hash(struct asking *a, const Zhurnal__V1__HashRowsResponse *served)
 {
     uint8_t own[SHA256_SIZE];
