@@ -23,11 +23,11 @@ enum {
 static_assert(DAY_FILES_LEAVE >= 4 * RESERVE_AHEAD, "both reserves can be made twice");
 
 uint32_t day_file_day(int64_t time_ms);
-/* suffix may be "". False: the path is too long. */
+/* Builds the path of a day's file. suffix may be "". Returns false if the path is too long. */
 bool day_file_path(
     char path[DIRECTORY_PATH_SIZE], const char *folder, uint32_t day, const char *suffix);
 
-/* -1: there is no such file. */
+/* Returns -1 if the day has no file. */
 int64_t day_file_size(const char *folder, uint32_t day);
 
 /* The days that have a file, in ascending order. A missing folder has none. Free `at`. */
@@ -37,7 +37,7 @@ struct day_files {
 };
 int day_files_list(const char *folder, struct day_files *days, struct error *err);
 
-/* STATUS_FULL: after size more bytes, the disk of path would have less than DAY_FILES_LEAVE. */
+/* Returns STATUS_FULL if `size` more bytes would leave less than DAY_FILES_LEAVE on path's disk. */
 int day_files_check_room(const char *path, uint64_t size, struct error *err);
 
 /* Appends whole lines of one day, and flushes them. Makes the folder if it is missing. */

@@ -29,9 +29,9 @@ struct head {
     uint64_t magic;
     uint32_t covered;             /* The index knows the lines before this offset. */
     uint32_t starts[BUCKETS + 1]; /* The number of each bucket's first entry. */
-    uint32_t crcs[BUCKETS];       /* Of each bucket's entries. */
-    uint32_t last_crc;            /* Of the last covered bytes, to detect a replaced file. */
-    uint32_t crc;                 /* Of all the fields above. */
+    uint32_t crcs[BUCKETS];       /* The checksum of each bucket's entries. */
+    uint32_t last_crc;            /* Checksum of the last covered bytes, to detect a new file. */
+    uint32_t crc;                 /* The checksum of all the fields above. */
 };
 
 /* ---- keys ---- */
@@ -61,7 +61,7 @@ uint32_t day_key_of_gaps(void)
     return key_of('G', 0, 0);
 }
 
-/* Returns how many numbers the buffer holds. */
+/* Sorts the numbers in the buffer, and returns their count. */
 static size_t sort(struct buffer *numbers)
 {
     size_t count = numbers->size / sizeof(uint64_t);
@@ -99,7 +99,7 @@ static int open_index(const char *folder, uint32_t day, int file, struct head *h
     return -1;
 }
 
-/* *file is -1 if the day has none. */
+/* Opens the file of a day. Sets *file to -1 if the day has no file. */
 static int open_day(const char *folder, uint32_t day, int *file, struct error *err)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -118,7 +118,7 @@ static int fail_reading(struct error *err, int status, const char *folder, uint3
     return error_set(err, status, "cannot read %s/%u: %s", folder, day, status_text(status));
 }
 
-/* ---- making ---- */
+/* ---- building an index ---- */
 
 struct making {
     struct buffer entries;

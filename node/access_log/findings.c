@@ -141,7 +141,7 @@ static uint64_t group_of(const scan_filter *filter, const struct read_line *line
     return hash;
 }
 
-/* NULL: found->status says why. */
+/* Returns the line's row of the summary. If it returns NULL, found->status has the reason. */
 static struct found_read *add_to_summary(struct found_reads *found, const struct read_line *line)
 {
     const uint64_t group = group_of(found->filter, line);

@@ -18,9 +18,9 @@ enum {
 
 struct found_read {
     struct read_line line; /* In a summary: the newest line of the row. */
-    uint64_t hash;         /* Of the line. */
+    uint64_t hash;         /* The hash of the line. */
     uint64_t group;        /* A hash of what the lines of a summary's row have in common. */
-    int64_t last_day;      /* Counted from 1970. */
+    int64_t last_day;      /* In days since 1970. */
     uint8_t days[FOUND_DAYS / 8];
 };
 
@@ -30,13 +30,13 @@ struct found_reads {
     size_t count;
     uint64_t lost;                      /* Reads of the period that were not recorded. */
     uint32_t first_day;                 /* The first day of the access log. */
-    uint32_t damaged_days, damaged_day; /* How many in the period, and the newest. */
+    uint32_t damaged_days, damaged_day; /* The period's damaged days: count, and newest. */
     int status;                         /* STATUS_NO_MEMORY, or STATUS_TOO_LARGE for a summary. */
     size_t room;                        /* Private, like the next field. */
     uint16_t *places;
 };
 
-/* False for a filter with numbers outside their limits. The other functions need a valid one. */
+/* Returns false if a number of the filter is out of range. The functions below need true. */
 bool found_filter_is_valid(const Zhurnal__Peer__V1__ScanReadsRequest *filter);
 
 void found_init(struct found_reads *found, const Zhurnal__Peer__V1__ScanReadsRequest *filter);
@@ -48,8 +48,8 @@ void found_add(struct found_reads *found, const struct read_line *line);
 void found_add_answer(
     struct found_reads *found, const Zhurnal__Peer__V1__ScanReadsResponse *answer);
 
-/* Puts the newest first, and leaves at most filter->limit lines. A summary takes no more lines
- * afterwards. */
+/* Sorts the lines, newest first, and keeps at most filter->limit of them. No line may be added to a
+ * summary afterwards. */
 void found_sort(struct found_reads *found);
 
 /* The days of a summary's row in ascending order, in the arena. NULL: no memory. */

@@ -28,7 +28,7 @@ struct day_size {
     int64_t size;
 };
 
-/* In ascending order of days. Zero it at first, and free `at`. */
+/* The sizes of a folder's days, in ascending order of days. Zero it at first, and free `at`. */
 struct day_sizes {
     struct day_size *at;
     size_t count, room;
@@ -41,7 +41,7 @@ struct day_sizes {
 
 enum { NUMBER = 8, ROW = 2 * NUMBER, FILE_MAX = 1 << 20 };
 
-/* False: no memory. */
+/* Adds the day, or raises its size if the day is listed. Returns false without memory. */
 static bool add(struct day_sizes *sizes, uint32_t day, int64_t size)
 {
     size_t i = sizes->count;
@@ -182,7 +182,7 @@ struct search {
     struct found_reads *found;
     struct reads_wish wish;
     struct day_search day;
-    bool is_damaged; /* The file that is being read. */
+    bool is_damaged; /* Damage was found in the file that is being read. */
 };
 
 static void take_line(void *arg, const struct read_line *line, uint64_t offset)
@@ -196,7 +196,7 @@ static void take_line(void *arg, const struct read_line *line, uint64_t offset)
     }
 }
 
-/* Each line that the filter asks for has one of these keys. The first one is that of gaps. */
+/* Returns the search keys: each wanted line has one of them. The first key is that of gaps. */
 static uint32_t *keys_of(const Zhurnal__Peer__V1__ScanReadsRequest *filter, size_t *count)
 {
     uint32_t *keys = calloc(filter->n_objects + filter->n_readers + 3, sizeof *keys);
@@ -337,7 +337,7 @@ uint32_t reads_folders_find_lost(
     return 0;
 }
 
-/* ---- keeping ---- */
+/* ---- removing, indexing and copying ---- */
 
 static bool is_too_old(const struct reads_round *round, uint32_t day)
 {
@@ -356,7 +356,7 @@ static void remove_old(const struct reads_round *round, const char *folder)
         old++;
     }
     if (old > 0) {
-        (void)day_sizes_save(&days, old, folder, NULL); /* On a full disk the next round does it. */
+        (void)day_sizes_save(&days, old, folder, NULL); /* If this fails, the next round saves. */
     }
     for (size_t i = 0; i < old; i++) {
         char path[DIRECTORY_PATH_SIZE];
@@ -380,7 +380,7 @@ static void note_sizes(const char *folder)
     free(days.at);
 }
 
-/* Today's file still grows, so it gets no index. */
+/* Removes a folder's old days, and indexes the others. Today's file still grows, and is skipped. */
 static int keep_folder(void *arg, const char *folder, struct error *err)
 {
     const struct reads_round *round = arg;
@@ -425,8 +425,8 @@ static int is_visible(const struct dirent *entry)
     return entry->d_name[0] != '.';
 }
 
-/* If the disk of the backups has just gone, their directory is missing, or is an empty mount point.
- * A copy there would fill the disk below it. */
+/* Whether the disk of the backups is still mounted. If it is not, their directory is missing or is
+ * an empty mount point, and a copy there would fill the disk below it. */
 static bool has_backups(const struct reads_folders *folders)
 {
     char directory[DIRECTORY_PATH_SIZE];

@@ -26,7 +26,7 @@ struct listing {
     LIST_ENTRY(listing) link;
     uint64_t own_due_ms;
     bool is_own_late;         /* The answer does not wait for `own` any more. */
-    struct found_reads found; /* Of all members. */
+    struct found_reads found; /* The results of all members. */
     struct member members[DRIVER_MEMBERS_MAX + 1];
     unsigned member_count, awaited;
     uint64_t *removed; /* Former members, in the arena. */
@@ -158,7 +158,7 @@ static void take_answer(struct member *member, const Zhurnal__Peer__V1__ScanRead
     member->shown.first_day = answer->first_day;
     member->shown.damaged_days = answer->damaged_days;
     member->has_answered = true;
-    if (answer->damaged_days > 0) { /* Older programs look only at `failure`. */
+    if (answer->damaged_days > 0) { /* Older programs read only `failure`. */
         char why[FAILURE_SIZE];
         (void)snprintf(why, sizeof why,
             "the file of day %u is damaged or lost (such files in the period: %u). Put an intact "
@@ -230,7 +230,7 @@ static uint64_t time_for_member_ms(const struct listing *listing)
     return deadline_ms > now_ms ? (deadline_ms - now_ms) / 4 * 3 + 1 : 1;
 }
 
-/* The search keeps the listing alive, because it may end long after the answer. */
+/* Starts the search on this node. It keeps the listing alive: it may end long after the answer. */
 static void search_own(struct listing *listing)
 {
     struct read *read = &listing->read;

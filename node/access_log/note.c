@@ -72,7 +72,7 @@ static uint64_t *place_of(uint64_t *table, size_t room, uint64_t hash)
     return &table[place];
 }
 
-/* A table that cannot grow is emptied, so some reads get a second line. */
+/* Enlarges the table of seen reads. If it cannot grow, it is emptied: some reads get two lines. */
 static void make_room(struct readers *readers)
 {
     const struct reads_seen old = readers->seen;

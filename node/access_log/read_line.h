@@ -38,15 +38,15 @@ struct read_line {
  * unknown role becomes none. */
 size_t read_line_format(const struct read_line *line, char text[READ_LINE_SIZE]);
 
-/* text has no line end. False: it is not what read_line_format() writes. */
+/* Parses a line without its line end. Returns false unless read_line_format() could write it. */
 bool read_line_parse(struct bytes text, struct read_line *line);
 /* Whether the text may be the beginning of a line, left by an interrupted write. */
 bool read_line_is_torn(struct bytes text);
 
-/* Equal lines have equal hashes on every node. It orders lines of the same millisecond. */
+/* Equal lines have equal hashes on every node. Lines of the same millisecond are sorted by it. */
 uint64_t read_line_hash(const struct read_line *line);
 
-/* For hashes in memory and in indexes: they add a number, or a word, to `hash`. */
+/* These two add a number, or a word, to `hash`. They are for hashes in memory and in indexes. */
 uint64_t read_line_mix(uint64_t hash, uint64_t number);
 uint64_t read_line_mix_word(uint64_t hash, const char *word);
 

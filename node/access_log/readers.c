@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-enum { DIRECTORY_BYTES = 4 }; /* Of the data directory's id, in the name of the copy. */
+enum { DIRECTORY_BYTES = 4 }; /* The name of the copy has this much of the data directory's id. */
 
 static int name_folders(struct readers *readers)
 {

@@ -11,11 +11,11 @@ struct readers;
 /* Registers the calls, and sets service->readers. The service outlives them. */
 int readers_create(struct service *service, struct rpc_server *server, struct error *err);
 
-/* For on_answer of the server: records the call, unless it gives out nothing of a school. */
+/* The server's on_answer hook. Records the call, unless the call gives out no data of a school. */
 void readers_note(struct readers *readers, struct rpc_call *call, const ProtobufCMessage *request,
     enum grpc_code code);
 
-/* For each turn of the loop. */
+/* Call it in each turn of the loop. */
 void readers_turn(struct readers *readers);
 
 /* Call it when no call can be answered any more. The last lines are written by a job of the pool.

@@ -12,7 +12,7 @@ enum {
     READERS_FLUSH_MS = 1000,
     READERS_WAITING_MAX = 4 << 20, /* Bytes of lines that may wait for the disk. */
     READERS_STALLED_MS = 10000,    /* A flush that takes longer counts as a failure. */
-    READERS_ANSWER_MS = 20000,     /* For each member's part of ListReads. */
+    READERS_ANSWER_MS = 20000,     /* The time limit for each member's part of ListReads. */
 };
 
 /* Counts reads that could not be recorded, until a line that reports them is written. */
@@ -85,7 +85,7 @@ void readers_forget(struct readers *readers);
 /* writing.c */
 void readers_write(struct readers *readers, const struct read_line *line);
 void readers_turn_writing(struct readers *readers);
-/* Calls waiter->flushed once: at once, or in a later turn. */
+/* Calls waiter->flushed once, either immediately or in a later turn of the loop. */
 void readers_await_flush(struct readers *readers, struct flush_waiter *waiter);
 
 /* scan.c */
@@ -105,7 +105,7 @@ void readers_scan(struct readers *readers, struct reads_scan *scan,
 extern const struct rpc_method readers_scan_method;
 
 /* list.c */
-/* Answers without this node's part where its search takes too long. */
+/* Lets each ListReads answer without this node's lines, if the search here takes too long. */
 void readers_turn_listings(struct readers *readers);
 extern const struct rpc_method readers_list_method;
 

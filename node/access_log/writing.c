@@ -1,5 +1,5 @@
-/* Lines wait in memory, and a job of the pool appends them once a second. No read waits for it.
- * What cannot be written is counted, and the count becomes a line as soon as one can be written. */
+/* Lines wait in memory, and a job of the pool appends them once a second. No read waits for that.
+ * Lines that cannot be written are counted, and a "gap" line with the count is written later. */
 #include "base/time_units.h"
 #include "node/access_log/readers_private.h"
 #include "node/common/logline.h"
@@ -40,7 +40,7 @@ static struct readers *readers_of(struct pool_job *job)
     return (void *)((char *)job - offsetof(struct readers, writing.job));
 }
 
-/* Takes the first lines that are of one day, and gives their number and their times. */
+/* Takes the first lines that belong to the same day. Sets *taken to their number and times. */
 static struct bytes take_day(struct bytes *lines, struct reads_gap *taken)
 {
     const uint8_t *first = lines->data;
@@ -166,7 +166,7 @@ static void done(struct pool_job *job)
     writing->lost = writing->told = (struct reads_gap){0};
     buffer_deinit(&writing->lines);
     if (has_lost) {
-        readers_forget(readers); /* So each further read is written, or counted. */
+        readers_forget(readers); /* So each further read is written, or counted as lost. */
     }
     release_waiters(writing, false);
     if (!LIST_EMPTY(&writing->waiters) || (readers->stops && (!writing->is_last || has_lost))) {
