@@ -312,13 +312,13 @@ static int64_t distance(int64_t a_ms, int64_t b_ms)
     return a_ms > b_ms ? a_ms - b_ms : b_ms - a_ms;
 }
 
-/* When the backup was made, by the best clock that it knows. */
+/* Returns when the backup was made: by the agreed time, or else by its maker's own clock. */
 static int64_t made_ms(const struct backup_head *head)
 {
     return head->agreed_ms != 0 ? head->agreed_ms : head->made_at_ms;
 }
 
-/* A disk without room for a full backup may have enough for the increments of years. */
+/* A full backup is put off if it does not fit: the disk may have room for years of increments. */
 static bool is_full_due(struct backup_round *round, const struct own_backup *last)
 {
     const struct own_backup *full = last;

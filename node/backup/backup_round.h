@@ -56,21 +56,21 @@ struct backup_moment {
 
 struct backup_round {
     enum backup_stage stage; /* The next step. */
-    /* ---- of the last step ---- */
-    const struct own_backup *deleted; /* NULL: none. */
+    /* ---- results of the last step ---- */
+    const struct own_backup *deleted; /* The backup that was deleted. NULL: none. */
     const char *why_deleted;
     struct error trouble; /* A problem that does not end the round, but must be reported. */
-    /* ---- of the last round ---- */
+    /* ---- results of the last round ---- */
     struct backup_moment moment;
     struct backup_head head;
     struct backup_file file;
-    struct error why_full; /* Its text is empty if there was no chain to add to. */
+    struct error why_full; /* Why the backup is a full one. Empty: there was no chain to extend. */
     struct error put_off;  /* Why the full backup that is due is not made. */
-    /* ---- of the directory, when a round has ended well ---- */
+    /* ---- the state of the directory, after a successful round ---- */
     struct backup_findings findings;
     struct own_backup last; /* The last backup that this node has made. Zeros: none. */
     bool is_broken;         /* No incremental backup can follow `last`. */
-    int64_t goes_ms;        /* As backup_retention_next_ms() says. */
+    int64_t goes_ms;        /* The result of backup_retention_next_ms(). */
     unsigned clear_count;   /* How many of this node's backups are not encrypted. */
     /* ---- private ---- */
     struct backup_place place;
@@ -96,8 +96,8 @@ void backup_round_init(struct backup_round *round, const struct backup_place *pl
 void backup_round_close(struct backup_round *round);
 
 void backup_round_begin(struct backup_round *round, const struct backup_moment *moment);
-/* Call it until the stage is BACKUP_IDLE, as it is after a failure too. STATUS_UNAVAILABLE: the
- * disk is not mounted. */
+/* Does one step. Call it until the stage is BACKUP_IDLE; a failure sets that stage too. Returns
+ * STATUS_UNAVAILABLE if the disk is not mounted. */
 int backup_round_step(struct backup_round *round, struct error *err);
 
 /* Whether a backup should be made early: the last one is for another recipient, or is older than a

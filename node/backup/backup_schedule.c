@@ -24,8 +24,8 @@ static void run(struct pool_job *job)
 
 /* ---- when a round begins ---- */
 
-/* While a node catches up or rebuilds its views, its journal is an old one. A node that has stopped
- * at a crash gets no further, so it saves what it has, unless it has had more before. */
+/* A node that catches up or rebuilds its views has an old journal, and saves no backup. A node that
+ * is paused after a crash cannot catch up, so it saves what it has, unless it once had more. */
 static bool is_up_to_date(const struct backup_schedule *schedule)
 {
     const struct service *service = schedule->service;
@@ -73,7 +73,7 @@ static struct backup_moment moment_of(const struct backup_schedule *schedule)
     return moment;
 }
 
-/* A backup from the future was made under a wrong clock. */
+/* A backup is also due if the newest one is dated in the future: a wrong clock has dated it. */
 static bool is_due(const struct backup_schedule *schedule, const struct backup_moment *moment)
 {
     const int64_t every_ms = schedule->round.place.config->every_ms;

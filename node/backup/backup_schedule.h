@@ -16,7 +16,7 @@ struct backup_schedule {
     uv_timer_t timer; /* To be closed by the owner. */
     /* When the last verified backup was made, in milliseconds since 1970 UTC. 0: there is none. */
     int64_t newest_ms;
-    struct error failure; /* Of the last attempt. Its text is empty if that did not fail. */
+    struct error failure; /* Why the last attempt failed. Its text is empty after a success. */
     unsigned clear_count; /* How many of this node's backups in the directory are not encrypted. */
     struct backup_findings findings;
     bool waits_for_log; /* The owner sets it while the scrubbed index is not known yet. */
@@ -28,7 +28,7 @@ struct backup_schedule {
     /* In uv_now(): when the step began, since when a backup could begin (0: it cannot), and the
      * earliest times of the next check and of the next backup. */
     uint64_t step_ms, ready_ms, poll_ms, save_ms;
-    /* The thread writes these. */
+    /* The pool's thread writes the fields below. */
     struct backup_round round;
     struct error err;
 };

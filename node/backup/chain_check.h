@@ -31,16 +31,16 @@ struct chain_check {
     } stop;
 };
 
-/* `head` is that of the increment to `last`. All three are borrowed. bytes_max is
- * CHAIN_CHECK_BYTES, or UINT64_MAX to read all files from their beginnings. With the head of `last`
- * itself only the files are checked, and a step needs no journal and no log. */
+/* `head` describes the increment that will follow `last`. `own`, `last` and `head` are borrowed.
+ * bytes_max is CHAIN_CHECK_BYTES, or UINT64_MAX to read all files from their beginnings. If `head`
+ * is that of `last`, only the files are checked, and a step needs no journal and no log. */
 void chain_check_begin(struct chain_check *check, const struct own_backups *own,
     struct own_backup *last, const struct backup_head *head, uint64_t bytes_max);
 /* Does some milliseconds of the work. After a failure, err says why the chain must not be extended,
  * and a backup that could not be read is marked as damaged. */
 int chain_check_step(
     struct chain_check *check, struct journal *journal, const struct log *log, struct error *err);
-/* May be called at any time. */
+/* Ends the check. It may be called at any time, also before the check is complete. */
 void chain_check_end(struct chain_check *check);
 
 #endif

@@ -64,7 +64,7 @@ static bool add(void *arg, const char *name)
     return true;
 }
 
-/* Older releases gave no numbers. Their names decide only between backups of the same records. */
+/* Older releases did not number backups. Names then order backups that have the same records. */
 static int newest_first(const void *left, const void *right)
 {
     const struct own_backup *a = left;
@@ -149,7 +149,7 @@ void own_backups_remove_unfinished(const struct own_backups *own)
 
 /* ---- chains ---- */
 
-/* `other` comes first in the list. */
+/* Whether `link` was made after `other`, which comes before it in the list. */
 static bool is_made_later(
     const struct own_backups *own, const struct own_backup *link, const struct own_backup *other)
 {

@@ -1,5 +1,5 @@
-/* The backups in this node's directory. Their names say which ones a node has made by itself, and
- * their heads which one follows which.
+/* The backups in this node's directory. A file's name shows whether a node has made the backup
+ * automatically, and its head shows which backup it follows.
  *
  * Threads: one at a time for each list. It waits for a disk, so not the loop. */
 #ifndef NODE_BACKUP_OWN_BACKUPS_H
@@ -12,21 +12,21 @@
 
 struct own_backup {
     char name[NAME_MAX + 1];
-    uint64_t maker;          /* The node that has made it by itself. 0: it was saved by hand. */
-    int64_t at_ms;           /* From the name that a node has given, so in whole seconds. */
+    uint64_t maker;          /* The node that has made it automatically. 0: it was saved by hand. */
+    int64_t at_ms;           /* The time in the file's name, so in whole seconds. */
     struct timespec changed; /* When the file was last written. */
     bool is_damaged;         /* Set by a reader that finds damage, until the file changes. */
-    /* The rest is zero if the head cannot be read. */
+    /* The fields below are zero if the head cannot be read. */
     bool has_head, has_end;
     uint64_t size;
-    uint64_t scrubbed; /* How far it is scrubbed. 0 also if it is of another epoch. */
+    uint64_t scrubbed; /* Its scrubbed index. It is 0 for a backup of another epoch. */
     struct backup_head head;
-    struct own_backup *previous; /* Of the same maker. NULL: it is missing, or this one is full. */
+    struct own_backup *previous; /* Has the same maker. NULL: it is missing, or this one is full. */
 };
 
 struct own_backups {
     const char *directory;             /* Borrowed, and set by the owner. */
-    const struct state_identity *node; /* The same. */
+    const struct state_identity *node; /* Also borrowed, and set by the owner. */
     struct own_backup *at; /* Newest first: by their last index, then by the order of making. */
     size_t count;
     size_t room;

@@ -45,7 +45,7 @@ static size_t find_chain(const struct own_chains *chains, const struct own_backu
     return chains->count;
 }
 
-/* An older release noted only its own clock. The members had agreed on the newest entry's time. */
+/* An older release stored only its own clock's time. The newest entry has an agreed time. */
 static int64_t agreed_ms_of(const struct backup_head *head)
 {
     if (head->number != 0) {

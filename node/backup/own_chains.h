@@ -19,9 +19,9 @@ struct other_members {
 
 /* Zeroed at first. A backup that was added by hand is never the `last` of an automatic chain. */
 struct own_chains {
-    struct own_chain *at; /* Those that nodes have made come first, and the newest first. */
+    struct own_chain *at; /* Automatic chains come first, and the newest of them first. */
     size_t count;
-    size_t *of_link; /* For each backup of the list: the place of its chain. */
+    size_t *of_link; /* For each backup of the list: the position of its chain in `at`. */
     bool is_early;   /* A backup has records that the node has not applied yet. */
     const struct own_backup
         *changed; /* The log has changed since this backup was saved. NULL: none. */
@@ -37,7 +37,7 @@ struct own_chains {
  * histories stay unknown. `present` and `own` are borrowed. False: out of memory. */
 bool own_chains_begin(struct own_chains *chains, const struct own_backups *own,
     const struct other_members *others, const struct backup_head *present);
-/* Does some milliseconds of the work. Only when it has returned false are the histories valid. */
+/* Does some milliseconds of the work. The histories are valid only after it has returned false. */
 bool own_chains_compare(struct own_chains *chains, const struct journal_reader *reader);
 void own_chains_free(struct own_chains *chains);
 
