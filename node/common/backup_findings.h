@@ -12,7 +12,7 @@ enum { BACKUP_FINDINGS_MAX = 64 };
 
 /* Describes a chain, unless it is an intact one of this node or belongs to another member. */
 struct backup_finding {
-    char name[NAME_MAX + 1]; /* Of the chain's last backup. UTF-8. */
+    char name[NAME_MAX + 1]; /* The name of the chain's last backup, in UTF-8. */
     uint8_t full_id[SHA256_SIZE];
     uint64_t last_index;
     Zhurnal__V1__LeftReason reason; /* UNSPECIFIED: an intact chain of a removed member. */

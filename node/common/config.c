@@ -47,7 +47,7 @@ static bool parse_level(const struct ini_line *line, void *field)
     return logline_parse_level(line->value, field);
 }
 
-/* Takes a caller as its certificate names it: "operator duty". */
+/* Parses the kind and the name of a caller's certificate, for example "operator duty". */
 static bool parse_refused(const struct ini_line *line, void *field)
 {
     enum { KIND_SIZE = 16 };
@@ -85,7 +85,7 @@ static bool parse_recipient(const struct ini_line *line, void *field)
 enum { MIB = 1 << 20, GIB = 1 << 30 };
 
 const struct config_key node_config_keys[] = {
-    /* It is not required here, because --data may give it. */
+    /* The key `data` is not required in the file, because --data may give it. */
     {"node", "data", CONFIG_PATH, FIELD(data)},
     {"node", "listen", CONFIG_PARSED, LIST(listen, listen_count), .parse = parse_listen,
         .needs = "an IP address and a port, such as 0.0.0.0:7400 or [::]:7400"},
@@ -115,7 +115,7 @@ const struct config_key node_config_keys[] = {
         .otherwise = "256"},
     {"limits", "views_gib", CONFIG_NUMBER, FIELD(views_map), .low = 1, .high = 4096, .unit = GIB,
         .otherwise = "64"},
-    /* Enough for ten years of 40 schools. */
+    /* The default is enough for ten years of 40 schools. */
     {"limits", "reports_gib", CONFIG_NUMBER, FIELD(reports_disk), .low = 1, .high = 4096,
         .unit = GIB, .otherwise = "20"},
     /* During a copy at full speed, writes would wait too long. */

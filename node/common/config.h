@@ -22,13 +22,13 @@ enum {
 struct config_listen {
     char host[CONFIG_HOST_SIZE]; /* Without brackets. */
     int port;                    /* 0: any free port. */
-    int line;                    /* In the file. 0: it is from elsewhere. */
+    int line;                    /* Its line in the file. 0: it is not from the file. */
 };
 
 struct config_peer {
     uint64_t node;
     char address[FOUNDING_ADDRESS_SIZE]; /* host:port */
-    int line;                            /* In the file. */
+    int line;                            /* Its line in the configuration file. */
 };
 
 /* Every certificate of this caller is refused. */
@@ -41,15 +41,15 @@ struct config_backup {
     char directory[DIRECTORY_PATH_SIZE]; /* Empty: the node makes no backups by itself. */
     int64_t every_ms;
     int64_t full_every_ms; /* 0: every backup is a full one. */
-    uint64_t keep;         /* Full backups, each with its increments. */
-    bool sealed;           /* A recipient is given. */
+    uint64_t keep;         /* How many full backups are kept, each with its increments. */
+    bool sealed;           /* A recipient is given, so backups are encrypted. */
     uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
 };
 
 struct node_config {
     /* There is a configuration file. Such a node never creates a cluster at its start. */
     bool from_file;
-    const char *path;                  /* Of that file; borrowed. */
+    const char *path;                  /* The path of that file. Borrowed. */
     char configured[CONFIG_KEYS_SIZE]; /* What that file set at the start: see config_keys.h. */
     char data[DIRECTORY_PATH_SIZE];
     struct config_listen listen[CONFIG_LISTEN_MAX];
@@ -71,10 +71,10 @@ struct node_config {
     unsigned refused_count;
     enum logline_level level;
     uint64_t connections_max;
-    uint64_t log_map, views_map; /* Bytes of address space. */
+    uint64_t log_map, views_map; /* The address space for each database, in bytes. */
     uint64_t reports_disk;       /* Bytes for the tables of reports, of all schools. */
     uint64_t copy_rate;          /* Bytes a second, for fetching entries in bulk. */
-    /* Bytes of the files of homework, for each school. A setting changes it while threads read. */
+    /* Each school's quota of homework files, in bytes. A setting changes it while threads read. */
     _Atomic uint64_t file_quota;
     struct config_backup backup;
 };
@@ -92,8 +92,8 @@ void node_config_read(struct node_config *config, struct config_file *file);
 int node_config_add(
     struct node_config *config, const char *name, const char *value, struct error *err);
 
-/* Sets all values that are still missing. Returns STATUS_INVALID if the data directory is
- * missing. */
+/* Sets defaults for the values that are missing. Returns STATUS_INVALID if no data directory is
+ * given. */
 int config_complete(struct node_config *config, struct error *err);
 
 /* True if the configuration refuses the caller with this certificate. */

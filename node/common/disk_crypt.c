@@ -35,7 +35,7 @@ static bool is_partition(const char *device)
     return directory_join(path, device, "partition") == STATUS_OK && access(path, F_OK) == 0;
 }
 
-/* A volume or an array is encrypted only if all devices below it are. Sets why if it is not. */
+/* A volume or an array is encrypted only if all devices below it are. If not, sets `why`. */
 // NOLINTNEXTLINE(misc-no-recursion): LAYERS_MAX ends it
 static bool is_encrypted(const char *link, unsigned layer, char why[DISK_CRYPT_TEXT_SIZE])
 {

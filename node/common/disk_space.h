@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* With less than this left, a disk is nearly full. */
+/* A disk with fewer free bytes than this counts as nearly full. */
 #define DISK_SPACE_LITTLE (UINT64_C(1) << 30)
 
 /* Zeroed at first. */
@@ -22,11 +22,11 @@ struct disk_space {
     const char *path; /* Private, like the next fields. */
     uint64_t next_ms;
     bool asking;
-    uint64_t asked_size, asked_left; /* The thread writes them. */
+    uint64_t asked_size, asked_left; /* The pool's thread writes these results. */
     bool asked_lacks_inodes;
 };
 
-/* Call it often: it asks when ten seconds have passed. path is borrowed while jobs run. */
+/* Call it often: it measures the disk every ten seconds. path is borrowed while jobs run. */
 void disk_space_poll(
     struct disk_space *space, struct pool *pool, const char *path, uint64_t now_ms);
 

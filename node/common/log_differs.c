@@ -18,7 +18,7 @@ static void log_difference(uint64_t index)
         index);
 }
 
-/* A file without a number counts too: the power may have failed while it was written. */
+/* A file without a number also means a difference: the power may have failed during its write. */
 void log_differs_open(struct log_differs *differs, const char *data)
 {
     struct buffer file = {0};

@@ -23,7 +23,7 @@ struct log_differs { /* Private. */
 /* data is the data directory. */
 void log_differs_open(struct log_differs *differs, const char *data);
 
-/* The log differs at this index or before it. 0: no difference is known. */
+/* Returns an index at or before which the log differs, or 0 if no difference is known. */
 uint64_t log_differs_index(const struct log_differs *differs);
 
 /* Logs the first difference, and waits until it is on disk. Later ones change nothing. */

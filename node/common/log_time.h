@@ -6,7 +6,7 @@
 
 #include "storage/log.h"
 
-/* When the last entry up to this index was recorded. 0: there is none. */
+/* Returns when the last entry up to this index was recorded, or 0 if there is no such entry. */
 int64_t log_time_at(struct log_reader *reader, uint64_t index);
 
 #endif

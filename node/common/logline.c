@@ -29,7 +29,7 @@ static struct {
     atomic_uint written, left_out;
 } burst;
 
-/* sd-daemon(3) */
+/* The prefixes by which journald learns the priority of a line: see sd-daemon(3). */
 static const char *const priorities[] = {
     [LOGLINE_DEBUG] = "<7>",
     [LOGLINE_INFO] = "<6>",
@@ -37,7 +37,7 @@ static const char *const priorities[] = {
     [LOGLINE_ERROR] = "<3>",
 };
 
-/* JOURNAL_STREAM names journald's socket. Standard error may lead elsewhere all the same. */
+/* JOURNAL_STREAM names journald's socket, but standard error may have been redirected since. */
 static bool is_read_by_journald(void)
 {
     // NOLINTNEXTLINE(concurrency-mt-unsafe): nothing sets the environment

@@ -198,7 +198,7 @@ static void forget_last_end(const struct store *store)
     }
 }
 
-/* bounds NULL: the log is to be filled. */
+/* If `bounds` is NULL, the log need not exist: it will be copied from the other members. */
 static int open_log(
     struct store *store, size_t map_size, struct log_bounds *bounds, struct error *err)
 {
@@ -245,8 +245,8 @@ static int open_views(struct store *store, size_t map_size, struct error *err)
     if (status != STATUS_OK) {
         return status;
     }
-    /* The power often fails twice. So the first write must not take the clean flag away, and a
-     * rebuild has the flag from its beginning. */
+    /* The power often fails twice. So the views are marked as flushed before the first write, which
+     * could otherwise clear that mark, and from the beginning of a rebuild. */
     struct views *views = &store->journal.views;
     if ((views->may_be_clean || store->applied == 0) &&
         views_make_flushed(views) == STATUS_VIEWS_DAMAGED) {
@@ -316,8 +316,8 @@ static void warn_of_memory_disk(const char *path)
     }
 }
 
-/* Writes `state` last, when everything else is checked. What looks like damage may be a read error
- * that does not come again. */
+/* Writes `state` last, when everything else is checked. Apparent damage may be only a read error
+ * that does not happen again. */
 static int open_data(struct store *store, const struct store_options *options, struct error *err)
 {
     struct log_bounds bounds = {0};
@@ -347,7 +347,7 @@ static int open_data(struct store *store, const struct store_options *options, s
     if (status != STATUS_OK) {
         close_data(store, false);
     }
-    if (store->rebuild_to < bounds.committed) { /* A node that joins knows more. */
+    if (store->rebuild_to < bounds.committed) { /* A joining node knows a later index. */
         store->rebuild_to = bounds.committed;
     }
     return status;
@@ -390,7 +390,7 @@ static int lose_end(struct store *store, struct error *err)
               store->path, status_text(status));
 }
 
-/* The log may be empty or incomplete, and nothing of it is known to be right. */
+/* Opens a log that may be empty or incomplete. None of its records is known to be right. */
 static int open_incomplete(
     struct store *store, const struct store_options *options, struct error *err)
 {

@@ -30,9 +30,9 @@ struct store {
     struct journal journal;
     uint64_t applied;    /* The last index that the views had applied when they were opened. */
     uint64_t rebuild_to; /* The views are being rebuilt until they reach this index. */
-    /* While the log is copied from the other members: who they are. */
+    /* The members of the cluster, known here while the log is being copied from them. */
     struct {
-        uint8_t *payload; /* Of a membership record. */
+        uint8_t *payload; /* The payload of a membership record. */
         size_t size;
     } members;
     struct error scrub_failure; /* Why this start could not scrub the log. Its text may be empty. */
@@ -66,8 +66,8 @@ int store_scrub(struct store *store, struct error *err);
 /* Opens and checks the log of an open store again, after its files were closed. */
 int store_reopen_log(struct store *store, struct error *err);
 
-/* Notes what was lost, so that the node gets it back from the other members. Returns false if there
- * are none, or if nothing was lost. */
+/* Notes the loss, so that the node gets its data back from the other members. Returns false if
+ * there are no other members, or if nothing was lost. */
 bool store_lose(struct store *store, unsigned loss);
 /* Logs what is wrong with the write-ahead file. STATUS_DENIED: the end of the log is uncertain, and
  * there is no other voter to resolve that. */

@@ -35,7 +35,7 @@ static bool read_file(struct store *store)
     return payload != NULL;
 }
 
-/* payload is that of a membership record. Sets *epoch to its epoch. */
+/* Whether a membership record's payload has a voter other than `own`. Sets *epoch to its epoch. */
 static bool names_other_voters(struct bytes payload, uint64_t own, uint64_t *epoch)
 {
     Zhurnal__Peer__V1__Membership *membership =
@@ -69,7 +69,7 @@ static int check_uncertainty(const struct store *store, struct error *err)
 {
     struct log_reader reader;
     struct record newest;
-    uint64_t epoch; /* An older one while a new node catches up. */
+    uint64_t epoch; /* It is an old epoch while a new node catches up. */
     log_reader_open(&reader, &store->log);
     uint64_t last = log_bounds(&reader).last_index;
     bool others = log_find_membership(&reader, &newest) &&
@@ -105,7 +105,7 @@ int store_check_end(const struct store *store, struct error *err)
         : STATUS_OK;
 }
 
-/* ---- losing ---- */
+/* ---- lost data ---- */
 
 bool store_forget(struct store *store)
 {

@@ -19,10 +19,10 @@ enum { TELL_EACH_MS = 2000, PERCENT = 100 };
 
 struct stage {
     const char *what;
-    uint64_t told_ms; /* 0: not yet. */
+    uint64_t told_ms; /* When the progress was last reported. 0: never. */
 };
 
-/* The packaged unit has no time limit for a start, but an operator may have set one. */
+/* Reports progress. The packaged unit sets no time limit for a start, but an operator may. */
 static void tell(void *arg, uint64_t done, uint64_t total)
 {
     struct stage *stage = arg;
@@ -137,7 +137,7 @@ int store_scrub(struct store *store, struct error *err)
     const bool catches_up = scrub_may_become_due(&store->log, store->applied);
     int status = catches_up ? catch_up(store, err) : STATUS_OK;
     if (status == STATUS_OK) {
-        /* Views that prove damaged here end the start later, and the next one rebuilds them. */
+        /* If the views prove damaged here, this start fails later, and the next rebuilds them. */
         (void)scrub_due(&store->log, &store->journal, &erasure_record);
     }
     if (erasure_record > 0 && cleared != STATUS_OK) {
