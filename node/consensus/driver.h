@@ -30,17 +30,17 @@
 enum {
     DRIVER_INFLIGHT_ENTRIES = 4096,
     DRIVER_SNAPSHOT_EACH = 20000,
-    /* Seconds of a busy day. A follower that is further behind gets entries from the disk. */
+    /* The tail holds some seconds of a busy day. Older entries are read from the disk. */
     DRIVER_TAIL_BYTES = 4 << 20,
     /* Bytes kept even if nobody lacks them: a follower needs them when it becomes the leader. */
     DRIVER_TAIL_MIN_BYTES = 64 << 10,
     DRIVER_MEMBERS_MAX = 16,
-    DRIVER_PREFER_DOUBLINGS = 6, /* Of prefer_after_ms, after attempts that have failed. */
+    DRIVER_PREFER_DOUBLINGS = 6, /* How often failed attempts double prefer_after_ms. */
 };
 
 struct driver;
 
-/* Times, sizes and counts that are 0 take the constants above, or those of base/links.h. */
+/* A time, size or count that is 0 gets its default from the constants above or base/links.h. */
 struct driver_options {
     uint64_t node;
     uint32_t group;
@@ -63,10 +63,10 @@ struct driver_options {
 struct driver_write {
     struct log_write change;
     uint64_t first, last; /* The entries it stores; none if last < first. */
-    /* For log_repair(). Then there is no change. One block, as from log_read_range(). */
+    /* Records for log_repair(), in one block as from log_read_range(). `change` is then unused. */
     struct record *repaired;
     size_t repaired_count;
-    struct driver_write *next; /* Free for the borrower's queue. */
+    struct driver_write *next; /* The borrower may use it for a queue of its own. */
     /* Private to the driver. */
     struct driver_write *queued;
     bool pulled, found_disk_idle;
@@ -81,7 +81,7 @@ struct driver_hooks {
     int (*save)(void *arg, uint64_t term, uint64_t vote);
     /* Writes are carried out in order. Each is answered by driver_written(), in the same order. */
     void (*write)(void *arg, struct driver_write *write);
-    /* driver_next_frame() has something for this peer. */
+    /* Announces that driver_next_frame() has a message for this peer. */
     void (*ready)(void *arg, uint64_t node);
     /* Reads entries that are no longer in memory but are to be sent to this peer. Answered by
      * driver_read_done(). There is at most one read at a time for each peer. */
@@ -108,7 +108,7 @@ struct driver_hooks {
     void (*fatal)(void *arg, int status, const char *why);
 };
 
-/* All borrowed until driver_destroy(). */
+/* The surroundings of the driver. All pointers are borrowed until driver_destroy(). */
 struct driver_world {
     struct log *log; /* Not empty: founding writes index 1. */
     uint64_t term;   /* From the state file. */
@@ -128,8 +128,8 @@ int driver_create(struct driver **driver, const struct driver_options *options,
 /* Frees all writes too, so none may be in use any more. NULL is allowed. */
 void driver_destroy(struct driver *driver);
 
-/* Writes to the disk how far the log is committed, without the usual delay. For an orderly stop:
- * who reads the log afterwards then knows that the newest entries count. */
+/* Writes the commit index to the disk, without the usual delay. Call it in an orderly stop, so that
+ * a later reader of the log knows that the newest entries are committed. */
 void driver_note_commit(struct driver *driver);
 
 /* When to call driver_tick(), by the clock of hooks.now_ms. */
@@ -165,15 +165,15 @@ int driver_change(
 int driver_receive(
     struct driver *driver, uint64_t from, const Zhurnal__Peer__V1__Frame *frame, struct error *err);
 
-/* The write is on stable storage. */
+/* Call it when the write is on stable storage. */
 void driver_written(struct driver *driver, struct driver_write *write);
 
 /* The connection to a node was made or lost. The driver has no messages for a node that is not
  * connected. The node need not be a member: this node's log may not know it yet. */
 void driver_connected(struct driver *driver, uint64_t node, bool connected);
 
-/* The node refuses connections, or its machine acknowledges nothing. If it is the leader, an
- * election begins without a time-out. It does no harm if the node lives. */
+/* Reports that the node refuses connections, or that its machine acknowledges nothing. If it is the
+ * leader, an election begins without a time-out. A false report does no harm. */
 void driver_gone(struct driver *driver, uint64_t node);
 
 /* Gives the next message for a peer to emit, which copies it: an encoded RaftRequest. False: there
@@ -189,7 +189,7 @@ void driver_read_done(struct driver *driver, uint64_t node, struct record *recor
  * before giving more. STATUS_MALFORMED: they are not what was asked for; try another peer. */
 int driver_pulled(struct driver *driver, const struct record *records, size_t count);
 void driver_pull_failed(struct driver *driver);
-/* The index to fetch next; 0: none now. */
+/* Returns the index to fetch next, or 0 if nothing is to be fetched now. */
 uint64_t driver_wants_pull(const struct driver *driver);
 
 /* The log cannot be read at this index. The driver fetches the record from another member, and
@@ -218,24 +218,24 @@ struct driver_slowness driver_slowness(const struct driver *driver);
 
 /* Tells the other members, with each message, what this node has computed up to index. */
 void driver_tell_digest(struct driver *driver, uint64_t index, uint64_t digest);
-/* The same for how far this node has applied the log. */
+/* Tells the other members, with each message, how far this node has applied the log. */
 void driver_tell_applied(struct driver *driver, uint64_t index);
-/* The same for the time on which the clocks agree; 0: there is none. */
+/* Tells the other members the time on which the clocks agree. 0: there is none. */
 void driver_tell_agreed(struct driver *driver, int64_t ms);
-/* Tells one member that it has computed something else than most; 0: it has not. */
+/* Tells one member that its digest at `index` differs from the majority's. 0: it does not. */
 void driver_tell_difference(struct driver *driver, uint64_t node, uint64_t index);
 
 /* ---- how old this node's data may be ---- */
 
-/* The time by hooks.boot_us. Never 0, and greater with each call. */
+/* Returns a "stamp": the time by hooks.boot_us. It is never 0, and greater with each call. */
 uint64_t driver_stamp(struct driver *driver);
 
-/* Stamps are 0 until a leader has confirmed one. They never fall. */
+/* How fresh this node's data is. Stamps are 0 until a leader confirms one, and never decrease. */
 struct driver_fresh {
-    /* All that any node acknowledged or showed before this stamp is at or below this index, which
-     * is committed. */
+    /* Every entry that any node acknowledged or showed before this stamp is at or below this index,
+     * which is committed. */
     uint64_t stamp, index;
-    /* The same for the index of driver_tell_applied(). */
+    /* The stamp for which that is true of the index from driver_tell_applied(). */
     uint64_t applied;
 };
 struct driver_fresh driver_fresh(struct driver *driver);
@@ -246,7 +246,7 @@ void driver_tell_fresh(struct driver *driver, uint64_t stamp);
  * the answer. The question may be lost. */
 void driver_hurry(struct driver *driver);
 
-/* ---- how things stand ---- */
+/* ---- status ---- */
 enum driver_role { DRIVER_UNAVAILABLE, DRIVER_FOLLOWER, DRIVER_CANDIDATE, DRIVER_LEADER };
 
 struct driver_status {
@@ -260,7 +260,7 @@ struct driver_status {
     uint64_t marker;           /* The commit marker on disk. */
     uint64_t membership_index; /* The newest committed membership; 0: not known yet. */
     uint64_t install_to;       /* While entries are fetched in bulk: the last one; else 0. */
-    uint64_t successor;        /* The member that driver_transfer() has named, while it lasts. */
+    uint64_t successor;        /* The member that driver_transfer() named, during the handover. */
     unsigned loss;             /* What this node has lost and is getting back. */
     bool is_uncertain;         /* Its log may have lost its end, so it is careful with its vote. */
     bool accepts;              /* driver_submit() takes entries. */
@@ -271,16 +271,16 @@ struct driver_member {
     uint64_t node;
     const char *address; /* Borrowed until the membership changes. */
     bool voter;
-    uint64_t replaces;      /* It joins in place of this node; 0: of none. */
-    unsigned loss;          /* What it says that it has lost. */
-    uint64_t applied_index; /* How far it says that it has applied the log; 0: nothing yet. */
+    uint64_t replaces;      /* The node that this member joins to replace. 0: none. */
+    unsigned loss;          /* The loss of data that this member reports. */
+    uint64_t applied_index; /* How far it says that it has applied the log; 0: unknown. */
     bool answers;           /* It has answered this leader within an election time-out. */
     bool awaited;           /* This node cannot get its log back before it has heard this member. */
-    /* What it has acknowledged to this leader; 0 if this node does not lead. */
+    /* The last index that the member has acknowledged. 0 if this node does not lead. */
     uint64_t match_index;
 };
-/* Gives the newest membership record, borrowed until the next call of a driver function that is not
- * only a question. Returns its index; 0: there is none now. */
+/* Gives the newest membership record, borrowed until the next call of a driver function that
+ * changes anything. Returns its index, or 0 if there is none now. */
 uint64_t driver_membership(
     const struct driver *driver, const Zhurnal__Peer__V1__Membership **membership);
 /* Fills members, which has room for DRIVER_MEMBERS_MAX, from the newest membership. Returns how

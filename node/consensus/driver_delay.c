@@ -8,8 +8,8 @@
 #include "node/consensus/driver_private.h"
 
 enum {
-    MUCH_SLOWER_MS = 500, /* A leader hands over if it needs this much longer, and twice as long, */
-    SLOW_FOR_MS = 20000,  /* for this time. */
+    MUCH_SLOWER_MS = 500, /* A leader is slow if it needs this much longer, and twice as long. */
+    SLOW_FOR_MS = 20000,  /* It hands over when it has been slow for this time. */
     SLOW_DOUBLINGS_MAX = 6,
     REMEMBERED_MS = 600000, /* How long it then keeps reporting its delay as a leader. */
     FORGOTTEN_MS = 24 * 60 * 60 * 1000,
@@ -82,8 +82,8 @@ static uint32_t measured_ms(const struct driver *d)
     return work_ms > of[DRIVER_WORK_LOOP].median ? work_ms : of[DRIVER_WORK_LOOP].median;
 }
 
-/* A node may be slow only while it leads. Then it would look quick again as a follower, and get
- * the lead back. */
+/* Returns the delay to report. A node may be slow only while it leads. As a follower it would seem
+ * quick again and get the lead back, so it keeps reporting its delay as a leader for a while. */
 uint32_t driver_delay_ms(const struct driver *d)
 {
     const struct driver_delay *delay = &d->delay;
@@ -112,14 +112,15 @@ static bool is_much_slower(uint64_t ms, uint64_t than_ms)
     return ms >= than_ms + MUCH_SLOWER_MS && ms >= 2 * than_ms;
 }
 
-/* These limits are half of those above. So a member that gets the lead does not pass it on. */
+/* The limits are half of is_much_slower()'s, so a member that gets the lead does not pass it on. */
 bool driver_is_slower_than_self(const struct driver *d, const struct driver_peer *peer)
 {
     const uint64_t own_ms = measured_ms(d);
     return peer->delay_ms >= own_ms + MUCH_SLOWER_MS / 2 && peer->delay_ms >= own_ms + own_ms / 2;
 }
 
-/* It has applied what was committed when this leader became slow. NULL: there is none. */
+/* Returns the quickest peer that has applied all that was committed when this leader became slow,
+ * or NULL. */
 static const struct driver_peer *find_quickest(const struct driver *d, uint64_t now_ms)
 {
     const struct driver_peer *best = NULL;
@@ -148,7 +149,7 @@ static void remember_delay(struct driver *d, uint64_t now_ms)
     delay->remembered_until_ms = now_ms + ((uint64_t)REMEMBERED_MS << delay->repeats);
 }
 
-/* Slow time counts up, and other time counts down. So the leader must be slow for most of it. */
+/* slow_ms grows while the leader is slow, and shrinks otherwise. So it must mostly be slow. */
 static void count_slow_time(struct driver *d, bool is_slow, uint64_t passed_ms)
 {
     struct driver_delay *delay = &d->delay;

@@ -19,7 +19,7 @@ uint64_t driver_stamp(struct driver *d)
     return d->fresh.last_stamp;
 }
 
-/* A node that has not heard the others may be an old copy, whose term proves nothing. */
+/* A node that has not heard the others may run on old data, so its term proves nothing. */
 static bool has_a_term(const struct driver *d)
 {
     return d->loss == 0 && !d->failed && driver_takes_part(d);
@@ -32,7 +32,7 @@ static bool leads(const struct driver *d)
 
 /* ---- this node's own stamps ---- */
 
-/* Under load the newest index is never applied yet, so an older one is awaited too. */
+/* Under load, apply never reaches the newest confirmed index. So an older one is awaited too. */
 static void note_applied(struct driver *d)
 {
     if (d->fresh.newest.index <= d->applied_index) {
@@ -44,7 +44,7 @@ static void note_applied(struct driver *d)
     }
 }
 
-/* False: a newer one is known. */
+/* Stores a confirmed stamp. Returns false if it is not newer than the known one. */
 static bool take(struct driver *d, struct driver_confirmed confirmed)
 {
     if (confirmed.stamp <= d->fresh.newest.stamp) {
@@ -78,7 +78,7 @@ static bool confirm_own(struct driver *d, uint64_t stamp)
         take(d, (struct driver_confirmed){.stamp = stamp, .index = d->raft.commit_index});
 }
 
-/* The only voter has nobody to ask. */
+/* The only voter has nobody to ask, so it confirms its own stamp. */
 static void confirm_alone(struct driver *d)
 {
     if (leads(d) && driver_is_sole_voter(&d->raft.configuration, d->options.node)) {
@@ -174,7 +174,7 @@ void driver_stamp_frame(
     }
 }
 
-/* The clock of an earlier start may have been ahead of this one. */
+/* Returns 0 for a stamp from an earlier start of this node, whose clock may have been ahead. */
 static uint64_t own_stamp(
     const struct driver *d, const Zhurnal__Peer__V1__Frame *frame, uint64_t stamp)
 {

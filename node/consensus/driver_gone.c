@@ -38,7 +38,7 @@ static void take_turn_in(struct driver *d, uint64_t in_ms)
     d->gone.due_ms = due_ms < d->gone.until_ms ? due_ms : 0;
 }
 
-/* The turns end with a leader, with a real election, and before any member's time-out. */
+/* The turns end when a leader is known or a real election begins, and before any time-out. */
 bool driver_takes_turns(const struct driver *d)
 {
     bool seeks = d->raft.state == RAFT_CANDIDATE
@@ -112,7 +112,7 @@ void driver_hear_rival(
     if (behind && !d->gone.gives_way) {
         take_turn_in(d, 0);
     } else if (equal ? place_of(d, rival) < place_of(d, d->options.node) : !behind) {
-        /* For good, because a round trip may be longer than a round of turns. */
+        /* This node gives way in all later turns too: a round trip may outlast a round of turns. */
         d->gone.gives_way = true;
         d->gone.due_ms = 0;
     }

@@ -45,7 +45,7 @@ void driver_take_snapshot(struct driver *d)
     }
     int status = driver_membership_at(d, membership, &event.snapshot.metadata.configuration);
     if (status == STATUS_CORRUPT && driver_repair(d, membership)) {
-        return; /* The next write tries it again. */
+        return; /* The snapshot is tried again after the next write. */
     }
     if (status != STATUS_OK) {
         driver_fail_log(d, membership, status);
@@ -146,8 +146,8 @@ static bool pulled_is_sane(struct driver *d, const struct record *records, size_
     return index <= d->install.metadata.index || term == d->install.metadata.term;
 }
 
-/* How many of the first records are on disk already. Records with the same index and term are
- * equal. They must stay: an older majority may consist of them. */
+/* Returns how many of the first records are on disk already. Records with the same index and term
+ * are equal. They must stay, because an earlier majority may have counted these copies. */
 static size_t pulled_known(struct driver *d, const struct record *records, size_t count)
 {
     size_t n = 0;

@@ -12,8 +12,8 @@ void driver_fail_log(struct driver *d, uint64_t index, int status)
     struct error err;
     log_explain(d->log, index, status, &err);
     d->failed = true;
-    /* The start sees if it can do without the record. It does not look while the node is getting
-     * lost data back: then the log is copied anew. */
+    /* The next start checks whether the node can do without the record. It does not check that
+     * while the node is getting lost data back, because the log is then copied anew. */
     if (status == STATUS_CORRUPT && d->loss == 0) {
         d->hooks->restart(d->arg, err.text);
     } else {

@@ -20,9 +20,9 @@ struct driver_peer *driver_find_peer(struct driver *d, uint64_t node)
     return NULL;
 }
 
-/* Takes a free place, or that of a node that is no member any more. A new node steps through all
- * old memberships, in which the present members are missing. So the leader and each connected peer
- * keep their places: nobody would tell the driver again that they are connected. */
+/* Returns a free slot for a peer, or that of a former member. A new node steps through all old
+ * memberships, in which the present members are missing. So the leader and each connected peer keep
+ * their slots: nobody would tell the driver again that they are connected. */
 static struct driver_peer *make_room(struct driver *d)
 {
     if (d->peer_count < DRIVER_PEERS_MAX) {
@@ -256,8 +256,8 @@ static int submit(struct driver *d, struct payload *payload, uint64_t *index, st
     return status == STATUS_OK ? STATUS_OK : error_set(err, status, "%s", status_text(status));
 }
 
-/* A leader that is removed steps down, and the cluster would be without one until the next
- * election. */
+/* A leader hands over before it is removed. Otherwise it would step down, and the cluster would
+ * have no leader until the next election. */
 static int part_with_leadership(struct driver *d, struct error *err)
 {
     driver_transfer(d, 0);
@@ -297,8 +297,8 @@ int driver_change(
 
 /* ---- what the leader does by itself ---- */
 
-/* The node answers, and holds what the leader had a second ago. So it will soon hold the rest, and
- * the others need not wait for it. */
+/* Whether the node answers, and has all entries that the leader had a second ago. It will then soon
+ * have the rest, and the others need not wait for it. */
 static bool keeps_up(void *arg, uint64_t node)
 {
     struct driver *d = arg;

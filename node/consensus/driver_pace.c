@@ -7,7 +7,7 @@ static unsigned needed_by(struct driver *d, const struct driver_peer *peer)
 {
     raft_index match;
     if (raft_match_index(&d->raft, peer->node, &match) != 0) {
-        return links_timers(true)->rest_ms; /* It is no member, and gets no heartbeats. */
+        return links_timers(true)->rest_ms; /* A peer that is no member gets no heartbeats. */
     }
     /* A read at a follower may wait to hear of a commit. */
     if (peer->has_fast_links || peer->commit_told < d->raft.commit_index) {

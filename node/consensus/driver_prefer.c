@@ -59,7 +59,7 @@ bool driver_could_succeed(
         reaches_enough(d, offer, now_ms) && !is_being_replaced(d, peer->node);
 }
 
-/* The member has applied what was committed one or two election time-outs ago. */
+/* Whether the member has applied all that was committed one or two election time-outs ago. */
 static bool keeps_up(struct driver *d, const struct driver_peer *peer, uint64_t now_ms)
 {
     struct driver_preferred *p = &d->preferred;
@@ -95,7 +95,7 @@ void driver_hear_preferred(struct driver *d, const struct driver_peer *peer, uin
     p->term = status.term;
     p->heard_ms = now_ms;
     if (!leads && now_ms - p->since_ms >= d->options.prefer_after_ms) {
-        p->attempts = 0; /* It has kept the lead. */
+        p->attempts = 0; /* The preferred member has kept the lead. */
     }
     /* Writes wait during each attempt, so one that fails again and again must become rare. */
     if (status.accepts && now_ms - p->since_ms >= d->options.prefer_after_ms << p->attempts &&

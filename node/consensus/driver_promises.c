@@ -58,8 +58,8 @@ bool driver_is_voter(const struct driver *d, uint64_t node)
     return membership_votes(&d->raft.configuration, node);
 }
 
-/* The core does not stand for election before all writes are done, and a full or hanging disk may
- * need for ever. */
+/* The core does not begin an election before all writes are done, and on a full or hanging disk
+ * they may never be done. */
 bool driver_could_lead(const struct driver *d)
 {
     uint64_t patience_ms = 2 * (uint64_t)d->options.election_timeout_ms;
@@ -140,7 +140,7 @@ void driver_ask_all(struct driver *d)
 
 void driver_begin_asking(struct driver *d, const struct log_bounds *bounds)
 {
-    /* An older version did not write write_term. It is last_term at least. */
+    /* An older version did not store write_term, which is at least last_term. */
     d->flushed = (struct driver_promise){
         .write_term = bounds->write_term > 0 ? bounds->write_term : bounds->last_term,
         .last_index = bounds->last_index,
@@ -194,8 +194,8 @@ void driver_pursue_asking(struct driver *d)
     }
 }
 
-/* Before a member has its answers it takes no entries. So those that were sent to it are lost, and
- * those that wait would only delay the answer. */
+/* Answers the question of a member that has started. Until then that member takes no entries. So
+ * those that were sent to it are lost, and those in its outbox would only delay the answer. */
 static void answer(struct driver *d, struct driver_peer *peer, uint64_t question)
 {
     if (peer->loss != 0 || question != peer->question) {
@@ -270,7 +270,7 @@ static void take_answer(
         return;
     }
     if (d->is_uncertain && peer->newest.term < d->raft.current_term) {
-        return; /* It may still commit with a forgotten acknowledgement. It is asked again. */
+        return; /* The peer may still commit with a forgotten acknowledgement, so ask again. */
     }
     peer->hearing = DRIVER_AHEAD;
     /* This node may take entries now, and its next question makes the leader send them. */

@@ -21,7 +21,7 @@ static bool is_alone(const struct driver *d)
     return c->n == 0 || (c->n == 1 && c->servers[0].id == d->options.node);
 }
 
-/* Only what is committed is certain to be the same elsewhere. */
+/* Repairs only committed records, because only those are certain to be equal on other members. */
 bool driver_repair(struct driver *d, uint64_t index)
 {
     bool busy = d->failed || d->loss != 0 || d->install.active || d->repair.next != 0;

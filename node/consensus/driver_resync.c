@@ -37,7 +37,7 @@ void driver_lose(struct driver *d, unsigned loss, const char *why)
 
 /* ---- who the members are ---- */
 
-/* The core does not run, so its membership may be set. */
+/* Sets the core's membership directly. That is allowed, because the core does not run. */
 static int take_members(struct driver *d, struct bytes payload)
 {
     struct raft_configuration members;
@@ -61,7 +61,7 @@ static void learn_members(struct driver *d, const Zhurnal__Peer__V1__Remembered 
     }
     size_t size = zhurnal__peer__v1__membership__get_packed_size(answer->membership);
     uint8_t *payload = malloc(size);
-    if (payload != NULL) { /* Out of memory: the next answer says it again. */
+    if (payload != NULL) { /* Without memory, the next answer brings the membership again. */
         zhurnal__peer__v1__membership__pack(answer->membership, payload);
         if (take_members(d, bytes_of(payload, size)) == STATUS_OK) {
             d->resync_members = answer->membership_index;
@@ -74,7 +74,7 @@ static void learn_members(struct driver *d, const Zhurnal__Peer__V1__Remembered 
 
 /* ---- which term ---- */
 
-/* The vote of a new term is spent: this node may have given it already. */
+/* Enters a term. In a new term the vote counts as spent: this node may have given it already. */
 static bool enter(struct driver *d, uint64_t term)
 {
     if (term == d->raft.current_term && d->raft.voted_for != 0) {
@@ -185,8 +185,8 @@ void driver_resync_answered(
     if (busy || !find_term(d, &term) || !enter(d, term)) {
         return;
     }
-    /* A log that ends below the marker lacks committed entries. It is compared when it has grown.
-     */
+    /* A log that ends below the marker lacks committed entries, so this node waits until it
+     * grows. */
     bool leads =
         answer->last_index > 0 && answer->last_index >= d->marker && peer->newest.term >= term;
     if (leads && enter(d, peer->newest.term)) {

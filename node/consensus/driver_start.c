@@ -101,7 +101,7 @@ static int load(struct driver *d, struct log_reader *reader, uint64_t last, stru
     return STATUS_OK;
 }
 
-/* The core can do without old entries, so it begins after one that the disk has damaged. */
+/* The core does not need old entries. So if one is damaged on disk, loading begins after it. */
 static int load_readable(
     struct driver *d, const struct log_bounds *bounds, struct loaded *loaded, struct error *err)
 {

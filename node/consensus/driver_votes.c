@@ -12,7 +12,7 @@ enum {
     /* A node without a leader waits longer by this factor times its last write of a vote. */
     WRITES_WAITED_MIN = 2,
     WRITES_WAITED_MAX = 10,
-    /* How long a voter waits with its candidate for slower voters. */
+    /* How long a voter lets its candidate wait for slower voters, before its own timer runs on. */
     VOTER_WAITS_MS = 5000,
 };
 
@@ -94,7 +94,7 @@ void driver_repeat_request(struct driver *d)
         return;
     }
     struct raft_message message = {.type = RAFT_REQUEST_VOTE, .request_vote = d->votes.request};
-    driver_note_request(d, &message.request_vote); /* Also if no voter is connected. */
+    driver_note_request(d, &message.request_vote); /* Even if no voter is connected. */
     for (unsigned i = 0; i < d->peer_count; i++) {
         message.server_id = d->peers[i].node;
         if (driver_is_voter(d, message.server_id)) {

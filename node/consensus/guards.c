@@ -48,7 +48,7 @@ static int check_records(
     return STATUS_OK;
 }
 
-/* No log is that long, and sums of two such indexes do not overflow. */
+/* No log is longer than INT64_MAX, and the sum of two such indexes does not overflow. */
 static bool index_can_be(uint64_t index)
 {
     return index <= INT64_MAX;
@@ -136,7 +136,7 @@ static int check_timeout_now(const struct raft *raft, uint64_t from,
     return sane ? STATUS_OK : malformed(err, from, "an impossible call to stand for election");
 }
 
-/* Zeros are those of an older version. */
+/* Checks the promise in a frame. Zeros are allowed, because an older version sends them. */
 static bool promise_can_be(const struct raft *raft, const Zhurnal__Peer__V1__Frame *frame)
 {
     return (frame->promised_term == 0 || term_can_be(raft, frame->promised_term)) &&
@@ -144,8 +144,8 @@ static bool promise_can_be(const struct raft *raft, const Zhurnal__Peer__V1__Fra
         index_can_be(frame->flushed_index);
 }
 
-/* What a member remembers of this node, and says of its own log. A node that resyncs its log writes
- * the term to disk. */
+/* Checks the terms and indexes in a member's answer. A node that resyncs its log writes the term
+ * from that answer to disk. */
 static bool answer_can_be(const struct raft *raft, const Zhurnal__Peer__V1__Remembered *answer)
 {
     const uint64_t terms[] = {answer->promised_term, answer->write_term, answer->last_term};

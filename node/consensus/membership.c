@@ -80,7 +80,7 @@ uint64_t memberships_unconfirmed(const struct memberships *m)
 
 /* ---- payloads ---- */
 
-/* A role that this version does not know takes no part. */
+/* A member whose role this version does not know becomes a spare, which takes no part. */
 static int role_of(const Zhurnal__Peer__V1__Member *member)
 {
     if (member->role == ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_VOTER) {

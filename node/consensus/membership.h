@@ -13,24 +13,24 @@
 
 /* The indexes of the membership records in the log. */
 struct memberships {
-    uint64_t marked; /* The newest one at or below the commit marker. */
-    /* Those above the marker, oldest first. The core allows one that is not committed. But a node
-     * that was off may get many at once, which are committed and wait for its next marker. */
+    uint64_t marked; /* The newest record at or below the commit marker. */
+    /* The records above the marker, oldest first. The core allows one uncommitted record. But a
+     * node that was off may get many at once, which are committed and wait for its next marker. */
     uint64_t *newer;
     size_t room;
-    unsigned count;     /* Of `newer`. */
+    unsigned count;     /* The length of `newer`. */
     unsigned confirmed; /* How many of `newer` the core knows to be committed. */
 };
 
 /* Forgets all records but this one, and frees `newer`. */
 void memberships_reset(struct memberships *m, uint64_t marked);
-/* A membership was appended at this index. */
+/* Notes that a membership record was appended at this index. */
 int memberships_add(struct memberships *m, uint64_t index);
 /* The log is truncated: forgets the records at this index and above. */
 void memberships_truncate(struct memberships *m, uint64_t index);
 /* Forgets the records that the core does not know to be committed. */
 void memberships_drop_unconfirmed(struct memberships *m);
-/* The commit marker has moved up to this index. */
+/* Notes that the commit marker has moved up to this index. */
 void memberships_mark(struct memberships *m, uint64_t marker);
 /* The newest record at or below this index, which must not lie below the marker. */
 uint64_t memberships_upto(const struct memberships *m, uint64_t index);
@@ -39,13 +39,13 @@ uint64_t memberships_committed(const struct memberships *m);
 /* The oldest record that the core does not know to be committed; 0: none. */
 uint64_t memberships_unconfirmed(const struct memberships *m);
 
-/* The payload of a membership record, for the core. It gets ids and roles; addresses are not its
- * business. STATUS_CORRUPT also if the core would accept a membership that harms it: one without
- * members, or a member without an id. Free with raft_configuration_close(). */
+/* Decodes the payload of a membership record for the core, which needs only ids and roles. Returns
+ * STATUS_CORRUPT also for a membership that the core would accept but that harms it: one without
+ * members, or with a member without an id. Free with raft_configuration_close(). */
 int membership_decode(struct bytes payload, struct raft_configuration *configuration);
-/* The same in the core's own encoding. Free with raft_free(). */
+/* Converts such a payload into the core's own encoding. Free the result with raft_free(). */
 int membership_encode(struct bytes payload, struct raft_buffer *encoded);
-/* The address of a member in such a membership. */
+/* Returns the address of a member in a membership from membership_decode(). */
 const char *membership_address(const struct raft_server *server);
 /* The member with this id. NULL: there is none. */
 const struct raft_server *membership_find(const struct raft_configuration *members, uint64_t node);

@@ -79,15 +79,15 @@ void outbox_put(struct consensus_outbox *outbox, uint8_t *message, size_t size)
     item->size = size;
 }
 
-/* Entries that wait and are not to be sent any more. The item stays in the ring until its turn. */
+/* Cancels a range of entries that waits. Its item stays in the ring, empty, until its turn. */
 static void cancel(struct outbox_item *item)
 {
     assert(item->message == NULL);
     item->range = (struct outbox_range){0};
 }
 
-/* The leader tries again from another index, so what waits of its former attempt is of no use. If
- * it went out, its refusal could be lost, and it would count as unacknowledged for ever. */
+/* The leader tries again from another index, so the waiting entries of its former attempt are
+ * cancelled. If they were sent, their refusal could be lost, and they would stay unacknowledged. */
 static void start_flight(
     struct consensus_outbox *outbox, const struct outbox_range *range, uint64_t now_ms)
 {
@@ -127,7 +127,7 @@ static struct outbox_item *newest(struct consensus_outbox *outbox)
     return outbox->count > 0 ? item_at(outbox, outbox->count - 1) : NULL;
 }
 
-/* Of several heartbeats that wait only the newest is kept. If entries wait, it goes before them. */
+/* Only the newest waiting heartbeat is kept. If entries wait, the heartbeat is sent before them. */
 static void queue_heartbeat(struct consensus_outbox *outbox, const struct outbox_range *range)
 {
     if (entries_wait(outbox)) {
@@ -144,7 +144,7 @@ static void queue_heartbeat(struct consensus_outbox *outbox, const struct outbox
     last->range = *range;
 }
 
-/* False: there is no room. */
+/* Returns false if the outbox has no room. */
 static bool queue_entries(struct consensus_outbox *outbox, const struct outbox_range *range)
 {
     struct outbox_item *last = newest(outbox);
@@ -183,7 +183,7 @@ void outbox_append(struct consensus_outbox *outbox, struct outbox_range range, u
         range.prev_term = term_of(arg, range.prev_index);
         range.count = last > range.prev_index ? last - range.prev_index : 0;
         if (range.prev_term == 0) {
-            return; /* It cannot be read now. The leader repeats the message. */
+            return; /* The term cannot be read now. The leader repeats the message. */
         }
     }
     if (range.count == 0) {
@@ -217,8 +217,8 @@ void outbox_refused(struct consensus_outbox *outbox, uint64_t prev_index)
         if (range->count == 0) {
             continue;
         }
-        /* What follows on the refused index will be refused too. What begins before it stays: a
-         * late answer to an older message must not take the entries that answer the newer one. */
+        /* Ranges after the refused index would be refused too. A range that begins before it stays:
+         * a late refusal of an old message must not cancel the entries for a newer refusal. */
         if (range->prev_index >= prev_index) {
             cancel(item);
             continue;
@@ -280,7 +280,7 @@ void outbox_sent_range(struct consensus_outbox *outbox, uint64_t count, uint64_t
     head->range.prev_index += count;
     head->range.prev_term = last_term;
     head->range.count -= count;
-    /* Without a flight, because it timed out, the entries are sent but not counted. */
+    /* If the flight has timed out, the entries are sent but not counted. */
     if (head->range.term == outbox->flight_term && head->range.prev_index <= outbox->flight_last &&
         !held_up(outbox)) {
         size_t at = (outbox->chunk_head + outbox->chunk_count) % OUTBOX_CHUNKS_MAX;

@@ -28,7 +28,7 @@ enum {
 /* An AppendEntries, without its entries. */
 struct outbox_range {
     unsigned char version;
-    uint64_t term; /* Of the leader. */
+    uint64_t term; /* The leader's term. */
     uint64_t prev_index;
     uint64_t prev_term;
     uint64_t count; /* Entries after prev_index; 0: a heartbeat. */
@@ -49,14 +49,14 @@ struct consensus_outbox {
     bool connected;
     struct outbox_options options;
     size_t head, count;
-    struct outbox_item items[OUTBOX_ITEMS_MAX]; /* A ring. */
-    bool heartbeat;                             /* Send one before the entries that wait. */
+    struct outbox_item items[OUTBOX_ITEMS_MAX]; /* A ring buffer. */
+    bool heartbeat;                             /* Send a heartbeat before the waiting entries. */
     uint64_t sent_ms;                           /* When the last range was sent. */
     /* The flight: entries flight_first … flight_last, which wait or were sent on this connection.
      * They are of one attempt of the leader, without a gap. flight_last is 0 if there is none. */
     uint64_t flight_term, flight_first, flight_last;
     uint64_t flight_moved_ms;
-    /* Its messages that are not acknowledged: a ring. */
+    /* The messages of the flight that are not acknowledged, in a ring buffer. */
     struct {
         uint64_t last;
         size_t bytes;
@@ -79,7 +79,7 @@ void outbox_put(struct consensus_outbox *outbox, uint8_t *message, size_t size);
 void outbox_append(struct consensus_outbox *outbox, struct outbox_range range, uint64_t now_ms,
     uint64_t (*term_of)(void *arg, uint64_t index), void *arg);
 
-/* The peer has acknowledged everything up to match. */
+/* Notes that the peer has acknowledged all entries up to `match`. */
 void outbox_acknowledged(struct consensus_outbox *outbox, uint64_t match, uint64_t now_ms);
 
 /* The peer has refused entries because it lacks the one at prev_index. Entries that wait and follow
@@ -91,7 +91,7 @@ void outbox_refused(struct consensus_outbox *outbox, uint64_t prev_index);
  * dropped. False: there is nothing to send now. */
 bool outbox_next(struct consensus_outbox *outbox, uint64_t term, struct outbox_item *item);
 
-/* The message of outbox_next() was sent. */
+/* Notes that the message from outbox_next() was sent. */
 void outbox_sent_message(struct consensus_outbox *outbox);
 /* Notes how many entries of the range of outbox_next() were sent. The last of them has the term
  * last_term. */

@@ -32,7 +32,7 @@ struct tail_entry {
 struct tail {
     uint64_t first; /* Index of the oldest entry; if empty, of the next one. */
     size_t count;
-    size_t bytes; /* Of all payloads. */
+    size_t bytes; /* The size of all payloads. */
     size_t start, capacity;
     struct tail_entry *ring;
 };
