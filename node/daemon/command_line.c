@@ -37,7 +37,7 @@ const char *command_line_help(void)
 struct said {
     const char *data;
     bool check, help, version;
-    struct node_config values; /* listen, join and join_as. */
+    struct node_config values; /* Only listen, join and join_as are used. */
     struct error why;          /* Why listen or join was refused. */
 };
 
@@ -58,7 +58,7 @@ static int read_options(
 {
     const struct option_row options[] = {
         {"config", .text = path},
-        /* Releases without --check take --c for --config. */
+        /* Older releases, without --check, accepted --c as short for --config. */
         {"c", .text = path, .is_long = true},
         {"data", .text = &said->data},
         {"listen", .take = take_listen, .arg = said},

@@ -233,7 +233,7 @@ static unsigned connections_max(const struct node_config *config)
     return most;
 }
 
-/* The backups of a read-only restore would push the real ones out of their directory. */
+/* A read-only restore makes no backups: they would push the real ones out of their directory. */
 static bool makes_backups(const struct daemon *d)
 {
     return d->config->backup.directory[0] != '\0' && !d->is_read_only;
@@ -305,7 +305,7 @@ static int create_server(struct daemon *d, struct error *err)
     return status == STATUS_OK ? readers_create(&d->service, d->server, err) : status;
 }
 
-/* Adds what to do if an address cannot be used. */
+/* Adds advice to the error about an address on which the node cannot listen. */
 static int refuse_listen(const struct daemon *d, struct error *err)
 {
     const struct error why = *err;
@@ -406,7 +406,7 @@ static char *on_scrape(void *arg, size_t *size)
     return metrics_text(&d->metrics, size);
 }
 
-/* Needs the group. */
+/* Starts the HTTP server for metrics. The group must already exist. */
 static int open_metrics(struct daemon *d, struct error *err)
 {
     const struct config_listen *listen = &d->config->metrics;

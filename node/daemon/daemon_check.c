@@ -41,7 +41,7 @@ static bool check_data(
     return status == STATUS_OK;
 }
 
-/* own: the node whose data the directory holds, or NULL. */
+/* Checks the files of [tls]. `own` is the node whose data the directory holds, or NULL. */
 static void check_tls(
     const struct node_config *config, struct config_file *file, const struct state_identity *own)
 {
@@ -97,7 +97,7 @@ static void check_log_key(
     log_key_wipe(&signing.key);
 }
 
-/* Whether a socket on `wide` also takes the address `host`. One on :: takes IPv4 too. */
+/* Whether a socket that listens on `wide` also occupies `host`. One on :: occupies IPv4 too. */
 static bool covers(const char *wide, const char *host)
 {
     struct in6_addr a;
@@ -110,7 +110,7 @@ static bool covers(const char *wide, const char *host)
     return !is_host_v6 && (strcmp(wide, "0.0.0.0") == 0 || strcmp(wide, host) == 0);
 }
 
-/* The node's own two wildcards share a port: see rpc_server_listen(). */
+/* The node may listen on both 0.0.0.0 and :: with the same port: see rpc_server_listen(). */
 static bool are_both_wildcards(const char *a, const char *b)
 {
     bool is_a_v4 = strcmp(a, "0.0.0.0") == 0;

@@ -30,11 +30,11 @@
 
 enum {
     DAEMON_ADDRESS_SIZE = 256,
-    DAEMON_RETIRE_MS = 500,      /* For handing leadership over, beyond two election time-outs. */
-    DAEMON_GRACE_MS = 3000,      /* For running calls. */
-    DAEMON_DRAIN_MS = 5000,      /* For running reads and the last write. */
-    DAEMON_STOP_MAX_S = 20,      /* For the whole stop, even if a disk hangs. */
-    DAEMON_SLOW_STOP_MAX_S = 28, /* The same with slow links. systemd waits 30 s. */
+    DAEMON_RETIRE_MS = 500,      /* Time for a handover, in addition to two election time-outs. */
+    DAEMON_GRACE_MS = 3000,      /* Time for running calls to finish. */
+    DAEMON_DRAIN_MS = 5000,      /* Time for running reads and the last write to finish. */
+    DAEMON_STOP_MAX_S = 20,      /* The limit for the whole stop, even if a disk hangs. */
+    DAEMON_SLOW_STOP_MAX_S = 28, /* That limit with slow links. systemd waits 30 s. */
     DAEMON_STOP_TICK_MS = 20,
     DAEMON_ASK_ANEW_MS = 10000,
     /* File descriptors that clients may not use. They are for other nodes, storage, listeners and
@@ -49,7 +49,7 @@ struct daemon_member {
     bool resyncs; /* It has lost data, and this was logged. */
 };
 
-/* The state in the last log lines. */
+/* The state that was last logged, so that only changes are logged. */
 struct daemon_logged {
     enum driver_role role;
     uint64_t term, leader;
@@ -86,7 +86,7 @@ struct daemon {
     struct health_service *health;
     struct peers *peers;
     struct writer *writer;
-    struct applier *applier, *patient_applier; /* They take turns. */
+    struct applier *applier, *patient_applier; /* Only one of them works at a time. */
     struct group *group;
     struct pool pool;
     struct service service;
@@ -99,7 +99,7 @@ struct daemon {
     bool is_read_only;
     bool has_crashed; /* The node crashed while it applied an entry, before this start. */
     struct metrics metrics;
-    struct metrics_http *scrape; /* NULL: no metrics are asked for. */
+    struct metrics_http *scrape; /* NULL: no metrics are configured. */
     int port;                    /* The port of the first listener. */
     struct admission admission;
     uv_prepare_t turn;
@@ -109,7 +109,7 @@ struct daemon {
     struct erasure_progress erasure_progress;
     struct copied_log copied_log;
     uv_signal_t terminate, interrupt, hangup;
-    bool gave_early; /* In this turn; the applier is still to be woken. */
+    bool gave_early; /* The applier got entries in this turn, and must still be woken. */
     bool woken;
     struct known_members known;
     uint64_t asked_anew_ms; /* When members were last asked who belongs to the cluster. */
@@ -175,7 +175,7 @@ extern const struct writer_hooks daemon_writer_hooks;
 void daemon_applied(void *arg, const struct apply_piece *piece, int status);
 /* Ends the process if a read has found a damaged row, so that the next start rebuilds the views. */
 void daemon_check_views(struct daemon *daemon);
-/* Most voters have computed something else up to this index. Ends the process. */
+/* Ends the process, because most voters have computed another digest up to this index. */
 void daemon_differs(struct daemon *daemon, uint64_t index) __attribute__((noreturn));
 /* Called if a record cannot be read. The record is copied from another member. */
 void daemon_log_damaged(void *arg, uint64_t index, int status);

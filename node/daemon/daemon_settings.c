@@ -62,7 +62,7 @@ void daemon_follow_settings(struct daemon *d)
 
 void daemon_preview_settings(struct daemon *d)
 {
-    /* The start reports a failure later. */
+    /* A failure is ignored here, because a later step of the start reports it. */
     if (signed_settings_create_for(&d->settings_store.settings, d->config->authority, NULL) ==
         STATUS_OK) {
         settings_store_import(&d->settings_store, d->config->authority);

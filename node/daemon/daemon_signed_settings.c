@@ -50,8 +50,8 @@ static void follow_certificate(struct daemon *d)
     }
 }
 
-/* The views know all earlier epochs once they have reached the present one. Returns false before.
- * The first epoch is left out, because no revocation names it. */
+/* Reads the earlier epochs from the views. Returns false until the views have reached the present
+ * epoch. The first epoch is left out, because no revocation names it. */
 static bool read_epochs(struct daemon *d, struct arena *arena, Zhurnal__V1__Lineage *lineage)
 {
     struct journal *journal = group_journal(d->group);

@@ -1,5 +1,5 @@
-/* Runs once in each turn of the loop, before the loop waits. The group works off all that has come
- * in. Then peers, health and the node's log follow its new state. */
+/* Runs once in each turn of the loop, before the loop waits. The group handles all that has
+ * arrived. Then the peers, the health service and the log lines are updated from its new state. */
 #include "base/links.h"
 #include "base/steady_clock.h"
 #include "base/time_text.h"
@@ -212,7 +212,7 @@ static void follow_preference(struct daemon *d, const struct group_status *statu
         log_info("the leadership is transferred to the preferred node %" PRIx64, prefer);
     }
     logged->hands_to_preferred = hands_over;
-    /* A log that is behind may not know the member yet. */
+    /* A node whose log is behind may not know the preferred member yet. */
     bool is_stranger = !is_member(d, prefer);
     if (is_stranger && !logged->prefers_stranger &&
         driver_fresh(group_driver(d->group)).applied > 0) {
@@ -241,8 +241,8 @@ static int64_t next_entry_ms(struct daemon *d, const struct journal_progress *ap
     return ms;
 }
 
-/* A leader confirms only an index that this node does not reach. But nothing that the node lacks
- * was acknowledged before the entry that crashes was recorded, and that was before this start. */
+/* Estimates the data's age: a leader confirms only indexes that this node cannot reach. Missing
+ * entries were acknowledged after the crashing one was recorded, which was before this start. */
 static void follow_age(struct daemon *d, const struct group_status *status)
 {
     struct driver *driver = group_driver(d->group);

@@ -52,7 +52,7 @@ void daemon_differs(struct daemon *d, uint64_t index)
     start_again("the next start rebuilds the views from the log");
 }
 
-/* The node goes on in any case: it may never need the record. */
+/* The node keeps running even without a repair, because it may never need the record. */
 void daemon_log_damaged(void *arg, uint64_t index, int status)
 {
     struct daemon *d = arg;
@@ -68,7 +68,7 @@ void daemon_log_damaged(void *arg, uint64_t index, int status)
     }
 }
 
-/* ---- time and chance ---- */
+/* ---- time and random numbers ---- */
 
 static struct clock_reading on_clock(void *arg)
 {
@@ -91,7 +91,7 @@ static int64_t on_wall_clock(void *arg)
 
 static uint64_t on_boot(void *arg)
 {
-    /* After a crash the data may be older than the machine's start, and its age needs a stamp. */
+    /* After a crash the data may be older than the boot, so stamps get an offset to cover that. */
     const uint64_t decades_us = 1ULL << 50;
     const struct daemon *d = arg;
     return steady_clock_boot_us() + (d->has_crashed ? decades_us : 0);
