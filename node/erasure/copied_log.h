@@ -20,7 +20,7 @@ struct copied_log {
     int status;
 };
 
-/* For each turn of the loop while the node runs. */
+/* Call it in each turn of the loop while the node runs. */
 void copied_log_turn(struct copied_log *copied, const struct service *service);
 
 #endif

@@ -138,8 +138,8 @@ static void done(struct pool_job *job)
     out->open_ms = progress->shown.open.recorded_at_ms;
 }
 
-/* The scrubbed index of the log may fall at any moment, so this does not wait for a search. The
- * scrubbed indexes of the copies are 0 until there was one. */
+/* Updates the indexes without waiting for a search, because the log's scrubbed index may fall at
+ * any moment. The scrubbed indexes of the copies are 0 until the first search has ended. */
 static void follow_scrubbed(struct erasure_progress *progress)
 {
     struct service *service = progress->service;

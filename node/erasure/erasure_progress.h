@@ -25,11 +25,11 @@ struct erasure_progress_found {
     struct coverage_erasure open; /* The oldest erasure that this node has not finished. */
 };
 
-/* Private but for the first field. It must stay until no job of the pool runs. */
+/* All fields but the first are private. The struct must exist until no job of the pool runs. */
 struct erasure_progress {
     struct service *service;
     Zhurnal__V1__ErasureStatus status;
-    struct backup_findings findings; /* A copy for the thread. */
+    struct backup_findings findings; /* A copy for the pool's thread. */
     struct pool_job job;
     bool running, has_looked;
     uint64_t looked_ms, looked_applied;
@@ -45,8 +45,8 @@ struct erasure_progress {
 
 /* Sets service->erasure. */
 void erasure_progress_init(struct erasure_progress *progress, struct service *service);
-/* For each turn of the loop while the node runs. waits_for_log: the scrubbed index is not known
- * yet. */
+/* Call it in each turn of the loop while the node runs. waits_for_log is true while the scrubbed
+ * index of the log is not known yet. */
 void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log, uint64_t now_ms);
 
 /* Returns when the schedule deletes a backup that has `newer` newer ones, in milliseconds since

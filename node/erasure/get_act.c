@@ -44,7 +44,7 @@ static bool is_same_event(const Zhurnal__V1__EventRef *a, const Zhurnal__V1__Eve
         bytes_equal(field_bytes(a->entry_id), field_bytes(b->entry_id));
 }
 
-/* An answer borrows from the log, and is needed after the reader has closed it. */
+/* Copies a message into the arena: it borrows from the log, but is needed after that is closed. */
 static const void *kept(struct arena *arena, const ProtobufCMessage *message)
 {
     struct bytes encoded;

@@ -16,7 +16,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* Somebody may have named a directory with a whole file system below it. */
+/* Limits a search: somebody may have configured a directory with a whole file system below it. */
 enum { ENTRIES_MAX = 20000 };
 
 /* ---- the list ---- */
@@ -85,8 +85,8 @@ void kept_copies_add_unseen(
 
 /* ---- walking ---- */
 
-/* In the data directory, each of these may be a symbolic link to a place that is searched. It is no
- * copy there, and nobody may be told to delete it. */
+/* In the data directory, each of these may be a symbolic link into a place that is searched. Its
+ * target is in use and is no copy, so nobody may be told to delete it. */
 static const char *const IN_USE[] = {"log", "log/data.mdb", "log/ahead", "views", "files", "reads"};
 enum { IN_USE_COUNT = sizeof IN_USE / sizeof *IN_USE };
 
@@ -96,7 +96,7 @@ struct walk {
     uint32_t fingerprint;
     struct stat other; /* The directory that the other walk searches. */
     struct stat in_use[IN_USE_COUNT];
-    /* For each directory below the root, and each file. False: do not enter the directory. */
+    /* Called for each file, and each directory below the root. False: skip that directory. */
     bool (*visit)(struct walk *walk, const FTSENT *entry);
 };
 
@@ -231,7 +231,7 @@ static bool is_one_of(const char *name, const char *const *names)
 
 /* ---- one backup ---- */
 
-/* NULL: nothing special is known of its chain. A file without a head is a chain of its own. */
+/* Returns the finding about a backup's chain, or NULL. A file without a head is its own chain. */
 static const struct backup_finding *finding_of(
     const struct kept_search *search, const char *name, const struct backup_head *head)
 {
@@ -278,8 +278,8 @@ static bool is_of_this_log(const struct kept_search *search, const struct backup
         (found == NULL || found->reason != ZHURNAL__V1__LEFT_REASON__LEFT_REASON_OTHER_HISTORY);
 }
 
-/* The head is in clear also in an encrypted backup, and it is written first. So it tells the
- * scrubbed index of one that is unfinished too. */
+/* A backup's head is never encrypted, and is written first. So it shows the scrubbed index even of
+ * an encrypted or unfinished backup. */
 static void add_backup(struct walk *walk, const FTSENT *entry, bool may_be_own)
 {
     const struct kept_search *search = walk->search;
@@ -324,7 +324,7 @@ static void add_aside(struct walk *walk, const FTSENT *entry)
     add(walk, &copy);
 }
 
-/* The folder `log` itself, or anything below it. */
+/* Whether the entry is the folder `log` itself, or lies below it. */
 static bool is_in_log(const FTSENT *entry)
 {
     while (entry->fts_level > 1) {
@@ -333,8 +333,8 @@ static bool is_in_log(const FTSENT *entry)
     return strcmp(entry->fts_name, "log") == 0;
 }
 
-/* The scrubbed index of the log speaks only for the files that a scrub replaces or that hold no
- * texts. */
+/* The log's scrubbed index covers only the files that a scrub replaces or that hold no texts. Any
+ * other file in the folder counts as a copy. */
 static bool visit_log(struct walk *walk, const FTSENT *entry)
 {
     static const char *const own[] = {LOG_FILE_NAMES, NULL};
@@ -377,7 +377,7 @@ static bool is_one_directory(const struct kept_search *search)
         stat(search->backups, &backups) == 0 && is_same_file(&data, &backups);
 }
 
-/* The backups lie among the node's own files, which are not copies of anything. */
+/* Used if the backups lie in the data directory. The node's own files there are no copies. */
 static bool visit_both(struct walk *walk, const FTSENT *entry)
 {
     if (entry->fts_info == FTS_F && entry->fts_level == 1 &&
@@ -411,7 +411,7 @@ static bool visit_backups(struct walk *walk, const FTSENT *entry)
     if (entry->fts_level == 1) {
         return !is_one_of(entry->fts_name, folders);
     }
-    /* The node deletes no file of homework in a copy of this folder. */
+    /* A copy of the folder of homework files is reported: the node deletes nothing in it. */
     if (strcmp(entry->fts_name, BACKUP_COPIES_NAME) == 0) {
         const struct kept_copy copy =
             copy_at(entry->fts_path, ZHURNAL__V1__COPY_KIND__COPY_KIND_UNKNOWN_FILE);

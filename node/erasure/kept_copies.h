@@ -16,13 +16,13 @@
 enum { KEPT_COPIES_LISTED = 32, KEPT_PATH_SIZE = 512, KEPT_FAILURE_SIZE = 256 };
 
 struct kept_copy {
-    char path[KEPT_PATH_SIZE]; /* UTF-8. A longer one is cut. */
+    char path[KEPT_PATH_SIZE]; /* UTF-8. A longer path is truncated. */
     Zhurnal__V1__CopyKind kind;
     uint64_t scrubbed;
-    int64_t made_ms;   /* Of a whole backup of this node, from its name. */
-    bool is_increment; /* Also only of such a backup. */
+    int64_t made_ms;   /* From the file's name. Only for a complete backup of this node. */
+    bool is_increment; /* Also set only for a complete backup of this node. */
     bool has_full;     /* If so, it is not listed: the full backup represents its chain. */
-    char failure[KEPT_FAILURE_SIZE]; /* Why a directory cannot be seen. */
+    char failure[KEPT_FAILURE_SIZE]; /* Why a directory cannot be read. */
 };
 
 struct kept_copies {
@@ -33,7 +33,7 @@ struct kept_copies {
      * indexes are listed. */
     struct kept_copy listed[KEPT_COPIES_LISTED];
     unsigned count, more;
-    /* All whole and full backups of this node, with any scrubbed index. */
+    /* The number of this node's complete full backups, with any scrubbed index. */
     unsigned own_count;
     /* The times of its newest backup, and of its first one without the erased texts. 0: none. */
     int64_t own_newest_ms, own_clean_ms;
@@ -54,7 +54,7 @@ void kept_copies_add(struct kept_copies *copies, uint64_t act_index, const struc
 void kept_copies_add_unseen(
     struct kept_copies *copies, uint64_t act_index, const char *path, const char *why);
 
-/* Each adds what it finds. */
+/* Each of these two adds the copies that it finds. */
 void kept_copies_find_backups(struct kept_copies *copies, const struct kept_search *search);
 void kept_copies_find_aside(struct kept_copies *copies, const struct kept_search *search);
 

@@ -56,7 +56,7 @@ static const char *word_of(const char *const *table, size_t count, size_t value)
 
 /* ---- writing ---- */
 
-/* A failed allocation spoils no memory: all is in the arena, and nothing more is added. */
+/* Builds the sheets in the arena. After a failed allocation, nothing more is added. */
 struct writer {
     const struct sheets_facts *facts;
     struct arena *arena;
