@@ -112,7 +112,7 @@ static int write_copy(struct files *files, const struct stored_file *file, struc
     return status;
 }
 
-/* A file that has expired since the backup cannot be copied any more, and is missed by nobody. */
+/* Copies a file beside the backup. A file that has expired since does not count as missing. */
 static int renew_copy(struct files *files, const struct stored_file *file, struct error *err)
 {
     struct beside *beside = &files->beside;
@@ -130,7 +130,7 @@ static int renew_copy(struct files *files, const struct stored_file *file, struc
     return status;
 }
 
-/* True if the disk had much to do. */
+/* Checks the copy of file i, and renews it if needed. Returns true if the disk had much to do. */
 static bool look_at(struct files *files, size_t i)
 {
     struct beside *beside = &files->beside;
@@ -199,14 +199,14 @@ static void on_done(struct pool_job *job)
     beside->due_ms = 2 * now_ms - beside->began_ms;
     if (!beside->is_begun) {
         report(files);
-        /* A long list takes longer to go through. */
+        /* A long list takes longer to check, so its retry is later. */
         beside->due_ms =
             beside->missing > 0 ? now_ms + FILES_RETRY_MS + beside->files.count : UINT64_MAX;
         beside->rereads = false;
     }
 }
 
-/* A node that has stopped at a crash knows the files of a backup that ends there or earlier. */
+/* A node that is paused after a crash knows the files of a backup only up to its applied index. */
 static bool may_copy(const struct files *files)
 {
     const struct group_status status = group_status(files->service->group);

@@ -27,11 +27,11 @@ struct fetch {
     struct stored_file file;
     LIST_HEAD(, fetch_waiter) waiters;
     bool is_patient;
-    bool is_busy;           /* A piece is on its way, or the pool has the file. */
-    uint64_t first, source; /* 0: none. */
+    bool is_busy;           /* A piece is being fetched, or a job of the pool has the file. */
+    uint64_t first, source; /* The member to ask first, and the one that is asked. 0: none. */
     uint64_t tried[DRIVER_MEMBERS_MAX];
     unsigned tried_count;
-    struct fetch_line *line; /* While a piece is on its way. */
+    struct fetch_line *line; /* Set while a piece is being fetched. */
     uint64_t asked_ns;
     size_t asked, got;
     bool has_piece, is_good;
@@ -85,7 +85,7 @@ static bool was_tried(const struct fetch *fetch, uint64_t node)
     return was;
 }
 
-/* The hash chooses where to begin, so that a new member does not copy everything from one. */
+/* The file's hash chooses the first member, so that a new node does not copy all from one. */
 static uint64_t next_source(struct fetch *fetch)
 {
     const struct service *service = fetch->files->service;
@@ -102,7 +102,7 @@ static uint64_t next_source(struct fetch *fetch)
     return first;
 }
 
-/* NULL: all places are busy with other members. */
+/* Returns the state of the connection to a member. NULL: all slots are busy with other members. */
 static struct fetch_line *line_to(struct files *files, uint64_t node)
 {
     uint64_t now_ms = uv_now(files->service->loop);

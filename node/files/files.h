@@ -19,7 +19,7 @@ int files_create(struct service *service, struct rpc_server *server,
  */
 void files_set_identity(struct files *files, const struct identity *self);
 
-/* For each turn of the loop. If the node stops, no work begins, and copying is given up. */
+/* Call it in each turn of the loop. If `stops`, no work begins, and copying is given up. */
 void files_turn(struct files *files, bool stops);
 
 /* Call it when the pool is idle, and the peers and the group are gone. NULL is a no-op. */

@@ -12,10 +12,10 @@
 #include <zhurnal/v1/file.pb-c.h>
 
 enum {
-    FILES_CALL_MS = 10 * 60 * 1000, /* For an upload or a download, also on a slow line. */
-    FILES_PIECE_MAX = 256 << 10,    /* Of a message with a part of a file. */
-    FILES_RETRY_MS = 10 * 1000,     /* Until a file that no member gave is asked for again. */
-    FILES_HELD_MAX = 256 << 20,     /* Files in memory for calls. One certificate has half. */
+    FILES_CALL_MS = 10 * 60 * 1000, /* The time limit of a transfer, enough for a slow line. */
+    FILES_PIECE_MAX = 256 << 10,    /* The largest part of a file in one message. */
+    FILES_RETRY_MS = 10 * 1000,     /* The pause before a missing file is asked for again. */
+    FILES_HELD_MAX = 256 << 20,     /* Bytes of files in memory. One certificate may use half. */
 };
 
 /* The memory of one upload or download. It does not count towards the caller's share of the server,
@@ -26,7 +26,7 @@ struct files_hold {
     LIST_ENTRY(files_hold) link;
 };
 
-/* False: there is no room, and the call has failed. */
+/* Reserves memory for a call. Returns false if there is no room; the call has then failed. */
 bool files_hold(struct files *files, struct files_hold *hold, struct rpc_call *call, size_t size);
 void files_let_go(struct files_hold *hold);
 
@@ -46,14 +46,14 @@ struct fetch_waiter {
     /* data: the file, with the right hash, valid until this returns; empty if no member gave it.
      * kept: STATUS_OK if this node has flushed its own copy. */
     void (*done)(struct fetch_waiter *waiter, struct bytes data, const struct error *kept);
-    bool is_patient; /* No caller waits for it. */
+    bool is_patient; /* No caller waits for this file. */
     LIST_ENTRY(fetch_waiter) link;
 };
 
 /* What this node knows of the line to one member. */
 struct fetch_line {
     uint64_t node;
-    bool is_busy; /* A piece is on its way. */
+    bool is_busy; /* A piece is being fetched. */
     size_t piece;
     uint64_t fastest_us, used_ms;
 };
@@ -65,7 +65,7 @@ int fetch_join(struct files *files, const struct stored_file *file, uint64_t fir
 void fetch_turn(struct files *files);
 /* Chooses the size of the next piece, after a piece of line->piece bytes took took_us. */
 void fetch_pace(struct fetch_line *line, uint64_t took_us);
-/* The message borrows from the file. */
+/* Returns the name of a file for calls between members. The message borrows from the file. */
 Zhurnal__Peer__V1__PeerFile fetch_name(const struct stored_file *file);
 
 /* ---- repair.c: the files that this node lacks ---- */
@@ -79,12 +79,12 @@ struct repair {
     struct pool_job job;
     struct fetch_waiter waiter;
     struct lacking *buckets[REPAIR_BUCKETS]; /* By hash. */
-    struct lacking_list list; /* New ones first, then those that wait for another attempt. */
-    struct lacking *at_work;  /* It is not in the list meanwhile. */
+    struct lacking_list list; /* New files first, then those that wait for another attempt. */
+    struct lacking *at_work;  /* The file in work. It is not in the list meanwhile. */
     uint64_t due_ms;
-    /* The thread writes the rest. */
+    /* The pool's thread writes the fields below. */
     bool is_needed;
-    struct stored_file file; /* As the log has it now. */
+    struct stored_file file; /* The file as the log describes it now. */
     struct error err;
 };
 
@@ -100,30 +100,30 @@ enum sweep_step { SWEEP_FOLLOW, SWEEP_COPIES, SWEEP_ROWS, SWEEP_ROOM, SWEEP_SCAN
 
 struct sweep {
     struct pool_job job;
-    enum sweep_step step;  /* The one that runs. */
+    enum sweep_step step;  /* The step that is running. */
     enum sweep_step round; /* SWEEP_COPIES, SWEEP_ROWS, or SWEEP_NONE between two rounds. */
     bool is_running, is_recording, may_expire;
     bool knows_ages;   /* The time is valid even for files that are older than this node. */
-    uint64_t began_ms; /* Of the step. */
-    uint64_t poll_ms, follow_ms, round_ms, room_ms, scan_ms; /* When each is due. */
+    uint64_t began_ms; /* When the step began. */
+    uint64_t poll_ms, follow_ms, round_ms, room_ms, scan_ms; /* When each kind of step is due. */
     int64_t
         round_stamp_ms; /* The log's time, and the term that this node led, at the last round. */
     uint64_t round_term;
     uint64_t round_index; /* The node had applied this index when the round began. */
     uint64_t again_ms;    /* The last pause after a round with has_left. */
-    int64_t trusted_ms;   /* Of the step: group_trusted_ms(). */
+    int64_t trusted_ms;   /* group_trusted_ms() when the step began. */
     bool has_lacked_time; /* A step of the last round had no agreed time. */
     bool began_alone;     /* This node was the only member when the round began. */
-    /* The thread writes the rest. */
+    /* The pool's thread writes the fields below. */
     int status;
     uint64_t followed; /* All changes up to this index are handled. 0: no round has begun. */
     bool has_ended;    /* The step has come to the end of its walk. */
     struct stored_file round_at, scan_at;
     uint64_t room_school; /* The last school that was checked. */
     uint64_t scanned_bytes;
-    struct stored_files lacking, expired;  /* The expired ones are of one school. */
+    struct stored_files lacking, expired;  /* All expired files belong to one school. */
     bool is_for_erasure[SWEEP_STEP_FILES]; /* For each file of `expired`. */
-    uint64_t act_index;                    /* Of the newest erasure record. */
+    uint64_t act_index;                    /* The index of the newest erasure record. */
     bool has_left; /* The round has found a file that must be deleted, and may still be here. */
     uint64_t seen_index;
     uint32_t day;
@@ -137,9 +137,9 @@ void sweep_turn(struct files *files, uint64_t now_ms);
 struct beside {
     struct pool_job job;
     bool is_running, is_begun, rereads;
-    int64_t backup_ms; /* The backup that it works for, or has worked for last. */
+    int64_t backup_ms; /* The time of the backup whose files are, or were last, copied. */
     uint64_t began_ms, due_ms;
-    /* The thread writes the rest. */
+    /* The pool's thread writes the fields below. */
     char path[DIRECTORY_PATH_SIZE];
     struct backup_head head;
     struct backup_copies copies;
@@ -184,10 +184,10 @@ struct files_view {
     struct source source;
 };
 void files_view_open(struct files_view *view, const struct files *files);
-/* Forgets all that was read from the source before. */
+/* Returns the source for a school. All that was read from the source before becomes invalid. */
 struct source *files_view_school(struct files_view *view, uint64_t school);
 struct file_state files_view_state(struct files_view *view, const struct stored_file *file);
-/* The first failure so far. After one, nothing that was read is true. */
+/* Returns the first failure so far. After a failure, nothing that was read can be trusted. */
 int files_view_status(const struct files_view *view);
 int files_view_close(struct files_view *view);
 

@@ -162,7 +162,7 @@ static const struct read_hooks hooks = {.run = load, .done = on_loaded, .end = d
 
 /* ---- the calls ---- */
 
-/* err has the result of the call's own checks. */
+/* Begins a download, unless err already has a failure from the call's own checks. */
 static void begin(struct rpc_call *call, const ProtobufCMessage *request,
     ProtobufCBinaryData sha256, struct error *err)
 {
@@ -200,7 +200,7 @@ static void on_save(struct rpc_call *call, const ProtobufCMessage *message, stru
     const struct bytes asked = bytes_of(request->recipient.data, request->recipient.len);
     struct error err = {0};
     (void)encoded;
-    /* An operator who could name any key would read all files. */
+    /* Only the node's recipient is allowed. An operator who chose the key could read all files. */
     if (backup_check_caller(service, rpc_call_identity(call), asked.size == 0, &err) == STATUS_OK &&
         asked.size != 0 &&
         !bytes_equal(asked, bytes_of(service->backup_recipient, BACKUP_CIPHER_KEY_SIZE))) {

@@ -58,7 +58,7 @@ static void send_on(struct rpc_call *call)
     }
     size_t total = listing->kept.count + listing->deleted.count;
     read_use(&listing->read);
-    do { /* An empty list is one message too. */
+    do { /* Even an empty list is sent as one message. */
         send_some(listing, total);
     } while (listing->sent < total && rpc_call_is_open(call) && rpc_call_writable(call));
     if (listing->sent == total) {

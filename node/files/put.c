@@ -35,7 +35,7 @@ struct put {
     struct copying copies[DRIVER_MEMBERS_MAX];
     unsigned copy_count, waiting;
     bool is_unwritten, is_recording;
-    struct error failure; /* Of a member with a full disk, else of the last that did not keep it. */
+    struct error failure; /* The error of a member with a full disk, or else the last error. */
 };
 
 static void drop_data(struct read *read)
@@ -46,7 +46,7 @@ static void drop_data(struct read *read)
     files_let_go(&put->hold);
 }
 
-/* Where an upload is counted, and under which name. */
+/* The rate limit that counts an upload, and the caller's key in it. */
 struct allowance {
     struct rate_limits *limits;
     uint64_t caller;
@@ -161,7 +161,7 @@ static void on_kept(struct rpc_stream *stream, const struct rpc_result *result)
     read_release(&put->read);
 }
 
-/* The call to the member goes on after the client has its answer. */
+/* Asks a member to keep the file. That call continues after the client has its answer. */
 static void ask_to_keep(struct put *put, uint64_t node)
 {
     struct peers *peers = put->files->service->peers;
@@ -313,7 +313,7 @@ static int check_first(
     return read_check_views(service, err);
 }
 
-/* NULL: the call has failed. */
+/* Returns NULL if the call has failed. */
 static struct put *begin(struct rpc_call *call, const Zhurnal__V1__PutFileRequest *request)
 {
     struct error err;

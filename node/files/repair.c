@@ -13,7 +13,7 @@ struct lacking {
     struct stored_file file;
     uint64_t retry_ms; /* 0: no attempt has failed. */
     TAILQ_ENTRY(lacking) link;
-    struct lacking *next; /* In its bucket. */
+    struct lacking *next; /* The next file in the same bucket. */
 };
 
 /* Returns the place in its bucket where the file is, or would be inserted. */
@@ -81,7 +81,7 @@ static void on_fetched(struct fetch_waiter *waiter, struct bytes data, const str
     }
 }
 
-/* The file may have been deleted, or uploaded anew, since it was found missing. */
+/* Checks whether the file is still needed: it may have been deleted or uploaded again meanwhile. */
 static void look(struct pool_job *job)
 {
     struct files *files = (void *)((char *)job - offsetof(struct files, repair.job));

@@ -25,7 +25,7 @@ static void fail(struct rpc_call *call, int status, const char *sentence)
     rpc_call_fail(call, &err);
 }
 
-/* Refuses a stranger before its message takes memory. */
+/* Refuses a caller that is not a member, before its message takes memory. */
 static void on_start(struct rpc_call *call)
 {
     const struct service *service = rpc_call_context(call);
@@ -40,7 +40,7 @@ static void on_start(struct rpc_call *call)
     }
 }
 
-/* NULL: the call has failed. */
+/* Returns NULL if the call has failed. */
 static struct serving *begin(
     struct rpc_call *call, const Zhurnal__Peer__V1__PeerFile *name, uint64_t offset, uint64_t size)
 {

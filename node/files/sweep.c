@@ -28,7 +28,7 @@
 enum {
     FOLLOW_MS = 200,
     ROUND_MS = 6 * 3600 * MS_IN_S,
-    /* After a round that has found something left of an erasure. The pause doubles each time. */
+    /* The pause after a round that has found erased files left. It doubles each time. */
     AGAIN_MS = 500,
     AGAIN_MAX_MS = 10 * 60 * MS_IN_S,
     /* A copy that the log does not name after this time will never be named. */
@@ -50,10 +50,10 @@ struct step {
     struct facts all; /* For walks over all schools. */
     struct journal_progress progress;
     size_t count;
-    uint64_t index; /* Of the change that was followed last. */
+    uint64_t index; /* The index of the change that was handled last. */
     bool has_purged;
     struct crash_work work;
-    bool has_school; /* work has begun. */
+    bool has_school; /* `work` has begun for a school. */
 };
 
 static void leave_school(struct step *step)
@@ -63,7 +63,7 @@ static void leave_school(struct step *step)
     }
 }
 
-/* False: the node has crashed twice in this school's files, so an erasure may have left some. */
+/* Returns false if the node has crashed twice in this school's files. Erased ones may remain. */
 static bool turn_to_school(struct step *step, uint64_t school)
 {
     leave_school(step);
@@ -165,7 +165,7 @@ static void follow(struct step *step)
 
 /* ---- a round ---- */
 
-/* A copy has its time from this machine's clock, so it must be old by that clock too. */
+/* A copy is dated by this machine's clock, so it must be old by that clock and the trusted time. */
 static int64_t unnamed_before_ms(const struct sweep *sweep)
 {
     const int64_t own_ms = wall_clock_ms();
@@ -186,7 +186,7 @@ static void check_copy(struct step *step, const struct stored_file *copy)
     }
 }
 
-/* The copies of the next school that has a directory. */
+/* Checks the copies of the next school that has a directory. */
 static void walk_copies(struct step *step)
 {
     struct sweep *sweep = step->sweep;
@@ -217,7 +217,7 @@ static int64_t set_time(struct step *step)
     return step->view.reader.now_ms;
 }
 
-/* The expired files of this step are of this school. */
+/* Notes the school's day and the applied index, for the entry that records the expired files. */
 static void note_expiry(struct step *step, struct source *source)
 {
     step->sweep->day = deadlines_day_at(&source->facts, step->view.reader.now_ms);
@@ -264,7 +264,7 @@ static bool look_at_row(void *arg, const struct file_state *state)
         return true;
     }
     if (state->stored_index == 0) {
-        /* The round may have passed the copy before the deletion. */
+        /* The round may have checked this copy before the file was deleted. */
         sweep->has_left = sweep->has_left ||
             (file_is_deleted_by_head(state) && state->head_index > sweep->round_index);
         purge_backups(step, state);
@@ -283,7 +283,7 @@ static bool look_at_row(void *arg, const struct file_state *state)
 
 /* ---- room ---- */
 
-/* A step takes one school, because it reads all files of a school that is near its quota. */
+/* Handles only one school per step, because it reads all files of a school near its quota. */
 static void make_room(struct step *step)
 {
     struct sweep *sweep = step->sweep;
