@@ -106,7 +106,7 @@ bool clock_ahead(const struct clock *clock, uint64_t node, struct clock_reading 
 struct shown {
     int64_t offset_ms[CLOCK_VOTERS_MAX];
     unsigned count;
-    int64_t median_ms; /* The lower one. */
+    int64_t median_ms; /* With an even count, the lower median. */
     bool agree;
 };
 

@@ -20,7 +20,7 @@
 
 enum {
     CLOCK_TOLERANCE_MS = 2000,
-    /* Writes are refused while time is so far behind the newest entry. */
+    /* Writes are refused while the time is this far behind the newest entry. */
     CLOCK_BEHIND_MS = 60000,
     /* How long a new leader waits for a majority of clocks to agree. */
     CLOCK_WAIT_MS = 2000,
@@ -37,7 +37,7 @@ struct clock_reading {
 
 /* The clock of another member: its wall clock minus this machine's CLOCK_BOOTTIME. */
 struct clock_peer {
-    uint64_t node; /* 0: the place is free. */
+    uint64_t node; /* 0: the slot is free. */
     int64_t heard_s;
     /* The greatest offset that was measured in each second, and that second. */
     int64_t offset_ms[CLOCK_WINDOW_S];
@@ -62,7 +62,7 @@ struct clock {
 
 struct clock_question {
     struct clock_reading now;
-    uint64_t voters[CLOCK_VOTERS_MAX]; /* This node among them, if it votes. */
+    uint64_t voters[CLOCK_VOTERS_MAX]; /* Includes this node, if it is a voter. */
     unsigned voter_count;
     unsigned standby_count; /* Members that do not vote. */
     int64_t newest_ms;      /* The time of the newest entry. */
@@ -70,7 +70,7 @@ struct clock_question {
 };
 
 enum clock_source {
-    CLOCK_AGREED,   /* A majority of clocks. */
+    CLOCK_AGREED,   /* A majority of the clocks agrees on the time. */
     CLOCK_GOES_ON,  /* Counted on from the last agreement. */
     CLOCK_NEAREST,  /* The clock nearest to the newest entry. */
     CLOCK_WAITS_ON, /* A new leader must ask again: more clocks may be heard soon. */
@@ -83,7 +83,7 @@ struct clock_time {
 
 void clock_start(struct clock *clock, uint64_t self);
 
-/* A member's message has arrived. A time that no clock shows is ignored. */
+/* Notes the clock from a member's message. An impossible time is ignored. */
 void clock_heard(struct clock *clock, uint64_t node, int64_t wall_ms, int64_t boot_ms);
 
 /* A follower hears only the leader's clock, so the leader sends it the agreed time. That time is
@@ -92,8 +92,8 @@ void clock_told(struct clock *clock, int64_t agreed_ms, int64_t boot_ms);
 
 struct clock_time clock_now(struct clock *clock, const struct clock_question *question);
 
-/* A time that no single machine has chosen, unless the cluster has only one. False: there is none
- * at the moment, or it is a minute behind the newest entry. */
+/* Gives a time that no single machine has chosen, unless the cluster has only one. Returns false if
+ * there is no such time now, or if it is a minute behind the newest entry. */
 bool clock_agreed(struct clock *clock, const struct clock_question *question, int64_t *ms);
 
 /* The time for a ClockReset, by which the operator confirms that the clocks are correct. So a voter

@@ -24,7 +24,7 @@ enum {
     LOAD_OF_COMMIT = 30,
     LOAD_OF_ENTRY = 2,
     LOAD_OF_MS = 4, /* Flushes may take a quarter of the time. */
-    /* One slow flush says nothing about the next, so its time counts only up to here. */
+    /* One slow flush says nothing about the next, so at most this much of its time counts. */
     SLOWEST_MS = 40,
     FLUSH_RETRY_MS = 2000,
 
@@ -152,8 +152,8 @@ static bool is_hurried(const struct group *g, uint64_t applicable)
     return g->watches.next->index <= applicable || g->gathering.wanted_index > g->applied.index;
 }
 
-/* Nobody waits for the verdicts of a follower, unless it is late. Entries that it still fetches
- * count too. */
+/* Whether apply may take its time: nobody waits for the verdicts of a follower, unless it is late.
+ * Entries that the follower is still fetching count towards being late. */
 bool group_has_time(const struct group *g, const struct driver_status *status)
 {
     const uint64_t applicable = status->applicable;
@@ -164,8 +164,8 @@ bool group_has_time(const struct group *g, const struct driver_status *status)
         !is_hurried(g, applicable);
 }
 
-/* A node without a leader may soon lead itself. So may the preferred member, but only if it keeps
- * up. */
+/* A node that may soon become the leader must not gather for long. That is a node without a leader,
+ * and the preferred member, which gets the lead only if it keeps up. */
 static bool may_gather_long(const struct group *g, const struct driver_status *status)
 {
     return g->load.is_heavy && !g->gathering.is_watched &&
@@ -173,7 +173,7 @@ static bool may_gather_long(const struct group *g, const struct driver_status *s
         g->options.driver.prefer != g->options.driver.node;
 }
 
-/* Many entries in one transaction change a page of the views only once. */
+/* Gathering saves work: many entries in one transaction change a page of the views only once. */
 uint64_t group_gathers_until_ms(const struct group *g, const struct driver_status *status)
 {
     const struct gathering *gathering = &g->gathering;

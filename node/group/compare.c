@@ -12,7 +12,7 @@ static struct compared *find(struct group *g, uint64_t node)
     return NULL;
 }
 
-/* The node's own place, a free one, or that of a former member. NULL: there is none now. */
+/* Returns the node's slot, a free one, or that of a former member. NULL: there is none now. */
 static struct compared *place_of(struct group *g, uint64_t node)
 {
     const Zhurnal__Peer__V1__Membership *membership;

@@ -177,9 +177,9 @@ static bool is_far_behind(const struct group *g, uint64_t applied)
     return applied + g->options.behind_max < g->found_index;
 }
 
-/* Of the voters that answer, the one that has applied the most. Its node is 0 if none has applied
- * more than this one. Of equals it avoids the one that was tried last, which may have given the
- * lead back. */
+/* Returns the answering voter that has applied the most. Its `node` is 0 if none has applied more
+ * than this node. Among equal voters, it avoids the one that was tried last, which may have given
+ * the lead back. */
 static struct driver_member find_fitter(const struct group *g)
 {
     struct driver_member members[DRIVER_MEMBERS_MAX];
@@ -197,7 +197,7 @@ static struct driver_member find_fitter(const struct group *g)
     return best;
 }
 
-/* Callers refuse a revoked node, so nobody could ask it to remove itself. */
+/* A revoked node must not lead: callers refuse it, so nobody could ask it to remove itself. */
 static bool is_revoked(const struct group *g)
 {
     return g->options.settings != NULL &&
@@ -290,7 +290,7 @@ static void answer_result(struct group *g, const struct apply_result *result)
     pending_answer(&g->pending, pending, &answer);
 }
 
-/* A follower applies larger pieces than a leader, and must not seem slower for that. */
+/* Reports the time for a piece of the usual size, because a follower applies larger pieces. */
 static void tell_apply_time(struct group *g, uint64_t records)
 {
     const uint64_t took_ms = g->hooks.now_ms(g->world.arg) - g->awaited_ms;
@@ -304,7 +304,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
 
     g->applying = false;
     group_end_early(g);
-    /* Another member may still have the record. */
+    /* A damaged record is repaired if possible: another member may still have it. */
     bool waits =
         status == STATUS_CORRUPT && piece->log_failed && driver_repair(g->driver, piece->upto + 1);
     bool parks = apply_parks(status) || waits;
@@ -344,7 +344,7 @@ void group_applied(struct group *g, const struct apply_piece *piece, int status)
         answer_result(g, &piece->results[i]);
     }
     if (status == STATUS_UNIMPLEMENTED || status == APPLY_CRASHED) {
-        /* Only new software can go on here. Another node may have it, so nobody is kept waiting. */
+        /* Only newer software can apply this. Another node may run it, so no caller waits here. */
         group_give_up(g);
     }
     if (parks) {

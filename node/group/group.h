@@ -27,8 +27,8 @@ struct group;
 struct trusted_time;
 
 enum {
-    GROUP_UNCOMMITTED_MAX = 64 << 20, /* Bytes that wait; then STATUS_BUSY. */
-    GROUP_BATCH_BYTES = 4 << 20,      /* Of one call of driver_submit(). */
+    GROUP_UNCOMMITTED_MAX = 64 << 20, /* If more bytes wait, a write gets STATUS_BUSY. */
+    GROUP_BATCH_BYTES = 4 << 20,      /* The limit for one call of driver_submit(). */
     GROUP_BATCH_ENTRIES = 1024,
     /* A new leader applies this many entries in about a second, while writes wait. */
     GROUP_BEHIND_MAX = 20000,
@@ -47,9 +47,9 @@ struct group_world {
     void (*random)(void *arg, void *out, size_t size);
     /* Asks for a call of group_turn() soon. It may be called more than once. */
     void (*wake)(void *arg);
-    /* Asks for the entries from … to to be applied, or the first of them. group_applied() reports
-     * it. There is never a second request before that. patient: nobody waits for it, so the rest of
-     * the machine's work goes first. */
+    /* Asks to apply the entries from … to, or the first of them. group_applied() reports the
+     * result, and there is no second request before that. If `patient`, nobody waits for the
+     * entries, so the machine's other work goes first. */
     void (*apply)(void *arg, uint64_t from, uint64_t to, bool patient);
     /* The same for records that are not committed yet, so that they are validated while they are
      * replicated. settle() says later whether they are committed: if not, nothing may be left of
@@ -94,7 +94,7 @@ void group_destroy(struct group *group);
 int group_receive(
     struct group *group, uint64_t from, const Zhurnal__Peer__V1__Frame *frame, struct error *err);
 
-/* For calls that concern the driver alone: pulls, finished writes, members. */
+/* Returns the driver, for calls that concern it alone: pulls, finished writes, members. */
 struct driver *group_driver(struct group *group);
 struct log *group_log(struct group *group);
 struct journal *group_journal(struct group *group);
@@ -130,7 +130,7 @@ struct group_request {
     void *arg;
 };
 
-/* Keeps only answer and arg of the request. */
+/* Submits a write. After it returns, only `answer` and `arg` of the request are still used. */
 void group_submit(struct group *group, const struct group_request *request);
 
 /* ---- the loop's part ---- */
@@ -147,7 +147,7 @@ void group_set_full(struct group *group, int why);
 /* The node has a problem that the group does not see. It then does not get the leadership as the
  * preferred member. */
 void group_set_unwell(struct group *group, bool unwell);
-/* As driver_prefer(). */
+/* Changes the preferred leader, as driver_prefer() does. */
 void group_prefer(struct group *group, uint64_t node);
 /* The highest feature level that the software of every member knows. An entry that raises the level
  * further is refused with STATUS_PRECONDITION, because some member could not apply what follows. */
@@ -156,7 +156,7 @@ void group_set_level_max(struct group *group, uint32_t level);
 void group_retire(struct group *group);
 /* True if every write has its answer and this node is not the leader any more. */
 bool group_is_quiet(const struct group *group);
-/* The last write before the log is closed: how far it is committed. */
+/* Writes the commit index to the disk. This is the last write before the log is closed. */
 void group_note_commit(struct group *group);
 
 /* ---- signed settings ---- */
@@ -172,7 +172,7 @@ size_t group_unrecorded_statements(const struct group *group);
 
 /* ---- waiting for apply ---- */
 
-/* The memory is the caller's. It must stay until reached is called or group_unwatch() returns. */
+/* The caller owns it, and keeps it until `reached` is called or group_unwatch() returns. */
 struct group_watch {
     uint64_t index;
     /* stopped: the group is being destroyed, and index may not be applied. */
@@ -188,14 +188,14 @@ void group_unwatch(struct group_watch *watch);
  * must wait, for GROUP_CATCH_UP_MS at most. 0: it need not wait. */
 uint64_t group_catch_up(struct group *group);
 bool group_has_other_voter(const struct group *group);
-/* Whether somebody must learn of each new entry soon. */
+/* Sets whether somebody must learn of each new entry soon. */
 void group_set_watched(struct group *group, bool is_watched);
 /* Since the start, no entry of the school was applied after this index. It is usually that of the
  * school's newest entry, but some schools share one value. */
 uint64_t group_school_index(const struct group *group, uint64_t school);
 
-/* A reader waits for an entry of which it was told that it is committed. A follower that does not
- * know this yet asks its leader, who would tell it only with the next entry or heartbeat. */
+/* Call it when a reader waits for an entry that it knows to be committed. A follower that does not
+ * know this yet asks its leader. Otherwise it would learn it with the next entry or heartbeat. */
 void group_expect_commit(struct group *group, uint64_t index);
 /* As driver_hurry(), but one question at a time. The answer serves all who came before the
  * question. False: the last one is not answered yet, so call again after the next event. */
@@ -211,10 +211,10 @@ struct group_status {
     const struct histogram *commits;
     int parked;       /* Why committed entries are not applied. STATUS_OK: they are. */
     bool full;        /* The log or the views cannot grow. */
-    int64_t clock_ms; /* The time for a stamp. */
+    int64_t clock_ms; /* The time that a new entry would get. */
     /* Only for a leader: no majority of clocks agrees, and entries are marked. */
     bool clock_untrusted;
-    int64_t clock_agreed_ms; /* With clock_untrusted: the last time on which one agreed; 0: none. */
+    int64_t clock_agreed_ms; /* With clock_untrusted: when a majority last agreed; 0: never. */
     /* Only for a leader: time is a minute behind the newest entry, and writes are refused. */
     bool clock_behind;
     size_t waiting; /* Number of writes without an answer. */
@@ -225,8 +225,8 @@ struct group_status group_status(struct group *group);
 const char *group_parked_text(int parked);
 /* For how long apply has not returned. 0: it has nothing to do, or is paused. */
 uint64_t group_apply_hangs_ms(struct group *group);
-/* The index at which most voters have computed something else than this node; 0: there is none.
- * Then the memory or the processor of this machine is at fault, or its disk. */
+/* Returns the index at which most voters have another digest than this node, or 0. Such a
+ * difference means that the memory, the processor or the disk of this machine is at fault. */
 uint64_t group_differs(struct group *group);
 /* The time on which the members agree, since 1970 UTC, on a follower too. 0: there is none now, as
  * just after a start. */
@@ -239,7 +239,7 @@ int64_t group_trusted_ms(struct group *group);
 int64_t group_trusted_for_old_ms(struct group *group);
 /* By how much `ms` is ahead of the trusted time, even while the members disagree. At least 0. */
 int64_t group_untrusted_ms(struct group *group, int64_t ms);
-/* By how much the clock of a member is ahead of the time for a stamp. False: it was not heard. */
+/* Gives how far a member's clock is ahead of the time of entries. False: it was not heard. */
 bool group_clock_ahead(struct group *group, uint64_t node, int64_t *ahead_ms);
 
 #endif

@@ -11,7 +11,7 @@ enum comparison { COMPARED_NEVER, COMPARED_EQUAL, COMPARED_DIFFERENT };
 
 /* The last comparison with a member. */
 struct compared {
-    uint64_t node; /* 0: this place is free. */
+    uint64_t node; /* 0: this slot is free. */
     enum comparison result;
     uint64_t index;
     bool says_so; /* The member leads, and says that most voters have computed the same as it. */
@@ -21,7 +21,7 @@ enum { EARLY_MAX = 256 };
 
 /* Entries of this leader that are validated while they are replicated. */
 struct early {
-    size_t count; /* 0: none are. */
+    size_t count; /* 0: no entries are being validated early. */
     uint64_t term, since_ms;
     bool settled;
     struct record records[EARLY_MAX];
@@ -30,35 +30,35 @@ struct early {
 
 /* Which signed items the log has, and the state of recording the others. */
 struct settings_log {
-    const struct signed_setting **recorded; /* Of options.settings, sorted by id. */
+    const struct signed_setting **recorded; /* Items of options.settings, sorted by id. */
     size_t count;
     size_t room;
     uint64_t taken_index; /* The items up to this entry are in the set. */
     struct identity self;
-    size_t seen_count; /* Of options.settings, at the last check. */
+    size_t seen_count; /* The number of items in options.settings at the last check. */
     bool is_hurried, is_recording;
-    size_t count_before; /* count, when the entry that is on its way was made. */
+    size_t count_before; /* The value of `count` when the pending entry was made. */
     uint64_t due_ms;     /* When certificates are recorded without a hurry. 0: none waits. */
     uint64_t retry_ms;
 };
 
-/* An index as it was last seen. */
+/* Tracks an index, to notice when it stops growing. */
 struct standstill {
     uint64_t index;
     bool is_behind;
     uint64_t since_ms; /* When it last grew, or had nothing to catch up with. */
 };
 
-/* How much work the commits of the views are. */
+/* The load that the commits of the views cause (commits.c). */
 struct load {
-    uint64_t value, at_ms; /* As it was at that time. */
+    uint64_t value, at_ms; /* The load, and the time at which it had that value. */
     uint64_t high_ms;      /* When it was last too high to count as light. */
     bool is_heavy;
 };
 
 struct flushing {
     bool is_off;       /* This leader does not want its views flushed. */
-    bool is_flushed;   /* They are, or will be when the flush ends. */
+    bool is_flushed;   /* The views are flushed, or will be when the flush ends. */
     bool is_under_way; /* group_views_flushed() is still to come. */
     uint64_t retry_ms;
 };
@@ -83,9 +83,9 @@ struct group {
     struct clock clock;
     int64_t last_stamp_ms; /* The time that the last write got. */
     uint64_t led_term;     /* The term in which this node is the leader; 0: it is not. */
-    int64_t led_boot_ms;   /* Since when, by CLOCK_BOOTTIME. */
+    int64_t led_boot_ms;   /* When it became the leader, by CLOCK_BOOTTIME. */
     uint64_t found_index;  /* The end of the log when this node became the leader. */
-    bool resetting;        /* A ClockReset is on its way. */
+    bool resetting;        /* A ClockReset is pending. */
     /* Writes that cannot be stamped yet. */
     STAILQ_HEAD(, held) held;
     size_t held_count, held_bytes;
@@ -105,10 +105,10 @@ struct group {
     uint64_t retry_ms;   /* When apply is tried again after it has paused. */
     uint64_t pass_on_ms; /* Leadership is not handed over again before this time. */
     uint64_t passed_to;  /* The voter that it was last handed to. 0: any. */
-    struct standstill storing, validating; /* Of the stored index, and of the applied one. */
+    struct standstill storing, validating; /* They track the stored and the applied index. */
     struct group_watch watches; /* Head of the ring of watches, in the order of their indexes. */
     uint64_t expected_index;    /* From group_expect_commit(). 0: the leader was asked. */
-    uint64_t asked_stamp;       /* Of the last question of group_hurry(). */
+    uint64_t asked_stamp;       /* The stamp of the last question of group_hurry(). */
     uint64_t school_indexes[GROUP_SCHOOL_PLACES]; /* For group_school_index(). */
     uint32_t level_max;
     int full;    /* Why the log cannot grow; STATUS_OK: it can. */
@@ -132,19 +132,19 @@ bool group_must_hold(struct group *group, bool resets);
 /* Copies the request, and submits it again when its time has come. */
 int group_hold(struct group *group, const struct group_request *request, bool resets);
 void group_release(struct group *group);
-/* This node is not the leader any more. */
+/* Gives up the held writes. Call it when this node is no longer the leader. */
 void group_drop_held(struct group *group);
 
 /* commits.c */
 /* Call it for each piece, before group->applied includes it. */
 void group_note_load(struct group *group, const struct apply_piece *piece);
-/* For each turn, like the next one. It asks for a flush of the views when that is due. */
+/* Asks for a flush of the views when that is due. Call it, and the next one, in each turn. */
 void group_follow_load(struct group *group, uint64_t now_ms);
 void group_note_applicable(
     struct group *group, const struct driver_status *status, uint64_t now_ms);
 /* Looks for entries that are about the cluster, in a frame that the driver has taken. */
 void group_note_urgent(struct group *group, const Zhurnal__Peer__V1__Frame *frame);
-/* The entries that are in the log now wait for GROUP_GATHER_MS at most. */
+/* Limits the wait of the entries that are in the log now to GROUP_GATHER_MS. */
 void group_gather_briefly(struct group *group);
 /* The time until which the entries that may be applied wait for more. 0: they do not wait. */
 uint64_t group_gathers_until_ms(const struct group *group, const struct driver_status *status);
@@ -153,7 +153,7 @@ bool group_has_time(const struct group *group, const struct driver_status *statu
 /* early.c */
 /* Starts the validation of entries that are being replicated. */
 void group_validate_early(struct group *group);
-/* Says whether they are committed, once that is known. */
+/* Tells apply whether those entries are committed, as soon as that is known. */
 void group_settle_early(struct group *group);
 /* When their early validation is cancelled because committed ones wait. UINT64_MAX: none wait. */
 uint64_t group_early_deadline(const struct group *group);

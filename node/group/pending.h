@@ -35,7 +35,7 @@ enum { PENDING_BUCKETS = 4096 };
 struct pending_table {
     TAILQ_HEAD(pending_order, pending) order;
     LIST_HEAD(, pending) buckets[PENDING_BUCKETS];
-    struct pending *unsent; /* The first whose index is 0. */
+    struct pending *unsent; /* The first write that the driver does not have yet. */
     size_t count;
     size_t bytes; /* Size of all payloads. */
 };
@@ -54,10 +54,10 @@ struct pending *pending_add(struct pending_table *table, uint64_t school,
 int pending_join(struct pending *pending,
     void (*answer)(void *arg, const struct group_answer *answer), void *arg);
 
-/* The driver has taken the first unsent entry, and its index is this one. */
+/* Notes that the driver has taken the first unsent entry, and has given it this index. */
 void pending_sent(struct pending_table *table, uint64_t index);
 
-/* Gives the answer to all that wait for it, and frees it. */
+/* Gives the answer to all callers that wait for this write, and frees `pending`. */
 void pending_answer(
     struct pending_table *table, struct pending *pending, const struct group_answer *answer);
 

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 
 enum {
-    /* Every node checks their signatures on its loop, so an entry has only few. */
+    /* Every node checks the signatures on its loop, so one entry has only a few signed items. */
     ENTRY_SIGNED_SETTINGS_MAX = 16,
     RETRY_MS = 1000,
 };

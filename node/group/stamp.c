@@ -12,7 +12,7 @@ static_assert((int)CLOCK_VOTERS_MAX >= (int)DRIVER_MEMBERS_MAX, "a member has no
 
 /* ---- the time ---- */
 
-/* The time of the newest entry. While nothing waits for its verdict, the journal knows it. */
+/* Returns the time of the newest entry. While no write is pending, the journal has that time. */
 static int64_t newest_stamp(const struct group *g)
 {
     return g->pending.count > 0 ? g->last_stamp_ms : g->applied.last_stamp_ms;

@@ -52,7 +52,7 @@ static int read_recorded(struct call *call, struct txn *views, struct found *fou
     }
     int status = log_reader_close(&reader);
     if (status == STATUS_CORRUPT && driver_repair(g->driver, found->index)) {
-        return STATUS_OUTCOME_UNKNOWN; /* The client asks again, and the record is there then. */
+        return STATUS_OUTCOME_UNKNOWN; /* The record will be there when the client retries. */
     }
     return status == STATUS_OK && !is ? STATUS_CORRUPT : status;
 }
@@ -82,7 +82,7 @@ static int find_recorded(struct call *call, struct found *found)
     return status;
 }
 
-/* Uses the buffer for the answer's sentence. */
+/* Builds the answer to a write whose id is recorded. The answer may point into `sentence`. */
 static struct group_answer answer_of(const struct found *found, char sentence[SENTENCE_SIZE])
 {
     if (found->same) {
@@ -146,7 +146,7 @@ static bool is_handing_over(struct group *g)
     return g->led_term != 0 && !driver_status(g->driver).accepts;
 }
 
-/* Returns true if the write may be queued. Otherwise it has answered. */
+/* Returns true if the write may be queued. Otherwise the caller has got its answer. */
 static bool admit(const struct call *call)
 {
     struct group *g = call->group;
@@ -399,8 +399,8 @@ static bool turn_away(const struct call *call)
     return true;
 }
 
-/* The node that the caller is connected to may not know of the revocation yet, and a held write may
- * be older than it. Returns true if it has answered. */
+/* Refuses a revoked caller, and returns true if so. The node that the caller is connected to may
+ * not know of the revocation yet, and a held write may be older than the revocation. */
 static bool refuse_revoked(const struct call *call)
 {
     const struct signed_settings *settings = call->group->options.settings;
@@ -451,7 +451,7 @@ void group_submit(struct group *g, const struct group_request *request)
     arena_init_in(&call.arena, SUBMISSION_ARENA_LIMIT, &start);
     int status = submission_parse(request->raw, &call.arena, &call.submission, &err);
     if (status == STATUS_OK) {
-        /* Room for the verdict, or for the recorded entry. */
+        /* The arena also needs room for the verdict, or for the recorded entry. */
         call.arena.limit += JOURNAL_CHECK_LIMIT;
         take(&call);
     } else {
@@ -463,7 +463,7 @@ void group_submit(struct group *g, const struct group_request *request)
     arena_reset(&call.arena);
 }
 
-/* ---- to the log, or not ---- */
+/* ---- submitting the queued entries, or giving them up ---- */
 
 static size_t gather(const struct group *g, struct driver_entry *entries)
 {
