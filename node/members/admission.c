@@ -55,8 +55,8 @@ static bool is_member(struct group *group, uint64_t node)
     return false;
 }
 
-/* Returns the place of the node, or a free one, or that of a node that is no member any more. NULL
- * if there are more nodes than a cluster can have members. */
+/* Returns the slot of the node, or a free one, or that of a former member. Returns NULL if there
+ * are more nodes than a cluster can have members. */
 static struct directory_seen *place_of(struct admission *admission, uint64_t node)
 {
     struct directory_seen *left = NULL;

@@ -21,7 +21,7 @@ struct admission;
 
 struct directory_seen {
     struct admission *owner;
-    uint64_t node; /* 0: this place is free. */
+    uint64_t node; /* 0: this slot is free. */
     uint8_t directory[UUID_SIZE];
     /* settled: its id is recorded, or it was refused. asked: the entry is on its way to the log. */
     bool settled, asked;
@@ -31,9 +31,9 @@ struct directory_seen {
 /* It must not be moved in memory. */
 struct admission {
     struct group *group;
-    const struct identity *self; /* Under this identity ids are recorded. */
-    uint64_t epoch;              /* Of this node. */
-    /* A node that was accepted, or this node, has another directory than the recorded one. */
+    const struct identity *self; /* Ids are recorded in the name of this identity. */
+    uint64_t epoch;              /* This node's epoch. */
+    /* Called if an accepted node, or this node, has another directory than the recorded one. */
     void (*denied)(void *arg, uint64_t node, const char *why);
     void *arg;
     struct directory_seen seen[DRIVER_MEMBERS_MAX];

@@ -18,9 +18,9 @@ struct joining {
     const struct node_config *config;
     struct tls_context *tls;
     uint64_t node;
-    uint64_t committed; /* How long the log of the cluster is. */
+    uint64_t committed; /* The committed index of the cluster's log. */
     uv_loop_t loop;
-    char said[SAYING_SIZE]; /* The last line in the log. */
+    char said[SAYING_SIZE]; /* The sentence that was logged last. */
     uint64_t said_ms;
 };
 
@@ -29,7 +29,7 @@ static unsigned patience_ms(const struct joining *joining)
     return joining->config->slow_links ? links_timers(true)->call_ms : ASK_TIMEOUT_MS;
 }
 
-/* ---- the log ---- */
+/* ---- log lines ---- */
 
 /* Logs a sentence at once if it is new, and otherwise every ten minutes. */
 static void tell(struct joining *joining, const struct error *why)

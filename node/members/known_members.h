@@ -21,11 +21,11 @@
 
 struct known_members {
     const char *directory; /* The data directory. Borrowed. */
-    uint64_t index;        /* Of the record; 0: nobody has told anything. */
+    uint64_t index;        /* The index of the membership record; 0: no member has sent one. */
     Zhurnal__Peer__V1__Membership *membership;
 };
 
-/* Reads the file. A missing or damaged one counts as nothing. */
+/* Reads the file. A missing or damaged file is ignored. */
 void known_members_open(struct known_members *known, const char *directory);
 void known_members_close(struct known_members *known);
 

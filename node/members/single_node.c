@@ -123,7 +123,7 @@ static int clear_tls(const char *tls, struct error *err)
 
 /* ---- creating the cluster ---- */
 
-/* The address is only shown to people. No other node connects to it. */
+/* The node's address in the first membership is only shown to people: no node connects to it. */
 static int install(const struct founder *founder, const struct founding *from,
     const struct node_config *config, struct error *err)
 {
@@ -224,7 +224,7 @@ static int put_in_place(const struct store *store, struct error *err)
     }
     bool placed = rename(fresh, tls) == 0;
     if (!placed && (errno == ENOENT || errno == ENOTEMPTY || errno == EEXIST)) {
-        return STATUS_OK; /* An earlier start has done it. */
+        return STATUS_OK; /* An earlier start has renamed it. */
     }
     return placed && directory_sync(store->path) == STATUS_OK
         ? STATUS_OK
@@ -247,7 +247,7 @@ int single_node_take(struct store *store, const struct node_config *config, stru
     return status == STATUS_OK && single_node_is(store) ? check_loopback(config, err) : status;
 }
 
-/* ---- how to call it ---- */
+/* ---- the greeting ---- */
 
 static uint64_t school_of(const char *path)
 {
