@@ -8,7 +8,7 @@
 
 struct forward {
     LIST_ENTRY(forward) waiting;
-    struct rpc_stream *stream; /* NULL: it was cancelled. */
+    struct rpc_stream *stream; /* NULL: the call was cancelled. */
     peers_forwarded_cb done;
     void *arg;
     uint8_t *response; /* The encoded answer; NULL: none has come. */
@@ -48,8 +48,8 @@ static bool is_unknown(const struct rpc_result *result)
             result->code == GRPC_DEADLINE_EXCEEDED);
 }
 
-/* The leader refuses this node, which was removed, and not the client (node/peers/incoming.c). An
- * older leader gives no details. */
+/* Whether the leader refuses this node as a removed member, and not the client (see
+ * node/peers/incoming.c). An older leader sends no details. */
 static bool is_expelled(const struct rpc_result *result)
 {
     return result->code == GRPC_PERMISSION_DENIED &&

@@ -75,13 +75,13 @@ const struct identity *peers_caller(struct rpc_call *call)
     return peers_admit(rpc_call_context(call), call) ? caller : NULL;
 }
 
-/* Refuses a stranger before its message takes memory. */
+/* Refuses a caller that is not a member, before its message takes memory. */
 static void on_start(struct rpc_call *call)
 {
     (void)peers_caller(call);
 }
 
-/* A stranger may be a new member, of which this node has not heard yet. */
+/* An unknown node is reported: it may be a new member, of which this node has not heard yet. */
 static void on_raft_start(struct rpc_call *call)
 {
     const struct peers *peers = rpc_call_context(call);
@@ -125,7 +125,7 @@ static int check_hello(const struct peers *peers, const struct identity *caller,
     if (hello->directory.len != UUID_SIZE) {
         return error_set(err, STATUS_MALFORMED, "the hello names no data directory");
     }
-    /* It may have been removed since the call began. */
+    /* The caller may have been removed from the cluster since the call began. */
     return peers_is_member(peers, hello->node)
         ? STATUS_OK
         : error_set(err, STATUS_DENIED, "it is not a member of the cluster");
@@ -177,7 +177,7 @@ static bool hold_hello(struct peer_place *place, struct rpc_call *call, struct b
     return place->call != NULL;
 }
 
-/* encoded is empty if the hello has waited already. */
+/* Checks a hello, and accepts the stream. `encoded` is empty if the hello has already waited. */
 static void take_hello(struct peers *peers, struct rpc_call *call,
     const Zhurnal__Peer__V1__Hello *hello, struct bytes encoded)
 {

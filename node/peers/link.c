@@ -272,7 +272,7 @@ void link_tick(struct link *link, uint64_t leader)
         return;
     }
     if (link->place.asking == NULL) {
-        incoming_resume(link); /* There was no memory to ask. */
+        incoming_resume(link); /* Identify could not start for lack of memory. */
     }
     if (link->stream == NULL && now_ms >= link->retry_ms) {
         start_stream(link);

@@ -35,7 +35,7 @@ static void add(struct peers *peers, const struct peers_member *member)
     struct link *link = calloc(1, sizeof *link);
     if (link == NULL || peers->count == DRIVER_MEMBERS_MAX) {
         free(link);
-        return; /* Tried again when the members change. */
+        return; /* The member is added at the next change of the members. */
     }
     link->peers = peers;
     link->node = member->node;

@@ -28,20 +28,20 @@ struct trusted_time;
 enum { PEERS_HOST_SIZE = 256 };
 
 struct peers_options {
-    struct tls_context *tls;        /* For clients. Borrowed. */
-    struct state_identity identity; /* Of this node, for the hello. */
+    struct tls_context *tls;        /* For outgoing connections. Borrowed. */
+    struct state_identity identity; /* This node's identity, for the hello. */
     uint32_t level_max;
     const char *version;
     const struct trusted_time *trusted; /* For the hello. Borrowed. May be NULL. */
     struct log *log;                    /* For answers to Pull. */
     bool slow_links;                    /* Chooses the timers of base/links.h. */
-    /* After this long a silence another member is asked; 0: as those timers say. */
+    /* A fetch asks another member after this long a silence. 0: the default of base/links.h. */
     unsigned pull_silence_ms;
 };
 
 /* What peers needs from the daemon. */
 struct peers_hooks {
-    /* The node has accepted the hello, or that stream has ended. */
+    /* Called when the node has accepted this node's hello, and when that stream has ended. */
     void (*connected)(void *arg, uint64_t node, bool connected);
     /* Optional. The node's process or machine is probably dead, but the network may be the reason
      * too. sign says what the node does, for the log. */
@@ -149,7 +149,7 @@ int peers_forward(struct peers *peers, uint64_t node,
 
 /* The connection between this node and a member. The sentences are valid until the loop goes on. */
 struct peers_standing {
-    int64_t heard_ms_ago;          /* Since data came from it last; negative: never. */
+    int64_t heard_ms_ago;          /* The time since its last data came; negative: none came. */
     uint64_t round_trip_us;        /* 0: it is not measured. */
     const char *unreachable;       /* Why this node cannot reach it. Empty: it can. */
     const char *refused_by_member; /* Why the member refuses this node. Empty: it does not. */
@@ -157,8 +157,8 @@ struct peers_standing {
 };
 struct peers_standing peers_standing(const struct peers *peers, uint64_t node);
 
-/* A member refuses this node and is in this newer epoch: the cluster was recovered or restored, and
- * this node still has its old data. 0: there is none. */
+/* Returns the newer epoch of a member that refuses this node, or 0. It means that the cluster was
+ * recovered or restored, and that this node still has its old data. */
 uint64_t peers_newer_epoch(const struct peers *peers);
 
 /* The highest feature level that this node and all members know, from their hellos. 0 if a member

@@ -13,10 +13,10 @@ enum {
     PEERS_TICK_MS = 100,
     PEERS_RETRY_MS = 500,      /* The pause after a stream has ended. */
     PEERS_RETRY_DOUBLINGS = 4, /* Each refusal doubles the pause, at most this many times. */
-    PEERS_STEADY_MS = 1000,    /* A stream of this age is accepted for good. */
+    PEERS_STEADY_MS = 1000,    /* A stream of this age counts as stable. */
     /* The low bits of a session number count the streams of one process. */
     PEERS_SESSION_BITS = 20,
-    PEERS_REFUSED_MS = 20000,    /* A node that was refused tries again sooner, if it still runs. */
+    PEERS_REFUSED_MS = 20000,    /* A refused node that still runs tries again within this time. */
     PEERS_LATE_MS = 45000,       /* The server closes a silent connection earlier than this. */
     PEERS_PIECE_BYTES = 1 << 20, /* The size of one message of Pull. */
     PEERS_PIECE_RECORDS = 4000,
@@ -25,7 +25,7 @@ enum {
 /* Details in the status of a permanent refusal. The value is the epoch, 8 bytes, big-endian. */
 #define PEERS_REMOVED  "type.googleapis.com/zhurnal.peer.v1.Removed"
 #define PEERS_REPLACED "type.googleapis.com/zhurnal.peer.v1.Replaced"
-/* This one only says in which epoch the refusing node is. */
+/* This detail only gives the epoch of the refusing node. */
 #define PEERS_EPOCH "type.googleapis.com/zhurnal.peer.v1.Epoch"
 /* The epoch under this name in the details. 0: there is none. */
 uint64_t peers_epoch_in(struct bytes details, const char *name);
@@ -36,7 +36,7 @@ struct incoming {
     uint64_t session;             /* The session number of the last accepted stream. */
     uint64_t ended_ms;            /* When that stream ended. */
     char refusal[PEERS_WHY_SIZE]; /* Why its last hello was refused. Empty: it was accepted. */
-    uint64_t refused_ms;          /* When that was. */
+    uint64_t refused_ms;          /* When that hello was refused. */
 };
 
 /* Which process runs at the member's address. */
@@ -45,7 +45,7 @@ struct peer_place {
     bool known;                /* start is valid. */
     uint8_t start[UUID_SIZE];  /* The process at the address. */
     uint8_t other[UUID_SIZE];  /* A process that sent a hello and may run elsewhere. */
-    bool other_waits;          /* For an answer of the address. */
+    bool other_waits;          /* `other` waits for the answer to Identify. */
     bool other_is_elsewhere;
     struct rpc_call *call; /* Its hello waits for the answer. A reference is held. NULL: none. */
     Zhurnal__Peer__V1__RaftRequest *greeting; /* A copy of that hello. */
@@ -59,22 +59,22 @@ struct link {
     char host[PEERS_HOST_SIZE];
     int port;
     struct rpc_channel *raft, *bulk; /* NULL: none. */
-    struct rpc_stream *stream;       /* With this node's frames; NULL: none. */
+    struct rpc_stream *stream;       /* Carries this node's frames; NULL: none. */
     uint64_t accepted_ms;            /* When the member accepted the hello; 0: it has not. */
-    unsigned refusals;               /* Without an accepted hello in between. */
+    unsigned refusals;               /* The number of refusals since the last accepted hello. */
     uint64_t retry_ms;
-    uint64_t hurried_ms; /* The end of the member's stream for which a pause was last left out. */
+    uint64_t hurried_ms; /* The incoming.ended_ms after which this node last dialled at once. */
     bool dials;          /* The channel `raft` is connecting. */
     bool ready;          /* There may be frames to send. */
-    /* What was logged last. All empty at first. */
+    /* The state that was logged last. All these fields are empty at first. */
     bool reachable;
     bool refused;             /* The member refuses this node. */
     char why[PEERS_WHY_SIZE]; /* Why it cannot be reached, or why it refuses. */
     bool leaving; /* It is not a member any more. It is freed when its channels are closed. */
     uint64_t newer_epoch; /* The member refuses this node, and is in this epoch. 0: it is not. */
     uint64_t heard_ms;    /* When data came last; 0: never. */
-    uint32_t level_max;   /* From its hello. */
-    unsigned pings;       /* For probe.h. */
+    uint32_t level_max;   /* The highest feature level that it knows, from its hello. */
+    unsigned pings;       /* Pings without an acknowledgement (probe.h). */
     LIST_HEAD(, forward) forwards; /* Writes that wait for its answer. */
     struct peer_place place;
     struct incoming incoming;
@@ -85,9 +85,9 @@ struct pull {
     bool wanted; /* False: nothing is being fetched. */
     uint64_t to, to_term;
     uint64_t got;      /* hooks.pulled has taken the records up to here. */
-    uint64_t held_ms;  /* When this node last did not wait for the member. */
-    uint64_t due_ms;   /* Until then, what has come uses up the configured rate. */
-    bool waits;        /* The records are written, and the fetch goes on when that is over. */
+    uint64_t held_ms;  /* The last time when this node itself held the fetch back. */
+    uint64_t due_ms;   /* Until this time, the received bytes use up the configured rate. */
+    bool waits;        /* The records are written, and the fetch waits only for the rate limit. */
     struct link *link; /* The member that sends them; NULL: none was asked yet. */
     struct rpc_stream *stream;
     unsigned tried; /* How many members were asked. */
@@ -101,15 +101,15 @@ struct peers {
     const struct peers_hooks *hooks;
     void *arg;
     uint64_t session;         /* The number of the last stream. */
-    uint8_t start[UUID_SIZE]; /* Random, of this process. */
+    uint8_t start[UUID_SIZE]; /* A random id of this process. */
     struct link *links[DRIVER_MEMBERS_MAX];
     unsigned count;
     struct pull pull;
-    uint64_t pull_rate; /* Bytes a second; 0: any. */
+    uint64_t pull_rate; /* Bytes a second; 0: no limit. */
     uv_idle_t idle;     /* Runs while there is something to send or to fetch. */
     uv_timer_t timer;   /* Opens streams again that have ended. */
-    unsigned parting;   /* Channels that are closing. */
-    unsigned works;     /* Reads on the pool. */
+    unsigned parting;   /* How many channels are closing. */
+    unsigned works;     /* How many reads run on the pool. */
     unsigned handles;
     bool stopping, ending;
     void (*closed)(void *arg);
@@ -130,7 +130,7 @@ void link_tick(struct link *link, uint64_t leader);
 void link_set_tls(struct link *link, struct tls_context *tls);
 /* The second connection, for Pull and Forward. NULL without memory. */
 struct rpc_channel *link_bulk(struct link *link);
-/* Ends all its calls. It is freed when its channels are closed. */
+/* Ends all calls to the member. The link is freed when its channels are closed. */
 void link_leave(struct link *link);
 
 /* forward.c */
@@ -140,7 +140,7 @@ void forward_tick(struct link *link, uint64_t leader, bool is_dead);
 /* place.c */
 /* Asks the member's address which process runs there. */
 void place_ask(struct link *link);
-/* The connection to the address is lost. */
+/* Forgets which process runs at the address. Call it when the connection is lost. */
 void place_forget(struct link *link);
 /* Whether a hello comes from the process at the member's address. STATUS_UNAVAILABLE: that is not
  * known yet, and the address is asked. STATUS_DENIED: it runs elsewhere. caller is host:port. */
@@ -165,7 +165,7 @@ void peers_serve_pull_done(struct rpc_call *call);
 struct record *pull_records(const Zhurnal__Peer__V1__PullResponse *response);
 void pull_turn(struct peers *peers);
 void pull_tick(struct peers *peers);
-/* The member has left. */
+/* Call it when the member has left the cluster, so that the fetch no longer uses its link. */
 void pull_forget(struct peers *peers, const struct link *link);
 
 #endif

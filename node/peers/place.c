@@ -65,7 +65,7 @@ int place_check(struct link *link, ProtobufCBinaryData start, const char *caller
 {
     struct peer_place *place = &link->place;
     if (start.len != UUID_SIZE) {
-        return STATUS_OK; /* An older version. */
+        return STATUS_OK; /* An older version sends no id of its process. */
     }
     if (place->known && memcmp(place->start, start.data, UUID_SIZE) == 0) {
         return STATUS_OK;

@@ -51,7 +51,7 @@ static void free_serving(struct serving *s)
     free(s);
 }
 
-/* On failure the call has ended. */
+/* Sends the records. After a failure the call has ended. */
 static int send_piece(struct serving *s, const struct record *records)
 {
     Zhurnal__Peer__V1__Record **messages = peer_records(records, s->count);
@@ -70,7 +70,7 @@ static int send_piece(struct serving *s, const struct record *records)
 
 static void read_on(struct serving *s);
 
-/* Whatever ends the call frees s, unless a read is running. */
+/* Handles the result of a read. `s` is freed when the call ends, unless a read is running. */
 static void take_piece(struct serving *s)
 {
     struct record *records = s->records;
