@@ -9,7 +9,7 @@
 #include "rpc/certs/identity.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* Valid as long as identity. */
+/* Returns the principal for a certificate. It is valid as long as `identity` is. */
 Zhurnal__V1__Principal access_principal(const struct identity *identity);
 
 /* Checks that the caller may read personal data of these schools. count 0 means all schools. An

@@ -24,14 +24,14 @@ enum {
 
 /* One write without an answer. It holds a reference to its call. */
 struct append {
-    struct queued_write queued; /* The first member: see append_go_on(). */
+    struct queued_write queued; /* Must be the first member: see append_go_on(). */
     struct service *service;
     struct rpc_call *call;
     struct bytes raw;
     /* The client's principal, if another node has forwarded the write. In the call's memory. NULL:
      * a client has sent it here. */
     const Zhurnal__V1__Principal *forwarded;
-    uint64_t school; /* Only in service->unchecked, like the next field. */
+    uint64_t school; /* Used only in the list service->unchecked, like `next`. */
     struct append *next;
 };
 
@@ -64,7 +64,7 @@ static void fail(struct rpc_call *call, int status, const char *sentence)
 
 /* ---- answers ---- */
 
-/* The verdict for programs, and the sentence for people in both languages. */
+/* Adds the details of a refusal: the verdict for programs, and a sentence in both languages. */
 static int put_details(struct buffer *details, const struct verdict *verdict, const char *sentence)
 {
     struct arena arena;
@@ -107,7 +107,7 @@ static void refuse(struct rpc_call *call, const struct verdict *verdict, const c
     buffer_deinit(&details);
 }
 
-/* The request lacks something, or has a wrong value. */
+/* Refuses a request in which a field is missing, or has a wrong value. */
 static void refuse_field(struct rpc_call *call, const struct group_answer *answer)
 {
     struct buffer details;
@@ -154,7 +154,7 @@ static void reply(const struct append *append, const struct group_answer *answer
     arena_reset(&arena);
 }
 
-/* ---- on to the leader ---- */
+/* ---- forwarding to the leader ---- */
 
 static void on_forwarded(
     void *arg, const struct rpc_result *result, const Zhurnal__V1__AppendResponse *response)
@@ -182,7 +182,7 @@ static uint64_t time_left(const struct append *append)
     return left < APPEND_FORWARD_MS ? left : APPEND_FORWARD_MS;
 }
 
-/* A rule needs the roles of a limited certificate, so the entry has them. */
+/* The principal includes the roles of a limited certificate, because a rule needs them. */
 static Zhurnal__V1__Principal principal_of(const struct identity *identity)
 {
     Zhurnal__V1__Principal principal = access_principal(identity);
@@ -190,7 +190,7 @@ static Zhurnal__V1__Principal principal_of(const struct identity *identity)
     return principal;
 }
 
-/* Returns false if there is no other node to pass it to. */
+/* Passes the write to the leader. Returns false if there is no other node to pass it to. */
 static bool forward(struct append *append)
 {
     struct service *service = append->service;
@@ -267,7 +267,7 @@ static bool is_over_quota(const struct append *append, const Zhurnal__V1__Princi
     return spent;
 }
 
-/* The write is under way. */
+/* Submits a write that has left the write queue to the group. */
 static void submit(struct append *append)
 {
     const struct identity *identity = rpc_call_identity(append->call);
@@ -277,7 +277,7 @@ static void submit(struct append *append)
     }
     Zhurnal__V1__Principal principal =
         append->forwarded != NULL ? *append->forwarded : principal_of(identity);
-    principal.base.n_unknown_fields = 0; /* What this version does not know is not stored. */
+    principal.base.n_unknown_fields = 0; /* Fields that this version does not know are dropped. */
     const struct group_request request = {.raw = append->raw,
         .principal = &principal,
         .received_by = append->forwarded != NULL ? identity->node
@@ -338,7 +338,7 @@ static void check_next_school(struct service *service)
     }
 }
 
-/* The first write goes on also if the check has failed. The group then meets the same failure. */
+/* The first write continues even if the check has failed. The group then meets the same failure. */
 static void on_school_checked(struct pool_job *job)
 {
     struct unchecked_writes *unchecked = unchecked_of(job);
@@ -389,8 +389,8 @@ static void take_place(struct append *append, const Zhurnal__V1__Principal *prin
     }
 }
 
-/* A write that is only checked has its answer at once. So thousands could go on one after the
- * other, and hold up the loop for seconds. */
+/* A write that is only checked is answered at once. So without a time limit, thousands could follow
+ * each other here, and block the loop for seconds. */
 bool append_go_on(struct service *service)
 {
     uint64_t end_ns = steady_clock_ns() + (uint64_t)APPEND_TURN_MS * NS_IN_MS;

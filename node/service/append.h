@@ -15,7 +15,7 @@ enum {
     APPEND_TURN_MS = 10,       /* After this time the loop does its other work. */
 };
 
-/* Refuses auditors and nodes, who write nothing by this call, before the request takes memory. */
+/* Refuses auditors and nodes, which may not call Append, before the request takes memory. */
 void append_check_caller(struct rpc_call *call);
 
 /* raw is the encoded AppendRequest. It stays valid as long as the call's memory. */
@@ -26,8 +26,8 @@ void append_take(struct service *service, struct rpc_call *call, struct bytes ra
 void append_take_forwarded(struct service *service, struct rpc_call *call,
     const Zhurnal__Peer__V1__ForwardRequest *request);
 
-/* Goes on with writes that have waited (write_queue.h). Call it in each turn of the loop, and after
- * the group has ended. True: its time is over and more can go on, so call it again soon. */
+/* Continues with the writes that have waited (write_queue.h). Call it in each turn of the loop, and
+ * after the group has ended. Returns true if its time ran out, so call it again soon. */
 bool append_go_on(struct service *service);
 
 #endif

@@ -27,10 +27,10 @@ struct backup_read {
     struct backup_digest digest;
     struct hash_check hashes;
     bool is_comparing; /* The backup is incremental, and its digest is not yet compared. */
-    struct backup_writer writer; /* log NULL: not begun. */
+    struct backup_writer writer; /* Its `log` is NULL until the backup has begun. */
     uint8_t *block;              /* NULL: none waits to be sent. */
     size_t size;
-    struct error why_full; /* For the first block. */
+    struct error why_full; /* Why the backup is a full one. Sent with the first block. */
 };
 
 struct backup_recipient backup_recipient_of(const struct service *service)
@@ -315,7 +315,7 @@ static void start(struct read *read)
     read->has_end = true; /* The first block chooses the last index. */
     read_use(read);
     rpc_call_take_up(read->call);       /* The node may be rebuilding its views. */
-    if (rpc_call_is_open(read->call)) { /* Otherwise there was no memory. */
+    if (rpc_call_is_open(read->call)) { /* Otherwise memory ran out, and the call has ended. */
         const uint64_t committed = group_status(read->service->group).driver.commit_index;
         const uint64_t stop = crash_note_stop();
         read_at(read, stop != 0 && stop <= committed ? stop - 1 : committed);

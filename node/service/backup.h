@@ -16,7 +16,7 @@ struct backup_recipient {
 /* Returns a copy of the present recipient, for another thread. Call it on the loop. */
 struct backup_recipient backup_recipient_of(const struct service *service);
 
-/* backup_copy.c, for service_backup_register(). */
+/* Registers the calls of backup_copy.c. service_backup_register() calls it. */
 int backup_copy_register(struct service *service, struct rpc_server *server);
 
 /* Whether the caller may have a backup. STATUS_PRECONDITION: yes, but there is no recipient. */

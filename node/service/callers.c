@@ -14,7 +14,7 @@ enum { REPORTS_ARENA = 1 << 20 };
 
 typedef Zhurnal__V1__CallerStatus caller_status;
 
-/* A copy with all that it points to. NULL: there is no memory. */
+/* Returns a deep copy of the message, or NULL without memory. */
 static ProtobufCMessage *copy_of(const ProtobufCMessage *message)
 {
     uint8_t *packed = malloc(protobuf_c_message_get_packed_size(message) + 1);
@@ -154,8 +154,8 @@ static bool do_texts_fit(const Zhurnal__V1__PortalReport *report)
     return fit;
 }
 
-/* It compares the encodings, so that no field can be forgotten. The numbers of requests change all
- * the time, and are not worth a write to the disk. a may be NULL. */
+/* Compares the encodings, so that no field can be forgotten. It ignores the counts of requests,
+ * which change all the time and are not worth a write to the disk. `a` may be NULL. */
 static bool is_same_report(const Zhurnal__V1__PortalReport *a, Zhurnal__V1__PortalReport b)
 {
     struct arena arena;
@@ -168,7 +168,7 @@ static bool is_same_report(const Zhurnal__V1__PortalReport *a, Zhurnal__V1__Port
     return same;
 }
 
-/* Without the fields that this version does not know, whose size has no limit. */
+/* Copies the report without the fields that this version does not know: their size has no limit. */
 static Zhurnal__V1__PortalReport *copy_report(const Zhurnal__V1__PortalReport *report)
 {
     Zhurnal__V1__PortalSchool schools[CALLERS_REPORT_SCHOOLS_MAX];
@@ -362,7 +362,7 @@ void callers_refresh(struct callers *callers, int64_t now_ms)
 {
     for (size_t i = 0; i < callers->count; i++) {
         caller_status *caller = callers->list[i];
-        /* A time from a clock that was ahead would make a dead portal look alive until then. */
+        /* Times in the future are cut back. Otherwise a dead portal would seem alive until then. */
         caller->reported_ms = caller->reported_ms < now_ms ? caller->reported_ms : now_ms;
         caller->expired_ms = caller->expired_ms <= now_ms ? caller->expired_ms : 0;
         if (callers->connections[i] > 0 || caller->last_ms > now_ms) {

@@ -13,9 +13,9 @@ enum {
     CALLERS_REPORT_SCHOOLS_MAX = 256,
     CALLERS_REPORT_VERSION_MAX = 64,
     CALLERS_REPORT_PROBES_MAX = 16,
-    CALLERS_REPORT_COUNTS_MAX = 145, /* Of a mailbox. */
+    CALLERS_REPORT_COUNTS_MAX = 145, /* The most counts in the report of one mailbox. */
     CALLERS_MAILBOXES_MAX = 32,
-    CALLERS_REPORT_TEXT_SIZE = 300,  /* Of an address, and of each text of a probe. */
+    CALLERS_REPORT_TEXT_SIZE = 300,  /* The limit for an address, and for each text of a probe. */
     CALLERS_REPORT_FRESH_MS = 30000, /* A portal reports every ten seconds. */
 };
 
@@ -23,16 +23,16 @@ enum {
 struct callers {
     Zhurnal__V1__CallerStatus *list[CALLERS_MAX]; /* Owned. */
     size_t count;
-    bool has_news; /* Something of a front end or a node has changed, beside its times. */
+    bool has_news; /* A front end or a node has changed in more than its times. */
     unsigned connections[CALLERS_MAX];
 };
 
 void callers_deinit(struct callers *callers);
 
-/* A connection with this certificate has begun or ended. */
+/* Notes that a connection with this certificate has begun (`present`) or ended. */
 void callers_note(
     struct callers *callers, const struct certificate *certificate, bool present, int64_t now_ms);
-/* This certificate was refused, because it has expired. */
+/* Notes that this certificate was refused, because it has expired. */
 void callers_note_expired(
     struct callers *callers, const struct certificate *certificate, int64_t now_ms);
 /* Returns STATUS_INVALID with a sentence for a report above the limits. */
@@ -62,8 +62,8 @@ void callers_refresh(struct callers *callers, int64_t now_ms);
 int callers_note_configured(struct callers *callers, const struct identity *identity,
     const Zhurnal__V1__Configured *configured, int64_t now_ms, struct error *err);
 
-/* The front ends, the copies and the other nodes outlive a restart in a file. What does not decode
- * is left out. callers_encode() appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
+/* These two save and load the front ends, the backup copies and the other nodes. Undecodable data
+ * is skipped. callers_encode() appends to out, and returns STATUS_OK or STATUS_NO_MEMORY. */
 int callers_encode(const struct callers *callers, struct buffer *out);
 void callers_decode(struct callers *callers, struct bytes encoded);
 

@@ -148,7 +148,7 @@ struct answer {
     char refused[CONFIG_REFUSED_MAX][IDENTITY_NAME_SIZE + 16], *refuses[CONFIG_REFUSED_MAX];
 };
 
-/* Ends the sentence with the members without which the node cannot go on, or else with `rest`. */
+/* Appends the members that the node waits for to `text`. If there are none, appends `rest`. */
 static void name_awaited(const struct answer *answer, const char *rest, char text[RESYNC_SIZE])
 {
     size_t begun = strlen(text);
@@ -222,7 +222,7 @@ static void fill_files(const struct file_counts *counts, Zhurnal__V1__FilesStatu
     out->backup_missing = (uint32_t)counts->backup_missing;
 }
 
-/* The sentences name a file of any school, so they are not for a front end. */
+/* Adds the failures. They may name a file of any school, so a front end must not get them. */
 static void name_failed_files(const struct file_counts *counts, Zhurnal__V1__FilesStatus *out)
 {
     if (counts->unfetched > 0) {
@@ -233,7 +233,7 @@ static void name_failed_files(const struct file_counts *counts, Zhurnal__V1__Fil
     }
 }
 
-/* Paths and failures are for those who run the machine. */
+/* Paths and failures are included only if `whole`: they are for those who run the machine. */
 static void fill_erasure(
     const Zhurnal__V1__ErasureStatus *erasure, bool whole, Zhurnal__V1__ErasureStatus *out)
 {
@@ -273,7 +273,7 @@ static void fill_refused(
     out->refuses = answer->refuses;
 }
 
-/* False: out of memory. */
+/* Returns false without memory. */
 static bool fill_crashes(struct arena *arena, Zhurnal__V1__StatusResponse *out)
 {
     struct crash_note note;

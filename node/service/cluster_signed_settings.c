@@ -32,7 +32,7 @@ static void add_name(
     }
 }
 
-/* NULL: no memory. */
+/* Appends the status of a certificate to the list. Returns NULL without memory. */
 static caller_status *add_certificate(
     struct arena *arena, caller_status **list, size_t *count, const struct certificate *certificate)
 {
@@ -58,7 +58,7 @@ static caller_status *find_or_add(
     return add_certificate(arena, list, count, certificate);
 }
 
-/* portal-ID or school-ID, as pairing names a portal. */
+/* Whether this is a front end named portal-ID or school-ID, which are the names from pairing. */
 static bool is_paired_portal(const struct identity *identity)
 {
     enum { PREFIX_SIZE = sizeof "portal-" - 1 };
@@ -99,7 +99,7 @@ static bool has_old_portal(const struct filling *f, const struct callers *caller
     return false;
 }
 
-/* The members no longer have the address of a removed node. */
+/* Takes a removed node's host from its certificate, because the membership no longer has it. */
 static void name_host(struct filling *f, caller_status *removed, const struct signed_setting *item)
 {
     char *host = arena_alloc(f->arena, MACHINE_NAME_SIZE);
@@ -168,7 +168,7 @@ static void look_at_end(struct filling *f, const struct certificate *certificate
     }
 }
 
-/* Also revoked and expired certificates count: they say that a school has had a portal. */
+/* Lists a portal's schools. Revoked and expired certificates count: the school had a portal. */
 static void list_schools(struct filling *f, Zhurnal__V1__PortalOrders *portal)
 {
     struct buffer schools = {0};
@@ -375,7 +375,7 @@ bool cluster_fill_signed_settings(
         f.membership = NULL;
     }
     signed_settings_digest(
-        f.settings, false, f.out->digest.data); /* It is compared with older nodes'. */
+        f.settings, false, f.out->digest.data); /* Comparable with older nodes' digests. */
     f.has_old_portal = has_old_portal(&f, &settings_store->callers);
     look_at_signed_settings(&f);
     look_at_configuration(&f, service->config);

@@ -8,7 +8,7 @@
 
 #include "node/service/service.h"
 
-/* It stays the same while the node runs, and is never 0. */
+/* Returns this node's epoch. It stays the same while the node runs, and is never 0. */
 uint64_t epoch_of(const struct service *service);
 
 /* True if the reader names this node's epoch, or none. Otherwise the call has failed: with

@@ -13,7 +13,7 @@ enum {
 
 /* A call whose answer waits until its signed items are on the disk. */
 struct exchanging {
-    struct settings_store_wait wait; /* First. */
+    struct settings_store_wait wait; /* Must be the first member. */
     bool waits;
     struct rpc_call *call;
     struct arena arena;
@@ -130,7 +130,7 @@ static int exchange(struct service *service, const Zhurnal__V1__ExchangeOrdersRe
             request->alerts, (int64_t)uv_now(service->loop), &exchanging->alerts);
         exchanging->response.alerts = &exchanging->alerts.message;
     }
-    /* zhurnalctl may call with a node's certificate, and then says nothing of its file. */
+    /* zhurnalctl may call with a node's certificate, and then reports no configuration. */
     if (status == STATUS_OK &&
         (request->portal != NULL ||
             (caller->kind == IDENTITY_NODE && request->configured != NULL))) {

@@ -13,7 +13,7 @@ enum { PAUSE_MS = 3000, REST_PER_WORK = 10 };
 
 /* ---- on the pool ---- */
 
-/* A report that is too large may also end without memory. Status lists crashes elsewhere. */
+/* STATUS_NO_MEMORY does not count: a huge report may cause it. Status lists crashes elsewhere. */
 static bool is_own_fault(int status)
 {
     return status != STATUS_OK && status != STATUS_INVALID && status != STATUS_NOT_FOUND &&
@@ -21,7 +21,7 @@ static bool is_own_fault(int status)
         status != STATUS_CANCELLED && status != CRASH_NOTE_REFUSAL;
 }
 
-/* Of reports_use_cb. */
+/* A reports_use_cb that runs no query, and only notes that the tables are complete. */
 static int note_complete(void *arg, const char *path, struct reading *reading, struct query *query)
 {
     (void)path, (void)reading, (void)query;
@@ -80,7 +80,7 @@ static void repeat_upload(struct pool_job *job)
 
 /* ---- on the loop ---- */
 
-/* Callers would refuse the whole answer to Status for a text that is no UTF-8. */
+/* Sets the text for Status. It must be UTF-8, or callers would refuse the whole answer. */
 static void show(struct failure *failure, const struct error *err)
 {
     const bool has_failed = failure->shown.status != STATUS_OK;
@@ -136,7 +136,7 @@ void failures_poll(struct service *service)
     repeat_if_due(&service->failed_upload, repeat_upload);
 }
 
-/* False: an earlier failure is still being repeated. */
+/* Returns false if the work of an earlier failure is still being repeated. */
 static bool begin(
     struct failure *failure, struct service *service, const char *what, uint64_t school)
 {

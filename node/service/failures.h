@@ -1,6 +1,6 @@
-/* Whether reports and uploads fail on this node by its own fault. The node repeats the work that
- * has failed until it succeeds. So Status names any cause, and stops when the cause ends, also if
- * nobody calls again.
+/* Tracks whether reports and uploads fail on this node by its own fault. The node repeats the
+ * failed work until it succeeds. So Status reports any cause, and stops reporting it when it ends,
+ * even if nobody calls again.
  *
  * Threads: the loop's. The work is repeated on the pool. */
 #ifndef NODE_SERVICE_FAILURES_H
@@ -23,22 +23,22 @@ struct failure {
     bool is_open, works;
     uint64_t next_ms, began_ms;
     int64_t clock_ms;
-    /* The work: a file of this size, or this encoded report. Without a report, only the tables. */
+    /* The work to repeat: a file of this size, this encoded report, or else only the tables. */
     uint64_t school;
     size_t size;
     uint8_t request[FAILURE_REQUEST_MAX];
-    /* The thread writes them. */
+    /* The pool's thread writes the fields below. */
     struct query query;
     bool has_more;
     struct error found;
 };
 
-/* A report has ended with err->status. A success, or a fault of the request, changes nothing. */
+/* Notes that a report has ended with err->status. A success, or a bad request, changes nothing. */
 void failures_note_report(
     struct service *service, const Zhurnal__V1__RunReportRequest *request, const struct error *err);
-/* The school's tables could not be filled in the background. */
+/* Notes that the school's tables could not be filled in the background. */
 void failures_suspect_tables(struct service *service, uint64_t school);
-/* A good copy of this file could not be written. */
+/* Notes that an intact copy of this file could not be written. */
 void failures_note_upload(
     struct service *service, const struct stored_file *file, const struct error *err);
 

@@ -34,7 +34,7 @@ static int check_front_end(
     return access_read_accounts(rpc_call_identity(call), values_named(message, "school"), err);
 }
 
-/* The answers hold hashes and addresses, so no person reads them. */
+/* Admits only front ends. The answers hold hashes and addresses, which no person may read. */
 static void read_take_front_ends(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -71,7 +71,7 @@ static void read_take_erasers(
     }
 }
 
-/* As Status, it answers every caller except a node that is no member. */
+/* Admits every caller except a node that is no member, as Status does. */
 static void read_take_anybody(
     struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
@@ -88,7 +88,7 @@ static void read_take_backups(
 {
     struct error err;
     (void)encoded;
-    /* A member has the whole log. It asks for the administrator on its machine. */
+    /* A member may ask for the administrator of its machine: it has the whole log anyway. */
     if (rpc_call_identity(call) != NULL && rpc_call_identity(call)->kind == IDENTITY_NODE) {
         if (service_admits(rpc_call_context(call), call)) {
             read_answer(call, message);

@@ -39,7 +39,7 @@ static int refuse_unnamed(
         word, identity_limit_text(limit), caller->limits.lists[limit]);
 }
 
-/* A front end without limits may not do all of this either, so the sentence advises none. */
+/* The sentence does not advise a certificate without limits, which may lack this right too. */
 static int refuse_closed(const char *word, struct error *err)
 {
     return error_set(err, STATUS_DENIED,
@@ -108,7 +108,7 @@ static int check_actors(
 
 /* ---- entries ---- */
 
-/* The leader may be newer than this node, and know the kind. So an unknown one is not passed on. */
+/* An unknown kind of event is refused here, because a newer leader might know and accept it. */
 static int check_event(const struct identity *caller, uint32_t kind, struct error *err)
 {
     const struct event_row *row = event_table_find(kind);

@@ -19,11 +19,11 @@
 int limited_check(const struct service *service, struct rpc_call *call,
     const ProtobufCMessage *message, const struct bytes *encoded, struct error *err);
 
-/* The part of it that checks an encoded AppendRequest at this feature level. */
+/* The part of limited_check() that checks an encoded AppendRequest at this feature level. */
 int limited_check_append(
     const struct identity *caller, struct bytes raw, uint32_t level, struct error *err);
 
-/* For journal_reader.caller_roles. */
+/* Returns the value for journal_reader.caller_roles. It is 0 for a certificate without limits. */
 uint32_t limited_roles(const struct identity *caller);
 
 #endif

@@ -15,7 +15,7 @@
 /* The verdicts of many small events can be larger than their entries, so they are limited too. */
 enum { PIECE_BYTES = 1 << 20, PIECE_RECORDS = 2000, PIECE_VERDICTS = 2 << 20 };
 static_assert(2 * PIECE_VERDICTS <= READ_ARENA_LIMIT, "the last record's verdict must fit too");
-/* In one request. Each record is compared with all of them. */
+/* The limits for one request. Each record is compared with all its schools and kinds. */
 enum { SCHOOLS_MAX = 64, KINDS_MAX = 16 };
 
 struct replay {
@@ -42,7 +42,7 @@ static void drop_piece(struct replay *replay)
     (void)rpc_call_use(replay->read.call, 0);
 }
 
-/* ---- what is asked for ---- */
+/* ---- the filter of the request ---- */
 
 static bool names_kind(const Zhurnal__V1__ReplayRequest *request, enum record_kind kind)
 {
@@ -94,7 +94,7 @@ static bool is_covered(void *parts, size_t part)
     return coverage_of_part(parts, part) != COVERAGE_OPEN;
 }
 
-/* Fills the two lists of the response. `scratch` is for this record alone. */
+/* Fills withheld_parts and uncovered_parts of the response. `scratch` is for this record alone. */
 static int list_parts(struct bytes payload, const struct coverage_parts *covered,
     struct arena *scratch, struct arena *arena, Zhurnal__V1__ReplayResponse *response)
 {
@@ -247,7 +247,7 @@ static int read_records(struct replay *replay, const struct journal_reader *read
     return status;
 }
 
-/* School 0 also gets the records that do not decode, and no index has those. */
+/* Whether the schools' index can be used. It lacks undecodable records, which school 0 gets too. */
 static bool has_index(const Zhurnal__V1__ReplayRequest *request)
 {
     for (size_t i = 0; i < request->n_schools; i++) {
@@ -416,8 +416,8 @@ static int check(const struct service *service, struct rpc_call *call,
     return read_check_room(&service->replays, SERVICE_REPLAYS_MAX, call, err);
 }
 
-/* A node that has stopped at a crash sends its readers to a member that has more. If it knows of
- * none, the journal ends where it has stopped. */
+/* A node that is paused after a crash sends its readers to a member that has applied more. If it
+ * knows of none, the replay ends at the last applied entry. */
 static bool ends_at_crash(struct group *group, const struct group_status *status)
 {
     struct driver_member members[DRIVER_MEMBERS_MAX];

@@ -16,7 +16,7 @@ struct changing {
     struct service *service;
     struct rpc_call *call;
     struct group_watch watch;
-    uint64_t term; /* In which it was appended. */
+    uint64_t term; /* The term in which the change was appended. */
 };
 
 /* ---- the request ---- */
@@ -56,7 +56,7 @@ static int read_request(const Zhurnal__V1__ChangeMemberRequest *request,
 
 /* ---- the answer ---- */
 
-/* Says who leads, so that the caller can go there. */
+/* Refuses the call, and names the leader, so that the caller can ask there. */
 static void refuse_as_follower(const struct service *service, struct rpc_call *call)
 {
     struct driver_member members[DRIVER_MEMBERS_MAX];

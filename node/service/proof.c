@@ -161,7 +161,7 @@ static bool put_receipt(struct proof_read *own, const struct note_signer *signer
     return reply->receipt != NULL;
 }
 
-/* The key that signs comes last. */
+/* Adds the public keys to the answer. The key that signs now comes last. */
 static bool put_keys(const struct log_keys *key, struct get_proof *answer)
 {
     const struct note_keys *keys = &key->keys;

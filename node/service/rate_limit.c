@@ -9,7 +9,7 @@ static void regain(struct rate_limit *limit, uint64_t now_ms)
     limit->at_ms = now_ms;
 }
 
-/* Returns the caller's place, or a free one, or NULL. */
+/* Returns the caller's slot, or a free one, or NULL. */
 static struct rate_limit *find(struct rate_limits *rate_limits, uint64_t caller, uint64_t now_ms)
 {
     struct rate_limit *free = NULL;

@@ -11,8 +11,8 @@
 #include <stdint.h>
 
 enum {
-    RATE_LIMIT_BYTES = 1 << 30, /* At once. A school needs some 25 MB a year. */
-    /* Regained in a second. That is 5 GiB a day, so there is time to see the disks fill up. */
+    RATE_LIMIT_BYTES = 1 << 30, /* The largest burst. A school needs some 25 MB a year. */
+    /* The allowance grows back at this rate. At 5 GiB a day, operators see the disks fill up. */
     RATE_LIMIT_BYTES_PER_S = 64 << 10,
     RATE_LIMIT_CALLERS =
         64, /* Callers that recently wrote faster than that. Others are not counted. */
@@ -21,7 +21,7 @@ enum {
 struct rate_limits {
     struct rate_limit {
         uint64_t caller; /* The first bytes of the certificate's hash. */
-        uint64_t bytes;  /* Recorded and not regained yet, at at_ms. 0: this place is free. */
+        uint64_t bytes;  /* Recorded and not regained yet, at at_ms. 0: this slot is free. */
         uint64_t at_ms;
         uint64_t reported_ms; /* When a refusal was last logged. 0: never. */
     } each[RATE_LIMIT_CALLERS];
@@ -31,7 +31,7 @@ struct rate_limits {
 void rate_limit_note(
     struct rate_limits *rate_limits, uint64_t caller, size_t bytes, uint64_t now_ms);
 
-/* True if the caller must wait. *report: it is time to log it. */
+/* Returns true if the caller must wait. Sets *report if it is time to log the refusal. */
 bool rate_limit_is_reached(
     struct rate_limits *rate_limits, uint64_t caller, uint64_t now_ms, bool *report);
 

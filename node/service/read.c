@@ -90,7 +90,7 @@ void read_for_node(const struct service *service, int64_t now_ms,
     txn_abort(&views);
 }
 
-/* 0: the call is not about one school. */
+/* Returns the school of the request, or 0 if the call is not about one school. */
 static uint64_t school_of(const struct read *read)
 {
     return read->request != NULL ? values_named(read->request, "school") : 0;
@@ -161,7 +161,7 @@ static void on_reached(struct group_watch *watch, bool stopped)
         const struct error err = {
             .status = STATUS_UNAVAILABLE, .text = "this node is stopping: use another node"};
         rpc_call_fail(read->call, &err);
-    } else if (read->start == NULL) { /* Otherwise read_turn() goes on. */
+    } else if (read->start == NULL) { /* Otherwise read_turn() continues the read. */
         run(read);
     }
 }
@@ -199,12 +199,12 @@ void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
     read->job.what = "the journal or the homework files";
     read->job.kind = strrchr(rpc_call_method(call)->path, '/') + 1;
     read->job.caller = pool_caller_of(call, request);
-    /* A portal checks the session by this call before it passes a save on. */
+    /* GetCredential is a quick job: a portal checks the session with it before each save. */
     read->job.is_quick =
         request != NULL && request->descriptor == &zhurnal__v1__get_credential_request__descriptor;
     read->watch.reached = on_reached;
     read->hooks = hooks;
-    read->users = 1; /* The call itself. */
+    read->users = 1; /* The call itself is the first user. */
     read->service = rpc_call_context(call);
     read->call = call;
     read->caller = *rpc_call_identity(call);
@@ -312,7 +312,7 @@ struct unary {
     struct bytes reply; /* Encoded; in the arena. */
 };
 
-/* Encodes here, because the reply borrows from the log, and because the loop has other work. */
+/* Encodes the reply on the pool, because it borrows from the log, and the loop has other work. */
 static int run_unary(struct read *read, const struct journal_reader *reader)
 {
     struct unary *unary = (struct unary *)read;
@@ -343,7 +343,7 @@ void read_at_min_index(struct read *read)
     const struct driver_status driver = group_status(read->service->group).driver;
     uint64_t index = values_named(read->request, "min_index");
     if (driver.install_to != 0 && index > driver.applicable) {
-        rpc_call_fail(read->call, &far); /* The copy may take hours. */
+        rpc_call_fail(read->call, &far); /* Copying the log may take hours. */
     } else {
         group_expect_commit(read->service->group, index);
         read_at(read, index);

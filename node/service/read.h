@@ -19,7 +19,7 @@
 
 enum {
     READ_ARENA_LIMIT = READING_ARENA_LIMIT,
-    READ_MAX_MS = 300000, /* For a slow client, too. But nobody waits for ever for min_index. */
+    READ_MAX_MS = 300000, /* Long enough for a slow client. It ends a wait for min_index. */
     READ_TURN_MS = 100,
 };
 
@@ -87,7 +87,7 @@ struct read {
     int64_t now_ms;    /* The time on which the nodes agree. */
     int64_t unsure_ms; /* group_untrusted_ms() of now_ms. */
     uint64_t fresh;    /* Its data has all that was acknowledged before this stamp. 0: unknown. */
-    /* While it waits in read_start(). */
+    /* These fields are used while the read waits in read_start(). */
     void (*start)(struct read *read);
     LIST_ENTRY(read) waiting;
     struct fresh_wish wish;
@@ -95,7 +95,7 @@ struct read {
     uint64_t gathered; /* From group_catch_up(). */
     bool running;
     int status;
-    /* For the functions of struct read_hooks. */
+    /* The functions of struct read_hooks may use the fields below. */
     bool
         has_end; /* Set it when the last index to send is chosen: later runs bring nothing newer. */
     struct service *service;
@@ -115,10 +115,10 @@ struct read {
 void *read_begin(struct rpc_call *call, const ProtobufCMessage *request,
     const struct read_hooks *hooks, size_t size);
 
-/* The read takes the threads of this caller of the pool, and not those of its certificate. */
+/* Makes the read use the threads of this caller of the pool, and not those of its certificate. */
 void read_count_as(struct read *read, const void *caller);
 
-/* For struct query, on the pool. arg is the read. */
+/* A callback for struct query: whether the call is still open. arg is the read. On the pool. */
 bool read_is_wanted(void *arg);
 
 /* STATUS_BUSY: the list has `most` calls, or a quarter of that with this caller's certificate.
@@ -131,18 +131,18 @@ int read_check_room(
  * may be freed when this returns. Call it after read_begin(), and use no index of this node
  * before start. */
 void read_start(struct read *read, void (*start)(struct read *read));
-/* The same with this age in place of the header's. */
+/* Like read_start(), but with this age in place of the header's. */
 void read_start_within(struct read *read, uint64_t max_age_ms, void (*start)(struct read *read));
 
 /* Calls hooks->run when this node has applied index. Do not call it again while read_is_busy(). */
 void read_at(struct read *read, uint64_t index);
-/* The same with the request's min_index: a start for read_start(). */
+/* Calls read_at() with the request's min_index. It can be the `start` of read_start(). */
 void read_at_min_index(struct read *read);
-/* True while it waits or runs. */
+/* Whether the read waits for an index, or runs on the pool. */
 bool read_is_busy(const struct read *read);
 
-/* What was read stays in memory until the client has taken it, so it counts towards the caller's
- * share. Returns false if there is no room; the call has then failed. */
+/* Counts `size` bytes towards the caller's share of memory, because the data stays in memory until
+ * the client takes it. Returns false if there is no room; the call has then failed. */
 bool read_keep(struct read *read, size_t size);
 
 /* The read is not freed between these two calls, even if its call ends. */
@@ -158,11 +158,11 @@ void read_on_done(struct rpc_call *call);
  * this is true of the log up to that end. RPC_AGE_UNKNOWN: no leader has confirmed any. */
 uint64_t read_age_ms(const struct read *read);
 
-/* For each turn of the loop, after the group's: lets waiting reads go on, or refuses them. If it
+/* Lets waiting reads continue, or refuses them. Call it in each turn, after the group's turn. If it
  * returns true, some still wait, and the next turn must come within READ_TURN_MS. */
 bool read_turn(struct service *service);
 
-/* For read.c. */
+/* Only read.c calls the functions below. */
 void read_note_age(struct read *read);
 uint64_t read_call_age_ms(const struct rpc_call *call);
 void read_end_wait(struct read *read);

@@ -74,7 +74,7 @@ void read_end_wait(struct read *read)
     group_unwatch(&read->watch);
 }
 
-/* It does nothing while the read waits for gathered entries. */
+/* Starts the read, unless it still waits for gathered entries to be applied. */
 static void go_on(
     struct read *read, const struct fresh_node *node, const struct group_status *group)
 {
@@ -88,7 +88,7 @@ static void go_on(
     start(read);
 }
 
-/* True: the read waits for a confirmation. It may be freed when this returns. */
+/* Returns true if the read waits for a confirmation. The read may be freed when this returns. */
 static bool step(struct read *read, const struct fresh_node *node, const struct group_status *group)
 {
     enum fresh_step next = fresh_step(node, read->wish);

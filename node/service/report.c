@@ -10,7 +10,7 @@ struct report_read {
     uint64_t school;
     struct query query;
     struct query_answer answer;
-    int status; /* Of its last run. */
+    int status; /* The status of the last run. */
     size_t sent;
 };
 
@@ -37,7 +37,7 @@ static int send_next(struct report_read *report)
     return rpc_call_send(report->read.call, &part->base);
 }
 
-/* Sends what the client takes now; on_writable goes on. */
+/* Sends as many parts as the client takes now. on_writable sends the rest. */
 static void send_parts(struct report_read *report)
 {
     struct rpc_call *call = report->read.call;

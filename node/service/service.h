@@ -83,9 +83,9 @@ struct read_counts {
 /* Writes that wait until the views of their school are checked after a start (append.c). */
 struct unchecked_writes {
     struct pool_job job;
-    uint64_t school; /* The job checks it. */
+    uint64_t school; /* The school that the job checks. */
     bool is_checking;
-    struct append *first; /* In the order in which they came. */
+    struct append *first; /* The writes, in the order in which they came. */
 };
 
 struct backup_findings;
@@ -105,14 +105,14 @@ struct service {
     const struct node_config *config;
     uint64_t started_ms; /* The time of uv_now() at the start. */
     struct settings_store *settings_store;
-    struct certificate certificate, authority; /* Those that the node uses. */
+    struct certificate certificate, authority; /* The certificates that the node uses now. */
     bool is_read_only;                         /* See struct group_options. */
     uint64_t portal_asked_ms; /* The time of uv_now() when a portal last reported. 0: never. */
     bool needs_restart;   /* The setting `links` is not the one with which the node has started. */
     bool needs_attention; /* zhurnalctl check would not say OK. */
     struct alert_board alerts;
     uint64_t slowest_flush_ms; /* In the last 5 to 10 minutes. */
-    struct pool_stuck stuck;   /* A job of the pool, or apply. */
+    struct pool_stuck stuck;   /* A job of the pool, or apply, that does not return. */
     struct disk_space disk;
     char disk_clear[DISK_CRYPT_TEXT_SIZE]; /* Why the disk does not seem encrypted. Empty: it is. */
     uint64_t damaged_index;                /* This record of the log cannot be read. 0: all can. */
@@ -129,12 +129,12 @@ struct service {
     unsigned clear_backups; /* How many in the directory are not encrypted. */
     size_t forwards;        /* Writes that were passed to the leader and have no answer yet. */
     struct read_list replays, watches;
-    uint64_t watched_index, watched_ms;    /* Of the last turn that has checked the watches. */
+    uint64_t watched_index, watched_ms;    /* Index and time of the last check of the watches. */
     LIST_HEAD(, report_fill) report_fills; /* Fills without a waiting caller (report_fill.h). */
-    int32_t zone_minutes;                  /* Of the schools (night.h), if has_zone. */
+    int32_t zone_minutes;                  /* The schools' time zone (night.h), if has_zone. */
     bool has_zone;
     struct read_list waiting; /* Reads for which the data is too old yet (read_age.c). */
-    uint64_t started_stamp;   /* Of driver_stamp(): the first turn of the loop. */
+    uint64_t started_stamp;   /* driver_stamp() in the first turn of the loop. */
     struct files *files;
     struct file_counts file_counts;
     struct readers *readers;
@@ -142,7 +142,7 @@ struct service {
     struct read_counts read_counts;
     /* node/erasure/erasure_progress.h keeps it up to date. NULL: nobody does. */
     const Zhurnal__V1__ErasureStatus *erasure;
-    Zhurnal__V1__SchoolsStatus *schools; /* Of node/upkeep/schools_check.h. NULL: not known. */
+    Zhurnal__V1__SchoolsStatus *schools; /* From node/upkeep/schools_check.h. NULL: unknown. */
     struct failure failed_report, failed_upload;
     struct rate_limits rate_limits;
     struct write_queue writes;
@@ -151,7 +151,7 @@ struct service {
     struct signing signing;
 };
 
-/* They return the status of rpc_server_register(). */
+/* These functions register the calls, and return the status of rpc_server_register(). */
 int service_journal_register(struct service *service, struct rpc_server *server);
 int service_watch_register(struct service *service, struct rpc_server *server);
 int service_log_register(struct service *service, struct rpc_server *server);
@@ -174,11 +174,11 @@ bool service_admits(const struct service *service, struct rpc_call *call);
  * or STATUS_NO_MEMORY. */
 int service_status(const struct service *service, bool whole, struct buffer *out);
 
-/* For each turn of the loop, after the group's: wakes the watches of schools with new entries, and
- * sends signs of life. */
+/* Wakes the watches of schools with new entries, and sends signs of life. Call it in each turn of
+ * the loop, after the group's turn. */
 void service_watch_turn(struct service *service);
 
-/* The node stops: calls that follow the log end, so that their clients go on at another node. */
+/* These two end the open calls when the node stops, so that clients continue at another node. */
 void service_log_stop(struct service *service);
 void service_watch_stop(struct service *service);
 

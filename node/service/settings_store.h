@@ -47,7 +47,7 @@ void settings_store_close(struct settings_store *settings_store);
 /* Reads the file `orders` beside the authority's certificate again. */
 void settings_store_import(struct settings_store *settings_store, const char *authority);
 
-/* For each turn of the loop: begins to save what has changed. */
+/* Begins to save what has changed. Call it in each turn of the loop. */
 void settings_store_turn(struct settings_store *settings_store, struct pool *pool, uint64_t now_ms);
 
 /* Returns false if there is nothing to wait for; done is then never called. */
@@ -58,7 +58,7 @@ void settings_store_unwait(struct settings_store_wait *wait);
 /* A connection with this certificate (DER) has begun or ended. Adds it to the signed settings. */
 void settings_store_note_caller(
     struct settings_store *settings_store, struct bytes certificate, bool present);
-/* This certificate was refused, because it has expired. */
+/* Notes that this certificate was refused, because it has expired. */
 void settings_store_note_expired(
     struct settings_store *settings_store, const struct identity *identity);
 

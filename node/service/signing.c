@@ -117,7 +117,7 @@ static void answer(struct rpc_call *call, bool changed)
     }
 }
 
-/* It runs on the pool, because it flushes files. */
+/* Saves the key. This runs on the pool, because it flushes files. */
 static int save(struct read *read, const struct journal_reader *reader)
 {
     const struct key_read *own = (const struct key_read *)read;
@@ -139,7 +139,7 @@ static void on_saved(struct read *read)
     answer(read->call, true);
 }
 
-/* The files may be written although the call has ended. */
+/* The key's files may have been written even if the call has ended early. */
 static void on_end(struct read *read)
 {
     struct key_read *own = (struct key_read *)read;

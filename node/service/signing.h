@@ -16,7 +16,7 @@ struct signing {
     bool has_key;
     struct log_keys key;
     char verifier[NOTE_KEY_TEXT_SIZE]; /* The public key as text. Empty without a key. */
-    struct error failure;              /* Without a key: why, and what to do. */
+    struct error failure;              /* Why there is no key, and what to do. */
     bool is_saving;                    /* A SetLogKey writes the files now. */
 };
 
@@ -27,7 +27,7 @@ int signing_read(
 
 struct service;
 
-/* The same for a running node, at its start and after SIGHUP. The node's log says what changes. */
+/* Reads the key for a running node, at its start and after SIGHUP, and logs what has changed. */
 void signing_load(struct service *service);
 
 #endif

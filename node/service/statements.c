@@ -97,8 +97,8 @@ static int find_place(struct statements *statements, const struct signed_setting
     return STATUS_OK;
 }
 
-/* A call that is sent again brings the same note. A note from the future was taken under a wrong
- * clock. */
+/* Whether `note` may replace `old`. It may if it is later, or the same (a repeated call). It also
+ * may if `old` is dated in the future, because a wrong clock has then dated `old`. */
 static bool may_follow(const struct statement_note *note, const struct statement_note *old)
 {
     return !has_note(note) || !has_note(old) || note->time > old->time ||

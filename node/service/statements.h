@@ -21,7 +21,7 @@ enum {
     STATEMENT_NOTE_MAX = 1024,
     STATEMENTS_OF_WITNESS_MAX = 1024, /* The most schools of one witness. */
     STATEMENTS_OF_SCHOOL_MAX = 16,    /* The most witnesses, without revoked ones. */
-    /* A statement from a clock that is further ahead would keep out the later ones. */
+    /* A statement may be dated at most this far ahead. Otherwise it would keep out later ones. */
     STATEMENT_AHEAD_SECONDS = 600,
 };
 
@@ -55,7 +55,7 @@ void statements_open(
 /* A zeroed struct may be closed too. */
 void statements_close(struct statements *statements);
 
-/* Checks one signed note, and makes a statement that holds only it. Returns STATUS_INVALID. */
+/* Checks one signed note, and makes a statement that holds only it. Fails with STATUS_INVALID. */
 int statement_read(const struct statements *statements, const char *key, const char *note,
     struct statement *statement, struct error *err);
 
@@ -64,9 +64,9 @@ int statement_read(const struct statements *statements, const char *key, const c
  * the place has a newer one, STATUS_FULL beyond the limits, STATUS_BUSY or STATUS_NO_MEMORY. */
 int statement_begin(struct statements *statements, const struct signed_settings *settings,
     struct statement *statement, struct statement_place **place, struct error *err);
-/* Writes and flushes its file. Any thread. */
+/* Writes and flushes the statement's file. Any thread may call it. */
 int statement_save(const char *folder, const struct statement *statement, struct error *err);
-/* saved is NULL if that has failed. */
+/* Ends what statement_begin() began. `saved` is NULL if the statement could not be saved. */
 void statement_end(struct statement_place *place, const struct statement *saved);
 
 /* Appends a GetProofResponse that has only the field `witnesses`. */
@@ -74,7 +74,7 @@ int statements_encode(const struct statements *statements, uint64_t school, stru
 
 struct cosignature {
     struct checkpoint checkpoint;
-    struct bytes line; /* Of the signed note, with its newline. */
+    struct bytes line; /* The witness's signature line, with its newline. */
 };
 
 struct cosignatures {

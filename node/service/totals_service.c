@@ -12,8 +12,8 @@
 struct totals_read {
     struct read read;
     enum { CHECKING, COUNTING, ANSWERING } step;
-    TAILQ_ENTRY(totals_read) link; /* From COUNTING on. */
-    uint64_t until_ms;             /* Of uv_now(). */
+    TAILQ_ENTRY(totals_read) link; /* In the queue from the step COUNTING on. */
+    uint64_t until_ms;             /* The end of its turn, by uv_now(). */
     struct totals_call call;
     struct bytes reply; /* Encoded; in the arena. */
 };

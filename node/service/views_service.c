@@ -82,7 +82,7 @@ static const struct read_hooks hooks = {.run = read_piece, .done = send_piece};
 
 static int check_request(struct rpc_call *call, const ProtobufCMessage *request, struct error *err)
 {
-    enum { KEY_MAX = 511 }; /* As in LMDB. */
+    enum { KEY_MAX = 511 }; /* The longest key that LMDB allows. */
     const Zhurnal__V1__RowChoice *choice = values_message(request, "choice");
     const struct identity *caller = rpc_call_identity(call);
     if (caller == NULL || caller->kind != IDENTITY_AUDITOR || caller->school_count > 0) {
@@ -115,7 +115,7 @@ static void on_call(struct rpc_call *call, const ProtobufCMessage *message, stru
     }
 }
 
-/* They have no limit of time, as RunReport has none: the tables may have to be filled first. */
+/* These calls have no time limit, like RunReport: the tables may have to be filled first. */
 static const struct rpc_method methods[] = {
     {.path = "/zhurnal.v1.ViewsService/HashRows",
         .kind = RPC_UNARY,

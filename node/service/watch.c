@@ -18,7 +18,7 @@ struct news {
 
 struct watch {
     struct read read;
-    /* For WatchSchool it has only the school. */
+    /* The request. For WatchSchool, only its school is set. */
     Zhurnal__V1__WatchChangesRequest request;
     uint64_t after;       /* All entries up to this index have been examined. */
     bool has_more;        /* The next piece need not wait for a new entry. */
@@ -30,7 +30,7 @@ struct watch {
 
 /* ---- reading, on the pool ---- */
 
-/* False: there is no memory. */
+/* Returns false without memory. */
 static bool add_news(struct watch *watch, const struct news *news, size_t *room)
 {
     watch->news = arena_grow(&watch->read.arena, watch->news, watch->count, sizeof *news, room);
@@ -129,7 +129,7 @@ static void send_progress(struct watch *watch, uint64_t applied)
     }
 }
 
-/* All that was read has been sent. Without news the watch sleeps until a later turn. */
+/* Reads the next piece, after the last was sent. Without news, the watch sleeps for now. */
 static void read_news(struct watch *watch, const struct group_status *group)
 {
     struct read *read = &watch->read;
@@ -222,13 +222,13 @@ static void start(struct read *read)
     watch->has_more = true;
     read_use(read);
     rpc_call_take_up(read->call);       /* There may be nothing to send for hours. */
-    if (rpc_call_is_open(read->call)) { /* Otherwise there was no memory. */
+    if (rpc_call_is_open(read->call)) { /* Otherwise memory ran out, and the call has ended. */
         go_on(read);
     }
     read_release(read);
 }
 
-/* The caller may read the school. */
+/* Begins a watch. The caller's right to read the school is already checked. */
 static void begin(struct rpc_call *call, const ProtobufCMessage *message,
     const Zhurnal__V1__WatchChangesRequest *request, const struct read_hooks *hooks)
 {

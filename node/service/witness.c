@@ -10,9 +10,9 @@
 
 enum { TIME_MAX_MS = 60000, REQUEST_MAX = 4 * STATEMENT_NOTE_MAX };
 
-/* It lives until the statement is saved, also if the call ends before. */
+/* One PutStatement. It lives until the statement is saved, even if the call ends earlier. */
 struct putting {
-    struct pool_job job; /* First. */
+    struct pool_job job; /* Must be the first member. */
     struct service *service;
     struct rpc_call *call;
     struct statement_place *place;

@@ -7,7 +7,7 @@ static bool is_free(const struct queue_caller *place)
     return place->bytes == 0 && place->first == NULL;
 }
 
-/* The caller's place, or a free one. */
+/* Returns the caller's slot, or a free one. If all are in use, the caller shares one. */
 static struct queue_caller *place_of(struct write_queue *queue, uint64_t caller)
 {
     struct queue_caller *free = NULL;
