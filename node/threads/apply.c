@@ -129,7 +129,7 @@ int apply_settle(struct apply_validated *validated, bool committed)
     return piece->status;
 }
 
-/* A log has no gaps, so it is damaged where the first record is missing. */
+/* Reads the records of a piece. A log has no gaps, so a missing first record means damage. */
 static int read_piece(struct journal *journal, struct log *log, uint64_t from, uint64_t to,
     struct record **records, size_t *count)
 {
@@ -197,17 +197,17 @@ struct applier {
     struct applier_options options;
     /* Only for the thread. Its journal is NULL unless records are being validated early. */
     struct apply_validated validated;
-    /* For both threads, under the worker's lock. */
-    uint64_t from, to;          /* from is 0 where there is nothing to do. */
+    /* Both threads use these fields, under the worker's lock. */
+    uint64_t from, to;          /* `from` is 0 if there is nothing to do. */
     const struct record *early; /* Borrowed. NULL: the records are in the log. */
     enum settled settled;
     bool finished;
-    /* Used in turn: `done` may read one while the thread fills the next. */
+    /* The pieces are used in turn: `done` may read one while the thread fills the next. */
     struct apply_piece pieces[PIECES];
     unsigned turn;
 };
 
-/* With the lock held, like the next one. */
+/* Call this function, and the next one, with the lock held. */
 static int finish(struct applier *a)
 {
     a->finished = true;
@@ -252,7 +252,7 @@ static int on_work(struct worker *worker)
     return early != NULL ? WORKER_GO_ON : finish(a);
 }
 
-/* The transaction ends on the thread that has begun it. */
+/* Cancels an open transaction here, because it must end on the thread that has begun it. */
 static void on_leave(struct worker *worker)
 {
     struct applier *a = (struct applier *)worker;

@@ -24,9 +24,9 @@
 
 enum {
     APPLY_PIECE_BYTES = 1 << 20,
-    /* A few more usual entries would reach the next limit, and be read in vain. */
+    /* With more entries of the usual size, a piece would exceed its room, and read them in vain. */
     APPLY_PIECE_RECORDS = 200,
-    APPLY_PIECE_ROOM = VIEWS_AHEAD / 2, /* Of txn.takes. Only the last entry may exceed it. */
+    APPLY_PIECE_ROOM = VIEWS_AHEAD / 2, /* Limits txn.takes. Only the last entry may exceed it. */
     /* A flush writes each changed page again. So flushed views take pieces with this many times the
      * records and the room, and with more bytes. Such a piece also has a time limit. */
     APPLY_FLUSHED_TIMES = 20,
@@ -42,7 +42,7 @@ struct apply_result {
     uint64_t index;
     uint64_t school;
     uint8_t entry_id[ENTRY_ID_SIZE]; /* Zeros if the payload cannot be decoded. */
-    int64_t recorded_at_ms;          /* In that case, of the entry before it. */
+    int64_t recorded_at_ms;          /* If it cannot, the time of the entry before. */
     struct verdict verdict;
 };
 
@@ -55,8 +55,8 @@ struct apply_piece {
     uint64_t commit_ms; /* How long the commit of the views took. */
     struct apply_result *results;
     size_t count;
-    struct journal_progress progress; /* After upto. */
-    struct digests digests;           /* Of indexes in this piece. */
+    struct journal_progress progress; /* The progress after `upto` was applied. */
+    struct digests digests;           /* The digests at indexes in this piece. */
     struct arena arena;               /* Holds the results. */
 };
 
@@ -70,10 +70,9 @@ bool apply_parks(int status);
 int apply_run(struct journal *journal, struct log *log, uint64_t from, uint64_t to,
     struct apply_piece *piece);
 
-/* The same in two steps, for records that may never be committed. Nobody sees anything of them
- * before the second step, and nothing is left of them if `committed` is false: then the piece has
- * no results, and STATUS_OK. Both steps run on one thread, and nothing else writes the views in
- * between. */
+/* apply_run() in two steps, for records that may never be committed. Their results are invisible
+ * before the second step, and are discarded if `committed` is false: the piece then has no results,
+ * and STATUS_OK. Both steps run on one thread, and nothing else may write the views in between. */
 struct apply_validated { /* Private. */
     struct journal *journal;
     struct apply_piece *piece;
@@ -100,8 +99,8 @@ struct applier_options {
     void *arg;
 };
 int applier_start(struct applier **applier, uv_loop_t *loop, const struct applier_options *options);
-/* Gives the next range to the thread. Only one at a time of all that have this journal: wait for
- * `done` first. */
+/* Gives the next range to the thread. All appliers of a journal together may have only one range at
+ * a time, so wait for `done` first. */
 void applier_give(struct applier *applier, uint64_t from, uint64_t to);
 /* The same for records that are not committed yet. Their validation begins at applier_wake().
  * applier_settle() then says whether they are committed, and `done` follows. The records are

@@ -19,14 +19,14 @@ struct attributes {
     uint64_t turn_ns, deadline, period;
 };
 
-/* nice() would not do: deploy/zhurnald.service forbids it. */
+/* Uses sched_setattr(), because deploy/zhurnald.service forbids nice(). */
 void pace_thread(enum pace pace)
 {
     struct attributes own;
     if (pace != PACE_USUAL && syscall(SYS_sched_getattr, 0, &own, sizeof own, 0) == 0 &&
         own.policy == SCHED_OTHER) {
         own.turn_ns = pace == PACE_PROMPT ? PACE_TURN_NS : PACE_LONG_TURN_NS;
-        own.nice += pace == PACE_PATIENT ? PACE_NICE : 0; /* Linux stops at 19. */
+        own.nice += pace == PACE_PATIENT ? PACE_NICE : 0; /* Linux limits nice to 19. */
         (void)syscall(SYS_sched_setattr, 0, &own, 0);
     }
 }

@@ -24,7 +24,7 @@ enum {
     PACE_NICE = 10,
 };
 
-/* For the calling thread. */
+/* Sets the pace of the calling thread. */
 void pace_thread(enum pace pace);
 
 /* Runs `work`, and waits for it. It is patient until steady_clock_ms() reaches until_ms, so it must

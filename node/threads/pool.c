@@ -11,7 +11,7 @@
 const char pool_reports = 0;
 
 static const struct {
-    size_t threads, share; /* Of the lane, and of one caller in it. */
+    size_t threads, share; /* The most threads of the lane, and of one caller in it. */
     uint64_t stuck_ms;
 } LIMITS[POOL_LANES] = {
     [POOL_OWN] = {SIZE_MAX, SIZE_MAX, POOL_STUCK_MS},

@@ -20,8 +20,8 @@
 #include <sys/queue.h>
 
 enum {
-    POOL_SHARE = 2,       /* Threads of one caller. */
-    POOL_CALLERS_MAX = 6, /* Of all callers. */
+    POOL_SHARE = 2,       /* The most threads that one caller uses. */
+    POOL_CALLERS_MAX = 6, /* The most threads that all callers use together. */
     POOL_QUICK_MAX = 2,   /* Further threads for quick jobs, one of each caller at a time. */
     POOL_REPORTS_MAX = 2, /* Further threads for reports. */
     /* The last two are for the node's own reads and for lookups of names. */
@@ -50,7 +50,7 @@ struct pool {
     struct pool_lane lanes[POOL_LANES];
 };
 
-/* Belongs to the pool until `done`. */
+/* A job belongs to the pool from pool_give() until `done` is called. */
 struct pool_job {
     void (*run)(struct pool_job *job);  /* On a thread of the pool. */
     void (*done)(struct pool_job *job); /* On the loop; may free the job. */
@@ -60,7 +60,7 @@ struct pool_job {
     /* The node can work without this job, so it is disabled after two crashes. Its owner must not
      * submit it while crash_note_refuses(kind, 0). */
     bool is_optional;
-    /* It reads a few rows, and a write may wait for it. So it does not wait behind slow jobs. */
+    /* The job reads only a few rows, and a write may wait for it. So it overtakes slow jobs. */
     bool is_quick;
     /* For pace_patiently(). The pool sets it when a report is first given. */
     uint64_t patient_until_ms;
@@ -74,14 +74,14 @@ struct pool_job {
 void pool_init(struct pool *pool, uv_loop_t *loop);
 void pool_give(struct pool *pool, struct pool_job *job);
 
-/* For a thread to which job->run passes its work on: a crash there is noted as one of the job. */
+/* Call it on a thread to which job->run passes its work, so that a crash there names the job. */
 void pool_name_thread(const struct pool_job *job);
 
 struct pool_stuck {
-    const char *what; /* NULL: all jobs return. */
+    const char *what; /* The job's `what`. NULL: no job is stuck. */
     uint64_t ms;
 };
-/* A job that should have returned long ago, mostly because a disk hangs. */
+/* Finds a job that should have returned long ago, usually because a disk hangs. */
 struct pool_stuck pool_find_stuck(const struct pool *pool);
 
 #endif

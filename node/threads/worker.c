@@ -18,7 +18,7 @@ static void sleep_for(struct worker *worker, int ms)
     pthread_cond_timedwait(&worker->wake, &worker->mutex, &until);
 }
 
-/* Without the lock, because the loop takes it as soon as it wakes. */
+/* Wakes the loop. Releases the lock for that, because the loop takes it as soon as it wakes. */
 static void tell(struct worker *worker)
 {
     worker->tells = false;

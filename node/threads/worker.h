@@ -21,7 +21,7 @@ enum { WORKER_GO_ON = 0, WORKER_SLEEP = -1 };
 /* The first member of the structure that the thread works on. All is private to worker.c. */
 struct worker {
     const struct worker_hooks *hooks;
-    int event; /* The thread writes to it, and the loop wakes. */
+    int event; /* An eventfd. The thread writes to it to wake the loop. */
     uv_poll_t poll;
     pthread_t thread;
     enum pace pace;
@@ -58,9 +58,9 @@ void worker_stop(struct worker *worker, void (*stopped)(void *arg), void *arg);
 void worker_lock(struct worker *worker);
 void worker_unlock(struct worker *worker);
 
-/* Without the lock, because the thread takes it as soon as it wakes. */
+/* Wakes the thread. Call it without the lock, because the thread takes that as soon as it wakes. */
 void worker_wake(struct worker *worker);
-/* With the lock held. The loop is told when `work` returns. */
+/* Call it with the lock held. hooks->told is called on the loop after `work` has returned. */
 void worker_tell(struct worker *worker);
 
 #endif

@@ -15,7 +15,7 @@ static int64_t newest_stamp(const struct log_write *change)
     int64_t newest = 0;
     for (size_t i = 0; i < change->count; i++) {
         const struct record *record = &change->records[i];
-        if (i + 1 < change->count) { /* Another thread has written it. */
+        if (i + 1 < change->count) { /* Prefetch: another thread has written the next payload. */
             bytes_prefetch((uintptr_t)record[1].payload.data, record[1].payload.size);
         }
         int64_t stamp = record_is_entry(record->kind) ? entry_recorded_at(record->payload) : 0;
@@ -66,12 +66,12 @@ struct writer {
     struct log *log;
     const struct writer_hooks *hooks;
     void *arg;
-    /* Only for the thread: what it has taken from `waiting` and not written yet. */
+    /* Only the thread uses this: writes that it has taken from `waiting` and not written yet. */
     struct driver_write *taken;
-    /* Only for the loop. */
+    /* Only the loop uses these two. */
     size_t under_way;
     int told_full;
-    /* For both, under the worker's lock. */
+    /* Both threads use the fields below, under the worker's lock. */
     struct queue waiting, written;
     int full, failed;  /* The reason, or STATUS_OK. */
     uint64_t began_ns; /* When the write under way began; 0: none is. */
@@ -97,7 +97,7 @@ static struct driver_write *take_all(struct queue *queue)
     return writes;
 }
 
-/* With the lock held, like the next two. */
+/* Call this function, and the next two, with the lock held. */
 static void report_written(struct writer *w, struct driver_write *rest)
 {
     while (w->taken != rest) {

@@ -29,14 +29,14 @@ int writer_execute(struct log *log, struct driver_write *writes, struct driver_w
 struct writer;
 
 struct writer_hooks {
-    void (*done)(void *arg, struct driver_write *write); /* It is on stable storage. */
-    /* status says why nothing can be written now. STATUS_OK: it can again. */
+    void (*done)(void *arg, struct driver_write *write); /* The write is on stable storage. */
+    /* `status` says why nothing can be written now. STATUS_OK: writing is possible again. */
     void (*full)(void *arg, int status);
     void (*failed)(void *arg, int status); /* Final: no other hook is called any more. */
 };
 
-/* Starts the thread. log and hooks must stay until it has ended. STATUS_NO_MEMORY; STATUS_INTERNAL:
- * the system gives no thread. */
+/* Starts the thread. log and hooks must stay valid until it has ended. Fails with STATUS_NO_MEMORY,
+ * or with STATUS_INTERNAL if the thread cannot be created. */
 int writer_start(struct writer **writer, uv_loop_t *loop, struct log *log,
     const struct writer_hooks *hooks, void *arg);
 
