@@ -14,13 +14,13 @@
 /* Zeroed at first. Private. It must stay until the peers have stopped. */
 struct crash_check {
     const struct service *service;
-    uint64_t index; /* The one that was asked about last. */
+    uint64_t index; /* The index about which the members were last asked. */
     uint64_t next_ms;
     unsigned open_calls;
     bool is_applied_elsewhere;
 };
 
-/* For each turn of the loop while the node runs. True: the views must be rebuilt. */
+/* Call it in each turn of the loop while the node runs. True: the views must be rebuilt. */
 bool crash_check_turn(struct crash_check *check, const struct service *service, uint64_t now_ms);
 
 #endif

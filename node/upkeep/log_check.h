@@ -21,26 +21,26 @@ struct log_check {
     struct pool_job job; /* Private. */
     struct store *store;
     struct log_differs *differs;
-    /* The record at index cannot be read. status is that of log_read_from(). */
+    /* Called if the record at `index` cannot be read. `status` is that of log_read_from(). */
     void (*damaged)(void *arg, uint64_t index, int status);
     void *arg;
     uint64_t lost_index;    /* A record that is still not repaired after ten seconds. 0: none. */
     uint64_t repaired;      /* How many records were damaged, and were stored again. */
-    int64_t compared_ms;    /* When the last round began that has compared all. 0: none has. */
+    int64_t compared_ms;    /* When the last round began that compared every record. 0: none has. */
     uint64_t damaged_index; /* Private, like the next fields. It is tried again each second. */
     unsigned tries;
     uint64_t next_ms;
     bool reads, compares;
-    /* The thread writes them. */
-    uint64_t next; /* 0: the place is not loaded yet. */
+    /* The pool's thread writes the fields below. */
+    uint64_t next; /* The next index to read. 0: the saved position is not loaded yet. */
     struct hash_check hashes;
     int status, status_again;
     uint64_t repaired_now;
-    int64_t began_ms; /* Of this round. 0: it has left something out. */
+    int64_t began_ms; /* When this round began. 0: it has skipped something. */
     int64_t compared_now_ms;
 };
 
-/* Call it often: it reads on when a second has passed. */
+/* Call it often: it reads the next piece when a second has passed. */
 void log_check_poll(struct log_check *check, struct pool *pool, uint64_t now_ms);
 
 #endif

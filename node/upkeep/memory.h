@@ -1,8 +1,8 @@
 /* Returns unused memory to the system.
  *
  * glibc keeps most freed memory for later, so after many large calls a node would use hundreds of
- * MiB for ever. Every few seconds a thread of the pool returns what is free. It waits while calls
- * use much memory, because other threads cannot allocate meanwhile.
+ * MiB for ever. Every few seconds a thread of the pool returns the free memory. That is put off
+ * while calls use much memory, because other threads cannot allocate meanwhile.
  *
  * Threads: the loop's. */
 #ifndef NODE_UPKEEP_MEMORY_H

@@ -14,7 +14,7 @@ struct visitor {
     uv_tcp_t tcp;
     struct metrics_http *scrape;
     enum visit visit;
-    uint64_t number; /* The oldest has the smallest. */
+    uint64_t number; /* The oldest connection has the smallest number. */
     char request[METRICS_HTTP_REQUEST_MAX];
     size_t size;
     uv_write_t write;
@@ -27,9 +27,9 @@ struct metrics_http {
     struct metrics_http_options options;
     struct visitor visitors[METRICS_HTTP_CONNECTIONS_MAX];
     uint64_t visits;
-    bool waiting; /* A connection waits for a place. */
+    bool waiting; /* A new connection waits for a free slot. */
     bool closing;
-    unsigned handles; /* Not closed yet. */
+    unsigned handles; /* How many handles are not closed yet. */
 };
 
 static void take_visitor(struct metrics_http *scrape);
@@ -118,7 +118,7 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *room)
 {
     struct visitor *visitor = stream->data;
     (void)room;
-    if (size < 0) { /* Also a request without an end: there is no room left. */
+    if (size < 0) { /* A request that overflows the buffer ends here too. */
         leave(visitor);
         return;
     }

@@ -19,7 +19,7 @@ struct metrics_http;
 struct metrics_http_options {
     const char *host; /* An IPv4 or IPv6 address. */
     int port;
-    /* Returns the text, which is freed here; NULL: out of memory. */
+    /* Returns the text, which the server frees, or NULL without memory. */
     char *(*text)(void *arg, size_t *size);
     void *arg;
 };
@@ -28,7 +28,7 @@ int metrics_http_open(struct metrics_http **scrape, uv_loop_t *loop,
     const struct metrics_http_options *options, struct error *err);
 /* The port that it listens on, which the system chooses if options.port is 0. */
 int metrics_http_port(const struct metrics_http *scrape);
-/* The loop must run on: it frees scrape. NULL is allowed. */
+/* Closes the server. The loop must keep running, because it frees `scrape`. NULL is allowed. */
 void metrics_http_close(struct metrics_http *scrape);
 
 #endif

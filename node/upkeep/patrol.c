@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 enum {
-    PAUSE_MS = 100,   /* Between two rounds, however fast new signed items come. */
+    PAUSE_MS = 100,   /* The least pause between rounds, even if signed items come faster. */
     ASKED_MS = 60000, /* For how long after a portal's call the cluster is checked. */
     CONFIRM_MS = 2000,
     VALIDATION_ARENA = 64 << 20,
@@ -162,7 +162,7 @@ static void begin_round(struct patrol *patrol)
     struct driver_member members[DRIVER_MEMBERS_MAX];
     patrol->count = driver_members(group_driver(service->group), members);
     patrol->has_missed = false;
-    patrol->open_calls = 1; /* The round itself, until all its calls are on their way. */
+    patrol->open_calls = 1; /* Counts the round itself, until it has started all its calls. */
     for (unsigned i = 0; i < patrol->count; i++) {
         struct patrol_visit *visit = &patrol->visits[i];
         *visit = (struct patrol_visit){.patrol = patrol, .node = members[i].node};

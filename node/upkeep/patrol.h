@@ -31,15 +31,15 @@ struct patrol {
     struct patrol_visit visits[DRIVER_MEMBERS_MAX];
     unsigned count, open_calls;
     bool validates, was_bad;
-    bool has_missed;   /* The last round has missed a member, or its verdict was worse. */
-    uint64_t began_ms; /* Of the last round that was due. 0: there was none. */
+    bool has_missed;   /* The last round has missed a member, or its result was worse. */
+    uint64_t began_ms; /* When the last regular round began. 0: there was none. */
     uint64_t pause_until_ms;
     uint64_t confirm_ms; /* When an extra round checks again. 0: none is wanted. */
-    bool confirms;       /* This is that round. */
+    bool confirms;       /* The present round is that extra round. */
     size_t told_count;   /* The number of signed items when the last round began. */
 };
 
-/* For each turn of the loop while the node runs. */
+/* Call it in each turn of the loop while the node runs. */
 void patrol_turn(struct patrol *patrol, uint64_t now_ms);
 
 #endif

@@ -5,7 +5,7 @@
 #include "journal/scan.h"
 #include "node/service/read.h"
 
-/* A node that has just started first catches up, and checks its views. */
+/* The pause after a start lets the node catch up and check its views first. */
 enum { START_PAUSE_MS = 10 * MS_IN_S, IDLE_PAUSE_MS = MS_IN_MINUTE };
 
 static void step(struct pool_job *job, const struct journal_reader *reader)

@@ -16,14 +16,14 @@ struct reports_upkeep {
     uint64_t next_ms;
     int64_t clock_ms;
     bool may_fill;
-    /* The thread writes them. */
+    /* The pool's thread writes the fields below. */
     struct report_rounds rounds;
     int32_t zone_minutes;
     bool has_zone;
     uint64_t pause_ms;
 };
 
-/* Call it often: it works on when that is due. */
+/* Call it often: it starts the next step when that is due. */
 void reports_upkeep_poll(struct reports_upkeep *upkeep, struct service *service);
 
 #endif

@@ -18,7 +18,7 @@ enum {
 };
 
 struct checked_school {
-    Zhurnal__V1__SchoolStatus status; /* First. */
+    Zhurnal__V1__SchoolStatus status; /* Must be the first member. */
     uint64_t settled_index;
     uint64_t overdue_since_ms; /* By the steady clock. 0: nothing is overdue. */
 };

@@ -14,7 +14,7 @@ struct schools_check {
     bool works;
     uint64_t next_ms;
     int64_t clock_ms;
-    /* The service points to one, while the thread fills the other. */
+    /* Two results: the service points to one, while the pool's thread fills the other. */
     struct checked_schools {
         Zhurnal__V1__SchoolsStatus status;
         struct arena arena;

@@ -19,7 +19,7 @@ struct time_file {
     struct pool_job job; /* Private, like all fields but the next. */
     struct trusted_time time;
     const struct store *store;
-    uint8_t bytes[TIME_FILE_SIZE]; /* As they were saved last. */
+    uint8_t bytes[TIME_FILE_SIZE]; /* The file's content as it was last saved. */
     uint64_t due_ms;
     bool saves;
 };

@@ -38,7 +38,7 @@ static void run(struct pool_job *job)
 {
     struct views_check *check = (struct views_check *)job;
     if (!scan_has_checked_all(check->journal)) {
-        /* Without a byte, the transaction may have failed for a reason that lasts. */
+        /* Pause if nothing was read: the transaction may have failed for a lasting reason. */
         check->pause_ms = scan_unchecked(check->journal) > 0 ? 0 : 1;
         return;
     }

@@ -19,15 +19,15 @@ struct views_check {
     uint64_t logged_ms; /* When the first round began. 0: its end is not to be logged. */
     size_t unchecked;
     uint64_t progress_ms; /* When `unchecked` has last changed. */
-    /* The thread writes them. */
+    /* The pool's thread writes the fields below. */
     struct scan scan;
     uint64_t pause_ms;
 };
 
-/* Bytes a second for views of this size: a round in ten minutes, but from 1 to 16 MiB. */
+/* Returns the bytes a second for views of this size: a round in ten minutes, within 1 to 16 MiB. */
 uint64_t views_check_pace(uint64_t size);
 
-/* Call it often: it reads on when that is due. */
+/* Call it often: it scans the next part when that is due. */
 void views_check_poll(struct views_check *check, struct pool *pool, uint64_t now_ms);
 
 /* True while the check after the start makes progress, and shortly after its end. A job that reads

@@ -13,8 +13,8 @@ struct views_flush {
     struct group *group;
     struct journal *journal;
     bool flushes;       /* The job is under way. */
-    bool has_failed;    /* This was logged. */
-    int status;         /* The thread writes it. */
+    bool has_failed;    /* A flush has failed, and that was logged. */
+    int status;         /* The pool's thread writes the result here. */
     const char *reason; /* The status in words. Static text. */
 };
 
@@ -22,7 +22,7 @@ struct views_flush {
  * journal_is_damaged(). */
 void views_flush_begin(struct views_flush *views_flush, struct pool *pool, struct group *group);
 
-/* The node stops: a long flush on the pool ends early. Closing the views does the rest. */
+/* Call it when the node stops: a long flush ends early, and closing the views flushes the rest. */
 void views_flush_stop(struct views_flush *views_flush);
 
 #endif
