@@ -274,7 +274,7 @@ static int search_folder(void *arg, const char *folder, struct error *err)
     struct day_sizes days = {0};
     int status = day_sizes_add(&days, folder, err);
     if (copy != NULL) {
-        (void)day_sizes_add(&days, copy, NULL); /* The node's own files may be intact. */
+        (void)day_sizes_add(&days, copy, NULL); /* Own files may suffice if this fails. */
     }
     if (days.count > 0 && (found->first_day == 0 || days.at[0].day < found->first_day)) {
         found->first_day = days.at[0].day;

@@ -38,7 +38,7 @@ struct erasure_progress {
     /* The pool's thread owns these while the job runs. */
     struct erasure_progress_found found;
     uint64_t own_index;            /* The lesser scrubbed index of the log and the files. */
-    struct kept_copies in_backups; /* Valid for the next two values. */
+    struct kept_copies in_backups; /* Valid while the next two fields are unchanged. */
     uint32_t fingerprint;
     uint64_t backups_erasure;
 };

@@ -31,7 +31,7 @@ enum {
     /* The pause after a round that has found erased files left. It doubles each time. */
     AGAIN_MS = 500,
     AGAIN_MAX_MS = 10 * 60 * MS_IN_S,
-    /* A copy that the log does not name after this time will never be named. */
+    /* The log names a copy within the time limit of a call, or never. This time is far longer. */
     UNNAMED_MS = 24 * 3600 * MS_IN_S,
     STEP_FILES = SWEEP_STEP_FILES,
     ROOM_MS = 5 * MS_IN_S,

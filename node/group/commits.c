@@ -197,7 +197,7 @@ void group_note_applicable(struct group *g, const struct driver_status *status, 
         gathering->newest_ms = now;
     }
     if (status->install_to > gathering->urgent_index) {
-        gathering->urgent_index = status->install_to; /* Fetched entries may be urgent too. */
+        gathering->urgent_index = status->install_to; /* Fetched entries are not checked. */
     }
 }
 

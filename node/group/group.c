@@ -209,7 +209,7 @@ static bool cannot_record(const struct group *g)
     return g->full != STATUS_OK || g->parked != STATUS_OK || is_revoked(g);
 }
 
-/* Tells the leader not to hand over to this node, which would only pass the leadership on again. */
+/* A follower reports if it would only pass the leadership on. A leader makes no offer to lead. */
 static void tell_unwell(struct group *g)
 {
     if (g->led_term == 0) {

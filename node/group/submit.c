@@ -264,7 +264,7 @@ static int check(struct call *call, struct verdict *verdict)
     return status;
 }
 
-/* An entry that the validator refuses anyway is left to it. Returns true if it has answered. */
+/* Returns true if the write was refused. An entry that is invalid anyway goes to the validator. */
 static bool refuse_early_erasure(struct call *call)
 {
     struct verdict verdict;

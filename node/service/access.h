@@ -1,7 +1,7 @@
 /* Who may read which school, and the name under which a write is recorded. Both follow from the
  * caller's certificate alone.
  *
- * Writes are not checked here: the journal validates them, and records a refusal too. Pure. */
+ * Writes are left to the journal's validator, so that a refusal is recorded too. Pure. */
 #ifndef NODE_SERVICE_ACCESS_H
 #define NODE_SERVICE_ACCESS_H
 

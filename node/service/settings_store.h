@@ -1,4 +1,4 @@
-/* Keeps a node's signed settings and callers, in the files `orders` and `callers` of its data.
+/* Keeps signed settings and callers, in the files `orders` and `callers` of the data directory.
  *
  * A signed item is in force as soon as it is in the set. The files are written on the pool, so a
  * slow disk delays only the answer to the caller that brought the item.

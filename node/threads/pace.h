@@ -4,7 +4,7 @@
  * that asks for short turns waits less, but gets no more time. Kernels before 6.12 ignore this.
  *
  * A "patient" (low-priority) thread mostly runs when no other wants the processor. It has long
- * turns, so any other thread that wakes interrupts it. Only a privilege can undo that. */
+ * turns, so any thread that wakes interrupts it. Raising its priority again needs a privilege. */
 #ifndef NODE_THREADS_PACE_H
 #define NODE_THREADS_PACE_H
 

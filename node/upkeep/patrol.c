@@ -35,7 +35,7 @@ static bool is_well(struct patrol *patrol, struct health *health, struct arena *
 }
 
 /* A result is valid until the next round, which may be longer than an alert waits. So a worse one
- * counts only if an extra round confirms it, and the next round comes at the usual interval. */
+ * counts only if an extra round confirms it, and the next round comes soon even with slow links. */
 static void pass_on(struct patrol *patrol, const struct health *health)
 {
     struct check_result result;
