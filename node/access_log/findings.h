@@ -44,7 +44,6 @@ void found_deinit(struct found_reads *found);
 
 /* Adds the line if it matches the filter. */
 void found_add(struct found_reads *found, const struct read_line *line);
-/* Adds the reads from a member's answer. */
 void found_add_answer(
     struct found_reads *found, const Zhurnal__Peer__V1__ScanReadsResponse *answer);
 

@@ -117,8 +117,6 @@ static int day_sizes_save(
     return status;
 }
 
-/* ---- the folders ---- */
-
 enum { COPY_PIECE = 8 << 20 };
 
 static bool goes_on(struct reads_wish wish)

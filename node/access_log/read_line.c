@@ -26,8 +26,6 @@ static bool is_of_word(int c)
         c == '_' || c == '-' || c == '/';
 }
 
-/* ---- writing ---- */
-
 static const char *clean(const char *word, char out[READ_LINE_WORD_SIZE])
 {
     size_t size = strnlen(word, READ_LINE_WORD_SIZE - 1);
@@ -57,8 +55,6 @@ size_t read_line_format(const struct read_line *line, char text[READ_LINE_SIZE])
     assert(size > 0 && size < READ_LINE_SIZE);
     return (size_t)size;
 }
-
-/* ---- reading ---- */
 
 static bool split(struct bytes text, struct bytes fields[FIELDS])
 {
@@ -153,8 +149,6 @@ bool read_line_parse(struct bytes text, struct read_line *line)
         take_object(fields[7], line) && take_number(fields[8], &line->index) &&
         take_status(fields[9], &line->status);
 }
-
-/* ---- hashes ---- */
 
 uint64_t read_line_mix(uint64_t hash, uint64_t number)
 {

@@ -20,8 +20,6 @@ void chain_check_end(struct chain_check *check)
     check->link = NULL;
 }
 
-/* ---- the digest ---- */
-
 static int extend_digest(
     struct chain_check *check, struct journal *journal, const struct log *log, struct error *err)
 {
@@ -35,8 +33,6 @@ static int extend_digest(
     txn_abort(&views);
     return status;
 }
-
-/* ---- the files ---- */
 
 static bool is_full(const struct own_backup *link)
 {

@@ -15,8 +15,6 @@
 
 enum { TELL_EACH_MS = 2000, PERCENT = 100 };
 
-/* ---- progress ---- */
-
 struct stage {
     const char *what;
     uint64_t told_ms; /* When the progress was last reported. 0: never. */
@@ -38,8 +36,6 @@ static void tell(void *arg, uint64_t done, uint64_t total)
         stage->what, percent);
     systemd_notify(state);
 }
-
-/* ---- before the scrub ---- */
 
 /* Only the views know whether an erasure record was accepted. After a power cut or a restore they
  * are empty, so they are updated first, or the scrub would need a second start. If apply pauses or
@@ -81,8 +77,6 @@ static int clear(const char *path, struct error *why)
               "the node crashed during its last attempt to copy the log. Check the disk of %s",
               path);
 }
-
-/* ---- the scrub ---- */
 
 static void note_failure(struct store *store, uint64_t erasure_record, const struct error *why)
 {

@@ -119,8 +119,7 @@ bool driver_is_slower_than_self(const struct driver *d, const struct driver_peer
     return peer->delay_ms >= own_ms + MUCH_SLOWER_MS / 2 && peer->delay_ms >= own_ms + own_ms / 2;
 }
 
-/* Returns the quickest peer that has applied all that was committed when this leader became slow,
- * or NULL. */
+/* Returns the quickest peer that has applied what was committed when slowness began, or NULL. */
 static const struct driver_peer *find_quickest(const struct driver *d, uint64_t now_ms)
 {
     const struct driver_peer *best = NULL;

@@ -5,8 +5,7 @@
  *
  * Damage is found by whoever reads the log (node/upkeep/log_check.c reads all of it), one record at
  * a time. A sector has several, so those that follow are fetched too. The log keeps what it can
- * read.
- */
+ * read. */
 #include "node/consensus/driver_private.h"
 
 #include <assert.h>

@@ -123,8 +123,7 @@ bool driver_awaits(const struct driver *d, uint64_t node)
         driver_is_voter(d, node);
 }
 
-/* Finds the newest term in which this node may have promised anything. False: it is not known yet.
- */
+/* Finds the newest term in which this node may have promised anything. False: not known yet. */
 static bool find_term(const struct driver *d, uint64_t *term)
 {
     *term = d->raft.current_term;

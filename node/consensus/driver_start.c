@@ -48,8 +48,7 @@ static int init_core(struct driver *d, struct error *err)
     return STATUS_OK;
 }
 
-/* The newest part of the log as the core wants it: terms, kinds, and the payloads of memberships.
- */
+/* The newest part of the log, for the core: terms, kinds, and the payloads of memberships. */
 struct loaded {
     struct raft_entry *entries;
     size_t count;

@@ -10,8 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* ---- indexes ---- */
-
 void memberships_reset(struct memberships *m, uint64_t marked)
 {
     free(m->newer);
@@ -77,8 +75,6 @@ uint64_t memberships_unconfirmed(const struct memberships *m)
 {
     return m->confirmed < m->count ? m->newer[m->confirmed] : 0;
 }
-
-/* ---- payloads ---- */
 
 /* A member whose role this version does not know becomes a spare, which takes no part. */
 static int role_of(const Zhurnal__Peer__V1__Member *member)

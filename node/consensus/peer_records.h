@@ -5,8 +5,7 @@
 #include "storage/record.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
-/* Gives one block of memory, which the caller frees. It borrows the payloads. NULL: out of memory.
- */
+/* Returns one block that the caller frees, or NULL without memory. It borrows the payloads. */
 Zhurnal__Peer__V1__Record **peer_records(const struct record *records, size_t count);
 
 #endif

@@ -15,8 +15,7 @@ struct files;
 int files_create(struct service *service, struct rpc_server *server,
     const struct backup_schedule *backups, struct error *err);
 
-/* Events are recorded in the name of this node. Call it before the first turn, and after a renewal.
- */
+/* Sets the identity that records events. Call it before the first turn, and after a renewal. */
 void files_set_identity(struct files *files, const struct identity *self);
 
 /* Call it in each turn of the loop. If `stops`, no work begins, and copying is given up. */

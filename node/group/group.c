@@ -229,8 +229,7 @@ static void pass_leadership_on(struct group *g)
         return;
     }
     const struct driver_member fitter = find_fitter(g);
-    /* A leader that rebuilds its views keeps writes waiting until it has applied all that it found.
-     */
+    /* A leader that rebuilds its views delays writes until it has applied all that it found. */
     bool is_late = is_far_behind(g, g->applied.index) && !is_far_behind(g, fitter.applied_index);
     uint64_t successor = cannot_apply || is_late ? fitter.node : 0;
     if (to_anybody || successor != 0) {

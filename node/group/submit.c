@@ -385,9 +385,8 @@ static void queue_or_hold(struct call *call)
     }
 }
 
-/* Refuses a caller whose certificate may never write this. It takes no place in the log of a school
- * that is not its own, and does not learn whether the id exists. Returns true if it has answered.
- */
+/* Refuses a caller whose certificate may never write this, and returns true if so. The caller adds
+ * nothing to the log of a school that is not its own, and does not learn whether the id exists. */
 static bool turn_away(const struct call *call)
 {
     struct verdict verdict = {.school = call->submission.draft->school};

@@ -103,9 +103,8 @@ bool peers_is_member(const struct peers *peers, uint64_t node);
  * they are no members. */
 bool peers_admit(const struct peers *peers, struct rpc_call *call);
 
-/* The epoch in which the caller was removed from the cluster, from the details of a refusal. 0:
- * they do not say this. In a restored cluster, which has another epoch, the node may be a member.
- */
+/* Returns the epoch in which the caller was removed, from the details of a refusal, or 0 if they do
+ * not say this. In a restored cluster, which has another epoch, the node may be a member. */
 uint64_t peers_removed_in(struct bytes details);
 
 /* Ends the stream that comes from the node and gives it the reason. Its next hello is checked

@@ -6,8 +6,6 @@
 #include "rpc/certs/copy_identity.h"
 #include <zhurnal/v1/backup.pb-c.h>
 
-/* ---- CompareBackup ---- */
-
 struct comparing {
     struct read read;
     struct backup_head present;
@@ -84,8 +82,6 @@ static void on_compare(struct rpc_call *call, const ProtobufCMessage *message, s
         read_start_within(&own->read, 0, start);
     }
 }
-
-/* ---- ReportCopy ---- */
 
 static void on_report(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {

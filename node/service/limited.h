@@ -14,8 +14,7 @@
 
 #include "node/service/service.h"
 
-/* For rpc_server_options.check_limits, on the loop. The node's log names a caller who is refused.
- */
+/* For rpc_server_options.check_limits, on the loop. A refused caller is named in a log line. */
 int limited_check(const struct service *service, struct rpc_call *call,
     const ProtobufCMessage *message, const struct bytes *encoded, struct error *err);
 

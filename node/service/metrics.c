@@ -25,8 +25,6 @@ void metrics_count_call(struct metrics *metrics, const char *path, enum grpc_cod
     metrics->methods[i].calls[code]++;
 }
 
-/* ---- the format ---- */
-
 static void begin(FILE *out, const char *name, const char *type, const char *help)
 {
     (void)fprintf(out, "# HELP zhurnal_%s %s\n# TYPE zhurnal_%s %s\n", name, help, name, type);
@@ -60,8 +58,6 @@ static void durations(
         "\nzhurnal_%s_sum %.15g\nzhurnal_%s_count %" PRIu64 "\n",
         name, count, name, (double)histogram->sum_us / us_in_s, name, count);
 }
-
-/* ---- the metrics ---- */
 
 static void write_log(FILE *out, const struct group_status *status)
 {

@@ -45,8 +45,7 @@ static int find_added(struct proof_read *own, struct bytes payload, const Zhurna
     return own->added.data != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
-/* The answer is the same for every index that is not the school's, so it tells nothing of others.
- */
+/* Every index outside the school gets the same answer, so nothing is revealed of other schools. */
 static int find_entry(struct proof_read *own, const struct journal_reader *reader,
     const Zhurnal__V1__GetProofRequest *request)
 {
@@ -180,8 +179,7 @@ static bool put_keys(const struct log_keys *key, struct get_proof *answer)
     return true;
 }
 
-/* Two encoded messages of one type, one after the other, are one message with the fields of both.
- */
+/* Two encoded messages of one type, when concatenated, are one message with the fields of both. */
 static bool encode(const struct service *service, struct proof_read *own, struct buffer *out)
 {
     struct get_proof *answer = &own->answer;

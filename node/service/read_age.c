@@ -7,8 +7,6 @@
 
 static_assert(RPC_AGE_UNKNOWN == UINT64_MAX, "as in fresh.h");
 
-/* ---- the age ---- */
-
 void read_note_age(struct read *read)
 {
     uint64_t applied = driver_fresh(group_driver(read->service->group)).applied;
@@ -31,8 +29,6 @@ uint64_t read_call_age_ms(const struct rpc_call *call)
     uint64_t applied = driver_fresh(driver).applied;
     return fresh_age_ms(applied, driver_stamp(driver));
 }
-
-/* ---- waiting ---- */
 
 static struct fresh_node look(struct service *service)
 {

@@ -12,8 +12,7 @@
 #include "node/threads/pool.h"
 #include "rpc/cluster/signed_settings/signed_settings.h"
 
-/* Waits until the set is saved as it is now, or until that has failed. The memory is the caller's.
- */
+/* Waits until the present set is saved, or until that has failed. The caller owns the memory. */
 struct settings_store_wait {
     void (*done)(struct settings_store_wait *wait);
     size_t count; /* Private, like the next field. */

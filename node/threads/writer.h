@@ -9,8 +9,7 @@
  * failure is final, also a disk that becomes full during a commit. After a failed flush nobody
  * knows what is in the file, so the process must end and start from what is there.
  *
- * Threads: all functions on the loop. Only writer_execute() runs on the thread that writes the log.
- */
+ * Threads: the loop, except that writer_execute() runs on the thread that writes the log. */
 #ifndef NODE_THREADS_WRITER_H
 #define NODE_THREADS_WRITER_H
 
@@ -52,9 +51,8 @@ uint64_t writer_slowest_ms(struct writer *writer);
 /* How long each write took so far, with its flush. */
 struct histogram writer_durations(struct writer *writer);
 
-/* Waits for the write under way and ends the thread. Changes that still wait are not written, and
- * hooks.done is not called for them. The loop must run on: it frees writer and then calls closed.
- */
+/* Waits for the running write and ends the thread. Changes that still wait are not written, and get
+ * no hooks.done. The loop must keep running: it frees writer and then calls closed. */
 void writer_stop(struct writer *writer, void (*closed)(void *arg), void *arg);
 
 #endif

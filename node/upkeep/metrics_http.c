@@ -34,8 +34,6 @@ struct metrics_http {
 
 static void take_visitor(struct metrics_http *scrape);
 
-/* ---- the end of a visit ---- */
-
 static void on_closed(struct metrics_http *scrape)
 {
     if (--scrape->handles == 0) {
@@ -62,8 +60,6 @@ static void leave(struct visitor *visitor)
         uv_close((uv_handle_t *)&visitor->tcp, on_visitor_closed);
     }
 }
-
-/* ---- the answer ---- */
 
 static void on_written(uv_write_t *write, int status)
 {
@@ -103,8 +99,6 @@ static void answer_request(struct visitor *visitor)
     char *text = options->text(options->arg, &size);
     answer(visitor, text != NULL ? "200 OK" : "503 Service Unavailable", text, size);
 }
-
-/* ---- the request ---- */
 
 static void on_room(uv_handle_t *handle, size_t wanted, uv_buf_t *room)
 {
@@ -165,8 +159,6 @@ static void on_connection(uv_stream_t *listener, int status)
         take_visitor(listener->data);
     }
 }
-
-/* ---- the server ---- */
 
 static void on_listener_closed(uv_handle_t *handle)
 {

@@ -9,8 +9,7 @@
 enum { ROUND_MS = 10 * 60 * MS_IN_S, SLOWEST_BYTES = 1 << 20, FASTEST_BYTES = 16 << 20 };
 enum { LOGGED_BYTES = 64 << 20 };
 
-/* A scan counts the bytes of rows, and the file has more. So a round ends early rather than late.
- */
+/* A scan counts only the bytes of rows, and the file has more. So a round ends early, not late. */
 uint64_t views_check_pace(uint64_t size)
 {
     uint64_t bytes = size / (ROUND_MS / MS_IN_S) + 1;
