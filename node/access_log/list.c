@@ -8,7 +8,6 @@
 #include "proto/codec/encode.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 enum { USUAL_LIMIT = 100, TOKEN_BYTES = 16, FAILURE_SIZE = 256 };
 

@@ -5,7 +5,6 @@
 #include "node/common/logline.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 /* On a nearly full disk only gaps are written, and so rarely that they take almost no space. */

@@ -1,6 +1,5 @@
 /* Handles the files when a log was lost or its end is uncertain. Nothing depends on the file
  * `members` while the log is intact. */
-#include "base/file.h"
 #include "node/common/logline.h"
 #include "node/common/store.h"
 #include "storage/log_scrub.h"

@@ -7,7 +7,6 @@
 #include "node/consensus/driver_private.h"
 
 #include <assert.h>
-#include <stdlib.h>
 
 void driver_begin_install(struct driver *d, const struct raft_update *update)
 {

@@ -13,7 +13,6 @@
 #include "node/consensus/driver_private.h"
 #include "storage/state.h"
 
-#include <assert.h>
 #include <inttypes.h>
 
 /* ---- remembering ---- */

@@ -1,7 +1,6 @@
 #include "node/erasure/sheets.h"
 
 #include "base/hex.h"
-#include "base/time_units.h"
 #include "base/uuid.h"
 #include "base/zone_text.h"
 #include "proto/words/words.h"

@@ -5,7 +5,6 @@
 #include "node/group/group_private.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 static_assert((int)CLOCK_VOTERS_MAX >= (int)DRIVER_MEMBERS_MAX, "a member has no clock");

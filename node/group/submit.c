@@ -4,7 +4,6 @@
 #include "node/group/group_private.h"
 #include "storage/crash_note.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -5,7 +5,6 @@
 #include "base/integer.h"
 #include "storage/disk/crc32c.h"
 
-#include <stdio.h>
 #include <unistd.h>
 
 enum { AT_CRC = 8, HEAD_SIZE = 12, FILE_MAX = 64 << 10 };

@@ -12,7 +12,6 @@
 #include "proto/codec/wire.h"
 #include "rpc/status_details.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 

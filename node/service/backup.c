@@ -7,7 +7,6 @@
 #include "base/version.h"
 #include "journal/entry/leaf.h"
 #include "journal/files/file_rows.h"
-#include "node/service/access.h"
 #include "node/service/read.h"
 #include "rpc/certs/copy_identity.h"
 #include "storage/crash_note.h"

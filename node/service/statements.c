@@ -7,7 +7,6 @@
 #include "node/common/logline.h"
 #include "proto/codec/guard.h"
 #include "proto/proof/witness_files.h"
-#include "rpc/cluster/signed_settings/settings_file.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
 #include <assert.h>
