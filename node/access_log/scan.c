@@ -81,37 +81,19 @@ static void answer_member(struct reads_scan *scan)
     free(scan);
 }
 
-static void refuse(struct rpc_call *call, enum grpc_code code, const char *sentence)
-{
-    rpc_call_finish(call, code, sentence, bytes_of(NULL, 0));
-}
-
-static void on_start(struct rpc_call *call)
-{
-    const struct service *service = rpc_call_context(call);
-    const struct identity *caller = rpc_call_identity(call);
-    if (caller == NULL || caller->kind != IDENTITY_NODE) {
-        refuse(call, GRPC_PERMISSION_DENIED,
-            "only nodes may call this service: use the services of zhurnal.v1");
-    } else if (service->peers == NULL) {
-        refuse(call, GRPC_UNAVAILABLE, "this node is stopping");
-    } else {
-        (void)peers_admit(service->peers, call);
-    }
-}
-
 static void on_scan(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     const struct service *service = rpc_call_context(call);
     const Zhurnal__Peer__V1__ScanReadsRequest *filter = (const void *)message;
     (void)encoded;
     if (!found_filter_is_valid(filter)) {
-        refuse(call, GRPC_INVALID_ARGUMENT, "the limit or the period is out of range");
+        rpc_call_finish(call, GRPC_INVALID_ARGUMENT, "the limit or the period is out of range",
+            bytes_of(NULL, 0));
         return;
     }
     struct reads_scan *scan = calloc(1, sizeof *scan);
     if (scan == NULL) {
-        refuse(call, GRPC_RESOURCE_EXHAUSTED, "out of memory");
+        rpc_call_finish(call, GRPC_RESOURCE_EXHAUSTED, "out of memory", bytes_of(NULL, 0));
         return;
     }
     rpc_call_ref(call);
@@ -124,5 +106,5 @@ const struct rpc_method readers_scan_method = {.path = "/zhurnal.peer.v1.PeerSer
     .kind = RPC_UNARY,
     .time_max_ms = READERS_ANSWER_MS,
     .request = &zhurnal__peer__v1__scan_reads_request__descriptor,
-    .on_start = on_start,
+    .on_start = service_refuse_non_member,
     .on_message = on_scan};

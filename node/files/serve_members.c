@@ -25,21 +25,6 @@ static void fail(struct rpc_call *call, int status, const char *sentence)
     rpc_call_fail(call, &err);
 }
 
-/* Refuses a caller that is not a member, before its message takes memory. */
-static void on_start(struct rpc_call *call)
-{
-    const struct service *service = rpc_call_context(call);
-    const struct identity *caller = rpc_call_identity(call);
-    if (caller == NULL || caller->kind != IDENTITY_NODE) {
-        fail(call, STATUS_DENIED,
-            "only nodes may call this service: use the services of zhurnal.v1");
-    } else if (service->peers == NULL) {
-        fail(call, STATUS_UNAVAILABLE, "this node is stopping");
-    } else {
-        (void)peers_admit(service->peers, call);
-    }
-}
-
 /* Returns NULL if the call has failed. */
 static struct serving *begin(
     struct rpc_call *call, const Zhurnal__Peer__V1__PeerFile *name, uint64_t offset, uint64_t size)
@@ -136,7 +121,7 @@ const struct rpc_method files_keep_method = {.path = "/zhurnal.peer.v1.PeerServi
     .kind = RPC_UNARY,
     .request_max = SERVICE_QUERY_MAX,
     .request = &zhurnal__peer__v1__keep_file_request__descriptor,
-    .on_start = on_start,
+    .on_start = service_refuse_non_member,
     .on_message = on_keep};
 
 /* ---- ReadFile ---- */
@@ -180,5 +165,5 @@ const struct rpc_method files_piece_method = {.path = "/zhurnal.peer.v1.PeerServ
     .kind = RPC_UNARY,
     .request_max = SERVICE_QUERY_MAX,
     .request = &zhurnal__peer__v1__read_file_request__descriptor,
-    .on_start = on_start,
+    .on_start = service_refuse_non_member,
     .on_message = on_read};

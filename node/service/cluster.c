@@ -358,6 +358,20 @@ bool service_admits(const struct service *service, struct rpc_call *call)
     return is_self || service->peers == NULL || peers_admit(service->peers, call);
 }
 
+void service_refuse_non_member(struct rpc_call *call)
+{
+    const struct service *service = rpc_call_context(call);
+    const struct identity *caller = rpc_call_identity(call);
+    if (caller == NULL || caller->kind != IDENTITY_NODE) {
+        rpc_call_finish(call, GRPC_PERMISSION_DENIED,
+            "only nodes may call this service: use the services of zhurnal.v1", bytes_of(NULL, 0));
+    } else if (service->peers == NULL) {
+        rpc_call_finish(call, GRPC_UNAVAILABLE, "this node is stopping", bytes_of(NULL, 0));
+    } else {
+        (void)peers_admit(service->peers, call);
+    }
+}
+
 static void on_status(struct rpc_call *call, const ProtobufCMessage *message, struct bytes encoded)
 {
     (void)encoded;

@@ -169,6 +169,8 @@ int service_witness_register(struct service *service, struct rpc_server *server)
 /* For calls that every certificate may make. Returns false and ends the call if the caller is a
  * node that is neither a member nor this one. */
 bool service_admits(const struct service *service, struct rpc_call *call);
+/* An on_start for calls between members. Refuses other callers before a message takes memory. */
+void service_refuse_non_member(struct rpc_call *call);
 
 /* Appends the encoded answer to Status. whole: with signed settings and callers. Returns STATUS_OK
  * or STATUS_NO_MEMORY. */
