@@ -106,7 +106,7 @@ static int find_chains(struct backup_round *round, bool is_measured, struct erro
 }
 
 /* Opens the backups only if something has changed, so that a disk may stay asleep. */
-static int look(struct backup_round *round, struct error *err)
+static int poll_directory(struct backup_round *round, struct error *err)
 {
     int status = open_directory(round, err);
     const struct timespec changed = directory_time(round);
@@ -499,7 +499,7 @@ static int do_step(struct backup_round *round, struct error *err)
 {
     switch (round->stage) {
     case BACKUP_POLL:
-        return look(round, err);
+        return poll_directory(round, err);
     case BACKUP_BEGIN:
         return begin(round, err);
     case BACKUP_CHECK:

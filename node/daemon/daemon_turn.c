@@ -366,7 +366,7 @@ static void follow_crash(struct daemon *d, uint64_t now_ms)
 }
 
 /* Runs in the turn and not on the timer, which is always postponed while messages arrive. */
-static void look_at_disk(struct daemon *d)
+static void poll_disk(struct daemon *d)
 {
     uint64_t now_ms = daemon_hooks.now_ms(d);
     if (d->stage == DAEMON_RUNNING) {
@@ -415,7 +415,7 @@ void daemon_on_turn(uv_prepare_t *prepare)
     if (turned) {
         follow(d);
     }
-    look_at_disk(d);
+    poll_disk(d);
     files_turn(d->service.files, d->stage > DAEMON_RETIRING);
     readers_turn(d->service.readers);
     d->woken = d->woken || more;

@@ -170,17 +170,17 @@ void erasure_progress_turn(struct erasure_progress *progress, bool waits_for_log
     const Zhurnal__V1__ErasureStatus *out = &progress->status;
     follow_scrubbed(progress);
     if (progress->running ||
-        (progress->has_looked && now_ms < progress->looked_ms + ERASURE_PROGRESS_SOON_MS) ||
+        (progress->has_searched && now_ms < progress->searched_ms + ERASURE_PROGRESS_SOON_MS) ||
         crash_note_refuses(WORK, 0)) {
         return;
     }
     uint64_t applied = group_status(service->group).applied.index;
-    bool is_urgent = !progress->has_looked || applied != progress->looked_applied ||
+    bool is_urgent = !progress->has_searched || applied != progress->searched_applied ||
         out->clean_index < out->act_index || out->open_index != 0;
-    if (is_urgent || now_ms >= progress->looked_ms + ERASURE_PROGRESS_EVERY_MS) {
-        progress->running = progress->has_looked = true;
-        progress->looked_ms = now_ms;
-        progress->looked_applied = applied;
+    if (is_urgent || now_ms >= progress->searched_ms + ERASURE_PROGRESS_EVERY_MS) {
+        progress->running = progress->has_searched = true;
+        progress->searched_ms = now_ms;
+        progress->searched_applied = applied;
         if (service->backup_findings->version != progress->findings.version) {
             progress->findings = *service->backup_findings;
             progress->backups_erasure = 0;

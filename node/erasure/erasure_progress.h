@@ -31,8 +31,8 @@ struct erasure_progress {
     Zhurnal__V1__ErasureStatus status;
     struct backup_findings findings; /* A copy for the pool's thread. */
     struct pool_job job;
-    bool running, has_looked;
-    uint64_t looked_ms, looked_applied;
+    bool running, has_searched;
+    uint64_t searched_ms, searched_applied;
     struct erasure_progress_found shown;
     Zhurnal__V1__KeptCopy listed[KEPT_COPIES_LISTED], *list[KEPT_COPIES_LISTED];
     /* The pool's thread owns these while the job runs. */

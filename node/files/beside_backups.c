@@ -131,7 +131,7 @@ static int renew_copy(struct files *files, const struct stored_file *file, struc
 }
 
 /* Checks the copy of file i, and renews it if needed. Returns true if the disk had much to do. */
-static bool look_at(struct files *files, size_t i)
+static bool check_copy(struct files *files, size_t i)
 {
     struct beside *beside = &files->beside;
     const struct stored_file *file = &beside->files.at[i];
@@ -158,7 +158,7 @@ static void run(struct pool_job *job)
     } else if (beside->is_begun) {
         size_t end = beside->next + STEP_FILES;
         while (beside->next < beside->files.count && beside->next < end &&
-            !look_at(files, beside->next++)) {
+            !check_copy(files, beside->next++)) {
         }
     }
 }

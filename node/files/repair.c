@@ -82,7 +82,7 @@ static void on_fetched(struct fetch_waiter *waiter, struct bytes data, const str
 }
 
 /* Checks whether the file is still needed: it may have been deleted or uploaded again meanwhile. */
-static void look(struct pool_job *job)
+static void check_need(struct pool_job *job)
 {
     struct files *files = (void *)((char *)job - offsetof(struct files, repair.job));
     struct repair *repair = &files->repair;
@@ -100,7 +100,7 @@ static void look(struct pool_job *job)
     }
 }
 
-static void on_looked(struct pool_job *job)
+static void on_checked(struct pool_job *job)
 {
     struct files *files = (void *)((char *)job - offsetof(struct files, repair.job));
     struct repair *repair = &files->repair;
@@ -131,8 +131,8 @@ void repair_turn(struct files *files, uint64_t now_ms)
     }
     TAILQ_REMOVE(&repair->list, next, link);
     repair->at_work = next;
-    repair->job = (struct pool_job){.run = look,
-        .done = on_looked,
+    repair->job = (struct pool_job){.run = check_need,
+        .done = on_checked,
         .kind = "the repair of homework files",
         .what = "the homework files"};
     pool_give(files->service->pool, &repair->job);

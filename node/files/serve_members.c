@@ -78,7 +78,7 @@ static void on_fetched(struct fetch_waiter *waiter, struct bytes data, const str
     answer_keep((void *)((char *)waiter - offsetof(struct serving, waiter)), kept);
 }
 
-static void look_for_copy(struct pool_job *job)
+static void check_copy(struct pool_job *job)
 {
     struct serving *serving = (struct serving *)job;
     serving->has = file_store_renew(&serving->files->store, &serving->file);
@@ -88,7 +88,7 @@ static void look_for_copy(struct pool_job *job)
     }
 }
 
-static void on_looked(struct pool_job *job)
+static void on_checked(struct pool_job *job)
 {
     struct serving *serving = (struct serving *)job;
     if (!serving->has && serving->err.status == STATUS_OK) {
@@ -108,8 +108,8 @@ static void on_keep(struct rpc_call *call, const ProtobufCMessage *message, stru
     struct serving *serving = begin(call, request->file, 0, 0);
     (void)encoded;
     if (serving != NULL) {
-        serving->job = (struct pool_job){.run = look_for_copy,
-            .done = on_looked,
+        serving->job = (struct pool_job){.run = check_copy,
+            .done = on_checked,
             .kind = "sending a homework file",
             .what = "the homework files",
             .caller = &serving->files->writing};

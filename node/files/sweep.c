@@ -79,7 +79,7 @@ static bool is_good(const struct step *step)
     return files_view_status(&step->view) == STATUS_OK;
 }
 
-static void look_for(struct step *step, const struct stored_file *file)
+static void note_if_lacking(struct step *step, const struct stored_file *file)
 {
     if (!file_store_has(&step->files->store, file) &&
         !stored_files_add(&step->sweep->lacking, file)) {
@@ -149,7 +149,7 @@ static bool follow_change(void *arg, uint64_t index, const struct stored_file *f
         step->sweep->removed += file_store_remove(&step->files->store, file, INT64_MAX);
         purge_backups(step, &state);
     } else {
-        look_for(step, file);
+        note_if_lacking(step, file);
     }
     return true;
 }
@@ -238,7 +238,7 @@ static bool is_lost_by_restore(struct step *step, const struct file_state *state
     return list != NULL && count > 0 && state->stored_index < list[count - 1].index;
 }
 
-static void look_at_need(struct step *step, const struct file_state *state, bool is_lost)
+static void note_if_expired(struct step *step, const struct file_state *state, bool is_lost)
 {
     struct sweep *sweep = step->sweep;
     struct source *source = files_view_school(&step->view, state->file.school);
@@ -251,7 +251,7 @@ static void look_at_need(struct step *step, const struct file_state *state, bool
     }
 }
 
-static bool look_at_row(void *arg, const struct file_state *state)
+static bool check_row(void *arg, const struct file_state *state)
 {
     struct step *step = arg;
     struct sweep *sweep = step->sweep;
@@ -273,10 +273,10 @@ static bool look_at_row(void *arg, const struct file_state *state)
     sweep->has_left = sweep->has_left || is_erased(step, state);
     const bool is_lost = is_lost_by_restore(step, state);
     if (!is_lost) {
-        look_for(step, &state->file);
+        note_if_lacking(step, &state->file);
     }
     if (sweep->may_expire) {
-        look_at_need(step, state, is_lost);
+        note_if_expired(step, state, is_lost);
     }
     return is_good(step);
 }
@@ -348,7 +348,7 @@ static void run(struct pool_job *job)
         make_room(&step);
     } else {
         sweep->has_ended = file_rows_each(
-            &step.all, &from, sweep->step == SWEEP_SCAN ? scan_row : look_at_row, &step);
+            &step.all, &from, sweep->step == SWEEP_SCAN ? scan_row : check_row, &step);
     }
     leave_school(&step);
     sweep->status = files_view_close(&step.view);

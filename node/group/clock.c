@@ -124,7 +124,7 @@ static void insert(struct shown *shown, int64_t offset_ms)
     shown->offset_ms[i] = offset_ms;
 }
 
-static struct shown look(const struct clock *clock, const struct clock_question *question)
+static struct shown read_clocks(const struct clock *clock, const struct clock_question *question)
 {
     struct shown shown = {0};
     int64_t offset_ms;
@@ -186,7 +186,7 @@ static int64_t nearest(const struct shown *shown, int64_t offset_ms)
 struct clock_time clock_now(struct clock *clock, const struct clock_question *question)
 {
     int64_t boot_ms = question->now.boot_ms;
-    struct shown shown = look(clock, question);
+    struct shown shown = read_clocks(clock, question);
     bool alone = question->voter_count == 1;
     if (shown.agree && (!alone || has_settled(clock, shown.median_ms, boot_ms))) {
         return (struct clock_time){.ms = agree_on(clock, shown.median_ms, boot_ms)};
@@ -229,7 +229,7 @@ bool clock_agreed(struct clock *clock, const struct clock_question *question, in
 
 bool clock_reset(struct clock *clock, const struct clock_question *question, int64_t *ms)
 {
-    struct shown shown = look(clock, question);
+    struct shown shown = read_clocks(clock, question);
     if (shown.agree) {
         *ms = agree_on(clock, shown.median_ms, question->now.boot_ms);
     }

@@ -150,7 +150,7 @@ static void follow_leadership(struct group *g)
 }
 
 /* Returns for how long an index has not advanced, although it is behind its goal. */
-static uint64_t stands_ms(struct standstill *last, uint64_t index, uint64_t goal, uint64_t now)
+static uint64_t stalled_ms(struct standstill *last, uint64_t index, uint64_t goal, uint64_t now)
 {
     if (index != last->index || !last->is_behind) {
         last->since_ms = now;
@@ -164,12 +164,12 @@ static uint64_t stands_ms(struct standstill *last, uint64_t index, uint64_t goal
 static bool is_log_stalled(struct group *g, uint64_t now)
 {
     const struct driver_status status = driver_status(g->driver);
-    return stands_ms(&g->storing, status.stored_index, status.commit_index, now) >= STALLED_MS;
+    return stalled_ms(&g->storing, status.stored_index, status.commit_index, now) >= STALLED_MS;
 }
 
-static uint64_t apply_stands_ms(struct group *g, uint64_t now)
+static uint64_t apply_stalled_ms(struct group *g, uint64_t now)
 {
-    return stands_ms(&g->validating, g->applied.index, driver_status(g->driver).applicable, now);
+    return stalled_ms(&g->validating, g->applied.index, driver_status(g->driver).applicable, now);
 }
 
 static bool is_far_behind(const struct group *g, uint64_t applied)
@@ -224,7 +224,7 @@ static void pass_leadership_on(struct group *g)
 {
     uint64_t now = g->hooks.now_ms(g->world.arg);
     bool to_anybody = is_log_stalled(g, now) || g->full != STATUS_OK || is_revoked(g);
-    bool cannot_apply = apply_stands_ms(g, now) >= STALLED_MS || g->parked != STATUS_OK;
+    bool cannot_apply = apply_stalled_ms(g, now) >= STALLED_MS || g->parked != STATUS_OK;
     if (g->led_term == 0 || now < g->pass_on_ms) {
         return;
     }
@@ -512,7 +512,7 @@ const char *group_parked_text(int parked)
 
 uint64_t group_apply_hangs_ms(struct group *g)
 {
-    uint64_t ms = apply_stands_ms(g, g->hooks.now_ms(g->world.arg));
+    uint64_t ms = apply_stalled_ms(g, g->hooks.now_ms(g->world.arg));
     return g->parked == STATUS_OK ? ms : 0;
 }
 

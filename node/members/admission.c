@@ -105,7 +105,7 @@ bool admission_is_journal_new(const struct admission *admission)
 /* ---- checking ---- */
 
 /* Checks the directory against the entries that are applied by now. */
-static int look_at(struct directory_seen *seen)
+static int check_directory(struct directory_seen *seen)
 {
     struct admission *admission = seen->owner;
     struct error err = {0};
@@ -118,17 +118,17 @@ static int look_at(struct directory_seen *seen)
     return status;
 }
 
-static void look(struct admission *admission)
+static void check_directories(struct admission *admission)
 {
     uint64_t applied = group_status(admission->group).applied.index;
-    if (admission->looked_at == applied) {
+    if (admission->checked_at == applied) {
         return;
     }
-    admission->looked_at = applied;
+    admission->checked_at = applied;
     for (size_t i = 0; i < DRIVER_MEMBERS_MAX; i++) {
         struct directory_seen *seen = &admission->seen[i];
         if (seen->node != 0 && !seen->settled) {
-            (void)look_at(seen);
+            (void)check_directory(seen);
         }
     }
 }
@@ -144,7 +144,7 @@ static void on_recorded(void *arg, const struct group_answer *answer)
     if (answer->status != STATUS_OK) {
         return; /* The leader tries again after a pause. */
     }
-    if (look_at(seen) == STATUS_OK) {
+    if (check_directory(seen) == STATUS_OK) {
         log_info("the data directory of %" PRIx64 " is recorded", seen->node);
     } else if (answer->verdict->outcome != VERDICT_ACCEPTED) {
         seen->settled = true;
@@ -210,11 +210,11 @@ static bool may_record(struct admission *admission)
 void admission_turn(struct admission *admission, uint64_t now_ms)
 {
     admission->now_ms = now_ms;
-    look(admission);
+    check_directories(admission);
     for (size_t i = 0; i < DRIVER_MEMBERS_MAX; i++) {
         struct directory_seen *seen = &admission->seen[i];
         if (is_due(seen, now_ms) && may_record(admission) &&
-            is_member(admission->group, seen->node) && look_at(seen) == STATUS_NOT_FOUND) {
+            is_member(admission->group, seen->node) && check_directory(seen) == STATUS_NOT_FOUND) {
             record(seen);
         }
     }

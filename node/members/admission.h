@@ -38,7 +38,7 @@ struct admission {
     void *arg;
     struct directory_seen seen[DRIVER_MEMBERS_MAX];
     uint64_t now_ms;
-    uint64_t looked_at; /* The applied index at the last check. */
+    uint64_t checked_at; /* The applied index at the last check. */
     /* In this term, entries up to known_from may contain ids that are not applied yet. */
     uint64_t term, known_from;
 };

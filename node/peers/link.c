@@ -166,7 +166,7 @@ static void start_stream(struct link *link)
 
 /* A process that dies closes both connections, in any order. After the second one its address is
  * tried at once. A proxy refuses by closing what it has accepted, so any failure counts. */
-static void look_if_gone(struct link *link, bool has_dialled)
+static void check_if_gone(struct link *link, bool has_dialled)
 {
     struct peers *peers = link->peers;
     if (link->incoming.call != NULL || rpc_channel_untrusted(link->raft)) {
@@ -194,7 +194,7 @@ static void on_state(struct rpc_channel *channel, enum rpc_channel_state state, 
     } else if (state == RPC_CHANNEL_WAITING) {
         link->newer_epoch = 0;
         note_unreachable(link, false, why);
-        look_if_gone(link, link->dials);
+        check_if_gone(link, link->dials);
         incoming_resume(link);
     }
     link->dials = state == RPC_CHANNEL_CONNECTING;
@@ -242,7 +242,7 @@ static bool is_overdue(const struct link *link)
 }
 
 /* Writes may still wait for a former leader, if the other members have noticed its death first. */
-static bool look_if_dead(struct link *link, uint64_t leader)
+static bool check_if_dead(struct link *link, uint64_t leader)
 {
     struct peers *peers = link->peers;
     bool is_awaited = leader == link->node || !LIST_EMPTY(&link->forwards);
@@ -267,7 +267,7 @@ void link_tick(struct link *link, uint64_t leader)
     uint64_t heard_ms = rpc_channel_heard_ms(link->raft);
     link->heard_ms = heard_ms > link->heard_ms ? heard_ms : link->heard_ms;
     uint64_t now_ms = uv_now(link->peers->loop);
-    forward_tick(link, leader, look_if_dead(link, leader));
+    forward_tick(link, leader, check_if_dead(link, leader));
     if (rpc_channel_state(link->raft) != RPC_CHANNEL_READY) {
         return;
     }

@@ -108,7 +108,7 @@ static void name_host(struct filling *f, caller_status *removed, const struct si
     }
 }
 
-static void look_at_certificate(struct filling *f, const struct signed_setting *item)
+static void check_certificate(struct filling *f, const struct signed_setting *item)
 {
     const struct certificate *certificate = &item->certificate;
     const struct identity *identity = &certificate->identity;
@@ -157,7 +157,7 @@ static bool is_renewed(
     return false;
 }
 
-static void look_at_end(struct filling *f, const struct certificate *certificate)
+static void check_expiry(struct filling *f, const struct certificate *certificate)
 {
     const struct identity *identity = &certificate->identity;
     if (health_watches_unused(identity->kind, identity->name) &&
@@ -195,7 +195,7 @@ static void list_schools(struct filling *f, Zhurnal__V1__PortalOrders *portal)
 }
 
 /* The cast is safe: the message is only encoded. */
-static void look_at_portal(struct filling *f, const struct identity *identity)
+static void fill_portal(struct filling *f, const struct identity *identity)
 {
     Zhurnal__V1__OrdersStatus *out = f->out;
     for (size_t i = 0; i < out->n_portal_orders; i++) {
@@ -222,18 +222,18 @@ static void look_at_portal(struct filling *f, const struct identity *identity)
     out->portal_orders[out->n_portal_orders++] = portal;
 }
 
-static void look_at_signed_settings(struct filling *f)
+static void check_signed_settings(struct filling *f)
 {
     for (size_t i = 0; i < signed_settings_count(f->settings); i++) {
         const struct signed_setting *item = signed_settings_at(f->settings, i);
         const struct identity *identity = &item->certificate.identity;
         if (is_paired_portal(identity) ||
             (item->kind == SIGNED_REVOCATION && identity->kind == IDENTITY_FRONTEND)) {
-            look_at_portal(f, identity);
+            fill_portal(f, identity);
         }
         if (item->kind == SIGNED_CERTIFICATE) {
-            look_at_certificate(f, item);
-            look_at_end(f, &item->certificate);
+            check_certificate(f, item);
+            check_expiry(f, &item->certificate);
         } else if (item ==
             signed_settings_revocation(f->settings, identity->kind, identity->name)) {
             add_name(f->arena, f->out->revoked, &f->out->n_revoked, identity->kind, identity->name);
@@ -245,7 +245,7 @@ static void look_at_signed_settings(struct filling *f)
     }
 }
 
-static void look_at_configuration(struct filling *f, const struct node_config *config)
+static void check_configuration(struct filling *f, const struct node_config *config)
 {
     for (unsigned i = 0; i < config->refused_count; i++) {
         const struct config_refused *refused = &config->refused[i];
@@ -265,7 +265,7 @@ struct settings_status {
 };
 
 /* The casts are safe: the message is only encoded. */
-static void look_at_settings(struct filling *f, const struct service *service, uint64_t epoch)
+static void fill_settings(struct filling *f, const struct service *service, uint64_t epoch)
 {
     Zhurnal__V1__OrdersStatus *out = f->out;
     struct settings_status *room = arena_alloc(f->arena, sizeof *room);
@@ -299,7 +299,7 @@ static void look_at_settings(struct filling *f, const struct service *service, u
 }
 
 /* Programs rely on `callers` having no node that only exchanges signed settings. */
-static void look_at_callers(
+static void fill_callers(
     struct filling *f, const struct callers *callers, Zhurnal__V1__StatusResponse *out)
 {
     out->callers = arena_alloc(f->arena, (callers->count + 1) * sizeof(caller_status *));
@@ -316,7 +316,7 @@ static void look_at_callers(
 
 /* A backup copy counts until it is retired, because its disk outlives its certificate. So one that
  * has reported counts even without a certificate in the signed settings. */
-static void look_at_copies(struct filling *f, const struct callers *callers)
+static void fill_copies(struct filling *f, const struct callers *callers)
 {
     Zhurnal__V1__OrdersStatus *out = f->out;
     out->copies = arena_alloc(f->arena,
@@ -377,9 +377,9 @@ bool cluster_fill_signed_settings(
     signed_settings_digest(
         f.settings, false, f.out->digest.data); /* Comparable with older nodes' digests. */
     f.has_old_portal = has_old_portal(&f, &settings_store->callers);
-    look_at_signed_settings(&f);
-    look_at_configuration(&f, service->config);
-    look_at_settings(&f, service, out->epoch);
+    check_signed_settings(&f);
+    check_configuration(&f, service->config);
+    fill_settings(&f, service, out->epoch);
     const struct signed_setting *recipient = signed_settings_recipient(f.settings);
     if (recipient != NULL) {
         f.out->recipient = (ProtobufCBinaryData){
@@ -390,7 +390,7 @@ bool cluster_fill_signed_settings(
     f.out->failure = settings_store->failure.text;
     callers_refresh(&settings_store->callers, f.now_ms);
     out->orders = f.out;
-    look_at_callers(&f, &settings_store->callers, out);
-    look_at_copies(&f, &settings_store->callers);
+    fill_callers(&f, &settings_store->callers, out);
+    fill_copies(&f, &settings_store->callers);
     return arena->status == STATUS_OK;
 }

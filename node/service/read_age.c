@@ -30,7 +30,7 @@ uint64_t read_call_age_ms(const struct rpc_call *call)
     return fresh_age_ms(applied, driver_stamp(driver));
 }
 
-static struct fresh_node look(struct service *service)
+static struct fresh_node node_freshness(struct service *service)
 {
     struct driver *driver = group_driver(service->group);
     struct fresh_node node = {.fresh = driver_fresh(driver),
@@ -129,7 +129,7 @@ void read_start_within(struct read *read, uint64_t max_age_ms, void (*start)(str
         start(read);
         return;
     }
-    const struct fresh_node node = look(service);
+    const struct fresh_node node = node_freshness(service);
     const struct group_status group = group_status(service->group);
     read->wish = fresh_wish(node.now, max_age_ms);
     read->start = start;
@@ -142,7 +142,7 @@ bool read_turn(struct service *service)
     if (LIST_EMPTY(&service->waiting) && service->started_stamp != 0) {
         return false;
     }
-    const struct fresh_node node = look(service);
+    const struct fresh_node node = node_freshness(service);
     const struct group_status group = group_status(service->group);
     bool asks = false;
     struct read *next;

@@ -12,7 +12,7 @@ enum {
     PAUSE_MS = 100,   /* The least pause between rounds, even if signed items come faster. */
     ASKED_MS = 60000, /* For how long after a portal's call the cluster is checked. */
     CONFIRM_MS = 2000,
-    VALIDATION_ARENA = 64 << 20,
+    CHECK_ARENA = 64 << 20,
 };
 
 /* ---- checking the cluster's health ---- */
@@ -51,14 +51,14 @@ static void pass_on(struct patrol *patrol, const struct health *health)
 }
 
 /* One bad round may be an election or a restart, of which a school's head need not be told. */
-static void validate(struct patrol *patrol)
+static void check_health(struct patrol *patrol)
 {
     struct arena arena;
     struct health *health = malloc(sizeof *health);
     if (health == NULL) {
         return;
     }
-    arena_init(&arena, VALIDATION_ARENA);
+    arena_init(&arena, CHECK_ARENA);
     bool is_bad = !is_well(patrol, health, &arena);
     if (!patrol->confirms) {
         patrol->service->needs_attention = is_bad && patrol->was_bad;
@@ -74,8 +74,8 @@ static void end_call(struct patrol *patrol)
     if (--patrol->open_calls > 0) {
         return;
     }
-    if (patrol->validates) {
-        validate(patrol);
+    if (patrol->checks_health) {
+        check_health(patrol);
     }
     for (unsigned i = 0; i < patrol->count; i++) {
         buffer_deinit(&patrol->visits[i].status);
@@ -173,9 +173,9 @@ static void begin_round(struct patrol *patrol)
             visit->exchange.keeps_lineage = true;
             exchange(visit);
         }
-        if (patrol->validates && is_self) {
+        if (patrol->checks_health && is_self) {
             (void)service_status(service, true, &visit->status);
-        } else if (patrol->validates) {
+        } else if (patrol->checks_health) {
             ask_status(visit);
         }
     }
@@ -200,7 +200,7 @@ void patrol_turn(struct patrol *patrol, uint64_t now_ms)
         service->alerts.result.level = CHECK_LEVEL_UNKNOWN;
     }
     is_due = is_due && !confirms;
-    patrol->validates = (is_due || confirms) && is_asked;
+    patrol->checks_health = (is_due || confirms) && is_asked;
     patrol->confirms = confirms;
     patrol->confirm_ms = confirms ? 0 : patrol->confirm_ms;
     patrol->began_ms = is_due ? now_ms : patrol->began_ms;

@@ -30,7 +30,7 @@ struct patrol {
     /* Private. */
     struct patrol_visit visits[DRIVER_MEMBERS_MAX];
     unsigned count, open_calls;
-    bool validates, was_bad;
+    bool checks_health, was_bad;
     bool has_missed;   /* The last round has missed a member, or its result was worse. */
     uint64_t began_ms; /* When the last regular round began. 0: there was none. */
     uint64_t pause_until_ms;
