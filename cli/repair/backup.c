@@ -18,7 +18,7 @@
 
 /* ---- reading ---- */
 
-/* Sets path to the private key. False: there is none. */
+/* Sets `path` to the file of the private key. Returns false if there is no such file. */
 static bool find_key(const struct context *context, const char *key, char path[CLI_PATH_SIZE])
 {
     if (key != NULL) {
@@ -66,7 +66,6 @@ int backup_say_failure(struct backup_chain *chain, const struct error *err)
     return code;
 }
 
-/* Passes the records of the current block to pass->take. */
 static int take_block(struct backup_chain *chain, const struct backup_pass *pass, struct error *err)
 {
     struct backup *backup = &chain->file;
@@ -106,7 +105,7 @@ int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct err
 struct validating {
     struct backup_chain *chain;
     struct verifier verifier;
-    const struct backup_pass *also; /* NULL: nobody. */
+    const struct backup_pass *also; /* Gets the records too. May be NULL. */
     uint64_t compare_at;
 };
 

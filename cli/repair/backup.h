@@ -1,4 +1,4 @@
-/* What the parts of zhurnalctl backup share.
+/* The declarations that the parts of zhurnalctl backup share.
  *
  * Threads: one. */
 #ifndef CLI_REPAIR_BACKUP_H
@@ -11,7 +11,6 @@
 #include "journal/verifier.h"
 #include "storage/backup_file.h"
 
-/* The options of zhurnalctl backup. */
 struct backup_options {
     bool clear, read_only;
     const char *key; /* The private key. NULL: backup.key in the directory of --tls. */
@@ -51,7 +50,7 @@ struct backup_pass {
     void *arg;
     struct backup_files *files; /* For backup_validate(), which fills its list. May be NULL. */
     uint64_t compare_at; /* For backup_validate(): the first index for backup_find_compare(). */
-    struct backup_others *others; /* Notes another history. If NULL, one ends the validation. */
+    struct backup_others *others; /* Notes another history. If NULL, that is an error. */
 };
 /* Reads a backup from its first record to its end. With `take`, the backup must be readable. */
 int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct error *err);
@@ -62,7 +61,7 @@ int backup_pass(struct backup_chain *chain, struct backup_pass *pass, struct err
 int backup_validate(struct backup_chain *chain, const struct backup_pass *also, const char *views,
     struct error *err);
 
-/* Prints what a backup holds, in one line or as JSON. `others` may be NULL. */
+/* Prints a summary of a backup, in one line or as JSON. `others` may be NULL. */
 int backup_print(const struct context *context, const struct backup_chain *chain,
     const struct backup_files *files, const struct backup_others *others);
 /* Prints a line about the backups of a chain, and nothing for a single full backup. */

@@ -1,4 +1,4 @@
-/* zhurnalctl backup: saves the journal in a file, and makes a node from it. */
+/* zhurnalctl backup: saves the journal in a file, and restores a node from such a file. */
 #include "cli/repair/backup.h"
 
 #include <limits.h>

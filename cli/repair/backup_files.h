@@ -1,4 +1,4 @@
-/* The files of homework beside a backup, for backup save, verify, restore and mend.
+/* Handles the homework files beside a backup, for backup save, verify, restore and mend.
  *
  * Threads: one. */
 #ifndef CLI_REPAIR_BACKUP_FILES_H
@@ -14,7 +14,7 @@
 struct backup_files {
     uint64_t until; /* backup_validate() lists the files that the log had at this index. */
     struct stored_files list;
-    bool is_unknown;    /* Neither the log nor a list beside the backup could say which it needs. */
+    bool is_unknown;    /* No log or stored list shows which files the backup needs. */
     bool is_purge_left; /* The copy of a file that a head has deleted could not be removed. */
     size_t counts[COPY_STATES]; /* The number of copies in each state. */
     size_t written;             /* How many copies were made. */
@@ -40,7 +40,7 @@ int backup_files_save(struct backup_files *files, const struct backup_chain *cha
 /* Returns whether there is a folder of files beside any backup of the chain. */
 bool backup_files_are_beside(const struct backup_chain *chain);
 
-/* For backup_files_save.c: counts a copy, and names it if it is missing or damaged. */
+/* Counts a copy, and prints it if it is missing or damaged. backup_files_save.c calls this. */
 void backup_files_count(struct backup_files *files, const struct stored_file *file,
     enum backup_copy_state state, const char *why);
 
@@ -48,7 +48,7 @@ void backup_files_count(struct backup_files *files, const struct stored_file *fi
 size_t backup_files_lacking(const struct backup_files *files);
 /* Prints nothing if the backup is known to need no files. */
 void backup_files_print(const struct backup_files *files);
-/* The caller frees the object. NULL: no memory. */
+/* Returns an object that the caller frees, or NULL if memory runs out. */
 json_t *backup_files_json(const struct backup_files *files);
 
 #endif

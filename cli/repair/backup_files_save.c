@@ -66,7 +66,8 @@ static bool on_listed(void *p, const ProtobufCMessage *message, struct bytes enc
     return true;
 }
 
-/* Returns the files listed by earlier backups of the chain. Only those in this directory count. */
+/* Returns the files listed by earlier backups of the chain in this directory. Backups in other
+ * directories do not count, because they keep no copies here. */
 static struct stored_files listed_before(const struct pulling *p)
 {
     struct stored_files listed = {0};
@@ -106,7 +107,7 @@ static int write_list(const struct pulling *p, struct error *err)
     return status;
 }
 
-/* A node that does not know the call has no files. */
+/* Downloads the list of files. A node that does not know this call has no files. */
 static int pull_list(struct pulling *p)
 {
     Zhurnal__V1__ListBackupFilesRequest request = ZHURNAL__V1__LIST_BACKUP_FILES_REQUEST__INIT;
@@ -131,7 +132,6 @@ static bool on_piece(void *arg, const ProtobufCMessage *message, struct bytes en
         buffer_append(&p->copy, data.data, data.len) == STATUS_OK;
 }
 
-/* If the copy is missing, sets *why to the reason. */
 static enum backup_copy_state pull_copy(
     struct pulling *p, const struct stored_file *file, struct error *why)
 {

@@ -119,6 +119,7 @@ static void say_other_copies(
 {
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct backup_link *link = &catalogue->links[i];
+        /* A file that is specified both by name and by its directory is in the catalogue twice. */
         if (link != broken && !link->is_cut && is_same_link(link, broken) &&
             !directory_is_same(link->path, broken->path)) {
             say("%s is another copy of it: name that file first, or leave out %s", link->path,
@@ -259,8 +260,8 @@ static bool is_end(const struct backup_chain *chain, const struct backup_link *l
     return true;
 }
 
-/* The chains that end before `index` are known to be a part of the chosen one. Each of the others
- * may be a history of its own. */
+/* Prints the last backup of each chain that may have a different history. The chains that end
+ * before `index` are left out, because they are known to be a part of the chosen one. */
 static int show_ends(const struct backup_chain *chain, const struct backup_link *apart,
     uint64_t index, struct error *err)
 {
@@ -339,7 +340,7 @@ void backup_find_read_others(const struct backup_chain *chain, struct backup_oth
         }
         const int status = read_other(chain, link, &err);
         others->count++;
-        if (status != STATUS_OK && status != STATUS_NOT_FOUND) { /* Its node may have deleted it. */
+        if (status != STATUS_OK && status != STATUS_NOT_FOUND) { /* Nodes delete old backups. */
             others->damaged++;
             say("%s", err.text);
         }

@@ -1,9 +1,9 @@
-/* zhurnalctl backup mend: puts records back that the disk of a stopped node has damaged.
+/* zhurnalctl backup mend: repairs the damaged records of a stopped node from a backup.
  *
- * The backup is read twice. First it is compared with the log: up to the last record that both
- * have, they are the same journal. Then the damaged records before that are stored once more.
+ * The backup is read twice. The first pass checks that the backup and the log are the same journal,
+ * up to the last record that both have. The second pass rewrites the damaged records up to there.
  *
- * If files of homework lie beside the backup, those that the node lacks are put back too. */
+ * If there are homework files beside the backup, those that the node lacks are restored too. */
 #include "cli/common/scratch.h"
 #include "cli/repair/backup.h"
 #include "cli/repair/stopped.h"
@@ -19,7 +19,7 @@ static struct {
     const char *data;
     struct backup_chain chain;
     struct stopped node;
-    uint64_t same_upto; /* The newest record that is the same in both. */
+    uint64_t same_upto; /* The newest record that is equal in the log and in the backup. */
 } repair;
 
 /* ---- the two passes ---- */
@@ -32,7 +32,7 @@ static bool equal(const struct record *a, const struct record *b)
     if (a->kind == b->kind && bytes_equal(a->payload, b->payload)) {
         return true;
     }
-    /* The log or the backup may be from before a scrub. */
+    /* A scrub may have erased texts in only one of the two records. */
     return record_is_entry(a->kind) && record_is_entry(b->kind) &&
         erased_are_same(a->payload, a->kind == RECORD_ERASED, b->payload, b->kind == RECORD_ERASED);
 }
@@ -188,7 +188,7 @@ static int repair_node(
     const uint64_t damaged = log_find_damaged(&repair.node.log);
     int code = backup_find(&repair.chain, paths);
     if (code != EXIT_OK && damaged == 0 && repair.chain.catalogue.count == 0) {
-        return report(0); /* The log needs no backup, and there is none that has files. */
+        return report(0); /* The log is intact, and no backup could supply files. */
     }
     code = code == EXIT_OK && damaged > 0 ? repair_log(context, options) : code;
     code = code == EXIT_OK ? report(damaged) : code;

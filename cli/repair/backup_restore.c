@@ -54,14 +54,14 @@ struct restored_settings {
      * and checks the items itself. */
     struct district_settings district;
     bool has_directory;
-    struct buffer unchecked; /* As the lines of a file. */
+    struct buffer unchecked; /* The unverified items, as the lines of a file. */
     uint8_t cluster[UUID_SIZE];
     /* These fields describe the directory's CA. */
     uint8_t key_sha256[SHA256_SIZE];
-    bool is_new;               /* It waits for its first setup. */
-    bool has_signed;           /* The backup has an item that it signed. */
-    bool is_stranger;          /* It has no right to this backup yet. Known at the end. */
-    int64_t replaced_ms;       /* When it was replaced, by the backup. 0: it was not. */
+    bool is_new;               /* The CA waits for its first setup. */
+    bool has_signed;           /* The backup has an item that the CA signed. */
+    bool is_stranger;          /* The CA has no right to this backup yet. Set at the end. */
+    int64_t replaced_ms;       /* When the backup says the CA was replaced. 0: never. */
     struct later_state *later; /* Gets each setting found in the backup. */
 };
 
@@ -79,7 +79,7 @@ static int no_memory(struct error *err)
 
 /* ---- the signed settings of --tls ---- */
 
-/* Reads the directory, if it is that of the backup's cluster. Returns an exit code. Call
+/* Reads the directory of --tls, if it belongs to the backup's cluster. Returns an exit code. Call
  * restored_settings_close() in every case. */
 static int restored_settings_open(struct restored_settings *restored, const struct context *context,
     const struct backup_head *head)
@@ -89,7 +89,7 @@ static int restored_settings_open(struct restored_settings *restored, const stru
     memcpy(restored->cluster, head->cluster, UUID_SIZE);
     if (context->tls == NULL || directory_join(path, context->tls, "ca.pem") != STATUS_OK ||
         certificate_describe(path, &authority, NULL) != STATUS_OK) {
-        return EXIT_OK; /* It may hold only backup.key. */
+        return EXIT_OK; /* The directory may contain only backup.key. */
     }
     if (memcmp(authority.identity.cluster, head->cluster, UUID_SIZE) != 0) {
         char id[2 * UUID_SIZE + 1];
@@ -142,8 +142,8 @@ static int keep_unchecked(
     return status == STATUS_NO_MEMORY ? no_memory(err) : STATUS_OK;
 }
 
-/* The directory cannot verify what a successor CA has signed. So that counts if a member recorded
- * it, but only until more items of the directory's CA follow: a stolen member must not end a CA. */
+/* The directory cannot verify a successor CA's items. They count if a member recorded them, but
+ * only until more items of the directory's CA follow: a stolen member must not replace a CA. */
 static int take_checked(struct restored_settings *restored, const struct signed_setting *item,
     bool by_node, struct error *err)
 {
@@ -282,7 +282,7 @@ static bool is_listed(
         signed_settings_any_revocation(settings, identity->kind, identity->name) == NULL;
 }
 
-/* Sets next to the name that sorts first behind `after`. Returns false if there is none. */
+/* Sets `next` to the first name that sorts after `after`. Returns false if there is none. */
 static bool find_next(
     const struct signed_settings *settings, bool revoked, const char *after, char next[CALLER_SIZE])
 {
@@ -350,7 +350,6 @@ static void restored_settings_advise(const struct restored_settings *restored, F
     }
 }
 
-/* Prints whom the node will admit and refuse. */
 static void restored_settings_print(const struct restored_settings *restored)
 {
     const struct signed_settings *settings = restored->district.settings;
@@ -385,7 +384,7 @@ static struct {
     struct founding_site site;
     Zhurnal__Pairing__V1__Restored content;
     size_t schools_room;
-    struct log_bounds bounds; /* Of what is written. */
+    struct log_bounds bounds; /* The bounds of the log written so far. */
     struct new_epoch alone;
     struct new_epoch_restore certainty;
 } restore;
@@ -404,7 +403,7 @@ static void print_age(const struct backup_head *head)
     (void)fflush(out);
 }
 
-/* Call it before the backup is read, whose records may then disprove some of the evidence. */
+/* Call this before the backup is read, because its records may disprove some of the evidence. */
 static void begin_evidence(const struct backup_head *head)
 {
     restore.later = (struct later_state){.what = "this backup",
@@ -556,7 +555,7 @@ static int check_terms(const struct record *records, size_t count, struct error 
     return STATUS_OK;
 }
 
-/* False: there is no memory. */
+/* Notes the record's school in restore.content. Returns false if memory runs out. */
 static bool note_school(const struct record *record)
 {
     Zhurnal__Pairing__V1__Restored *content = &restore.content;
@@ -619,7 +618,7 @@ static int write_records(void *arg, const struct record *records, size_t count, 
 
 /* ---- the views ---- */
 
-/* Validation makes the views that the node needs. They are those of the whole backup. */
+/* The views made by validation cover the whole backup. This removes them if they are of no use. */
 static void remove_views(void)
 {
     char views[CLI_PATH_SIZE];
@@ -727,7 +726,7 @@ static int make_site(const struct backup_head *head, struct error *err)
     return status;
 }
 
-/* Checks before it locks, because the lock is a file: a refused directory must not change. */
+/* Checks the directory before locking it: the lock is a file, and a refusal must change nothing. */
 static int make_directory(const struct backup_head *head, struct error *err)
 {
     struct file_lock lock;

@@ -91,7 +91,6 @@ static unsigned choose_node(struct saving *saving, uint64_t *records)
     return chosen;
 }
 
-/* Writes the blocks of the node. */
 static int receive(struct saving *saving, bool clear, uint64_t records)
 {
     Zhurnal__V1__SaveBackupRequest request = ZHURNAL__V1__SAVE_BACKUP_REQUEST__INIT;
@@ -152,7 +151,6 @@ static int find_last(struct saving *saving, const char *after)
 
 /* ---- the saved file ---- */
 
-/* Reads the file again from the disk. */
 static int verify_fresh(struct saving *saving)
 {
     struct backup backup;

@@ -1,7 +1,7 @@
 /* Finds the record with which a restored journal ends: --until TIME or INDEX.
  *
- * Times of entries grow with the index, except where a ClockReset ended a wrong time. So one time
- * may lie in several places of the log. Then the operator must choose an index.
+ * The times of entries grow with the index, except where a ClockReset has ended a wrong time. So
+ * one time may occur at several places of the log. The operator must then choose an index.
  *
  * Threads: one. */
 #ifndef CLI_REPAIR_BACKUP_UNTIL_H
@@ -16,12 +16,12 @@ struct backup_until {
     /* The result: the places where the journal reaches this time. */
     struct {
         uint64_t index;  /* The last record to keep. */
-        int64_t time_ms; /* When its newest entry was recorded. */
+        int64_t time_ms; /* When the last entry up to `index` was recorded. */
     } places[UNTIL_PLACES_MAX];
     unsigned count;
-    /* Private. */
+    /* The fields below are private. */
     uint64_t last;   /* The last record that was inspected. */
-    int64_t last_ms; /* When its newest entry was recorded. 0: there was none. */
+    int64_t last_ms; /* When the last inspected entry was recorded. 0: there was none. */
 };
 
 /* Call this for each record, in order. */

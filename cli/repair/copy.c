@@ -1,4 +1,4 @@
-/* zhurnalctl copy: adds, lists and retires the copies of the backups in other buildings. */
+/* zhurnalctl copy: adds, lists and retires the off-site copies of the backups. */
 #include "cli/repair/copy.h"
 
 #include "base/directory.h"
@@ -42,13 +42,12 @@ static void find_copies(struct health_copies *copies)
 
 /* ---- copy add ---- */
 
-/* Paths of what is written. */
 struct copy_paths {
     char authority[DIRECTORY_PATH_SIZE], certificate[DIRECTORY_PATH_SIZE];
     char key[DIRECTORY_PATH_SIZE], settings[DIRECTORY_PATH_SIZE];
 };
 
-/* Whether an earlier call has issued this certificate into the directory. */
+/* Returns whether an earlier command has issued this certificate into the directory. */
 static bool is_issued(const struct copy_paths *paths, const char *name)
 {
     struct certificate there;

@@ -29,7 +29,7 @@ static struct {
 
 /* ---- the members ---- */
 
-/* The session of the run begins afterwards, so that it refuses a node that was just revoked. */
+/* The run's session is opened after this, so that it refuses a node that was just revoked. */
 static int learn_signed_settings(void)
 {
     static struct settings_round round;
@@ -45,7 +45,7 @@ static int learn_signed_settings(void)
     return is_online ? EXIT_OK : EXIT_REFUSED;
 }
 
-/* Nodes from before a recovery are left out. */
+/* Asks each node for its status. Nodes from before a recovery are left out. */
 static void ask_nodes(void)
 {
     uint64_t epoch = 0;
@@ -78,7 +78,7 @@ static bool is_better(const node_status *a, const node_status *b)
         : a->groups[0]->applied_index > b->groups[0]->applied_index;
 }
 
-/* Sets the node of the run. False: all were tried. */
+/* Chooses the best node that was not tried yet. Returns false if all were tried. */
 static bool choose_node(bool tried[ENDPOINTS_MAX])
 {
     const node_status *best = NULL;

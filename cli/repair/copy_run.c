@@ -1,6 +1,6 @@
-/* One run of a copy in another building. It deletes by the rules of a node
- * (storage/chain/backup_retention.h), and asks the cluster what a node knows from its own log. No
- * decision depends on the clock of this machine. */
+/* One run of an off-site backup copy. It deletes backups by the same rules as a node
+ * (storage/chain/backup_retention.h), and asks the cluster for the facts that a node has in its own
+ * log. No decision depends on the clock of this machine. */
 #include "base/file.h"
 #include "base/free_space.h"
 #include "base/hex.h"
@@ -168,7 +168,7 @@ static bool copy_chains_is_end(const struct copy_chains *chains, size_t link)
 enum {
     COPY_KEEP = 2,
     COPY_FULL_DAYS = 30,
-    GROWTH_PARTS = 8, /* A full backup may exceed its chain by one such part. */
+    GROWTH_PARTS = 8, /* A full backup may be 1/8 larger than its chain. */
     ASKS_MAX = 4,
     MIB = 1 << 20,
 };
@@ -348,7 +348,7 @@ static bool can_follow(const struct running *r, const struct backup_link *last)
     return can;
 }
 
-/* A disk without room for a full backup may have enough for the increments of years. */
+/* Returns whether a full backup is due and fits. If not, years of increments may still fit. */
 static bool is_full_due(const struct running *r, const struct own_chain *chain)
 {
     uint64_t bytes = 0;
@@ -371,7 +371,7 @@ static bool is_full_due(const struct running *r, const struct own_chain *chain)
     return false;
 }
 
-/* The newest chain of this epoch, unless the cluster has left its history. NULL: there is none. */
+/* Returns the newest chain of this epoch whose history the cluster has not left, or NULL. */
 static struct own_chain *find_newest(struct running *r)
 {
     for (size_t i = 0; i < r->chains.count; i++) {
@@ -449,7 +449,7 @@ static int receive(struct running *r, const char *after, char path[DIRECTORY_PAT
     return code;
 }
 
-/* Sets r->present. */
+/* Saves a backup, and sets r->present to its chain. */
 static int save(struct running *r, const char *after)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -559,7 +559,7 @@ static void name_lost_entries(const struct running *r, const struct backup_reten
     }
 }
 
-/* The list of this run has emptied the files that the node had deleted before it. */
+/* Fills in the report. This run has emptied its copies of the files that the node had deleted. */
 static void conclude(const struct running *r)
 {
     struct copy_run *run = r->run;

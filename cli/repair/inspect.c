@@ -1,4 +1,4 @@
-/* zhurnalctl inspect: what the files of a log hold. */
+/* zhurnalctl inspect: prints the contents of the files of a log. */
 #include "base/directory.h"
 #include "cli/common/command.h"
 #include "storage/disk/lock.h"

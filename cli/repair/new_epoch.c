@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* zhurnal.peer.v1.Membership */
+/* Field numbers of zhurnal.peer.v1.Membership. */
 enum { MEMBERSHIP_EPOCH = 2, MEMBERSHIP_WHY = 5, MEMBERSHIP_CERTAIN_INDEX = 8 };
 enum { DEFAULT_WHY_SIZE = 128 };
 
@@ -55,9 +55,9 @@ struct bytes new_epoch_typed_why_in(struct bytes payload)
 
 /* ---- how much of the log is certain ---- */
 
-/* The tail that is kept may differ from what the others have committed, so only the commit marker
- * is certain. A node that was still copying the log of an earlier recovery has marked such a tail
- * as committed, and does not know where it began. */
+/* The log's tail may differ from what the other nodes committed, so the log is certain only up to
+ * the commit marker. A node that was still copying the log of an earlier recovery has marked such a
+ * tail as committed, and does not know where that tail begins. Then nothing is certain. */
 uint64_t new_epoch_certain_of_log(
     const struct record *membership, uint64_t committed, uint64_t node_epoch)
 {
@@ -69,8 +69,8 @@ struct new_epoch_restore new_epoch_restore_until(uint64_t until)
     return (struct new_epoch_restore){.until = until, .certain = until};
 }
 
-/* A recovery may have kept a tail that its epoch had never committed. If that recovery is left out,
- * nothing else in the log says so. */
+/* A recovery may have kept a tail that was never committed in its epoch. If the restore omits the
+ * record of that recovery, nothing else in the log shows this, so the certain index is lowered. */
 void new_epoch_restore_see(struct new_epoch_restore *restore, const struct record *record)
 {
     if (record->kind != RECORD_MEMBERSHIP || new_epoch_number_in(record) == restore->epoch) {

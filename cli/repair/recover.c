@@ -1,5 +1,5 @@
-/* zhurnalctl recover: lets one node go on alone after a majority was lost for good, or without
- * the end of its log. */
+/* zhurnalctl recover: lets one node continue alone after a majority was permanently lost, or after
+ * the node has lost the end of its log. */
 #include "base/directory.h"
 #include "base/hex.h"
 #include "base/node_name.h"
@@ -37,7 +37,7 @@ struct found {
     struct log_bounds bounds;
     int64_t certain_ms, newest_ms; /* When the last entries were recorded. 0: there is none. */
     char name[MACHINE_NAME_SIZE];
-    char others[NODES_SIZE]; /* "b.example, c.example" */
+    char others[NODES_SIZE]; /* A list such as "b.example, c.example". */
     unsigned other_voters;
     uint64_t certain_index; /* See struct new_epoch. */
 };

@@ -1,4 +1,4 @@
-/* zhurnalctl retry: lets a node forget its crashes, and try that work again. */
+/* zhurnalctl retry: makes a node forget its crashes, so that it retries the work that crashed. */
 #include "base/directory.h"
 #include "base/file.h"
 #include "cli/common/command.h"

@@ -35,8 +35,8 @@ struct scene {
     char name[MACHINE_NAME_SIZE];
     int64_t uptime_ms;
     bool is_night;
-    struct error failure; /* Of the node's last scrub. */
-    struct error why;     /* Its status is that of scrub_turn_check(). */
+    struct error failure; /* Why the node's last scrub failed. */
+    struct error why;     /* The result of scrub_turn_check(). */
     int64_t next_turn_ms;
 };
 
@@ -95,7 +95,7 @@ static bool is_due(const struct scene *scene)
     return scene->erasure_record > scene->scrubbed && !waits_for_night(scene);
 }
 
-/* Returns EXIT_OK if the node may be restarted now, or is not due. */
+/* Waits for this node's turn. Returns EXIT_OK if it may be restarted now, or needs no scrub. */
 static int await_turn(struct scene *scene)
 {
     const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
@@ -184,7 +184,7 @@ static int restart(struct scene *scene)
 static void show(const struct scene *scene, bool is_restarted)
 {
     if (scene->context.json) {
-        /* Programs count on a decimal "node", although other commands have it in hexadecimal. */
+        /* Programs expect a decimal "node", although other commands print it in hexadecimal. */
         (void)json_out_print(json_pack("{so so so sb so}", "node", json_out_decimal(scene->node),
             "actIndex", json_out_decimal(scene->erasure_record), "logIndex",
             json_out_decimal(scene->scrubbed), "restarted", is_restarted, "nodeHex",

@@ -37,7 +37,7 @@ static int64_t round_of(const struct scrub_view *view, int64_t turn_ms)
     return turn_ms * (int64_t)(members > 0 ? members : 1);
 }
 
-/* When the own node's turn began last, at or before at_ms. */
+/* Returns when the latest turn of this machine's node began, at or before at_ms. */
 static int64_t last_turn(const struct scrub_view *view, int64_t turn_ms, int64_t at_ms)
 {
     const Zhurnal__V1__GroupStatus *group = own_group(view);
@@ -90,7 +90,7 @@ static const char *trouble_of(
         return "is catching up";
     }
     if (group->membership_index != own_group(view)->membership_index) {
-        return "has a different list of members"; /* It would count the turns in another way. */
+        return "has a different list of members"; /* That node would compute other turns. */
     }
     if (view->count > 1 &&
         (status->machine_clock_ms < view->began_ms - turn_ms / CLOCK_PARTS ||

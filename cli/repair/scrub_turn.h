@@ -1,7 +1,7 @@
-/* When a node may be restarted for a scrub. The commands on different machines do not talk to each
- * other. Instead, time is cut into turns, which go round the members in the order of their ids. A
- * node is restarted only in the first third of its own turn, and only if all members are well then.
- * So the next member finds it either off or well again.
+/* Decides when a node may be restarted for a scrub. The commands on different machines do not talk
+ * to each other. Instead, time is divided into turns, which the members take in the order of their
+ * ids. A node is restarted only in the first third of its own turn, and only if all members are
+ * healthy then. So the next member finds that node either stopped or healthy again.
  *
  * Pure. */
 #ifndef CLI_REPAIR_SCRUB_TURN_H
@@ -12,7 +12,8 @@
 
 /* One round of answers to Status. */
 struct scrub_view {
-    const struct health_node *nodes; /* The first is the own node. It has answered, with a group. */
+    const struct health_node
+        *nodes; /* [0] is this machine's node. It has answered, with a group. */
     unsigned count;
     const struct health *health;
     int64_t began_ms, ended_ms; /* By the clock of this machine, since 1970 UTC. */
@@ -21,7 +22,7 @@ struct scrub_view {
 /* Returns the index of the newest erasure record that any member has applied. 0: there is none. */
 uint64_t scrub_turn_erasure_record(const struct scrub_view *view);
 
-/* When the own node's next turn begins: after now_ms. */
+/* Returns when the next turn of this machine's node begins, after now_ms. */
 int64_t scrub_turn_next(const struct scrub_view *view, int64_t turn_ms, int64_t now_ms);
 
 /* STATUS_OK: this machine's node may be restarted at once. STATUS_BUSY: all are healthy, but the

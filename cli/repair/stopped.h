@@ -1,4 +1,4 @@
-/* The data directory of a node that does not run, for commands that change it.
+/* Opens the data directory of a stopped node, for commands that change that directory.
  *
  * Threads: one. */
 #ifndef CLI_REPAIR_STOPPED_H
