@@ -25,10 +25,10 @@
 
 struct append_report {
     bool json, progress, check_only;
-    FILE *acknowledged; /* Of --acknowledged, or NULL. */
+    FILE *acknowledged; /* The file of --acknowledged, or NULL. */
     uint64_t accepted, refused, unanswered, retries;
     uint64_t listed;        /* How many accepted entries were printed. */
-    uint32_t *latencies_us; /* Of the accepted entries. */
+    uint32_t *latencies_us; /* The latencies of the accepted entries. */
     size_t latency_count, latency_capacity;
     uint64_t begun_us, last_us, longest_gap_us;
     uint64_t shown_us;
@@ -50,7 +50,7 @@ static int append_report_begin(
                                               acknowledged, strerrordesc_np(errno));
 }
 
-/* Returns false, after it has said so, if the list of acknowledged entries is incomplete. */
+/* Prints an error and returns false if the file of acknowledged entries is incomplete. */
 static bool append_report_deinit(struct append_report *report)
 {
     free(report->latencies_us);
@@ -158,7 +158,7 @@ static void append_report_answer(struct append_report *report, const struct appe
     show_progress(report, false);
 }
 
-/* verdict is NULL if the entry has none. */
+/* Reports a refused entry. `verdict` is NULL if the entry has none. */
 static void append_report_refusal(struct append_report *report, const struct append_item *item,
     enum grpc_code code, const char *sentence, const struct verdict *verdict)
 {
@@ -246,7 +246,7 @@ static void summarize(struct append_report *report)
 static int append_report_end(struct append_report *report, bool stopped)
 {
     show_progress(report, true);
-    /* A single entry needs no summary: its own line says all. */
+    /* A single entry needs no summary, because its own line has all the information. */
     if (done(report) > 1 || report->unanswered > 0 || (done(report) == 1) == stopped) {
         summarize(report);
     }
@@ -267,15 +267,15 @@ struct append;
 struct flight {
     struct append *append;
     struct append_item item;
-    uint64_t number;   /* Of the entry in the source, from 1. */
-    unsigned endpoint; /* Where it was sent to. */
-    /* The last failure that a node reported. If none did: the first failure. */
+    uint64_t number;   /* The entry's position in the source, from 1. */
+    unsigned endpoint; /* The endpoint to which the request was sent. */
+    /* The last failure that a node reported or, if no node reported one, the first failure. */
     enum grpc_code code;
     char sentence[RPC_SENTENCE_MAX];
     uint64_t begun_us;
     uv_timer_t timer; /* The pause between two attempts. */
     bool busy;
-    bool repeated; /* It was sent again. */
+    bool repeated; /* The request was sent more than once. */
     /* An attempt had an unknown outcome. Only a verdict can settle it. A later error cannot. */
     bool may_be_recorded;
 };
@@ -290,7 +290,7 @@ struct append {
     /* How many of these were sent again. New entries may refer to them, and so wait for them. */
     uint64_t repeated;
     uint64_t retry_s;
-    uint64_t rate; /* Entries a second; 0: no limit. */
+    uint64_t rate; /* Entries per second. 0: no limit. */
     uint64_t taken, begun_us;
     uv_timer_t pacer;
     const char *acknowledged; /* The path of a file, or NULL. */
@@ -343,8 +343,8 @@ static void finish(struct flight *flight)
     fill(flight->append);
 }
 
-/* Whether to send the request again. RESOURCE_EXHAUSTED: the queue or the disk is full, which may
- * pass, or the request is too large for ever. */
+/* Returns whether resending may help. RESOURCE_EXHAUSTED means either that the queue or the disk is
+ * full, which may pass, or that the request is too large, which is permanent. */
 static bool may_help(const struct append_item *item, enum grpc_code code)
 {
     return outcome_is_left_open(code) || (code == GRPC_RESOURCE_EXHAUSTED && !item->too_large);
@@ -467,7 +467,7 @@ static bool take_next(struct append *append, struct flight *flight)
         return true;
     }
     append->exhausted = true;
-    if (status != STATUS_NOT_FOUND && !interrupted) { /* Ctrl-C also ends a read. */
+    if (status != STATUS_NOT_FOUND && !interrupted) { /* Ctrl-C makes a read fail. */
         append->stopped = say_error(&err);
     }
     return false;
@@ -499,8 +499,8 @@ static bool may_take(struct append *append, const struct flight *flight)
         is_due(append);
 }
 
-/* Sends entries until enough are in flight. finish() calls it too: if it is already running, it
- * continues in its own loop, so the stack does not grow. */
+/* Sends entries until enough are in flight. finish() calls this too. A nested call returns at once,
+ * and the outer loop continues, so the stack does not grow. */
 static void fill(struct append *append)
 {
     if (append->filling) {

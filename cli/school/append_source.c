@@ -121,8 +121,8 @@ static int next_delimited(struct append_source *source, struct append_item *item
 
 /* ---- both forms ---- */
 
-/* Finds school and entry id, which name the entry in the output. If the request does not parse, the
- * server says why. */
+/* Finds the school and the entry id, which identify the entry in the output. A request that cannot
+ * be parsed is not reported here, because the server explains the error. */
 static void describe(struct append_item *item)
 {
     struct arena arena;

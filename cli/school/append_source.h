@@ -1,5 +1,5 @@
-/* The requests that append sends, from a file or standard input: proto3 JSON objects one after
- * another, or protobuf messages, each after its length as a varint. */
+/* Reads the requests that append sends, from a file or standard input. They are either proto3 JSON
+ * objects, or protobuf messages that are each preceded by their length as a varint. */
 #ifndef CLI_SCHOOL_APPEND_SOURCE_H
 #define CLI_SCHOOL_APPEND_SOURCE_H
 
@@ -19,13 +19,13 @@ struct append_source {
 struct append_item {
     uint8_t *request; /* The caller frees it. */
     size_t size;
-    bool too_large;  /* No node will ever accept it. */
-    uint64_t number; /* Its place in the source, from 1. */
+    bool too_large;  /* No node will ever accept this request. */
+    uint64_t number; /* The request's position in the source, from 1. */
     uint64_t school;
     uint8_t entry_id[16];
 };
 
-/* "-" is standard input. */
+/* The name "-" means standard input. */
 int append_source_open(struct append_source *source, const char *name, struct error *err);
 void append_source_close(struct append_source *source);
 

@@ -1,5 +1,5 @@
-/* zhurnalctl export: a whole school as a zip of workbooks and OneRoster files, or its journal as an
- * SQLite file for an auditor. */
+/* zhurnalctl export: writes a whole school as a zip of workbooks and OneRoster files, or its
+ * journal as an SQLite file for an auditor. */
 #include "base/file.h"
 #include "base/wall_clock.h"
 #include "cli/client/document_fetch.h"
@@ -24,7 +24,7 @@
 
 /* ---- --zip ---- */
 
-/* It is the same zip that «Выгрузить школу» gives the head. */
+/* --zip writes the same zip that the head gets from «Выгрузить школу» in the portal. */
 
 static void show_progress(const void *export, struct progress *progress)
 {
@@ -143,7 +143,7 @@ static int read_school(struct error *err)
         : code;
 }
 
-/* Makes the file for its owner alone. Refuses one that exists: it may be another export. */
+/* Creates a private file. An existing file is refused, because it may be another export. */
 static FILE *make_file(const char *path)
 {
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);

@@ -1,4 +1,4 @@
-/* zhurnalctl files: the files of homework, of handed-in works and of messages. */
+/* zhurnalctl files: lists, uploads and downloads the files of homework, works and messages. */
 #include "base/base64.h"
 #include "base/civil_day.h"
 #include "base/file.h"

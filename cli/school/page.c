@@ -1,4 +1,4 @@
-/* zhurnalctl page: one page of the journal, as people read it. */
+/* zhurnalctl page: prints one page of the journal in a form that people can read. */
 #include "cli/client/method.h"
 #include "cli/client/names.h"
 #include "cli/common/options.h"
@@ -16,8 +16,8 @@ struct page {
     struct cli_session session;
     Zhurnal__V1__GetPageRequest request;
     Zhurnal__V1__Actor actor;
-    unsigned parts;         /* Answers so far. */
-    const char *class_name; /* Whose pages are listed; NULL: one page is shown. */
+    unsigned parts;         /* The number of answers so far. */
+    const char *class_name; /* The class whose pages are listed. NULL: one page is shown. */
 };
 
 /* Each answer has at least one day, and a school year has fewer days. */
@@ -39,7 +39,7 @@ static int show(const struct page *page, const Zhurnal__V1__GetPageResponse *res
     return EXIT_OK;
 }
 
-/* Says why no page came in time: the node may not have applied --min-index yet. */
+/* Prints why the page did not arrive in time: the node may not have applied --min-index yet. */
 static int say_late(struct page *page)
 {
     struct cli_session *session = &page->session;
@@ -62,7 +62,7 @@ static int say_late(struct page *page)
     return code;
 }
 
-/* Continues at next_day. 0: the page is complete. */
+/* Makes the next request begin at next_day. If next_day is 0, the page is complete. */
 static int go_on(struct page *page, uint32_t next_day)
 {
     if (next_day != 0 && (next_day <= page->request.from_day || ++page->parts == PARTS_MAX)) {

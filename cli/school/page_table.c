@@ -14,7 +14,7 @@ enum { HEAD_HANG = 2, LESSON_HANG = 11 };
 
 static const char PUPIL[] = "Ученик";
 
-/* A text of limited size. What does not fit is left out. */
+/* A text buffer of limited size. Text that does not fit is left out. */
 struct line {
     char *text;
     size_t size, used;
@@ -112,7 +112,7 @@ static size_t width_of_lesson(const Zhurnal__V1__GetPageResponse *page, size_t l
     return width;
 }
 
-/* Returns the end of the lessons that fit into width, from the given one on: at least one. */
+/* Returns the end index of the lessons from `from` on that fit. It takes at least one. */
 static size_t end_of_block(const Zhurnal__V1__GetPageResponse *page, size_t from, size_t width)
 {
     size_t used = width_of_names(page);
@@ -180,7 +180,6 @@ static void look_at_lesson(const Zhurnal__V1__PageLesson *lesson, bool seen[SIGN
     }
 }
 
-/* Explains only the signs that the page contains. */
 static void write_legend(const Zhurnal__V1__GetPageResponse *page, FILE *out)
 {
     static const struct words_row several = {

@@ -1,5 +1,5 @@
-/* A page of the journal in Russian, as on paper: a row for each pupil, a column for each lesson.
- * Topics, works, homework and comments follow below. */
+/* Prints a page of the journal in Russian, like the paper journal: a row for each pupil, and a
+ * column for each lesson. Topics, works, homework and comments follow below. */
 #ifndef CLI_SCHOOL_PAGE_TABLE_H
 #define CLI_SCHOOL_PAGE_TABLE_H
 
@@ -8,8 +8,7 @@
 
 #include <stdio.h>
 
-/* Keeps to width, unless a single word or cell is wider. STATUS_OK, STATUS_NO_MEMORY or STATUS_IO.
- */
+/* Only a word or cell wider than `width` exceeds it. STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 int page_table_write(const Zhurnal__V1__GetPageResponse *page, size_t width, FILE *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* zhurnalctl print: the journal on paper, for archives and for families without a computer. */
+/* zhurnalctl print: makes printouts, for archives and for families without a computer. */
 #include "base/bytes.h"
 #include "base/file.h"
 #include "base/status.h"
@@ -96,7 +96,7 @@ static bool is_whole(const char *path)
     return has_end;
 }
 
-/* STATUS_NOT_FOUND: there is no browser. */
+/* Converts the HTML to a PDF file. Returns STATUS_NOT_FOUND if there is no browser. */
 static int pdf_write(struct bytes html, const char *path, struct error *err)
 {
     char directory[CLI_PATH_SIZE];
@@ -110,7 +110,7 @@ static int pdf_write(struct bytes html, const char *path, struct error *err)
             error_set(err, STATUS_IO, "cannot write in %s: %s", directory, strerrordesc_np(errno));
     } else {
         snprintf(written, sizeof written, "%s.new", path);
-        (void)unlink(written); /* So a file found there later is this document. */
+        (void)unlink(written); /* An old file must not be mistaken for the result. */
         int code = run_browser(directory, written);
         status = code < 0 ? STATUS_NOT_FOUND
             : code == 0 && is_whole(written) && rename(written, path) == 0

@@ -14,8 +14,7 @@
 
 /* ---- report person ---- */
 
-/* The export about one person, as a report's table or as the file that
- * the portal gives to a parent. */
+/* Writes the export about one person, as a report's table or as the portal's file for a parent. */
 
 enum { COLUMNS = 10, NUMBER_COLUMN = COLUMNS - 1 };
 
@@ -31,7 +30,7 @@ struct taking {
     int status;
 };
 
-/* «5; Вес: 2». The caller frees it. NULL: no memory. */
+/* Returns a text such as «5; Вес: 2», which the caller frees, or NULL if memory runs out. */
 static char *details_of(const Zhurnal__V1__PersonItem *item)
 {
     char *text = NULL;
@@ -116,8 +115,8 @@ static int take_answer(void *arg, const ProtobufCMessage *message)
     return taking->status == STATUS_OK ? EXIT_OK : EXIT_REFUSED;
 }
 
-/* Asks until all is there, and writes it to standard output. With is_html, `format` is not read.
- * Returns the exit code, after printing any error. */
+/* Requests all parts of the export, and writes them to standard output. With is_html, `format` is
+ * ignored. Returns the exit code, after printing any error. */
 static int report_person(struct cli_session *session, Zhurnal__V1__ExportPersonRequest *request,
     enum report_format format, bool is_html)
 {
@@ -214,7 +213,7 @@ static int find_name(struct cli_session *session, enum names_of of, const char *
     return code;
 }
 
-/* Cuts "from=20260901" in two. Returns the exit code, after printing any error. */
+/* Parses an argument such as "from=20260901". Returns the exit code, after printing any error. */
 static int take_argument(struct cli_session *session, char *text, Zhurnal__V1__Argument *argument)
 {
     char *equals = strchr(text, '=');
@@ -270,7 +269,7 @@ static int run_report(struct cli_session *session, int argc, char **argv)
     report_writer_init(&writer, asked.format, stdout);
     int code = method_call(session, &request.base, &taker);
     if (code != EXIT_OK) {
-        report_book_deinit(&writer.book); /* A part of a workbook would look whole. */
+        report_book_deinit(&writer.book); /* A partial workbook would look complete. */
     }
     int status = report_writer_end(&writer);
     if (status != STATUS_OK && !reader_has_left()) {
@@ -325,7 +324,7 @@ static int run(const struct context *context, int argc, char **argv)
         say("-o html is for the export about a person, as in: report person person=ID -o html");
         return EXIT_WRONG_USE;
     }
-    static struct context with_format; /* This command takes -o itself. */
+    static struct context with_format; /* This command parses -o itself. */
     with_format = *context;
     with_format.json = argc == 0 && asked.format == REPORT_JSON;
     int code = session_open(&session, &with_format);

@@ -26,7 +26,6 @@ static void put_decimal(int64_t value, char comma, FILE *out)
         size % HUNDREDTHS);
 }
 
-/* A text is written by `put_text`. */
 static void put_value(
     const Zhurnal__V1__Value *value, void (*put_text)(const char *text, FILE *out), FILE *out)
 {
@@ -78,7 +77,8 @@ static bool copy_keys(json_t **keys, char *const *texts, size_t count)
     return ok;
 }
 
-/* Names are added only if all columns have one: programs would mistake a name for a subject. */
+/* Column names become keys only if all columns have one. Where the headings are data, programs
+ * iterate over all keys, and would mistake a name for a subject. */
 static bool copy_columns(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part)
 {
     const size_t count = part->n_column_names;
@@ -152,7 +152,6 @@ static bool is_number(const Zhurnal__V1__RunReportResponse *part, size_t column)
     return false;
 }
 
-/* Columns of numbers are aligned to the right. */
 static void put_head(const Zhurnal__V1__RunReportResponse *part, FILE *row)
 {
     for (size_t i = 0; i < part->n_columns; i++) {

@@ -1,7 +1,7 @@
-/* The answer of a report as a table for a terminal, as JSON, as CSV, or as a workbook.
+/* Writes the answer of a report as a table for a terminal, as JSON, as CSV, or as a workbook.
  *
- * CSV is what a Russian Excel opens as it is: UTF-8 with a byte order mark, semicolons, a decimal
- * comma. A text that Excel would take for a formula gets an apostrophe before it. */
+ * The CSV is in the form that a Russian Excel opens directly: UTF-8 with a byte order mark,
+ * semicolons, and a decimal comma. An apostrophe precedes each text that looks like a formula. */
 #ifndef CLI_SCHOOL_REPORT_FORMAT_H
 #define CLI_SCHOOL_REPORT_FORMAT_H
 
@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-struct json_t; /* jansson's. */
+struct json_t; /* This type belongs to jansson. */
 
 enum report_format { REPORT_TABLE, REPORT_JSON, REPORT_CSV, REPORT_XLSX };
 
@@ -19,7 +19,7 @@ struct report_writer {
     enum report_format format;
     FILE *out;
     /* The first message has the names of the columns. */
-    struct json_t *columns, *former, *names; /* The keys of JSON. */
+    struct json_t *columns, *former, *names; /* The keys of the JSON objects. */
     bool has_begun;
     struct cli_table table;
     struct report_book book;
@@ -27,9 +27,9 @@ struct report_writer {
 };
 
 void report_writer_init(struct report_writer *writer, enum report_format format, FILE *out);
-/* Takes the messages of one answer in their order. Returns the status. */
+/* Adds the next message of an answer. Returns the status. */
 int report_writer_add(struct report_writer *writer, const Zhurnal__V1__RunReportResponse *part);
-/* Writes what is left, and frees all. STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+/* Writes the rest, and frees the writer. Returns STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 int report_writer_end(struct report_writer *writer);
 
 #endif

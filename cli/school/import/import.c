@@ -34,7 +34,7 @@
 /* A zeroed struct has no files. */
 struct import_files {
     struct lists_file *at;
-    struct buffer *buffers; /* The contents of each. */
+    struct buffer *buffers; /* The contents of each file. */
     size_t count;
     struct arena arena;
 };
@@ -71,7 +71,7 @@ static bool is_table(const char *path)
     return false;
 }
 
-/* Editors and file managers leave files such as .DS_Store and ~$list.xlsx. */
+/* Skips files such as .DS_Store and ~$list.xlsx, which editors and file managers leave behind. */
 static int is_shown(const struct dirent *entry)
 {
     return entry->d_name[0] != '.' && entry->d_name[0] != '~';
@@ -156,13 +156,13 @@ static void import_files_free(struct import_files *files)
 /* ---- the calls ---- */
 
 struct import_progress {
-    size_t entries, events; /* Recorded so far. */
-    size_t wanted;          /* Events. */
+    size_t entries, events; /* How many were recorded so far. */
+    size_t wanted;          /* The number of events to record. */
 };
 
 enum { RETRIES = 100, PAUSE_MS = 100, HEADS_MAX = 16 };
 
-/* Says why a function of lists.h has failed, if it has. */
+/* Turns the status of a function of lists.h into an exit code, and prints any error. */
 static int import_status(int status)
 {
     if (status != STATUS_OK) {
@@ -180,7 +180,7 @@ static int import_status(int status)
 struct heads {
     uint64_t at[HEADS_MAX];
     size_t count;
-    bool wants_first; /* Most schools have had one head, whom their first entry names. */
+    bool wants_first; /* Most schools have had one head, who is in their first entry. */
 };
 
 static int note_heads(
@@ -271,8 +271,8 @@ static int read_first_page(struct cli_session *session, struct lists *lists, uin
     return is_denied ? EXIT_REFUSED : code;
 }
 
-/* Reads what the journal holds, in the name of `head`. If that person is not the school's head, it
- * finds the head in the log. */
+/* Reads the school's current data from the journal, with `head` as the actor. If that person is not
+ * the school's head, the real head is searched for in the log. */
 static int import_read_journal(struct cli_session *session, struct lists *lists, uint64_t head)
 {
     struct rpc_answer answer;
@@ -316,7 +316,7 @@ static void say_place(const struct lists_entry *entry, bool is_unknown, struct r
                    : "not recorded");
 }
 
-/* Sends the same bytes until a node answers. */
+/* Records one entry. It resends the same bytes until a node answers. */
 static int import_record(
     struct cli_session *session, const struct lists_entry *entry, struct import_progress *progress)
 {
@@ -476,7 +476,7 @@ static int refuse(const struct import *import, const json_t *preview)
     return EXIT_REFUSED;
 }
 
-/* Checks all that needs no node. */
+/* Runs all checks that need no node. */
 static int check(struct import *import)
 {
     int code = import_files_read(&import->files, import->request.path, import->request.large);
@@ -519,7 +519,7 @@ static void say_founded(const struct import *import, bool is_new)
     if (import->context.json) {
         json_t *founded = json_pack("{so so}", "school", json_out_decimal(import->request.school),
             "head", json_out_decimal(import->head));
-        (void)json_dumpf(founded, stdout, 0); /* This line is released with spaces. */
+        (void)json_dumpf(founded, stdout, 0); /* Scripts expect this line with its spaces. */
         (void)putchar('\n');
         json_decref(founded);
     } else if (import->head == 0) {

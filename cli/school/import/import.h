@@ -10,7 +10,7 @@ enum { IMPORT_NAME_SIZE = 512 };
 
 struct import_request {
     const char *path; /* NULL with undo and lists_imports. */
-    uint64_t school;  /* 0: that of the file. */
+    uint64_t school;  /* 0: the school that the file specifies. */
     bool found, dry_run, large, all_notes;
     bool undo, lists_imports;
     uint64_t former; /* The import to undo. 0: the newest. */
@@ -18,11 +18,11 @@ struct import_request {
     const char *const *answers;
     size_t answer_count;
     const char *markups;     /* The file of saved markups. Optional. */
-    const char *save_markup; /* The name under which this one is saved there. Optional. */
+    const char *save_markup; /* Optional. Saves this markup there under this name. */
     uint64_t *head_out;      /* Optional. Receives the head's id. */
 };
 
-/* What a file says of its school. All is 0 or empty if it says nothing. */
+/* The facts about the school in a file. A fact that the file lacks is 0 or empty. */
 struct import_school {
     uint64_t id;
     char name[IMPORT_NAME_SIZE];

@@ -27,7 +27,7 @@ static long long number_of(const json_t *object, const char *key)
     return json_integer_value(json_object_get(object, key));
 }
 
-/* «Белкин Артём (5А, 07.03.2015): is enrolled in 5А from 01.09.2026» */
+/* Formats a note as in «Белкин Артём (5А, 07.03.2015): is enrolled in 5А from 01.09.2026». */
 static const char *line_of(const json_t *note, char line[LINE_SIZE])
 {
     const char *name = text_of(note, "name");
@@ -79,7 +79,7 @@ static bool is_like_name(const char *text, const char *name)
     return is_like;
 }
 
-/* KEY=VALUE as one word for a shell. A value may be any text of the file or of the journal. */
+/* Quotes KEY=VALUE as one word for a shell. A value may be any text of the file or the journal. */
 static const char *shell_word(const char *key, const char *value, char line[LINE_SIZE])
 {
     if (strpbrk(value, " \t\n|&;<>()$`\\\"'*?[]{}!#~") == NULL) {
@@ -110,7 +110,7 @@ static void say_with_choices(const json_t *note, const char *kind, long long cou
         const json_t *choice = json_array_get(choices, i);
         const char *value = text_of(choice, "value");
         const char *name = text_of(note, "name");
-        /* For an unknown pupil the choices are the whole class. */
+        /* For an unknown pupil the choices are the whole class, so unlike names are hidden. */
         if (json_array_size(choices) > PEOPLE_SAID && name[0] != '\0' &&
             isdigit((unsigned char)value[0]) && strcmp(value, answer) != 0 &&
             !is_like_name(text_of(choice, "text"), name)) {
@@ -146,7 +146,7 @@ static bool is_said(const json_t *note)
     return text_of(note, "about")[0] == '\0' || !json_is_true(json_object_get(note, "answered"));
 }
 
-/* NULL for a note that keeps its own line: an open question, or one about the meaning of a text. */
+/* Returns NULL if the note needs its own line, as open questions and those about a text do. */
 static const char *kind_to_fold(const json_t *notes, const json_t *note)
 {
     const bool is_own = json_array_size(notes) <= NOTES_FEW ||
@@ -276,7 +276,7 @@ static void print_setting(const json_t *preview, const json_t *setting)
     printf(" (%s; --answer %s=…)\n", text_of(setting, "state"), text_of(setting, "key"));
 }
 
-/* The label of the row, and its cells from `first` on. */
+/* Returns a line with the label of the row, and its cells from `first` on. */
 static const char *cells_of(const json_t *row, size_t first, char line[LINE_SIZE])
 {
     size_t size =

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-/* On standard output: each text of a timetable with its parts. Other imports have none. */
+/* Prints each text of a timetable with its parts to standard output. Other imports have none. */
 void import_show_texts(const json_t *preview);
 
 #endif
