@@ -65,7 +65,7 @@ static int write_founding(const struct context *context)
     return EXIT_OK;
 }
 
-/* Checks before it locks, because the lock is a file: a refused directory must not change. */
+/* Checks the directory before locking it: the lock is a file, and a refusal must change nothing. */
 static int install(struct error *err)
 {
     struct file_lock lock;
@@ -125,7 +125,7 @@ static int run(const struct context *context, int argc, char **argv)
 
 static const struct option_row options[] = {
     {"found", .take = take_member},
-    {"o", .text = &init.file}, /* A file here, the form of the output elsewhere. */
+    {"o", .text = &init.file}, /* Here -o is a file, and not the output format. */
     {"data", .text = &init.data},
     {"founding", .text = &init.from},
     {"node", .node = &init.node},

@@ -16,7 +16,7 @@ static const char *const NEWS[] = {
 
 /* The levels that the software of the members knows. */
 struct known {
-    uint32_t by_all, by_one; /* Of those that answer. */
+    uint32_t by_all, by_one; /* Only the members that answer are counted. */
     bool all_answer;
 };
 
@@ -25,7 +25,7 @@ struct known {
 static struct known ask_members(struct leader_search *cluster, FILE *out)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
-    uint32_t levels[ENDPOINTS_MAX] = {0}; /* 0: no answer. */
+    uint32_t levels[ENDPOINTS_MAX] = {0}; /* 0: the member did not answer. */
     size_t count = group->n_members < ENDPOINTS_MAX ? group->n_members : ENDPOINTS_MAX;
     struct known known = {cluster->status->level_max, cluster->status->level_max, true};
     for (size_t i = 0; i < count; i++) {
@@ -104,7 +104,7 @@ static int show_or_raise(struct leader_search *cluster, bool raise)
         return leader_say_silence(cluster);
     }
     uint32_t level = group->level;
-    /* Scripts read the level from the one line that `level` prints. */
+    /* Scripts read the level from the only line that `level` prints to standard output. */
     FILE *out = raise ? stdout : stderr;
     struct known known = ask_members(cluster, out);
     bool are_old = known.by_one < JOURNAL_LEVEL_MAX;

@@ -15,8 +15,8 @@ static bool is_empty(const struct newcomer *machine)
     return machine->offer != NULL && machine->offer->node == 0;
 }
 
-/* Returns how many members have this id, address or host, and sets one of them. A new machine may
- * have the address of a lost one. */
+/* Returns how many members have this id, address or host, and sets *found to one of them. A new
+ * machine may have the address of a lost one. */
 static unsigned find_members(
     const struct former_search *search, const char *name, const Zhurnal__V1__MemberStatus **found)
 {
@@ -35,7 +35,7 @@ static unsigned find_members(
     return count;
 }
 
-/* The machine with the member's address is best, because no other could have that address later. */
+/* Prefers the machine with the member's address, because no other could get that address later. */
 static bool choose_successor(struct lost_machines *lost, const Zhurnal__V1__MemberStatus *member)
 {
     const struct former_search *search = &lost->search;
@@ -76,7 +76,7 @@ static bool may_be_gone(const struct former_search *search)
     return group == NULL || group->n_members < MEMBERS_VOTERS_MIN || !has_unpaired;
 }
 
-/* Names the machine that was probably meant: the only one that may be lost. */
+/* Suggests the machine that the user probably meant, if only one machine may be lost. */
 static void suggest(const struct former_search *search)
 {
     struct leader_search *cluster = &search->district->cluster;
@@ -284,7 +284,7 @@ int lost_machines_revoke(struct lost_machines *lost)
 
 /* ---- advice ---- */
 
-/* Adds a word as a shell reads it. */
+/* Appends a word, with quotes if a shell needs them. */
 static void add_word(struct buffer *line, const char *word)
 {
     static const char PLAIN[] =
@@ -328,7 +328,7 @@ static void advise_on_former(const struct former_search *search)
                 "rehearsal, revoke it and its portal:",
                 former_member_name(search, node, name),
                 former_member_address(search, node, address));
-            /* A host that two machines have had would name both. */
+            /* Print the id if two machines have had this host, because the host would mean both. */
             const bool is_host = member_is_at(address, name);
             print_revoking(&district->context, is_host ? name : principal->name);
         }

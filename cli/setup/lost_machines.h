@@ -1,4 +1,4 @@
-/* How setup handles machines that are permanently lost. It ends only those that --lost names: after
+/* How setup handles machines that are permanently lost. It revokes only those that --lost names: in
  * a rehearsal of a restore, the others are the district's real, running machines.
  *
  * Functions return an exit code, and have printed any error. Threads: one. */
@@ -11,8 +11,8 @@ struct lost_machines {
     const char *list; /* Hosts, addresses or ids, with commas between them. NULL: none. */
     struct former_search search;
 
-    /* What lost_machines_plan() has found. */
-    uint64_t replaces[NEWCOMERS_MAX]; /* The member whose place each machine takes. 0: none. */
+    /* lost_machines_plan() sets the fields below. */
+    uint64_t replaces[NEWCOMERS_MAX]; /* The member that each machine replaces. 0: none. */
     const char *vacant; /* The address of a lost member with no empty machine for it, or NULL. */
     struct former_members former;
 };
@@ -35,8 +35,8 @@ int lost_machines_replace(struct lost_machines *lost);
 /* Revokes the former members that the list names, because their disks may be found. */
 int lost_machines_revoke(struct lost_machines *lost);
 
-/* Prints each member that is off: it counts among the voters, so all would look well. Also prints
- * the command that revokes each former member that is still trusted. */
+/* Prints each member that is down, because it counts as a voter, and the cluster would look
+ * healthy. Also prints the command that revokes each former member that is still trusted. */
 void lost_machines_advise(const struct lost_machines *lost);
 
 #endif

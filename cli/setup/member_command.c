@@ -18,7 +18,6 @@ static struct member {
 
 /* ---- arguments ---- */
 
-/* Takes "a4=host:port". */
 static bool take_node(const char *text, uint64_t *node, const char **address)
 {
     char id[HEX_ID_SIZE] = "";
@@ -42,7 +41,7 @@ static int run_change(Zhurnal__V1__ChangeMemberRequest *request)
     return member_change(&member.cluster, request);
 }
 
-/* Takes an id, or else the host of a member. */
+/* Finds a node by its id, or else by the host of a member. */
 static int take_member(const char *text, uint64_t *node)
 {
     (void)leader_view(&member.cluster);
@@ -125,7 +124,7 @@ static int run_remove(const char *operand)
         return code;
     }
     const Zhurnal__V1__MemberStatus *before = leader_member(&member.cluster, request.node);
-    /* The id of a node that has never voted may come back. */
+    /* A node that has never voted is not revoked, because its id may be used again. */
     uint64_t gone = before != NULL && before->voter ? request.node : 0;
     (void)leader_name(&member.cluster, request.node, name);
     code = member_await_files(&member.cluster, request.node);
@@ -139,8 +138,8 @@ static int run_remove(const char *operand)
     return code;
 }
 
-/* Nodes may have swapped their addresses. If this one answers at the address of another member,
- * that member has left it. Returns its id, or 0. */
+/* Nodes may have swapped their addresses. If `node` answers at the address of another member, that
+ * member has left the address. Returns the id of that member, or 0. */
 static uint64_t find_displaced(uint64_t node, const char *address)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&member.cluster);
@@ -216,7 +215,7 @@ static int run(const struct context *context, int argc, char **argv)
 {
     const struct action *action = find_action(argc, argv);
     const char *const *words = (const char *const *)argv + 1;
-    /* A code with spaces has come as several words. */
+    /* The shell splits a code with spaces into several words. */
     bool is_split = argc > 2 && strchr(argv[2], '=') == NULL;
     if (argc > 1 && strcmp(argv[0], "add") == 0 && (is_split || newcomer_has_code(argv[1]))) {
         return member_pair(context, NULL, words, (size_t)argc - 1, member.why, false);

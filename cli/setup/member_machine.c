@@ -11,7 +11,7 @@
 
 /* ---- which member ---- */
 
-/* When the command is repeated, the old member may be gone, or the new one have its address. */
+/* In a repeated command the old member may be gone, or the new member may have its address. */
 static int find_replaced(const struct district_directory *district, const struct newcomer *machine,
     const char *text, uint64_t *node)
 {
@@ -115,8 +115,8 @@ int member_admit_machine(struct district_directory *district, struct newcomer *m
             &district->cluster, plan.replaces, machine->record != NULL ? machine->record->node : 0);
     }
     code = code == EXIT_OK ? newcomer_pair(district, machine, &plan) : code;
-    /* The old portal ends as soon as the new one is there. The old node may be needed for a
-     * majority until the new one votes. */
+    /* The old portal is revoked as soon as the new one exists. The old node is revoked later,
+     * because it may be needed for a majority until the new one votes. */
     if (code == EXIT_OK && plan.replaces != 0 && machine->record->state != MACHINE_SENT) {
         code = district_revoke_portals(district, plan.replaces, why);
         code = code == EXIT_OK ? district_share(district) : code;
@@ -185,7 +185,7 @@ int member_pair(const struct context *context, const char *replaced, const char 
 
 /* ---- after a change by ids ---- */
 
-/* A portal stays on a machine whose node is only removed. */
+/* Revokes only the node. If a node is removed and not replaced, its machine keeps the portal. */
 static int revoke_node(struct district_directory *district, uint64_t node, const char *why)
 {
     char name[HEX_ID_SIZE];

@@ -83,7 +83,7 @@ static size_t list_schools(const struct served_portal *portal, uint64_t schools[
     return count;
 }
 
-/* Programs read these words. */
+/* Programs read these words, so do not change them. */
 static const char *state_of(const struct served_portal *portal)
 {
     static const char *const words[] = {[SERVED_REPORTS] = "ok",
@@ -158,7 +158,7 @@ static bool has_living_portal(uint64_t school)
     return false;
 }
 
-/* A revoked portal matters while one of its schools has no other: check then asks for its name. */
+/* A revoked portal stays listed while one of its schools has no other: `check` asks for it. */
 static bool is_history(const struct served_portal *portal)
 {
     for (uint64_t id = 0;
@@ -236,13 +236,13 @@ static int check_not_last(const struct served_portal *portal)
     return EXIT_REFUSED;
 }
 
-/* What is left of a portal. The sub-name is empty if a replacement has taken it over. */
+/* The DNS records of a removed portal. The sub-name is empty if a replacement has taken it over. */
 struct records {
     char name[HEALTH_LINE_SIZE], sub_name[HEALTH_LINE_SIZE];
     char machine[MACHINE_NAME_SIZE];
     struct shown ip;
-    bool is_known;  /* The portal has told its address. */
-    bool is_shared; /* Other portals stay under the name. */
+    bool is_known;  /* The portal has reported its address. */
+    bool is_shared; /* Other portals still serve the same name. */
     uint64_t waiting_notices;
 };
 
@@ -347,7 +347,7 @@ static int remove_known(const char *name, const char *why, bool anyway)
     return code;
 }
 
-/* Whether the text is the host or the address of the portal's machine, or its sub-name. */
+/* Returns whether `text` is the host or address of the portal's machine, or its sub-name. */
 static bool is_at(const struct served_portal *portal, const char *text)
 {
     const uint64_t node = settings_round_node_of(&asked, portal);
@@ -359,7 +359,7 @@ static bool is_at(const struct served_portal *portal, const char *text)
         is = is ||
             (group->members[i]->node == node && member_is_at(group->members[i]->address, text));
     }
-    /* The inventory knows a machine that has no node, or whose node is removed. */
+    /* Only the inventory knows a machine that has no node, or whose node is removed. */
     for (size_t i = 0; group == NULL && i < paired.machine_count; i++) {
         is = is ||
             (strcmp(paired.machines[i].portal, portal->name) == 0 &&
@@ -368,8 +368,8 @@ static bool is_at(const struct served_portal *portal, const char *text)
     return is;
 }
 
-/* Turns a host into the name of its portal. A portal that has ended counts only if no other does.
- */
+/* Finds the name of a host's portal. A revoked or removed portal counts only if no other
+ * matches. */
 static int find_name(const char *text, char name[HEALTH_LINE_SIZE])
 {
     char path[CLI_PATH_SIZE];
@@ -380,7 +380,7 @@ static int find_name(const char *text, char name[HEALTH_LINE_SIZE])
         return EXIT_OK;
     }
     (void)snprintf(path, sizeof path, "%s/" INVENTORY_FILE, asked.context.tls);
-    (void)inventory_read(&paired, path, &err); /* A district that was set up by hand has none. */
+    (void)inventory_read(&paired, path, &err); /* A hand-made district has no inventory. */
     for (const struct served_portal *portal = served.portals;
          portal < served.portals + served.count; portal++) {
         if (!is_at(portal, text) || (found != NULL && served_has_ended(portal))) {

@@ -1,4 +1,4 @@
-/* zhurnalctl set: lists and changes the settings that live in the cluster. */
+/* zhurnalctl set: lists and changes the signed settings of the cluster. */
 #include "base/file.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"
@@ -175,7 +175,7 @@ static bool waits(enum setting_id id, uint64_t epoch)
         !settings_confirmed(settings, SETTINGS_PREFIX_MAIL, epoch);
 }
 
-/* The keys of `mail` that name a server. NULL: this directory cannot open the setting. */
+/* Returns the keys of `mail` that name a server. NULL: this directory cannot decrypt them. */
 static json_t *channels_of(enum setting_id id)
 {
     struct mail_setting mail;
@@ -248,7 +248,6 @@ static void add_row(struct cli_table *table, enum setting_id id, uint64_t epoch)
         cert_date((int64_t)(item->number / MS_IN_S), date), item->why);
 }
 
-/* Shows the setting of the command line, or all of them. */
 static int show(uint64_t epoch)
 {
     struct cli_table table;
@@ -319,7 +318,7 @@ static int carry_out(void)
             "Nothing is changed: see zhurnalctl status");
         return EXIT_UNREACHABLE;
     }
-    const uint64_t epoch = status->epoch; /* A change frees the status. */
+    const uint64_t epoch = status->epoch; /* Copy it, because a change frees the status. */
     for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
         set.is_on_by_default[id] = health_requires_by_default(status->orders, id);
     }

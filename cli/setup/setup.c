@@ -29,7 +29,7 @@ static struct setup {
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
     size_t count;
-    struct newcomer *first; /* It was paired before the cluster could be called. NULL: none. */
+    struct newcomer *first; /* Paired before the cluster could be called, or NULL. */
     struct takeover takeover;
     struct lost_machines lost;
     struct later_state later; /* Evidence of a state after the restored data. */
@@ -59,7 +59,7 @@ static int read_name(void)
     if (!newcomer_site(setup.name, setup.site)) {
         return EXIT_WRONG_USE;
     }
-    /* Browsers leave this port out, so no origin would match it. */
+    /* Remove port 443, because browsers omit it, and no origin would match the name. */
     char *port = setup.site + sub_name_host_size(setup.site);
     if (strcmp(port, ":443") == 0) {
         *port = '\0';
@@ -107,7 +107,7 @@ static int read_machines(const char *const *words, size_t count)
 
 /* ---- what the command line asks of each machine ---- */
 
-/* NULL: the command line asks for no portal on this machine. */
+/* Returns the site of the portal that the command line asks for on this machine, or NULL. */
 static const char *named_site(const struct newcomer *machine)
 {
     return setup.name != NULL || (machine == setup.machines && setup.portal != NULL) ? setup.site
@@ -122,14 +122,14 @@ static struct newcomer_plan plan_of(const struct newcomer *machine)
         .fellows = setup.machines,
         .fellow_count = setup.count};
     takeover_plan(&setup.takeover, machine, &plan);
-    /* Under a new authority a machine keeps its sub-name, also without --name. */
+    /* Under a new CA a machine keeps its sub-name, even without --name. */
     const bool keeps_sub_name = machine->offer != NULL && machine->offer->new_authority.len > 0 &&
         machine->offer->own_sub_name[0] != '\0';
     plan.shares = plan.site != NULL && plan.school == 0 && (setup.name != NULL || keeps_sub_name);
     return plan;
 }
 
-/* A machine in the place of a member gets that one's portal, whatever the options say. */
+/* A machine that replaces a member inherits that member's portal, whatever the options say. */
 static int check_heir(const struct newcomer *machine, const struct newcomer_plan *named)
 {
     struct newcomer_plan plan;
@@ -183,7 +183,7 @@ static int set_links(void)
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
-/* From then on `check` warns of what is not proven: see require_address in `set --help`. */
+/* After this, `check` warns of each unproven requirement: see require_address in `set --help`. */
 static int sign_requirements(uint64_t epoch)
 {
     struct district_settings *settings = &setup.district.settings;
@@ -193,7 +193,7 @@ static int sign_requirements(uint64_t epoch)
     return status == STATUS_OK ? EXIT_OK : say_error(&err);
 }
 
-/* Data in the first epoch were never restored, and may be of an earlier release. */
+/* Data of the first epoch was never restored, and may be of an earlier release, so it is exempt. */
 static int require_after_restore(uint64_t epoch)
 {
     return epoch > MEMBERS_FIRST_EPOCH ? sign_requirements(epoch) : EXIT_OK;
@@ -324,7 +324,7 @@ static int pair_members(void)
     return code;
 }
 
-/* A rehearsal may have left the data long ago. Its epoch tells when it was restored. */
+/* The data may be left from an old rehearsal. Its epoch shows when it was restored. */
 static int confirm_restored(const struct newcomer *restored)
 {
     const Zhurnal__Pairing__V1__Offer *offer = restored->offer;
@@ -373,7 +373,7 @@ static int resume(void)
             "otherwise two clusters accept writes. If this is a rehearsal, leave them running, and "
             "rehearse on a network that does not reach them",
             restored->name, living.address);
-        present_nodes_find(&setup.district.context, true); /* So --lost can name them all. */
+        present_nodes_find(&setup.district.context, true); /* Lists them all, for --lost. */
         return EXIT_REFUSED;
     }
     if (living.epoch != 0) {
@@ -437,7 +437,7 @@ static int add_others(void)
     }
     for (struct newcomer *machine = setup.machines; machine < end && code == EXIT_OK; machine++) {
         if (machine->record->node == 0) {
-            continue; /* It has only a portal, which has got a new authority. */
+            continue; /* The machine has only a portal, which has got a new CA. */
         }
         code = newcomer_enrol(district, machine, "setup");
         if (code == EXIT_OK && !district->context.json) {
@@ -517,7 +517,7 @@ static void report(void)
     }
 }
 
-/* The lowest school above `after` that a certificate names. 0: there is none. */
+/* Returns the lowest school above `after` that a certificate names, or 0 if there is none. */
 static uint64_t next_certified_school(uint64_t after)
 {
     const struct signed_settings *settings = setup.district.settings.settings;
@@ -544,7 +544,7 @@ static bool has_school(const Zhurnal__V1__SchoolsStatus *all, uint64_t school)
 }
 
 /* confirm_restored() does not know the schools after a recovery, or if an older version has
- * restored the data or runs join. The running node always tells them. */
+ * restored the data or runs join. The running node always reports its schools, so check again. */
 static void warn_of_lost_schools(void)
 {
     const Zhurnal__V1__StatusResponse *status = setup.district.cluster.status;
@@ -580,7 +580,7 @@ static int set_up(void)
         code = takeover_begin(&setup.takeover, district, setup.machines, setup.count);
     }
     if (code == EXIT_OK && (is_new || setup.takeover.has_begun)) {
-        code = guard(); /* These sign before the cluster can be asked. */
+        code = guard(); /* The next steps sign before the cluster can be asked. */
     }
     code = code == EXIT_OK ? takeover_sign(&setup.takeover) : code;
     code = code == EXIT_OK ? check_name() : code;

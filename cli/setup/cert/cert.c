@@ -80,7 +80,6 @@ static int init(const struct context *context)
 
 /* ---- cert issue ---- */
 
-/* Paths of what is written. */
 struct files {
     char authority[CLI_PATH_SIZE], certificate[CLI_PATH_SIZE], key[CLI_PATH_SIZE];
 };
@@ -106,7 +105,7 @@ static bool is_renewal_of(struct bytes newer, struct bytes older)
         certificate_parse(older, &b, NULL) == STATUS_OK && certificate_can_replace(&a, &b);
 }
 
-/* The authority's certificate goes beside the new one, so that the directory serves as --tls. */
+/* Writes the CA's certificate beside the new one, so that the directory can be given to --tls. */
 static int put_authority(const struct authority *authority, const char *path, struct error *err)
 {
     const struct bytes wanted = authority_certificate(authority);
@@ -308,7 +307,7 @@ static int issue_one(const struct context *context)
 
 /* ---- options ---- */
 
-/* arg is the kind of the certificate. */
+/* `arg` points to the kind of the certificate. */
 static bool take_who(void *arg, const char *text)
 {
     enum identity_kind kind = *(const enum identity_kind *)arg;

@@ -1,4 +1,4 @@
-/* What the parts of zhurnalctl cert share. Each returns the exit code. Threads: one. */
+/* The shared functions of zhurnalctl cert. Each returns an exit code. Threads: one. */
 #ifndef CLI_SETUP_CERT_CERT_H
 #define CLI_SETUP_CERT_CERT_H
 
@@ -9,14 +9,14 @@ enum { CERT_DATE_SIZE = 16 };
 
 struct cert_revoking {
     const char *kind, *name;
-    const char *why; /* NULL: none is given. */
-    bool anyway;     /* Also a name of which no certificate is known. */
+    const char *why; /* NULL: no reason is given. */
+    bool anyway;     /* Revoke the name even if it has no known certificate. */
 };
 
 int cert_list(const struct context *context);
 int cert_renew(const struct context *context);
 int cert_revoke(const struct context *context, const struct cert_revoking *revoking);
-/* is_new: a key that exists is replaced. */
+/* With is_new, an existing key is replaced. */
 int cert_log_key(const struct context *context, bool is_new);
 
 /* Copies log.pub, and for a node also log.key, to the directory of a new certificate. Missing files
@@ -24,10 +24,10 @@ int cert_log_key(const struct context *context, bool is_new);
 void cert_hand_on_log_key(
     const char *from, const char *to, const uint8_t cluster[UUID_SIZE], bool is_node);
 
-/* "2026-12-17". Returns date. */
+/* Writes a date such as "2026-12-17" into `date`, and returns `date`. */
 const char *cert_date(int64_t unix_s, char date[CERT_DATE_SIZE]);
 
-/* cert init --cluster ID. Returns the exit code. */
+/* Runs cert init --cluster ID. */
 int cert_init_successor(const struct context *context, const char *id);
 
 #endif

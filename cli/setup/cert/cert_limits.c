@@ -15,12 +15,12 @@ static const char *const CALLS[] = {
 
 enum {
     CALL_COUNT = sizeof CALLS / sizeof *CALLS,
-    KINDS_END = 1024, /* Above the fields of zhurnal.v1.Event. */
+    KINDS_END = 1024, /* Greater than all field numbers of zhurnal.v1.Event. */
 };
 
-/* The lists are written from these, so the order of the options makes no difference. */
+/* The lists of limits are written from these sets, so the order of the options does not matter. */
 static struct {
-    uint32_t roles; /* As 1 << role. */
+    uint32_t roles; /* Each role has the bit 1 << role. */
     bool calls[CALL_COUNT];
     bool events[KINDS_END];
     bool has_calls, has_events;
@@ -138,7 +138,7 @@ int cert_limits_of_options(struct certificate_request *request)
     return ok ? EXIT_OK : EXIT_WRONG_USE;
 }
 
-/* The authority refuses a request that names a school twice. */
+/* A request with a repeated school needs no special care here, because the CA refuses it. */
 static bool has_same_schools(
     const struct certificate_request *request, const struct identity *known)
 {

@@ -10,12 +10,12 @@
 
 #include <stdio.h>
 
-/* For rows of struct option_row. They need no arg. */
+/* These are callbacks for struct option_row. They ignore `arg`. */
 bool cert_limits_take_role(void *arg, const char *text);
 bool cert_limits_take_call(void *arg, const char *text);
 bool cert_limits_take_event(void *arg, const char *text);
 
-/* Gives the request the limits of the options. Returns the exit code. */
+/* Copies the limits of the options into the request. Returns the exit code. */
 int cert_limits_of_options(struct certificate_request *request);
 
 /* All certificates of a name have the same limits, because only a whole name can be revoked. So a
@@ -23,9 +23,9 @@ int cert_limits_of_options(struct certificate_request *request);
  * is refused, and so is one with other schools if the name is limited. Returns the exit code. */
 int cert_limits_keep(struct certificate_request *request, const struct signed_settings *settings);
 
-/* A line such as "frontend sms is limited to the roles guardian; the calls GetDiary". */
+/* Prints a line such as "frontend sms is limited to the roles guardian; the calls GetDiary". */
 void cert_limits_print(FILE *out, const char *name, const struct identity_limits *limits);
-/* An object with a list for each limit that there is, or null. The caller owns it. */
+/* Returns an object with a list for each limit, or null if there are none. The caller owns it. */
 json_t *cert_limits_to_json(const struct identity *identity);
 
 #endif

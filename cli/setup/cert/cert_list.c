@@ -48,7 +48,7 @@ static const char *kind_of(const struct signed_setting *item)
                                           : identity_kind_text(item->certificate.identity.kind);
 }
 
-/* The authority first, then the certificates by name, then the statements by their time. */
+/* Sorts the CA first, then the certificates by name, and then the other items by their time. */
 static int compare_signed_settings(const void *first, const void *second)
 {
     const struct signed_setting *a = *(const struct signed_setting *const *)first;
@@ -135,7 +135,7 @@ static int print_json(
 
 /* ---- for people ---- */
 
-/* A portal has a certificate for each school. They share a row. */
+/* A portal has a certificate for each school. These certificates share one row of the table. */
 static bool share_row(const struct settings_round *round, const struct signed_setting *a,
     const struct signed_setting *b)
 {
@@ -191,7 +191,7 @@ static void print_statement(
     } else if (signed_settings_ignore(settings, item)) {
         printf("This cluster ignores a revocation of %s %s from another epoch, of %s\n",
             kind_of(item), identity->name, date);
-        return; /* Its reason is not true here. */
+        return; /* The revocation's reason does not apply to this cluster. */
     } else if (item == signed_settings_recipient(settings)) {
         printf("The recipient of backups since %s is %s", date,
             hex_encode(item->recipient, SIGNED_RECIPIENT_SIZE, key));
@@ -257,7 +257,7 @@ static int print_signed_settings(const struct settings_round *round)
     return code;
 }
 
-/* The list is printed in any case, but a script must learn that it may be old. */
+/* The list is printed even if a node did not answer, but a script must learn that it may be old. */
 static int say_who_is_missing(const struct settings_round *round)
 {
     const struct district_settings *district = &round->district;

@@ -1,5 +1,5 @@
-/* zhurnalctl cert log-key: makes the key that signs checkpoints, and gives it to all nodes. And the
- * part of `cert issue` that hands its files on. */
+/* zhurnalctl cert log-key: makes the key that signs checkpoints, and gives it to all nodes. This
+ * file also has the part of `cert issue` that copies the files of that key. */
 #include "base/directory.h"
 #include "base/node_name.h"
 #include "cli/common/json_out.h"
@@ -14,7 +14,7 @@
 
 /* ---- cert issue ---- */
 
-/* `cert issue --name log` writes a file of the same name, which must not be replaced. */
+/* Copies log.key, but never replaces the file of that name from `cert issue --name log`. */
 static int hand_on_private(
     const char *from, const char *to, const uint8_t cluster[UUID_SIZE], struct error *err)
 {
@@ -67,7 +67,7 @@ static bool key_at(const struct giving *giving, unsigned endpoint, struct note_k
         note_key_parse(bytes_of_text(status->log_key), key, NULL) == STATUS_OK;
 }
 
-/* Old checkpoints must stay verifiable, also if this copy of the directory never had their key. */
+/* Adds the nodes' keys to log.pub, which may lack them. Old checkpoints must stay verifiable. */
 static int list_keys_in_use(const struct giving *giving, struct error *err)
 {
     struct note_keys keys;

@@ -21,9 +21,9 @@ enum {
 struct renewal {
     struct settings_round round;
     int64_t now_s;
-    int64_t ends_s; /* Of the authority. */
+    int64_t ends_s; /* When the CA's certificate expires. */
     struct cli_table table;
-    unsigned left_out; /* Machines that need a longer certificate, and get none. */
+    unsigned left_out; /* How many machines need a renewal, but get none. */
 };
 
 static void add_row(struct renewal *renewal, const char *kind, const struct identity *identity,
@@ -95,7 +95,7 @@ static bool is_for_same_job(const struct certificate *first, const struct certif
         memcmp(first->hosts_sha256, second->hosts_sha256, SHA256_SIZE) == 0;
 }
 
-/* When the key was first certified. A renewal does not make it any newer. */
+/* Returns when the key was first certified. A renewal does not make the key newer. */
 static int64_t first_certified_s(
     const struct signed_settings *settings, const struct certificate *of)
 {
@@ -125,7 +125,7 @@ static bool has_newest_key(const struct signed_settings *settings, const struct 
     return true;
 }
 
-/* A portal reports with one certificate, and fetches all that are for its key. */
+/* A portal reports with only one certificate, but fetches all certificates of its key. */
 static bool fetches_signed_settings(
     const struct settings_round *round, const struct certificate *shown)
 {
@@ -169,7 +169,7 @@ static int renew_one(struct renewal *renewal, const struct signed_setting *item,
         : !has_newest_key(settings, certificate) ? "not renewed: a newer key has this name"
         : !fetches ? "not renewed: it fetches no orders. Upgrade it, or use cert issue"
                    : NULL;
-    /* A key that was given up, or a front end that calls now and then, is nothing to report. */
+    /* Do not report a key that was given up, or a front end that calls only occasionally. */
     bool is_expected = use.is_reported && longest == NULL && has_newest_key(settings, certificate);
     if (!use.is_shown && (!is_expected || ends_s >= renewal->ends_s)) {
         return STATUS_OK;
@@ -243,7 +243,7 @@ static int renew_machines(struct renewal *renewal, struct error *err)
 
 /* ---- the directory's own certificates ---- */
 
-/* setup names the file of a caller after its school, or else after its kind. */
+/* setup names a caller's file after its school or, if it has no school, after its kind. */
 static bool is_in_directory(const char *directory, const struct certificate *certificate)
 {
     const struct identity *identity = &certificate->identity;

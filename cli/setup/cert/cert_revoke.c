@@ -16,7 +16,7 @@ static int read_name(const struct cert_revoking *revoking, struct identity *iden
         return EXIT_WRONG_USE;
     }
     if (identity->kind == IDENTITY_NODE && !hex_parse_id(revoking->name, &identity->node)) {
-        return EXIT_OK; /* It may be a host, which find_node() looks up. */
+        return EXIT_OK; /* The name may be a host, which find_node() looks up. */
     }
     if (!identity_name_is_valid(revoking->name)) {
         say("no certificate can have the name '%s': zhurnalctl cert list shows the names",
@@ -35,7 +35,7 @@ static int read_name(const struct cert_revoking *revoking, struct identity *iden
 static int find_node(const struct settings_round *round, const char *host, struct identity *named)
 {
     const struct signed_settings *settings = round->district.settings;
-    uint64_t found[2] = {0}; /* A revoked one, so that the command can be repeated; any other. */
+    uint64_t found[2] = {0}; /* [0]: a revoked node, for a repeated command. [1]: any other. */
     for (size_t i = 0; i < signed_settings_count(settings); i++) {
         const struct signed_setting *item = signed_settings_at(settings, i);
         const struct identity *identity = &item->certificate.identity;
@@ -76,7 +76,7 @@ static void warn_of_slip(const struct settings_round *round, const struct identi
     }
 }
 
-/* A wrong name would leave the stolen certificate in force, and look like a success. */
+/* With a mistyped name the command would seem to succeed, but the stolen certificate stay valid. */
 static int check_known(const struct signed_settings *settings, const struct identity *named)
 {
     if (signed_settings_certify(settings, named->kind, named->name) ||

@@ -1,4 +1,4 @@
-/* zhurnalctl cert init --cluster: a new authority for a cluster that exists. */
+/* zhurnalctl cert init --cluster: makes a new CA for an existing cluster. */
 #include "base/directory.h"
 #include "base/file.h"
 #include "base/hex.h"
@@ -34,7 +34,7 @@ static int create(const char *dir, const uint8_t cluster[UUID_SIZE], struct erro
         status = file_replace(
             place(dir, FINGERPRINT_FILE, path), bytes_of(MARK, sizeof MARK - 1), FILE_PRIVATE, err);
     }
-    /* Without ca.pem, this key has never signed anything. */
+    /* There is no ca.pem, so a leftover ca.key has never signed anything. */
     status = status == STATUS_OK ? file_remove(place(dir, "ca.key", path), err) : status;
     if (status == STATUS_OK) {
         status = authority_create(&authority, cluster, (int64_t)time(NULL), err);

@@ -132,8 +132,8 @@ int district_note_members(const struct leader_search *cluster, const char *dir)
 {
     struct context members;
     list_members(cluster, &members);
-    /* Halfway through a swap of addresses, no member is listed where one of the two answers. Only
-     * the file still leads to that node, which may be the leader. */
+    /* During a swap of addresses, one of the two nodes answers at an address that no member has.
+     * Only the old file leads to that node, which may be the leader, so keep the file. */
     return members.endpoint_count > 0 && !has_address_twice(&members)
         ? options_save_endpoints(dir, &members)
         : EXIT_OK;

@@ -16,8 +16,8 @@
 
 /* This struct is large, so make it static. */
 struct district_directory {
-    struct context context; /* A copy. It calls as the operator. */
-    int lock;               /* -1: the directory has no authority yet. */
+    struct context context; /* A copy, with the operator's certificate. */
+    int lock;               /* -1: the directory has no CA yet. */
     bool has_inventory;
     struct inventory inventory;
     struct district_settings settings; /* .settings NULL: the directory has no CA yet. */
@@ -27,13 +27,13 @@ struct district_directory {
 
 /* ---- district.c ---- */
 
-/* Reads what is there, and changes nothing. may_be_new: the directory need not exist. Call
- * district_leave() in every case. */
+/* Locks and reads the directory, and changes nothing. With may_be_new, the directory need not
+ * exist. Call district_leave() in every case. */
 int district_enter(
     struct district_directory *district, const struct context *context, bool may_be_new);
 void district_leave(struct district_directory *district);
 
-/* Returns path. */
+/* Writes the path of the directory's file `name` into `path`, and returns `path`. */
 const char *district_path(
     const struct district_directory *district, const char *name, char path[CLI_PATH_SIZE]);
 bool district_has(const struct district_directory *district, const char *name);
@@ -43,32 +43,32 @@ int district_save(struct district_directory *district);
 
 /* Opens `cluster`, and calls district_share(), district_complete() and district_learn_portals(). */
 int district_connect(struct district_directory *district);
-/* Gets the leader's status anew. It waits for a leader as long as --timeout says. */
+/* Gets the leader's status again. It waits up to --timeout for a leader. */
 int district_await_leader(struct district_directory *district);
 /* Updates `endpoints`, saves, and exchanges the signed settings with all members that answer. */
 int district_share(struct district_directory *district);
 /* Asks all members. Prints the settings that their round trips need, and those not in force. */
 void district_advise(struct district_directory *district);
 
-/* From now on only this node is called, until it names others. */
+/* Makes this address the only endpoint, until its node reports other members. */
 int district_begin_at(struct district_directory *district, const char *address);
 
-/* Writes the members of the last leader_view() to DIR/endpoints, unless two have one address. */
+/* Writes the members of the last leader_view() to DIR/endpoints, unless two share an address. */
 int district_note_members(const struct leader_search *cluster, const char *dir);
 
 /* ---- district_portals.c ---- */
 
-/* Whether that pairing has made a portal which is not revoked. */
+/* Returns whether this pairing has made a portal that is not revoked. */
 bool district_has_portal(
     const struct district_directory *district, const struct paired_machine *machine);
 /* Returns whether the machine's node is revoked or, if its pairing made no node, its portal. */
 bool district_has_ended(
     const struct district_directory *district, const struct paired_machine *machine);
-/* Whether the node has a certificate of this authority, and is not revoked. */
+/* Returns whether the node has a certificate of this CA, and is not revoked. */
 bool district_trusts_node(const struct district_directory *district, uint64_t node);
 
-/* Whether this portal has never called the leader, and the node on its machine is trusted but no
- * member. That is so for the machines of a rehearsal, and in a rehearsal for the real ones. */
+/* Returns whether this portal has never called the leader, and its machine's node is trusted but no
+ * member. The real cluster sees a rehearsal's machines like that, and a rehearsal the real ones. */
 bool district_portal_is_stranger(const struct district_directory *district, const char *name);
 
 /* Returns the newest portal of only this school, or else the newest one of all schools. Among the
@@ -76,13 +76,13 @@ bool district_portal_is_stranger(const struct district_directory *district, cons
 const struct paired_machine *district_portal(
     const struct district_directory *district, uint64_t school);
 
-/* Another copy of the directory may have paired portals. This adds what the leader knows of them to
- * the inventory, for this command. */
+/* Adds the portals that only the leader knows to the inventory, for this command only. Another copy
+ * of the directory may have paired them. */
 void district_learn_portals(struct district_directory *district);
 
 /* ---- district_keys.c ---- */
 
-/* Makes the directory and its authority, if they are missing. */
+/* Makes the directory and its CA, if they are missing. */
 int district_make(struct district_directory *district);
 /* Makes the certificates of operator, founder and auditor, and portal.key, if they are missing.
  * Before the cluster is created, it makes log.key too. */
@@ -91,7 +91,7 @@ int district_complete(struct district_directory *district);
  * may_create: that key is made if it is missing. */
 int district_encrypt(struct district_directory *district, bool may_create);
 
-/* Whether backup.key is there, and belongs to this public key. Empty: to any. */
+/* Returns whether backup.key exists and matches this public key. An empty one matches any key. */
 bool district_opens_backups(const struct district_directory *district, struct bytes recipient);
 
 /* Makes NAME.pem and NAME.key for a caller that uses this directory, if they are missing or
@@ -108,7 +108,7 @@ int district_certify(struct district_directory *district, const struct certifica
 int district_certify_portal(struct district_directory *district, const char *name,
     struct bytes public_key, uint64_t school);
 
-/* What the nodes that answer have seen of a certificate. */
+/* How a certificate is used, according to the nodes that answer. */
 struct cert_use {
     bool is_shown;    /* A node uses it, or has a connection with it now. */
     bool is_reported; /* A portal that fetches signed settings has used it. */
@@ -124,10 +124,10 @@ const char *district_older_key(uint64_t school, char name[DISTRICT_FILE_NAME_SIZ
 int district_vault_key(
     const struct district_directory *district, uint64_t school, uint8_t key[KEYS_KEY_SIZE]);
 
-/* Whether `school add` has made a certificate for the school, in this copy of the directory or in
- * another one. Portals for all schools serve exactly these. */
+/* Returns whether `school add` has made a certificate for the school, in any copy of the directory.
+ * A portal for all schools serves exactly the schools for which this is true. */
 bool district_has_school(const struct district_directory *district, uint64_t school);
-/* The lowest such school above `after`. 0: there is none. */
+/* Returns the lowest school above `after` for which district_has_school() is true, or 0. */
 uint64_t district_next_school(const struct district_directory *district, uint64_t after);
 
 #endif

@@ -28,7 +28,7 @@ static int make_authority(struct district_directory *district, struct error *err
     uint8_t cluster[UUID_SIZE];
     struct authority *authority;
     random_bytes(cluster, sizeof cluster);
-    /* Without ca.pem, this key has never signed anything. */
+    /* There is no ca.pem, so a leftover ca.key has never signed anything. */
     (void)unlink(district_path(district, "ca.key", path));
     int status = authority_create(&authority, cluster, (int64_t)time(NULL), err);
     if (status == STATUS_OK) {
@@ -248,7 +248,7 @@ int district_complete(struct district_directory *district)
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds && code == EXIT_OK; i++) {
         code = district_make_caller(district, identity_kind_text(kinds[i]), kinds[i], 0);
     }
-    /* With a new key in place of a lost one, no password would be right any more. */
+    /* A lost portal.key is not replaced if there are schools: all passwords would become wrong. */
     if (code == EXIT_OK && !district_has(district, "portal.key") &&
         district_next_school(district, 0) == 0) {
         code = make_secret(district, "portal.key");

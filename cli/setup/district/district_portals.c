@@ -93,7 +93,7 @@ static bool is_paired(const Zhurnal__V1__OrdersStatus *settings, const char *nam
     return false;
 }
 
-/* join has written the name into the portal's file, as https://NAME. */
+/* Reads the portal's host name from its configuration, where join has written https://NAME. */
 static bool read_site(const char *configured, char site[ASSIGNMENT_NAME_SIZE])
 {
     static const char SCHEME[] = "https://";

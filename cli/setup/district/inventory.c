@@ -56,7 +56,7 @@ struct added_school *inventory_add_school(struct inventory *inventory, uint64_t 
 
 /* ---- reading ---- */
 
-/* Each of these returns true if the line has this name and a valid value, which it has taken. */
+/* Each of these stores the value and returns true if the line has this name and a valid value. */
 
 static bool take_text(const struct ini_line *line, const char *name, char *out, size_t size)
 {
@@ -93,10 +93,9 @@ static bool take_letters(const struct ini_line *line, struct paired_machine *mac
     return fits;
 }
 
-/* Returns -1 if the line names no state. */
 static int state_in(const struct ini_line *line)
 {
-    /* Earlier releases have noted a revocation here too. */
+    /* Earlier releases wrote the state "gone" for a revoked member. */
     const char *word = strcmp(line->value, "gone") == 0 ? "member" : line->value;
     for (int i = 0; strcmp(line->name, "state") == 0 && MACHINE_STATES[i] != NULL; i++) {
         if (strcmp(word, MACHINE_STATES[i]) == 0) {

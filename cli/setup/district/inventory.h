@@ -16,9 +16,9 @@
 enum { INVENTORY_MACHINES_MAX = 1024, INVENTORY_SCHOOLS_MAX = 4096 };
 
 enum machine_state {
-    MACHINE_SENT,   /* The assignment may or may not have reached it. */
+    MACHINE_SENT,   /* The assignment may or may not have reached the machine. */
     MACHINE_PAIRED, /* The machine has confirmed the assignment. */
-    MACHINE_MEMBER, /* Its node has voted. */
+    MACHINE_MEMBER, /* The machine's node has become a voter. */
 };
 
 /* One use of one pairing code. A machine that has run join twice has two of these. */
@@ -27,16 +27,16 @@ struct paired_machine {
     enum machine_state state;
     /* Empty: this portal is known only from the cluster, and is not written to the file. */
     char address[FOUNDING_ADDRESS_SIZE];
-    uint64_t node;     /* 0: it got only a portal. */
-    uint64_t beside;   /* The node that shares the machine with that portal. 0: none. */
-    uint64_t replaces; /* The node whose place it takes. 0: none. */
+    uint64_t node;     /* 0: the machine got only a portal. */
+    uint64_t beside;   /* The existing node on the portal's machine. 0: none. */
+    uint64_t replaces; /* The node that this one replaces. 0: none. */
     bool founds;
-    char portal[IDENTITY_NAME_SIZE];     /* The name in its certificates. Empty: it has none. */
-    char site[ASSIGNMENT_NAME_SIZE];     /* The host name by which browsers come to it. */
+    char portal[IDENTITY_NAME_SIZE];     /* The name in the portal's certificates. Empty: none. */
+    char site[ASSIGNMENT_NAME_SIZE];     /* The host name at which browsers reach the portal. */
     char old_portal[IDENTITY_NAME_SIZE]; /* The portal that the machine had before. */
-    uint64_t school;                     /* The only one that the portal serves. 0: all. */
-    /* If machines share the site: the letter of its sub-name, and the set of all that it knows
-     * (cli/setup/pairing/sub_name.h). Otherwise 0. */
+    uint64_t school;                     /* The only school that the portal serves. 0: all. */
+    /* If several machines share the site: the letter of this machine's sub-name, and the set of all
+     * letters that it knows (cli/setup/pairing/sub_name.h). Otherwise both are 0. */
     char letter;
     unsigned letters;
 };
@@ -44,7 +44,7 @@ struct paired_machine {
 /* A school is noted before it is registered. The cluster has only a hash of the code. */
 struct added_school {
     uint64_t id;
-    char code[KEYS_CODE_SIZE]; /* The last one that this directory has made for a head. */
+    char code[KEYS_CODE_SIZE]; /* The last one-time code that this directory made for a head. */
 };
 
 struct inventory {
@@ -70,7 +70,7 @@ struct paired_machine *inventory_add_machine(
     struct inventory *inventory, const uint8_t pin[PAIRING_PIN_SIZE]);
 struct added_school *inventory_add_school(struct inventory *inventory, uint64_t id);
 
-/* The node on the machine. 0: none. */
+/* Returns the node on the machine, or 0 if it has none. */
 static inline uint64_t machine_node(const struct paired_machine *machine)
 {
     return machine->node != 0 ? machine->node : machine->beside;

@@ -8,7 +8,7 @@
 
 enum { DNS_ADDRESSES_MAX = 4 * SUB_NAMES_MAX };
 
-/* As inet_ntop() writes them. */
+/* IP addresses as text, in the form of inet_ntop(). */
 struct dns_addresses {
     char list[DNS_ADDRESSES_MAX][INET6_ADDRSTRLEN];
     size_t count;
@@ -16,8 +16,8 @@ struct dns_addresses {
 
 struct dns_machine {
     char sub_name[ASSIGNMENT_NAME_SIZE]; /* Without a port. */
-    struct dns_addresses own;            /* At which the nodes call it. None: not known. */
-    struct dns_addresses found;          /* For the sub-name. */
+    struct dns_addresses own;            /* Where the nodes call the machine. Empty: not known. */
+    struct dns_addresses found;          /* The addresses that DNS has for the sub-name. */
 };
 
 void dns_addresses_add(struct dns_addresses *addresses, const char *address);
@@ -26,8 +26,8 @@ bool dns_is_loopback(const char *address);
 /* The internet cannot reach a private address, so DNS may have a router's address instead. */
 bool dns_is_private(const char *address);
 
-/* Adds a line for each fault, or one for all if no sub-name is right. found has the addresses of
- * the name. */
+/* Adds a line for each fault, or a single line if no sub-name is right. `found` has the addresses
+ * that DNS returned for `name`. */
 void dns_records_check(struct buffer *faults, const char *name, const struct dns_addresses *found,
     const struct dns_machine *machines, size_t count);
 

@@ -47,7 +47,7 @@ static bool is_on(const struct paired_machine *portal, const struct newcomer *ma
                 (offer->node != 0 && offer->node == machine_node(portal))));
 }
 
-/* Whether the portal goes on as it is when these machines are paired. */
+/* Returns whether the portal remains in service unchanged when these machines are paired. */
 static bool stays(const struct district_directory *district, const struct paired_machine *portal,
     const struct newcomer *machines, size_t count)
 {
@@ -65,8 +65,8 @@ struct dealing {
     const struct district_directory *district;
     const struct newcomer_plan *plan;
     unsigned taken;
-    unsigned known;  /* To the portals that stay as they are. */
-    bool only_known; /* The others are not paired again, so they learn no new letter. */
+    unsigned known;  /* The letters that the unchanged portals know. */
+    bool only_known; /* The other machines are not paired again, so they learn no new letter. */
     char letters[NEWCOMERS_MAX];
 };
 
@@ -85,7 +85,7 @@ static void look_at_others(struct dealing *dealing)
     }
 }
 
-/* The letter whose sub-name is the host of this address. 0: there is none. */
+/* Returns the bit of the letter whose sub-name is the host of this address, or 0. */
 static unsigned letter_of_host(const char *address, const char *site)
 {
     char sub_name[ASSIGNMENT_NAME_SIZE];
@@ -99,8 +99,8 @@ static unsigned letter_of_host(const char *address, const char *site)
     return 0;
 }
 
-/* The nodes call each other by these names, so no other machine may get one of them. The exception
- * is the machine that is replaced. */
+/* Returns the letters whose sub-names are hosts of other machines. The nodes call each other by
+ * these names, so this machine must not get one, except that of the machine that it replaces. */
 static unsigned letters_of_other_hosts(
     const struct dealing *dealing, const struct newcomer *machine)
 {
@@ -147,7 +147,7 @@ static unsigned claimed(
     return claim == PAIRED ? letters : letters & ~letters_of_other_hosts(dealing, machine);
 }
 
-/* 0: the set is empty. */
+/* Returns the first letter of the set, or 0 if the set is empty. */
 static char first_of(unsigned letters)
 {
     for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
@@ -248,7 +248,7 @@ int shared_name_inherit(const struct district_directory *district, const struct 
     const unsigned own = claimed(&dealing, machine, PAIRED) | claimed(&dealing, machine, REPLACES) |
         claimed(&dealing, machine, CONFIGURED);
     const unsigned bit = sub_name_bit(dealing.letters[0]);
-    /* A portal that the machine has for another purpose stays, unless one was asked for. */
+    /* If the machine has a portal for another purpose, keep it, unless the command asks for one. */
     const bool is_free =
         plan->site != NULL || machine->offer == NULL || machine->offer->portal[0] == '\0';
     if ((bit & own) == 0 && (!is_free || (bit & dealing.known) == 0)) {

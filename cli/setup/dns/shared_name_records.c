@@ -1,4 +1,4 @@
-/* The records in DNS that a shared name needs. */
+/* Prints and checks the DNS records that a shared name needs. */
 #include "base/endpoint.h"
 #include "cli/common/json_out.h"
 #include "cli/setup/dns/dns_records.h"
@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-/* The machines that serve the name, by their letters. It is large, so make it static. */
+/* The machines that serve the name, sorted by letter. This struct is large, so make it static. */
 struct serving {
     char name[ASSIGNMENT_NAME_SIZE]; /* Without a port. */
     struct dns_machine machines[SUB_NAMES_MAX];
@@ -76,8 +76,8 @@ static void find(struct serving *serving, const struct district_directory *distr
     }
 }
 
-/* Whether the nodes call another machine than this one by the name. Such a record would cut that
- * machine off. */
+/* Returns whether the nodes use `name` to call another machine than number `at`. A record that
+ * points the name to machine `at` would make that other machine unreachable. */
 static bool is_host_of_other(const struct serving *serving, const char *name, size_t at)
 {
     for (size_t i = 0; serving->group != NULL && i < serving->group->n_members; i++) {
@@ -88,7 +88,7 @@ static bool is_host_of_other(const struct serving *serving, const char *name, si
     return false;
 }
 
-/* Returns whether there is such a name. */
+/* Warns and returns true if the name or a sub-name is the host of another machine. */
 static bool warn_of_hosts(const struct serving *serving)
 {
     bool has_name = false, has_sub_name = false;
@@ -112,7 +112,7 @@ static bool warn_of_hosts(const struct serving *serving)
     return has_name || has_sub_name;
 }
 
-/* Returns whether the address is a private one. */
+/* Adds the records that point `name` to machine `at`. Returns whether an address is private. */
 static bool add_records(json_t *list, const char *name, const struct serving *serving, size_t at)
 {
     if (is_host_of_other(serving, name, at)) {

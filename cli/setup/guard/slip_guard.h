@@ -16,9 +16,9 @@
 
 /* ---- slip_guard_pairing.c ---- */
 
-/* plans[i] is what the command line asks of machines[i]. newcomer_pair() takes only a machine that
- * has passed. Without a connection the machines' data and the directory decide. So call it that way
- * only if no node answers, and again when one does. */
+/* plans[i] is what the command line asks of machines[i]. newcomer_pair() accepts only a machine
+ * that has passed this check. Without a connection, the check uses only the machines' data and the
+ * directory. So call it that way only if no node answers, and call it again when one does. */
 int slip_guard_pairing(struct district_directory *district, struct newcomer *machines,
     const struct newcomer_plan *plans, size_t count);
 
@@ -34,15 +34,15 @@ int slip_guard_revoking(const struct settings_round *round, enum identity_kind k
 
 /* ---- slip_guard_sense.c ---- */
 
-/* What follows if the command ends something that works, while another of its sort is failing. */
+/* What to do if the command would end a healthy node or portal while another one is failing. */
 enum slip_answer {
     SLIP_REFUSES,
-    SLIP_WARNS, /* A stolen key may be in use, so a revocation is never held up. */
+    SLIP_WARNS, /* A stolen key may be in use, so a revocation is never delayed. */
     SLIP_ANYWAY,
 };
 
-/* Both come after leader_view(). successor is the node that replaces it, or 0 if that has no id
- * yet. A replacement also ends the portal on the node's machine. */
+/* Call the first two after leader_view(). `successor` is the node that replaces `node`, or 0 if it
+ * has no id yet. A replacement also revokes the portal on the node's machine. */
 int slip_guard_ending_node(struct leader_search *cluster, uint64_t node, enum slip_answer answer);
 int slip_guard_replacing(
     struct leader_search *cluster, uint64_t node, uint64_t successor, enum slip_answer answer);

@@ -9,13 +9,13 @@
 
 struct pairing {
     struct district_directory *district;
-    const struct newcomer *machines; /* All of the command. */
+    const struct newcomer *machines; /* All machines of the command. */
     size_t count;
-    const struct newcomer *machine; /* The one that is checked. */
+    const struct newcomer *machine; /* The machine that is being checked. */
     const struct newcomer_plan *plan;
 };
 
-/* NULL: the node is no member, or no node answers. */
+/* Returns NULL if the node is not a member, or if no node answers. */
 static const Zhurnal__V1__MemberStatus *member_of(const struct pairing *p, uint64_t node)
 {
     return p->district->is_connected ? leader_member(&p->district->cluster, node) : NULL;
@@ -49,7 +49,7 @@ int slip_guard_address(const struct newcomer *machine, const char *home)
     return code;
 }
 
-/* A restore may use the id of an old node again, but it begins an epoch after all its pairings. */
+/* A restore may reuse an old node's id, but its epoch begins after all pairings of that node. */
 static bool is_certified_in_epoch(
     const struct signed_settings *settings, const Zhurnal__Pairing__V1__Offer *offer)
 {
@@ -65,7 +65,7 @@ static bool is_certified_in_epoch(
     return false;
 }
 
-/* The address at which the machine's data belongs. NULL: it is free to move, as after a restore. */
+/* Returns the address at which the machine's data belongs. NULL: any, as after a restore. */
 static const char *find_home(const struct pairing *p)
 {
     const struct district_directory *district = p->district;
@@ -88,7 +88,7 @@ static const char *find_home(const struct pairing *p)
     if (offer->address[0] != '\0') {
         return offer->address;
     }
-    return noted != NULL ? noted->address : NULL; /* An older join does not tell. */
+    return noted != NULL ? noted->address : NULL; /* An older join sends no address. */
 }
 
 static bool is_old(const struct pairing *p)
@@ -162,7 +162,7 @@ static int check_place(const struct pairing *p)
     const char *name = p->machine->name;
     for (size_t i = 0; i < p->count; i++) {
         if (newcomer_is_restored(p->district, &p->machines[i])) {
-            return EXIT_OK; /* The only member leaves its address first. */
+            return EXIT_OK; /* The restored member leaves its address first. */
         }
     }
     for (size_t i = 0; group != NULL && i < group->n_members; i++) {

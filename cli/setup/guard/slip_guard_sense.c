@@ -15,7 +15,7 @@ static int object(const char *named, const char *other, const char *fault, enum 
 
 /* ---- nodes ---- */
 
-/* NULL: the member works. */
+/* Returns what is wrong with the member, or NULL if it is healthy. */
 static const char *fault_of_node(
     struct leader_search *cluster, const Zhurnal__V1__MemberStatus *member)
 {
@@ -39,7 +39,7 @@ static int check_nodes(struct leader_search *cluster, uint64_t node, enum slip_a
     const Zhurnal__V1__GroupStatus *group = leader_group(cluster);
     for (size_t i = 0; i < group->n_members; i++) {
         const Zhurnal__V1__MemberStatus *member = group->members[i];
-        /* An earlier attempt to replace this node may have got stuck. */
+        /* Skip the node's successor: an earlier attempt at this replacement may be stuck. */
         const char *fault = member->node != node && member->replaces != node
             ? fault_of_node(cluster, member)
             : NULL;
@@ -58,8 +58,8 @@ int slip_guard_ending_node(struct leader_search *cluster, uint64_t node, enum sl
         : EXIT_OK;
 }
 
-/* Only silence counts here. An address may fail only because DNS lags behind the last replacement.
- * Returns the node beside a silent portal, if the portal beside this node reports. Otherwise 0. */
+/* If the portal on this node's machine reports, returns the node of a portal that does not.
+ * Otherwise 0. A failing address does not count: DNS may only lag behind the last replacement. */
 static uint64_t find_silent_portal(
     const struct leader_search *cluster, const struct served *served, uint64_t node)
 {
@@ -77,7 +77,7 @@ static uint64_t find_silent_portal(
     return has_working ? failing : 0;
 }
 
-/* A portal may report to any member, so only all of them can tell that it is silent. */
+/* A portal may report to any member, so all members must be asked whether it has stopped. */
 static int check_portals_of_members(
     struct leader_search *cluster, uint64_t node, enum slip_answer answer)
 {
@@ -105,7 +105,7 @@ static int check_portals_of_members(
 int slip_guard_replacing(
     struct leader_search *cluster, uint64_t node, uint64_t successor, enum slip_answer answer)
 {
-    /* Once the successor is a member, the leader goes on by itself. */
+    /* Once the successor is a member, the leader completes the replacement by itself. */
     if (answer == SLIP_ANYWAY || leader_member(cluster, successor) != NULL ||
         !is_working_voter(cluster, node)) {
         return EXIT_OK;
@@ -116,7 +116,7 @@ int slip_guard_replacing(
 
 /* ---- portals ---- */
 
-/* NULL: the portal works, or may be starting. */
+/* Returns what is wrong with the portal, or NULL if it works or may be starting. */
 static const char *fault_of_portal(const struct served *served, const struct served_portal *portal)
 {
     if (portal->state == SERVED_SILENT) {

@@ -10,7 +10,6 @@
 
 #define UNKNOWN_ADDRESS "an unknown address"
 
-/* How a name fits a node. */
 enum fit { FITS_NOT, FITS_WITHOUT_PORT, FITS };
 
 static void add(struct former_members *set, uint64_t node)
@@ -24,7 +23,6 @@ static void add(struct former_members *set, uint64_t node)
     set->nodes[set->count++] = node;
 }
 
-/* Returns 0 if the item is not the certificate of a node. */
 static uint64_t node_of(const struct signed_setting *item)
 {
     const struct identity *identity = &item->certificate.identity;
@@ -64,7 +62,7 @@ static const struct signed_setting *item_at(const struct former_search *search, 
         : NULL;
 }
 
-/* Before a new authority reaches the cluster, only the former one knows the members. */
+/* Before a new CA has reached the cluster, only the former CA's items list the members. */
 static bool is_trusted(const struct former_search *search, const struct signed_setting *item)
 {
     return district_trusts_node(search->district, node_of(item)) ||
@@ -192,7 +190,7 @@ enum former_match former_members_find(
             return FORMER_UNCLEAR;
         }
     }
-    return FORMER_FOUND; /* None of them is left to revoke. */
+    return FORMER_FOUND; /* All nodes at this host are revoked already. */
 }
 
 const char *former_member_address(

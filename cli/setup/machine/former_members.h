@@ -7,7 +7,6 @@
 
 #include "cli/setup/machine/newcomer.h"
 
-/* A set of ids. */
 struct former_members {
     uint64_t nodes[2 * SIGNED_SETTINGS_CERTIFICATES_MAX];
     size_t count;
@@ -17,16 +16,15 @@ struct former_members {
  * `machines`. */
 struct former_search {
     struct district_directory *district;
-    const struct signed_settings
-        *former_signed_settings; /* Those of the former authority. NULL: there is none. */
-    struct newcomer *machines;   /* Those that the command pairs. */
+    const struct signed_settings *former_signed_settings; /* The former CA's items, or NULL. */
+    struct newcomer *machines;                            /* The machines that the command pairs. */
     size_t count;
 };
 
 enum former_match {
     FORMER_NONE,
     FORMER_FOUND,
-    FORMER_UNCLEAR, /* Several have had this host, and their ports are not known. */
+    FORMER_UNCLEAR, /* Several members have had this host, and their ports are not known. */
 };
 
 /* Adds the former members that have this id, address or host. Revoked ones count too, so that a
@@ -34,17 +32,17 @@ enum former_match {
 enum former_match former_members_find(
     const struct former_search *search, const char *name, struct former_members *found);
 
-/* Whether the name may mean this node. Its port is not compared, because it may have moved. */
+/* Returns whether `name` may mean this node. The port is ignored, as the node may have moved. */
 bool former_member_may_be(
     const struct district_directory *district, uint64_t node, const char *name);
 
-/* Whether this certificate names the host. */
+/* Returns whether this certificate contains the host. */
 bool former_member_is_certified_at(const struct signed_setting *item, const char *host);
 
 /* Adds the former members that are not revoked. */
 void former_members_trusted(const struct former_search *search, struct former_members *found);
 
-/* Whether pairing has put a portal on the machine of this node. */
+/* Returns whether pairing has put a portal on the machine of this node. */
 bool former_member_had_portal(const struct signed_settings *settings, uint64_t node);
 
 /* Printed by each command that revokes a portal, and cannot name its DNS records. */
@@ -52,10 +50,10 @@ bool former_member_had_portal(const struct signed_settings *settings, uint64_t n
     "remove the DNS records that still lead to a revoked portal: browsers may wait for minutes " \
     "there"
 
-/* Whether one of the machines that the command pairs has this node. */
+/* Returns whether one of the machines that the command pairs has this node. */
 bool former_search_pairs(const struct former_search *search, uint64_t node);
 
-/* The node's address, or else a host that its certificate names. Returns out. */
+/* Writes the node's address, or else a host of its certificate, into `out`. Returns `out`. */
 const char *former_member_address(
     const struct former_search *search, uint64_t node, char out[ENDPOINT_SIZE]);
 

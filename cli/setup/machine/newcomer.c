@@ -28,7 +28,7 @@ enum {
 
 /* ---- HOST=CODE ---- */
 
-/* Lower case, and Russian letters as DNS has them. A port and brackets stay. */
+/* Converts a host to lower case, and Russian letters to their DNS form. Keeps port and brackets. */
 static bool to_ascii(const char *text, size_t size, char out[FOUNDING_ADDRESS_SIZE])
 {
     char *encoded = NULL;
@@ -77,7 +77,7 @@ bool newcomer_has_code(const char *text)
     size_t size = strcspn(sign + 1, "@");
     size_t digits = strspn(text, "0123456789abcdefABCDEF");
     bool may_be_id = text + digits == sign && digits < HEX_ID_SIZE;
-    /* After an id, a short text is an address that lacks its port. */
+    /* After an id, a short text after "=" is an address without a port, and not a code. */
     return memchr(sign + 1, ':', size) == NULL && (!may_be_id || size >= PAIRING_CODE_DIGITS);
 }
 
@@ -196,7 +196,7 @@ static int dial(const char *host, int port, int *fd, struct error *err)
               port, strerrordesc_np(why == EINPROGRESS ? ETIMEDOUT : why));
 }
 
-/* Whoever has stolen the code can answer in the machine's place, but not with its key. */
+/* Checks the machine's key. A thief of the code can answer for the machine, but lacks that key. */
 static int check_pin(struct newcomer *newcomer, struct error *err)
 {
     uint8_t pin[PAIRING_PIN_SIZE];

@@ -14,7 +14,7 @@
 
 enum { RECEIPT_MAX = 64 << 10 };
 
-/* The message, and all that it points to. */
+/* The Assignment message, and all the data that it points to. */
 struct letter {
     Zhurnal__Pairing__V1__Assignment message;
     Zhurnal__Pairing__V1__NodeAssignment node;
@@ -60,8 +60,8 @@ static uint64_t new_id(const struct district_directory *district)
     return id;
 }
 
-/* A portal is called after the node on its machine, so that `cert revoke node` finds it. A name is
- * never given to a second key, because a revocation ends all certificates of a name. */
+/* A portal is named after the node on its machine, so that `cert revoke node` finds it. A name is
+ * never given to a second key, because a revocation applies to all certificates of a name. */
 static void name_portal(const struct district_directory *district, struct paired_machine *record)
 {
     char digits[HEX_ID_SIZE];
@@ -225,7 +225,7 @@ static int add_portal(
     return code;
 }
 
-/* A district of an earlier release has no such key, and its machines work without one. */
+/* A district of an earlier release has no log key, and its machines work without one. */
 static int add_log_keys(struct letter *letter, const struct district_directory *district)
 {
     const char *dir = district->context.tls;
@@ -339,7 +339,7 @@ static int deliver(
     return district_save(district);
 }
 
-/* An older join knows no settings, and a cluster may have the key only in its files. */
+/* An older join knows no signed settings, and a cluster may have `links` only in its files. */
 static bool has_slow_links(const struct district_directory *district)
 {
     const struct signed_setting *set =
@@ -404,11 +404,11 @@ static int retire_portal(struct district_directory *district, struct paired_mach
         old->beside = new->node;
         return EXIT_OK;
     }
-    /* Portals behind NAT may share an address, but no nodes do. */
+    /* Two portals behind NAT may share an address, but two nodes cannot. */
     if (!is_there && (node == 0 || new->node == 0)) {
         return EXIT_OK;
     }
-    /* The portal of another node ends with that node. A rehearsal may only use its address. */
+    /* Another node's portal is revoked with that node: a rehearsal may just use its address. */
     if (!is_there && node != new->node &&district_trusts_node(district, node)) {
         return EXIT_OK;
     }

@@ -1,4 +1,3 @@
-/* Finds a member by its id or its address. */
 #include "cli/setup/member/member.h"
 
 #include "base/endpoint.h"

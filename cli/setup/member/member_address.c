@@ -1,5 +1,5 @@
-/* The certificate of a node that has moved. Our programs check only a node's id, but the gRPC
- * libraries of front ends check the host. */
+/* Adds the new host to the certificates of a node that has moved. Our programs check only a node's
+ * id, but the gRPC libraries of front ends check the host. */
 #include "base/endpoint.h"
 #include "cli/client/district_settings.h"
 #include "cli/setup/member/member.h"
@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <time.h>
 
-/* The best certificate of one of the node's keys. The node may be off, so nobody knows which key it
- * has, and each gets the host. */
+/* Returns whether the item is the longest-lasting certificate of one of the node's keys. The node
+ * may be down, so its current key is unknown, and each key gets a certificate with the host. */
 static bool is_usable(const struct signed_settings *settings, const struct signed_setting *item,
     uint64_t node, int64_t now_s)
 {

@@ -7,7 +7,7 @@
 
 enum { PAUSE_MS = 200 };
 
-/* True if the cluster is as the request wants it: an earlier attempt was recorded. */
+/* Returns true if the membership is already as requested, because an earlier attempt succeeded. */
 static bool is_done(
     const struct leader_search *cluster, const Zhurnal__V1__ChangeMemberRequest *request)
 {
@@ -62,7 +62,7 @@ int member_change(struct leader_search *cluster, const Zhurnal__V1__ChangeMember
             if (is_done(cluster, request)) {
                 member_say_repeated(again ? "" : request->why);
                 rpc_answer_deinit(&answer);
-                return EXIT_OK; /* By an earlier attempt, or the same command was given before. */
+                return EXIT_OK; /* An earlier attempt or an earlier command has made the change. */
             }
             outcome.is_unknown = false;
         }

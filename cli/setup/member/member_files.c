@@ -21,7 +21,7 @@ struct leaving {
     uint64_t node;
     const char *name;
     bool is_replaced;
-    uint64_t index; /* All uploads before the command are recorded up to here. */
+    uint64_t index; /* All uploads before the command have at most this index. */
 };
 
 /* The result of one poll of the voters that remain. */
@@ -100,7 +100,7 @@ static bool is_alive(const struct leaving *l, const char *address)
     return itself;
 }
 
-/* Waits as long as the others make progress, and for --timeout after that. */
+/* Waits while the other voters make progress, and gives up after --timeout without progress. */
 static int await_copies(const struct leaving *l)
 {
     uint64_t moved_ms = steady_clock_ms();

@@ -14,7 +14,7 @@
 enum { PAUSE_MS = 500, HINT_MS = 3000, GOES_ON = -1 };
 enum { SILENT_POLLS_MAX = 10 };
 enum { EXPLAIN_FIRST_MS = 5000, EXPLAIN_AGAIN_MS = 30000 };
-enum { PATIENCE_MS = 10 * 60 * MS_IN_S }; /* Without any progress. */
+enum { PATIENCE_MS = 10 * 60 * MS_IN_S }; /* The longest wait without any progress. */
 
 void member_print_all(const struct leader_search *cluster)
 {
@@ -83,8 +83,8 @@ static void look_at_new_node(struct member_following *f, const Zhurnal__V1__Memb
     rpc_answer_deinit(&answer);
 }
 
-/* A node votes before it has the files of homework. If the next member were replaced by then, and
- * the one after it, the last copies would go with them. */
+/* A node votes before it has the homework files, so wait for them too. Otherwise replacing the next
+ * two members at once could destroy the last copies of the files. */
 static bool fetches_files(struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
@@ -147,7 +147,7 @@ void member_explain_wait(const struct member_following *f, const Zhurnal__V1__Me
 
 /* ---- the end ---- */
 
-/* An earlier command may have added the node, and it may be dead since. */
+/* Asks the node itself, because an earlier command may have added it, and it may have failed. */
 static bool answers(const struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
@@ -201,7 +201,7 @@ static int give_up_paired(const struct member_following *f, const Zhurnal__V1__M
     return EXIT_UNREACHABLE;
 }
 
-/* Looks at the leader's status. Returns the exit code, or GOES_ON. */
+/* Checks the progress in the leader's status. Returns the exit code, or GOES_ON. */
 static int look(struct member_following *f)
 {
     const struct leader_search *cluster = f->cluster;
@@ -216,7 +216,7 @@ static int look(struct member_following *f)
         return fetches_files(f, member) ? GOES_ON : end(f);
     }
     if (is_done && !f->is_paired) {
-        /* A new node with a short log votes at once, and may be too busy for the first question. */
+        /* A new node with a short log votes at once, and may be too busy for the first poll. */
         return steady_clock_ms() - f->begun_ms < HINT_MS ? GOES_ON : refuse_dead(f, member);
     }
     look_at_new_node(f, member);

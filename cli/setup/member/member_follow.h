@@ -1,4 +1,4 @@
-/* What member_follow() and member_await() know of a node while it joins. Threads: one. */
+/* The state of member_follow() and member_await() while a node joins. Threads: one. */
 #ifndef CLI_SETUP_MEMBER_MEMBER_FOLLOW_H
 #define CLI_SETUP_MEMBER_MEMBER_FOLLOW_H
 
@@ -7,17 +7,17 @@
 struct member_following {
     struct leader_search *cluster;
     uint64_t node, replaced;
-    const char *name; /* Its id, or for a paired node its host. */
+    const char *name; /* The node's id, or the host of a paired node. */
     const char *replaced_name;
     bool is_paired;
     bool terminal;
     uint64_t begun_ms, moved_ms, explain_ms;
-    /* What the new node had at first, and has now. */
+    /* The fields below describe the new node's progress, at first and now. */
     bool seen, hinted, fetches;
     uint64_t first_bytes, seen_ms;
     uint64_t copied, total;
     double rate;           /* In MB/s. */
-    unsigned silent_polls; /* In a row, since it votes. It may only be busy. */
+    unsigned silent_polls; /* Missed in a row since it became a voter. It may only be busy. */
     uint32_t files_left;   /* How many homework files it lacked at the last poll. */
 };
 

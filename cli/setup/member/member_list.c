@@ -1,4 +1,3 @@
-/* Shows the members. */
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "base/time_text.h"
@@ -14,20 +13,19 @@
 
 enum { TEXT_SIZE = 32 };
 
-/* What is shown of one member. */
 struct row {
     const Zhurnal__V1__MemberStatus *member;
     const char *role;
     bool answers;
     uint64_t behind;
     char version[TEXT_SIZE];
-    uint32_t level; /* The highest feature level that it knows. */
+    uint32_t level; /* The highest feature level that the member knows. */
     uint64_t disk_left;
     int64_t certificate_ends_ms;
 };
 
-/* A cluster always has a voter. So a node that names none is of the first release, whose answer
- * does not say who votes: there all members do. */
+/* A cluster always has a voter. So if the answer lists none, the node runs the first release, which
+ * does not report who votes. In that release all members vote. */
 static bool votes(const Zhurnal__V1__GroupStatus *group, const Zhurnal__V1__MemberStatus *member)
 {
     for (size_t i = 0; i < group->n_members; i++) {
@@ -44,7 +42,7 @@ static const char *role_of(
     return member->node == group->leader ? "leader" : votes(group, member) ? "voter" : "joining";
 }
 
-/* Asks the member itself, because the leader does not know all of this. */
+/* Fills the row by asking the member itself, because the leader does not know all fields. */
 static void fill(struct leader_search *cluster, struct row *row)
 {
     struct rpc_answer answer;

@@ -68,7 +68,7 @@ static int read_lists(struct assignment *assignment, struct error *err)
     return status;
 }
 
-/* The certificate must be of this kind, for this key, signed by the authority, and not revoked. */
+/* The certificate must be of this kind, for this key, signed by the CA, and not revoked. */
 static int read_certificate(struct assignment *assignment, struct bytes der,
     enum identity_kind kind, struct bytes public_key, struct identity *identity, struct error *err)
 {

@@ -8,12 +8,12 @@
 #include "rpc/cluster/signed_settings/signed_settings.h"
 #include <zhurnal/pairing/v1/pairing.pb-c.h>
 
-/* In a data directory: the message Restored, which join offers. */
+/* This file of a data directory contains the message Restored, which join adds to its offer. */
 #define ASSIGNMENT_RESTORED_FILE "restored"
 
 enum {
     ASSIGNMENT_MEMBERS_MAX = 8,
-    ASSIGNMENT_KEY_SIZE = 32, /* Of a portal's key. */
+    ASSIGNMENT_KEY_SIZE = 32, /* The size of a portal's key. */
     ASSIGNMENT_SCHOOL_KEYS_MAX = 64,
     ASSIGNMENT_NAME_SIZE = 180,
 };
@@ -21,25 +21,24 @@ enum {
 /* This struct points into itself, so do not move it. */
 struct assignment {
     const Zhurnal__Pairing__V1__Assignment *message;
-    struct signed_settings
-        *settings; /* Verified. They have the authority, and both certificates. */
+    struct signed_settings *settings; /* Verified. They include the CA and both certificates. */
     uint8_t cluster[UUID_SIZE];
     uint64_t node;   /* 0: the message has no node. */
     uint64_t school; /* The only school of the portal. 0: it serves all, or there is none. */
-    struct log_keys log_keys; /* It may list no key. */
+    struct log_keys log_keys; /* The list of keys may be empty. */
     bool has_log_signer;
     struct arena arena;
 };
 
-/* offer is what this machine has sent, and node_public_key the key of its handshake. Returns
- * STATUS_OK, or a failure with a sentence for the administrator. Call assignment_deinit() in every
- * case. */
+/* `offer` is the message that this machine has sent, and node_public_key the key of its handshake.
+ * Returns STATUS_OK, or a failure with a sentence for the administrator. Call assignment_deinit()
+ * in every case. */
 int assignment_read(struct assignment *assignment, struct bytes encoded,
     const Zhurnal__Pairing__V1__Offer *offer, struct bytes node_public_key, struct error *err);
 void assignment_deinit(struct assignment *assignment);
 
-/* True for a host name or an IPv4 address, perhaps with a port. Nothing in it has a meaning for a
- * configuration file. */
+/* Returns true for a host name or an IPv4 address, with an optional port. Such a name has no
+ * character with a special meaning in a configuration file. */
 bool assignment_name_is_valid(const char *name);
 
 #endif

@@ -42,7 +42,7 @@ int holdings_ask(struct holdings_asking *asking, const struct authority *authori
     return status;
 }
 
-/* A portal may have lost its key. */
+/* An empty key is valid, because a portal may have lost its key. */
 static bool is_valid(const Zhurnal__Pairing__V1__Holdings *holdings)
 {
     const Zhurnal__Pairing__V1__PortalAssignment *portal = holdings->portal;

@@ -15,8 +15,8 @@
 
 /* This struct points into itself, so do not move it. Always call holdings_asking_deinit(). */
 struct holdings_asking {
-    Zhurnal__Pairing__V1__Assignment message; /* To be sent. */
-    /* Private. */
+    Zhurnal__Pairing__V1__Assignment message; /* The message to send. */
+    /* The fields below are private. */
     Zhurnal__Pairing__V1__HoldingsRequest request;
     struct buffer authority, signature;
     struct sealed_box_keys box;
@@ -25,20 +25,20 @@ struct holdings_asking {
 /* machine_key is the public key that the handshake has proved. */
 int holdings_ask(struct holdings_asking *asking, const struct authority *authority,
     struct bytes machine_key, struct error *err);
-/* Opens and checks the answer. *holdings lies in the arena. */
+/* Decrypts and checks the answer. *holdings is allocated in the arena. */
 int holdings_open(const struct holdings_asking *asking, struct bytes sealed, struct arena *arena,
     const Zhurnal__Pairing__V1__Holdings **holdings, struct error *err);
 void holdings_asking_deinit(struct holdings_asking *asking);
 
 /* ---- the machine's side ---- */
 
-/* STATUS_DENIED unless this certificate, in DER, has the fingerprint of the offer. */
+/* Returns STATUS_DENIED unless the CA's certificate, in DER, has the fingerprint of the offer. */
 int holdings_check_authority(
     struct bytes authority, const Zhurnal__Pairing__V1__Offer *offer, struct error *err);
-/* The same for the authority of a request, which must also have signed it for this machine. */
+/* Checks a request's CA in the same way, and that this CA has signed it for this machine. */
 int holdings_check_request(const Zhurnal__Pairing__V1__Assignment *message,
     const Zhurnal__Pairing__V1__Offer *offer, struct bytes machine_key, struct error *err);
-/* Appends the answer to a request that has passed that check. */
+/* Appends the encrypted answer to `sealed`. The request must have passed the check above. */
 int holdings_seal(const Zhurnal__Pairing__V1__Holdings *holdings,
     const Zhurnal__Pairing__V1__HoldingsRequest *request, struct buffer *sealed, struct error *err);
 

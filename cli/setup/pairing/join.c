@@ -66,7 +66,7 @@ static int start_listening(int *port, struct error *err)
     }
     machine->has_ipv6 = getsockname(join.listener, (struct sockaddr *)&bound, &size) == 0 &&
         bound.ss_family == AF_INET6;
-    if (machine->listen != NULL) { /* Its port may have been 0. */
+    if (machine->listen != NULL) { /* The given port may have been 0, so store the real one. */
         bool is_v6 = machine->has_ipv6;
         (void)snprintf(join.listen, sizeof join.listen, "%s%s%s:%d", is_v6 ? "[" : "", host,
             is_v6 ? "]" : "", *port);
@@ -111,7 +111,7 @@ static int prepare(const struct context *context, struct error *err)
     if (join.new_authority != NULL) {
         join.offer.new_authority =
             (ProtobufCBinaryData){.data = join.fingerprint, .len = FINGERPRINT_SIZE};
-        join.offer.node_runs = false; /* It will be stopped, and get a certificate. */
+        join.offer.node_runs = false; /* The node will be stopped, and get a certificate. */
     }
     if (status == STATUS_OK) {
         status = make_keys(&code, err);
@@ -199,7 +199,7 @@ static void send_receipt(struct join_door *door, const char *failure)
     (void)pairing_wire_send_message(&door->wire, &receipt.base, NULL);
 }
 
-/* Returns false if the message asks for no holdings. */
+/* Answers a request for the holdings. Returns false if the message is no such request. */
 static bool hand_back(struct join_door *door, struct bytes encoded)
 {
     Zhurnal__Pairing__V1__Receipt receipt = ZHURNAL__PAIRING__V1__RECEIPT__INIT;

@@ -24,7 +24,7 @@ static int load(struct ini *config, const struct join_program *program, struct e
     return status == STATUS_OK ? status : error_wrap(err, status, "%s", program->config);
 }
 
-/* A key of a configuration, and the place at which join writes that file. */
+/* A configuration key that names a file, and the place at which join writes that file. */
 struct place {
     const char *section, *name, *directory, *file;
 };
@@ -89,7 +89,7 @@ int join_authority_prepare(
         {"portal", "key", portal->keys, "/portal.key"}, {0}};
     char site[ASSIGNMENT_NAME_SIZE];
     uint64_t school;
-    /* The package may have left an example, which no program has used. */
+    /* The package may have installed an example configuration, which no program has used. */
     char authority[CLI_PATH_SIZE];
     (void)snprintf(authority, sizeof authority, "%s/ca.pem", node->keys);
     node->keeps_config =
@@ -114,7 +114,7 @@ int join_authority_admit(const struct join_machine *machine,
     if (status != STATUS_OK) {
         return status;
     }
-    /* Otherwise one of its programs would stay under the former authority. */
+    /* All programs of the machine must be assigned, or one would stay under the former CA. */
     const bool is_whole = (offer->node == 0 || message->node != NULL) &&
         (!machine->portal.keeps_config || message->portal != NULL);
     if ((offer->node != 0 || machine->portal.keeps_config) &&
@@ -145,8 +145,8 @@ struct rekeying {
     struct error *err;
 };
 
-/* The configuration stays, and names the file. So the file gets the key that the school would have
- * without it. */
+/* The configuration is kept, and still names the school's key file. So this writes into that file
+ * the key that is derived from the district's key. */
 static bool replace_school_key(void *arg, const char *name)
 {
     struct rekeying *r = arg;
@@ -190,7 +190,7 @@ static int leave_node(
     char path[CLI_PATH_SIZE];
     int status = set_aside(machine->node.keys, "node.pem", err);
     status = status == STATUS_OK ? set_aside(machine->node.keys, LOG_KEY_FILE, err) : status;
-    /* `check` would wait for the portals of the former authority. */
+    /* Remove the list of callers, or `check` would wait for the portals of the former CA. */
     (void)snprintf(path, sizeof path, "%s/callers", machine->node.state);
     status = status == STATUS_OK ? file_remove(path, err) : status;
     (void)snprintf(path, sizeof path, "%s/" SIGNED_SETTINGS_FILE, machine->node.state);

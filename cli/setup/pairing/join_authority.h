@@ -16,15 +16,15 @@ int join_authority_prepare(
 int join_authority_admit(const struct join_machine *machine,
     const Zhurnal__Pairing__V1__Offer *offer, const struct assignment *assignment,
     struct error *err);
-/* Comes before the new files are written. Wherever the power fails from here on, no node starts
- * without the new recipient of backups. */
+/* Call this before the new files are written. After it, no node starts without the new recipient of
+ * backups, even if the power fails. */
 int join_authority_leave(
     struct join_machine *machine, const struct assignment *assignment, struct error *err);
 
 /* Reads the address and the only school from the portal's configuration. */
 int join_authority_site(const struct join_machine *machine, char site[ASSIGNMENT_NAME_SIZE],
     uint64_t *school, struct error *err);
-/* The school whose key has this file name, portal-N.key. 0: it is another file. */
+/* Returns the school N of a key file named portal-N.key, or 0 for any other file name. */
 uint64_t join_authority_school_of(const char *name);
 
 /* ---- join_holdings.c ---- */

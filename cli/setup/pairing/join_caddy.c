@@ -1,4 +1,4 @@
-/* HTTPS for the portal by Debian's caddy. Its file is replaced only if nobody has changed it. */
+/* Sets up HTTPS for the portal with Debian's caddy. A Caddyfile edited by hand is not replaced. */
 #include "base/file.h"
 #include "cli/common/text_buffer.h"
 #include "cli/setup/pairing/assignment.h"
@@ -13,7 +13,7 @@
 
 /* ---- the Caddyfile of a machine that shares its name with others ---- */
 
-/* Several challenges come at once and share the turn, so one round may miss the right machine. */
+/* Simultaneous challenges share caddy's round robin, so one round may miss the right machine. */
 enum { ROUNDS = 5 };
 
 static void add_challenges(
@@ -81,7 +81,7 @@ static void add_site(struct buffer *text, const char *name, const char *listen)
         listen);
 }
 
-/* portal has passed assignment_read(), and has sub-names. listen is the portal's IP:PORT. */
+/* `portal` must have passed assignment_read(), and have sub-names. `listen` is its IP:PORT. */
 static void caddyfile_add(
     struct buffer *text, const Zhurnal__Pairing__V1__PortalAssignment *portal, const char *listen)
 {
@@ -106,11 +106,11 @@ static void caddyfile_add(
 #define OF_PORTAL "/etc/systemd/system/zhurnal-portal.service.d"
 #define DROP_IN   "/zhurnal-join.conf"
 #define BINDING   "/share/zhurnal/caddy-with-portal.conf"
-/* The hash of the other lines follows it. */
+/* The first line of the Caddyfile. It ends with the hash of the other lines. */
 #define HEAD "# Written by zhurnalctl join, which replaces this file only while it is unchanged: "
 
-/* Without handle_errors, caddy logs the address of each failed request, and that of a calendar is a
- * secret. A filter for the log would need global options, which cannot be added to any file. */
+/* Without handle_errors, caddy logs the URL of each failed request, and a calendar's URL is secret.
+ * A filter for the log would need global options, which cannot be added to every Caddyfile. */
 #define SITE(margin, indent)                                         \
     margin "%s {\n" margin indent "reverse_proxy %s\n" margin indent \
            "handle_errors {\n" margin indent indent                  \
@@ -138,7 +138,7 @@ static bool is_ours(struct bytes file)
     return same;
 }
 
-/* dpkg names the files of a package that differ from what it has installed. */
+/* Returns whether the Caddyfile is still Debian's own. dpkg lists a package's changed files. */
 static bool is_debians(void)
 {
     struct buffer listed = {0};
@@ -155,7 +155,7 @@ static bool is_debians(void)
     return same;
 }
 
-/* Returns why the lines are not in caddy's file. NULL: they are. */
+/* Writes the lines into the Caddyfile. Returns NULL on success, and otherwise the reason. */
 static const char *install(struct bytes lines)
 {
     struct buffer text = {0};
@@ -222,7 +222,7 @@ static void set_binding(struct join_machine *machine, bool is_bound)
     }
 }
 
-/* The portal may have begun to start caddy, with the old file. `start` waits for that. */
+/* The portal's unit may be starting caddy with the old file. `systemctl start` waits for that. */
 static bool reload(void)
 {
     (void)join_run((const char *[]){"systemctl", "start", "caddy", NULL}, NULL);

@@ -18,7 +18,7 @@ enum { CALLERS_MAX = 32, NOBODY = 65534, TICK_MS = 1000 };
 
 /* ---- listening ---- */
 
-/* Returns 0, or the errno. */
+/* Returns 0 on success, and otherwise the errno. */
 static int listen_at(const char *host, int *port, int *listener)
 {
     union {
@@ -68,11 +68,10 @@ int join_door_listen(const char *host, int *port, int *listener, struct error *e
 
 /* ---- the child ---- */
 
-/* Callers are served side by side, so that a silent stranger does not keep the administrator out.
- */
+/* Callers are served concurrently, so that an idle stranger cannot block the administrator. */
 struct caller {
     struct pairing_wire wire;
-    uint64_t until_ms; /* The end of its time for the handshake. */
+    uint64_t until_ms; /* The deadline of the caller's handshake. */
     bool has_offer;
 };
 
@@ -89,7 +88,7 @@ static bool drop_rights(void)
     const struct rlimit none = {0};
     if (geteuid() == 0 && (setgroups(0, NULL) != 0 || setgid(NOBODY) != 0 || setuid(NOBODY) != 0) &&
         errno != EINVAL && errno != EPERM) {
-        return false; /* With these two errors, root is only a name in a user namespace. */
+        return false; /* EINVAL and EPERM mean that root exists only in a user namespace. */
     }
     (void)setrlimit(RLIMIT_NPROC, &none);
     (void)prctl(PR_SET_DUMPABLE, 0, 0, 0, 0); /* The user nobody must not read the key. */

@@ -13,11 +13,11 @@
 
 struct join_door {
     pid_t child;
-    struct pairing_wire wire; /* To the child. */
+    struct pairing_wire wire; /* The connection to the child. */
 };
 
-/* Listens on an IP address. An empty host: on all addresses, of IPv6 too if the machine has it.
- * *port 0: any free one, which is then set. STATUS_LOCKED: another program has the port. */
+/* Listens on an IP address. An empty host means all addresses, including IPv6 if available. If
+ * *port is 0, it is set to a free port. STATUS_LOCKED: another program has the port. */
 int join_door_listen(const char *host, int *port, int *listener, struct error *err);
 
 /* Starts the child. The caller keeps its own descriptor of the listener. */

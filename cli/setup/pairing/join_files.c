@@ -30,8 +30,8 @@ struct writing {
 
 /* ---- single files ---- */
 
-/* An old portal.key may be the only copy, and an old configuration has somebody's settings. Returns
- * the number in the name of the copy. 0: there was nothing to keep. */
+/* Keeps an old file under a numbered name: a portal.key may be the only copy, and a configuration
+ * has somebody's settings. Returns that number, or 0 if there was nothing to keep. */
 static unsigned keep_old(struct writing *w, const char *path, struct bytes contents)
 {
     char old[CLI_PATH_SIZE];
@@ -151,7 +151,6 @@ static void put_log_public_keys(struct writing *w)
     }
 }
 
-/* The key, the certificate, the authority, and the public keys of checkpoints. */
 static void put_credentials(struct writing *w, const char *kind, ProtobufCBinaryData certificate)
 {
     char name[NAME_SIZE];
@@ -170,7 +169,7 @@ static void put_credentials(struct writing *w, const char *kind, ProtobufCBinary
     buffer_deinit(&pem);
 }
 
-static const struct join_program *owner; /* nftw() passes no argument. */
+static const struct join_program *owner; /* A global, because nftw() passes no argument. */
 
 static int give_one(const char *path, const struct stat *stat, int kind, struct FTW *where)
 {

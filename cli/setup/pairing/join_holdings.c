@@ -1,4 +1,4 @@
-/* Gathers what the machine hands back to a new authority. */
+/* Collects the holdings, which the machine returns to a new CA. */
 #include "base/file.h"
 #include "cli/setup/pairing/join_authority.h"
 #include "cli/setup/pairing/pairing_wire.h"
@@ -16,10 +16,10 @@
 
 enum { SIGNED_SETTINGS_TEXT_MAX = PAIRING_MESSAGE_MAX / 2 };
 
-/* The message, and all that it points to. */
+/* The Holdings message, and all the data that it points to. */
 struct gathering {
     struct join_machine *machine;
-    struct certificate authority; /* The new one. */
+    struct certificate authority; /* The new CA. */
     Zhurnal__Pairing__V1__Holdings message;
     struct buffer former, settings;
     struct note_keys log_keys;

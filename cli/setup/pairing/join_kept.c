@@ -1,4 +1,4 @@
-/* What stays of an earlier portal.conf when the machine begins to share its name with others. */
+/* Keeps the keys of an earlier portal.conf when the machine begins to share its host name. */
 #include "base/config/ini.h"
 #include "cli/common/text_buffer.h"
 #include "cli/setup/pairing/join_machine.h"

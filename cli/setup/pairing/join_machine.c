@@ -67,7 +67,7 @@ static int find_system(struct join_machine *machine, struct error *err)
     if (status == STATUS_OK) {
         status = find_user(&machine->portal, err);
     }
-    /* Both users read their configurations here, whatever the umask of root is. */
+    /* Both programs' users read their configurations here, whatever root's umask is. */
     if (status == STATUS_OK && mkdir(machine->home, READABLE) == 0) {
         (void)chmod(machine->home, READABLE);
     }
@@ -138,7 +138,7 @@ static bool is_locked(const char *data)
     return status == STATUS_LOCKED;
 }
 
-/* A recovery leaves the file of the former epoch, until the node starts. */
+/* After a recovery, the file of members is of the former epoch until the node starts. */
 static void offer_address(struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer)
 {
     size_t size = 0;
@@ -185,7 +185,7 @@ int join_machine_offer(
     offer->knows_sub_names = true;
     offer->knows_epoch_revocations = true;
     if (!founding_stands(data)) {
-        /* A node that has waited to be added may have left the list of the members. */
+        /* A node that has waited to be added may have left the file members.told behind. */
         return founding_check(data, "members.told", err) == STATUS_OK
             ? STATUS_OK
             : error_wrap(err, STATUS_EXISTS,
@@ -246,7 +246,7 @@ static int check_portal_port(const struct join_machine *machine, struct error *e
     return STATUS_OK;
 }
 
-/* A portal keeps its port on loopback. With --dir, the portals of one name share a computer. */
+/* A portal keeps its loopback port. With --dir, several portals of one name share a computer. */
 static void choose_portal_port(struct join_machine *machine)
 {
     char *chosen = machine->chosen_listen;

@@ -59,8 +59,8 @@ static bool systemctl(const char *verb, const char *unit)
 
 /* ---- without systemd ---- */
 
-/* A process that join has started holds a lock on its file NAME.pid. So a number that is left from
- * before a reboot is never taken for it. */
+/* A process that join has started holds a lock on its file NAME.pid. So a process id from before a
+ * reboot is never mistaken for that process. */
 static void locate(char path[CLI_PATH_SIZE], const struct join_machine *machine,
     const struct join_program *program, const char *ending)
 {
@@ -128,7 +128,7 @@ static int start_in_background(
         become(machine, program);
         _exit(NOT_RUN);
     }
-    /* A port that is taken, or a program that is missing, shows at once. */
+    /* Wait briefly: if the port is taken or the program is missing, the child ends at once. */
     uv_sleep(WATCH_MS);
     if (child < 0 || waitpid(child, NULL, WNOHANG) != 0) {
         return error_set(

@@ -23,7 +23,6 @@ struct pairing_code {
 /* public_key is a SubjectPublicKeyInfo in DER. */
 void pairing_pin_of(struct bytes public_key, uint8_t pin[PAIRING_PIN_SIZE]);
 
-/* Returns out. */
 const char *pairing_code_text(const struct pairing_code *code, char out[PAIRING_CODE_TEXT_SIZE]);
 
 /* Reads a code as people retype it: in any case, with any spaces and dashes, with O for 0, with I

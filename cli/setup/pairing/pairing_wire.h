@@ -1,5 +1,5 @@
-/* The connection between `zhurnalctl join` and the administrator: the cluster's TLS under the
- * throwaway authority of the code. Each message is its size in four bytes, and then its bytes.
+/* The connection between `zhurnalctl join` and the administrator. It uses the cluster's TLS, with a
+ * temporary CA made from the code. Each message is preceded by its size in four bytes.
  *
  * Threads: one. */
 #ifndef CLI_SETUP_PAIRING_PAIRING_WIRE_H
@@ -13,7 +13,7 @@
 
 enum {
     PAIRING_PORT = 7400,
-    PAIRING_SECOND_PORT = 7402, /* Where a node has the first one already. */
+    PAIRING_SECOND_PORT = 7402, /* Used if a node already listens on PAIRING_PORT. */
     PAIRING_MESSAGE_MAX = 16 << 20,
     PAIRING_HANDSHAKE_MS = 10 * 1000,
     PAIRING_ANSWER_MS = 10 * 60 * 1000, /* A restored node reads its whole log when it starts. */
@@ -29,12 +29,12 @@ struct pairing_wire {
 int pairing_context(struct tls_context **context, const struct pairing_code *code,
     const struct key_pair *own, enum tls_role role, struct error *err);
 
-/* The wire owns fd from here on. Call pairing_wire_close() in every case. context NULL: no TLS. */
+/* The wire takes ownership of fd. Always call pairing_wire_close(). A NULL context means no TLS. */
 int pairing_wire_open(
     struct pairing_wire *wire, int fd, struct tls_context *context, struct error *err);
 void pairing_wire_close(struct pairing_wire *wire);
 
-/* Sends what is due, waits up to wait_ms for bytes, and takes them. STATUS_DEADLINE: none came.
+/* Sends the pending bytes, and waits up to wait_ms to read some. STATUS_DEADLINE: none came.
  * STATUS_UNAVAILABLE: the other side has closed. Other failures are those of tls_feed(). */
 int pairing_wire_turn(struct pairing_wire *wire, int wait_ms, struct error *err);
 
@@ -42,10 +42,10 @@ int pairing_wire_send(struct pairing_wire *wire, struct bytes message, struct er
 int pairing_wire_send_message(
     struct pairing_wire *wire, const ProtobufCMessage *message, struct error *err);
 
-/* Takes one message that has come completely, and puts it into `message` in place of its contents.
- * STATUS_NOT_FOUND: there is none so far. STATUS_TOO_LARGE. */
+/* Replaces the contents of `message` by the next complete message. Returns STATUS_NOT_FOUND if
+ * there is none yet, or STATUS_TOO_LARGE. */
 int pairing_wire_take(struct pairing_wire *wire, struct buffer *message, struct error *err);
-/* The same, but waits up to wait_ms for each piece. */
+/* Like pairing_wire_take(), but waits up to wait_ms for each piece of the message. */
 int pairing_wire_receive(
     struct pairing_wire *wire, int wait_ms, struct buffer *message, struct error *err);
 

@@ -15,7 +15,7 @@ bool sub_name_fits_below(const char *name)
             return false;
         }
         if (label[size] != '.') {
-            /* An IP address ends in a number. */
+            /* The last label must not be a number, because that would be an IP address. */
             return strchr(":", label[size]) != NULL && strspn(label, "0123456789") < size;
         }
         label += size + 1;

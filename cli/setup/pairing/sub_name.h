@@ -5,33 +5,33 @@
 
 #include "cli/setup/pairing/assignment.h"
 
-/* The letters are a to i. A portal takes no more. */
+/* The letters are a to i, because a portal accepts no more sub-names. */
 enum { SUB_NAMES_MAX = 9 };
 
-/* True for a host name in lower case, perhaps with a port, that has room for a letter before it. */
+/* Returns true for a lower-case host name, with an optional port, that has room for "a." too. */
 bool sub_name_fits_below(const char *name);
 
-/* Returns out. */
+/* Writes "LETTER.NAME" into `out`, and returns `out`. */
 char *sub_name_of(char letter, const char *name, char out[ASSIGNMENT_NAME_SIZE]);
-/* 0: the text is no sub-name of this name. */
+/* Returns the letter of the sub-name `text`, or 0 if it is not a sub-name of `name`. */
 char sub_name_letter(const char *text, const char *name);
 
-/* For sets of letters. It is 0 for any other character. */
+/* Returns the letter's bit in a set of letters, or 0 for any other character. */
 static inline unsigned sub_name_bit(char letter)
 {
     return letter >= 'a' && letter < 'a' + SUB_NAMES_MAX ? 1U << (unsigned)(letter - 'a') : 0;
 }
 
-/* The length of the name without its port. */
+/* Returns the length of the name without its port. */
 static inline int sub_name_host_size(const char *name)
 {
     return (int)strcspn(name, ":");
 }
 
-/* Whether the host of text lies anywhere below that of name. Ports do not count. */
+/* Returns whether the host of `text` is a subdomain of the host of `name`. Ports are ignored. */
 bool sub_name_is_below(const char *text, const char *name);
 
-/* localhost, or a name below it. It needs no record in DNS, and no public authority signs it. */
+/* True for localhost and its subdomains. They need no DNS record, and no public CA signs them. */
 bool sub_name_is_local(const char *text);
 
 #endif

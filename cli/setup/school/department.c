@@ -28,12 +28,12 @@
 
 /* Both commands may be repeated. They print any error, and return an exit code. */
 
-/* Lower numbers are left to the schools that have them in their names. */
+/* Lower numbers are left free for schools that have such a number in their name. */
 enum { USUAL_NUMBER = 1000 };
 
-/* What the journal has before the command. */
+/* The state of the journal before the command. */
 struct found {
-    uint64_t department; /* 0: there is none. */
+    uint64_t department; /* 0: no school is the department. */
     uint64_t named;      /* The school with the wanted number, or else name. 0: none. */
     uint64_t free_number;
 };
@@ -59,7 +59,7 @@ static int look(
         if (listed->department && (found->department == 0 || is_named)) {
             found->department = listed->school;
         }
-        found->free_number += listed->school == found->free_number; /* The list ascends. */
+        found->free_number += listed->school == found->free_number; /* The list is sorted. */
     }
     rpc_answer_deinit(&answer);
     return EXIT_OK;
@@ -88,7 +88,6 @@ static int record_naming(const struct district_directory *district, uint64_t sch
     return record(district, school, true);
 }
 
-/* Sets wish->school. */
 static int choose_school(
     const struct district_directory *district, const struct found *found, struct school_wish *wish)
 {
@@ -244,7 +243,7 @@ static void put_head(FILE *line, const Zhurnal__V1__GetTotalsResponse *table,
     }
 }
 
-/* text_write() also takes the tabs out, which would begin the next cell. */
+/* text_write() also removes tabs, because a tab would begin the next cell. */
 static void put_row(
     FILE *line, const Zhurnal__V1__TotalsRow *row, const Zhurnal__V1__TotalsSection *section)
 {
@@ -263,7 +262,7 @@ static void put_row(
     }
 }
 
-/* Line 0 is the head, and line 1 the sum. NULL: no memory. The caller frees it. */
+/* Line 0 has the headings, and line 1 the sums. The caller frees the result. NULL: no memory. */
 static char *make_line(const Zhurnal__V1__GetTotalsResponse *table,
     const Zhurnal__V1__TotalsSection *section, size_t number)
 {
@@ -426,7 +425,7 @@ static int run_table(const struct context *context)
 
 static int run(const struct context *given, int argc, char **argv)
 {
-    static struct context context; /* This command takes -o itself. */
+    static struct context context; /* This command parses -o itself. */
     const char *verb = argc > 0 ? argv[0] : "";
     context = *given;
     context.json = strcmp(asked.format, "json") == 0;

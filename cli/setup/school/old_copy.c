@@ -16,7 +16,7 @@ static bool is_unknown(const struct note_keys *known, const Zhurnal__V1__StatusR
         log_key_place(known, &key) == known->count;
 }
 
-/* Nodes do not pass this key on, so the leader alone may have missed the newest one. */
+/* Asks all members: nodes do not pass this key on, so the leader may lack the newest one. */
 static int check_log_key(struct district_directory *district)
 {
     const Zhurnal__V1__GroupStatus *group = leader_group(&district->cluster);

@@ -1,5 +1,5 @@
-/* zhurnalctl school: brings a school into the journal and into the portals, or gives it a new head.
- * It also reads the command line of school list, change, close and reopen. */
+/* zhurnalctl school: adds a school to the journal and to the portals, or gives it a new head. It
+ * also reads the command line of school list, change, close and reopen. */
 #include "cli/setup/school/school.h"
 
 #include "base/text_match.h"
@@ -31,21 +31,21 @@ static struct adding {
     struct import_request import; /* .path NULL: there is no file. */
     const char *answers[ANSWERS_MAX];
     struct school_facts facts;
-    uint64_t head_id; /* Of --head, if that is a number. */
+    uint64_t head_id; /* The value of --head, if that is a number. */
     int (*when_registered)(const struct district_directory *district, uint64_t school);
 
     struct district_directory district;
     struct headed_school school;
-    bool is_registered; /* Before this command. */
+    bool is_registered; /* The school existed before this command. */
     bool is_founding;   /* The founder's entries may be missing. */
     bool names_head;    /* The head's name may be missing. */
-    const char *code;   /* By which the head can sign in. NULL: none is known. */
+    const char *code;   /* The head's one-time code for signing in. NULL: none is known. */
 } adding = {.login = USUAL_LOGIN};
 
 /* ---- the command line ---- */
 
-/* Copies up to `words` words, with one space between them. Returns what is left of the text, or
- * NULL if they do not fit. */
+/* Copies up to `words` words, with one space between them. Returns the rest of the text, or NULL if
+ * the words do not fit. */
 static const char *take_words(const char *text, size_t words, char out[SCHOOL_TEXT_SIZE])
 {
     static const char SPACES[] = " \t\r\n";
@@ -95,7 +95,7 @@ static bool read_name_and_zone(void)
     return true;
 }
 
-/* Every zone of the world is a number of quarters of an hour. */
+/* Questions an offset that is not a multiple of 15 minutes, because no real time zone has one. */
 static bool question_zone(int32_t minutes)
 {
     enum { QUARTER = 15 };
@@ -470,8 +470,8 @@ static int add(uint64_t id)
     code = code == EXIT_OK ? school_get_zone(&adding.district, id, &adding.facts.utc_offset_minutes)
                            : code;
     adding.facts.has_zone = true;
-    (void)question_zone(adding.facts.utc_offset_minutes); /* Earlier releases took any zone. */
-    /* Only --new-code ends a password. */
+    (void)question_zone(adding.facts.utc_offset_minutes); /* Old releases took any zone. */
+    /* Only --new-code cancels an existing password. */
     code = code == EXIT_OK ? give_code(adding.new_code || key == KEY_FIT_UNUSED) : code;
     return code == EXIT_OK ? report() : code;
 }
@@ -499,7 +499,7 @@ static int hand_over(struct new_head *head)
     struct district_directory *district = &adding.district;
     struct headed_school *school = &adding.school;
     int code = school_find_head(district, school->id, &adding.facts, head);
-    /* A login that is taken must stop the command before a role ends. */
+    /* If the login is taken, the command must fail before it ends any role. */
     code = code == EXIT_OK && adding.login != USUAL_LOGIN ? settle_login(head->id) : code;
     code = code == EXIT_OK ? school_replace_head(district, school->id, head) : code;
     school->head = head->id;
@@ -630,7 +630,6 @@ static bool has_authority_key(const struct context *context)
     return context->tls != NULL && access(path, F_OK) == 0;
 }
 
-/* list, close and reopen. */
 static int run_for_listed(const struct context *context, int argc, const char *verb)
 {
     const bool lists = strcmp(verb, "list") == 0, closes = strcmp(verb, "close") == 0;

@@ -8,7 +8,7 @@
 
 enum { SCHOOL_TEXT_SIZE = 512, SCHOOL_HEAD_NAMES = 3 };
 
-/* What the command line or its file says of a school. */
+/* The facts about a school from the command line, or from the imported file. */
 struct school_facts {
     char name[SCHOOL_TEXT_SIZE];
     bool has_zone;
@@ -19,15 +19,15 @@ struct school_facts {
 /* The school on which a command works, and the head in whose name it records. */
 struct headed_school {
     uint64_t id;
-    uint64_t head; /* 0: it has none. */
+    uint64_t head; /* 0: the school has no head. */
 };
 
 /* Returns the name of the files with which the directory calls as a front end of the school. */
 const char *school_caller(uint64_t school, char name[DISTRICT_FILE_NAME_SIZE]);
-/* Makes these files, if this copy of the directory lacks them. */
+/* Makes the files of school_caller(), if this copy of the directory lacks them. */
 int school_make_caller(struct district_directory *district, uint64_t school);
 
-/* school add without a file, for another command. The fields are as its options give them. */
+/* The options of school add without a file, for another command that adds a school. */
 struct school_wish {
     const char *name, *zone, *head, *login; /* NULL: not given. */
     uint64_t school;
@@ -36,7 +36,7 @@ struct school_wish {
     int (*when_registered)(const struct district_directory *district, uint64_t school);
 };
 int school_add(const struct context *context, const struct school_wish *wish);
-/* Whether school add would store this --name as the school has it. */
+/* Returns whether this --name equals the school's name, once its spaces are normalized. */
 bool school_has_name(const Zhurnal__V1__ListedSchool *listed, const char *name);
 
 /* ---- school_entries.c: it is no error if the journal has an entry already ---- */
@@ -60,14 +60,13 @@ int school_name_head(const struct district_directory *district, const struct hea
 int school_head_id(const struct district_directory *district, uint64_t school,
     const struct school_facts *facts, uint64_t *head);
 
-/* Finds or makes the school's record in the inventory. NULL: there is no room, which it has said.
- */
+/* Finds or adds the school in the inventory. If that is full, prints an error and returns NULL. */
 struct added_school *school_note(struct district_directory *district, uint64_t school);
-/* Records a new one-time code, which ends the head's password. *given lies in the inventory. */
+/* Records a new one-time code, which cancels the head's password. *given is in the inventory. */
 int school_set_code(struct district_directory *district, const struct headed_school *school,
     const char *login, const char **given);
-/* Records a new card of codes for the head, which ends her old one. The caller frees *text, which
- * is the card for print. */
+/* Records a new card of codes for the head, which cancels the old card. *text is set to the
+ * printable card, and the caller frees it. */
 int school_give_card(
     const struct district_directory *district, const struct headed_school *school, char **text);
 /* Sets *given to the inventory's code if the head can still sign in by it, and else to NULL. */
@@ -76,7 +75,7 @@ int school_check_code(struct district_directory *district, const struct headed_s
 /* Whether the directory's key matches the school's newest codes and passwords. */
 enum key_fit { KEY_FIT_UNUSED, KEY_FIT_OPENS, KEY_FIT_FAILS };
 int school_check_key(struct district_directory *district, uint64_t school, enum key_fit *key);
-/* Sets *person to 0 if nobody has the login. */
+/* Sets *person to the holder of the login, or to 0 if nobody has it. */
 int school_login_holder(
     struct district_directory *district, uint64_t school, const char *login, uint64_t *person);
 
@@ -95,29 +94,29 @@ int old_copy_catch_up(struct district_directory *district);
 
 enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
 
-/* Refuses below that feature level. `what` completes "a school can". */
+/* Fails if the feature level is below `needed`. `what` completes the message "a school can". */
 int school_need_level(const struct district_directory *district, uint32_t needed, const char *what);
-/* Calls GetSchool as the auditor. The caller has the answer only with EXIT_OK. */
+/* Calls GetSchool as the auditor. `answer` is set only if the result is EXIT_OK. */
 int school_get(const struct district_directory *district, uint64_t id, struct rpc_answer *answer);
 /* Gets the time zone that is in force now, by the cluster's clock. */
 int school_get_zone(const struct district_directory *district, uint64_t id, int32_t *minutes);
-/* As school_list_all(), and *listed points into the answer. It refuses an unknown school. */
+/* Calls school_list_all(), and points *listed into the answer. An unknown school is an error. */
 int school_list_one(struct district_directory *district, uint64_t school, struct rpc_answer *answer,
     const Zhurnal__V1__ListedSchool **listed);
-/* Calls ListSchools at the leader. The caller has the answer only with EXIT_OK. */
+/* Calls ListSchools at the leader. `answer` is set only if the result is EXIT_OK. */
 int school_list_all(struct district_directory *district, struct rpc_answer *answer);
-/* The same for ListPersons, with today's heads and acting heads. The answer may be GRPC_NOT_FOUND.
- */
+/* Likewise calls ListPersons for today's heads and acting heads. The answer may be
+ * GRPC_NOT_FOUND. */
 int school_list_heads(
     const struct district_directory *district, uint64_t school, struct rpc_answer *answer);
-/* The wanted person (0: anybody), if she is in that answer. Otherwise the head, and an acting one
- * only if there is no other. NULL: there is none. */
+/* Returns the person `wanted` (0: anybody) if the answer of school_list_heads() has her. Otherwise
+ * returns the head, or else an acting head, or else NULL. */
 const Zhurnal__V1__Person *school_head_among(const struct rpc_answer *heads, uint64_t wanted);
-/* Returns address, or NULL if there is no portal. */
+/* Writes the school's web address into `address`, and returns it. NULL: there is no portal. */
 const char *school_address(
     const struct district_directory *district, uint64_t school, char address[SCHOOL_ADDRESS_SIZE]);
 int school_list(struct district_directory *district);
-/* For a caller without the district's directory, such as an auditor: only ids and names. */
+/* Lists only ids and names, for a caller without the district's directory, such as an auditor. */
 int school_list_names(const struct context *context);
 
 /* ---- school_choice.c ---- */
@@ -132,7 +131,7 @@ int school_choose(struct district_directory *district, const struct school_facts
 struct school_changing {
     uint64_t school;
     uint32_t from_day; /* 0: today. */
-    const char *name;  /* NULL: it stays. */
+    const char *name;  /* NULL: the name is not changed. */
     bool has_zone;
     int32_t utc_offset_minutes;
 };
@@ -148,7 +147,7 @@ struct school_closing {
     const char *reason; /* NULL: the school is reopened. */
 };
 
-/* Records nothing if the school is already closed or open as wished. */
+/* Records nothing if the school is already closed or open as requested. */
 int school_close(struct district_directory *district, const struct school_closing *wish);
 
 /* ---- school_head.c ---- */
@@ -158,13 +157,13 @@ struct new_head {
     bool is_new;                 /* Nobody of the staff has the name. */
     bool was_head, has_password; /* has_password is known only if was_head. */
     bool has_replaced;
-    unsigned later_roles; /* Appointments for a later day that were taken back. */
+    unsigned later_roles; /* How many appointments for a later day were cancelled. */
 };
 
 /* Finds the person by head->id or, if that is 0, by the name. It records nothing. */
 int school_find_head(struct district_directory *district, uint64_t school,
     const struct school_facts *facts, struct new_head *head);
-/* As the founder, in one entry: from today on this person is the only head. */
+/* Records one entry as the founder, which makes this person the only head from today on. */
 int school_replace_head(
     struct district_directory *district, uint64_t school, struct new_head *head);
 

@@ -27,7 +27,7 @@ struct change {
     const struct school_changing *wish;
     struct school_history history;
     uint32_t today, from_day;
-    int64_t now_ms; /* By the cluster's clock. */
+    int64_t now_ms; /* The current time by the cluster's clock. */
     bool renames;
     /* The moments from which the zone is to be recorded. */
     int64_t zones_ms[ZONES_MAX];
@@ -36,7 +36,7 @@ struct change {
 
 /* ---- what differs from the wish ---- */
 
-/* Whether the i-th fact gives the school another name from a later day on. */
+/* Returns whether fact i gives the school another name from a later day on. */
 static bool is_other_later_name(const struct change *c, size_t i)
 {
     const Zhurnal__V1__Event *event = c->history.facts[i]->event;
@@ -64,7 +64,7 @@ static int64_t zone_begins_ms(const struct change *c, int64_t day_number)
     return wished_ms + (former < wished ? (int64_t)wished - former : 0) * MS_IN_MINUTE;
 }
 
-/* False: there is no room. */
+/* Plans a zone event for at_ms, unless none is needed. Returns false if the list is full. */
 static bool need_zone_at(struct change *c, int64_t at_ms)
 {
     bool is_settled = school_history_offset(c->history, at_ms) == c->wish->utc_offset_minutes;
@@ -78,8 +78,8 @@ static bool need_zone_at(struct change *c, int64_t at_ms)
     return true;
 }
 
-/* A zone that is recorded for a later moment would end the new one, so it is overridden. A day of
- * the past passes only as a repetition: the zone must have held since the end of that day. */
+/* A zone that is recorded for a later moment would end the new one, so it is overridden. A past day
+ * is accepted only in a repeated command: the zone must be in force since that day's end. */
 static int plan_zone(struct change *c)
 {
     const bool is_past = c->from_day < c->today;
@@ -139,7 +139,7 @@ static int record(const struct district_directory *district, const struct change
     builder.draft.n_events = count;
     int code = school_append(district, "founder", &builder.request, GRPC_OK);
     if (code == EXIT_OK && c->zone_count > 0 && c->zones_ms[0] == c->now_ms + ZONE_LEAD_MS) {
-        uv_sleep(ZONE_LEAD_MS); /* The next command then finds the zone in force. */
+        uv_sleep(ZONE_LEAD_MS); /* Wait, so that the next command finds the zone in force. */
     }
     return code;
 }
@@ -213,7 +213,7 @@ static int settle(const struct district_directory *district, struct change *c)
     return EXIT_OK;
 }
 
-/* Two villages may have schools of one name, so this refuses nothing. */
+/* Only prints a remark, because schools in two villages may have the same name. */
 static void remark_on_namesakes(
     const Zhurnal__V1__ListSchoolsResponse *all, const struct school_changing *wish)
 {

@@ -10,7 +10,7 @@
 
 #define BY_CHANGE "zhurnalctl school change --school %" PRIu64
 
-/* By its number or, if that is 0, by today's name. NULL: there is none. */
+/* Finds a school by `id` or, if that is 0, by today's name. Returns NULL if there is none. */
 static const Zhurnal__V1__ListedSchool *find_listed(
     const Zhurnal__V1__ListSchoolsResponse *all, uint64_t id, const char *name)
 {
@@ -23,7 +23,7 @@ static const Zhurnal__V1__ListedSchool *find_listed(
     return NULL;
 }
 
-/* The first number in the name, as in «Школа № 12». 0: there is none. */
+/* Returns the first number in a name such as «Школа № 12», or 0 if there is none. */
 static uint64_t number_in(const char *name)
 {
     enum { DECIMAL = 10, DIGITS_MAX = 6 };

@@ -1,4 +1,4 @@
-/* The entries that school add records itself. */
+/* Records the entries that school add writes itself, and not through an import. */
 #include "base/integer.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"

@@ -55,7 +55,7 @@ static bool is_same_word(const char *one, const char *other)
     return fold_begins(one, other) && fold_begins(other, one);
 }
 
-/* A deputy who becomes the head keeps her card and her pages. */
+/* Searches the staff, so that a deputy who becomes the head keeps her card and her pages. */
 static int find_by_name(const struct handover *h, const struct school_facts *facts, uint64_t *id)
 {
     Zhurnal__V1__ListPersonsRequest request = ZHURNAL__V1__LIST_PERSONS_REQUEST__INIT;
@@ -86,7 +86,7 @@ static int find_by_name(const struct handover *h, const struct school_facts *fac
     return code;
 }
 
-/* The id may be one that a merge has dropped. */
+/* If the id was merged into another person, it is replaced by the id of that person. */
 static int find_by_id(const struct handover *h, uint64_t *id)
 {
     struct rpc_answer answer;
@@ -147,8 +147,8 @@ static void add_revocation(struct handover *h, uint64_t person)
     change->revoked.last_day = civil_day_add(h->today, -1);
 }
 
-/* A role that begins today or later cannot end yesterday, and the founder cannot void. So a
- * correction ends it before any journal was kept. */
+/* A role that begins today or later cannot end yesterday, and the founder may not void events. So
+ * this corrects the role's last day to LONG_AGO, before any journal was kept. */
 static void add_correction(struct handover *h, uint64_t person, const Zhurnal__V1__Fact *fact)
 {
     struct role_change *change = add_grant(h, person);
@@ -168,7 +168,6 @@ static void add_correction(struct handover *h, uint64_t person, const Zhurnal__V
     }
 }
 
-/* Returns NULL if the answer lacks the fact. */
 static const Zhurnal__V1__Fact *find_fact(
     const Zhurnal__V1__GetRosterResponse *roster, const Zhurnal__V1__EventRef *ref)
 {
@@ -183,8 +182,8 @@ static const Zhurnal__V1__Fact *find_fact(
     return NULL;
 }
 
-/* The former head may have appointed an acting head for next month. This also finds the school's
- * day: this machine may be in another time zone. */
+/* Cancels future roles: the former head may have appointed an acting head for next month. This also
+ * finds the school's date, because this machine may be in another time zone. */
 static int take_back_coming_roles(struct handover *h, struct new_head *head)
 {
     Zhurnal__V1__GetRosterRequest request = ZHURNAL__V1__GET_ROSTER_REQUEST__INIT;

@@ -1,4 +1,4 @@
-/* zhurnalctl school list, and what the other commands need to know of all schools. */
+/* zhurnalctl school list, and the queries about schools that the other commands need. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "base/zone_text.h"
@@ -126,7 +126,7 @@ const Zhurnal__V1__Person *school_head_among(const struct rpc_answer *heads, uin
     return best;
 }
 
-/* Today's heads and acting heads. The texts have commas between them. */
+/* Today's heads and acting heads. `names` and `ids` are lists separated by commas. */
 struct listed_heads {
     char names[SCHOOL_TEXT_SIZE]; /* Empty: no name is known. */
     char ids[SCHOOL_TEXT_SIZE];
@@ -246,7 +246,7 @@ static int show(const struct district_directory *district, const Zhurnal__V1__Li
     look_ahead(school_history_of((const void *)answer.message), listed->today,
         leader_group(&district->cluster)->clock_ms, &outlook);
     rpc_answer_deinit(&answer);
-    /* Portals serve only the schools that school add has brought. */
+    /* Portals serve only the schools that were added by school add. */
     const char *address = district_has_school(district, listed->school)
         ? school_address(district, listed->school, place)
         : NULL;

@@ -17,7 +17,7 @@ static const struct {
 } ORIGINS[] = {{"UTC", 0}, {"GMT", 0}, {"MSK", MOSCOW}, {"МСК", MOSCOW}, {"мск", MOSCOW},
     {"Москва", MOSCOW}, {"Europe/Moscow", MOSCOW}, {"Moscow", MOSCOW}, {"", 0}};
 
-/* "+3", "-03:30", "0530", or nothing. */
+/* Parses an offset such as "+3", "-03:30" or "0530". The text may also be empty. */
 static bool parse_offset(const char *text, int32_t *minutes)
 {
     static const char MINUS[] = "\u2212";
@@ -53,7 +53,7 @@ static bool parse_offset(const char *text, int32_t *minutes)
     return more < HOUR;
 }
 
-/* glibc takes a name that it does not know for UTC, so the file is looked at first. */
+/* glibc treats an unknown name as UTC, so this first checks that the zone's file exists. */
 static bool look_up(const char *name, int32_t *minutes)
 {
     char path[CLI_PATH_SIZE];

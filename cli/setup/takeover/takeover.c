@@ -110,12 +110,12 @@ static int check_majority(const struct takeover *t, const Zhurnal__Pairing__V1__
     return EXIT_REFUSED;
 }
 
-/* The members know each other by their addresses, and must find a leader before one can move. */
+/* A member must keep its address: the members need it to elect a leader, before any can move. */
 static int check_member(const struct newcomer *machine, const struct newcomer *witness,
     const Zhurnal__Pairing__V1__Holdings *holdings)
 {
     if (machine->offer->epoch > witness->offer->epoch) {
-        return EXIT_OK; /* The other one is refused in its turn. */
+        return EXIT_OK; /* The machine with the older epoch is refused when it is checked. */
     }
     for (size_t i = 0; i < holdings->n_members && machine->offer->epoch == witness->offer->epoch;
          i++) {
@@ -220,7 +220,7 @@ int takeover_sign(struct takeover *t)
 {
     struct newcomer *machines = t->machines;
     int code = t->has_begun ? takeover_fill_directory(t) : EXIT_OK;
-    /* join takes one message in each connection. */
+    /* Reconnect, because join accepts only one message in each connection. */
     for (size_t i = 0; i < t->count && code == EXIT_OK; i++) {
         const Zhurnal__Pairing__V1__Holdings *holdings = t->holdings[i];
         if (holdings != NULL) {

@@ -17,26 +17,26 @@
 
 /* Zero all fields but the options before use. Call takeover_close() in every case. */
 struct takeover {
-    bool is_stolen, has_new_portal_key; /* The options. */
-    bool has_begun;                     /* This command brings machines under the new authority. */
+    bool is_stolen, has_new_portal_key; /* The command's options. */
+    bool has_begun;                     /* This command moves machines to the new CA. */
     struct district_directory *district;
     struct newcomer *machines;
     size_t count;
-    /* NULL: the machine does not wait with --new-authority. */
+    /* An element is NULL if join on that machine does not run with --new-authority. */
     const Zhurnal__Pairing__V1__Holdings *holdings[NEWCOMERS_MAX];
-    struct certificate authority;   /* The new one. */
-    struct signed_settings *former; /* NULL: they are not known. */
-    json_t *heads;                  /* Their new codes, for -o json. NULL: there are none. */
+    struct certificate authority;   /* The new CA. */
+    struct signed_settings *former; /* The former CA's items. NULL: they are not known. */
+    json_t *heads;                  /* The heads' new codes, for -o json. NULL: there are none. */
     struct arena arena;
 };
 
 /* ---- takeover.c ---- */
 
-/* Comes after newcomers_reach(). */
+/* Call this after newcomers_reach(). */
 int takeover_begin(struct takeover *takeover, struct district_directory *district,
     struct newcomer *machines, size_t count);
 int takeover_sign(struct takeover *takeover);
-/* Whether the machine waits to bring its node's data under the new authority. */
+/* Returns whether the machine waits to move its node's data to the new CA. */
 bool takeover_has_data(const struct newcomer *machine);
 void takeover_plan(
     const struct takeover *takeover, const struct newcomer *machine, struct newcomer_plan *plan);
@@ -48,14 +48,14 @@ void takeover_close(struct takeover *takeover);
 int takeover_fill_directory(struct takeover *takeover);
 /* Saves the former CA's signed settings that the machines have, and sets `former`. */
 int takeover_keep_former(struct takeover *takeover);
-/* Sets `former`, if the directory has it. */
+/* Sets `former`, if the directory has the former CA's files. */
 int takeover_read_former(struct takeover *takeover);
 
 /* ---- takeover_end.c ---- */
 
-/* Needs district_connect(). */
+/* Call this after district_connect(). */
 int takeover_end(struct takeover *takeover);
-/* Whether this member has stayed under the former authority. */
+/* Returns whether this member is still under the former CA. */
 bool takeover_is_absent(const struct takeover *takeover, const Zhurnal__V1__MemberStatus *member);
 
 #endif

@@ -1,4 +1,4 @@
-/* What follows when the cluster runs under its new authority. */
+/* The last steps of a takeover, when the cluster runs under its new CA. */
 #include "cli/common/json_out.h"
 #include "cli/common/text.h"
 #include "cli/common/text_buffer.h"
@@ -58,7 +58,7 @@ static int advise_on_absent(const struct takeover *t)
 
 /* ---- the schools ---- */
 
-/* A thief may have appointed the head, so the name is shown. given is NULL if no code is known. */
+/* Prints the head's name too, because a thief may have appointed the head. `given` may be NULL. */
 static void show_code(
     struct takeover *t, uint64_t id, const Zhurnal__V1__Person *head, const char *given)
 {
@@ -105,7 +105,7 @@ static int give_code(struct takeover *t, uint64_t id)
     return code;
 }
 
-/* A key that was copied into the directory may be an old one. Only the running cluster can tell. */
+/* A key that was copied into the directory may be old. Only the running cluster can check that. */
 static int check_keys(struct district_directory *district)
 {
     int code = EXIT_OK;
@@ -151,7 +151,7 @@ static void show_settings(const struct takeover *t)
     }
 }
 
-/* Nodes are named as members, and the directory has its own callers again. */
+/* Nodes do not count, as they are reported as members. Nor do callers that the new CA certified. */
 static bool is_shut_out(const struct takeover *t, const struct signed_setting *item)
 {
     const struct identity *identity = &item->certificate.identity;

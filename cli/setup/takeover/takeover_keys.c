@@ -1,5 +1,5 @@
-/* Fills the directory of a new authority. All of it is saved before the first machine changes, and
- * each step can be repeated. */
+/* Fills the directory of a new CA. Everything is saved before the first machine changes, and each
+ * step can be repeated. */
 #include "base/directory.h"
 #include "base/file.h"
 #include "cli/common/set_aside.h"
@@ -85,8 +85,8 @@ static bool is_named_portal(const struct takeover *t, const char *name)
     return false;
 }
 
-/* Of the schools that the former directory had added, or that these portals have served, the
- * lowest above `after`. 0: there is none. */
+/* Returns the lowest school above `after` that the former directory had added, or that these
+ * portals have served. Returns 0 if there is none. */
 static uint64_t next_school(const struct takeover *t, uint64_t after)
 {
     uint64_t next = 0;
@@ -114,7 +114,7 @@ static int add_schools(const struct takeover *t)
 
 /* ---- the keys of the portals ---- */
 
-/* school 0: the key is the district's. */
+/* If `school` is 0, the key is the district's portal.key. */
 static int take_key(const struct takeover *t, size_t from, uint64_t school, const uint8_t *key)
 {
     char older[DISTRICT_FILE_NAME_SIZE];
