@@ -35,7 +35,7 @@ enum { LINE_SIZE = 2048, CELL_SIZE = 128, PRINTOUT_WIDTH = 80, INDENT = 4 };
 
 static const int64_t DUE_MS = (int64_t)ERASURE_DUE_DAYS * 24 * 60 * 60 * 1000;
 
-/* Paths and the school's own words may hold control characters. */
+/* Prints a line without control characters, which paths and a school's texts may contain. */
 __attribute__((format(printf, 1, 2))) static void print_line(const char *format, ...)
 {
     char line[LINE_SIZE];
@@ -418,7 +418,6 @@ static json_t *missing_copies_to_json(const struct cluster_erasure *progress)
     return missing;
 }
 
-/* A line for each block. */
 static int erasures_show_json(const struct erasures *erasures)
 {
     for (size_t i = 0; i < erasures->count; i++) {
@@ -483,7 +482,7 @@ static int erasures_show_record(const Zhurnal__V1__GetActResponse *erasure_recor
 {
     for (size_t i = 0; i < erasure_record->n_sheets; i++) {
         if (i > 0) {
-            puts("\f"); /* A printer begins a new sheet. */
+            puts("\f"); /* The form feed makes a printer begin a new sheet. */
         }
         print_sheet(erasure_record->sheets[i]);
     }
@@ -586,7 +585,7 @@ static int list_blocks(void)
 
 /* ---- the members ---- */
 
-/* Every member counts, also one that the endpoints leave out. */
+/* Asks every member for its status, also one that is not among the endpoints. */
 static void ask_members(void)
 {
     const Zhurnal__V1__StatusResponse *statuses[ENDPOINTS_MAX];
@@ -668,7 +667,7 @@ static int print_records(void)
         return EXIT_REFUSED;
     }
     if (own.has_draft) {
-        (void)fflush(stdout); /* The warning must not land inside a sheet. */
+        (void)fflush(stdout); /* The warning must not appear inside a sheet. */
         say("this is a draft, because the erasure is not complete: zhurnalctl erasures shows which "
             "machines are not done");
     }

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* What this needs of a node's configuration, with the defaults of node/common/config.c. */
+/* The needed keys of a node's configuration, with the defaults of node/common/config.c. */
 static struct {
     char authority[CLI_PATH_SIZE], certificate[CLI_PATH_SIZE], key[CLI_PATH_SIZE];
     char settings[CLI_PATH_SIZE], data[CLI_PATH_SIZE];
@@ -94,7 +94,7 @@ bool own_node_read_if_of(struct context *context, const char *config, const char
         own_node_read(context, config);
 }
 
-/* The package brings an example configuration to every machine, but no key. */
+/* Checks for the key file, because the package installs an example configuration everywhere. */
 bool own_node_is_meant(const struct context *context)
 {
     struct error err;

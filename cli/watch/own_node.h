@@ -12,11 +12,11 @@
  * configuration. The paths are static. Returns false after printing any error. */
 bool own_node_read(struct context *context, const char *config);
 
-/* The same if the configuration is that of this data directory, and its key can be read. Otherwise
- * it returns false, and says nothing. */
+/* Like own_node_read(), if the configuration belongs to this data directory and its key can be
+ * read. Otherwise it returns false, and prints nothing. */
 bool own_node_read_if_of(struct context *context, const char *config, const char *data);
 
-/* Whether nothing names a certificate, and OWN_NODE_CONFIG is of a node that is set up. */
+/* Returns whether no option gives a certificate, and OWN_NODE_CONFIG's node is set up. */
 bool own_node_is_meant(const struct context *context);
 
 /* For read-only commands: calls own_node_read() if own_node_is_meant(). */

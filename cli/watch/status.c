@@ -31,7 +31,6 @@ static enum finding_key role_of(Zhurnal__V1__NodeRole role)
     }
 }
 
-/* Returns 0 if the node knows no leader. */
 static uint64_t leader_of(const Zhurnal__V1__StatusResponse *status)
 {
     return status->n_groups > 0 ? status->groups[0]->leader : 0;
@@ -85,7 +84,7 @@ static void add_row(
         group->applied_index, survey_host(survey, group->leader).in[language], digest);
 }
 
-/* "No leader. 2 of 3 nodes answer." */
+/* Prints a summary such as "No leader. 2 of 3 nodes answer." */
 static void summarize(const struct survey *survey, FILE *out)
 {
     const struct health *health = &survey->health;
@@ -147,7 +146,6 @@ static json_t *node_to_json(const struct health_node *node)
         json_of(&status->base));
 }
 
-/* NULL: out of memory. */
 static json_t *hints_to_json(const struct health *health)
 {
     json_t *hints = json_array();

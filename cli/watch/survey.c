@@ -29,7 +29,7 @@ static void ask_one(struct survey *survey, unsigned i)
 static void ask_all(struct survey *survey)
 {
     const struct cli_session *session = &survey->session;
-    unsigned hurried = 0; /* How many were asked before a node reported slow links. */
+    unsigned hurried = 0; /* How many nodes were asked before one reported slow links. */
     for (unsigned i = 0; i < session->context->endpoint_count; i++) {
         hurried += !session->slow_links;
         ask_one(survey, i);
@@ -42,7 +42,6 @@ static void ask_all(struct survey *survey)
     }
 }
 
-/* Whether to ask again. */
 static bool is_pending(
     const struct survey *survey, const struct survey_patience *patience, uint64_t waited_ms)
 {
@@ -58,8 +57,8 @@ static bool is_pending(
     return health->problems > 0 && waited_ms < limit_ms;
 }
 
-/* Asks until all is well or the time is up. Every node must apply what was committed at the first
- * round. */
+/* Asks until the cluster is healthy or the time is up. Every node must apply the entries that were
+ * committed at the first round. */
 static void ask(struct survey *survey, const struct survey_patience *patience)
 {
     unsigned count = survey->session.context->endpoint_count;
@@ -90,7 +89,7 @@ static void find_members(struct survey *survey)
     rpc_answer_deinit(&survey->answers[0]);
 }
 
-/* If no node answers, the directory of --tls may still know the setting. */
+/* If no node answers, the signed settings in the directory of --tls may still have the language. */
 static enum language find_language(const struct survey *survey)
 {
     const struct signed_settings *settings = survey->session.settings;

@@ -23,11 +23,11 @@ struct survey_patience {
     uint64_t well_s, leader_s;
 };
 
-/* config: the configuration of the node as which to call. NULL: that of this machine, if the
- * context names no certificate.
+/* `config` is the configuration of the node whose certificate is used. If it is NULL and the
+ * context has no certificate, this machine's node is used.
  *
- * Returns EXIT_OK, or an exit code after printing any error. Then do not call survey_end().
- */
+ * Returns EXIT_OK, or an exit code after printing any error. Do not call survey_end() after an
+ * error. */
 int survey_take(struct survey *survey, const struct context *context, const char *config,
     const struct survey_patience *patience);
 void survey_end(struct survey *survey);
