@@ -12,22 +12,22 @@
 enum { ARCHIVE_FAULT_SIZE = 400 };
 
 struct archive_cell {
-    uint32_t at, size;      /* Of its text, in `texts`. */
-    uint32_t column;        /* From 0. */
+    uint32_t at, size;      /* The place of the cell's text in `texts`. */
+    uint32_t column;        /* Counted from 0. */
     uint16_t width, height; /* In columns and rows. */
 };
 
 struct archive_row {
-    uint32_t first, count; /* Of its cells. */
-    uint32_t line;         /* From 1: of the file in HTML, and as Excel counts in CSV. */
-    uint32_t top;          /* The first row of its table, or itself. */
-    bool is_heading;       /* It names the columns. */
+    uint32_t first, count; /* The place of the row's cells in `cells`. */
+    uint32_t line;         /* From 1: the line in HTML, or the row as Excel counts it in CSV. */
+    uint32_t top;          /* The first row of its table or, outside a table, this row. */
+    bool is_heading;       /* The row has the headings of the columns. */
 };
 
 /* The parts of an HTML file that affect only its appearance. */
 enum archive_design { ARCHIVE_DESIGN_STYLE, ARCHIVE_DESIGN_CAPTION, ARCHIVE_DESIGNS };
 
-/* Zeroed at first. */
+/* Zero this struct before use. */
 struct archive_cells {
     struct buffer texts;
     struct buffer cells; /* struct archive_cell */
@@ -42,7 +42,7 @@ struct archive_cells {
 void archive_cells_read_csv(struct bytes file, struct archive_cells *out);
 void archive_cells_read_html(struct bytes file, struct archive_cells *out);
 void archive_cells_deinit(struct archive_cells *cells);
-/* Whether a release has written this style or caption. */
+/* Returns whether any release has written the style or caption with this hash. */
 bool archive_design_is_released(const uint8_t hash[SHA256_SIZE]);
 
 size_t archive_cells_row_count(const struct archive_cells *cells);

@@ -12,7 +12,7 @@
 enum { ARCHIVE_LABEL_SIZE = 64 };
 
 struct archive_file {
-    const char *name; /* Within the archive: "tables/marks.csv". */
+    const char *name; /* The path within the archive, such as "tables/marks.csv". */
     struct bytes bytes;
 };
 
@@ -35,19 +35,19 @@ struct archive_trust {
 struct archive_signer {
     struct note_key key;
     uint64_t size;  /* The number of entries that this key has signed. */
-    int64_t time_s; /* Of a witness. */
+    int64_t time_s; /* When a witness has signed. */
 };
 
 struct archive_findings {
     struct checkpoint checkpoint;
     uint64_t year;
-    char label[ARCHIVE_LABEL_SIZE]; /* Of the year, by its entry. People have typed it. */
+    char label[ARCHIVE_LABEL_SIZE]; /* The year's label, which a user has typed. */
     uint64_t first_of_year;         /* The school_index from which on no entry is omitted. */
     uint64_t omitted;
     int64_t last_ms; /* When the last entry was recorded. */
     struct archive_signer signers[NOTE_KEYS_MAX];
     size_t signer_count;
-    size_t file_count;                /* That SHA256SUMS lists. */
+    size_t file_count;                /* How many files SHA256SUMS lists. */
     uint8_t sums_sha256[SHA256_SIZE]; /* The fingerprint of the whole archive. */
 };
 

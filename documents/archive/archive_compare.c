@@ -174,7 +174,7 @@ static enum archive_difference_kind find_cause(const struct comparison *c, size_
             return ARCHIVE_ROW_ADDED;
         }
     }
-    return ARCHIVE_CELL_DIFFERS; /* At the end of either file, the loop has found its answer. */
+    return ARCHIVE_CELL_DIFFERS; /* Not reached: the loop returns at the end of either file. */
 }
 
 static void compare_rows(struct comparison *c)
@@ -273,7 +273,7 @@ static int compare_file(struct comparison *c, struct bytes shown, struct bytes t
     return has_failed ? STATUS_NO_MEMORY : STATUS_OK;
 }
 
-/* Whether an archive may have this file although it is not made from the entries. */
+/* Returns whether an archive may have this file although it is not made from the entries. */
 static bool is_no_table(const char *name)
 {
     static const char *const names[] = {"entries", "omitted", "leaves", "year", "checkpoint",

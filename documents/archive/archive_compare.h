@@ -5,7 +5,7 @@
 
 #include "documents/archive/archive_check.h"
 
-enum { ARCHIVE_DIFFERENCES_MAX = 100 }; /* In one file. Then the next file is compared. */
+enum { ARCHIVE_DIFFERENCES_MAX = 100 }; /* The limit for one file. Then the next is compared. */
 
 enum archive_difference_kind {
     ARCHIVE_CELL_DIFFERS,
@@ -16,12 +16,12 @@ enum archive_difference_kind {
     ARCHIVE_MARKUP_DIFFERS, /* Such markup could show or hide anything. See `shown`. */
 };
 
-/* Long texts are cut. A text that does not apply is "", and such a number is 0. */
+/* Long texts are truncated. A text that does not apply is "", and such a number is 0. */
 struct archive_difference {
     enum archive_difference_kind kind;
     const char *file;
-    uint32_t line;       /* In the archive's file. */
-    uint32_t column;     /* From 1. */
+    uint32_t line;       /* The line in the archive's file. */
+    uint32_t column;     /* Counted from 1. */
     const char *row;     /* The correct first cells of the row, which identify it. */
     const char *heading; /* The correct heading of the column. */
     const char *shown, *truth;

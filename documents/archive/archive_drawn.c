@@ -31,7 +31,7 @@ static bool take_line(struct bytes *rest, const char *word, uint64_t *number)
     return proof_take_word(rest, word) && proof_take_number(rest, '\n', number);
 }
 
-/* The name comes after its size, because it may have line ends. */
+/* The school's name is preceded by its size, because the name may contain line breaks. */
 static bool take_school(struct bytes *rest, struct archive_drawn *drawn)
 {
     enum { MINUTES_MAX = 24 * 60 };

@@ -8,15 +8,15 @@
 #include <stdio.h>
 
 #define ARCHIVE_DRAWN       "drawn"
-#define ARCHIVE_MADE_MS_MAX 253370764800000 /* The year 9999 begins. */
+#define ARCHIVE_MADE_MS_MAX 253370764800000 /* The beginning of the year 9999. */
 
 /* The format defines the tables' files, rows and cells. A release that changes them raises this
  * number, and still writes the earlier formats. For a new design, see archive_html.c instead. */
 enum {
-    ARCHIVE_FORMAT_FIRST = 1, /* Also of new archives, as of an index below feature level 12. */
+    ARCHIVE_FORMAT_FIRST = 1, /* New archives use it too, at an index below feature level 12. */
     /* Adds signatures, days away, and the node's enrolments and roles. Also used at level 12. */
     ARCHIVE_FORMAT_OF_SIGNATURES = 2,
-    ARCHIVE_FORMAT = 3, /* Its journals and sheets keep the words of their signing. */
+    ARCHIVE_FORMAT = 3, /* Journals and sheets keep the wording with which they were signed. */
 };
 
 struct archive_drawn {
@@ -26,13 +26,13 @@ struct archive_drawn {
     int64_t made_ms; /* Since 1970 UTC, by the program's clock. */
     /* The highest feature level that the nodes knew. 0: a node was too old to know level 11. */
     uint64_t nodes_level;
-    /* Of the school's registration, which is no entry of the school. The name is borrowed. */
+    /* These two are from the school's registration, an entry of school 0. `name` is borrowed. */
     int32_t utc_offset_minutes;
     struct bytes name;
     char dispute[NOTE_NAME_SIZE]; /* A witness that has seen other entries, or "". */
 };
 
-/* The feature level whose wording the journals and sheets have. */
+/* Returns the feature level whose wording the journals and sheets use. */
 uint32_t archive_drawn_level(const struct archive_drawn *drawn);
 void archive_drawn_write(const struct archive_drawn *drawn, FILE *out);
 /* Returns false if the file is damaged. If its format is newer, only the format number is read. */

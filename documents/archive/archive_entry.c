@@ -289,7 +289,7 @@ bool archive_entry_is_name(void *names, size_t part)
     return part < own->end && own->is_name[part];
 }
 
-/* Puts the parts that are erased into *parts. */
+/* Sets *parts to the numbers of the entry's personal texts that are erased. */
 static void find_erased(const struct archive_entry *entry, struct archive_names *parts)
 {
     struct wire_reader reader = wire_reader_of(entry->payload);

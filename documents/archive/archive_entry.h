@@ -47,19 +47,19 @@ bool archive_entry_opens(const struct archive_entry *entry, uint64_t year, struc
 int archive_entry_note_blocks(
     const struct archive_entry *entry, struct buffer *blocks, bool *changes_them);
 
-/* The parts that hold a name or a date of birth, by their numbers. A writer adds those that the
- * tables show. */
+/* The numbers of the personal texts that contain a name or a date of birth. The writer of an
+ * archive adds the texts that the tables show. */
 struct archive_names {
     size_t end; /* Parts from this number on are not names. Ignore their flags. */
     bool is_name[ARCHIVE_PARTS_MAX];
 };
 void archive_entry_names(const struct archive_entry *entry, struct archive_names *names);
 void archive_names_add(struct archive_names *names, uint64_t part);
-/* For tree_leaf_erase(). */
+/* This is a callback for tree_leaf_erase(). */
 bool archive_entry_is_name(void *names, size_t part);
 
 /* A name may be erased in an archive only if a TextsBlocked names its person. A block covers merged
- * ids too, so a PersonsMerged counts like a block of both. Zeroed at first. */
+ * ids too, so a PersonsMerged counts as a block of both. Zero the lists before use. */
 struct archive_erased_name {
     uint64_t person, entry;
 };

@@ -27,8 +27,7 @@ static const struct element {
     const char *name;
     enum role role;
     bool is_empty;
-    /* Each allowed form of the rest of its tag, between bars. Spans, links and paths are taken out.
-     */
+    /* The allowed attributes, as forms between bars. Spans, links and paths are removed first. */
     const char *forms;
 } ELEMENTS[] = {
     {"!doctype", BOX, true, "| html|"},
@@ -87,7 +86,7 @@ struct page_reader {
     size_t depth;
     uint32_t top, column;
     uint16_t covered[COLUMNS_MAX]; /* For how many more rows a cell above covers it. */
-    bool has_cell;                 /* The open block or cell is in `out`. */
+    bool has_cell;                 /* `out` has a cell for the open block or cell. */
     bool has_text, needs_space;
     struct sha256 designs[ARCHIVE_DESIGNS];
 };
@@ -124,7 +123,7 @@ static void add_to_design(struct sha256 *design, struct bytes text)
         digits = isxdigit(text.data[i]) ? digits + 1 : 0;
         if (digits == HASH_DIGITS) {
             sha256_update(design, text.data + from, i + 1 - HASH_DIGITS - from);
-            sha256_update(design, "<>", 2); /* No text has these. */
+            sha256_update(design, "<>", 2); /* No text contains these characters. */
             from = i + 1;
             digits = 0;
         }
@@ -242,7 +241,7 @@ static bool may_open(const struct page_reader *r, const struct element *element)
         return above == CELL || above == BLOCK || above == INLINE;
     case CAPTION:
         return is_in(r, "figure");
-    case PICTURE: /* Only the figure keeps a drawing off the marks. */
+    case PICTURE: /* A drawing must be in the figure, or it could cover marks. */
         return strcmp(element->name, "figure") == 0 ? is_in(r, "article") : above == PICTURE;
     default:
         return above == BOX;
@@ -275,7 +274,7 @@ static void begin_cell(struct page_reader *r, struct bytes *form)
     r->has_text = false;
 }
 
-/* Returns what is left of the tag's attributes. */
+/* Opens an element. Returns the attributes of its tag that were not consumed. */
 static struct bytes begin_element(
     struct page_reader *r, const struct element *element, struct bytes form)
 {
@@ -291,8 +290,7 @@ static struct bytes begin_element(
     } else if (element->role == BLOCK) {
         r->has_cell = r->has_text = false;
     }
-    if (strcmp(element->name, "title") ==
-        0) { /* It is not shown, so no paragraph may become one. */
+    if (strcmp(element->name, "title") == 0) { /* The title is invisible, unlike a paragraph. */
         add_letters(r, bytes_of_text("<title>"));
     } else if (strcmp(element->name, "a") == 0) {
         add_letters(r, bytes_of("<", 1));

@@ -1,4 +1,4 @@
-/* What the files of this folder share while an archive is made. Threads: one at a time. */
+/* The state that this folder's files share while an archive is made. Threads: one at a time. */
 #ifndef DOCUMENTS_ARCHIVE_ARCHIVE_JOB_H
 #define DOCUMENTS_ARCHIVE_ARCHIVE_JOB_H
 
@@ -22,9 +22,9 @@ enum { ARCHIVE_NAME_SIZE = 96 };
 
 /* A file of the archive. */
 struct archive_member {
-    struct archive_member *next; /* In the order in which they were begun. */
+    struct archive_member *next; /* The files are linked in the order of creation. */
     char name[ARCHIVE_NAME_SIZE];
-    const char *heading, *title; /* Where and how index.html lists it. NULL: it does not. */
+    const char *heading, *title; /* Its section and title in index.html. NULL: not listed. */
     FILE *out;                   /* NULL after archive_end(). */
     struct bytes bytes;          /* The mapped file, after archive_end(). */
 };
@@ -61,7 +61,7 @@ struct year_archive {
     Zhurnal__V1__GetRosterRequest get_roster;
     Zhurnal__V1__ReplayRequest replay;
 
-    const Zhurnal__V1__GetSchoolResponse *school; /* Of the year. */
+    const Zhurnal__V1__GetSchoolResponse *school; /* The answer about the archive's year. */
     const Zhurnal__V1__SchoolYearOpened *year;
     char name[ARCHIVE_NAME_SIZE];
 
@@ -71,7 +71,7 @@ struct year_archive {
     struct school_export *export;
     struct spreadsheet_sink sink;
     struct school_export_counts counts;
-    struct archive_page *pages; /* All of the year. */
+    struct archive_page *pages; /* All pages of the year. */
     size_t page_count, page_room;
 
     struct archive_printout *printouts;
@@ -88,7 +88,7 @@ struct year_archive {
     struct buffer shown;  /* The SHA-256 of each text that archive_shown.c has noted. */
     struct buffer blocks; /* For archive_entry_note_blocks(). */
     uint64_t last_index;
-    size_t streamed; /* Entries of the present call. */
+    size_t streamed; /* How many entries the current call has returned. */
     bool has_year_begun;
     struct archive_names names;
 
@@ -104,13 +104,13 @@ struct archive_member *archive_begin(struct year_archive *a, const char *name);
 void archive_end(struct year_archive *a, struct archive_member *member);
 struct archive_member *archive_add(struct year_archive *a, const char *name, struct bytes bytes);
 int archive_status(const struct year_archive *a, struct error *err);
-/* Ends all files. A new archive gets SHA256SUMS. */
+/* Closes all files, and adds SHA256SUMS if the archive is new. */
 void archive_seal(struct year_archive *a);
 void archive_free_members(struct year_archive *a);
 
 /* ---- year_archive.c ---- */
 
-/* The next event of this kind that GetSchool has given, from *at on. NULL: there is none. */
+/* Returns the next event of this kind in GetSchool's answer, from *at on. NULL: there is none. */
 const Zhurnal__V1__Event *archive_next_event(const struct year_archive *a, int kind, size_t *at);
 
 /* Discards this attempt, and requests the first call again. */
@@ -130,8 +130,8 @@ void archive_shown_keep(struct year_archive *a, const struct archive_entry *entr
 int archive_tables_begin(struct year_archive *a, struct error *err);
 int archive_printouts_begin(struct year_archive *a, struct error *err);
 int archive_proof_begin(struct year_archive *a);
-/* Opens the checkpoint of an answer of GetProof, with the keys of the options or else of the node.
- */
+/* Verifies the checkpoint in GetProof's answer, with the keys of the options or else of the
+ * node. */
 int archive_proof_open(struct year_archive *a, struct bytes message, struct error *err);
 /* Writes checkpoint, keys, leaves, the cosignatures and `drawn`. */
 int archive_proof_write(struct year_archive *a, struct error *err);

@@ -1,4 +1,4 @@
-/* The files of an archive while it is made. One that has ended is mapped and closed, so that an
+/* The files of an archive while it is made. A finished file is mapped and closed, so that an
  * archive of any size needs few descriptors and little memory. */
 #include "base/hex.h"
 #include "documents/archive/archive_job.h"

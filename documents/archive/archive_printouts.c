@@ -1,5 +1,5 @@
-/* journal/: the journal and the summary sheet of each class, and each page that is in no class's
- * journal, as they are printed. */
+/* Writes the folder journal/: the printouts of each class's journal and summary sheet, and of each
+ * page that is in no class's journal. */
 #include "documents/archive/archive_job.h"
 #include "proto/codec/encode.h"
 #include "proto/short_names.h"
@@ -22,7 +22,7 @@ static void add_printout(struct year_archive *a, struct archive_printout printou
     }
 }
 
-/* One printout for the whole year. If the school has no such period, one for each of its terms. */
+/* Plans one printout for the whole year or, if there is no such period, one for each term. */
 static void plan(struct year_archive *a, struct archive_printout printout)
 {
     const uint32_t grade = printout.formed != NULL ? printout.formed->grade : 0;
@@ -176,7 +176,7 @@ static int begin_printout(struct year_archive *a, struct error *err)
     return a->printout != NULL ? STATUS_OK : error_set(err, STATUS_NO_MEMORY, "out of memory");
 }
 
-/* Printouts use the archive's checkpoint, unless an older node may have shown newer data. */
+/* The QR code has the archive's checkpoint, unless an older node may have shown newer data. */
 static bool asks_for_checkpoint(struct year_archive *a)
 {
     return printout_calls(a->printout)->next.request->descriptor ==
@@ -189,8 +189,7 @@ static int give_checkpoint(struct year_archive *a, struct error *err)
     const struct document_calls *calls = printout_calls(a->printout);
     Zhurnal__V1__GetProofResponse proof = ZHURNAL__V1__GET_PROOF_RESPONSE__INIT;
     struct bytes encoded;
-    proof.index =
-        UINT64_MAX; /* It covers all that is shown, though GetAccess has named a later index. */
+    proof.index = UINT64_MAX; /* This covers all shown data, though GetAccess's index is later. */
     proof.checkpoint = (char *)(uintptr_t)a->note;
     return encode_message(&proof.base, &a->lasting, &encoded)
         ? calls->take(calls->arg, encoded, err)

@@ -1,4 +1,4 @@
-/* The entries, and what proves them.
+/* Writes the entries and their proof.
  *
  * Every entry of the checkpoint is in the archive, whole or as a hash. So none can be dropped
  * unnoticed: neither a correction that came after the year, nor a name from before it. */
@@ -159,7 +159,7 @@ static int take_checkpoint(struct year_archive *a, struct bytes message, struct 
 /* An older node has always answered with its newest data. Only a new checkpoint covers that. */
 static int take_day(struct year_archive *a, struct bytes message, struct error *err)
 {
-    (void)message; /* year_archive.c has read it. */
+    (void)message; /* year_archive.c has already read the day from it. */
     if (a->is_outdated) {
         return archive_begin_again(a, err);
     }

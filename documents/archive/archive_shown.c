@@ -1,6 +1,6 @@
-/* The personal texts beside names that tables and journals show: topics, titles and homework of
- * single pupils, and reasons of corrections. The entries keep just these, so that the tables can be
- * made again from them. */
+/* Notes the personal texts other than names that tables and journals show: topics, titles and
+ * homework of single pupils, and reasons of corrections. The archived entries keep just these
+ * texts, so that the tables can be made again from the entries. */
 #include "documents/archive/archive_job.h"
 #include "proto/codec/guard.h"
 #include "proto/codec/wire.h"
@@ -33,7 +33,7 @@ static void note_lessons(struct year_archive *a, const Zhurnal__V1__GetPageRespo
     }
 }
 
-/* A journal prints the reason of the last correction alone. */
+/* A journal prints only the reason of the last correction. */
 static void note_reason(struct year_archive *a, const Zhurnal__V1__GetHistoryResponse *history)
 {
     const Zhurnal__V1__Fact *last = history != NULL && history->n_versions > 0

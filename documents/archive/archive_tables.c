@@ -1,11 +1,11 @@
-/* tables/: the tabs of the year's workbook of an export, as CSV that Excel opens as it is. */
+/* Writes the folder tables/: the tabs of the exported workbook of the year, as CSV for Excel. */
 #include "base/civil_day.h"
 #include "documents/archive/archive_job.h"
 #include "proto/words/csv_text.h"
 
 #include <inttypes.h>
 
-/* Comments are not here: an archive keeps no personal text but names. */
+/* The tab of comments is left out, because an archive keeps no personal text except names. */
 static const char *const TABLES[][2] = {{"Ученики", "pupils"}, {"Родители", "parents"},
     {"Сотрудники", "staff"}, {"Классы", "classes"}, {"Предметы", "subjects"},
     {"Расписание", "timetable"}, {"Периоды", "periods"}, {"Уроки", "lessons"},

@@ -4,8 +4,8 @@
 
 #include <inttypes.h>
 
-/* README.txt, verify.py and the .proto files, made by the Makefile: name, NUL, text, NUL, and so
- * on, and an empty name at the end. */
+/* Embeds README.txt, verify.py and the .proto files. The Makefile joins them as name, NUL, text,
+ * NUL, and so on. An empty name marks the end. */
 __asm__(".pushsection .rodata\n"
         ".globl archive_fixed_files\n"
         "archive_fixed_files: .incbin \"" ZHURNAL_ARCHIVE_FILES "\"\n"

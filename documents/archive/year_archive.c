@@ -1,5 +1,5 @@
-/* The first calls: who asks, the checkpoint, and which year it is. Then the steps follow:
- * tables, journals, entries. */
+/* Makes the first calls, which get the actor's rights, the checkpoint and the year. Then the steps
+ * follow: tables, journals, entries. */
 #include "documents/archive/archive_job.h"
 #include "documents/export/zip_file.h"
 #include "proto/codec/guard.h"
@@ -120,7 +120,7 @@ static int ask_school(struct year_archive *a)
     return ask(a, &a->get_school.base, take_school);
 }
 
-/* A cluster without a key fails here, before the long work. */
+/* If the cluster has no key for checkpoints, the archive fails here, before the long work. */
 static int take_proof(struct year_archive *a, struct bytes message, struct error *err)
 {
     int status = archive_proof_open(a, message, err);
@@ -160,7 +160,6 @@ static void note_percent(struct year_archive_progress *progress)
 
 /* ---- one index for all reads ---- */
 
-/* Returns NULL if the request has no such field. */
 static uint64_t *index_field(const ProtobufCMessage *request, const char *name)
 {
     const ProtobufCFieldDescriptor *field = request != NULL

@@ -28,16 +28,16 @@ enum { YEAR_ARCHIVE_STREAM_MAX = 1000 };
 
 struct year_archive_options {
     uint64_t school;
-    uint64_t person; /* The head. 0: an auditor's certificate. */
+    uint64_t person; /* The head's id. 0: the caller is an auditor. */
     /* The year's id, its label ("2026/27"), or the calendar year in which it begins. It is copied.
      */
     const char *year;
     struct bytes keys; /* The text of log.pub. It is copied. Empty: the keys that the node names. */
     int64_t now_ms;    /* Since 1970 UTC. */
-    /* Not NULL: only index.html, README.txt and the files of journal/ and tables/ are made, and all
-     * calls are reads of JournalService. Both are borrowed. */
+    /* If this is not NULL, only index.html, README.txt and the files of journal/ and tables/ are
+     * made, and all calls are reads of JournalService. This and `checkpoint` are borrowed. */
     const struct archive_drawn *redraw;
-    const char *checkpoint; /* With redraw: as the cluster has signed it. */
+    const char *checkpoint; /* With `redraw`: the checkpoint, as the cluster has signed it. */
 };
 
 /* The steps come in this order. */
@@ -45,13 +45,13 @@ enum year_archive_step { YEAR_ARCHIVE_TABLES, YEAR_ARCHIVE_JOURNALS, YEAR_ARCHIV
 
 struct year_archive_progress {
     enum year_archive_step step;
-    uint64_t done, total; /* Of this step: pages, printouts or entries. */
-    unsigned percent;     /* Of the whole work. It never decreases. */
+    uint64_t done, total; /* The pages, printouts or entries of this step. */
+    unsigned percent;     /* The progress of the whole work. It never decreases. */
 };
 
 struct year_archive;
 
-/* NULL: out of memory. */
+/* Returns NULL if memory runs out. */
 struct year_archive *year_archive_create(const struct year_archive_options *options);
 void year_archive_free(struct year_archive *a);
 
@@ -63,7 +63,7 @@ int year_archive_finish(struct year_archive *a, struct error *err);
 
 /* ---- a finished archive. All is valid until year_archive_free() ---- */
 
-/* SHA256SUMS is the last one of a new archive. */
+/* Returns the files. In a new archive, SHA256SUMS is the last one. */
 struct archive_files year_archive_files(const struct year_archive *a);
 const struct archive_findings *year_archive_findings(const struct year_archive *a);
 /* Returns the school's name as index.html shows it. */
@@ -73,7 +73,7 @@ const char *year_archive_dispute(const struct year_archive *a);
 /* Fills the event that adds the archive to the register of documents. It points to `issued`. */
 void year_archive_fill_event(
     struct year_archive *a, Zhurnal__V1__Event *event, Zhurnal__V1__PrintoutIssued *issued);
-/* "archive-77-2026-27": a name for its directory or zip, in ASCII. */
+/* Returns an ASCII name for the archive's directory or zip, such as "archive-77-2026-27". */
 const char *year_archive_name(const struct year_archive *a);
 /* Packs all files under year_archive_name(). *zip is a temporary file, which the caller closes. */
 int year_archive_zip(const struct year_archive *a, FILE **zip, struct error *err);
