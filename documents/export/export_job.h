@@ -28,13 +28,13 @@ enum export_tab {
 struct export_person {
     const Zhurnal__V1__Person *person;
     const char *name;
-    struct held_spans enrolments; /* In classes. */
+    struct held_spans enrolments; /* The person's enrolment periods in classes. */
 };
 
 struct export_page {
     const Zhurnal__V1__PageOpened *opened;
     const char *sourced_id;
-    const char *owner, *subject; /* «7Б», «Алгебра» */
+    const char *owner, *subject; /* For example «7Б» and «Алгебра». */
     const char *least, *most;    /* The range of its scores in OneRoster. */
 };
 
@@ -55,10 +55,10 @@ struct school_export {
     struct school_export_options options;
     struct school_export_counts counts;
     struct lists *lists;
-    const char *school_name; /* This and the offset are those of today. */
+    const char *school_name; /* The name and the offset are those of today. */
     int32_t utc_offset_minutes;
     struct lookup known;                  /* The persons and pages of export_names.c. */
-    const struct export_person **persons; /* counts.persons of them, by name. */
+    const struct export_person **persons; /* Sorted by name. Their number is counts.persons. */
     size_t person_at;                     /* The person whose documents are read next. */
 
     struct document_calls calls;
@@ -68,11 +68,11 @@ struct school_export {
     Zhurnal__V1__GetPageRequest get_page;
     struct arena reply;
 
-    /* AbsenceExcused and MarksBrought, by kind, and MarksBrought by pupil and subject too. */
+    /* Finds AbsenceExcused and MarksBrought by kind, and MarksBrought by pupil and subject too. */
     struct lookup documents;
     struct oneroster set;
-    struct lookup line_items; /* Those of final marks and of other schools that the set has. */
-    struct zip_member *books; /* Of the years that are finished. */
+    struct lookup line_items; /* The written line items of final marks and of brought marks. */
+    struct zip_member *books; /* The workbooks of the finished years. */
     size_t book_count, book_room;
 
     /* The year that is being read. */
@@ -82,11 +82,11 @@ struct school_export {
     struct spreadsheet_tab *tabs[TAB_COUNT];
     const struct export_page **pages;
     size_t page_count, page_at;
-    struct export_result *results; /* From malloc(), and used again for each year. */
+    struct export_result *results; /* Allocated by malloc(), and reused for each year. */
     size_t result_count, result_room;
 };
 
-/* Runs over the events of a kind that are in force, in their recorded order. */
+/* Iterates over the events of a kind that are in force, in their recorded order. */
 #define EXPORT_EACH(x, at, kind, a, b)                                                \
     for (const struct lookup_item *(at) =                                             \
              export_in_force(holdings_all((x)->lists, KIND(kind), a, b), KIND(kind)); \
@@ -98,7 +98,7 @@ struct school_export {
 
 /* ---- export_names.c: the names and objects for ids ---- */
 
-/* The first item from `at` on that is a fact of this kind in force. */
+/* Returns the first item from `at` on that is a fact of this kind and is in force. */
 const struct lookup_item *export_in_force(const struct lookup_item *at, uint32_t kind);
 /* Never returns NULL. If no person is registered with the id, its number is used as the name. */
 const struct export_person *export_person(struct school_export *x, uint64_t id);
@@ -110,21 +110,21 @@ const struct export_page *export_page(
 /* Returns the pages of the year, sorted by class and subject. */
 const struct export_page **export_pages_of_year(
     struct school_export *x, uint64_t year, size_t *count);
-/* The pupil's class on that day, or else the last one before it; "": there is none. */
+/* Returns the pupil's class on that day, or else the last one before it, or else "". */
 const char *export_class_on(
     struct school_export *x, const struct export_person *pupil, uint32_t day);
 /* Returns the latest guardian link, or NULL if the person is no guardian of the pupil. `at` is one
  * of the pupil's GuardianLinked items. Each guardian is returned for only one of those items. */
 const Zhurnal__V1__GuardianLinked *export_link(
     struct school_export *x, const struct lookup_item *at);
-/* The timetable that was set last; NULL: there is none. */
+/* Returns the page's timetable that was set last, or NULL if there is none. */
 const Zhurnal__V1__Event *export_timetable(struct school_export *x, uint64_t page);
-/* "1-9"; "": the period is for all grades. */
+/* Returns the period's grades, such as "1-9", or "" if the period is for all grades. */
 const char *export_grades(struct school_export *x, const Zhurnal__V1__PeriodDefined *period);
-/* The name of an enum's value without its prefix, as "DICTATION". */
+/* Returns the name of an enum's value without its prefix, such as "DICTATION". */
 const char *export_enum_name(enum words_list list, int value);
 
-/* ---- first_format.c: in the place of holdings_enrolments() and holdings_has_role() ---- */
+/* ---- first_format.c: the old versions of holdings_enrolments() and holdings_has_role() ---- */
 
 struct held_spans first_format_stays(struct lists *l, uint64_t pupil);
 bool first_format_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
@@ -133,7 +133,7 @@ bool first_format_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__
 
 void set_school_write(struct school_export *x);
 void set_people_write(struct school_export *x);
-/* Takes the excuses and the marks of other schools, which GetRoster does not have. */
+/* Stores a pupil's excuses and marks from other schools, which GetRoster does not return. */
 void set_people_take_documents(
     struct school_export *x, uint64_t pupil, const Zhurnal__V1__GetPersonResponse *answer);
 void set_people_enrol(struct school_export *x, const char *class_id, uint64_t person,
@@ -146,7 +146,7 @@ void year_book_begin(struct school_export *x);
 /* Writes one answer into the workbook and the set. */
 void page_rows_write(struct school_export *x, const struct export_page *page,
     const Zhurnal__V1__GetPageResponse *answer);
-/* Keeps the results of an answer. False: out of memory. */
+/* Stores the results of an answer. Returns false if memory runs out. */
 bool year_results_take(struct school_export *x, const struct export_page *page,
     const Zhurnal__V1__GetPageResponse *answer);
 /* Writes the means, the final marks, and the marks of other schools. False: out of memory. */
@@ -160,7 +160,7 @@ struct export_score {
     uint64_t pupil;
     const Zhurnal__V1__Mark *mark;
     uint32_t day, position, weight;
-    unsigned repeat; /* Counts the marks of the same cell, which a merge of two persons leaves. */
+    unsigned repeat; /* Numbers several marks in one cell, which a merge of two persons leaves. */
 };
 void export_score_write(struct school_export *x, const struct export_score *score);
 

@@ -14,7 +14,7 @@ struct spreadsheet_value export_mark_value(const Zhurnal__V1__Mark *mark)
         : spreadsheet_text(words_of(WORDS_MARK_KIND, (uint32_t)mark->mark_kind)->screen);
 }
 
-/* OneRoster knows only numbers. It gets 1 for «зачёт», and 0 for whatever else is no number. */
+/* OneRoster allows only numbers. So «зачёт» is written as 1, and any other non-number as 0. */
 void export_score_write(struct school_export *x, const struct export_score *score)
 {
     char id[WORDS_NAME_SIZE];

@@ -144,7 +144,7 @@ const struct export_page *export_page(
         return page;
     }
     const held_fact *subject = holdings_find(l, KIND(SUBJECT_DEFINED), opened->subject, 0);
-    /* OneRoster has classes and pages in one file. */
+    /* OneRoster has classes and pages in one file, so a page with a class's id gets a prefix. */
     const bool is_taken = holdings_find(l, KIND(CLASS_FORMED), opened->page, 0) != NULL;
     const struct scale *scale =
         subject != NULL ? export_scale(held_event(subject)->subject_defined) : &scales[0];
@@ -164,7 +164,7 @@ static int by_class_and_subject(const void *left, const void *right)
     enum { DECIMAL = 10 };
     const struct export_page *a = *(const struct export_page *const *)left;
     const struct export_page *b = *(const struct export_page *const *)right;
-    const unsigned long grade_a = strtoul(a->owner, NULL, DECIMAL) - 1; /* No grade comes last. */
+    const unsigned long grade_a = strtoul(a->owner, NULL, DECIMAL) - 1; /* No grade sorts last. */
     const unsigned long grade_b = strtoul(b->owner, NULL, DECIMAL) - 1;
     int order = (grade_a > grade_b) - (grade_a < grade_b);
     order = order != 0 ? order : collate(a->owner, b->owner);

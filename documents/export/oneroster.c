@@ -10,7 +10,7 @@ enum { LAST_DAY = 99991231, PROPERTY_SIZE = 64 };
 
 #define COMMON "sourcedId,status,dateLastModified,"
 
-/* The columns of the standard come first, all of them and in its order. */
+/* Each file begins with all columns of the standard, in the standard's order. */
 static const struct {
     const char *name, *columns;
 } FILES[ONEROSTER_FILES] = {
@@ -61,9 +61,8 @@ static const struct {
 
 /* ---- rows ---- */
 
-/* People open these files in a spreadsheet too. So a text that it would take for a formula gets an
- * apostrophe before it, which our import takes off again. OneRoster forbids a carriage return in a
- * field. */
+/* People open these files in a spreadsheet too. So an apostrophe precedes each text that looks like
+ * a formula, and our import removes it again. OneRoster forbids a carriage return in a field. */
 static void put_text(const char *text, FILE *out)
 {
     bool is_formula =

@@ -23,7 +23,7 @@ enum oneroster_file {
     ONEROSTER_CATEGORIES,
     ONEROSTER_LINE_ITEMS,
     ONEROSTER_RESULTS,
-    /* The standard does not have these. */
+    /* The files below are not part of the standard. */
     ONEROSTER_HOLIDAYS,
     ONEROSTER_BELLS,
     ONEROSTER_TIMETABLE,
@@ -33,32 +33,31 @@ enum oneroster_file {
     ONEROSTER_FILES
 };
 
-/* Zero it to begin. */
+/* Zero this struct before use. */
 struct oneroster {
-    FILE *files[ONEROSTER_FILES]; /* NULL: it has no row. */
+    FILE *files[ONEROSTER_FILES]; /* NULL: the file has no row. */
     bool is_unwanted;             /* Rows are dropped. */
     bool has_failed;
 };
 
-/* A row names its fields in the order of the columns, without "metadata.". The others stay empty.
- */
+/* A row lists its fields in column order, named without "metadata.". Other columns stay empty. */
 struct oneroster_field {
     const char *column;
-    const char *text; /* NULL: the field is `number`, or `day`. 0 leaves it empty. */
+    const char *text; /* If NULL, the value is `number` or `day`. If those are 0, it is empty. */
     uint64_t number;
     uint32_t day;
 };
 
 #define ONEROSTER_ROW(set, file, ...) \
     oneroster_add((set), (file), (const struct oneroster_field[]){__VA_ARGS__, {0}})
-/* The fields end with one that has no column. */
+/* The array of fields ends with a field whose column is NULL. */
 void oneroster_add(
     struct oneroster *set, enum oneroster_file file, const struct oneroster_field *fields);
 
 /* OneRoster's endDate is exclusive, so this returns the day after last_day. 0 stays 0. */
 uint32_t oneroster_end(uint32_t last_day);
 
-/* Writes the manifest, and names the files. They stay open until oneroster_deinit(). */
+/* Writes the manifest, and fills `members`. The files stay open until oneroster_deinit(). */
 int oneroster_finish(struct oneroster *set, struct zip_member members[ONEROSTER_FILES],
     size_t *count, struct error *err);
 void oneroster_deinit(struct oneroster *set);

@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 
-/* One lesson while it is written. */
 struct lesson_rows {
     struct school_export *x;
     const struct export_page *page;
@@ -151,7 +150,7 @@ void page_rows_write(struct school_export *x, const struct export_page *page,
     const Zhurnal__V1__GetPageResponse *answer)
 {
     struct lesson_rows r = {.x = x, .page = page};
-    /* OneRoster lists the pupils of each page. Those of a group are written with the group. */
+    /* OneRoster lists the pupils of each page. The pupils of a group are written with the group. */
     const bool needs_pupils = x->get_page.from_day == 0 &&
         page->opened->owner_case != ZHURNAL__V1__PAGE_OPENED__OWNER_GROUP;
     for (size_t i = 0; needs_pupils && i < answer->n_pupils; i++) {

@@ -5,16 +5,16 @@
 #include "documents/export/spreadsheet.h"
 #include <zhurnal/v1/report.pb-c.h>
 
-/* Zero it to begin. */
+/* Zero this struct before use. */
 struct report_book {
     struct spreadsheet *book;
     struct spreadsheet_tab *sheet;
     size_t columns;
 };
 
-/* Takes the messages of one answer in their order. Returns STATUS_OK or STATUS_NO_MEMORY. */
+/* Adds the next message of an answer. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int report_book_add(struct report_book *report, const Zhurnal__V1__RunReportResponse *part);
-/* As spreadsheet_finish(), after at least one message. */
+/* Works like spreadsheet_finish(). At least one message must have been added. */
 int report_book_finish(struct report_book *report, FILE **file, struct error *err);
 /* Must also be called after report_book_finish(). */
 void report_book_deinit(struct report_book *report);

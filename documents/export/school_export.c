@@ -73,7 +73,6 @@ struct school_export_counts school_export_counts(const struct school_export *x)
 
 /* ---- years ---- */
 
-/* The first year from `at` on that is exported. */
 static const struct lookup_item *find_year(
     const struct school_export *x, const struct lookup_item *at)
 {
@@ -134,7 +133,7 @@ static int end_year(struct school_export *x, struct error *err)
     return status;
 }
 
-/* Ends and begins years until one has a page left. */
+/* Requests the next page. It finishes and begins years until one of them has a page left. */
 static int ask_next_page(struct school_export *x, struct error *err)
 {
     int status = STATUS_OK;

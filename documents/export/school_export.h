@@ -27,7 +27,6 @@ struct school_export_options {
     bool is_first_format; /* The archive has ARCHIVE_FORMAT_FIRST. */
 };
 
-/* What is written so far. */
 struct school_export_counts {
     uint64_t index; /* The pages show the journal as of this index. */
     uint32_t today; /* The school's day at that moment. */
@@ -37,7 +36,7 @@ struct school_export_counts {
 
 struct school_export;
 
-/* NULL: out of memory. */
+/* Returns NULL if memory runs out. */
 struct school_export *school_export_create(const struct school_export_options *options);
 void school_export_free(struct school_export *x);
 

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-/* Kinds of keys in a table that lives while set_people_write() runs. */
+/* The kinds of keys in the lookup table that set_people_write() uses. */
 enum { TEACHES = 1, IS_GUARDIAN };
 
 static const char *append(struct school_export *x, const char *list, const char *item)

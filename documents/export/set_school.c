@@ -111,7 +111,7 @@ static void write_class(struct school_export *x, const Zhurnal__V1__ClassFormed 
     x->counts.classes++;
 }
 
-/* The days of the individual plan that a pupil's own page is for. */
+/* Returns the days of the individual plan for which a pupil's own page was opened. */
 static struct held_span plan_of(struct school_export *x, const Zhurnal__V1__PageOpened *opened)
 {
     const held_fact *year = holdings_find(x->lists, KIND(SCHOOL_YEAR_OPENED), opened->year, 0);
@@ -198,7 +198,7 @@ static void write_calendar_day(struct school_export *x, const Zhurnal__V1__Event
     }
 }
 
-/* The bells that were set last for this weekday and for the same classes as `like`. */
+/* Returns the bell schedule that was set last for this weekday and the same classes as `like`. */
 static const Zhurnal__V1__Event *newest_bells(
     struct school_export *x, const Zhurnal__V1__BellScheduleSet *like, uint32_t weekday)
 {

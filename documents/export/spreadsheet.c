@@ -31,13 +31,13 @@ static uint64_t hash_on(uint64_t hash, const char *text)
     return hash;
 }
 
-/* The hash of a cell. Its name is such as "B7". */
+/* Returns the hash of a cell. `name` is the cell's address, such as "B7". */
 static uint64_t spreadsheet_hash_text(const char *name, const char *text)
 {
     return hash_on(hash_on(0xcbf29ce484222325U, name), text);
 }
 
-/* The library keeps 16 digits. */
+/* Hashes a number with 16 digits, because libxlsxwriter keeps that many. */
 static uint64_t spreadsheet_hash_number(const char *name, double number)
 {
     char text[WORD_SIZE];
@@ -47,7 +47,7 @@ static uint64_t spreadsheet_hash_number(const char *name, double number)
 
 struct read_cells {
     uint64_t sum;
-    /* Of the cell that is being read. */
+    /* These fields describe the cell that is being read. */
     char name[WORD_SIZE];
     bool is_number;
     struct buffer text;
@@ -108,7 +108,7 @@ static bool read_part(zip_t *zip, zip_uint64_t index, struct read_cells *cells)
     return zip_fclose(source.context) == 0 && status == STATUS_OK;
 }
 
-/* Whether each part of this workbook is XML, and the hashes of all cells add up to `sum`. */
+/* Returns whether each part of this workbook is XML, and the cells' hashes add up to `sum`. */
 static bool spreadsheet_is_whole(const char *path, uint64_t sum)
 {
     struct read_cells cells = {0};
@@ -129,9 +129,9 @@ static bool spreadsheet_is_whole(const char *path, uint64_t sum)
 
 enum {
     ARENA_LIMIT = 64 << 20,
-    NAME_LETTERS_MAX = 27, /* Excel takes 31, and a further sheet adds its number. */
+    NAME_LETTERS_MAX = 27, /* Excel allows 31, and a further sheet adds its number. */
     NAME_SIZE = 128,
-    CELL_LETTERS_MAX = 32767, /* Excel takes no more. */
+    CELL_LETTERS_MAX = 32767, /* This is Excel's limit. */
     LETTER_SIZE = 4,
     CELL_SIZE = CELL_LETTERS_MAX * LETTER_SIZE,
     CODE_LENGTH = sizeof "_x0041_" - 1,
@@ -152,9 +152,9 @@ struct spreadsheet {
     lxw_workbook *writer;
     lxw_format *title, *text, *sign, *hundredths, *day;
     struct spreadsheet_tab *sheets;
-    lxw_error error;                     /* The first one. */
+    lxw_error error;                     /* The first error. */
     const struct spreadsheet_sink *sink; /* NULL: the rows go to `writer`. */
-    uint64_t sum;                        /* Of the hashes of all cells. */
+    uint64_t sum;                        /* The sum of the hashes of all cells. */
     char cell[CELL_SIZE];
 };
 
@@ -166,8 +166,8 @@ struct spreadsheet_tab {
     size_t *widths, columns;
     lxw_worksheet *writer;
     void *of_sink;
-    unsigned part;  /* 1, and one more for each SPREADSHEET_ROWS_MAX rows. */
-    lxw_row_t rows; /* Of this part, without the titles. */
+    unsigned part;  /* Starts at 1, and grows after each SPREADSHEET_ROWS_MAX rows. */
+    lxw_row_t rows; /* The rows of this part, without the titles. */
 };
 
 static void note(struct spreadsheet *book, lxw_error error)
@@ -442,7 +442,7 @@ struct spreadsheet *spreadsheet_create(void)
         spreadsheet_discard(book);
         return NULL;
     }
-    /* With "@" a text also stays text when somebody edits its cell. */
+    /* With the format "@", a text stays text even when somebody edits its cell. */
     book->text = add_format(book, "@");
     book->sign = add_format(book, "@");
     book->title = add_format(book, "@");

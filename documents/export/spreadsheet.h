@@ -20,7 +20,7 @@
 
 #define SPREADSHEET_MEDIA_TYPE "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
-/* Excel takes 1,048,576 rows. Further ones go to a second sheet with the same columns. */
+/* Excel allows 1,048,576 rows. Rows beyond this limit go to another sheet with the same columns. */
 enum { SPREADSHEET_ROWS_MAX = 1000000 };
 
 struct spreadsheet_value {
@@ -70,17 +70,17 @@ struct spreadsheet *spreadsheet_create(void);
 
 /* Receives the tabs and rows instead of a workbook. */
 struct spreadsheet_sink {
-    /* Returns what add_row() gets for the rows of this tab. NULL: they are dropped. */
+    /* Returns the `tab` argument for add_row(). If it returns NULL, the tab's rows are dropped. */
     void *(*add_tab)(void *arg, const char *name, const char *const *titles, size_t count);
     void (*add_row)(void *tab, const struct spreadsheet_value *values, size_t count);
     void *arg;
 };
-/* Writes no workbook, so it ends with spreadsheet_discard(). The sink is borrowed. NULL: no memory.
- */
+/* This writes no workbook, so end it with spreadsheet_discard(). The sink is borrowed. NULL: no
+ * memory. */
 struct spreadsheet *spreadsheet_create_for(const struct spreadsheet_sink *sink);
 
 /* The name is cut and cleaned as Excel demands. The titles are copied. The sheet is valid until the
- * workbook ends. NULL after a failure; spreadsheet_add_row() takes that too. */
+ * workbook is freed. NULL means a failure, and spreadsheet_add_row() accepts it. */
 struct spreadsheet_tab *spreadsheet_add_tab(
     struct spreadsheet *book, const char *name, const char *const *titles, size_t count);
 void spreadsheet_add_row(

@@ -12,7 +12,7 @@
 #define TOTALS_BOOK_LEGEND \
     "? – данных нет. скрыто – меньше 10 учеников. Ни то ни другое не входит в итог."
 
-enum { TOTALS_BOOK_TITLE_SIZE = 1024, TOTALS_BOOK_COLUMNS_MAX = 32 /* In one section. */ };
+enum { TOTALS_BOOK_TITLE_SIZE = 1024, TOTALS_BOOK_COLUMNS_MAX = 32 /* The limit per section. */ };
 
 struct totals_book {
     struct document_calls calls;
@@ -32,7 +32,7 @@ void totals_book_deinit(struct totals_book *book);
 /* Returns the title, which says whose table it is, of which day, and how old its data is. */
 const char *totals_book_title(const struct totals_book *book, char out[TOTALS_BOOK_TITLE_SIZE]);
 struct spreadsheet_value totals_book_value(const Zhurnal__V1__TotalsCell *cell);
-/* As spreadsheet_finish(). */
+/* Works like spreadsheet_finish(). */
 int totals_book_finish(const struct totals_book *book, FILE **file, struct error *err);
 
 #endif

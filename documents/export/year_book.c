@@ -62,7 +62,7 @@ static size_t write_pupils(
     return staying;
 }
 
-/* The teachers of a class or a page. Each is noted in `teaches`. */
+/* Returns the names of the teachers of a class or a page, and notes each teacher in `teaches`. */
 static const char *teachers_of(
     struct school_export *x, uint32_t kind, uint64_t id, struct lookup *teaches)
 {
@@ -87,7 +87,7 @@ static bool comes_before(const Zhurnal__V1__ClassFormed *a, const Zhurnal__V1__C
                                 : a->class_id < b->class_id;
 }
 
-/* The next class of the year by grade and letter. after: NULL for the first. */
+/* Returns the year's class after `after`, by grade and letter. If `after` is NULL, the first. */
 static const Zhurnal__V1__ClassFormed *next_class(
     struct school_export *x, const Zhurnal__V1__ClassFormed *after)
 {

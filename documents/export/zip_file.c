@@ -16,7 +16,7 @@ static zip_source_t *source_of(zip_t *zip, const struct zip_member *member)
     if (member->file == NULL) {
         return zip_source_buffer(zip, member->bytes.data, member->bytes.size, 0);
     }
-    /* libzip closes the stream that it is given. */
+    /* Pass a duplicate of the descriptor, because libzip closes the stream that it is given. */
     int copy = fflush(member->file) == 0 && !ferror(member->file) ? dup(fileno(member->file)) : -1;
     FILE *stream = copy >= 0 && lseek(copy, 0, SEEK_SET) == 0 ? fdopen(copy, "r") : NULL;
     zip_source_t *source = stream != NULL ? zip_source_filep(zip, stream, 0, -1) : NULL;

@@ -9,7 +9,7 @@
 
 struct zip_member {
     const char *name;   /* UTF-8. */
-    FILE *file;         /* All its bytes are packed. It stays open. */
+    FILE *file;         /* The whole file is packed. It stays open. */
     struct bytes bytes; /* These are packed if there is no file. */
 };
 
