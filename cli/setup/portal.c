@@ -414,7 +414,7 @@ static struct {
     const char *name, *why;
     bool anyway;
     uint64_t school;
-    char site[ASSIGNMENT_NAME_SIZE];
+    char site[SITE_NAME_SIZE];
     struct district_directory district;
     struct newcomer machine;
 } portal;

@@ -25,7 +25,7 @@ enum { LOST_LIST_SIZE = 64 * ENDPOINT_SIZE };
 
 static struct setup {
     const char *portal, *name, *links, *admin;
-    char site[ASSIGNMENT_NAME_SIZE];
+    char site[SITE_NAME_SIZE];
     struct district_directory district;
     struct newcomer machines[NEWCOMERS_MAX];
     size_t count;

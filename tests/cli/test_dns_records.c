@@ -1,4 +1,5 @@
 /* What setup says of the records of a shared name, and which names can be shared. */
+#include "base/status.h"
 #include "cli/setup/dns/dns_records.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
@@ -80,7 +81,7 @@ static void each_name_that_fits_has_sub_names_below_it(void **state)
     (void)state;
     for (unsigned round = 0; round < 100000; round++) {
         char name[8] = "";
-        char sub_name[ASSIGNMENT_NAME_SIZE];
+        char sub_name[SITE_NAME_SIZE];
         for (size_t i = random_next(&seed) % sizeof name; i-- > 0;) {
             name[i] = signs[random_next(&seed) % strlen(signs)];
         }

@@ -94,25 +94,25 @@ static bool is_paired(const Zhurnal__V1__OrdersStatus *settings, const char *nam
 }
 
 /* Reads the portal's host name from its configuration, where join has written https://NAME. */
-static bool read_site(const char *configured, char site[ASSIGNMENT_NAME_SIZE])
+static bool read_site(const char *configured, char site[SITE_NAME_SIZE])
 {
     static const char SCHEME[] = "https://";
-    char address[sizeof SCHEME + ASSIGNMENT_NAME_SIZE];
+    char address[sizeof SCHEME + SITE_NAME_SIZE];
     if (!config_keys_value(configured, "portal", "address", address, sizeof address) ||
         strncmp(address, SCHEME, strlen(SCHEME)) != 0) {
         return false;
     }
     const char *name = address + strlen(SCHEME);
-    (void)snprintf(site, ASSIGNMENT_NAME_SIZE, "%.*s", (int)strcspn(name, "/"), name);
-    return assignment_name_is_valid(site);
+    (void)snprintf(site, SITE_NAME_SIZE, "%.*s", (int)strcspn(name, "/"), name);
+    return site_name_is_valid(site);
 }
 
 /* The portal's configuration may have been changed since the pairing, so it takes precedence. */
 static void read_sub_names(const char *configured, struct paired_machine *portal)
 {
-    char site[ASSIGNMENT_NAME_SIZE];
-    char text[ASSIGNMENT_NAME_SIZE];
-    char line[ASSIGNMENT_NAME_SIZE + sizeof "[portal] sub_name = \n"];
+    char site[SITE_NAME_SIZE];
+    char text[SITE_NAME_SIZE];
+    char line[SITE_NAME_SIZE + sizeof "[portal] sub_name = \n"];
     if (!read_site(configured, site) ||
         !config_keys_value(configured, "portal", "own_sub_name", text, sizeof text) ||
         sub_name_letter(text, site) == '\0') {

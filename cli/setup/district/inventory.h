@@ -32,7 +32,7 @@ struct paired_machine {
     uint64_t replaces; /* The node that this one replaces. 0: none. */
     bool founds;
     char portal[IDENTITY_NAME_SIZE];     /* The name in the portal's certificates. Empty: none. */
-    char site[ASSIGNMENT_NAME_SIZE];     /* The host name at which browsers reach the portal. */
+    char site[SITE_NAME_SIZE];           /* The host name at which browsers reach the portal. */
     char old_portal[IDENTITY_NAME_SIZE]; /* The portal that the machine had before. */
     uint64_t school;                     /* The only school that the portal serves. 0: all. */
     /* If several machines share the site: the letter of this machine's sub-name, and the set of all

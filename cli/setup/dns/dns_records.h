@@ -2,6 +2,7 @@
 #ifndef CLI_SETUP_DNS_DNS_RECORDS_H
 #define CLI_SETUP_DNS_DNS_RECORDS_H
 
+#include "base/buffer.h"
 #include "cli/setup/pairing/sub_name.h"
 
 #include <netinet/in.h>
@@ -15,9 +16,9 @@ struct dns_addresses {
 };
 
 struct dns_machine {
-    char sub_name[ASSIGNMENT_NAME_SIZE]; /* Without a port. */
-    struct dns_addresses own;            /* Where the nodes call the machine. Empty: not known. */
-    struct dns_addresses found;          /* The addresses that DNS has for the sub-name. */
+    char sub_name[SITE_NAME_SIZE]; /* Without a port. */
+    struct dns_addresses own;      /* Where the nodes call the machine. Empty: not known. */
+    struct dns_addresses found;    /* The addresses that DNS has for the sub-name. */
 };
 
 void dns_addresses_add(struct dns_addresses *addresses, const char *address);

@@ -88,7 +88,7 @@ static void look_at_others(struct dealing *dealing)
 /* Returns the bit of the letter whose sub-name is the host of this address, or 0. */
 static unsigned letter_of_host(const char *address, const char *site)
 {
-    char sub_name[ASSIGNMENT_NAME_SIZE];
+    char sub_name[SITE_NAME_SIZE];
     for (char letter = 'a'; sub_name_bit(letter) != 0; letter++) {
         const int size = sub_name_host_size(sub_name_of(letter, site, sub_name));
         if (sub_name_host_size(address) == size &&

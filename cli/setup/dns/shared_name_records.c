@@ -11,7 +11,7 @@
 
 /* The machines that serve the name, sorted by letter. This struct is large, so make it static. */
 struct serving {
-    char name[ASSIGNMENT_NAME_SIZE]; /* Without a port. */
+    char name[SITE_NAME_SIZE]; /* Without a port. */
     struct dns_machine machines[SUB_NAMES_MAX];
     char hosts[SUB_NAMES_MAX][FOUNDING_ADDRESS_SIZE]; /* Empty: not known. */
     size_t count;

@@ -53,15 +53,15 @@ static bool to_ascii(const char *text, size_t size, char out[FOUNDING_ADDRESS_SI
     return fits;
 }
 
-bool newcomer_site(const char *typed, char site[ASSIGNMENT_NAME_SIZE])
+bool newcomer_site(const char *typed, char site[SITE_NAME_SIZE])
 {
     static const char SCHEME[] = "https://";
-    static_assert((int)ASSIGNMENT_NAME_SIZE == (int)FOUNDING_ADDRESS_SIZE, "to_ascii() fills it");
+    static_assert((int)SITE_NAME_SIZE == (int)FOUNDING_ADDRESS_SIZE, "to_ascii() fills it");
     const char *name =
         typed + (strncasecmp(typed, SCHEME, strlen(SCHEME)) == 0 ? strlen(SCHEME) : 0);
     size_t size = strlen(name);
     size -= size > 0 && name[size - 1] == '/' ? 1 : 0;
-    if (to_ascii(name, size, site) && assignment_name_is_valid(site)) {
+    if (to_ascii(name, size, site) && site_name_is_valid(site)) {
         return true;
     }
     say("the portal needs a host name, such as journal.example, not '%s'", typed);

@@ -61,7 +61,7 @@ int newcomer_parse(struct newcomer *newcomer, const char *const *words, size_t c
 void newcomer_close(struct newcomer *newcomer);
 
 /* Turns what was typed for --portal or --name into a host name in ASCII. */
-bool newcomer_site(const char *typed, char site[ASSIGNMENT_NAME_SIZE]);
+bool newcomer_site(const char *typed, char site[SITE_NAME_SIZE]);
 
 /* Calls all machines, and prints each one that fails. */
 int newcomers_reach(struct district_directory *district, struct newcomer *newcomers, size_t count);

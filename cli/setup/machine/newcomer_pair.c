@@ -25,7 +25,7 @@ struct letter {
     Zhurnal__Pairing__V1__SchoolKey school_keys[ASSIGNMENT_SCHOOL_KEYS_MAX];
     Zhurnal__Pairing__V1__SchoolKey *school_key_list[ASSIGNMENT_SCHOOL_KEYS_MAX];
     uint8_t older_keys[ASSIGNMENT_SCHOOL_KEYS_MAX][KEYS_KEY_SIZE];
-    char sub_names[SUB_NAMES_MAX][ASSIGNMENT_NAME_SIZE], *sub_name_list[SUB_NAMES_MAX];
+    char sub_names[SUB_NAMES_MAX][SITE_NAME_SIZE], *sub_name_list[SUB_NAMES_MAX];
     struct log_keys log_keys;
     char log_key[NOTE_KEY_TEXT_SIZE];
     char log_public_keys[NOTE_KEYS_MAX][NOTE_KEY_TEXT_SIZE], *log_public_key_list[NOTE_KEYS_MAX];

@@ -2,23 +2,12 @@
 
 #include "base/bytes.h"
 #include "cli/setup/pairing/pairing_wire.h"
-#include "cli/setup/pairing/sub_name.h"
 #include "proto/codec/field_bytes.h"
 #include "proto/codec/guard.h"
 #include "storage/founding.h"
 
 #include <inttypes.h>
 #include <stdio.h>
-
-bool assignment_name_is_valid(const char *name)
-{
-    char address[ASSIGNMENT_NAME_SIZE + sizeof ":443"];
-    if (strlen(name) >= ASSIGNMENT_NAME_SIZE || name[0] == '\0' || strchr("[.-", name[0]) != NULL) {
-        return false;
-    }
-    (void)snprintf(address, sizeof address, "%s%s", name, strchr(name, ':') != NULL ? "" : ":443");
-    return founding_address_is_valid(address);
-}
 
 static int read_authority(
     struct assignment *assignment, const Zhurnal__Pairing__V1__Offer *offer, struct error *err)
@@ -155,7 +144,7 @@ static int read_portal(
     if (status != STATUS_OK) {
         return status;
     }
-    if (!assignment_name_is_valid(portal->name)) {
+    if (!site_name_is_valid(portal->name)) {
         return error_set(err, STATUS_INVALID, "the name of the portal is not a host name");
     }
     if (!has_valid_sub_names(portal) || (portal->n_sub_names > 0 && identity.school_count > 0)) {

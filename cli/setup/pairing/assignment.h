@@ -4,6 +4,7 @@
 #define CLI_SETUP_PAIRING_ASSIGNMENT_H
 
 #include "base/arena.h"
+#include "cli/setup/pairing/sub_name.h"
 #include "rpc/certs/log_key.h"
 #include "rpc/cluster/signed_settings/signed_settings.h"
 #include <zhurnal/pairing/v1/pairing.pb-c.h>
@@ -15,7 +16,6 @@ enum {
     ASSIGNMENT_MEMBERS_MAX = 8,
     ASSIGNMENT_KEY_SIZE = 32, /* The size of a portal's key. */
     ASSIGNMENT_SCHOOL_KEYS_MAX = 64,
-    ASSIGNMENT_NAME_SIZE = 180,
 };
 
 /* This struct points into itself, so do not move it. */
@@ -36,9 +36,5 @@ struct assignment {
 int assignment_read(struct assignment *assignment, struct bytes encoded,
     const Zhurnal__Pairing__V1__Offer *offer, struct bytes node_public_key, struct error *err);
 void assignment_deinit(struct assignment *assignment);
-
-/* Returns true for a host name or an IPv4 address, with an optional port. Such a name has no
- * character with a special meaning in a configuration file. */
-bool assignment_name_is_valid(const char *name);
 
 #endif

@@ -48,7 +48,7 @@ static bool is_valid(const Zhurnal__Pairing__V1__Holdings *holdings)
     const Zhurnal__Pairing__V1__PortalAssignment *portal = holdings->portal;
     bool valid = holdings->school <= IDENTITY_SCHOOL_MAX &&
         (portal == NULL ||
-            (assignment_name_is_valid(portal->name) &&
+            (site_name_is_valid(portal->name) &&
                 (portal->key.len == 0 || portal->key.len == ASSIGNMENT_KEY_SIZE)));
     for (size_t i = 0; valid && portal != NULL && i < portal->n_school_keys; i++) {
         const Zhurnal__Pairing__V1__SchoolKey *key = portal->school_keys[i];

@@ -55,17 +55,17 @@ static int check_places(
     return status;
 }
 
-int join_authority_site(const struct join_machine *machine, char site[ASSIGNMENT_NAME_SIZE],
+int join_authority_site(const struct join_machine *machine, char site[SITE_NAME_SIZE],
     uint64_t *school, struct error *err)
 {
     struct ini config;
     int status = load(&config, &machine->portal, err);
     const char *scheme_end = strstr(ini_value(&config, "portal", "address", ""), "://");
     const char *name = scheme_end != NULL ? scheme_end + strlen("://") : "";
-    (void)snprintf(site, ASSIGNMENT_NAME_SIZE, "%.*s", (int)strcspn(name, "/"), name);
+    (void)snprintf(site, SITE_NAME_SIZE, "%.*s", (int)strcspn(name, "/"), name);
     *school = strtoull(ini_value(&config, "portal", "school", ""), NULL, DECIMAL);
     ini_close(&config);
-    if (status == STATUS_OK && !assignment_name_is_valid(site)) {
+    if (status == STATUS_OK && !site_name_is_valid(site)) {
         return error_set(err, STATUS_PRECONDITION,
             "%s does not name its portal. Add address = https://NAME under [portal], and run join "
             "again",
@@ -87,7 +87,7 @@ int join_authority_prepare(
         {"cluster", "key", portal->keys, "/frontend.key"},
         {"cluster", "orders", portal->state, "/" SIGNED_SETTINGS_FILE},
         {"portal", "key", portal->keys, "/portal.key"}, {0}};
-    char site[ASSIGNMENT_NAME_SIZE];
+    char site[SITE_NAME_SIZE];
     uint64_t school;
     /* The package may have installed an example configuration, which no program has used. */
     char authority[CLI_PATH_SIZE];

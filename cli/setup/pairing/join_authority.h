@@ -22,7 +22,7 @@ int join_authority_leave(
     struct join_machine *machine, const struct assignment *assignment, struct error *err);
 
 /* Reads the address and the only school from the portal's configuration. */
-int join_authority_site(const struct join_machine *machine, char site[ASSIGNMENT_NAME_SIZE],
+int join_authority_site(const struct join_machine *machine, char site[SITE_NAME_SIZE],
     uint64_t *school, struct error *err);
 /* Returns the school N of a key file named portal-N.key, or 0 for any other file name. */
 uint64_t join_authority_school_of(const char *name);

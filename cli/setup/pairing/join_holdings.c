@@ -27,7 +27,7 @@ struct gathering {
     Zhurnal__Peer__V1__Membership *membership;
     Zhurnal__Pairing__V1__HeldMember members[MEMBERS_MAX], *member_list[MEMBERS_MAX];
     Zhurnal__Pairing__V1__PortalAssignment portal;
-    char site[ASSIGNMENT_NAME_SIZE];
+    char site[SITE_NAME_SIZE];
     uint8_t key[KEYS_KEY_SIZE], school_keys[ASSIGNMENT_SCHOOL_KEYS_MAX][KEYS_KEY_SIZE];
     Zhurnal__Pairing__V1__SchoolKey schools[ASSIGNMENT_SCHOOL_KEYS_MAX];
     Zhurnal__Pairing__V1__SchoolKey *school_list[ASSIGNMENT_SCHOOL_KEYS_MAX];

@@ -1,16 +1,11 @@
 #include "cli/setup/pairing/join_machine.h"
 
-#include "base/endpoint.h"
 #include "base/file.h"
-#include "cli/setup/pairing/join_authority.h"
-#include "cli/setup/pairing/join_door.h"
 #include "cli/setup/pairing/pairing_wire.h"
-#include "rpc/cluster/signed_settings/settings_file.h"
 #include "storage/disk/lock.h"
 #include "storage/founding.h"
 #include "storage/members_file.h"
 
-#include <arpa/inet.h>
 #include <errno.h>
 #include <pwd.h>
 #include <stdarg.h>
@@ -19,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { NAME_ROOM = 32, READABLE = 0755, PORTS_TRIED = 100 };
+enum { NAME_ROOM = 32, READABLE = 0755 };
 
 void join_remark(struct join_machine *machine, const char *format, ...)
 {
@@ -207,132 +202,4 @@ int join_machine_offer(
     offer_address(machine, offer);
     offer_restored(data, offer);
     return STATUS_OK;
-}
-
-/* ---- the portal's port ---- */
-
-/* With --no-start, somebody else starts the portal, so join cannot see whether it runs. */
-static bool is_own_port(const struct join_machine *machine, int port)
-{
-    char host[ENDPOINT_SIZE];
-    char listen[ENDPOINT_SIZE];
-    int own = 0;
-    if (join_portal_has(machine, "portal", "listen", listen, sizeof listen)) {
-        (void)endpoint_split(listen, host, sizeof host, &own);
-    }
-    return own == port && (!machine->starts || join_is_running(machine, &machine->portal));
-}
-
-static int check_portal_port(const struct join_machine *machine, struct error *err)
-{
-    char host[ENDPOINT_SIZE] = "";
-    int port = 0;
-    int listener;
-    (void)endpoint_split(machine->portal_listen, host, sizeof host, &port);
-    int status = join_door_listen(host, &port, &listener, NULL);
-    if (status == STATUS_OK) {
-        (void)close(listener);
-    } else if (status == STATUS_LOCKED && !is_own_port(machine, port)) {
-        return error_set(err, status,
-            "another program listens on %s, which the portal needs. Stop it, or end join and give "
-            "it another port by --portal-listen",
-            machine->portal_listen);
-    } else if (status != STATUS_LOCKED && machine->starts) {
-        return error_set(err, status,
-            "the portal cannot listen on %s. End join, and give it another address by "
-            "--portal-listen",
-            machine->portal_listen);
-    }
-    return STATUS_OK;
-}
-
-/* A portal keeps its loopback port. With --dir, several portals of one name share a computer. */
-static void choose_portal_port(struct join_machine *machine)
-{
-    char *chosen = machine->chosen_listen;
-    char host[ENDPOINT_SIZE] = "";
-    struct in_addr address;
-    int first = 0;
-    machine->portal_listen = JOIN_PORTAL_LISTEN;
-    if (join_portal_has(machine, "portal", "listen", chosen, sizeof machine->chosen_listen) &&
-        endpoint_split(chosen, host, sizeof host, &first) &&
-        (strcmp(host, "::1") == 0 ||
-            (inet_pton(AF_INET, host, &address) == 1 &&
-                ntohl(address.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET))) {
-        machine->portal_listen = chosen;
-        return;
-    }
-    (void)endpoint_split(machine->portal_listen, host, sizeof host, &first);
-    for (int port = first; !machine->is_system && port < first + PORTS_TRIED; port++) {
-        int listener;
-        if (join_door_listen(host, &port, &listener, NULL) == STATUS_OK) {
-            (void)close(listener);
-            (void)snprintf(chosen, sizeof machine->chosen_listen, "%.15s:%d", host, port);
-            machine->portal_listen = chosen;
-            return;
-        }
-    }
-}
-
-/* ---- whose machine it is ---- */
-
-static bool has_authority(const struct join_program *program, const struct assignment *assignment)
-{
-    char path[DIRECTORY_PATH_SIZE];
-    struct certificate own;
-    struct certificate given;
-    return directory_join(path, program->keys, "ca.pem") == STATUS_OK &&
-        certificate_describe(path, &own, NULL) == STATUS_OK &&
-        certificate_parse(signed_settings_authority_pem(assignment->settings), &given, NULL) ==
-        STATUS_OK &&
-        memcmp(own.key_sha256, given.key_sha256, SHA256_SIZE) == 0;
-}
-
-/* Restored data has no ca.pem, but has signed settings that only its own CA can have signed. */
-static bool has_signed_data(const struct join_machine *machine, const struct assignment *assignment)
-{
-    char path[DIRECTORY_PATH_SIZE];
-    struct signed_settings *settings = NULL;
-    struct certificate given;
-    bool has = directory_join(path, machine->node.state, SIGNED_SETTINGS_FILE) == STATUS_OK &&
-        certificate_parse(signed_settings_authority_pem(assignment->settings), &given, NULL) ==
-            STATUS_OK &&
-        !join_is_replaced(machine, &given) &&
-        signed_settings_create(
-            &settings, signed_settings_authority_pem(assignment->settings), NULL) == STATUS_OK &&
-        signed_settings_load(settings, path, NULL, NULL) == STATUS_OK &&
-        signed_settings_count(settings) > 0;
-    signed_settings_destroy(settings);
-    return has;
-}
-
-int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
-    const struct assignment *assignment, struct error *err)
-{
-    if (offer->new_authority.len > 0) {
-        int status = join_authority_admit(machine, offer, assignment, err);
-        return status == STATUS_OK && assignment->message->portal != NULL &&
-                !machine->portal.keeps_config
-            ? check_portal_port(machine, err)
-            : status;
-    }
-    if (offer->node != 0 && !has_authority(&machine->node, assignment) &&
-        !has_signed_data(machine, assignment)) {
-        return error_set(err, STATUS_DENIED,
-            "nothing on the machine shows that its journal belongs to this CA. If it does, copy "
-            "the district's ca.pem to %s/ca.pem. If the CA has replaced the machine's CA, give "
-            "join --new-authority",
-            machine->node.keys);
-    }
-    if (offer->node == 0 && offer->portal[0] != '\0' &&
-        !has_authority(&machine->portal, assignment)) {
-        return error_set(err, STATUS_DENIED,
-            "the machine has a portal of another CA. To discard that portal, move %s away",
-            machine->portal.keys);
-    }
-    const Zhurnal__Pairing__V1__PortalAssignment *portal = assignment->message->portal;
-    if (portal != NULL && portal->n_sub_names > 0 && machine->chooses_portal_listen) {
-        choose_portal_port(machine);
-    }
-    return portal != NULL ? check_portal_port(machine, err) : STATUS_OK;
 }

@@ -40,12 +40,12 @@ struct join_machine {
     bool has_ipv6;
     const char *portal_listen;
     bool chooses_portal_listen; /* No option has set portal_listen. */
-    char chosen_listen[ASSIGNMENT_NAME_SIZE];
+    char chosen_listen[SITE_NAME_SIZE];
     /* These fields describe what the machine had before. The Offer points to them. */
     uint8_t cluster[UUID_SIZE];
     char old_address[ENDPOINT_SIZE];
     struct certificate old_portal;
-    char old_sub_name[ASSIGNMENT_NAME_SIZE];
+    char old_sub_name[SITE_NAME_SIZE];
     bool has_handed_back; /* The machine has sent its holdings to a new CA. */
     /* The steps that the administrator must do by hand. A remark may have several lines. */
     char remarks[JOIN_REMARKS_MAX][JOIN_REMARK_SIZE];
@@ -62,11 +62,6 @@ const char *join_backups_beside(const char *data, char path[JOIN_PATH_SIZE]);
 /* Describes the machine's data in the offer. Fails if the data directory has other contents. */
 int join_machine_offer(
     struct join_machine *machine, Zhurnal__Pairing__V1__Offer *offer, struct error *err);
-/* A machine with a journal or a portal obeys only the CA that these belong to. The cluster's id is
- * no proof of that, because anybody can write it into a CA of their own. A portal is accepted only
- * if it can have its port, because caddy publishes whatever listens there. */
-int join_machine_admit(struct join_machine *machine, const Zhurnal__Pairing__V1__Offer *offer,
-    const struct assignment *assignment, struct error *err);
 void join_remark(struct join_machine *machine, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

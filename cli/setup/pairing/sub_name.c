@@ -1,12 +1,24 @@
 #include "cli/setup/pairing/sub_name.h"
 
+#include "storage/founding.h"
+
 #include <stdio.h>
 
 enum { LABEL_MAX = 63 };
 
+bool site_name_is_valid(const char *name)
+{
+    char address[SITE_NAME_SIZE + sizeof ":443"];
+    if (strlen(name) >= SITE_NAME_SIZE || name[0] == '\0' || strchr("[.-", name[0]) != NULL) {
+        return false;
+    }
+    (void)snprintf(address, sizeof address, "%s%s", name, strchr(name, ':') != NULL ? "" : ":443");
+    return founding_address_is_valid(address);
+}
+
 bool sub_name_fits_below(const char *name)
 {
-    if (!assignment_name_is_valid(name) || strlen(name) + strlen("a.") >= ASSIGNMENT_NAME_SIZE) {
+    if (!site_name_is_valid(name) || strlen(name) + strlen("a.") >= SITE_NAME_SIZE) {
         return false;
     }
     for (const char *label = name;;) {
@@ -22,10 +34,9 @@ bool sub_name_fits_below(const char *name)
     }
 }
 
-char *sub_name_of(char letter, const char *name, char out[ASSIGNMENT_NAME_SIZE])
+char *sub_name_of(char letter, const char *name, char out[SITE_NAME_SIZE])
 {
-    (void)snprintf(out, ASSIGNMENT_NAME_SIZE, "%c.%.*s", letter,
-        ASSIGNMENT_NAME_SIZE - (int)sizeof "a.", name);
+    (void)snprintf(out, SITE_NAME_SIZE, "%c.%.*s", letter, SITE_NAME_SIZE - (int)sizeof "a.", name);
     return out;
 }
 

@@ -3,16 +3,21 @@
 #ifndef CLI_SETUP_PAIRING_SUB_NAME_H
 #define CLI_SETUP_PAIRING_SUB_NAME_H
 
-#include "cli/setup/pairing/assignment.h"
+#include <stdbool.h>
+#include <string.h>
 
+enum { SITE_NAME_SIZE = 180 };
 /* The letters are a to i, because a portal accepts no more sub-names. */
 enum { SUB_NAMES_MAX = 9 };
 
+/* Returns true for a host name or an IPv4 address, with an optional port. Such a name has no
+ * character with a special meaning in a configuration file. */
+bool site_name_is_valid(const char *name);
 /* Returns true for a lower-case host name, with an optional port, that has room for "a." too. */
 bool sub_name_fits_below(const char *name);
 
 /* Writes "LETTER.NAME" into `out`, and returns `out`. */
-char *sub_name_of(char letter, const char *name, char out[ASSIGNMENT_NAME_SIZE]);
+char *sub_name_of(char letter, const char *name, char out[SITE_NAME_SIZE]);
 /* Returns the letter of the sub-name `text`, or 0 if it is not a sub-name of `name`. */
 char sub_name_letter(const char *text, const char *name);
 

@@ -92,7 +92,7 @@ int old_copy_catch_up(struct district_directory *district);
 
 /* ---- school_list.c ---- */
 
-enum { SCHOOL_ADDRESS_SIZE = 2 * ASSIGNMENT_NAME_SIZE };
+enum { SCHOOL_ADDRESS_SIZE = 2 * SITE_NAME_SIZE };
 
 /* Fails if the feature level is below `needed`. `what` completes the message "a school can". */
 int school_need_level(const struct district_directory *district, uint32_t needed, const char *what);
