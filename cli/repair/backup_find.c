@@ -415,7 +415,7 @@ static void say_unreadable(struct unreadable *search, const char *path)
     }
 }
 
-static bool look_at_entry(void *arg, const char *name)
+static bool check_entry(void *arg, const char *name)
 {
     struct unreadable *search = arg;
     char path[DIRECTORY_PATH_SIZE];
@@ -437,7 +437,7 @@ static bool may_hide_newer(
     for (size_t i = 0; i < paths.count; i++) {
         search.directory = paths.at[i];
         if (directory_exists(paths.at[i])) {
-            (void)blob_each(paths.at[i], look_at_entry, &search);
+            (void)blob_each(paths.at[i], check_entry, &search);
         } else {
             say_unreadable(&search, paths.at[i]);
         }

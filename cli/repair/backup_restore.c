@@ -465,7 +465,7 @@ static int confirm_loss(const struct backup_head *head, struct error *err)
 
 /* ---- the last record to restore ---- */
 
-static int look_at(void *arg, const struct record *records, size_t count, struct error *err)
+static int inspect_records(void *arg, const struct record *records, size_t count, struct error *err)
 {
     int status = STATUS_OK;
     (void)arg;
@@ -511,7 +511,7 @@ static bool is_index(const char *text)
 static int find_end(const struct backup_head *head, struct error *err)
 {
     const char *until = restore.options->until;
-    struct backup_pass pass = {.take = look_at};
+    struct backup_pass pass = {.take = inspect_records};
     restore.until = head->last_index;
     bool by_time = until != NULL && !is_index(until);
     if (by_time && !moment_parse(until, &restore.by_time.time_ms)) {

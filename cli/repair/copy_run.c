@@ -540,7 +540,7 @@ static void name_left(struct copy_run *run, const char *name, const char *why)
     }
 }
 
-static bool stays(const struct running *r, const struct backup_retention *retention,
+static bool is_kept(const struct running *r, const struct backup_retention *retention,
     const struct own_chain *chain)
 {
     return r->agreed_ms == 0 || backup_retention_goes(retention, chain) == NULL;
@@ -551,7 +551,7 @@ static void name_lost_entries(const struct running *r, const struct backup_reten
 {
     for (size_t i = 0; i < r->chains.count; i++) {
         const struct own_chain *chain = &r->chains.at[i];
-        if (chain->history == HISTORY_OTHER && stays(r, retention, chain)) {
+        if (chain->history == HISTORY_OTHER && is_kept(r, retention, chain)) {
             name_left(r->run, strrchr(last_of(r, chain)->path, '/') + 1,
                 "has entries that the log lacks. Keep its chain: it may be their only copy. If an "
                 "older backup was restored by mistake, restore this one");
@@ -573,7 +573,7 @@ static void conclude(const struct running *r)
     for (size_t i = 0; i < r->chains.count; i++) {
         const struct own_chain *chain = &r->chains.at[i];
         const char *name = strrchr(last_of(r, chain)->path, '/') + 1;
-        if (!stays(r, &retention, chain)) {
+        if (!is_kept(r, &retention, chain)) {
             continue;
         }
         const uint64_t mark = chain->history == HISTORY_CONTINUED ? chain->scrubbed : 0;

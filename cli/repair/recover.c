@@ -89,7 +89,7 @@ static void name_others(const struct record *record, struct found *found)
     zhurnal__peer__v1__membership__free_unpacked(membership, NULL);
 }
 
-static int look(struct found *found, struct error *err)
+static int inspect_data(struct found *found, struct error *err)
 {
     struct log_reader reader;
     struct record membership;
@@ -287,7 +287,7 @@ static int recover_data(const struct context *context)
     struct found found;
     struct error err;
     recover.others = *context;
-    if (look(&found, &err) != STATUS_OK) {
+    if (inspect_data(&found, &err) != STATUS_OK) {
         return say_error(&err);
     }
     bool is_uncertain = stopped_uncertain(&recover.node);

@@ -57,7 +57,7 @@ static void note(struct scene *scene, const struct scrub_view *view)
 }
 
 /* Returns EXIT_OK, or an exit code after printing any error. */
-static int look_around(struct scene *scene)
+static int poll_nodes(struct scene *scene)
 {
     static struct survey survey;
     static const struct survey_patience patience;
@@ -101,7 +101,7 @@ static int await_turn(struct scene *scene)
     const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
     struct error said = {0};
     for (;;) {
-        int code = look_around(scene);
+        int code = poll_nodes(scene);
         if (code != EXIT_OK) {
             return code;
         }
@@ -153,7 +153,7 @@ static int await_return(struct scene *scene, int64_t restarted_ms)
     const int64_t end_ms = (int64_t)steady_clock_ms() + (int64_t)given.wait_s * MS_IN_S;
     const uint64_t erasure_record = scene->erasure_record;
     do {
-        int code = look_around(scene);
+        int code = poll_nodes(scene);
         if (code != EXIT_OK || (scene->answers && scene->scrubbed >= erasure_record)) {
             return code;
         }

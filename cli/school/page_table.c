@@ -165,7 +165,7 @@ static unsigned marks_of(const Zhurnal__V1__PageLesson *lesson, uint64_t pupil)
     return count;
 }
 
-static void look_at_lesson(const Zhurnal__V1__PageLesson *lesson, bool seen[SIGNS])
+static void note_signs(const Zhurnal__V1__PageLesson *lesson, bool seen[SIGNS])
 {
     for (size_t i = 0; i < lesson->n_attendance; i++) {
         bool late =
@@ -194,7 +194,7 @@ static void write_legend(const Zhurnal__V1__GetPageResponse *page, FILE *out)
     bool seen[SIGNS] = {false};
     bool any = false;
     for (size_t i = 0; i < page->n_lessons; i++) {
-        look_at_lesson(page->lessons[i], seen);
+        note_signs(page->lessons[i], seen);
     }
     for (size_t i = 0; i < SIGNS; i++) {
         if (seen[i]) {

@@ -192,7 +192,7 @@ static int write_printout(const struct printout *printout)
 
 /* ---- the command ---- */
 
-static bool read_order(char **argv)
+static bool read_operands(char **argv)
 {
     struct printout_options *options = &asked.options;
     char *end;
@@ -260,7 +260,7 @@ static int run(const struct context *context, int argc, char **argv)
         say("print what, and where to? give a kind, an id, --school ID and -o FILE");
         return EXIT_WRONG_USE;
     }
-    if (asked.code != NULL ? !read_code() : !read_order(argv)) {
+    if (asked.code != NULL ? !read_code() : !read_operands(argv)) {
         return EXIT_WRONG_USE;
     }
     int code = session_open(&session, context);

@@ -43,9 +43,8 @@ struct export_result {
     const struct export_page *page;
     const struct export_person *pupil;
     const Zhurnal__V1__PeriodDefined *period;
-    size_t order; /* The position in the order of reading. */
-    uint32_t
-        stays_until; /* The pupil's last day on the page; 0 if the pupil came after the period. */
+    size_t order;      /* The position in the order of reading. */
+    uint32_t last_day; /* The pupil's last day on the page; 0 if the pupil came after the period. */
     uint32_t mean, marks, absences;
     Zhurnal__V1__MarkKind final_kind;
     uint32_t final_number, final_day;
@@ -126,7 +125,7 @@ const char *export_enum_name(enum words_list list, int value);
 
 /* ---- first_format.c: the old versions of holdings_enrolments() and holdings_has_role() ---- */
 
-struct held_spans first_format_stays(struct lists *l, uint64_t pupil);
+struct held_spans first_format_enrolments(struct lists *l, uint64_t pupil);
 bool first_format_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
 
 /* ---- the OneRoster set, without the lessons ---- */

@@ -45,7 +45,7 @@ const struct export_person *export_person(struct school_export *x, uint64_t id)
     known->person = holdings_person(l, id);
     known->name = holdings_person_name(l, id);
     known->enrolments =
-        x->options.is_first_format ? first_format_stays(l, id) : holdings_enrolments(l, id);
+        x->options.is_first_format ? first_format_enrolments(l, id) : holdings_enrolments(l, id);
     if (known->person == NULL) { /* Feature level 1 accepted marks for any id. */
         Zhurnal__V1__Person *unknown = JOB_MESSAGE(l, person);
         unknown->person = id;

@@ -2,7 +2,7 @@
  * some merged pupils and some roles. Never fix that: genuine archives would no longer verify. */
 #include "documents/export/export_job.h"
 
-struct held_spans first_format_stays(struct lists *l, uint64_t pupil)
+struct held_spans first_format_enrolments(struct lists *l, uint64_t pupil)
 {
     struct held_spans enrolments = {0};
     HOLDINGS_EACH (at, l, PUPIL_ENROLLED, pupil, 0) {

@@ -45,7 +45,7 @@ bool year_results_take(struct school_export *x, const struct export_page *page,
         for (size_t k = 0; k < answer->n_pupils; k++) {
             const Zhurnal__V1__PagePupil *pupil = answer->pupils[k];
             if (pupil->person == said->pupil && pupil->from_day <= result.period->last_day) {
-                result.stays_until = pupil->to_day != 0 ? pupil->to_day : UINT32_MAX;
+                result.last_day = pupil->to_day != 0 ? pupil->to_day : UINT32_MAX;
             }
         }
         if (said->final_mark != NULL) {
@@ -112,7 +112,7 @@ static int last_page_first(const void *left, const void *right)
     const struct export_result *a = left;
     const struct export_result *b = right;
     int order = by_owner(a, b);
-    order = order != 0 ? order : COMPARE(b->stays_until, a->stays_until);
+    order = order != 0 ? order : COMPARE(b->last_day, a->last_day);
     return order != 0 ? order : COMPARE(a->order, b->order);
 }
 

@@ -48,8 +48,8 @@ static bool is_on(const struct paired_machine *portal, const struct newcomer *ma
 }
 
 /* Returns whether the portal remains in service unchanged when these machines are paired. */
-static bool stays(const struct district_directory *district, const struct paired_machine *portal,
-    const struct newcomer *machines, size_t count)
+static bool is_unchanged(const struct district_directory *district,
+    const struct paired_machine *portal, const struct newcomer *machines, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         if (is_on(portal, &machines[i])) {
@@ -70,14 +70,14 @@ struct dealing {
     char letters[NEWCOMERS_MAX];
 };
 
-static void look_at_others(struct dealing *dealing)
+static void note_others(struct dealing *dealing)
 {
     const struct inventory *inventory = &dealing->district->inventory;
     const struct newcomer_plan *plan = dealing->plan;
     for (size_t i = 0; i < inventory->machine_count; i++) {
         const struct paired_machine *portal = &inventory->machines[i];
         if (shared_name_is_served(dealing->district, plan->site, portal) &&
-            stays(dealing->district, portal, plan->fellows, plan->fellow_count) &&
+            is_unchanged(dealing->district, portal, plan->fellows, plan->fellow_count) &&
             (plan->replaces == 0 || machine_node(portal) != plan->replaces)) {
             dealing->taken |= sub_name_bit(portal->letter);
             dealing->known |= portal->letters;
@@ -161,7 +161,7 @@ static char first_of(unsigned letters)
 static void deal(struct dealing *dealing)
 {
     const struct newcomer_plan *plan = dealing->plan;
-    look_at_others(dealing);
+    note_others(dealing);
     for (enum claim claim = PAIRED; claim < CLAIM_COUNT; claim++) {
         for (size_t i = 0; i < plan->fellow_count; i++) {
             const unsigned open = claimed(dealing, &plan->fellows[i], claim) & ~dealing->taken;
@@ -223,7 +223,8 @@ int shared_name_check(const struct district_directory *district, const char *nam
     for (size_t i = 0;
          district->is_connected && i < district->inventory.machine_count && code == EXIT_OK; i++) {
         const struct paired_machine *portal = &district->inventory.machines[i];
-        if (stays(district, portal, machines, count) && sub_name_is_below(portal->site, name)) {
+        if (is_unchanged(district, portal, machines, count) &&
+            sub_name_is_below(portal->site, name)) {
             code = refuse_below(portal->site, name);
         }
     }
@@ -301,7 +302,7 @@ void shared_name_warn_of_change(const struct district_directory *district, const
     for (size_t i = 0; i < district->inventory.machine_count; i++) {
         const struct paired_machine *portal = &district->inventory.machines[i];
         if (district_has_portal(district, portal) && strcmp(portal->site, name) != 0 &&
-            !stays(district, portal, machines, count)) {
+            !is_unchanged(district, portal, machines, count)) {
             old = portal->site;
         }
     }

@@ -61,7 +61,7 @@ static void note_copy(struct member_following *f, const Zhurnal__V1__GroupStatus
 }
 
 /* The leader does not know how much a node has fetched in bulk, so this asks the node itself. */
-static void look_at_new_node(struct member_following *f, const Zhurnal__V1__MemberStatus *member)
+static void poll_new_node(struct member_following *f, const Zhurnal__V1__MemberStatus *member)
 {
     struct rpc_answer answer;
     const Zhurnal__V1__GroupStatus *group = leader_group(f->cluster);
@@ -202,7 +202,7 @@ static int give_up_paired(const struct member_following *f, const Zhurnal__V1__M
 }
 
 /* Checks the progress in the leader's status. Returns the exit code, or GOES_ON. */
-static int look(struct member_following *f)
+static int check_progress(struct member_following *f)
 {
     const struct leader_search *cluster = f->cluster;
     const Zhurnal__V1__MemberStatus *member = leader_member(cluster, f->node);
@@ -219,7 +219,7 @@ static int look(struct member_following *f)
         /* A new node with a short log votes at once, and may be too busy for the first poll. */
         return steady_clock_ms() - f->begun_ms < HINT_MS ? GOES_ON : refuse_dead(f, member);
     }
-    look_at_new_node(f, member);
+    poll_new_node(f, member);
     bool is_late = steady_clock_ms() - f->begun_ms > cluster->context.timeout_s * MS_IN_S;
     return f->is_paired && !f->seen && is_late ? give_up_paired(f, member) : GOES_ON;
 }
@@ -231,7 +231,7 @@ static int follow(struct member_following *f)
     f->explain_ms = f->begun_ms + EXPLAIN_FIRST_MS;
     while (steady_clock_ms() - f->moved_ms < PATIENCE_MS) {
         const bool has_leader = leader_view(f->cluster);
-        int code = has_leader ? look(f) : GOES_ON;
+        int code = has_leader ? check_progress(f) : GOES_ON;
         if (code != GOES_ON) {
             return code;
         }

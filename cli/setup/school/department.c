@@ -38,7 +38,7 @@ struct found {
     uint64_t free_number;
 };
 
-static int look(
+static int read_schools(
     struct district_directory *district, const struct school_wish *wish, struct found *found)
 {
     struct rpc_answer answer;
@@ -121,7 +121,7 @@ static int department_add(const struct context *context, const struct school_wis
     struct school_wish wish = *given;
     struct found found = {0};
     int code = district_enter(&district, context, false);
-    code = code == EXIT_OK ? look(&district, &wish, &found) : code;
+    code = code == EXIT_OK ? read_schools(&district, &wish, &found) : code;
     code = code == EXIT_OK ? choose_school(&district, &found, &wish) : code;
     district_leave(&district);
     wish.when_registered = found.department == 0 ? record_naming : NULL;
@@ -141,8 +141,9 @@ static int department_withdraw(const struct context *context, uint64_t school)
     static struct district_directory district;
     struct found found = {0};
     int code = district_enter(&district, context, false);
-    code =
-        code == EXIT_OK ? look(&district, &(struct school_wish){.school = school}, &found) : code;
+    code = code == EXIT_OK
+        ? read_schools(&district, &(struct school_wish){.school = school}, &found)
+        : code;
     const uint64_t id = school == 0 || school == found.department ? found.department : 0;
     code = code == EXIT_OK && id != 0 ? record(&district, id, false) : code;
     district_leave(&district);

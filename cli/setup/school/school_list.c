@@ -205,7 +205,7 @@ static void add_planned(
     json_decref(change);
 }
 
-static void look_ahead(
+static void list_planned(
     struct school_history history, uint32_t today, int64_t now_ms, struct outlook *out)
 {
     char zone[ZONE_TEXT_SIZE];
@@ -243,7 +243,7 @@ static int show(const struct district_directory *district, const Zhurnal__V1__Li
         return code;
     }
     struct outlook outlook = {.planned = json_array()};
-    look_ahead(school_history_of((const void *)answer.message), listed->today,
+    list_planned(school_history_of((const void *)answer.message), listed->today,
         leader_group(&district->cluster)->clock_ms, &outlook);
     rpc_answer_deinit(&answer);
     /* Portals serve only the schools that were added by school add. */
