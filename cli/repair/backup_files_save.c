@@ -6,7 +6,6 @@
 #include <zhurnal/v1/backup.pb-c.h>
 
 #include <stdlib.h>
-#include <sys/stat.h>
 
 struct pulling {
     struct backup_files *files;

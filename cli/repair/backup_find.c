@@ -9,7 +9,6 @@
 #include "storage/files/blob.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <sys/stat.h>
 
 enum { NAMED_MAX = 5, DIGEST_SHOWN = 8 };

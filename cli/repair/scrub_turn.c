@@ -1,5 +1,6 @@
 #include "cli/repair/scrub_turn.h"
 
+#include "base/numbers.h"
 #include "rpc/cluster/health/machine_name.h"
 
 /* A decision falls within a third of a turn, and clocks differ by at most a sixth. So half a turn
@@ -18,12 +19,8 @@ uint64_t scrub_turn_erasure_record(const struct scrub_view *view)
         const Zhurnal__V1__StatusResponse *status = view->nodes[i].status;
         if (status != NULL && status->erasure != NULL && !view->nodes[i].is_old) {
             /* A just started node reports its scrubbed index before it finds erasure records. */
-            erasure_record = status->erasure->act_index > erasure_record
-                ? status->erasure->act_index
-                : erasure_record;
-            erasure_record = status->erasure->log_index > erasure_record
-                ? status->erasure->log_index
-                : erasure_record;
+            erasure_record = max_u64(erasure_record, status->erasure->act_index);
+            erasure_record = max_u64(erasure_record, status->erasure->log_index);
         }
     }
     return erasure_record;

@@ -1,10 +1,10 @@
 #include "cli/school/page_table.h"
 
+#include "base/numbers.h"
 #include "cli/common/table.h"
 #include "cli/common/text.h"
 #include "proto/words/words.h"
 
-#include <inttypes.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -85,17 +85,12 @@ static void put_cell(struct line *line, const Zhurnal__V1__PageLesson *lesson, u
     put_attendance(line, lesson, pupil);
 }
 
-static size_t larger(size_t a, size_t b)
-{
-    return a > b ? a : b;
-}
-
 static size_t width_of_names(const Zhurnal__V1__GetPageResponse *page)
 {
     size_t width = text_width(PUPIL, sizeof PUPIL - 1);
     for (size_t i = 0; i < page->n_pupils; i++) {
         const char *name = page->pupils[i]->name;
-        width = larger(width, text_width(name, strlen(name)));
+        width = max_u64(width, text_width(name, strlen(name)));
     }
     return width;
 }
@@ -107,7 +102,7 @@ static size_t width_of_lesson(const Zhurnal__V1__GetPageResponse *page, size_t l
     for (size_t i = 0; i < page->n_pupils; i++) {
         struct line line = {.text = text, .size = sizeof text};
         put_cell(&line, page->lessons[lesson], page->pupils[i]->person);
-        width = larger(width, text_width(text + 1, line.used - 1)); /* text begins with a tab. */
+        width = max_u64(width, text_width(text + 1, line.used - 1)); /* text begins with a tab. */
     }
     return width;
 }

@@ -1,5 +1,4 @@
 /* zhurnalctl init: creates a cluster. */
-#include "base/bytes.h"
 #include "base/directory.h"
 #include "base/hex.h"
 #include "cli/common/command.h"

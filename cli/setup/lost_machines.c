@@ -1,6 +1,5 @@
 #include "cli/setup/lost_machines.h"
 
-#include "base/endpoint.h"
 #include "cli/common/text_buffer.h"
 #include "cli/setup/member_machine.h"
 #include "storage/members.h"

@@ -1,5 +1,4 @@
 /* zhurnalctl status: shows the state of each node, and says what is wrong. */
-#include "base/bytes.h"
 #include "base/hex.h"
 #include "base/node_name.h"
 #include "cli/client/revoked_nodes.h"
@@ -12,8 +11,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 enum { WAIT_MAX_S = 3600, DIGEST_SHOWN = 4 };
 

@@ -115,22 +115,12 @@ static int take_school(struct year_archive *a, struct bytes message, struct erro
     return status;
 }
 
-static int ask_school(struct year_archive *a)
-{
-    return ask(a, &a->get_school.base, take_school);
-}
-
 /* If the cluster has no key for checkpoints, the archive fails here, before the long work. */
 static int take_proof(struct year_archive *a, struct bytes message, struct error *err)
 {
     int status = archive_proof_open(a, message, err);
     a->drawn.index = status == STATUS_OK ? a->proof->index : 0;
-    return status == STATUS_OK ? ask_school(a) : status;
-}
-
-static int ask_proof(struct year_archive *a)
-{
-    return ask(a, &a->get_proof.base, take_proof);
+    return status == STATUS_OK ? ask(a, &a->get_school.base, take_school) : status;
 }
 
 static int take_access(struct year_archive *a, struct bytes message, struct error *err)
@@ -139,7 +129,7 @@ static int take_access(struct year_archive *a, struct bytes message, struct erro
         &zhurnal__v1__get_access_response__descriptor, message, &a->reply, err);
     for (size_t i = 0; access != NULL && i < access->n_grants; i++) {
         if (access->grants[i]->role == HEAD) {
-            return ask_proof(a);
+            return ask(a, &a->get_proof.base, take_proof);
         }
     }
     return access == NULL
@@ -234,10 +224,10 @@ static void begin_attempt(struct year_archive *a)
     if (options->redraw != NULL) {
         a->drawn = *options->redraw;
         a->note = options->checkpoint;
-        (void)ask_school(a);
+        (void)ask(a, &a->get_school.base, take_school);
         pin_next_call(a);
     } else if (options->person == 0) {
-        (void)ask_proof(a);
+        (void)ask(a, &a->get_proof.base, take_proof);
     } else {
         a->actor.person = options->person;
         a->actor.role = HEAD;

@@ -1,5 +1,6 @@
 /* Maps the journal's ids to names. Each name is built only once, because a year has a million
  * marks. */
+#include "base/numbers.h"
 #include "documents/export/export_job.h"
 #include "proto/words/collate.h"
 
@@ -61,9 +62,7 @@ static int by_name(const void *left, const void *right)
     const struct export_person *a = *(const struct export_person *const *)left;
     const struct export_person *b = *(const struct export_person *const *)right;
     int order = collate(a->name, b->name);
-    return order != 0
-        ? order
-        : (a->person->person > b->person->person) - (a->person->person < b->person->person);
+    return order != 0 ? order : numbers_compare(a->person->person, b->person->person);
 }
 
 const struct export_person **export_persons(struct school_export *x, size_t *count)
@@ -166,11 +165,10 @@ static int by_class_and_subject(const void *left, const void *right)
     const struct export_page *b = *(const struct export_page *const *)right;
     const unsigned long grade_a = strtoul(a->owner, NULL, DECIMAL) - 1; /* No grade sorts last. */
     const unsigned long grade_b = strtoul(b->owner, NULL, DECIMAL) - 1;
-    int order = (grade_a > grade_b) - (grade_a < grade_b);
+    int order = numbers_compare(grade_a, grade_b);
     order = order != 0 ? order : collate(a->owner, b->owner);
     order = order != 0 ? order : collate(a->subject, b->subject);
-    return order != 0 ? order
-                      : (a->opened->page > b->opened->page) - (a->opened->page < b->opened->page);
+    return order != 0 ? order : numbers_compare(a->opened->page, b->opened->page);
 }
 
 const struct export_page **export_pages_of_year(

@@ -3,12 +3,11 @@
  * A result belongs to a pupil and a subject, not to a page. So the results of all pages are kept
  * until the year ends, and each is written once, with the page that the pupil was on last. */
 #include "base/array.h"
+#include "base/numbers.h"
 #include "documents/export/export_job.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
-
-#define COMPARE(a, b) (((a) > (b)) - ((a) < (b)))
 
 static bool make_room(struct school_export *x, size_t more)
 {
@@ -102,9 +101,10 @@ static bool take_brought(struct school_export *x)
 
 static int by_owner(const struct export_result *a, const struct export_result *b)
 {
-    int order = COMPARE(a->pupil->person->person, b->pupil->person->person);
-    order = order != 0 ? order : COMPARE(a->page->opened->subject, b->page->opened->subject);
-    return order != 0 ? order : COMPARE(a->period->period, b->period->period);
+    int order = numbers_compare(a->pupil->person->person, b->pupil->person->person);
+    order =
+        order != 0 ? order : numbers_compare(a->page->opened->subject, b->page->opened->subject);
+    return order != 0 ? order : numbers_compare(a->period->period, b->period->period);
 }
 
 static int last_page_first(const void *left, const void *right)
@@ -112,13 +112,13 @@ static int last_page_first(const void *left, const void *right)
     const struct export_result *a = left;
     const struct export_result *b = right;
     int order = by_owner(a, b);
-    order = order != 0 ? order : COMPARE(b->last_day, a->last_day);
-    return order != 0 ? order : COMPARE(a->order, b->order);
+    order = order != 0 ? order : numbers_compare(b->last_day, a->last_day);
+    return order != 0 ? order : numbers_compare(a->order, b->order);
 }
 
 static int as_read(const void *left, const void *right)
 {
-    return COMPARE(
+    return numbers_compare(
         ((const struct export_result *)left)->order, ((const struct export_result *)right)->order);
 }
 

@@ -11,7 +11,6 @@
 
 #include <jansson.h>
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <time.h>
 

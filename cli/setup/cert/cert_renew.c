@@ -7,7 +7,6 @@
 #include "cli/setup/cert/cert.h"
 #include "rpc/certs/district_name.h"
 #include "rpc/certs/pem_file.h"
-#include "rpc/cluster/signed_settings/settings_file.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,6 +1,5 @@
 #include "cli/setup/district/district.h"
 
-#include "base/file.h"
 #include "base/steady_clock.h"
 #include "base/time_units.h"
 #include "base/wall_clock.h"

@@ -82,6 +82,8 @@ void district_learn_portals(struct district_directory *district);
 
 /* ---- district_keys.c ---- */
 
+/* Returns EXIT_OK for STATUS_OK. Otherwise prints the error, and returns its exit code. */
+int exit_code_of(int status, const struct error *err);
 /* Makes the directory and its CA, if they are missing. */
 int district_make(struct district_directory *district);
 /* Makes the certificates of operator, founder and auditor, and portal.key, if they are missing.

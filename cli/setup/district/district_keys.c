@@ -9,13 +9,12 @@
 #include "rpc/certs/pem_file.h"
 #include "storage/backup_cipher.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <time.h>
 #include <unistd.h>
 
-static int exit_code_of(int status, const struct error *err)
+int exit_code_of(int status, const struct error *err)
 {
     return status == STATUS_OK ? EXIT_OK : say_error(err);
 }

@@ -3,7 +3,6 @@
 #include "base/wall_clock.h"
 #include "cli/client/settings_round.h"
 #include "cli/setup/guard/slip_guard.h"
-#include "cli/setup/member/member.h"
 
 static int object(const char *named, const char *other, const char *fault, enum slip_answer answer)
 {

@@ -8,7 +8,6 @@
 #include "rpc/cluster/signed_settings/settings.h"
 
 #include <assert.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 

@@ -1,4 +1,3 @@
-#include "base/hex.h"
 #include "base/node_name.h"
 #include "base/time_text.h"
 #include "cli/common/json_out.h"
@@ -8,7 +7,6 @@
 #include <jansson.h>
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <time.h>
 
 enum { TEXT_SIZE = 32 };

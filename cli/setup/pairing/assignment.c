@@ -6,7 +6,6 @@
 #include "proto/codec/guard.h"
 #include "storage/founding.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 
 static int read_authority(

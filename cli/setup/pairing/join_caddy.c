@@ -1,7 +1,6 @@
 /* Sets up HTTPS for the portal with Debian's caddy. A Caddyfile edited by hand is not replaced. */
 #include "base/file.h"
 #include "cli/common/text_buffer.h"
-#include "cli/setup/pairing/assignment.h"
 #include "cli/setup/pairing/join_machine.h"
 #include "cli/setup/pairing/sub_name.h"
 #include "rpc/certs/pem_file.h"

@@ -14,11 +14,6 @@
 #define FORMER_AUTHORITY       TAKEOVER_FORMER "/ca.pem"
 #define FORMER_SIGNED_SETTINGS TAKEOVER_FORMER "/" SIGNED_SETTINGS_FILE
 
-static int exit_code_of(int status, const struct error *err)
-{
-    return status == STATUS_OK ? EXIT_OK : say_error(err);
-}
-
 /* ---- what the former authority had signed ---- */
 
 int takeover_read_former(struct takeover *t)
