@@ -2,13 +2,13 @@
  * assignment that was ended or voided in the journal. */
 #include "documents/import/steps.h"
 
-/* One of the three kinds, for one person. */
+/* One person's assignment: teaching a page, leading a class, or being in a group. */
 struct assignment {
     const struct list_enrolment *e;
-    uint32_t kind; /* The event that begins it. */
+    uint32_t kind; /* The kind of the event that begins the assignment. */
     enum plan_thing thing;
     uint64_t of;              /* The page, the class or the group. */
-    struct held_spans *spans; /* In the journal, with what is planned. */
+    struct held_spans *spans; /* The journal's spans, and the planned ones. */
     bool was_held;            /* The journal has or had such an assignment. */
 };
 
@@ -178,7 +178,7 @@ static void plan_assignment(struct lists *l, const struct assignment *assignment
     }
 }
 
-/* A leaving that is planned also ends the groups that were recorded for later days. */
+/* If the pupil is planned to leave, this also ends memberships that begin on later days. */
 static void close_held(const struct list_person *pupil, struct held_spans *spans)
 {
     for (size_t i = 0; i < spans->count; i++) {

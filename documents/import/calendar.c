@@ -1,4 +1,4 @@
-/* Days without lessons, and the bells. */
+/* Plans the days without lessons, and the bell schedules. */
 #include "base/civil_day.h"
 #include "base/time_units.h"
 #include "documents/import/model/import_id.h"
@@ -8,7 +8,7 @@
 
 enum { SHIFTS = 3, AFTERNOON = 13 * 60 };
 
-/* The classes that a row names by their ids. */
+/* Returns the ids of the classes that the row lists, and their number in *count. */
 static uint64_t *read_classes(struct lists *l, const struct roster_row *row, size_t *count)
 {
     const char *at = row->fields[COLUMN_CLASS_IDS];
@@ -47,7 +47,7 @@ static bool is_for_all(const Zhurnal__V1__CalendarDaySet *set)
     return set->n_class_ids == 0 && set->n_grades == 0;
 }
 
-/* A file has neither reasons nor distance days. Importing it again must not remove them. */
+/* Ignores the reason and `remote`: a file has neither, and importing it must not remove them. */
 static bool says_same_day(
     struct lists *l, const Zhurnal__V1__Event *held, const Zhurnal__V1__Event *of_file)
 {
@@ -70,8 +70,8 @@ static bool file_has(struct lists *l, const Zhurnal__V1__Event *event)
     return false;
 }
 
-/* The day is not changed if somebody has set or voided it in the portal. Returns false if the
- * journal then differs from the file. */
+/* Plans one day of the calendar, unless somebody has set or voided that day in the portal. Returns
+ * false if the journal then differs from the file. */
 static bool plan_day(struct lists *l, struct planned *item)
 {
     const uint32_t day = item->event->day;
@@ -208,7 +208,7 @@ static bool is_for_same(
             bytes_of(b->class_ids, b->n_class_ids * sizeof *b->class_ids));
 }
 
-/* Bells are recorded again in each school year. is_dated: the file gives the day. */
+/* Plans a bell schedule, which each school year records again. is_dated: the file gives its day. */
 static void plan_bells(struct lists *l, struct planned *item, bool is_dated)
 {
     const Zhurnal__V1__BellScheduleSet *set = item->event->bell_schedule_set;

@@ -1,4 +1,4 @@
-/* Plans subjects and classes. One that has another id in the journal is matched by its name. */
+/* Plans subjects and classes. If the journal has one under another id, its name is matched. */
 #include "documents/import/steps.h"
 #include "proto/feature_levels.h"
 #include "proto/words/scales.h"
@@ -90,7 +90,7 @@ static void read_scale(
     s->scale = s->marked ? scales[scale].value : ZHURNAL__V1__SCALE__SCALE_UNSPECIFIED;
 }
 
-/* Only lessons have marks. A file without the column keeps the kind that the journal has. */
+/* Reads the subject's kind. An empty field keeps the journal's. Only lessons have marks. */
 static void read_kind(struct lists *l, const struct roster_row *row,
     const Zhurnal__V1__SubjectDefined *old, Zhurnal__V1__SubjectDefined *s)
 {
@@ -141,7 +141,7 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
         s->marked = old->marked;
     }
     read_kind(l, row, old, s);
-    /* With renumbered rows, all marks of one subject would get the name of another. */
+    /* If the file's rows were renumbered, one subject's marks would get another's name. */
     const held_fact *named = MODEL_FIRST(l, MODEL_HELD_SUBJECT, lookup_name(title), 0);
     if (old != NULL && named != NULL && lookup_name(old->name) != lookup_name(title)) {
         job_fault(l, row->place,
@@ -153,7 +153,7 @@ void subjects_plan_row(struct lists *l, struct roster_row *row)
         l, item, held, subject_described(l, s), old != NULL ? subject_described(l, old) : "");
 }
 
-/* OneRoster wants a course for a homeroom too. A course that only homerooms have is no subject. */
+/* OneRoster requires a course for a homeroom too. A course of homerooms only is not a subject. */
 static void leave_out_homeroom_courses(struct lists *l)
 {
     struct lookup taught = {0};
@@ -192,7 +192,7 @@ void subjects_plan(struct lists *l)
 
 /* ---- classes ---- */
 
-/* Classes that were recorded as they were typed, «5 б», are found too. */
+/* Returns a lookup key for a class's name. It also finds a class recorded as typed, like «5 б». */
 static uint64_t name_key(struct lists *l, unsigned grade, const char *letter)
 {
     struct class_title title;
@@ -220,7 +220,7 @@ static const char *class_described(struct lists *l, const Zhurnal__V1__ClassForm
                      : "");
 }
 
-/* class->shift is 0 where the file does not say it. */
+/* Plans the ClassFormed of the class. class->shift is 0 if the file gives no shift. */
 static void form(
     struct lists *l, struct list_class *class, const char *letter, const held_fact *held)
 {
@@ -228,7 +228,7 @@ static void form(
     struct planned *item =
         PLAN_MAKE(l, CLASSES, class->place, class->year->first_day, CLASS_FORMED);
     Zhurnal__V1__ClassFormed *formed = item->event->class_formed;
-    /* A file that has today's shift says nothing about the one with which the class was formed. */
+    /* If the file has today's shift, the shift with which the class was formed is kept. */
     const uint32_t present = old != NULL ? holdings_shift(l, old, l->today) : 0;
     const bool keeps_shift = old != NULL &&
         (class->shift == 0 || class->shift == present || (class->shift == 1 && old->shift == 0));
@@ -273,7 +273,7 @@ unsigned classes_grade_of(struct lists *l, const char *text)
 {
     for (const char *word; (word = field_next_id(l, &text)) != NULL;) {
         unsigned grade = 0;
-        word += strcspn(word, "0123456789"); /* "G9", "9th" */
+        word += strcspn(word, "0123456789"); /* The grade may be written as "G9" or "9th". */
         if (value_number(job_format(l, "%.*s", (int)strspn(word, "0123456789"), word), &grade) &&
             grade >= 1 && grade <= CLASS_GRADE_MAX) {
             return grade;
@@ -282,7 +282,7 @@ unsigned classes_grade_of(struct lists *l, const char *text)
     return 0;
 }
 
-/* Returns the letter. A title of another system, "Homeroom Smith", becomes «9-Homeroom Smith». */
+/* Returns the class's letter. Another system's "Homeroom Smith" becomes «9-Homeroom Smith». */
 static const char *read_title(struct lists *l, const struct roster_row *row, unsigned *grade)
 {
     struct class_title title = {0};
@@ -363,7 +363,7 @@ static struct list_year *year_of_row(struct lists *l, const struct roster_row *r
     return usual;
 }
 
-/* pages_plan() records the page, when the people are known. */
+/* Only reads the page's row. pages_plan() plans the page later, when the people are known. */
 static void read_page(struct lists *l, struct roster_row *row)
 {
     const struct roster_row *owner = row->fields[COLUMN_CLASS][0] != '\0'
@@ -398,7 +398,7 @@ void classes_plan(struct lists *l)
         MODEL_ADD(l, MODEL_HELD_CLASS, e->year, name_key(l, e->grade, e->letter), at->thing);
     }
     ROSTER_EACH_TAKEN (row, l, ROSTER_CLASSES) {
-        /* Sets of other systems may leave out the type. */
+        /* A roster from another system may omit the type of a class. */
         const bool is_page = l->roster->is_foreign && row->fields[COLUMN_CLASS_TYPE][0] == '\0' &&
             !value_class(row->fields[COLUMN_TITLE], &(struct class_title){0});
         if (field_text(l, row, COLUMN_SOURCED_ID)[0] != '\0' && !is_page &&

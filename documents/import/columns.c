@@ -12,7 +12,7 @@ enum {
     ROWS_SHOWN_AT_LEAST = 3,
 };
 
-/* ---- what a person has chosen ---- */
+/* ---- the user's choices ---- */
 
 /* Reads `count` numbers from a key such as "column-1-4". */
 static bool read_key(const char *key, const char *name, size_t count, uint32_t numbers[2])

@@ -8,14 +8,14 @@
 
 #include <jansson.h>
 
-/* The choices among the answers. Their keys are "sheet-S", "column-S-C" and "row-S-R", where S
- * counts the sheets of the workbook from 1. `answers` may be NULL, and is borrowed. */
+/* Returns the user's choices among the answers. Their keys are "sheet-S", "column-S-C" and
+ * "row-S-R", where S counts the sheets from 1. `answers` may be NULL, and is borrowed. */
 struct table_choices columns_choices(
     const json_t *answers, const struct workbook *book, struct notes *notes);
 
 struct columns_source {
     const struct workbook *book;
-    const struct table *tables; /* Of the sheets that are read by their columns. */
+    const struct table *tables; /* One for each sheet that is read by its columns. */
     size_t table_count;
     /* Returns how a cell is read, or "" if there is nothing to show. May be NULL. */
     const char *(*shown)(
@@ -23,8 +23,8 @@ struct columns_source {
     const void *arg;
 };
 
-/* Each sheet that is not empty, with the first rows of its table. Returns a new array, or NULL if
- * there is no memory. */
+/* Describes each sheet that is not empty, with the first rows of its table. Returns a new array, or
+ * NULL if there is no memory. */
 json_t *columns_describe(const struct columns_source *source, struct notes *notes);
 
 #endif

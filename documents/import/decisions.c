@@ -37,8 +37,8 @@ static bool fits_grade(const struct decision_row *row, uint32_t grade)
     }
 }
 
-/* For a row that names neither a class nor a leaving. Returns false if the pupil's place in the
- * journal does not change. */
+/* Proposes a next class or a leaving for a row that names neither. Returns false if the pupil's
+ * place in the journal does not change. */
 static bool propose_place(
     struct decisions *d, struct decision_row *row, const Zhurnal__V1__YearDecided *held)
 {
@@ -78,7 +78,7 @@ static const char *word_of(struct lists *l, Zhurnal__V1__YearDecision decision)
     return SAY(l, word->name, word->screen);
 }
 
-/* Returns false after a note if nothing can be recorded for the row. */
+/* Checks the row. If nothing can be recorded for it, adds a note and returns false. */
 static bool check(struct decisions *d, const struct decision_row *row)
 {
     struct lists *l = d->l;
@@ -224,7 +224,7 @@ void decisions_plan(struct lists *l)
     decisions_read(&d);
     for (size_t i = 0; i < d.count; i++) {
         struct planned *last = l->plan->last;
-        plan_join(l, true); /* An interruption must not part a decision from its move. */
+        plan_join(l, true); /* A decision and its move are in one entry. */
         plan_row(&d, &d.rows[i]);
         if (last != NULL && i > 0 && d.rows[i].class != d.rows[i - 1].class) {
             last->ends_entry = true;

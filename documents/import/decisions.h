@@ -1,5 +1,5 @@
-/* A table of the council's decisions becomes decisions, moves into the next year, and leavings.
- * Memory and threads: see model/job.h. */
+/* Imports a table of the teachers' council: its decisions, the moves into next year's classes, and
+ * the pupils who leave. Memory and threads: see model/job.h. */
 #ifndef DOCUMENTS_IMPORT_DECISIONS_H
 #define DOCUMENTS_IMPORT_DECISIONS_H
 
@@ -22,13 +22,13 @@ struct decision_row {
 
 struct decisions {
     struct lists *l;
-    const Zhurnal__V1__SchoolYearOpened *year, *next_year; /* The second may be NULL. */
+    const Zhurnal__V1__SchoolYearOpened *year, *next_year; /* next_year may be NULL. */
     uint32_t top_grade;
     uint32_t leaving_day, moving_day, retake_day, commission_day;
     struct decision_row *rows;
     size_t count, room;
     size_t waiting;   /* Pupils who cannot be moved, because the next year is not opened. */
-    size_t backdated; /* Pupils whose new decision moves them from a past day that nobody named. */
+    size_t backdated; /* Pupils whose new decision moves them on a past day, chosen by default. */
     struct lookup lookup;
 };
 
@@ -38,11 +38,11 @@ enum { DECISIONS_BY_NAME, DECISIONS_SEEN, DECISIONS_NEXT_CLASS }; /* The keys of
 
 /* Whether the files are a table of decisions. */
 bool decisions_fit(struct lists *l);
-/* Reads the answers and the rows. It leaves out a row that has an error. */
+/* Reads the answers and the rows. A row that has an error is left out. */
 void decisions_read(struct decisions *d);
-/* The name of a class of the journal, as a cell with it would be read. */
+/* Returns the name of a class of the journal, parsed in the same way as a cell. */
 struct class_title decisions_title(struct lists *l, const Zhurnal__V1__ClassFormed *class);
-/* A note with the name and the class of the row's pupil. */
+/* Adds a note that has the name and the class of the row's pupil. */
 #define decisions_note(l, section, row, ...) \
     decisions_name_in(l, job_note(l, section, (row)->place, __VA_ARGS__), row)
 struct job_note *decisions_name_in(
@@ -50,7 +50,7 @@ struct job_note *decisions_name_in(
 
 /* ---- decisions_move.c ---- */
 
-/* The class of a later year in which the pupil is or will be, or NULL. */
+/* Returns the class of a later year in which the pupil is or will be, or NULL. */
 const Zhurnal__V1__ClassFormed *decisions_later_class(struct decisions *d, uint64_t pupil);
 /* Plans what the row specifies: the pupil moves to the next class, leaves, or does neither. */
 void decisions_move(struct decisions *d, const struct decision_row *row);

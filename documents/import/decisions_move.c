@@ -135,7 +135,7 @@ static void enter(
     struct lists *l = d->l;
     const held_fact *closed = holdings_find(l, KIND(CLASS_CLOSED), class_id, 0);
     const bool has_begun = is_later_class(d, from.of) || holdings_has_lessons(l, class_id);
-    /* A move that has only waited for its class was ordered earlier than the named day. */
+    /* A move that only waited for its class was ordered earlier, so it ignores moving_day. */
     const uint32_t named = row->is_repeated ? 0 : d->moving_day;
     const uint32_t usual = has_begun ? l->today : 0;
     uint32_t day = later_day(d->next_year->first_day, named != 0 ? named : usual);
@@ -201,7 +201,7 @@ static bool has_left_so(struct lists *l, const struct decision_row *row, const s
                     strcmp(holdings_destination(way->left), row->destination) == 0)));
 }
 
-/* An old table must not bring back a pupil whom the office has moved or dismissed since. */
+/* Asks, so that an old table does not bring back a pupil who has since moved or left the school. */
 static bool keeps_journal(struct lists *l, const struct decision_row *row, const struct way *way)
 {
     struct job_note *note = decisions_note(l, SECTION_QUESTIONS, row, "%s",

@@ -21,7 +21,7 @@ static const struct table_field fields[FIELDS] = {
 };
 static const struct table_form form = {fields, FIELDS, NULL};
 
-/* A summary sheet of marks has a column of decisions too, but none for the next class. */
+/* A summary of marks has a column of decisions too, but only this table has the next class. */
 bool decisions_fit(struct lists *l)
 {
     bool fits = job_answer_is(l, "kind", "decisions");
@@ -82,7 +82,7 @@ static void find_years(struct decisions *d)
 
 /* ---- the pupils ---- */
 
-/* The class on the year's last day, or the first one of that year after it, or NULL. */
+/* Returns the pupil's class on the year's last day, or the year's first one after it, or NULL. */
 static const Zhurnal__V1__ClassFormed *class_at_end(struct decisions *d, uint64_t pupil)
 {
     const struct held_spans enrolments = holdings_enrolments(d->l, pupil);
@@ -169,7 +169,7 @@ static uint64_t find_by_name(struct decisions *d, const struct table *table, siz
 
 /* ---- the rows ---- */
 
-/* «переведён условно» becomes «переведёна условно», in which value_is() takes ё for е. */
+/* Turns «переведён условно» into the feminine «переведёна условно». value_is() takes ё for е. */
 static const char *feminine(struct lists *l, const char *words)
 {
     const size_t skipped = strncmp(words, "не ", strlen("не ")) == 0 ? strlen("не ") : 0;

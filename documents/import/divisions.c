@@ -8,7 +8,7 @@ enum { WORDS_MAX = 32 };
 
 /* ---- what the journal has ---- */
 
-/* A group from before level 11, or from OneRoster, names no class. Its name or its pupils do. */
+/* A group from before level 11 or from OneRoster lists no class, so its name or pupils decide. */
 static bool is_for_class(struct lists *l, const Zhurnal__V1__GroupFormed *group, uint64_t class_id)
 {
     for (size_t i = 0; i < group->n_class_ids; i++) {
@@ -117,7 +117,7 @@ struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year)
 
 /* ---- words ---- */
 
-/* «англ» and «английскому» are «Английский», but «физике» is not «Физическая». */
+/* For example, «англ» and «английскому» fit «Английский», but «физике» not «Физическая». */
 static bool is_form_of(const char *word, const char *whole)
 {
     char left[FOLD_SIZE];
@@ -144,7 +144,7 @@ static bool is_empty_word(const char *word)
         word, PEOPLE_GROUP_WORDS "|" LANGUAGE_WORDS "|по|и|для|на|номер|учебная|study|for|of");
 }
 
-/* `rest` is the text behind the word. «Английский» is a language also without «язык». */
+/* Whether `word` names a language, as «Английский» does even without «язык». `rest` follows it. */
 static bool is_language(const char *word, const char *rest)
 {
     char next[VALUE_WORD_SIZE];
@@ -162,7 +162,7 @@ static uint32_t words_in(const char *text, const char *name)
     uint32_t found = 0;
     for (unsigned i = 0; i < WORDS_MAX && value_next_word(&text, word); i++) {
         bool is_found = name == NULL;
-        /* The name must explain «язык» too: «Ин. язык» is not «Информатика». */
+        /* If «язык» follows, the name must be a language too: «Ин. язык» is not «Информатика». */
         const bool needs_language = is_language("", text);
         for (const char *at = name; !is_found && value_next_word(&at, other);) {
             is_found = !is_empty_word(other) && is_form_of(word, other) &&
@@ -257,7 +257,7 @@ static bool names_lessons(struct lists *l, const struct study_group *group, cons
     return false;
 }
 
-/* Whether the group has lessons, but the heading names only those of other groups. */
+/* Whether the group has pages, but the heading names only subjects or teachers of other groups. */
 static bool is_beside(struct lists *l, const struct division *division,
     const struct study_group *group, const char *heading)
 {

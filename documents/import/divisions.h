@@ -1,4 +1,4 @@
-/* How a class is divided into groups, and which of them the words of a list name. Memory and
+/* Finds how a class is divided into groups, and which group a text in a list refers to. Memory and
  * threads: see model/job.h. */
 #ifndef DOCUMENTS_IMPORT_DIVISIONS_H
 #define DOCUMENTS_IMPORT_DIVISIONS_H
@@ -17,10 +17,10 @@ struct study_group {
 struct division {
     uint64_t id;
     const char *name;
-    const char *words;          /* Its name, and those of its subjects. */
-    struct study_group *groups; /* NULL: it is a subject in which the class is not divided. */
-    uint64_t subject;           /* The id of that subject, also after it has got groups. */
-    uint32_t named;             /* Private. */
+    const char *words;          /* The names of the division and of its subjects. */
+    struct study_group *groups; /* NULL: this is a subject that has no groups in the class. */
+    uint64_t subject;           /* The id of such a subject. It is kept if groups are added. */
+    uint32_t named;             /* Private to divisions.c. */
     struct division *next;
 };
 
@@ -30,18 +30,18 @@ struct divisions {
     size_t count;
 };
 
-/* The first division of the class. The other subjects of the school follow its divisions. */
+/* Returns a list: the class's divisions, and then the other subjects of the school. */
 struct division *divisions_of(struct lists *l, uint64_t class_id, uint64_t year);
 /* Returns the divisions that a heading names, such as «Группа по англ. языку и информатике». There
  * are none unless each word of the heading has exactly one meaning. */
 struct divisions divisions_named(struct division *first, const char *heading);
 /* Whether the heading says more than «Группа». */
 bool divisions_has_name(const char *heading);
-/* The one group that a cell names by its number, label, subject or teacher, or NULL. The column of
- * one subject names no group of another. */
+/* Returns the one group that a cell names by its number, label, subject or teacher, or NULL. A cell
+ * in the column of one subject never refers to a group of another subject. */
 const struct study_group *divisions_find_group(
     struct lists *l, const struct division *division, const char *heading, const char *text);
-/* The number of «2», «II», «2 гр.» and «вторая», or 0. */
+/* Parses a group's number, such as «2», «II», «2 гр.» or «вторая». Returns 0 for other texts. */
 unsigned divisions_number(const char *text);
 void divisions_add_group(struct lists *l, struct division *division, struct study_group group);
 

@@ -28,8 +28,7 @@ static const char *name_of(struct lists *l, uint64_t class_id)
     return class != NULL ? class->name : holdings_class_name(l, class_id);
 }
 
-/* Below 0 if the class is of an earlier school year than the enrolment, above 0 if of a later one.
- */
+/* The result is below 0 if the class's school year is before that of `e`, and above 0 if after. */
 static int compare_years(const struct lists *l, uint64_t class_id, const struct list_enrolment *e)
 {
     const struct list_class *class = class_in_file(l, class_id);
@@ -126,7 +125,7 @@ static bool begin_enrolment(struct lists *l, const struct list_enrolment *e, uin
     return true;
 }
 
-/* next: the next enrolment in the file. If it begins a day later, its move ends this one. */
+/* Plans the end of `e`, unless the file's `next` enrolment ends it by a move on the next day. */
 static void end_enrolment(
     struct lists *l, const struct list_enrolment *e, const struct list_enrolment *next)
 {
@@ -154,8 +153,8 @@ static void end_enrolment(
 
 /* ---- the file has another class than the journal ---- */
 
-/* Another grade, or a grade without its letter, more probably means that the list is of another
- * year, or that its letters were not read. */
+/* A move is usual within one grade. Another grade, or a grade without its letter, more probably
+ * means that the list is of another year, or that its letters were not read. */
 static bool is_usual_move(struct lists *l, uint64_t from_class, const struct list_class *to_class)
 {
     struct class_title from;
@@ -164,7 +163,7 @@ static bool is_usual_move(struct lists *l, uint64_t from_class, const struct lis
         (from.grade == to.grade && to.letter[0] != '\0');
 }
 
-/* is_old: the journal had the pupil in that class before, so the file may be older than it. */
+/* Moves the pupil, or asks first. is_old: the pupil was in that class, so the file may be old. */
 static bool offer(struct lists *l, const struct list_enrolment *e, bool is_old)
 {
     const struct held_span *last = last_enrolment(e->person);

@@ -1,6 +1,6 @@
-/* Finds the parents of the files: by their child, or by the child's brothers and sisters. Two
- * children are proposed as one family if both parents agree, or one parent and a telephone. A name
- * alone joins nobody: it becomes a question that shows both children. */
+/* Matches the parents in the files with the journal: by their child, or by the child's siblings.
+ * Two children are proposed as one family if both parents match, or one parent and a telephone. A
+ * matching name alone is not enough: it causes a question that shows both children. */
 #include "documents/import/match.h"
 
 #include <string.h>
@@ -14,7 +14,7 @@ struct parent {
     uint64_t id;             /* Set only in a family of the journal. */
 };
 
-/* One child of the files with its parents, or one of the journal with those who read its diary. */
+/* A child of the files with its parents, or a child of the journal with its diary's readers. */
 struct family {
     struct list_person *row; /* NULL in a family of the journal. */
     uint64_t pupil;          /* Set only in a family of the journal. */
@@ -30,7 +30,7 @@ bool families_is_parent(const struct list_person *person)
 
 /* ---- by the child ---- */
 
-/* Ended and restricted links count too: such a parent must not be registered again as a new one. */
+/* Finds the parent among the child's links, even ended or restricted, to avoid a duplicate. */
 static struct candidates linked_to(
     const struct lists *l, uint64_t child, const struct likeness *parent, bool is_near)
 {
@@ -60,7 +60,7 @@ bool families_gains_nothing(struct lists *l, const struct list_person *parent, u
         (parent->uncertainty != NULL && !job_answer_is(l, key_of_uncertainty(l, parent), "yes"));
 }
 
-/* «Сведения отсутствуют» may be in hundreds of rows, so each text is asked about only once. */
+/* Asks whether the text is a name, but only once: «Сведения отсутствуют» may fill many rows. */
 static bool is_a_name(struct lists *l, const struct list_person *parent)
 {
     const struct lookup_key key = LOOKUP_KEY(QUESTIONS, lookup_text(parent->text), 0);
@@ -211,7 +211,7 @@ static bool share_phone(const struct lists *l, const struct family *a, const str
 /* What the parents of a child have in common with those of another. */
 struct agreement {
     const struct family *with;
-    const struct parent *same[PARENTS_MAX]; /* For each parent: that of `with`, or NULL. */
+    const struct parent *same[PARENTS_MAX]; /* For each parent: the match in `with`, or NULL. */
     size_t count, open;
     bool has_initials, by_phone;
 };
@@ -249,7 +249,7 @@ static bool name_others(const struct agreement *a, const struct agreement *b)
     return false;
 }
 
-/* The result's `with` is NULL if no family agrees, or if two do that have different parents. */
+/* Finds a matching family. `with` is NULL if none matches, or two with different parents do. */
 static struct agreement find_sibling(const struct lists *l, const struct family *family)
 {
     struct agreement best = {0};
@@ -298,8 +298,8 @@ static void join(struct lists *l, struct list_person *parent, const struct paren
     }
 }
 
-/* One answer applies to all parents who agree. Earlier releases asked about each parent, and a
- * program may still answer in that way. Then this function proposes nothing. */
+/* Proposes the two children as one family, with one answer for all matching parents. If a program
+ * answers for each parent, as earlier releases asked, this function proposes nothing. */
 static void propose(struct lists *l, const struct family *family, const struct agreement *found)
 {
     const char *names = "";
@@ -354,8 +354,8 @@ static const char *kin_text(
     return text;
 }
 
-/* Whether each child has a further parent, and these two differ. A mother may have married again,
- * and `namesakes=same` has always treated her as one person. */
+/* Whether the children have second parents who differ. The answer `namesakes=same` turns this check
+ * off: a mother may have married again, and that answer has always treated her as one person. */
 static bool contradict(struct lists *l, const struct family *a, const struct family *b)
 {
     return !job_answer_is(l, "namesakes", "same") && b != NULL && a->count > 1 && b->count > 1 &&
@@ -381,8 +381,8 @@ static const char *same_value(struct lists *l, size_t number)
     return number == 0 ? "same" : job_format(l, "same-%zu", number + 1);
 }
 
-/* As a new person, a restricted parent would get a diary, and a code that a child carries home.
- * So the question names the restriction, and is never folded into others. */
+/* A restricted parent who is registered as a new person would get the diary, and a code that the
+ * child carries home. So the question names the restriction, and is never grouped with others. */
 static bool warn_of_lost_diary(
     struct lists *l, struct job_note *note, const struct candidates *held)
 {
@@ -458,7 +458,7 @@ static void offer_namesakes(
     }
 }
 
-/* ---- all ---- */
+/* ---- matching all parents ---- */
 
 static void note_new_adult(struct lists *l, const struct list_person *person)
 {

@@ -1,5 +1,5 @@
-/* Links between guardians and pupils. A link opens a diary, so the preview names each one. A list
- * never lifts a restriction, and never brings back a link that was ended. */
+/* Plans the links between guardians and pupils. A link opens a diary, so the preview names each
+ * one. A list never lifts a restriction, and never brings back a link that was ended. */
 #include "documents/import/steps.h"
 
 #include <inttypes.h>
@@ -25,7 +25,7 @@ static bool reads(const Zhurnal__V1__Event *last)
         !last->guardian_linked->restricted;
 }
 
-/* A note on the guardian, with the class of the pupil. */
+/* Adds a note about the guardian, with the class of the pupil. */
 #define note_on(l, section, link, ...) \
     with_class(people_note_at(l, section, (link)->place, (link)->guardian, __VA_ARGS__), link)
 static struct job_note *with_class(struct job_note *note, const struct list_link *link)
@@ -99,8 +99,8 @@ static void compare_link(struct lists *l, const struct list_link *link)
     }
 }
 
-/* A barred parent may be in the file under another id, or with a typo in the name. If that parent's
- * name is erased, any new parent may be the same person. */
+/* Checks that the guardian is not a parent who has lost access, listed under another id or with a
+ * typo in the name. If that parent's name is erased, any new parent may be the same person. */
 static bool is_cleared(struct lists *l, const struct list_link *link)
 {
     HOLDINGS_EACH (at, l, GUARDIAN_LINKED, link->pupil->id, 0) {
@@ -137,9 +137,9 @@ static bool is_cleared(struct lists *l, const struct list_link *link)
     return true;
 }
 
-/* Each such question has a text of its own to be read, so none is folded into others. Returns
- * whether the parent is recorded. A "no" that a person has given is recorded as a restriction:
- * otherwise the next list would open the diary. */
+/* Asks about a remark. The user must read each remark, so these questions are never grouped.
+ * Returns whether the parent is recorded. A "no" that the user has given is recorded as a
+ * restriction, because otherwise the next list would open the diary. */
 static bool ask_of_remark(struct lists *l, struct job_note *note, struct list_link *link,
     const char *what, const char *otherwise)
 {
@@ -160,14 +160,14 @@ bool guardians_ask_barred(struct lists *l, struct list_link *link)
             "Ребёнок — %s. В строке есть пометка «%s». Мы не знаем, о ком она, и без ответа не "
             "запишем никого из родителей. Открыть дневник этому родителю?"),
         link->pupil->text, link->remark);
-    note->waits_in_portal = true; /* A choice that is ticked already cannot be given. */
+    note->waits_in_portal = true; /* The user could not confirm a preselected choice. */
     const bool is_read = ask_of_remark(l, note, link, "rights", "no");
     link->remark = NULL;
     return is_read;
 }
 
-/* A remark may be «Отцу сведения не давать». Scripts never stopped at one, so only the portal
- * waits. */
+/* Asks about a remark like «Отцу сведения не давать». Only the portal waits, as scripts never
+ * did. */
 static bool passes_remark(struct lists *l, struct list_link *link)
 {
     if (link->remark == NULL) {
@@ -184,7 +184,7 @@ static bool passes_remark(struct lists *l, struct list_link *link)
     return ask_of_remark(l, note, link, "remark", "yes");
 }
 
-/* In August a parent gets the code before the year begins. */
+/* Returns the first day of the file's years, or today if earlier: parents get codes in August. */
 static uint32_t first_day(const struct lists *l)
 {
     uint32_t day = l->today;
@@ -212,7 +212,7 @@ uint64_t guardians_reader_by(const struct lists *l, const held_fact *fact)
     return last == held_event(fact) && reads(last) && key.b != key.a ? key.b : 0;
 }
 
-/* A file may be incomplete, so only an answer ends the access. */
+/* Offers to end a guardian's access. The file may be incomplete, so only an answer ends it. */
 static void offer_to_end(
     struct lists *l, struct list_person *pupil, uint64_t guardian, uint32_t since)
 {

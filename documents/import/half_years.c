@@ -1,5 +1,5 @@
-/* The subjects that a grade marks by half-years. The rows of its classes name them. An import only
- * adds such subjects. */
+/* Plans the subjects that a grade marks by half-years, which the rows of its classes list. An
+ * import only adds such subjects. */
 #include "documents/import/steps.h"
 #include "proto/feature_levels.h"
 #include "proto/words/quarters.h"

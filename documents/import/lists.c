@@ -37,7 +37,7 @@ struct lists *lists_new(const struct lists_options *options)
     l->roster->school = options->school;
     l->book.is_large = options->is_large;
     l->today =
-        civil_day_of_number((options->now_ms + MOSCOW_MS) / MS_IN_DAY); /* Until it is read. */
+        civil_day_of_number((options->now_ms + MOSCOW_MS) / MS_IN_DAY); /* The zone is unknown. */
     arena_init(
         &l->arena, (size_t)WORKBOOK_ARENA_LIMIT * (options->is_large ? WORKBOOK_LARGE_FACTOR : 1));
     notes_init(&l->notes, &l->arena, options->is_russian ? NOTES_RUSSIAN : NOTES_ENGLISH);
@@ -93,7 +93,7 @@ static void mark_input(struct lists *l, const struct files *files)
     l->input_mark = (uint16_t)get_u64_be(digest);
 }
 
-/* Whether the file is called like a table of a set: users.csv, manifest.csv. */
+/* Whether the file has the name of a roster's table, such as users.csv or manifest.csv. */
 static bool is_named_as_table(struct lists *l, const struct lists_file *file)
 {
     const char *slash = file->name != NULL ? strrchr(file->name, '/') : NULL;
@@ -103,7 +103,7 @@ static bool is_named_as_table(struct lists *l, const struct lists_file *file)
         ROSTER_TABLE_COUNT;
 }
 
-/* Whether this is one of the other files of a set, whose errors must not be ignored. */
+/* Whether this is one of the other files of a OneRoster set, whose errors must not be ignored. */
 static bool is_part_of_set(const struct lists_file *file)
 {
     const char *name = file->name != NULL ? file->name : "";
@@ -111,7 +111,7 @@ static bool is_part_of_set(const struct lists_file *file)
         strcasestr(name, "results.") != NULL || strcasestr(name, "categories.") != NULL;
 }
 
-/* Beside a set there may be any files. One that cannot be read must not stop its import. */
+/* Reads an extra file that comes with a roster. If it is unreadable, the import still continues. */
 static void read_beside_set(struct lists *l, const struct lists_file *file)
 {
     job_take_notes(l);

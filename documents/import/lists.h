@@ -32,11 +32,11 @@ void lists_free(struct lists *lists);
  * is wrong with a file becomes an error in the preview. Like all functions here that return a
  * status, it fails only with STATUS_NO_MEMORY or STATUS_TOO_LARGE; then only call lists_free(). */
 int lists_read(struct lists *lists, const struct lists_file *files, size_t count);
-/* The school of the options, or of the file. 0: neither names one. */
+/* Returns the school of the options, or else of the file, or 0 if neither names one. */
 uint64_t lists_school(const struct lists *lists);
 
-/* The next GetRoster to call, or NULL when the journal has been read. The caller may set its
- * min_index, and the person of its actor. */
+/* Returns the next GetRoster request, or NULL when the journal has been read. The caller may set
+ * its min_index, and the person of its actor. */
 Zhurnal__V1__GetRosterRequest *lists_next_read(struct lists *lists);
 /* Copies the answer. Returns STATUS_UNIMPLEMENTED if the node is of an earlier release. */
 int lists_take_read(struct lists *lists, const Zhurnal__V1__GetRosterResponse *response);
@@ -53,7 +53,7 @@ bool lists_zone(struct lists *lists, int32_t *utc_offset_minutes);
 /* These two return a new reference, or NULL if there is no memory. */
 json_t *lists_preview(const struct lists *lists);
 json_t *lists_imports(struct lists *lists);
-/* The same, for the screen of columns: see columns.h. Call it after lists_compare(). */
+/* Returns the JSON of columns.h in the same way. Call it after lists_compare(). */
 json_t *lists_sheets(struct lists *lists);
 
 /* True if there is no error and no open question. Otherwise there are no entries. */

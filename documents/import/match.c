@@ -30,7 +30,7 @@ static void add_known(
     }
 }
 
-/* An old file has the name that the person had before a correction. */
+/* Indexes the person's former names, because an old file has the name from before a correction. */
 static void add_former_names(struct lists *l, uint64_t id)
 {
     Zhurnal__V1__Person names = ZHURNAL__V1__PERSON__INIT;
@@ -98,7 +98,7 @@ void match_add_candidate(struct candidates *found, const struct known *known)
     }
 }
 
-/* «Ёлкина Майя Юрьевна (02.11.2015, 5А)», or with a child of an adult. */
+/* Describes a person like «Ёлкина Майя Юрьевна (02.11.2015, 5А)», and an adult with a child. */
 static const char *described(struct lists *l, uint64_t id)
 {
     const Zhurnal__V1__Person *person = holdings_person(l, id);
@@ -216,7 +216,7 @@ static size_t count_exact(const struct lists *l, const struct list_person *perso
     return found.count;
 }
 
-/* Returns true if another row has the id. */
+/* Returns true if another row has the same id as this person. */
 static bool has_id_twice(struct lists *l, struct list_person *person)
 {
     struct list_person *other =
@@ -251,7 +251,7 @@ static void find_double(struct lists *l, struct list_person *person)
                 holdings_person(l, other->id) != NULL)) {
             continue;
         }
-        /* A row that is repeated letter by letter needs no answer. */
+        /* An exact copy of a row needs no answer. */
         const bool is_repeated = !has_id && person->born != 0 &&
             person->homeroom == other->homeroom && strcmp(person->text, other->text) == 0;
         ask_twice(l, person, other, is_repeated ? "same" : NULL);
@@ -277,7 +277,7 @@ static enum like change_of(const struct lists *l, const struct list_person *pers
     return least;
 }
 
-/* The row has the name of another person of the journal, or another row has the name of this id. */
+/* Whether the row has another person's name in the journal, or another row has this id's name. */
 static bool is_shifted(const struct lists *l, const struct list_person *person)
 {
     const struct known *own = lookup_first(&l->school->names, LOOKUP_KEY(BY_ID, person->id, 0));
@@ -327,7 +327,7 @@ static void match_by_id(struct lists *l, struct list_person *person)
         changed += parts[part] >= LIKE_NEAR ? 1 : 0;
         other += parts[part] == LIKE_OTHER ? 1 : 0;
     }
-    /* One part may change freely if the others prove that it is the same person. */
+    /* One part of the name or date may change freely if the others identify the person. */
     const bool is_proved = parts[LIKE_GIVEN] == LIKE_SAME &&
         (parts[LIKE_BORN] == LIKE_SAME || parts[LIKE_PATRONYMIC] == LIKE_SAME ||
             (parts[LIKE_SURNAME] == LIKE_SAME && parts[LIKE_BORN] == LIKE_UNKNOWN));
@@ -461,8 +461,8 @@ static bool is_from_same_files(const struct lists *l, uint64_t id)
     return import.import != 0 && import.input == l->input_mark;
 }
 
-/* A row without a date of birth is the pupil of that name in its own class, as long as this gives
- * nobody a diary. */
+/* Whether a row without a date of birth can be taken for the pupil `id` of the same name. It can if
+ * the class is the same too, and nobody gains access to a diary. */
 static bool changes_nothing(struct lists *l, const struct list_person *person, uint64_t id)
 {
     bool is_same = is_in_class(l, person, id);
@@ -499,7 +499,7 @@ static void match_nearly(struct lists *l, struct list_person *person)
     }
 }
 
-/* ---- all ---- */
+/* ---- matching all people ---- */
 
 void match_people(struct lists *l)
 {
@@ -528,7 +528,7 @@ void match_people(struct lists *l)
     families_match(l);
     for (struct list_person *p = first; p != NULL; p = p->next) {
         if (p->held == NULL && p->sourced_id[0] == '\0') {
-            p->id = plan_new_id(l); /* An id derived from the name would reveal it for ever. */
+            p->id = plan_new_id(l); /* An id derived from a name would reveal that name for ever. */
         }
         if (p->same_as == NULL && p->sourced_id[0] != '\0') {
             (void)classes_claim_id(l, KIND(PERSON_REGISTERED), p->id, &p->place);

@@ -13,14 +13,14 @@ enum {
     BY_NAME,        /* (name): known */
     BY_NAME_BORN,   /* (name, date of birth): known */
     BY_PART_BORN,   /* (surname or given name, date of birth): known */
-    BY_ID,          /* (id): known, of which the first has the name of today */
+    BY_ID,          /* (id): known; the first one has the current name */
     BY_CLASS,       /* (class): known */
     ROWS_BY_NAME,   /* (name, date of birth or class): list_person */
     ROWS_BY_ID,     /* (id in the file): list_person */
-    ADULTS_BY_NAME, /* (name): the list_person of somebody new */
+    ADULTS_BY_NAME, /* (name): the list_person of a new adult */
     FAMILY_OF,      /* (the child's list_person, or 0 and the child's id): a family of families.c */
-    FAMILIES,       /* (a parent's name): the same */
-    PHONES,         /* (telephone): the same, once for each child */
+    FAMILIES,       /* (a parent's name): a family */
+    PHONES,         /* (telephone): a family, once for each child */
     QUESTIONS,      /* (a text that may be no name): its question */
 };
 
@@ -48,14 +48,14 @@ struct match_walk {
 /* ---- match.c ---- */
 
 void match_add_candidate(struct candidates *found, const struct known *known);
-/* The first row that is this person of the journal, or NULL. */
+/* Returns the first row that is matched with this person of the journal, or NULL. */
 struct list_person *match_claimant(const struct lists *l, uint64_t id);
 void match_claim(struct lists *l, struct list_person *person, uint64_t id, bool takes_name);
-/* A question whether the person is one of these, with a choice for each. */
+/* Adds a question whether the person is one of the candidates, with a choice for each. */
 struct job_note *match_offer(
     struct lists *l, const struct list_person *person, const struct candidates *found);
-/* Adds the choice "another person", and asks by the key of the note, or else of the person. It
- * claims the candidate that was chosen, and returns the answer. */
+/* Adds the choice "another person", and asks under the note's key, or else the person's. Matches
+ * the person with the chosen candidate, and returns the answer. */
 const char *match_ask(struct lists *l, struct job_note *note, struct list_person *person,
     const struct candidates *found, const char *otherwise);
 /* Calls match_offer() and match_ask(). The answer `namesakes` may replace `otherwise`. */
@@ -69,7 +69,7 @@ bool match_joins_namesakes(struct lists *l);
 bool families_is_parent(const struct list_person *person);
 /* Whether the parent would gain nothing if her child were this pupil of the journal. */
 bool families_gains_nothing(struct lists *l, const struct list_person *parent, uint64_t pupil);
-/* Call it after all other people are matched. */
+/* Matches the parents. Call it after all other people are matched. */
 void families_match(struct lists *l);
 
 #endif

@@ -6,15 +6,15 @@
 #include <inttypes.h>
 #include <string.h>
 
-/* A pupil of the list, in the class of today. */
+/* A pupil of the list, with the pupil's current class. */
 struct member {
     struct lists *l;
     uint64_t id;
-    struct list_person *row; /* NULL in a list of groups alone. */
+    struct list_person *row; /* NULL if the list has only groups. */
     const char *name, *class_name;
     struct held_span enrolment;
     struct list_year *year;
-    const struct listed_group *cell; /* The one that is being read. */
+    const struct listed_group *cell; /* The cell that is being read. */
 };
 
 static struct job_note *note_on(const struct member *m, enum job_section section, const char *text)
@@ -26,7 +26,7 @@ static struct job_note *note_on(const struct member *m, enum job_section section
     return note;
 }
 
-/* The note about `about`. It is made at the first call, and then has no text yet. */
+/* Returns the one note for the key `about`. The first call creates it, without a text. */
 static struct job_note *note_once(
     const struct member *m, enum job_section section, const char *about)
 {
@@ -48,7 +48,7 @@ static const char *column_of(const struct member *m)
         m->cell->heading);
 }
 
-/* A move into the next year may be recorded already, and then ends the class and its groups. */
+/* Whether the span lasts to the year's end. A recorded move into the next year may end it then. */
 static bool lasts(struct held_span span, const struct list_year *year)
 {
     return span.to == 0 || span.to >= year->last_day;
@@ -76,7 +76,7 @@ static bool is_taught(const struct lists *l, const struct division *division)
     return found;
 }
 
-/* Before the first lesson, a change of group corrects the pupil's first membership. */
+/* Ends a membership. Before the first lesson, a change of group voids it instead. */
 static void leave_group(const struct member *m, struct held_span span, uint32_t day)
 {
     struct lists *l = m->l;
@@ -147,7 +147,7 @@ static void join_group(
     uint32_t day = enrolments_usual_day(l, m->year, !is_first && is_taught(l, division));
     day = day > m->enrolment.from ? day : m->enrolment.from;
     day = day > past.first_free ? day : past.first_free;
-    if (past.span.to != 0 && day <= past.span.from) { /* What a move has ended cannot be voided. */
+    if (past.span.to != 0 && day <= past.span.from) { /* A span ended by a move cannot be voided. */
         day = holdings_day_after(past.span.from, 1);
     }
     struct planned *item = PLAN_MAKE(l, GROUPS, m->cell->place, day, GROUP_JOINED);
@@ -170,7 +170,7 @@ static void join_group(
     }
 }
 
-/* A timetable that is imported later finds the group by its name and its page. */
+/* Plans a group and its page. A timetable that is imported later finds it by its name and page. */
 static void form_group(const struct member *m, struct division *division, unsigned number)
 {
     struct lists *l = m->l;
@@ -192,7 +192,7 @@ static void form_group(const struct member *m, struct division *division, unsign
 
 /* ---- questions ---- */
 
-/* Returns NULL if the cells of this text are left out. */
+/* Returns the group that the cell names, or NULL if the cells with this text are left out. */
 static const struct study_group *find_group(const struct member *m, struct division *division)
 {
     struct lists *l = m->l;
@@ -201,7 +201,7 @@ static const struct study_group *find_group(const struct member *m, struct divis
     const char *heading =
         usual != NULL && !divisions_has_name(m->cell->heading) ? usual : m->cell->heading;
     const struct study_group *found = divisions_find_group(l, division, heading, text);
-    /* Under the bare name of a subject the numbers may be marks. */
+    /* If the heading is only a subject's name, its numbers may be marks, so they form no group. */
     if (found == NULL && division->subject != 0 && divisions_number(text) != 0 &&
         value_has(m->cell->heading, PEOPLE_GROUP_WORDS) &&
         holdings_pages_of(l, m->enrolment.of, division->subject) == NULL) {
@@ -242,7 +242,7 @@ static const struct study_group *find_group(const struct member *m, struct divis
     return found;
 }
 
-/* Returns the name of a division, "all" or "skip". */
+/* Asks which division the column is for. Returns the name of a division, "all" or "skip". */
 static const char *ask_column(const struct member *m)
 {
     struct lists *l = m->l;
@@ -459,7 +459,7 @@ static struct enrolled *find_enrolled(struct lists *l, const struct listed_perso
     return NULL;
 }
 
-/* In spring the portal may show the year to come, and then names it. */
+/* Returns the list's year. In spring the portal may show the next year, and sends it as `year`. */
 static struct list_year *chosen_year(struct lists *l)
 {
     const char *wanted = job_answer(l, "year");
@@ -494,7 +494,7 @@ void members_plan_alone(struct lists *l)
     }
     for (size_t i = 0; i < l->people.count; i++) {
         const struct listed_person *listed = &l->people.at[i];
-        /* Bare names are the members of a division that has one group, such as a club. */
+        /* A list of names alone gives the members of a division with one group, such as a club. */
         const struct listed_group bare = {listed->place, "", "+", NULL};
         struct enrolled *pupil =
             listed->groups != NULL || !has_groups ? find_enrolled(l, listed) : NULL;

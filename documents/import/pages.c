@@ -1,11 +1,11 @@
-/* The pages of the journal, with the groups and the plans of single pupils that own them. */
+/* Plans the journal's pages, with the groups and the pupils' individual plans that own them. */
 #include "documents/import/steps.h"
 
 #include <string.h>
 
 #define OWNER(name) ZHURNAL__V1__PAGE_OPENED__OWNER_##name
 
-/* A class of another system may have no course. Then its title is the subject. */
+/* Returns the page's course. If another system's class has none, its title is the subject. */
 static const struct roster_row *course_of(struct lists *l, const struct list_class *page)
 {
     const struct roster_row *row = page->row;
@@ -25,7 +25,7 @@ static const struct roster_row *course_of(struct lists *l, const struct list_cla
     return course;
 }
 
-/* The journal's page of this owner and subject in the page's year. */
+/* Returns the journal's page of this owner and subject in the page's year, or NULL. */
 static const held_fact *held_page_of(
     const struct lists *l, const struct list_class *page, uint64_t owner)
 {
@@ -39,7 +39,7 @@ static const held_fact *held_page_of(
 
 /* ---- owners ---- */
 
-/* A group that was formed in the portal is known by its name, if it has a page in this subject. */
+/* Finds a group that was formed in the portal by its name, if it has a page in this subject. */
 static uint64_t group_by_name(struct lists *l, const struct list_class *page, uint64_t otherwise)
 {
     MODEL_EACH (at, l, MODEL_HELD_GROUP, page->year->id, lookup_name(page->name)) {
@@ -73,7 +73,7 @@ static bool form_group(struct lists *l, struct list_class *page, const held_fact
     const Zhurnal__V1__GroupFormed *old = held != NULL ? held_event(held)->group_formed : NULL;
     struct planned *item = PLAN_MAKE(l, GROUPS, row->place, page->year->first_day, GROUP_FORMED);
     if (old != NULL) {
-        *item->event->group_formed = *old; /* A roster says nothing about its division. */
+        *item->event->group_formed = *old; /* Keeps the division, which a roster lacks. */
     }
     item->event->group_formed->group = page->group;
     item->event->group_formed->year = page->year->id;
@@ -179,7 +179,7 @@ static bool is_first_page(struct lists *l, const struct list_class *page, uint64
     return true;
 }
 
-/* Returns whether the journal will have the page. */
+/* Plans the page, and returns whether the journal will have it. */
 static bool plan_page(struct lists *l, struct list_class *page)
 {
     const struct roster_row *course = course_of(l, page);

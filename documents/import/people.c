@@ -1,4 +1,4 @@
-/* The people of the files, with their enrolments and links, before the journal is asked. */
+/* Collects and checks the files' people, enrolments and links, before they are matched. */
 #include "documents/import/steps.h"
 
 #include <stdlib.h>
@@ -130,7 +130,7 @@ static void check_birth(struct lists *l, struct list_person *person)
     person->likeness.born = person->born;
 }
 
-/* An old file must bring back neither an erased name, nor a class or a role of that person. */
+/* Skips a person whose name is erased: an old file must not restore the name, a class or a role. */
 static void skip_if_hidden(struct lists *l, struct list_person *person)
 {
     const Zhurnal__V1__Person *held =

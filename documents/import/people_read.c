@@ -23,7 +23,7 @@ static void put_in_class(struct list_enrolment *e, bool teaches)
 
 /* ---- users ---- */
 
-/* OneRoster has roles that give no rights here. They are ROLE_AUDITOR within this file. */
+/* OneRoster's roles that give no rights in the journal become ROLE_AUDITOR within this file. */
 static bool read_role(const char *text, Zhurnal__V1__Role *role)
 {
     static const struct {
@@ -81,7 +81,7 @@ static void read_user(struct lists *l, struct roster_row *row)
     const enum person_name_result result = person_name_join(
         &l->arena, f[COLUMN_FAMILY_NAME], f[COLUMN_GIVEN_NAME], f[COLUMN_MIDDLE_NAME], &name);
     job_check_memory(l);
-    /* With an id, a surname alone is enough. */
+    /* The row has an id, so a surname alone is enough. */
     if (l->roster->is_export) {
         name = (struct person_name){
             f[COLUMN_FAMILY_NAME], f[COLUMN_GIVEN_NAME], f[COLUMN_MIDDLE_NAME]};
@@ -140,7 +140,7 @@ static void read_class_of_user(struct lists *l, const struct roster_row *row)
 
 /* ---- enrollments ---- */
 
-/* Returns false if the row gives no place in the journal. */
+/* Returns false if the row makes the person neither a pupil nor a teacher of the class. */
 static bool read_role_in_class(
     struct lists *l, const struct roster_row *row, const struct list_person *person, bool *teaches)
 {
@@ -171,7 +171,7 @@ static bool read_role_in_class(
     return true;
 }
 
-/* Exports of other systems have rows that refer to what they have left out. */
+/* Like field_row(), but skips another system's row that refers to something it did not export. */
 static struct roster_row *named_by(struct lists *l, const struct roster_row *row,
     enum roster_column column, enum roster_table table)
 {
@@ -220,14 +220,14 @@ static void read_enrolment(struct lists *l, const struct roster_row *row)
 
 /* ---- guardians ---- */
 
-/* The pupil may name the adult, the adult the pupil, or each the other. */
+/* Links a pupil and a guardian. Either row may name the other, or both may. */
 static void read_agent(struct lists *l, struct list_person *person, struct list_person *agent)
 {
     const bool is_reversed = agent->is_pupil && !person->is_pupil;
     struct list_person *pupil = is_reversed ? agent : person;
     struct list_person *adult = is_reversed ? person : agent;
     const bool is_relative = (adult->roles & ~BIT(UNSPECIFIED)) == BIT(AUDITOR);
-    if (adult == pupil && pupil->is_pupil) { /* A pupil of age. */
+    if (adult == pupil && pupil->is_pupil) { /* An adult pupil is his or her own guardian. */
         (void)people_link(l, person->place, pupil, pupil);
     } else if (adult->is_pupil || (!pupil->is_pupil && pupil->roles != 0) || adult == pupil ||
         is_relative) {
@@ -245,7 +245,7 @@ static void read_agent(struct lists *l, struct list_person *person, struct list_
 
 static void read_agents(struct lists *l, const struct roster_row *row)
 {
-    /* An export has restricted guardians in their own column: other systems let an agent read. */
+    /* An export lists restricted guardians in a separate column: other systems let agents read. */
     const char *at =
         job_format(l, "%s,%s", row->fields[COLUMN_AGENTS], row->fields[COLUMN_RESTRICTED]);
     for (const char *id; (id = field_next_id(l, &at)) != NULL;) {

@@ -1,5 +1,4 @@
-/* The tables of a plain list in the preview: each with its class, and its people as they are read.
- */
+/* Shows the tables of a plain list in the preview: each with its class, and its people as read. */
 #include "documents/import/marks/marks.h"
 #include "documents/import/model/shown.h"
 #include "documents/import/steps.h"
@@ -73,7 +72,7 @@ void people_tables_leave_out(struct lists *l, const struct listed_person *person
 {
     struct shown_cell *cell =
         lookup_first(&l->shown, LOOKUP_KEY(SHOWN_PERSON, person - l->people.at, 0));
-    assert(cell != NULL); /* show_people() draws the class of each one. */
+    assert(cell != NULL); /* show_people() has added a cell with each person's class. */
     cell->is_left_out = true;
 }
 

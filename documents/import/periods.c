@@ -1,15 +1,15 @@
-/* Quarters, half-years and other periods. */
+/* Plans quarters, half-years and other periods. */
 #include "documents/import/steps.h"
 #include "proto/short_names.h"
 
 #include <inttypes.h>
 
 struct period {
-    struct roster_row *row; /* NULL: only the journal has it. */
+    struct roster_row *row; /* NULL if only the journal has the period. */
     struct planned *item;
     const held_fact *held;
-    Zhurnal__V1__PeriodDefined *wanted;     /* By the file. */
-    const Zhurnal__V1__PeriodDefined *live; /* In the journal, after what is planned so far. */
+    Zhurnal__V1__PeriodDefined *wanted;     /* The period as the file has it. */
+    const Zhurnal__V1__PeriodDefined *live; /* The journal's period, with the plan so far. */
     bool is_done;
 };
 
@@ -58,7 +58,7 @@ static struct period *add_period(struct lists *l, struct periods *all)
     return &all->at[all->count++];
 }
 
-/* A wrong row is an error in a school's own file, but is only left out of another system's set. */
+/* An invalid row is an error in a school's own file, but is skipped in another system's roster. */
 static void refuse(struct lists *l, struct roster_row *row, const char *text)
 {
     (void)job_note(l, l->roster->is_foreign ? SECTION_UNREAD : SECTION_FAULTS, row->place, "%s%s",
@@ -68,7 +68,7 @@ static void refuse(struct lists *l, struct roster_row *row, const char *text)
 
 /* ---- the file ---- */
 
-/* Exams come after the last lesson, so their year is the last one that has begun. */
+/* Returns the last year that has begun by the period's first day, because exams follow the year. */
 static struct list_year *year_of(const struct lists *l, const Zhurnal__V1__PeriodDefined *p)
 {
     struct list_year *found = NULL;
@@ -172,7 +172,7 @@ static void match_held(struct lists *l, struct periods *all, const held_fact *he
     }
 }
 
-/* Periods of a kind are counted by their dates, for each grade. */
+/* Returns the period's number. Periods of one kind are numbered by their dates, for each grade. */
 static uint32_t number_of(const struct periods *all, const Zhurnal__V1__PeriodDefined *p)
 {
     uint32_t before[CLASS_GRADE_MAX + 1] = {0};
@@ -219,7 +219,7 @@ static void define(struct lists *l, struct period *period)
     }
 }
 
-/* A period that grows is planned after the period that makes room for it. */
+/* Plans all periods. A period that grows is planned after the one that makes room for it. */
 static void define_all(struct lists *l, struct periods *all)
 {
     for (bool goes_on = true; goes_on;) {
@@ -233,7 +233,7 @@ static void define_all(struct lists *l, struct periods *all)
     }
     for (size_t i = 0; i < all->count; i++) {
         const struct period *other = all->at[i].is_done ? NULL : in_the_way(all, &all->at[i]);
-        if (other != NULL) { /* If the file has the other one too, a note says why that stays. */
+        if (other != NULL) { /* If the file has `other` too, a note says why it is unchanged. */
             (void)job_note(l,
                 other->row != NULL && other->is_done && all->at[i].live != NULL ? SECTION_KEPT
                                                                                 : SECTION_FAULTS,
@@ -267,7 +267,7 @@ static void sum_up(struct lists *l, const struct period *period)
 void periods_plan(struct lists *l)
 {
     struct periods all = {0};
-    /* A grading period counts only where no term has its days. */
+    /* Grading periods are read last, and are used only where no term has their days. */
     for (unsigned grading = 0; grading < 2; grading++) {
         ROSTER_EACH_TAKEN (row, l, ROSTER_SESSIONS) {
             if (value_is(row->fields[COLUMN_TYPE], types[TYPE_GRADING_PERIOD]) == (grading == 1)) {

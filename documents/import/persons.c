@@ -1,5 +1,5 @@
-/* Registers people and corrects their names, a family at a time. At the end it says who is missing
- * from the files, and for whom nothing changes. */
+/* Registers people and corrects their names, one family at a time. At the end it reports who is
+ * missing from the files, and for whom nothing changes. */
 #include "base/civil_day.h"
 #include "documents/import/steps.h"
 
@@ -65,7 +65,7 @@ static bool is_taken(
     return strcmp(job_ask(l, note, job_key(l, "old", person->place, text), "journal"), "file") == 0;
 }
 
-/* The telephone to record, or "". An old file brings back none that was changed or erased since. */
+/* Returns the telephone to record, or "". An old file does not restore a changed or erased one. */
 static const char *new_phone(struct lists *l, const struct list_person *person)
 {
     const Zhurnal__V1__Person *held = person->held;
@@ -211,7 +211,7 @@ static void imply_class(struct lists *l, struct list_person *pupil)
     }
 }
 
-/* ---- all ---- */
+/* ---- all people ---- */
 
 bool persons_counts(const struct list_person *person)
 {

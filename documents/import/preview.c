@@ -1,4 +1,4 @@
-/* The preview as JSON. README.md describes it. */
+/* Writes the preview as JSON, which README.md describes. */
 #include "base/sha256.h"
 #include "documents/import/steps.h"
 
@@ -43,7 +43,7 @@ void job_digest(struct lists *l)
     }
 }
 
-/* Returns false without memory. A file's name need not be UTF-8: then its odd bytes become "?". */
+/* Returns false without memory. Bytes that are not UTF-8, as in a file's name, become "?". */
 static bool put_text(json_t *object, const char *key, const char *text)
 {
     if (text == NULL || text[0] == '\0') {
@@ -61,7 +61,7 @@ static bool put_text(json_t *object, const char *key, const char *text)
     return json_object_set_new(object, key, value) == 0;
 }
 
-/* As text, because JavaScript has no whole numbers of 64 bits. */
+/* Writes the number as text, because JavaScript has no 64-bit integers. It omits 0. */
 static bool put_number(json_t *object, const char *key, uint64_t number)
 {
     char text[NUMBER_SIZE];
@@ -85,7 +85,7 @@ static bool put_question(json_t *object, const struct job_note *note)
     return ok;
 }
 
-/* The other sections name what will be recorded, and whom it concerns, line by line. */
+/* The sections whose notes are grouped by kind. The others list each record and each person. */
 static const bool has_kinds[SECTION_COUNT] = {[SECTION_FAULTS] = true,
     [SECTION_QUESTIONS] = true,
     [SECTION_KEPT] = true,
@@ -94,7 +94,7 @@ static const bool has_kinds[SECTION_COUNT] = {[SECTION_FAULTS] = true,
 
 static bool add_note(json_t *array, unsigned section, const struct job_note *note)
 {
-    /* The note on an unread column of parents must not be folded into one on numbers. */
+    /* A note about an unread column of parents must not be grouped with one about numbers. */
     const bool is_of_column = note->place.row == 0 && note->place.column != 0;
     const char *pattern = !has_kinds[section] ? "" : is_of_column ? note->text : note->pattern;
     char born[NUMBER_SIZE];

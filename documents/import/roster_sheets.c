@@ -1,5 +1,4 @@
-/* The tables of a roster from sheets: the CSV files of a folder or a zip, or those of a workbook.
- */
+/* Reads a roster from sheets: the CSV files of a folder or a zip, or the sheets of a workbook. */
 #include "documents/import/marks/marks.h"
 #include "documents/import/steps.h"
 
@@ -35,7 +34,7 @@ static const struct form *form_of(struct lists *l, enum roster_table table)
     return form;
 }
 
-/* A course «Итоговый проект» is no row of totals. */
+/* A row that looks like a total may still be data, such as a course «Итоговый проект». */
 static bool is_data(const struct table *table, size_t row)
 {
     size_t filled = 0;
@@ -160,7 +159,7 @@ static void read_manifest(struct lists *l, const struct sheet *sheet)
     }
 }
 
-/* Where the roster keeps a sheet that is not read as rows. NULL: it is no such sheet. */
+/* Returns the roster's field for a sheet of marks with this title, or NULL for other sheets. */
 static const struct sheet **place_of_marks(struct roster *roster, const char *title)
 {
     return strcasecmp(title, "lineItems") == 0 ? &roster->line_items
@@ -191,7 +190,7 @@ static void read_sheet(struct lists *l, const struct sheet *sheet)
     }
 }
 
-/* A secretary's list may be called "users" or "classes" too. Rows of a set have ids. */
+/* Whether the sheet is a roster's table. A plain list may be named "users" too, but has no ids. */
 static bool is_of_set(struct lists *l, const struct sheet *sheet)
 {
     enum { TITLE_ROWS = 20 };

@@ -1,5 +1,5 @@
-/* The table `timetable` of a roster names its pages by their ids, so nothing is left to find or to
- * ask. It replaces the hours of these pages only, and a row may give its own first day. */
+/* Imports the table `timetable` of a roster. It names pages by id, so nothing must be matched or
+ * asked. It replaces the hours of these pages only, and a row may give its own first day. */
 #include "base/time_units.h"
 #include "documents/import/steps.h"
 #include "documents/import/timetable/timetable.h"
@@ -7,7 +7,7 @@
 
 enum { WEEKS = 2, HOURS_MAX = DAYS_IN_WEEK * MODEL_SLOT_MAX * WEEKS };
 
-/* Finds what the file's hours replace, and from when. An old file brings back no old hours. */
+/* Finds which hours the file replaces, and from when. An old file does not restore old hours. */
 static void compare_page(struct lists *l, struct timetable_page *page, bool has_begun)
 {
     const bool is_dated = page->day != 0;
@@ -31,7 +31,7 @@ static void compare_page(struct lists *l, struct timetable_page *page, bool has_
     page->held = was_said ? page->listed : last != NULL ? last->timetable_set : NULL;
     page->result = page->listed;
     if (!is_dated) {
-        /* A page that is added after the first lessons of the year has missed none. */
+        /* A page added after the year's first lessons begins today, so it has missed none. */
         const bool is_new = holdings_find(l, KIND(PAGE_OPENED), page->id, 0) == NULL;
         page->day =
             enrolments_usual_day(l, page->of_roster->year, last != NULL || (has_begun && is_new));

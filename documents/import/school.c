@@ -1,4 +1,4 @@
-/* The school itself, its head, and the roles of its office. */
+/* Plans the school itself, its head, and the roles of its office. */
 #include "documents/import/steps.h"
 
 #include <inttypes.h>
@@ -34,7 +34,7 @@ static bool has_role(const struct list_person *person, Zhurnal__V1__Role role)
         !person->is_disabled;
 }
 
-/* The id of a head for whom the files give none. */
+/* Returns the id to use for the head if the files give none. */
 static uint64_t usual_head(const struct lists *l)
 {
     return roster_id(lists_school(l), ROSTER_USERS, "the first head");
@@ -125,7 +125,7 @@ static void compare_school(struct lists *l, const struct roster_row *org)
     }
 }
 
-/* The founder has appointed a head whom no row with an id describes. */
+/* Registers the head whom the founder has appointed, if no row with an id describes that person. */
 static void register_usual_head(struct lists *l)
 {
     const uint64_t id = usual_head(l);
@@ -189,7 +189,7 @@ static uint64_t first_holder(const struct lists *l, Zhurnal__V1__Role role)
     return holdings_holder(l, role, 0);
 }
 
-/* The head records these people, because the secretary may be one of them. */
+/* Registers a member of the office. The head records this, because it may be the secretary. */
 static void register_officer(struct lists *l, struct list_person *person)
 {
     const struct planned *before = l->plan->last;

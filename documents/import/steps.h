@@ -1,5 +1,5 @@
-/* The steps by which lists_compare() plans a school, and what they ask of each other.
- * Memory and threads: see model/job.h. */
+/* The steps by which lists_compare() plans a school, and the functions that they share. Memory and
+ * threads: see model/job.h. */
 #ifndef DOCUMENTS_IMPORT_STEPS_H
 #define DOCUMENTS_IMPORT_STEPS_H
 
@@ -27,9 +27,9 @@ void assignments_plan(struct lists *l);
 void members_plan(struct lists *l);
 void roster_plan_timetable(struct lists *l);
 void persons_sum_up(struct lists *l);
-/* With lists_options.founds, after all of them: the school and its head. */
+/* Plans the school and its head. It runs after all steps, and only with lists_options.founds. */
 void school_found(struct lists *l);
-/* In place of all of them, for the answer kind=groups. It changes no person and no class. */
+/* Runs instead of all steps if the answer is kind=groups. It changes no person and no class. */
 void members_plan_alone(struct lists *l);
 
 /* ---- people_read.c ---- */
@@ -39,7 +39,7 @@ void people_read_sheets(struct lists *l);
 
 /* ---- roster_sheets.c ---- */
 
-/* Returns false, and reads nothing, if the sheets of l->book are no such tables. */
+/* Returns false, and reads nothing, if the sheets of l->book are not the tables of a roster. */
 bool roster_read_sheets(struct lists *l);
 
 /* ---- years.c ---- */
@@ -47,14 +47,14 @@ bool roster_read_sheets(struct lists *l);
 /* The type of a row of academicSessions that is a year, for value_is(). */
 #define YEARS_TYPE "schoolYear|учебный год"
 
-/* The year of the file that has this day, or NULL. */
+/* Returns the file's year that includes this day, or NULL. */
 struct list_year *years_find(const struct lists *l, uint32_t day);
-/* The year for rows that name none: the file's, or else the journal's, or else a new one. */
+/* Returns the year for rows that name none: the file's, else the journal's, else a new one. */
 struct list_year *years_usual(struct lists *l);
 
 /* ---- calendar.c ---- */
 
-/* The bell that the file gives a lesson of a class, or NULL. class is NULL for a group. */
+/* Returns the file's bell for a lesson of a class, or NULL. `class` is NULL for a group. */
 const Zhurnal__V1__Bell *bells_in_file(
     const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);
 
@@ -62,15 +62,15 @@ const Zhurnal__V1__Bell *bells_in_file(
 
 /* Plans one row of courses. */
 void subjects_plan_row(struct lists *l, struct roster_row *row);
-/* The class of this name in the file or the journal. Otherwise it is formed. */
+/* Returns the class of this name in the file or the journal, or else plans a new one. */
 struct list_class *classes_get(
     struct lists *l, struct list_year *year, const struct class_title *title, struct place place);
-/* Registers that a person, class or group of the file has this id. kind: the event that sets it up.
- * Returns false after an error, if another one has the id. */
+/* Reserves the id for a person, class or group of the file, which an event of this `kind` creates.
+ * If another one has the id, reports an error and returns false. */
 bool classes_claim_id(struct lists *l, uint32_t kind, uint64_t id, const struct place *place);
 /* Returns false after an error, if the journal has the row's sourcedId in another school year. */
 bool classes_check_year(struct lists *l, struct place place, uint64_t held, uint64_t wanted);
-/* The first grade that a field such as "09,10" names; 0: none from 1 to 12. */
+/* Returns the first grade that a field such as "09,10" names, or 0 if it has none from 1 to 12. */
 unsigned classes_grade_of(struct lists *l, const char *text);
 
 /* ---- half_years.c ---- */
@@ -85,25 +85,24 @@ struct list_enrolment *people_enrol(
     struct lists *l, struct place place, struct list_person *person, struct list_class *where);
 struct list_link *people_link(
     struct lists *l, struct place place, struct list_person *guardian, struct list_person *pupil);
-/* A note with the person's name, class and date of birth. */
+/* Adds a note that has the person's name, class and date of birth. */
 #define people_note(l, section, person, ...) \
     people_note_at(l, section, (person)->place, person, __VA_ARGS__)
 #define people_note_at(l, section, place, person, ...) \
     people_name_in(job_note(l, section, place, __VA_ARGS__), person)
 struct job_note *people_name_in(struct job_note *note, const struct list_person *person);
-/* The class that the answer `class` names; its grade is 0 if there is none. */
+/* Returns the class that the answer `class` names. Its grade is 0 if there is none. */
 struct class_title people_usual_class(struct lists *l);
-/* The day that a person has typed as the answer of a note. 0: it is none, and the question is open.
- */
+/* Returns the day that the user typed as the note's answer, or 0: then the question stays open. */
 uint32_t people_typed_day(struct lists *l, struct job_note *note);
 /* The first day of an enrolment, as far as the file specifies it. */
 uint32_t people_first_day(const struct list_enrolment *enrolment);
 
 /* ---- people_tables.c ---- */
 
-/* Reads the sheets that are no marks into l->people, by l->people_options. */
+/* Reads the sheets that are not tables of marks into l->people, using l->people_options. */
 void people_tables_read(struct lists *l);
-/* Shows that nothing is recorded of this one of l->people. */
+/* Shows in the preview that nothing is recorded for this person of l->people. */
 void people_tables_leave_out(struct lists *l, const struct listed_person *person);
 
 /* ---- match.c ---- */
@@ -124,26 +123,26 @@ void enrolments_leave(
 bool enrolments_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day);
 /* Plans the enrolments and moves of one pupil. */
 void enrolments_plan(struct lists *l, struct list_person *pupil);
-/* The day on which something takes effect if the file gives none: the year's first day, or today if
- * `has_begun`. Lessons that were held are not changed. */
+/* Returns the day on which something takes effect if the file gives none: the year's first day, or
+ * today if `has_begun`, so that lessons that were held are not changed. */
 uint32_t enrolments_usual_day(const struct lists *l, const struct list_year *year, bool has_begun);
 
 /* ---- guardians.c ---- */
 
-/* Asks about a parent in a row whose remark bars one. Returns whether this one is read. */
+/* Asks about a parent whose row says that a parent lost the rights. Returns whether to import. */
 bool guardians_ask_barred(struct lists *l, struct list_link *link);
 /* Plans the links of one pupil. */
 void guardians_plan(struct lists *l, struct list_person *pupil);
-/* The guardian to whom this fact, which is listed under GuardianLinked, opens the diary, or 0. */
+/* Returns the guardian to whom this fact, listed under GuardianLinked, opens the diary, or 0. */
 uint64_t guardians_reader_by(const struct lists *l, const held_fact *fact);
-/* What the note on a pupil who is not in the files adds about the guardians. It may be "". */
+/* Returns the text about guardians for the note on a pupil who is not in the files, or "". */
 const char *guardians_of_missing(struct lists *l, uint64_t pupil);
 
 /* ---- persons.c ---- */
 
 /* Whether something may be planned for this row. */
 bool persons_counts(const struct list_person *person);
-/* Registers the person, or corrects the name. It does nothing the second time. */
+/* Registers the person, or corrects the name. A second call does nothing. */
 void persons_register(struct lists *l, struct list_person *person);
 
 /* ---- preview.c ---- */

@@ -26,11 +26,11 @@ enum council_step {
     COUNCIL_TENTH,
 };
 
-/* Initialise it with zeros. */
+/* Initialise this struct with zeros. */
 struct undo_council {
     enum council_step step;
-    unsigned ruled_out;   /* Bits, 1 << step: their tables cannot have one of the facts. */
-    bool has_other_facts; /* No table of decisions records those. */
+    unsigned ruled_out;   /* Bits, 1 << step: steps whose tables cannot have one of the facts. */
+    bool has_other_facts; /* Some facts cannot come from a table of decisions. */
     uint64_t year, pupil;
     const char *protocol, *order;
     struct lookup seen;
@@ -172,13 +172,13 @@ static json_t *undo_council_json(struct lists *l, const struct undo_council *cou
 
 /* ---- voided moves and groups ---- */
 
-/* Undoing an import that has voided moves or groups of pupils. No event undoes a void, so the facts
- * are recorded again. */
+/* An import may have voided pupils' moves or memberships. No event undoes a void, so undoing such
+ * an import records the facts of these kinds again. */
 
 static const uint32_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(GROUP_JOINED)};
 enum { KINDS = sizeof kinds / sizeof *kinds };
 
-/* No import corrects a fact of these kinds, so one that an import has ended was voided. */
+/* Returns the import that voided the fact, or 0. An import never corrects facts of these kinds. */
 static uint64_t voided_by(const held_fact *fact)
 {
     return held_is_in_force(fact) || fact->follows ? 0 : import_id_read(fact->gone_by).import;
@@ -207,7 +207,7 @@ static bool undo_voids_can(struct lists *l, uint64_t import, uint64_t pupil)
 static void plan_anew(struct lists *l, const held_fact *fact, uint64_t pupil)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
-    const ProtobufCMessage *said = &e->mark_set->base; /* Whatever kind it is: a union. */
+    const ProtobufCMessage *said = &e->mark_set->base; /* A union: this reads any kind of event. */
     const bool is_group = holdings_key(l, e).kind == KIND(GROUP_JOINED);
     struct planned *item = plan_make(
         l, is_group ? THING_GROUPS : THING_PUPILS, NOWHERE, e->day, (uint32_t)e->kind_case);
@@ -242,7 +242,7 @@ static void undo_voids_plan(struct lists *l, uint64_t import, uint64_t pupil)
     }
 }
 
-/* The text of a leaving has another number in each entry. */
+/* Leavings are compared by their reason, as their text has another part number in each entry. */
 static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal__V1__Event *b)
 {
     return a->day == b->day && a->kind_case == b->kind_case &&
@@ -251,9 +251,9 @@ static bool is_same(struct lists *l, const Zhurnal__V1__Event *a, const Zhurnal_
                 : plan_says_same(l, a, b));
 }
 
-/* Returns the fact that an undo has recorded again as this one, or NULL. Several imports may have
- * recorded the same, so it is the one that the undone import had voided. An undo of release 0.4.0
- * does not name that import, and then the newest is taken. */
+/* Returns the earlier fact of which this one is an undo's copy, or NULL. Several imports may have
+ * recorded equal facts, so it chooses the one that the undone import had voided. An undo of release
+ * 0.4.0 does not name that import, and then the newest fact is taken. */
 static const held_fact *restored_as(struct lists *l, const held_fact *fact)
 {
     const uint16_t undone = import_id_read(fact->fact->ref).input;
@@ -391,7 +391,7 @@ enum { UNDONE = 1 << 16, NAMED, OF_PUPIL };
 struct undo {
     struct lookup needs; /* The facts in force that need a thing. */
     struct lookup marks, replaced;
-    const held_fact **facts; /* Of the import, the newest first. */
+    const held_fact **facts; /* The import's facts, the newest first. */
     size_t count, room;
     uint64_t last_index;
     bool has_decisions;
@@ -422,14 +422,14 @@ static const struct {
 static void note_needs(struct lists *l, struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
-    const ProtobufCMessage *said = &e->mark_set->base; /* Whatever kind it is: a union. */
+    const ProtobufCMessage *said = &e->mark_set->base; /* A union: any kind of event. */
     if (e->kind_case == KIND(FINAL_MARK_SET)) {        /* For why_page_stays(). */
         lookup_add(l, &u->needs, LOOKUP_KEY(e->kind_case, e->final_mark_set->page, 0), fact);
     }
     if (said == NULL || marks_has_kind(e)) {
         return;
     }
-    /* A child has a guardian also without being in a class. */
+    /* A guardian's link does not need the child's enrolment. */
     const bool is_link = holdings_key(l, e).kind == KIND(GUARDIAN_LINKED);
     for (size_t i = 0; i < sizeof needed / sizeof *needed; i++) {
         const bool is_enrolment = needed[i].kind == KIND(PUPIL_ENROLLED);
@@ -480,7 +480,7 @@ static const char *why_person_stays(struct lists *l, uint64_t id)
 static const char *why_page_stays(
     struct lists *l, const struct undo *u, uint64_t page, uint64_t import)
 {
-    uint64_t opened_by = 0; /* Its hours may have been corrected since. */
+    uint64_t opened_by = 0; /* The import that opened it, whatever corrected its hours since. */
     HOLDINGS_EACH (at, l, PAGE_OPENED, page, 0) {
         const held_fact *fact = at->thing;
         opened_by =
@@ -500,7 +500,7 @@ static const char *why_page_stays(
     return NULL;
 }
 
-/* A move ends the groups of the former class, and the journal keeps their joinings with it. */
+/* Whether a move that is kept has ended this membership. The journal then keeps both. */
 static bool is_ended_by_move(struct lists *l, const struct undo *u, const held_fact *joined)
 {
     const struct lookup_key key = holdings_key(l, held_event(joined));
@@ -513,8 +513,8 @@ static bool is_ended_by_move(struct lists *l, const struct undo *u, const held_f
     return false;
 }
 
-/* A decision is kept if the move that carries it out is. That move, or a leaving, is kept with a
- * later decision, and a move into another year with the groups that the pupil has joined there. */
+/* Whether a later fact depends on this one. A decision is kept if its move is. A move or a leaving
+ * is kept with a later decision, and a move into another year with the groups joined there. */
 static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(fact);
@@ -531,7 +531,7 @@ static bool is_built_on(struct lists *l, const struct undo *u, const held_fact *
         !undo_voids_can(l, import_of(l, fact), key.a);
 }
 
-/* Returns NULL if the journal allows the fact to be undone, and nothing later depends on it. */
+/* Returns why the fact is kept, or NULL if the journal allows the undo and nothing needs it. */
 static const char *why_it_stays(struct lists *l, const struct undo *u, const held_fact *fact)
 {
     const Zhurnal__V1__Event *e = held_event(undo_voids_origin(l, fact));
@@ -580,7 +580,7 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
 
 /* ---- notes ---- */
 
-/* Returns what the fact is, and sets the person whom it is about. */
+/* Returns a description of the event, and sets *person to the person whom it is about. */
 static const char *describe_people(struct lists *l, const Zhurnal__V1__Event *e, uint64_t *person)
 {
     const struct lookup_key key = holdings_key(l, e);
@@ -678,7 +678,7 @@ static void say(struct lists *l, struct undo *u, enum job_section section, const
 
 /* ---- events ---- */
 
-/* Where the preview counts a fact that is listed under this kind. */
+/* Returns the line of the preview's counts for a fact that is listed under this kind. */
 static enum plan_thing thing_of(uint32_t kind)
 {
     static const uint32_t listed[THING_COUNT][3] = {[THING_PERSONS] = {KIND(PERSON_REGISTERED)},
@@ -716,7 +716,7 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
     return item;
 }
 
-/* A timetable voids an assignment that has not begun, in the entry that has its successor. */
+/* Restores the unbegun assignments that a timetable voided in the same entry as `successor`. */
 static void restore_assignments(struct lists *l, struct undo *u, const held_fact *successor)
 {
     HOLDINGS_EACH (at, l, TEACHING_ASSIGNED, held_event(successor)->teaching_assigned->page, 0) {
@@ -773,7 +773,7 @@ static void take_back(struct lists *l, struct undo *u, const held_fact *fact)
     }
 }
 
-/* A pupil's groups have a key apart from the moves. Its `a` is 0 for any other fact. */
+/* Returns one key for a pupil's moves and decisions, and one for groups. Other facts get a = 0. */
 static struct lookup_key key_of_pupil(struct lists *l, const held_fact *fact)
 {
     const struct lookup_key key = holdings_key(l, held_event(fact));
@@ -847,7 +847,7 @@ void undo_plan(struct lists *l, uint64_t import)
     qsort_r(u.facts, u.count, sizeof *u.facts, newest_first, l);
     marks_take_back(l, u.facts, u.count);
     take_back_all(l, &u, import);
-    /* An import records nothing that the journal has, so what a later file repeated is unknown. */
+    /* The import cannot know what later files repeated, because repeated facts are not recorded. */
     if (l->plan->count > 0 && imports.count > 0 && import != imports.at[0]->id.import) {
         job_warn(l, NOWHERE, "%s",
             SAY(l,

@@ -1,4 +1,4 @@
-/* The school years: those of the file, those of the journal, or one that the file implies. */
+/* Plans the school years: those of the file, those of the journal, or one that the file implies. */
 #include "documents/import/steps.h"
 #include "proto/words/school_year.h"
 
@@ -47,7 +47,7 @@ struct list_year *years_find(const struct lists *l, uint32_t day)
     return overlapping(l, day, day);
 }
 
-/* A year of the journal that has some of these days, and not this id. */
+/* Returns a year of the journal, other than `except`, that overlaps these days, or NULL. */
 static const held_fact *held_with_days(
     const struct lists *l, uint32_t first_day, uint32_t last_day, uint64_t except)
 {
@@ -209,7 +209,7 @@ static bool days_of_period(
     return *first <= *last && school_year_fits(*first, *last);
 }
 
-/* The year reaches over all periods that begin between one July and the next. */
+/* Implies a year that covers all periods that begin between one July and the next. */
 static void imply_by_periods(struct lists *l, const struct roster_row *row)
 {
     uint32_t first_day;

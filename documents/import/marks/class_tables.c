@@ -1,5 +1,5 @@
-/* The tables of marks that a school kept for its classes. They name pupils, classes, subjects and
- * periods in words, so this file finds each of them in the journal. */
+/* Imports the tables of marks that a school kept for its classes. They name pupils, classes,
+ * subjects and periods in words, so this file finds each of them in the journal. */
 #include "documents/import/marks/class_tables.h"
 
 #include "proto/words/fold.h"
@@ -32,7 +32,7 @@ static void offer(struct lists *l, struct job_note *note, uint64_t id, const cha
     shown_offer(l, &note->choices, job_format(l, "%" PRIu64, id), text);
 }
 
-/* `proposed` is an id, or 0 if the question blocks the import. */
+/* Asks the question. `proposed` is the default id, or 0 if the question blocks the import. */
 static void ask(struct lists *l, struct class_answer *answer, const char *what, const char *about,
     uint64_t proposed)
 {
@@ -45,7 +45,7 @@ static void ask(struct lists *l, struct class_answer *answer, const char *what, 
 
 /* ---- subjects ---- */
 
-/* «Рус. яз.» and «Русский» abbreviate «Русский язык», and «Физ-ра» does «Физическая культура». */
+/* «Рус. яз.» and «Русский» abbreviate «Русский язык»; «Физ-ра» means «Физическая культура». */
 static bool abbreviates(const char *text, const char *name)
 {
     char part[VALUE_WORD_SIZE];
@@ -155,7 +155,7 @@ const struct class_answer *class_tables_class(struct tables *t, struct class_tit
     return answer;
 }
 
-/* Lists under each class all who were ever in it. */
+/* Indexes under each class all pupils who were ever in it. */
 static void list_pupils(struct tables *t)
 {
     const struct holdings *holdings = t->l->holdings;
@@ -175,7 +175,7 @@ static void list_pupils(struct tables *t)
     }
 }
 
-/* `part` may be empty, or an initial. */
+/* Whether `part` of a name in the file fits the journal's. It may be empty, or an initial. */
 static bool fits_part(const char *part, const char *whole)
 {
     char short_one[FOLD_SIZE];
@@ -223,7 +223,7 @@ static uint64_t pupil_before_date(struct tables *t, const char *name)
     return has_date && class_tables_fitting(t, t->class->class_id, &row, &found) == 1 ? found : 0;
 }
 
-/* The class replaces the date of birth: a name matches if it fits exactly one of its pupils. */
+/* The class is used instead of a date of birth: a name must fit exactly one of its pupils. */
 uint64_t class_tables_pupil(struct tables *t, const struct marked_pupil *row)
 {
     struct lists *l = t->l;
@@ -408,10 +408,10 @@ static struct old_work *work_of(
     return work;
 }
 
-/* A table does not number the lessons of a day. So all marks are of the first, and a pupil's second
- * absence is of the second. Earlier releases recorded the first absence at the first lesson,
- * whatever its column was, so using the column would record it again. Where a table may mean
- * another lesson, the preview therefore names the lesson that each value gets. */
+/* Collects a mark or an absence. A table does not number the lessons of a day, so all marks go to
+ * the first lesson, and a pupil's second absence to the second. Earlier releases recorded the first
+ * absence at the first lesson, whatever its column was, so using the column would record it again.
+ * Where a table may mean another lesson, the preview names the lesson that each value gets. */
 static void collect_of_lesson(struct tables *t, const struct listed_mark *mark, uint64_t page)
 {
     struct old_lesson *lesson = old_lesson_at(t->m, mark->place, page, mark->day, 1);
@@ -483,7 +483,7 @@ static void collect_table(struct tables *t)
         mark->period = mark->day != 0 || value_has_period(mark->period) ? mark->period : t->period;
         counts[mark->day == 0 ? NEW_FINAL : mark->attendance != 0 ? NEW_ABSENCE : NEW_MARK]++;
         t->cell = table_cells_show(t, mark, subject);
-        t->cell->is_left_out = !t->is_waiting; /* Until record.c takes it. */
+        t->cell->is_left_out = !t->is_waiting; /* record.c clears this if it accepts the value. */
         if (!t->is_waiting && t->pupil != 0 && subject != 0 && !table_numbers_hold_back(t, mark)) {
             collect_mark(t, mark, subject);
         }

@@ -13,7 +13,7 @@ struct class_answer {
     struct job_note *note; /* NULL if there was nothing to ask. */
 };
 
-/* The first and the last day on which a table has marks, each with a sum of these marks. */
+/* The first and the last day on which a table has marks, each with a checksum of these marks. */
 struct table_days {
     const struct sheet *sheet;
     uint32_t first, last;
@@ -27,17 +27,17 @@ struct tables {
     struct walk walk;
     const Zhurnal__V1__SchoolYearOpened *usual_year;
     struct job_choice *years, *subjects, *months;
-    const Zhurnal__V1__ClassFormed *last_class; /* Of the last table that had one, or NULL. */
+    const Zhurnal__V1__ClassFormed *last_class; /* The last class that a table had, or NULL. */
     struct job_note *numbers;                   /* The question of table_numbers.c, or NULL. */
     /* The table that is being read. A setting that its rows specify themselves may be zero. */
     struct shown_table *shown;
     struct marks_table table;
-    const Zhurnal__V1__SchoolYearOpened *year; /* NULL while it is asked for. */
+    const Zhurnal__V1__SchoolYearOpened *year; /* NULL while its question is open. */
     const Zhurnal__V1__ClassFormed *table_class;
     uint64_t table_pupil, table_subject;
     struct value_period period;
     bool is_waiting;    /* The table waits for an answer. */
-    uint32_t split_day; /* Its first day, if the table before it has begun that day. Or 0. */
+    uint32_t split_day; /* The first day, if its marks began in the previous table; else 0. */
     struct table_days days;
     /* The row that is being read, with its class and its pupil. */
     const struct marked_pupil *row;
@@ -46,19 +46,19 @@ struct tables {
     struct shown_cell *cell; /* The cell of the mark that is being read. */
 };
 
-/* ---- class_tables.c: names in the journal. They ask if a match is uncertain. ---- */
+/* ---- class_tables.c: finds names in the journal, and asks if a match is uncertain ---- */
 
 const struct class_answer *class_tables_subject(
     struct tables *t, const char *name, struct place place);
 /* Returns the subject of the mark, or else of its table. It may be 0. */
 uint64_t class_tables_subject_of(struct tables *t, const struct listed_mark *mark);
-/* `about` distinguishes the tables of one sheet that name no class. The class `proposed` applies
- * until the question is answered, and may be 0. */
+/* Finds a class, or asks for it. `about` distinguishes the tables of one sheet that name no class.
+ * The class `proposed` applies until the question is answered, and may be 0. */
 const struct class_answer *class_tables_class(struct tables *t, struct class_title title,
     struct place place, const char *about, uint64_t proposed);
-/* The class of this name in t->year, or 0. It asks nothing. */
+/* Returns the class of this name in t->year, or 0. It asks no question. */
 uint64_t class_tables_class_id(const struct tables *t, struct class_title title);
-/* How many pupils of the class the name fits, and the last of them. It asks nothing. */
+/* Counts the class's pupils whom the row's name fits. *pupil gets the last. It asks nothing. */
 size_t class_tables_fitting(
     const struct tables *t, uint64_t class_id, const struct marked_pupil *row, uint64_t *pupil);
 /* Finds the row's pupil among the pupils of t->class. */
@@ -71,7 +71,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found);
 
 /* ---- table_numbers.c ---- */
 
-/* Afterwards t->table.odd has the columns that are held back. */
+/* Checks for numbers that may not be marks. Afterwards t->table.odd has the columns held back. */
 void table_numbers_check(struct tables *t);
 bool table_numbers_hold_back(const struct tables *t, const struct listed_mark *mark);
 

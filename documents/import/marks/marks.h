@@ -1,17 +1,17 @@
-/* The functions that the steps of an import call. Memory and threads: see model/job.h. */
+/* The interface of the import of old marks. Memory and threads: see model/job.h. */
 #ifndef DOCUMENTS_IMPORT_MARKS_MARKS_H
 #define DOCUMENTS_IMPORT_MARKS_MARKS_H
 
 #include "documents/import/model/model.h"
 
-/* Whether the sheet is for marks_plan(). The roster has those of lineItems and results. */
+/* Whether marks_plan() reads this sheet. The roster keeps the sheets lineItems and results. */
 bool marks_claims(struct lists *l, const struct sheet *sheet);
 bool marks_are_in_files(struct lists *l);
-/* Call it after all other steps. */
+/* Plans the old marks. Call it after all other steps. */
 void marks_plan(struct lists *l);
 /* Whether events of this kind are undone by marks_take_back(). */
 bool marks_has_kind(const Zhurnal__V1__Event *event);
-/* facts: those of one import, the newest first. */
+/* Plans to undo the old marks among `facts`, which are those of one import, the newest first. */
 void marks_take_back(struct lists *l, const held_fact *const *facts, size_t count);
 
 #endif

@@ -102,7 +102,7 @@ Zhurnal__V1__WorkKind old_work_kind(const char *title)
 struct left_out {
     struct job_note *note;
     struct place last;
-    const char *others; /* The places after the first, each behind a comma. */
+    const char *others; /* The places after the first, each after a comma. */
     size_t other_count;
 };
 

@@ -23,21 +23,21 @@ struct old_work {
     bool is_refused;
 };
 
-/* Something that was recorded at a lesson. */
+/* A work, mark, absence or homework of a lesson. */
 struct old_item {
     enum { OLD_WORK, OLD_MARK, OLD_ABSENCE, OLD_HOMEWORK } kind;
     struct place place;
-    uint64_t pupil;           /* 0 in homework for all. */
+    uint64_t pupil;           /* 0 if a homework is for all pupils. */
     struct shown_cell *shown; /* NULL unless it comes from a table. */
     struct old_work *work;
     struct old_value value;
     unsigned slot, weight;
     Zhurnal__V1__AttendanceCode code;
-    Zhurnal__V1__AbsenceReason reason; /* A table gives it with the absence. */
+    Zhurnal__V1__AbsenceReason reason; /* Set if a table gives the reason with the absence. */
     unsigned late_minutes;
     const char *text;
     uint32_t due_day;
-    uint64_t *pupils; /* Of homework for some. */
+    uint64_t *pupils; /* The pupils, if a homework is only for some. */
     size_t pupil_count;
     struct old_item *next;
 };
@@ -54,7 +54,7 @@ struct old_lesson {
     struct old_lesson *next;
 };
 
-/* A final mark, or what a pupil has brought from another school. */
+/* A final mark, or the marks that a pupil has brought from another school. */
 struct old_final {
     struct place place;
     uint64_t pupil, page, period;
@@ -110,25 +110,25 @@ struct old_marks {
     struct old_lesson *lessons, *last_lesson;
     struct old_final *finals, *last_final;
     struct old_excuse *excuses, *last_excuse;
-    uint32_t kept_from; /* The first day on which the journal is kept here. */
+    uint32_t kept_from; /* The first day on which the school uses this journal. */
     size_t left_out;    /* Counts the calls of old_leave_out(). */
 };
 
 /* ---- old_marks.c ---- */
 
-/* The lesson of a page at this time. It is made if the file has not named it before. */
+/* Returns the lesson of a page at this time, and creates it if the file has not named it before. */
 struct old_lesson *old_lesson_at(
     struct old_marks *m, struct place place, uint64_t page, uint32_t day, unsigned slot);
-/* `key` distinguishes the work from the others of its lesson, and is the same in each run. */
+/* Finds or creates a work. `key` is unique within its lesson, and is the same in each run. */
 struct old_work *old_work_of(
     struct old_marks *m, struct place place, struct old_lesson *lesson, const char *key);
 struct old_item *old_add_item(struct old_marks *m, struct old_lesson *lesson, struct old_item item);
 struct old_final *old_add_final(struct old_marks *m, struct old_final final);
 void old_add_excuse(struct old_marks *m, struct old_excuse excuse);
-/* The kind of work that a title such as «к/р» or «Диктант № 2» names. Otherwise it is an answer. */
+/* Returns the kind of work that a title like «к/р» or «Диктант № 2» names, or else an answer. */
 Zhurnal__V1__WorkKind old_work_kind(const char *title);
-/* Says that something is not recorded. All that has the same reason shares one note, which lists
- * the first places. */
+/* Reports that a value is not recorded. All values with the same reason share one note, which lists
+ * their first places. */
 void old_leave_out(struct old_marks *m, struct place place, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
@@ -148,15 +148,15 @@ bool school_file_old_fact(struct old_marks *m, const held_fact *fact);
 
 /* The following functions read l->holdings. */
 const struct held_spans *school_enrolments(struct old_marks *m, uint64_t pupil);
-/* NULL if the pupil is in no class on that day. */
+/* Returns the pupil's class on that day, or NULL. */
 const Zhurnal__V1__ClassFormed *school_class_on(struct old_marks *m, uint64_t pupil, uint32_t day);
 bool school_is_on_page(
     struct old_marks *m, uint64_t pupil, const Zhurnal__V1__PageOpened *page, uint32_t day);
 
-/* Whether a teacher has recorded a lesson on these days. It knows those before m->kept_from, and
- * the first after it. */
+/* Whether a teacher has recorded a lesson on these days. Only the lessons before m->kept_from, and
+ * the first one after it, are known. */
 bool school_is_taught(const struct old_marks *m, uint64_t page, uint32_t from, uint32_t to);
-/* A sign-off stops the office only where a teacher has recorded a lesson. */
+/* Whether a sign-off stops the office's records. It does only if a teacher recorded a lesson. */
 bool school_is_locked(const struct old_marks *m, uint64_t page, uint32_t day);
 
 /* ---- the steps ---- */
@@ -165,8 +165,8 @@ bool results_claims(const struct lists *l, const struct sheet *sheet);
 void results_collect(struct old_marks *m);
 bool class_tables_claim(struct lists *l, const struct sheet *sheet);
 void class_tables_collect(struct old_marks *m);
-/* Says in the tables and below the cells of the sheet what the values become, after
- * record_old_marks() has decided it. */
+/* Shows what each value becomes, in the preview's tables and below the cells of the sheet. Call it
+ * after record_old_marks(). */
 void table_cells_draw(struct old_marks *m);
 /* first_day.c. Sets m->kept_from. Returns false if no old mark can be recorded. */
 bool first_day_plan(struct old_marks *m);

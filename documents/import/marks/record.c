@@ -13,10 +13,10 @@
 
 /* ---- the journal's side ---- */
 
-/* What the journal has in the place of something. */
+/* The state of one place in the journal, such as a pupil's mark at a lesson. */
 struct standing {
-    const held_fact *fact; /* In force, or NULL. */
-    bool was_there;        /* Somebody has voided or corrected it. */
+    const held_fact *fact; /* The fact in force, or NULL. */
+    bool was_there;        /* A fact here was voided or corrected. */
 };
 
 static void note_standing(struct standing *standing, const held_fact *fact)
@@ -40,7 +40,7 @@ static const char *signed_off(struct lists *l, uint64_t page)
         holdings_page_name(l, page));
 }
 
-/* An old file must not restore what people have deleted or corrected. */
+/* Returns the reason for not restoring, from an old file, what users have deleted or corrected. */
 static const char *taken_out(const struct lists *l)
 {
     return SAY(
@@ -173,7 +173,7 @@ static bool is_first(
     return false;
 }
 
-/* `held` is the journal's mark; NULL if this role may not read it. */
+/* Compares the file's mark with the journal's `held`, which is NULL if the role may not read it. */
 static void compare_mark(struct old_marks *m, const struct cell *cell, struct planned *item,
     const held_fact *fact, const Zhurnal__V1__Mark *held)
 {
@@ -224,8 +224,8 @@ static bool add_once(struct old_marks *m, struct planned *item, struct standing 
     return true;
 }
 
-/* A text on a pupil's own page becomes a part, so that it can be erased. Returns what stays for the
- * draft. */
+/* On a pupil's own page, stores the text as a part of the entry, so that it can be erased. Returns
+ * the text for the event itself, which is then empty. */
 static char *put_text(struct lists *l, struct planned *item, const Zhurnal__V1__PageOpened *page,
     const char *text, uint32_t *part)
 {
@@ -318,7 +318,7 @@ static void record_homework(struct old_marks *m, const struct old_lesson *lesson
     (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, KIND(HOMEWORK_SET)));
 }
 
-/* An attendance record has one exception for each pupil. Returns the one that it has afterwards. */
+/* Adds an absence or lateness, unless the pupil has one already. Returns the pupil's only one. */
 static const Zhurnal__V1__AttendanceException *add_exception(struct lists *l,
     Zhurnal__V1__AttendanceTaken *taken, size_t *room, Zhurnal__V1__AttendanceException *exception)
 {
@@ -333,7 +333,7 @@ static const Zhurnal__V1__AttendanceException *add_exception(struct lists *l,
     return exception;
 }
 
-/* A reason applies to the whole day, and tables repeat it at each lesson. */
+/* Collects the reason of an absence once: it applies to the whole day, and tables repeat it. */
 static void take_reason(struct old_marks *m, const struct old_item *old, uint32_t day)
 {
     const struct old_item *first =
@@ -407,7 +407,7 @@ static const char *roll_call_news(struct lists *l, const Zhurnal__V1__Attendance
     return news;
 }
 
-/* The file may have only some pupils of the page, so the absences of the journal stay. */
+/* Plans the attendance. It keeps the journal's absences, as the file may have only some pupils. */
 static void record_roll_call(struct old_marks *m, const struct old_lesson *lesson, struct cell cell)
 {
     struct lists *l = m->l;
@@ -493,7 +493,7 @@ static const char *refusal_of(struct old_marks *m, const struct old_lesson *less
     return standing.fact == NULL && standing.was_there ? taken_out(l) : NULL;
 }
 
-/* A mark that was deleted from the file is not deleted from the journal. */
+/* Reports the marks of earlier imports that the file now lacks. They are not deleted. */
 static void name_missing_marks(
     struct old_marks *m, const struct old_lesson *lesson, uint64_t given_for)
 {
@@ -670,7 +670,7 @@ static void record_final(struct old_marks *m, const struct old_final *final)
     const struct cell cell = {
         final->place, final->pupil, page, earlier(period->last_day, l->today), true};
     const uint32_t day = earlier(cell.day, holdings_day_after(m->kept_from, -1));
-    /* A pupil has one final mark of a subject, whatever the page. No lesson has the highest bit. */
+    /* All pages of a subject share one final mark. No lesson's id has the highest bit set. */
     const uint64_t given_for =
         (page->subject * 0x9E3779B97F4A7C15U + final->period) | UINT64_C(1) << 63;
     if (final->value.kind != MARK_KIND(UNSPECIFIED) &&

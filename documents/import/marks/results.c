@@ -1,5 +1,5 @@
-/* OneRoster's lineItems and results, and the three tables that an export adds to them: attendance,
- * excuses and homework. docs/operating/schools.md describes the columns. */
+/* Reads OneRoster's lineItems and results, and the three tables that an export adds to them:
+ * attendance, excuses and homework. docs/operating/schools.md describes the columns. */
 #include "documents/import/marks/old_marks.h"
 #include "proto/words/words.h"
 
@@ -116,7 +116,7 @@ static unsigned number_of(struct row *row, enum field field, unsigned high, unsi
     return number;
 }
 
-/* The value of an enum of the contract by its name without the prefix; 0 for an empty field. */
+/* Parses the name of a protobuf enum value, without its prefix. Returns 0 for an empty field. */
 static unsigned enum_of(struct row *row, enum field field, enum words_list list)
 {
     const char *text = text_of(row, field);
@@ -331,7 +331,7 @@ static bool read_value(struct row *row, const struct line_item *item, struct old
     return false;
 }
 
-/* The position 0 is the final mark of the other school. */
+/* Collects a mark brought from another school. Position 0 means that school's final mark. */
 static void take_brought(struct row *row, const struct line_item *item, struct old_final said)
 {
     const struct lookup_key key = LOOKUP_KEY(OLD_BROUGHT, (uintptr_t)item, said.pupil);
@@ -352,8 +352,7 @@ static void take_brought(struct row *row, const struct line_item *item, struct o
     }
 }
 
-/* The page of the same subject that the pupil is on that day, if that is another one. Otherwise 0.
- */
+/* Returns another page of this subject that the pupil is on that day in place of `page`, or 0. */
 static uint64_t other_page(struct old_marks *m, uint64_t pupil, uint64_t page, uint32_t day)
 {
     const Zhurnal__V1__PageOpened *named = holdings_page(m->l, page);

@@ -62,7 +62,7 @@ static void assume_fact(struct assumed *a, const held_fact *fact)
     Zhurnal__V1__GetRosterResponse *roster = a->roster;
     roster->facts =
         job_grow(a->l, roster->facts, roster->n_facts, sizeof *roster->facts, &a->fact_room);
-    roster->facts[roster->n_facts++] = (held_fact *)(uintptr_t)fact; /* It is only read. */
+    roster->facts[roster->n_facts++] = (held_fact *)(uintptr_t)fact; /* Never modified. */
 }
 
 static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
@@ -75,7 +75,7 @@ static void assume_event(struct assumed *a, Zhurnal__V1__Event *event)
     assume_fact(a, fact);
 }
 
-/* A move ends the groups of the former class. This assumes that of all groups in the journal. */
+/* A move ends the groups of the former class. Here it is assumed to end all the pupil's groups. */
 static void assume_groups_end(struct assumed *a, const Zhurnal__V1__Event *move)
 {
     HOLDINGS_EACH (at, a->l, GROUP_JOINED, move->pupil_moved->pupil, 0) {
@@ -93,10 +93,10 @@ static void assume_person(struct assumed *a, const Zhurnal__V1__Person *person)
     roster->persons = job_grow(
         a->l, roster->persons, roster->n_persons, sizeof *roster->persons, &a->person_room);
     roster->persons[roster->n_persons++] =
-        (Zhurnal__V1__Person *)(uintptr_t)person; /* It is only read. */
+        (Zhurnal__V1__Person *)(uintptr_t)person; /* The person is never modified. */
 }
 
-/* The first person with an id counts, so the names of the file come before those of the journal. */
+/* Only the first person with an id is used, so the file's names are added before the journal's. */
 static void assume_persons(struct assumed *a)
 {
     struct lists *l = a->l;
@@ -149,12 +149,12 @@ struct holdings *school_after_import(struct old_marks *m)
     struct holdings *after = job_array(l, 1, sizeof *after);
     l->holdings = after;
     holdings_take(l, a.roster);
-    after->spans = before->spans; /* The questions below add the plan to them. */
+    after->spans = before->spans; /* The queries below add the plan to these spans. */
     l->holdings = before;
     return after;
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
 static bool is_planned(const held_fact *fact)
 {
@@ -227,7 +227,7 @@ static bool is_in_group(const struct old_marks *m, uint64_t pupil, uint64_t grou
     return is_in;
 }
 
-/* A day of the summer counts for the year that follows. */
+/* Whether the day is of a year before the page's. A summer day belongs to the year that follows. */
 static bool is_of_earlier_year(
     const struct lists *l, uint32_t day, const Zhurnal__V1__PageOpened *page)
 {

@@ -1,4 +1,4 @@
-/* A table of marks in the preview: the journal's pupils in rows, and days or periods in columns. */
+/* Shows a table of marks in the preview: pupils in rows, and days or periods in columns. */
 #include "base/civil_day.h"
 #include "documents/import/marks/class_tables.h"
 #include "documents/import/model/cell_results.h"
@@ -29,7 +29,7 @@ static const char *weight_text(struct lists *l, const struct listed_mark *mark)
     return mark->weight > 1 ? job_format(l, SAY(l, ", weight %u", ", вес %u"), mark->weight) : "";
 }
 
-/* «чт 30.09.2027, вес 2», «I четверть» */
+/* Returns the mark's day or period as a text, such as «чт 30.09.2027, вес 2» or «I четверть». */
 static const char *time_text(struct lists *l, const struct listed_mark *mark)
 {
     char text[WORDS_SIZE];
@@ -116,7 +116,7 @@ static void name_lesson(struct lists *l, const struct old_lesson *lesson)
     }
 }
 
-/* A value that is recorded as it is written needs no line. */
+/* A value that is recorded exactly as it is written gets no line below its cell. */
 void table_cells_draw(struct old_marks *m)
 {
     struct lists *l = m->l;

@@ -9,7 +9,7 @@
 
 enum { YEAR = 10000, MONTHS = 12, DECIMAL = 10 };
 
-/* Returns NULL while the table waits for the answer. */
+/* Determines one setting of the table. Returns its value, or NULL while the table waits for it. */
 static const char *settle(struct tables *t, struct shown_setting setting)
 {
     const struct found_table *found = t->table.found;
@@ -24,7 +24,7 @@ static const char *settle(struct tables *t, struct shown_setting setting)
     return value;
 }
 
-/* The choices that all tables of a year share. */
+/* Returns where the list of choices is kept that all tables of a year share. */
 static struct job_choice **choices_of_year(struct tables *t, uint32_t kind)
 {
     const struct lookup_key key = LOOKUP_KEY(OLD_CHOICES, t->year->year, kind);
@@ -143,7 +143,7 @@ static struct lacks lacks_of(const struct marks_table *table)
     return lacks;
 }
 
-/* The name above a report. Two words with capitals are a name only there. */
+/* Returns the pupil named above a report, or NULL. Only there are two capitalised words a name. */
 static const struct marked_pupil *pupil_of_report(struct tables *t)
 {
     const struct found_table *found = t->table.found;
@@ -156,7 +156,7 @@ static const struct marked_pupil *pupil_of_report(struct tables *t)
         : NULL;
 }
 
-/* The names in a table show whether it is of the same class as an earlier table. */
+/* Whether the names in the table are those of class `id`, the class of an earlier table. */
 static bool has_pupils_of(struct tables *t, uint64_t id)
 {
     const struct marked_pupil *last = NULL;
@@ -232,7 +232,7 @@ static void settle_pupil(struct tables *t)
     t->table_pupil = value != NULL ? strtoull(value, NULL, DECIMAL) : 0;
 }
 
-/* Returns whether it has asked what the heading means. */
+/* Determines the table's subject. Returns whether it has asked what the heading means. */
 static bool settle_subject(struct tables *t, const struct listed_mark *mark)
 {
     struct lists *l = t->l;
@@ -314,7 +314,7 @@ static void settle_repeats(struct tables *t)
             .otherwise = "final", .shared_by = t->shown->key});
 }
 
-/* Numbers below subjects may be absences, debts or a forecast. Below days they are more certain. */
+/* Asks if the numbers are marks. Below subjects they may also be absences, debts or a forecast. */
 static void settle_kind(struct tables *t, bool is_explained)
 {
     struct lists *l = t->l;
@@ -326,7 +326,7 @@ static void settle_kind(struct tables *t, bool is_explained)
     if (!is_uncertain && !found->is_of_absences) {
         return;
     }
-    /* «Анализ успеваемости» has marks of the journal, and «Прогноз оценок» has not. */
+    /* For example, «Анализ успеваемости» has real marks, and «Прогноз оценок» does not. */
     const bool is_likely = !found->is_of_absences && found->names_marks &&
         !value_has(found->heading,
             "прогноз*|предварит*|ожидаем*|средн*|количеств*|пробн*|входн*|контрольн*|диагност*|впр|"
@@ -382,7 +382,7 @@ bool table_facts_read(struct tables *t, const struct found_table *found)
         }
     }
     for (size_t column = 0; column < found->sheet->width; column++) {
-        /* Release 0.4.0 asked about a table of means as about unclear cells. */
+        /* Release 0.4.0 treated means as unclear cells, so that answer still skips their table. */
         t->shown->is_left_out |= t->table.odd[column].text != NULL && shown_skips_unclear(l, found);
     }
     t->is_waiting = shown_finish(l, t->shown, false);

@@ -1,5 +1,5 @@
-/* A 5 beside an 8 or a 4,33 is probably no mark either. So one such number holds back its whole
- * column, until the person has said what these columns hold. */
+/* Finds numbers that are not marks, such as 8 or 4,33. A 5 in the same column is probably no mark
+ * either, so the whole column is held back until the user has said what such columns contain. */
 #include "documents/import/marks/class_tables.h"
 #include "documents/import/model/cell_results.h"
 #include "proto/words/scales.h"
@@ -50,7 +50,7 @@ static struct job_note *ask(struct lists *l, const struct odd_number *odd)
     return note;
 }
 
-/* One note names the column, so its untaken cells need none. */
+/* One note reports the whole column, so its cells that are left out need no notes of their own. */
 static void settle_column(struct tables *t, size_t column)
 {
     const struct found_table *found = t->table.found;

@@ -2,7 +2,7 @@
  * lesson would also remove what others have recorded at it since, so such a lesson is kept. */
 #include "documents/import/marks/old_marks.h"
 
-/* Returns 0 for what is recorded at no lesson or work. */
+/* Returns the lesson or work at which the event is recorded, or 0. */
 static uint64_t recorded_at(const Zhurnal__V1__Event *e)
 {
     switch ((int)e->kind_case) {
@@ -23,7 +23,7 @@ static uint64_t recorded_at(const Zhurnal__V1__Event *e)
     }
 }
 
-/* The id of a lesson or a work, or 0. */
+/* Returns the id of the lesson or work that the event creates, or 0. */
 static uint64_t id_of(const Zhurnal__V1__Event *e)
 {
     return e->kind_case == KIND(LESSON_HELD) ? e->lesson_held->lesson
@@ -60,7 +60,7 @@ static void index_facts(struct old_marks *m)
     }
 }
 
-/* Returns 0 for an event that belongs to no page. */
+/* Returns the page to which the event belongs, or 0. */
 static uint64_t page_of(const struct old_marks *m, const Zhurnal__V1__Event *e)
 {
     for (int steps = 0; steps < 2 && recorded_at(e) != 0; steps++) {
@@ -72,7 +72,7 @@ static uint64_t page_of(const struct old_marks *m, const Zhurnal__V1__Event *e)
                                                : 0;
 }
 
-/* `former` is what the fact has corrected, or NULL. */
+/* Returns why the fact cannot be undone, or NULL. `former` is the fact it corrected, or NULL. */
 static const char *why_it_stays(struct old_marks *m, const held_fact *fact, const held_fact *former)
 {
     struct lists *l = m->l;
@@ -131,8 +131,7 @@ static const struct {
 };
 enum { COUNTED = sizeof counted / sizeof *counted };
 
-/* The records of one page that are voided, that get their former values, or that stay for one
- * reason. */
+/* Counts one page's records that are voided, get their former values, or are kept for a reason. */
 struct outcome {
     uint64_t page;
     const char *why;

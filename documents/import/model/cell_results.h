@@ -5,7 +5,7 @@
 
 #include "documents/import/model/shown.h"
 
-/* The key of one cell of `owner`, which is a sheet or a part of one. */
+/* Returns the lookup key of one cell of `owner`, which is a sheet or a part of one. */
 struct lookup_key cell_results_key(uint32_t kind, const void *owner, uint64_t row, uint64_t column);
 
 /* Adds a line to the cell of this table's sheet, in the language of the preview. The place of a

@@ -52,7 +52,7 @@ static bool fits(const struct lists *l, const struct run *run, const struct run 
         run->bytes + more->bytes <= BYTES_MAX;
 }
 
-/* An event counts its texts from 1, and the entry counts those of all its events. */
+/* Renumbers an event's personal texts: an event counts its own from 1, and an entry counts all. */
 static void shift_parts(ProtobufCMessage *message, size_t by)
 {
     static const char suffix[] = "_part";
@@ -132,7 +132,7 @@ static void add_entry(struct lists *l, const struct run *run, uint32_t number)
     request->personal = job_array(l, run->parts, sizeof *request->personal);
     for (const struct planned *item = run->first; item != run->end; item = item->next) {
         if (item->part_count > 0) {
-            shift_parts(&item->event->mark_set->base, request->n_personal); /* Of any kind. */
+            shift_parts(&item->event->mark_set->base, request->n_personal); /* A union: any kind. */
         }
         for (size_t i = 0; i < item->part_count; i++) {
             request->personal[request->n_personal++] = item->parts[i];

@@ -1,4 +1,4 @@
-/* The values of a roster's fields, by documents/tables/values.h. */
+/* Parses the fields of a roster's rows, with the functions of documents/tables/values.h. */
 #include "documents/import/model/holdings.h"
 #include "documents/import/model/roster.h"
 

@@ -13,7 +13,7 @@
 enum { QUESTIONS_MAX = 60, PROPOSED_MAX = 300, SIGNS_MAX = 8 };
 enum { SLOTS_OFFERED = 12, PERIODS_OFFERED = 4, MONTHS = 12 };
 
-/* Similar sheets share the answer, unless one has its own. */
+/* Asks if captions are below tables. Similar sheets share the answer, unless one has its own. */
 static bool stands_below(void *arg, const struct sheet *sheet, size_t row, const char *caption)
 {
     struct lists *l = arg;
@@ -77,7 +77,7 @@ static void offer_slots(struct lists *l, struct job_note *note)
     }
 }
 
-/* Each value is a text that the role understands, or the key of a role. */
+/* Adds a heading's choices. Each value is a text that the role understands, or a role's key. */
 static void offer(struct lists *l, struct job_note *note, markup_role role)
 {
     for (unsigned i = 1; role == AS_WEEKDAY && i <= DAYS_IN_WEEK; i++) {
@@ -101,8 +101,8 @@ static void offer(struct lists *l, struct job_note *note, markup_role role)
     job_choice(l, note, "none", SAY(l, "do not read its cells", "Не читать эти клетки"));
 }
 
-/* Each value is a text that marks_cell_read() understands, or an answer of finder.h. Returns the
- * proposed one. */
+/* Adds the choices for an unknown sign, and returns the proposed one. Each value is a text that
+ * marks_cell_read() understands, or an answer of finder.h. */
 static const char *offer_meanings(struct lists *l, struct job_note *note)
 {
     static const char *const meanings[][3] = {
@@ -155,8 +155,8 @@ static void word_uncertainty(struct lists *l, struct job_note *note, markup_role
     job_choice(l, note, ANSWER_AS_WRITTEN, SAY(l, "it is one class", "Это один класс"));
 }
 
-/* Gives the note its text and choices. Returns the proposed answer, or NULL. All that released
- * versions could import has such an answer, so those imports are not blocked. */
+/* Gives the note its text and choices. Returns the proposed answer, or NULL. Every file that
+ * released versions could import gets a proposed answer, so those imports are not blocked. */
 static const char *word_question(
     struct lists *l, struct job_note *note, const struct text_question *question)
 {
@@ -265,7 +265,7 @@ static const char *ask_now(struct lists *l, const struct text_question *question
         if (question->may_be_left_out) {
             return note->answer;
         }
-        job_reopen(l, note); /* Values wait for it, so a proposed answer is not enough. */
+        job_reopen(l, note); /* Values depend on the answer, so a default is not enough. */
     }
     if (note != NULL && is_sign && !note->is_answered && is_unsure_sign(text) &&
         lookup_claim(l, &l->shown,
@@ -284,7 +284,7 @@ static const char *ask(void *arg, const struct text_question *question)
     if (question->role != AS_NONE) {
         return ask_now(l, question);
     }
-    /* A correction may still give this heading a role, and with it another question. */
+    /* Asks later, because a markup edit may still give the heading a role and another question. */
     struct text_question *later = job_array(l, 1, sizeof *later);
     *later = *question;
     lookup_add(l, &l->shown, LOOKUP_KEY(SHOWN_UNREAD, 0, 0), later);

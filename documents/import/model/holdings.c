@@ -12,7 +12,7 @@
 
 #define SPAN_OF(name) ZHURNAL__V1__SPAN__OF_##name
 
-/* Keys that are no kind of event. */
+/* The kinds of lookup keys that are not kinds of events. */
 enum {
     PERSONS = 1 << 16,
     PAGES_OF,
@@ -393,7 +393,7 @@ uint64_t holdings_child_of(const struct lists *l, uint64_t guardian)
     return link != NULL ? holdings_key(l, held_event(link->thing)).a : 0;
 }
 
-/* The assignment is only planned, so the node has no span for it. */
+/* The import checks this itself, because the node has no span for a planned assignment. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day)
 {
     IN_FORCE_EACH (at, l, STAFF_DISMISSED, person, 0) {
@@ -510,7 +510,7 @@ const struct lookup_item *holdings_given(
     return lookup_all(&l->holdings->spans, LOOKUP_KEY(kind, a, b));
 }
 
-/* If a move had ended the enrolment, the same event would begin another one in `all`. */
+/* Whether the pupil left the school. A move's event would also begin another span in `all`. */
 static bool ends_by_leaving(const Zhurnal__V1__Span *enrolment, const struct lookup_item *all)
 {
     if (enrolment->n_ended_by == 0) {
@@ -568,7 +568,7 @@ uint64_t holdings_class_of(struct lists *l, uint64_t pupil)
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id)
 {
     const held_fact *fact = id != 0 ? holdings_find(l, kind, id, 0) : NULL;
-    return fact != NULL ? held_event(fact)->class_formed : NULL; /* Whatever kind it is: a union. */
+    return fact != NULL ? held_event(fact)->class_formed : NULL; /* A union: any kind. */
 }
 
 const char *holdings_destination(const held_fact *left)

@@ -36,23 +36,23 @@ struct holdings {
     uint64_t index;
     uint32_t level;
     bool is_protected;
-    /* From the first answer, because the later ones may show only a part of a newer import. */
+    /* Taken from the first answer, because later ones may show only a part of a newer import. */
     ProtobufCBinaryData last_load;
-    const held_fact **facts; /* All of them. */
+    const held_fact **facts; /* All facts of the answers. */
     size_t fact_count, fact_room;
-    const Zhurnal__V1__Person **persons; /* Also the ids that a merge has dropped. */
+    const Zhurnal__V1__Person **persons; /* Includes the ids that a merge has dropped. */
     size_t person_count, person_room;
     struct lookup lookup;
     struct lookup spans; /* See holdings_given(). */
 };
 
-/* False: the node is of an earlier release, and gives no enrolment periods and no assignments. */
+/* Returns false if the node is of an earlier release, which gives no enrolments or assignments. */
 bool holdings_gives_spans(const Zhurnal__V1__GetRosterResponse *response);
 void holdings_take(struct lists *l, const Zhurnal__V1__GetRosterResponse *response);
 
 /* Returns a key that is unique to the event of this reference. */
 struct lookup_key holdings_key_of_ref(const Zhurnal__V1__EventRef *ref);
-/* The key under which the fact of this event is listed. */
+/* Returns the key under which the fact of this event is listed. */
 struct lookup_key holdings_key(const struct lists *l, const Zhurnal__V1__Event *event);
 /* Returns a list of held_fact, in their recorded order. */
 const struct lookup_item *holdings_all(
@@ -63,11 +63,11 @@ const struct lookup_item *holdings_all(
     for (const struct lookup_item *(at) = holdings_skip_gone(holdings_all(l, KIND(kind), a, b)); \
          (at) != NULL; (at) = holdings_skip_gone((at)->next))
 const struct lookup_item *holdings_skip_gone(const struct lookup_item *at);
-/* The newest fact of exactly this kind that is in force, or NULL. */
+/* Returns the newest fact of exactly this kind that is in force, or NULL. */
 const held_fact *holdings_find(const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
-/* The names and time zones of the school. It is empty until the school is registered. */
+/* Returns the history of the school's names and time zones. It is empty before registration. */
 struct school_history holdings_history(struct lists *l);
-/* The PageOpened in force of a class, group or pupil. subject may be 0. */
+/* Returns the PageOpened facts in force of a class, group or pupil. Subject 0 means any. */
 const struct lookup_item *holdings_pages_of(
     const struct lists *l, uint64_t owner, uint64_t subject);
 
@@ -90,9 +90,9 @@ static inline bool held_is_after(const held_fact *a, const held_fact *b)
 /* Whether a dismissal would make the journal refuse an open-ended assignment from this day on. */
 bool holdings_is_dismissed(const struct lists *l, uint64_t person, uint32_t from_day);
 
-/* NULL: nobody is registered with this id. */
+/* Returns NULL if nobody is registered with this id. */
 const Zhurnal__V1__Person *holdings_person(const struct lists *l, uint64_t id);
-/* The id that has this person's records: another one if a merge has dropped it. */
+/* Returns the id that has this person's records: another one if a merge has dropped this id. */
 uint64_t holdings_kept_id(const struct lists *l, uint64_t id);
 /* Whether the person has the role today, or will get it. */
 bool holdings_has_role(const struct lists *l, uint64_t person, Zhurnal__V1__Role role);
@@ -104,24 +104,24 @@ bool holdings_is_left_to_head(const struct lists *l, const Zhurnal__V1__Event *e
 void holdings_note_office(struct lists *l, uint64_t person);
 /* Whether a role was ever granted to the person, also by an import that was undone. */
 bool holdings_had_role(const struct lists *l, uint64_t person);
-/* Somebody who has the role today: `wanted` if that person does. 0: nobody has it. */
+/* Returns a person who has the role today, `wanted` if possible. Returns 0 if nobody has it. */
 uint64_t holdings_holder(const struct lists *l, Zhurnal__V1__Role role, uint64_t wanted);
 bool holdings_is_taught(const struct lists *l, uint64_t page);
 /* Whether a lesson was held on a page of this class, group or pupil. */
 bool holdings_has_lessons(const struct lists *l, uint64_t owner);
-/* The index of the person's newest record, or 0. Only known with lists_options.takes_back. */
+/* Returns the index of the person's newest record, or 0. It needs lists_options.takes_back. */
 uint64_t holdings_last_record(const struct lists *l, uint64_t person);
 
 /* Whether the person has a password or has written something. Known only with takes_back. */
 bool holdings_has_acted(const struct lists *l, uint64_t person);
-/* The facts of each GuardianLinked that the person has or had. */
+/* Returns the facts of each GuardianLinked that the person has or had. */
 const struct lookup_item *holdings_links_of(const struct lists *l, uint64_t guardian);
-/* One of the pupils to whom the person is or was linked, or 0. */
+/* Returns one of the pupils to whom the person is or was linked, or 0. */
 uint64_t holdings_child_of(const struct lists *l, uint64_t guardian);
 /* Whether the last entry of this import was recorded, even if the import was undone since. */
 bool holdings_was_finished(const struct lists *l, uint64_t import);
-/* From level 10 on the cluster knows the removal of a person, bells of a shift, and days of a
- * grade. Level 11 adds the council's decisions and why a pupil leaves, and level 12 telephones. */
+/* Whether the cluster has this feature level. Level 10 adds removing a person, bells of a shift and
+ * days of a grade; 11 the council's decisions and why a pupil leaves; and 12 telephones. */
 bool holdings_is_of_level(const struct lists *l, uint32_t level);
 
 /* A pupil's time in a class or group, or the time of a teacher's assignment. */
@@ -149,16 +149,16 @@ uint64_t holdings_class_in(const Zhurnal__V1__Event *e);
 /* Applies a PupilEnrolled, PupilMoved or PupilLeft that is only planned. Archives of the first
  * format depend on this too. */
 void holdings_add_move(struct lists *l, struct held_spans *enrolments, const Zhurnal__V1__Event *e);
-/* The node's Spans, by the whole key of the fact that begins them. Roles have the person 0. */
+/* Returns the node's Spans, by the whole key of the fact that begins them. For roles, `a` is 0. */
 const struct lookup_item *holdings_given(
     const struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
-/* The classes of a pupil, by day. */
+/* Returns the enrolment periods of a pupil, sorted by day. */
 struct held_spans holdings_enrolments(struct lists *l, uint64_t pupil);
-/* kind: TeachingAssigned, ClassTeacherAssigned or GroupJoined, with both ids. */
+/* Returns the spans of a TeachingAssigned, ClassTeacherAssigned or GroupJoined, by both ids. */
 struct held_spans holdings_spans(struct lists *l, uint32_t kind, uint64_t a, uint64_t b);
-/* The pupil's last class, present or future. 0: the pupil has left, or the person is no pupil. */
+/* Returns the pupil's last class, present or future; 0 after leaving, and for other people. */
 uint64_t holdings_class_of(struct lists *l, uint64_t pupil);
-/* The event that has set up the thing of this id, or NULL. See the macros below. */
+/* Returns the event that has created the thing with this id, or NULL. Use the macros below. */
 const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id);
 #define HOLDINGS_THING(l, Message, NAME, id) \
     ((const Zhurnal__V1__##Message *)holdings_thing(l, KIND(NAME), id))
@@ -170,17 +170,17 @@ const void *holdings_thing(const struct lists *l, uint32_t kind, uint64_t id);
 #define holdings_page(l, id)    HOLDINGS_THING(l, PageOpened, PAGE_OPENED, id)
 /* Returns the destination of a PupilLeft; "" if it has none, or if the text is hidden. */
 const char *holdings_destination(const held_fact *left);
-/* The YearDecided in force about the admission to the exams, or else about the year. NULL: none. */
+/* Returns the YearDecided in force about admission to exams, or else about the year, or NULL. */
 const Zhurnal__V1__Event *holdings_decision(
     const struct lists *l, uint64_t pupil, uint64_t year, bool is_admission);
 /* The ClassShiftSet that applies to the class on this day, or NULL. */
 const held_fact *holdings_shift_change(const struct lists *l, uint64_t class_id, uint32_t day);
-/* The shift of the class on this day. As in ClassFormed, 0 is the first one too. */
+/* Returns the class's shift on this day. As in ClassFormed, both 0 and 1 mean the first shift. */
 uint32_t holdings_shift(const struct lists *l, const Zhurnal__V1__ClassFormed *class, uint32_t day);
-/* The first day of the school year of a class; 0: there is no such class. */
+/* Returns the first day of the class's school year, or 0 if there is no such class. */
 uint32_t holdings_year_begins(const struct lists *l, uint64_t class_id);
 
-/* For notes. Each is "" if the journal has no such thing. */
+/* These return names for notes, or "" if the journal has no such thing. */
 const char *holdings_person_name(struct lists *l, uint64_t id);
 const char *holdings_class_name(struct lists *l, uint64_t class_id);
 const char *holdings_subject_name(const struct lists *l, uint64_t subject);

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-/* The time has six bytes. Then come the version of the UUID with two flags, the mark with the
- * variant of the UUID, two bytes for the input, and three for the number. */
+/* The layout of an id: six bytes of time, the UUID's version with two flags, the marker with the
+ * UUID's variant, two bytes for the input, and three for the number. */
 enum { FLAGS_AT = 6, MARK_AT = 7, INPUT_AT = 11, NUMBER_AT = 12, TIME_SHIFT = 16 };
 enum { VERSION = 0x70, IS_LAST = 1, TAKES_BACK = 2, NUMBER_MASK = 0xffffff };
 static const uint8_t mark[] = {0x4c, 0xaf, 0x61, 0x64};

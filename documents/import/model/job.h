@@ -13,7 +13,7 @@
 
 #include <setjmp.h>
 
-/* README.md says what each lists. ROW(name in C, name in JSON) */
+/* The sections of the preview, which README.md describes. ROW(name in C, name in JSON) */
 #define JOB_SECTIONS(ROW)       \
     ROW(FAULTS, "faults")       \
     ROW(QUESTIONS, "questions") \
@@ -37,10 +37,10 @@ struct job_choice {
     struct job_choice *next;
 };
 
-/* The members are those of README.md. All but `text` may be zero. */
+/* A note of the preview. README.md describes its members. All but `text` may be zero. */
 struct job_note {
     const char *text;
-    const char *pattern; /* Notes with the same one are of one `kind`: see notes_pattern(). */
+    const char *pattern; /* Notes with equal patterns have one `kind`: see notes_pattern(). */
     struct place place;
     const char *where; /* The place as text. job_digest() sets it. */
     const char *name, *class_name, *skip;
@@ -63,13 +63,13 @@ enum { JOB_DIGEST_SIZE = 33 };
 struct lists {
     struct lists_options options;
     struct arena arena;
-    struct notes notes; /* Of documents/tables/. They move into the sections. */
+    struct notes notes; /* The notes of documents/tables/, until they move into the sections. */
     jmp_buf escape;
     json_t *json; /* The tables of the preview, or the past imports. lists_free() frees it. */
     struct workbook book;
     const struct lists_file *xml;        /* The file, if it is XML that is no spreadsheet. */
-    const struct table_choices *choices; /* What a person has chosen for the columns, or NULL. */
-    struct markups markups;              /* Its answers are those of `options`. */
+    const struct table_choices *choices; /* The user's choices for the columns, or NULL. */
+    struct markups markups;              /* `options` uses its answers. */
     struct people_list people;           /* The rows of plain lists. */
     struct people_options people_options;
     struct timetable_import *timetable; /* NULL unless the files are a timetable. */
@@ -80,7 +80,7 @@ struct lists {
     struct roster *roster;
     struct holdings *holdings;
     struct list_plan *plan;
-    struct list_school *school; /* NULL unless lists_compare() is at work: see model.h. */
+    struct list_school *school; /* NULL unless lists_compare() is running: see model.h. */
     struct job_notes sections[SECTION_COUNT];
     struct shown_table *tables, *last_table; /* See shown.h. */
     struct lookup shown;
@@ -100,11 +100,11 @@ struct lists {
 
 /* Returns a zeroed array. */
 void *job_array(struct lists *l, size_t count, size_t size);
-/* Room for one more item after `count` of them, as arena_grow(). */
+/* Returns the array with room for one more item after `count` of them, like arena_grow(). */
 void *job_grow(struct lists *l, void *items, size_t count, size_t size, size_t *room);
 void *job_message(struct lists *l, const ProtobufCMessageDescriptor *type);
 #define JOB_MESSAGE(l, name) job_message(l, &zhurnal__v1__##name##__descriptor)
-/* A copy of the message and of all that it points to. */
+/* Returns a deep copy of the message. */
 void *job_copy(struct lists *l, const ProtobufCMessage *message);
 char *job_format(struct lists *l, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Formats a day as "07.03.2015". */
@@ -114,7 +114,7 @@ void job_check_memory(struct lists *l);
 
 /* ---- notes ---- */
 
-/* The text has no full stop at its end. The caller may fill more members of the note. */
+/* Adds a note, whose text has no full stop at its end. The caller may fill more of its members. */
 struct job_note *job_note(struct lists *l, enum job_section section, struct place place,
     const char *format, ...) __attribute__((format(printf, 4, 5)));
 #define job_fault(l, place, ...) ((void)job_note(l, SECTION_FAULTS, place, __VA_ARGS__))
@@ -125,11 +125,11 @@ bool job_has_faults(struct lists *l);
 
 /* ---- questions ---- */
 
-/* The answer of this key, or NULL. */
+/* Returns the user's answer with this key, or NULL. */
 const char *job_answer(struct lists *l, const char *key);
 bool job_answer_is(struct lists *l, const char *key, const char *value);
-/* A key that is the same in each run: `what`, and a hash of the place and of `about`. So an answer
- * is never taken for another row after the file has changed. */
+/* Returns a question's key, which is the same in each run: `what`, and a hash of the place and of
+ * `about`. So an answer never applies to another row after the file has changed. */
 const char *job_key(struct lists *l, const char *what, struct place place, const char *about);
 void job_choice(struct lists *l, struct job_note *note, const char *value, const char *text);
 /* Makes the note a question, after its choices and its `input` are set. Returns the answer, or else

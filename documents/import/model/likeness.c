@@ -22,7 +22,7 @@ struct likeness likeness_of(struct lists *l, struct person_name name, uint32_t b
     return likeness;
 }
 
-/* The journal may hold a name as it was typed: whole in the surname, or with "-" as patronymic. */
+/* The journal may have a name as it was typed: all in the surname, or with "-" as patronymic. */
 struct likeness likeness_of_held(struct lists *l, const Zhurnal__V1__Person *person)
 {
     struct person_name name;
@@ -43,7 +43,7 @@ static size_t letter_size(const char *text)
     return size;
 }
 
-/* One letter is added, left out or changed, two are swapped, or one text is an initial. */
+/* Whether one letter is added, left out or changed, two are swapped, or one text is an initial. */
 static bool is_slip(const char *a, const char *b)
 {
     const char *const first = a;
@@ -62,7 +62,7 @@ static bool is_slip(const char *a, const char *b)
             strcmp(a + of_a + of_b, b + of_a + of_b) == 0);
 }
 
-/* One of day, month and year differs, or day and month are swapped. */
+/* Whether two dates differ in just one of day, month and year, or have day and month swapped. */
 static bool is_near_day(uint32_t a, uint32_t b)
 {
     const int differing = (a / YEAR != b / YEAR) + (a / MONTH % MONTH != b / MONTH % MONTH) +

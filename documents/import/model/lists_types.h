@@ -11,35 +11,35 @@
 
 /* All pointers are borrowed until lists_free(). */
 struct lists_options {
-    uint64_t school; /* 0: the number that the file gives it. */
-    /* Who reads and records. What this role may not record is named in the preview, and left out.
-     * Person 0 is the command line: it records in the names of the head and the secretary. */
+    uint64_t school; /* 0: use the school's number from the file. */
+    /* The user who reads and records. What this role may not record is named in the preview, and
+     * left out. Person 0 is the command line, which records as the head and as the secretary. */
     uint64_t person;
     Zhurnal__V1__Role role;
     bool founds;     /* Only the school and its head are planned, and the journal is not read. */
     bool is_russian; /* The language of all sentences. */
-    bool is_large;   /* The limits for an export of a whole school hold (docs/limits.md). */
-    bool takes_back; /* lists_take_back() will follow. It needs to know who has records. */
+    bool is_large;   /* Use the limits for an export of a whole school (docs/limits.md). */
+    bool takes_back; /* lists_take_back() will follow, and needs to know who has records. */
     int64_t now_ms;
     const json_t *answers; /* An object of strings, or NULL. */
 };
 
-/* A file, or pasted text. The name is shown, and says which table a CSV file of a set is. */
+/* A file, or pasted text. The name is shown, and tells which table of a roster a CSV file is. */
 struct lists_file {
     const char *name;
-    struct bytes content; /* Among several files, one without data is only named as not read. */
+    struct bytes content; /* One of several files may lack data, and is then listed as unread. */
 };
 
 /* What lists_compare() has found in the files, with lists_options.founds. */
 struct lists_founding {
-    const char *name; /* Of the school. NULL: the files name none. */
+    const char *name; /* The school's name, or NULL if the files have none. */
     uint64_t head;
-    bool names_head; /* Otherwise the head is a person «Директор», whose name is to be corrected. */
+    bool names_head; /* If false, the head is a person «Директор», whose name is to be corrected. */
 };
 
 struct lists_entry {
-    Zhurnal__V1__AppendRequest *request; /* Whole, with its actor and its entry id. */
-    const char **places;                 /* Of each event: «users.csv:7». */
+    Zhurnal__V1__AppendRequest *request; /* Complete, with its actor and its entry id. */
+    const char **places; /* Each event's place in the files, like «users.csv:7». */
 };
 
 #endif

@@ -33,9 +33,9 @@ void *lookup_claim(struct lists *l, struct lookup *table, struct lookup_key key,
 const struct lookup_item *lookup_all(const struct lookup *table, struct lookup_key key);
 void *lookup_first(const struct lookup *table, struct lookup_key key);
 
-/* A text as a part of a key: the beginning of its SHA-256. */
+/* Hashes a text for use in a key. Returns the beginning of its SHA-256. */
 uint64_t lookup_text(const char *text);
-/* The same for a name, whose letters are folded first. */
+/* Like lookup_text(), for a name, whose letters are folded first. */
 uint64_t lookup_name(const char *name);
 
 #define LOOKUP_EACH(at, items) \

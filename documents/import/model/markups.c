@@ -9,7 +9,7 @@ enum { DECIMAL = 10, SHEETS_TRIED = 20, SAVED_MAX = 50, LIKE_CELLS_MAX = 12, LIK
 
 enum { WORK_MAX = 200000000 };
 
-/* The compiler does not list this file as a dependency, so the Makefile does. */
+/* The compiler does not list the included JSON file as a dependency, so the Makefile does. */
 __asm__(".pushsection .rodata\n"
         ".globl markups_ready\n"
         "markups_ready: .incbin \"documents/import/model/ready_markups.json\"\n"
@@ -87,7 +87,7 @@ static void take_markup_edits(struct markups *m, json_t *answers, const struct w
         edit.page_top =
             last != NULL && last->sheet == edit.sheet ? last->page_top : like_pages_top(edit.sheet);
         if (edit.reach < REACH_EACH && range->bottom + shift <= 0) {
-            continue; /* This file lacks that title. */
+            continue; /* The edit is for a row of the title that this file lacks. */
         }
         if (edit.reach < REACH_EACH) {
             range->top = range->top + shift > 0 ? (uint32_t)(range->top + shift) : 1;
@@ -120,7 +120,7 @@ static bool has_cells(const struct sheet *sheet, json_t *like, int64_t shift)
     return true;
 }
 
-/* Whether the sheet has the cells by which the markup is known. Its title may have other rows. */
+/* Whether the sheet has the cells that identify the markup. Its title may shift their rows. */
 static bool fits(const json_t *markup, const struct sheet *sheet, int64_t *shift)
 {
     json_t *like = json_object_get(markup, "like");
@@ -278,7 +278,7 @@ static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
     return like;
 }
 
-/* Returns the markup for the next similar file. A `none` for this sheet alone is not saved. */
+/* Returns the markup to save for similar files. An edit `none` for this sheet alone is left out. */
 static json_t *describe_to_save(
     const struct markups *m, const struct sheet *sheet, struct notes *notes)
 {

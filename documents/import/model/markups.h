@@ -11,9 +11,9 @@
 /* A zeroed struct may be passed to markups_deinit(). */
 struct markups {
     json_t *answers;  /* The user's answers, which override those of the chosen markup. */
-    json_t *saved;    /* Those of the answer "markups", and those that come with the product. */
-    size_t own_count; /* How many of these are the person's. They come first. */
-    json_t *chosen;   /* The answers of the chosen one among them, or NULL. */
+    json_t *saved;    /* The markups of the answer "markups", and the built-in ones. */
+    size_t own_count; /* How many of `saved` are the user's. They come first. */
+    json_t *chosen;   /* The answers of the chosen saved markup, or NULL. */
     struct markup_edits edits;
 };
 
@@ -22,8 +22,8 @@ bool markups_take(struct markups *markups, const json_t *answers, const struct w
     struct notes *notes);
 void markups_deinit(struct markups *markups);
 
-/* The member "markup" of a preview: the roles of each sheet as ranges, the saved markups that fit,
- * and the cells of the sheet that the answer "view" names. A new object, or NULL without memory. */
+/* Returns the preview's "markup": each sheet's roles as ranges, the saved markups that fit, and the
+ * cells of the sheet that the answer "view" names. It is a new object, or NULL without memory. */
 json_t *markups_describe(
     const struct markups *markups, const struct workbook *book, struct notes *notes);
 

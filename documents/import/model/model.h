@@ -8,29 +8,29 @@
 #include "documents/import/model/roster.h"
 #include "documents/tables/person_name.h"
 
-/* The `thing` of a row of academicSessions. That of a period is its year, and its id is the row's.
- */
+/* A school year: the `thing` of a row of academicSessions. A period's row has its own id, but
+ * points to its year. */
 struct list_year {
     uint64_t id;
     uint32_t first_day, last_day;
     unsigned week_days;
     uint32_t grades_with_periods; /* Bits: 1 << grade. */
     struct place place;
-    bool is_missing; /* The journal lacks it, and this person may not record it. */
+    bool is_missing; /* The journal lacks the year, and this user may not record it. */
     struct list_year *next;
 };
 
 /* The `thing` of a row of classes: a class, or a page of the journal. */
 struct list_class {
-    uint64_t id; /* Of the class or the page. */
+    uint64_t id; /* The id of the class or the page. */
     struct place place;
-    const char *name; /* «5А», or «5А, Математика». */
+    const char *name; /* Such as «5А» or «5А, Математика». */
     struct list_year *year;
     bool is_homeroom;
     bool is_missing;
     bool has_pupils; /* The file names pupils of this class. */
     unsigned grade, shift;
-    /* Of a page. It has one owner: a class, a pupil or a group. */
+    /* These fields are for a page. It has one owner: a class, a pupil or a group. */
     uint64_t subject, group;
     struct list_class *homeroom;
     struct list_person *pupil;
@@ -38,9 +38,9 @@ struct list_class {
     struct list_class *next;
 };
 
-/* The `thing` of a row of users. */
+/* A person of the files. In a roster, it is the `thing` of a row of users. */
 struct list_person {
-    uint64_t id; /* In the journal, after match_people(). */
+    uint64_t id; /* The id in the journal, after match_people(). */
     struct place place;
     const char *sourced_id; /* "" if the file gives none. */
     struct person_name name;
@@ -51,18 +51,18 @@ struct list_person {
     bool is_skipped;  /* Nothing is recorded for this person. */
     const char *text, *key, *skip;
     const struct roster_row *row;       /* NULL in a plain list. */
-    const struct listed_person *listed; /* Only in a plain list, and not of a parent there. */
+    const struct listed_person *listed; /* Set only in a plain list, and not for a parent. */
     const char *uncertainty, *phone;    /* As in struct listed_parent. */
     struct likeness likeness;
     struct list_class *homeroom;     /* The last class that the file names for a pupil. */
-    struct list_person *child;       /* Of a parent who is listed in a pupil's row. */
-    struct list_person *same_as;     /* The file has this person twice, and that row counts. */
+    struct list_person *child;       /* The pupil in whose row this parent is listed. */
+    struct list_person *same_as;     /* Another row of the same person, which is used instead. */
     const Zhurnal__V1__Person *held; /* NULL: the person is new. */
     bool is_uncertain; /* A question is open, so the preview says nothing else about the person. */
     struct job_note *news; /* The note that the person is new. */
     bool is_matched, takes_name, is_planned, is_touched, is_moved;
     uint32_t leaves_on;           /* The first leaving that is planned, or 0. */
-    struct held_spans enrolments; /* In the journal, with what is planned. */
+    struct held_spans enrolments; /* The journal's enrolments, and the planned ones. */
     struct list_person *next;
 };
 
@@ -71,16 +71,16 @@ struct list_enrolment {
     struct list_class *where;
     struct list_person *person;
     bool teaches;
-    bool is_hint;        /* Any other enrolment of those days overrides it. */
+    bool is_hint;        /* Any other enrolment on those days overrides this one. */
     uint32_t begin, end; /* 0: the file does not say. `end` is 0 too if the year ends first. */
-    size_t number;       /* In the order of the file. */
+    size_t number;       /* The position in the file. */
 };
 
 struct list_link {
     struct place place;
     struct list_person *guardian, *pupil;
     bool is_restricted, is_trustee;
-    bool is_refused; /* The answer about a remark gives no access. It closes none that is open. */
+    bool is_refused;    /* The answer about a remark refuses access. Existing access is kept. */
     const char *remark; /* As in struct listed_person, unless it has been asked about. */
 };
 
@@ -111,7 +111,7 @@ enum {
     MODEL_MEMBER,        /* (pupil, division): the group that the file names */
     MODEL_ENROLLED,      /* (surname, the name of a class or 0): a pupil of members.c */
     MODEL_SAID,          /* (what a note is about): the note */
-    MODEL_ASSIGNMENTS,   /* Plus the kind of an assignment's event. (Its two ids): held_spans */
+    MODEL_ASSIGNMENTS,   /* Add the kind of the assignment's event. (its two ids): held_spans */
 };
 
 enum { MODEL_SLOT_MAX = 20 };
@@ -130,14 +130,14 @@ struct list_school {
     struct lookup names; /* See match.h. */
 };
 
-/* lookup.h for list_school.lookup. */
+/* Short forms of the functions of lookup.h, for list_school.lookup. */
 #define MODEL_ADD(l, kind, a, b, thing) \
     lookup_add(l, &(l)->school->lookup, LOOKUP_KEY(kind, a, b), thing)
 #define MODEL_FIRST(l, kind, a, b)    lookup_first(&(l)->school->lookup, LOOKUP_KEY(kind, a, b))
 #define MODEL_ALL(l, kind, a, b)      lookup_all(&(l)->school->lookup, LOOKUP_KEY(kind, a, b))
 #define MODEL_EACH(at, l, kind, a, b) LOOKUP_EACH (at, MODEL_ALL(l, kind, a, b))
 
-/* Returns the row that counts for this person, who may be in the files several times. */
+/* Returns the row that represents this person, who may be in the files several times. */
 static inline struct list_person *people_first(struct list_person *person)
 {
     while (person->same_as != NULL) {

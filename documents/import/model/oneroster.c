@@ -1,5 +1,5 @@
-/* What the sets of other systems have beyond one school's own tables: several schools, rows that
- * are to be deleted, and tables that add to the users. */
+/* Handles what OneRoster sets of other systems have beyond one school's own tables: several
+ * schools, rows that are to be deleted, and tables with more data about the users. */
 #include "documents/import/model/roster.h"
 
 #include <string.h>
@@ -69,7 +69,7 @@ static bool is_of_other_school(struct lists *l, const struct roster_row *row)
 
 /* ---- rows that are left out ---- */
 
-/* A row that this school's rows refer to belongs to it too: a district's teacher or course. */
+/* Includes a row that this school's rows refer to, such as a district's teacher or course. */
 static void take_in(struct lists *l, enum roster_table table, const char *id)
 {
     struct roster_row *row = roster_find(l, table, id);
@@ -78,7 +78,7 @@ static void take_in(struct lists *l, enum roster_table table, const char *id)
     }
 }
 
-/* Enrolments give the days of pupils and teachers. Another role would apply from today on. */
+/* An ended role is skipped, or it would apply from today. Enrolments date pupils and teachers. */
 static bool is_former_assignment(struct lists *l, const struct roster_row *row)
 {
     const uint32_t last = value_is(row->fields[COLUMN_ROLE], "student|teacher|parent|guardian")
@@ -171,7 +171,7 @@ static void report_left_out(struct lists *l, enum roster_table table)
     }
 }
 
-/* Another system numbers each table by itself, but here a person and a class share no id. */
+/* Gives a class a new id if a user has the same. Other systems allow that, but not the journal. */
 static void part_class_ids(struct lists *l)
 {
     ROSTER_EACH (row, l, ROSTER_CLASSES) {

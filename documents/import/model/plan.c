@@ -6,7 +6,7 @@
 
 enum { ID_BITS = 53 };
 
-/* The journal decides by the rules in journal/events/. This only lets the preview predict that. */
+/* The rules in journal/events/ decide who may record what. This predicts them for the preview. */
 enum plan_rank plan_rank_of(uint32_t kind)
 {
     switch (kind) {
@@ -83,7 +83,7 @@ struct planned *plan_opposite(
         return plan_void(l, thing, NOWHERE, fact);
     }
     struct planned *item = plan_make(l, thing, NOWHERE, 0, (uint32_t)held_event(fact)->kind_case);
-    item->event->mark_set = held_event(former)->mark_set; /* Whatever kind it is: a union. */
+    item->event->mark_set = held_event(former)->mark_set; /* A union: this copies any kind. */
     plan_replace(item, fact);
     return item;
 }
@@ -169,7 +169,7 @@ void plan_join(struct lists *l, bool is_joining)
 
 static struct bytes packed(struct lists *l, const Zhurnal__V1__Event *event)
 {
-    const ProtobufCMessage *message = &event->mark_set->base; /* Whatever kind it is: a union. */
+    const ProtobufCMessage *message = &event->mark_set->base; /* A union: this reads any kind. */
     uint8_t *bytes = job_array(l, protobuf_c_message_get_packed_size(message), 1);
     return bytes_of(bytes, protobuf_c_message_pack(message, bytes));
 }

@@ -35,14 +35,14 @@ enum plan_rank { RANK_OFFICE, RANK_DEPUTY, RANK_HEAD, RANK_HEAD_HERSELF, RANK_FO
 enum { PLANNED_PARTS_MAX = 5 };
 
 struct planned {
-    enum plan_thing thing; /* LESSONS and FINALS share no entry with anything else. */
+    enum plan_thing thing; /* LESSONS and FINALS share no entry with other things. */
     enum plan_rank rank;   /* PLAN_MAKE() sets it by the kind of the event. */
     struct place place;
     Zhurnal__V1__Event *event;
-    Zhurnal__V1__Personal *parts[PLANNED_PARTS_MAX]; /* The event names them by 1, 2 … */
+    Zhurnal__V1__Personal *parts[PLANNED_PARTS_MAX]; /* The event refers to them as 1, 2 … */
     size_t part_count;
     struct planned *next;
-    bool joins; /* It is in the same entry as the event before it. */
+    bool joins; /* True if it must be in the same entry as the previous event. */
     bool ends_entry;
 };
 
@@ -51,7 +51,7 @@ struct list_plan {
     size_t count;
     size_t standing[THING_COUNT], added[THING_COUNT], withheld[THING_COUNT];
     bool is_joining, has_joined;
-    uint64_t head, secretary; /* In whose names the command line records. */
+    uint64_t head, secretary; /* The command line records as these two people. */
     uint64_t import;
     bool takes_back;
     struct lists_entry *entries;
@@ -62,7 +62,7 @@ struct list_plan {
 #define PLAN_MAKE(l, thing, place, day, kind) plan_make(l, THING_##thing, place, day, KIND(kind))
 struct planned *plan_make(
     struct lists *l, enum plan_thing thing, struct place place, uint32_t day, uint32_t kind);
-/* A text about a person, beside the event. Returns its number, or 0 for an empty text. */
+/* Adds a personal text, which is stored beside the event. Returns its number; 0 if it is empty. */
 uint32_t plan_part(struct lists *l, struct planned *item, uint64_t person, const char *text);
 /* Makes the event a correction of a fact, whose day it gets. */
 void plan_replace(struct planned *item, const held_fact *fact);
@@ -76,17 +76,17 @@ struct planned *plan_opposite(
 
 enum plan_rank plan_rank_of(uint32_t kind);
 bool plan_may(const struct lists *l, enum plan_rank rank);
-/* Returns false if the person may not record it. The preview then counts it for a deputy. */
+/* Adds the event. If the user may not record it, counts it for a deputy and returns false. */
 bool plan_add(struct lists *l, struct planned *item);
 /* Counts something of the file that the journal has already. */
 void plan_stands(struct lists *l, enum plan_thing thing);
 /* All that is added between plan_join(l, true) and plan_join(l, false) goes into one entry. */
 void plan_join(struct lists *l, bool is_joining);
 
-/* For what the file defines, such as a class. `held` is what the journal has in its place, or NULL.
- * The event is added, or corrects that fact; `is` and `was` describe both for the preview. What was
- * corrected in the journal comes back only after a question. Returns whether the journal will say
- * what the event says. */
+/* Plans something that the file defines, such as a class. `held` is the journal's fact in its
+ * place, or NULL. The event is added, or corrects that fact; `is` and `was` describe both for the
+ * preview. A value that was corrected in the journal is restored only after a question. Returns
+ * whether the journal will then agree with the event. */
 bool plan_define(
     struct lists *l, struct planned *item, const held_fact *held, const char *is, const char *was);
 /* Whether two events are of one kind and say the same, whatever their days are. */
@@ -96,7 +96,7 @@ bool plan_needs_level(struct lists *l, struct place place, const char *what);
 /* Returns false after a warning if the cluster would drop `what`, a field of that feature level. */
 bool plan_can_keep(struct lists *l, uint32_t level, struct place place, const char *what);
 
-/* A page that a timetable or a list needs. It is of the class, or of a new group for that class. */
+/* A page that a timetable or a list needs. Its owner is the class, or a new group of that class. */
 struct new_page {
     struct place place;
     uint64_t id, year, subject, class_id;
@@ -104,11 +104,11 @@ struct new_page {
     const char *group_name, *division_name;
     uint32_t two_week_hours;
 };
-/* Returns false if the person may not record it. */
+/* Plans the page. Returns false if the user may not record it. */
 bool plan_open_page(struct lists *l, const struct new_page *page);
 
 const char *plan_thing_name(const struct lists *l, enum plan_thing thing);
-/* A random id that no person, class or group has. */
+/* Returns a random id that no person, class or group has. */
 uint64_t plan_new_id(const struct lists *l);
 /* Casts away const for the texts of messages, to which protobuf-c never writes. */
 static inline char *plan_text(const char *text)

@@ -35,14 +35,14 @@ enum roster_column {
 
 struct roster_row {
     struct place place;
-    const char *fields[ROSTER_COLUMN_COUNT]; /* "" where there is none. */
-    const struct value_dates *dates;         /* What its table shows about the order of dates. */
-    /* It is of another school, or to be deleted. What refers to it is left out too. */
+    const char *fields[ROSTER_COLUMN_COUNT]; /* A missing field is "". */
+    const struct value_dates *dates;         /* The order of day and month in the row's table. */
+    /* The row is of another school, or is to be deleted. Rows that refer to it are left out too. */
     bool is_left_out;
-    /* In the journal, of a row with a sourcedId. It changes if the journal knows the thing by name.
-     */
+    /* The journal's id for a row with a sourcedId. It changes if the thing is matched by its
+     * name. */
     uint64_t id;
-    void *thing; /* What model.h makes of it, or NULL. */
+    void *thing; /* The struct of model.h that is made from the row, or NULL. */
     struct roster_row *next;
 };
 
@@ -50,28 +50,27 @@ struct roster_rows {
     struct roster_row *first, *last;
     size_t count;
     struct value_dates dates;
-    const struct sheet *sheet; /* NULL if the table is missing, or of a JSON file. */
+    const struct sheet *sheet; /* NULL if the table is missing, or comes from JSON. */
 };
 
 struct roster {
     struct roster_rows tables[ROSTER_TABLE_COUNT];
     struct lookup by_id;
-    bool is_set;       /* Otherwise the files are plain lists, and the tables are empty. */
-    bool is_oneroster; /* A manifest says so. Then an endDate is the day after the last one. */
-    /* Another system has written it. Data that the journal cannot store is skipped, not refused. */
+    bool is_set;       /* If false, the files are plain lists, and the tables are empty. */
+    bool is_oneroster; /* Set by a manifest. Then an endDate is the day after the last day. */
+    /* Another system wrote the roster. Data that the journal cannot store is only skipped. */
     bool is_foreign;
-    bool is_export; /* A journal like this one has written it, so its people are as they were. */
-    bool has_guardians; /* The users have a column for them, even an empty one. JSON has all
-                           columns. */
+    bool is_export;     /* The roster is this product's export, so people are taken unchanged. */
+    bool has_guardians; /* `users` has a column of guardians, even if empty. JSON always has. */
     const struct sheet *line_items, *results, *categories; /* Each may be NULL. */
-    const struct roster_row *org;                          /* The school. NULL: none is chosen. */
+    const struct roster_row *org;                          /* The school's row, or NULL. */
     uint64_t school;
 };
 
 #define ROSTER_EACH(row, l, table)                                                    \
     for (struct roster_row * (row) = (l)->roster->tables[table].first; (row) != NULL; \
          (row) = (row)->next)
-/* Only the rows that are not left out. */
+/* Iterates over the rows that are not left out. */
 #define ROSTER_EACH_TAKEN(row, l, table)                                                     \
     for (struct roster_row * (row) = roster_skip_left_out((l)->roster->tables[table].first); \
          (row) != NULL; (row) = roster_skip_left_out((row)->next))
@@ -85,43 +84,43 @@ void roster_prepare(struct lists *l);
 
 struct roster_row *roster_add(struct lists *l, enum roster_table table, struct place place);
 const char *roster_table_name(enum roster_table table);
-/* In any letter case. Returns ROSTER_TABLE_COUNT if no table has this name. */
+/* Finds a table by its name, in any letter case. Returns ROSTER_TABLE_COUNT if there is none. */
 enum roster_table roster_table_find(const char *name);
 const struct table_field *roster_field(enum roster_column column);
 bool roster_has_column(enum roster_table table, enum roster_column column);
 
 /* ---- ids ---- */
 
-/* A sourcedId that is a number is the id in the journal. Any other is hashed. */
+/* Returns the journal's id for a sourcedId. A number is used as it is, and any other is hashed. */
 uint64_t roster_id(uint64_t school, enum roster_table table, const char *sourced_id);
 /* Gives each row its id, and reports duplicate sourcedIds. */
 void roster_index(struct lists *l);
-/* NULL: there is no such row. It may be one that is left out. */
+/* Returns the row with this sourcedId, even if it is left out, or NULL. */
 struct roster_row *roster_find(const struct lists *l, enum roster_table table, const char *id);
 
-/* ---- fields.c: the value of a field. Each function says what is wrong. ---- */
+/* ---- fields.c: these parse one field, and report its errors ---- */
 
 const char *field_text(struct lists *l, const struct roster_row *row, enum roster_column column);
-/* 0 if it is empty or wrong. */
+/* Returns 0 if the field is empty or invalid. */
 uint32_t field_date(struct lists *l, const struct roster_row *row, enum roster_column column);
-/* The last day that endDate includes. */
+/* Returns the last day that the row's endDate includes. */
 uint32_t field_last_day(struct lists *l, const struct roster_row *row);
 unsigned field_number(struct lists *l, const struct roster_row *row, enum roster_column column,
     unsigned high, unsigned otherwise);
-/* "1-4, 9" as bits: 1 << number. 0 if it is empty or wrong. */
+/* Parses a list such as "1-4, 9" into bits: 1 << number. Returns 0 if it is empty or invalid. */
 uint32_t field_numbers(
     struct lists *l, const struct roster_row *row, enum roster_column column, unsigned high);
 unsigned field_time(struct lists *l, const struct roster_row *row, enum roster_column column);
 bool field_yes(
     struct lists *l, const struct roster_row *row, enum roster_column column, bool otherwise);
-/* `words` ends with NULL. Each is for value_is(), and begins with its usual spelling. Returns the
- * number of the one that fits; an empty field is the first. */
+/* Returns the index of the element of `words` that the field matches; 0 for an empty field. `words`
+ * ends with NULL. Each element is a list for value_is(), and begins with the usual spelling. */
 unsigned field_word(struct lists *l, const struct roster_row *row, enum roster_column column,
     const char *const *words);
-/* NULL if the field names no row of that table, or one that is left out. */
+/* Returns the row of `table` that the field names, or NULL if there is none or it is left out. */
 struct roster_row *field_row(struct lists *l, const struct roster_row *row,
     enum roster_column column, enum roster_table table);
-/* The next of several ids with spaces, commas or semicolons between them; NULL after the last. */
+/* Returns the next id of a list separated by spaces, commas or semicolons; NULL after the last. */
 const char *field_next_id(struct lists *l, const char **at);
 bool field_has_id(struct lists *l, const char *ids, const char *wanted);
 

@@ -1,4 +1,4 @@
-/* The tables of a roster from one JSON file: an object with an array of objects for each table. */
+/* Reads a roster from one JSON file: an object with an array of objects for each table. */
 #include "documents/import/model/roster.h"
 
 #include <string.h>
@@ -6,8 +6,8 @@
 
 enum { DEPTH_OF_ROWS = 2, ARRAY_MAX = 100 };
 
-/* jansson does not give the line of a value. Rows begin with the braces inside two others, in the
- * order in which jansson gives them. */
+/* Scans the JSON for the line of each row, which jansson does not give. A row begins at a brace
+ * that is nested two deep. The rows come in the same order as from jansson. */
 struct lines {
     struct bytes rest;
     struct place place;
@@ -44,7 +44,7 @@ static const char *scalar_of(struct lists *l, const json_t *value)
                                  : "";
 }
 
-/* A number as it is written, true as "true", and the texts of an array with commas between them. */
+/* Returns a value as text: a number as written, true as "true", and an array joined with commas. */
 static const char *text_of(struct lists *l, const json_t *value, struct place place)
 {
     const char *text = scalar_of(l, value);

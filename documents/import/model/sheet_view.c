@@ -6,7 +6,7 @@ enum { ROWS_MAX = 400, CELLS_MAX = 20000 };
 
 /* ---- ranges ---- */
 
-/* Empty cells count only where they mean something: that there is no value, or no detail. */
+/* An empty cell shows its role only where being empty has a meaning: no value, or no detail. */
 static markup_role role_shown(const struct sheet *sheet, size_t row, size_t column)
 {
     const markup_role role = markup_role_at(sheet, row, column);
@@ -61,7 +61,7 @@ static bool is_covered(const struct sheet *sheet, size_t row, size_t column, con
     return sheet_text(sheet, row, column)[0] == '\0' && sheet_spread(sheet, row, column) == text;
 }
 
-/* A merged cell may reach over rows of several roles. Then its first one is shown. */
+/* If a merged cell covers rows with different roles, the role of its first row is shown. */
 static json_t *describe_cell(
     const struct sheet *sheet, size_t row, size_t column, struct notes *notes)
 {
@@ -84,7 +84,7 @@ static json_t *describe_cell(
         down > 0 ? notes_reference(notes, down, across) : NULL, "results");
 }
 
-/* A working programme has hundreds of paragraphs above its plan. */
+/* Returns the first row to show. A working programme has hundreds of paragraphs above its plan. */
 static size_t first_shown(const struct sheet *sheet)
 {
     enum { FAR_ROWS = 40, HEADER_ROWS = 5 };

@@ -1,6 +1,6 @@
-/* A sheet with its markup as JSON, for the screen and for --dry-run. README.md describes it.
- * Both functions return a new value, or NULL without memory.
- * Memory and threads: see documents/tables/notes.h. */
+/* Describes a sheet and its markup as JSON (see README.md), for the screen and for --dry-run. Both
+ * functions return a new value, or NULL without memory. Memory and threads: see
+ * documents/tables/notes.h. */
 #ifndef DOCUMENTS_IMPORT_MODEL_SHEET_VIEW_H
 #define DOCUMENTS_IMPORT_MODEL_SHEET_VIEW_H
 
@@ -12,8 +12,8 @@ enum { SHEET_VIEW_RANGES_MAX = 200 };
 
 /* Returns the first roles as pairs ["C2:T2", "day"]. As markup edits they would change nothing. */
 json_t *sheet_view_ranges(const struct sheet *sheet, struct notes *notes);
-/* The filled cells of book->sheets[index], from the row with this number on. With 0 they begin at
- * the top, or near the first value if that is far below. */
+/* Returns the filled cells of book->sheets[index], from the row with the number `from` on. If it is
+ * 0, they begin at the top, or near the first value if that is far below. */
 json_t *sheet_view_cells(
     const struct workbook *book, size_t index, uint32_t from, struct notes *notes);
 

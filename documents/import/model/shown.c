@@ -135,7 +135,7 @@ const char *shown_settle(struct lists *l, struct shown_table *table, struct show
     return table->is_left_out ? NULL : setting.value;
 }
 
-/* The portal names the file once, above all questions, and may show them beside another sheet. */
+/* Omits the file, which the portal names once. It keeps the sheet, as another may be on screen. */
 static const char *place_text(struct lists *l, struct place place)
 {
     place.file = NULL;
@@ -281,7 +281,7 @@ struct shown_cell *shown_put(
     return cell;
 }
 
-/* ---- JSON ---- Each value hangs below l->json before anything can jump back. */
+/* ---- JSON ---- Each value is attached to l->json before a longjmp() can leak it. */
 
 json_t *shown_append(struct lists *l, json_t *array, json_t *value)
 {
@@ -291,7 +291,7 @@ json_t *shown_append(struct lists *l, json_t *array, json_t *value)
     return value;
 }
 
-/* The name of a file need not be UTF-8. */
+/* Drops the bytes that are not UTF-8, which the name of a file may have. */
 static const char *clean(struct lists *l, const char *text)
 {
     return notes_format(&l->notes, "%s", text != NULL ? text : "");
@@ -408,7 +408,7 @@ static void describe_setting(struct lists *l, json_t *settings, const struct sho
             choices));
 }
 
-/* The keys of the questions about single rows of the table, such as an unknown pupil. */
+/* Lists the keys of the questions about single rows of the table, such as an unknown pupil. */
 static void describe_questions(struct lists *l, json_t *keys, const struct found_table *found)
 {
     const struct place first = sheet_place(found->sheet, found->begin, 0);
@@ -423,7 +423,7 @@ static void describe_questions(struct lists *l, json_t *keys, const struct found
     }
 }
 
-/* What each value of the sheet on the screen will be recorded as. */
+/* Adds to the view of a sheet what each of its values will be recorded as. */
 static void describe_records(struct lists *l, json_t *view, const struct shown_table *table)
 {
     const json_t *rows = json_object_get(view, "rows");

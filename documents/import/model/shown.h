@@ -24,14 +24,14 @@ enum {
 
 /* One setting that applies to a whole table, such as its class. */
 struct shown_setting {
-    const char *what, *label;   /* "class", «Класс» */
-    const char *value;          /* That of a choice. NULL: it is unknown. */
-    bool is_own;                /* The table's own heading says it. Otherwise it is a guess. */
+    const char *what, *label;   /* For example "class" and «Класс». */
+    const char *value;          /* The value of one of the choices, or NULL if unknown. */
+    bool is_own;                /* True if the table's own heading gives it; else it is a guess. */
     struct job_choice *choices; /* Several settings may share them. */
     const char *input;          /* As in a note. */
-    const char *question;       /* For an unknown value. */
+    const char *question;       /* The question to ask if the value is unknown. */
     const char *otherwise;      /* The default answer. NULL: the question blocks the import. */
-    const char *shared_by;      /* Tables that agree in this text share the question. */
+    const char *shared_by;      /* Tables with the same text here share the question. */
     struct job_note *note;      /* Set it if the question has been asked already. */
     const char *key;            /* shown_settle() sets these two. */
     struct shown_setting *next;
@@ -40,17 +40,17 @@ struct shown_setting {
 struct shown_cell {
     const struct shown_line *column;
     const char *text;
-    struct place place; /* Of its value in the file. The caller may set it. */
+    struct place place; /* The value's place in the file. The caller may set it. */
     bool is_left_out;   /* It may be set until the preview is written. */
     struct shown_cell *next;
 };
 
-/* A row or a column. The caller gives a new one its label. They are shown in their `order`. */
+/* A row or a column. The caller sets the label of a new one. Lines are sorted by `order`. */
 struct shown_line {
     const char *label;
     uint64_t order;
-    struct shown_cell *cells; /* Of a row, the last first. */
-    size_t number;            /* Of a column, when they are sorted. */
+    struct shown_cell *cells; /* In a row: its cells, the last first. */
+    size_t number;            /* In a column: its position after sorting. */
 };
 
 struct shown_lines {
@@ -65,7 +65,7 @@ struct shown_text {
     struct shown_text *next;
 };
 
-/* What a table holds, such as 12 "marks". */
+/* A count of what a table contains, such as 12 "marks". */
 struct shown_count {
     const char *what;
     size_t count;
@@ -86,25 +86,25 @@ struct shown_table {
     struct shown_table *next;
 };
 
-/* `found` must live as long as the import. */
+/* Adds a table to the preview. `found` must live as long as the import. */
 struct shown_table *shown_add(struct lists *l, const struct found_table *found, const char *kind);
 
 /* The options have the user's choices and markup edits, and ask about headings: see headings.c. */
 struct finder_options shown_finder_options(struct lists *l);
 /* Asks about the columns of marks that layout detection has not read. Call it after all tables. */
 void shown_ask_about_unread(struct lists *l);
-/* The key of a question about a text contains that text, so that the answer fits any file. */
+/* Returns the key of a question about a text. It contains the text, so the answer fits any file. */
 const char *shown_key(struct lists *l, const char *what, const char *text);
 /* If the table has a few signs that nobody has explained, their questions now block the import. */
 bool shown_wait_for_signs(struct lists *l, const struct shown_table *table);
 
-/* What a person has chosen for this setting of the table, or NULL. */
+/* Returns the user's answer for this setting of the table, or NULL. */
 const char *shown_answer(struct lists *l, const struct shown_table *table, const char *what);
 /* Adds a setting, and asks for its value if that is unknown. Returns the value in effect, or NULL
  * while the question is open, and if the answer leaves the table out. */
 const char *shown_settle(struct lists *l, struct shown_table *table, struct shown_setting setting);
-/* Like shown_settle(), for the class of pupils or of lessons. Returns whether it is settled. Where
- * none is needed, it is a question only below a heading that has ended a class. */
+/* Like shown_settle(), for the class of pupils or of lessons. Returns whether it is settled. With
+ * may_be_none, it asks only if the table is below a heading that has ended a class. */
 bool shown_settle_class(
     struct lists *l, struct shown_table *table, struct class_title *title, bool may_be_none);
 /* Call it when the table has been read. It asks what to do if too many of its values do not parse,
@@ -112,7 +112,7 @@ bool shown_settle_class(
 bool shown_finish(struct lists *l, struct shown_table *table, bool has_unclear);
 /* Whether the answer to shown_finish()'s question leaves out this sheet's tables that ask it. */
 bool shown_skips_unclear(struct lists *l, const struct found_table *found);
-/* Names the heading that is not understood, if there is one, before the question. */
+/* Returns the question, preceded by the heading that is not understood, if there is one. */
 const char *shown_question(struct lists *l, const struct shown_table *table, const char *question);
 /* Adds to a sorted list of choices, unless it has the value. */
 void shown_offer(struct lists *l, struct job_choice **choices, const char *value, const char *text);
@@ -120,7 +120,7 @@ void shown_offer(struct lists *l, struct job_choice **choices, const char *value
 /* Returns the line of this key. New rows are sorted as they arrive, and columns by their key. */
 struct shown_line *shown_row(struct lists *l, struct shown_table *table, uint64_t key);
 struct shown_line *shown_column(struct lists *l, struct shown_table *table, uint64_t key);
-/* Several texts of one cell are shown beside each other. */
+/* Adds a text to a cell. Several texts of one cell are shown beside each other. */
 struct shown_cell *shown_put(
     struct lists *l, struct shown_line *row, const struct shown_line *column, const char *text);
 

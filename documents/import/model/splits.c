@@ -96,7 +96,7 @@ static struct split *split_of(struct lists *l, const struct text_question *quest
         split->parts = note->is_answered ? note->answer : split->parts;
     }
     split->is_plain = !split->is_answered && is_plain(l, split, question->role);
-    /* Cells of several roles mostly give a text the same parts. Then it is listed once. */
+    /* A text usually has the same parts in cells of different roles. Then it is listed once. */
     struct split *same = lookup_claim(l, &l->shown,
         LOOKUP_KEY(SHOWN_PARTS, lookup_text(split->text), lookup_text(split->parts)), split);
     split = same != NULL ? same : split;

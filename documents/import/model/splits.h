@@ -1,5 +1,5 @@
-/* How the texts of lessons are split into subject, teacher, room and group. A person can correct
- * that, once for all cells with one text. Memory and threads: see job.h. */
+/* Tracks how the texts of lessons are split into subject, teacher, room and group. The user can
+ * correct a split once for all cells with the same text. Memory and threads: see job.h. */
 #ifndef DOCUMENTS_IMPORT_MODEL_SPLITS_H
 #define DOCUMENTS_IMPORT_MODEL_SPLITS_H
 
@@ -7,13 +7,13 @@
 
 struct split {
     const char *key, *text;
-    const char *parts; /* As timetable_cell_split() writes them: the answer, or else the guess. */
+    const char *parts; /* The answer, or else the guess, in the form of timetable_cell_split(). */
     bool is_answered, is_plain;
     json_t *listed; /* splits_describe() sets these two. */
     json_int_t count;
 };
 
-/* Notes the text in l->last_table, and returns how a person has split it, or NULL. */
+/* Adds the text to l->last_table, and returns how the user has split it, or NULL. */
 const char *splits_answer(struct lists *l, const struct text_question *question);
 
 /* Adds the member "texts" to l->json. Call it once, after shown_describe(). */

@@ -15,7 +15,7 @@ bool timetable_fits(struct lists *l)
 {
     const char *kind = job_answer(l, "kind");
     bool fits = l->xml != NULL || job_answer_is(l, "kind", "timetable");
-    /* Beside a list of people, a sheet of bells makes no timetable. */
+    /* A sheet of bells counts as a timetable only if alone, and not beside a list of people. */
     fits = fits || (kind == NULL && l->book.count == 1 && timetable_bells_fit(l->book.sheets));
     for (size_t i = 0; i < l->book.count && !fits && kind == NULL; i++) {
         const struct sheet *sheet = &l->book.sheets[i];
@@ -65,7 +65,7 @@ static const char *joined(struct lists *l, const char *text, const char *more)
     return job_format(l, "%s%s%s", text, text[0] != '\0' ? ", " : "", more);
 }
 
-/* The hours of `set` that `other` lacks. Both may be NULL. */
+/* Returns a text that lists the hours of `set` that `other` lacks. Both may be NULL. */
 static const char *hours_text(
     struct lists *l, const Zhurnal__V1__TimetableSet *set, const Zhurnal__V1__TimetableSet *other)
 {
@@ -248,14 +248,14 @@ static const char *change_text(struct lists *l, const char *gone, const char *co
                           : job_format(l, "%s → %s", gone, come);
 }
 
-/* A teaching load changes no timetable. */
+/* Whether the import sets the page's timetable. A teaching load alone does not change it. */
 static bool gets_hours(const struct timetable_page *page)
 {
     return page->listed != NULL ||
         (page->class != NULL && page->class->has_hours && !page->is_shared);
 }
 
-/* What a roster adds is counted, and only its changes are named. */
+/* Adds a note about the page. A roster's new pages are only counted; its changes get a note. */
 static void name_page(
     struct lists *l, const struct timetable_page *page, const char *text, const char *skip)
 {
@@ -330,7 +330,7 @@ void timetable_plan_pages(struct timetable_import *import)
             plan_hours(import, page);
         }
     }
-    /* A warning for each group would hide all others. The new pages name them. */
+    /* One warning for all groups, or they would hide other warnings. The new pages name them. */
     if (import->new_groups > 0) {
         job_warn(import->l, NOWHERE,
             SAY(import->l, "new groups, which have no pupils yet: %zu",
@@ -341,7 +341,7 @@ void timetable_plan_pages(struct timetable_import *import)
     timetable_warn_of_clashes(import);
 }
 
-/* The shift changes with the timetable, so that the days before keep their times and their pay. */
+/* The shift changes on the timetable's first day, so earlier days keep their times and pay. */
 static void plan_shift_change(const struct timetable_import *import, struct timetable_class *class,
     unsigned shift, struct place place)
 {
@@ -358,8 +358,8 @@ static void plan_shift_change(const struct timetable_import *import, struct time
     }
 }
 
-/* A heading gives its shift to a whole table, or to none, although it may be above a single class.
- * So the result is shown for each class, and can be corrected. */
+/* Asks for the class's shift. A heading's shift applies to a whole table or to none, although it
+ * may be above a single class. So the result is shown for each class, and can be corrected. */
 static unsigned ask_shift(const struct timetable_import *import, struct timetable_class *class,
     unsigned proposed, struct place place)
 {
@@ -442,7 +442,7 @@ static const struct listed_bell *bells_on(
     return memcmp(own, none, sizeof none) != 0 ? own : import->list.bells[shift - 1][0];
 }
 
-/* The bells of this weekday, for all that have the same. NULL if an earlier day has them. */
+/* Makes one event for all weekdays with the bells of `first`. NULL if an earlier day has them. */
 static struct planned *make_bells(
     const struct timetable_import *import, unsigned shift, unsigned first)
 {
@@ -469,8 +469,8 @@ static struct planned *make_bells(
     return set->n_bells > 0 && set->weekdays[0] == first ? item : NULL;
 }
 
-/* Takes the bells of the file if the journal has none for this shift. Those of the first are the
- * whole school's. Returns the last slot that has a bell. */
+/* Plans the file's bells if the journal has none for this shift. The first shift's bells apply to
+ * the whole school. Returns the last slot that has a bell. */
 static unsigned plan_bells(const struct timetable_import *import, unsigned shift)
 {
     struct lists *l = import->l;

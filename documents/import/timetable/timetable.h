@@ -20,20 +20,20 @@ void timetable_describe_weeks(struct lists *l);
 
 /* A lesson that occupies a teacher, a room or a class. */
 struct timetable_booking {
-    const struct timetable_page *page; /* It never clashes with itself. */
-    const struct place *place; /* NULL: the files do not have it. Two such lessons are no clash. */
+    const struct timetable_page *page; /* A page never clashes with itself. */
+    const struct place *place;         /* NULL if not in the files. Two such lessons never clash. */
     const Zhurnal__V1__TimetableHour *hour;
     const Zhurnal__V1__Bell *bell; /* NULL: only the slot gives its time. */
 };
 
-/* The first of `booked` that is at the same time as `wanted`, or NULL. All of them are bookings of
- * one weekday and slot. */
+/* Returns the first booking of `booked` that is at the same time as `wanted`, or NULL. All bookings
+ * in the list are of one weekday and slot. */
 const struct timetable_booking *timetable_find_clash(
     const struct lookup_item *booked, const struct timetable_booking *wanted);
 
 /* ---- for the files timetable_*.c and ../roster_timetable.c ---- */
 
-/* More lessons than a school has at one time. So a search stays linear, whatever a file holds. */
+/* Limits each search, so the work stays linear. No school has this many lessons at one time. */
 enum { TIMETABLE_COMPARED_MAX = 256 };
 
 struct timetable_class {
@@ -41,11 +41,11 @@ struct timetable_class {
     const char *name;
     unsigned grade, shift;
     bool is_in_file;
-    bool has_hours;         /* Otherwise only a teaching load names it. */
+    bool has_hours;         /* If false, only a teaching load names the class. */
     unsigned listed_shifts; /* A bit for each shift in which the file has its lessons. */
-    unsigned chosen_shift;  /* By an answer; may be 0. */
+    unsigned chosen_shift;  /* The shift that an answer gives, or 0. */
     bool is_shift_planned;
-    Zhurnal__V1__ClassFormed *formed; /* Held or planned. NULL if its lessons are left out. */
+    Zhurnal__V1__ClassFormed *formed; /* Recorded or planned. NULL if the class is left out. */
 };
 
 struct timetable_subject {
@@ -58,8 +58,8 @@ struct timetable_subject {
 struct timetable_teacher {
     uint64_t id; /* 0: the journal does not have this teacher. */
     const char *name;
-    bool is_staff; /* Otherwise the journal knows this person only as a guardian. */
-    bool is_asked; /* The question who this is has no answer yet. */
+    bool is_staff; /* If false, the journal knows this person only as a guardian. */
+    bool is_asked; /* The question about this teacher's identity is still open. */
 };
 
 struct timetable_teachers {
@@ -69,34 +69,34 @@ struct timetable_teachers {
 
 struct timetable_page {
     uint64_t id, subject, group;
-    const char *name;       /* «5А, Математика» */
+    const char *name;       /* Such as «5А, Математика». */
     const char *group_name; /* "" for the page of a class. */
-    uint64_t division;      /* Of its group; may be 0. */
+    uint64_t division;      /* The division of its group, or 0. */
     const char *division_name;
     const struct timetable_class *class;
     const struct list_class *of_roster; /* NULL unless a roster names it. */
-    uint32_t day;                       /* From which its hours apply. 0: the day of the import. */
+    uint32_t day;                       /* The first day of its hours. 0: the import's day. */
     uint32_t edition; /* A roster may have several timetables. They do not clash with each other. */
     bool is_new, is_in_load;
-    bool is_skipped;         /* An answer leaves it as it is. */
-    bool is_asked;           /* The question who teaches it has no answer yet. */
-    unsigned two_week_hours; /* By a teaching load; may be 0. */
+    bool is_skipped;         /* The user has chosen to leave the page unchanged. */
+    bool is_asked;           /* The question about its teacher is still open. */
+    unsigned two_week_hours; /* The hours that a teaching load gives, or 0. */
     bool is_shared;     /* Its group is optional, or also of a class that is not in the file. */
-    struct place place; /* Of its first lesson in the file. */
-    const Zhurnal__V1__TimetableSet *held; /* On the first day; may be NULL. */
+    struct place place; /* The place of its first lesson in the file. */
+    const Zhurnal__V1__TimetableSet *held; /* The journal's hours on the first day, or NULL. */
     uint32_t later_day;                    /* The journal has other hours from this day on. */
-    Zhurnal__V1__TimetableSet *listed;     /* NULL: the file has none of its lessons. */
+    Zhurnal__V1__TimetableSet *listed;     /* The file's hours, or NULL if it has none. */
     size_t listed_room;
     const Zhurnal__V1__TimetableSet *result; /* Its hours after the import; may be NULL. */
-    struct timetable_teachers teachers;      /* After the import. */
-    struct timetable_teachers named;         /* By the file. */
+    struct timetable_teachers teachers;      /* Its teachers after the import. */
+    struct timetable_teachers named;         /* The teachers that the file names. */
     struct timetable_page *next;
 };
 
-/* A page that has got a lesson. */
+/* A page to which a lesson was given. */
 struct timetable_placed {
     const struct timetable_page *page;
-    const Zhurnal__V1__TimetableHour *hour; /* Among its listed ones. NULL for an assignment. */
+    const Zhurnal__V1__TimetableHour *hour; /* One of page->listed. NULL for an assignment. */
 };
 
 /* A lesson of the file, or an assignment of a teaching load, and the pages that it was given to. */
@@ -105,16 +105,16 @@ struct timetable_lesson {
     const struct timetable_class *class;
     const struct timetable_subject *subject;
     const struct timetable_teacher *teacher; /* May be NULL. */
-    const char *label;                       /* Of its group: "1", «мальчики», or "". */
-    const struct timetable_page *page;       /* The last one that has got it. */
-    size_t page_count;                       /* 0 only if a question is about it. */
+    const char *label;                 /* The group's label: "1", «мальчики», or "". */
+    const struct timetable_page *page; /* The last page to which it was given. */
+    size_t page_count;                 /* 0 only while a question about it is open. */
     bool is_parallel; /* It has its label because another teacher has the class at the same time. */
     bool is_asked;    /* The question about its teacher's group has no answer yet. */
-    /* An earlier lesson of its page and time, with which it has become one. May be NULL. */
+    /* An earlier lesson of the same page and time, with which this one was merged, or NULL. */
     const struct timetable_lesson *joined;
 };
 
-/* The hours of timetable_import.list that one table has given. */
+/* The range of hours in timetable_import.list that come from one table. */
 struct timetable_part {
     struct shown_table *table;
     size_t first, end;
@@ -149,16 +149,16 @@ enum {
 struct timetable_import {
     struct lists *l;
     struct timetable_list list;
-    struct timetable_lesson *lessons; /* One for each of its hours. NULL until they are placed. */
+    struct timetable_lesson *lessons; /* One for each hour of `list`. NULL until placed. */
     const Zhurnal__V1__SchoolYearOpened *year;
-    uint32_t day; /* From which the timetable applies. */
+    uint32_t day; /* The first day on which the timetable applies. */
     bool had_classes, had_subjects, has_second_shift;
     bool speaks_of_shifts; /* A cell on a sheet of lessons mentions shifts. */
     /* NULL, or finds the time of a lesson where classes may have bells of their own. */
     const Zhurnal__V1__Bell *(*bell_of)(
         const struct lists *l, const struct list_class *class, unsigned weekday, unsigned slot);
     size_t unknown_subjects, new_groups;
-    uint32_t odd_weekdays, odd_slots; /* Bits: a warning has named them. */
+    uint32_t odd_weekdays, odd_slots; /* Bits: those that a warning has named already. */
     struct timetable_subject *subjects;
     struct timetable_page *pages, *last_page;
     struct lookup lookup;
@@ -166,11 +166,11 @@ struct timetable_import {
 
 /* Reads import->list, and adds its tables to the preview. */
 void timetable_read_files(struct timetable_import *import);
-/* Fills those tables, and the results of their cells. Call it when all is planned. */
+/* Fills the preview's tables, and the results of their cells. Call it when all is planned. */
 void timetable_show_lessons(struct timetable_import *import);
-/* «8:00–8:40», of minutes of the day. */
+/* Formats two minutes of the day as «8:00–8:40». */
 const char *timetable_bell_text(struct lists *l, unsigned from, unsigned to);
-/* «пн вт: 1) 8:00–8:40, 2) 8:50–9:30» */
+/* Formats a bell schedule as «пн вт: 1) 8:00–8:40, 2) 8:50–9:30». */
 const char *timetable_bells_text(struct lists *l, const Zhurnal__V1__BellScheduleSet *set);
 
 /* Lists the classes, subjects and people of the journal. */
@@ -189,14 +189,14 @@ void timetable_learn_pages(struct timetable_import *import);
 /* Gives each page its hours and teachers of the file. Pages that the journal lacks are listed too.
  */
 void timetable_place_lessons(struct timetable_import *import);
-/* The key of the lessons that a class or a page has on this weekday and in this slot. */
+/* Returns the lookup key for the lessons of a class or a page at this hour's weekday and slot. */
 struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct listed_hour *hour);
-/* The lesson of the files that the page has at the time of this hour, or NULL. */
+/* Returns the lesson of the files that the page has at the time of this hour, or NULL. */
 const struct timetable_lesson *timetable_lesson_on(const struct timetable_import *import,
     const struct timetable_page *page, const struct listed_hour *hour);
 /* Whether two hours have a week in common. `a` and `b` are weeks as in TimetableHour. */
 bool timetable_share_week(unsigned a, unsigned b);
-/* Warns of lessons that become one, or clash. `lessons` has one for each hour of import->list. */
+/* Warns of lessons that merge or clash. `lessons` has one for each hour of import->list. */
 void timetable_check_lessons(
     struct timetable_import *import, const struct timetable_lesson *lessons);
 
@@ -208,11 +208,11 @@ void timetable_give_page(struct timetable_import *import, struct timetable_page 
 /* Gives the page the hours that this assignment of a teaching load has. */
 void timetable_take_load_hours(
     struct lists *l, struct timetable_page *page, const struct listed_hour *assignment);
-/* Corrects those hours in a page of the journal. Returns the preview's text on new hours, or "". */
+/* Corrects a page's hours by the teaching load. Returns the preview's text on new hours, or "". */
 const char *timetable_plan_load_hours(struct lists *l, struct timetable_page *page);
-/* The first thing in import->lookup with the key (kind, a, 0), or NULL. */
+/* Returns the first thing in import->lookup with the key (kind, a, 0), or NULL. */
 void *timetable_find(const struct timetable_import *import, uint32_t kind, uint64_t a);
-/* Adds to the hours that the file gives a page. With NULL the file has the page, but no hour. */
+/* Adds an hour that the file gives a page. If `hour` is NULL, the page is listed without hours. */
 void timetable_list_hour(struct lists *l, struct timetable_page *page, struct place place,
     const struct listed_hour *hour);
 /* Warns once of each weekday that is no school day, and of each lesson without a bell. */
@@ -221,7 +221,7 @@ void timetable_check_hour(struct timetable_import *import, const struct listed_h
 /* Plans the events of all pages that the files change, and warns of clashes. */
 void timetable_plan_pages(struct timetable_import *import);
 
-/* The event of fact number `i`, or NULL unless it is in force and of this kind. */
+/* Returns the event of fact number `i` if it is in force and of this kind, and otherwise NULL. */
 const Zhurnal__V1__Event *timetable_event_in_force(const struct lists *l, size_t i, uint32_t kind);
 bool timetable_has_teacher(
     const struct timetable_teachers *all, const struct timetable_teacher *one);
@@ -231,7 +231,7 @@ void timetable_add_teacher(
 
 /* Warns of a teacher, a room or a class in two places at once. */
 void timetable_warn_of_clashes(struct timetable_import *import);
-/* «пн, 3-й урок» */
+/* Formats the time of a lesson as «пн, 3-й урок». */
 const char *timetable_time_text(struct lists *l, const Zhurnal__V1__TimetableHour *hour);
 
 #endif

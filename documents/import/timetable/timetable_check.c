@@ -1,5 +1,5 @@
-/* Warns of two lessons of a file that become one, or that the same pupils have at once. No single
- * cell of the sheet can show that. */
+/* Warns if two lessons of a file are merged into one, or if the same pupils have two lessons at
+ * once. No single cell of the sheet can show that. */
 #include "documents/import/timetable/timetable.h"
 
 #include <string.h>
@@ -43,7 +43,7 @@ static bool has_own_hour(const struct timetable_lesson *lesson)
     return lesson->page_count > 0 && !lesson->hour->is_of_load && lesson->joined == NULL;
 }
 
-/* An earlier lesson of the file for the same pupils and time, or NULL. */
+/* Returns an earlier lesson of the file for the same pupils and time, or NULL. */
 static const struct timetable_lesson *find_clash(
     const struct timetable_import *import, const struct timetable_lesson *lesson)
 {
@@ -58,7 +58,7 @@ static const struct timetable_lesson *find_clash(
     return NULL;
 }
 
-/* A copy may leave out the group, the teacher and the room, but it names no other. */
+/* Whether `lesson` repeats `of`. It may omit the group, teacher and room, but not change them. */
 static bool is_copy(const struct timetable_lesson *lesson, const struct timetable_lesson *of)
 {
     const struct listed_hour *hour = lesson->hour;

@@ -38,7 +38,7 @@ struct lookup_key timetable_time_key(uint32_t kind, uint64_t id, const struct li
     return LOOKUP_KEY(kind, id, hour->weekday << SLOT_BITS | hour->slot);
 }
 
-/* The first lesson of one shift is not that of another. */
+/* Compares the bells too, because lessons with one number may be in different shifts. */
 static bool is_at_once(const struct timetable_booking *a, const struct timetable_booking *b)
 {
     return timetable_share_week(a->hour->week, b->hour->week) &&
@@ -68,7 +68,7 @@ static bool are_sisters(const struct timetable_booking *a, const struct timetabl
         strcmp(a->hour->room, b->hour->room) == 0;
 }
 
-/* The journal takes two lessons in one room as one only if they have a teacher in common. */
+/* The journal treats two lessons in one room as a joint lesson only if they share a teacher. */
 static bool share_teacher(const struct timetable_page *a, const struct timetable_page *b)
 {
     bool share = false;
@@ -95,11 +95,11 @@ static void warn(struct lists *l, uint32_t kind, const char *who,
         job_note(l, SECTION_WARNINGS, *place, SAY(l, "%s, %s: %s and %s", "%s, %s: %s и %s"), what,
             timetable_time_text(l, second->hour), first->page->name, second->page->name);
     note->pattern = what;
-    note->place.row = note->place.column = 0; /* They are those of the page's first lesson. */
+    note->place.row = note->place.column = 0; /* They point to the page's first lesson only. */
     note->name = kind == OF_ROOM ? job_format(l, SAY(l, "room %s", "Кабинет %s"), who) : who;
 }
 
-/* The cell of a sheet that has given this lesson. Without one, its column is 0. */
+/* Returns the cell from which this lesson was read. If there is none, the column is 0. */
 static struct place cell_of(
     const struct timetable_import *import, const struct timetable_booking *at)
 {

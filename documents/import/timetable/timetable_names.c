@@ -23,7 +23,7 @@ static const char *id_text(struct lists *l, uint64_t id)
     return job_format(l, "%" PRIu64, id);
 }
 
-/* One answer for all classes, or all subjects, that the journal lacks. */
+/* Returns the one answer for all classes, or all subjects, that the journal lacks, or NULL. */
 static const char *usual_answer(struct lists *l, const char *key)
 {
     return job_answer_is(l, key, "new") ? "new" : job_answer_is(l, key, "skip") ? "skip" : NULL;
@@ -146,7 +146,7 @@ struct timetable_class *timetable_class_of(
 
 /* ---- subjects ---- */
 
-/* Each row has the names of one subject that are no beginnings of each other. */
+/* Each row lists the names of one subject that are not abbreviations of each other. */
 static const char *const SYNONYMS[] = {
     "физическая культура|физкультура|физ-ра|фзк|фк",
     "изобразительное искусство|изо|рисование",
@@ -158,9 +158,9 @@ static const char *const SYNONYMS[] = {
     "английский язык|иностранный язык|иностранный язык (английский)|ин. яз.",
 };
 
-/* Whether each word of `shortened` begins the word of `whole` in its place: «рус. яз.», «англ».
- * With a hyphen it also ends that word: «лит-ра». Both are folded. Within one file, «Химия» and
- * «Химия практика» are two subjects. */
+/* Whether each word of `shortened` is the beginning of the same word of `whole`: «рус. яз.»,
+ * «англ». A word with a hyphen also has the ending: «лит-ра». Both texts are folded. Within one
+ * file (is_of_file), «Химия» and «Химия практика» are two subjects. */
 static bool is_shortened(const char *shortened, const char *whole, bool is_of_file)
 {
     const size_t length = strlen(shortened);
@@ -188,7 +188,7 @@ static bool is_shortened(const char *shortened, const char *whole, bool is_of_fi
     return true;
 }
 
-/* The one subject of the journal that the text may mean, or NULL. */
+/* Returns the only subject of the journal that the text may mean, or NULL. */
 static const struct timetable_subject *likely_subject(
     const struct timetable_import *import, const char *text)
 {
@@ -302,7 +302,7 @@ static bool part_fits(const char *part, const char *name)
                                                           : strcmp(a, b) == 0);
 }
 
-/* The staff with this name; only if there is none, the guardians. */
+/* Finds the staff with this name, or the guardians if no staff has it. Returns their number. */
 static size_t find_teachers(const struct timetable_import *import, const struct person_name *name,
     const struct timetable_teacher *found[CANDIDATES_MAX])
 {

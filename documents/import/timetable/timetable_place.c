@@ -98,7 +98,7 @@ static struct candidates find_candidates(
     return found;
 }
 
-/* Returns NULL while the question is open. */
+/* Asks which group the lesson is for. Returns its page, or NULL while the question is open. */
 static struct timetable_page *ask_group(
     struct timetable_import *import, const struct timetable_lesson *lesson)
 {
@@ -155,8 +155,8 @@ static const struct timetable_lesson *other_group_on(const struct timetable_impo
         : NULL;
 }
 
-/* The teacher is better evidence than a position within a cell, and the journal may number its
- * groups differently from the file. But one teacher may have both groups. */
+/* Whether to choose the page by the teacher rather than by the label. A position within a cell is
+ * weak evidence, and the journal may number groups differently. But one teacher may have both. */
 static bool follows_teacher(const struct timetable_import *import,
     const struct timetable_lesson *lesson, const struct candidates *found)
 {
@@ -274,7 +274,7 @@ static const struct job_note *ask_assignment(
     return note;
 }
 
-/* The file does not divide the class, but the journal does. */
+/* Places a lesson for which the file names no group, although the journal divides the class. */
 static void add_to_groups(struct timetable_import *import, struct timetable_lesson *lesson,
     const struct candidates *found)
 {
@@ -311,7 +311,7 @@ static struct timetable_page *page_of_original(
     return count == 1 ? page : NULL;
 }
 
-/* Returns false if the lesson must wait until the file has formed all groups. */
+/* Finds the lesson's page. Returns false if it must wait until the file has formed all groups. */
 static bool place_lesson(
     struct timetable_import *import, struct timetable_lesson *lesson, bool may_wait)
 {
@@ -343,7 +343,7 @@ static bool place_lesson(
     return true;
 }
 
-/* Returns false if an answer leaves out its class or its subject, or is still missing. */
+/* Finds the lesson's class and subject. Returns false if one is left out, or awaits an answer. */
 static bool name_lesson(
     struct timetable_import *import, struct listed_hour *hour, struct timetable_lesson *lesson)
 {
@@ -404,7 +404,7 @@ static void label_by_teacher(struct timetable_import *import, struct timetable_l
     lesson->is_parallel = true;
 }
 
-/* No page has two hours at one time. */
+/* Counting the matches is enough, because no page has two hours at one time. */
 static bool has_same_times(const Zhurnal__V1__TimetableSet *a, const Zhurnal__V1__TimetableSet *b)
 {
     size_t same = 0;
@@ -434,8 +434,8 @@ static bool runs_beside(const struct timetable_import *import, const struct time
     return true;
 }
 
-/* Nobody can be in two groups that always have their lessons at once, as English and German may.
- * So they are one division, which classes with the same subjects share. */
+/* Puts groups into one division if they always have their lessons at once, as English and German
+ * may: no pupil can be in both. Classes with the same subjects share that division. */
 static void join_divisions(struct timetable_import *import, const struct timetable_lesson *lesson)
 {
     const struct timetable_page *first = lesson->page;

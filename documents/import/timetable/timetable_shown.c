@@ -11,7 +11,7 @@ enum { SLOT_BITS = 8 };
 
 /* ---- a lesson ---- */
 
-/* The names of the classes and of the division come before the group's own name. */
+/* Returns the group's own name, without the classes and the division that come before it. */
 static const char *group_text(struct lists *l, const struct timetable_page *page)
 {
     const char *comma = page->division != 0 ? strrchr(page->group_name, ',') : NULL;
@@ -21,7 +21,7 @@ static const char *group_text(struct lists *l, const struct timetable_page *page
         : name;
 }
 
-/* `hour` has the words to show. */
+/* Formats a lesson for the preview, with the subject, teacher and room that `hour` has. */
 static const char *hour_text(struct lists *l, const struct listed_hour *hour, const char *group)
 {
     const char *const weeks[] = {"", SAY(l, "odd weeks", "нечёт."), SAY(l, "even weeks", "чёт.")};
@@ -96,7 +96,7 @@ const char *timetable_bells_text(struct lists *l, const Zhurnal__V1__BellSchedul
 
 /* ---- the tables and their cells ---- */
 
-/* Returns the first cell of a merged one. It is read, even if some of its lessons are not. */
+/* Marks a merged cell as read, even if some of its lessons are not. Returns its first cell. */
 static struct place mark_as_read(const struct sheet *sheet, struct place place)
 {
     size_t row = sheet_row_from(sheet, place.row);
@@ -210,7 +210,7 @@ void timetable_show_lessons(struct timetable_import *import)
     }
 }
 
-/* ---- the weeks ---- Each value is attached to l->json before anything can jump back. */
+/* ---- the weeks ---- Each value is attached to l->json before a longjmp() can leak it. */
 
 static void describe_page(struct lists *l, json_t *lessons, const struct timetable_page *page,
     const struct timetable_subject *subject)

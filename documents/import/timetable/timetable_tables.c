@@ -19,7 +19,7 @@ struct lesson_tables {
     struct notes before; /* The notes as they were when `last` began. */
     bool is_waiting;
     bool is_weekday_asked; /* The file does not specify the weekday of `last`. */
-    bool has_odd_sheet; /* Without one, «чет» in a sheet's name is a Thursday or a quarter. */
+    bool has_odd_sheet; /* If no sheet is for odd weeks, «чет» means a Thursday or a quarter. */
 };
 
 /* Returns the key of a class at one time, and of its lesson in this subject. */
@@ -32,8 +32,8 @@ static struct lookup_key key_of(
         lookup_name(subject));
 }
 
-/* Substitutions, or an earlier version, may be written below a timetable. Such a table has lessons
- * at times that are taken, and is more than a copy. */
+/* Asks about a table that has lessons at times that are taken, and is not just a copy. It may be
+ * substitutions, or an earlier version, written below the timetable. */
 static void ask_about_repeat(struct lesson_tables *t)
 {
     struct lists *l = t->l;
@@ -123,7 +123,7 @@ static bool settle_weekday(struct lesson_tables *t, struct timetable_table *tabl
 {
     struct lists *l = t->l;
     const char *weekday = table->weekday != 0 ? job_format(l, "%u", table->weekday) : NULL;
-    /* The answer about the table above is only proposed, because this may be the next day. */
+    /* The weekday of the table above is only proposed, because this table may be the next day. */
     t->is_weekday_asked =
         weekday == NULL || (t->is_weekday_asked && table->found->facts.weekday == 0);
     const char *value = shown_settle(l, t->last,
@@ -168,8 +168,8 @@ static void mark_as_week(const struct sheet *sheet, size_t row, struct notes *no
     }
 }
 
-/* The nearest row above the lessons gives the week, or else the sheet's name does. Most schools
- * have no odd and even weeks, and see no setting. */
+/* Determines the table's week from the nearest row above the lessons, or else from the sheet's
+ * name. Most schools have no odd and even weeks, and do not see this setting. */
 static unsigned settle_week(struct lesson_tables *t, const struct found_table *found)
 {
     static const char *const keys[] = {
