@@ -11,7 +11,7 @@
 
 enum {
     DAYS_TO_1970 = 25569,              /* Excel's number of 1 January 1970. */
-    DAYS_TO_1904 = 1462,               /* Between the two systems of dates. */
+    DAYS_TO_1904 = 1462,               /* The difference between Excel's two date systems. */
     FIRST_RIGHT_DAY = 61,              /* Excel wrongly counts 29 February 1900. */
     LAST_DAY = 2958465 - DAYS_TO_1904, /* In the year 9999, in both systems. */
 };

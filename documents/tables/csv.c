@@ -92,8 +92,8 @@ static bool ends_field(const struct csv *csv, char c)
     return c == csv->separator || c == '\n' || c == '\0';
 }
 
-/* Two stray quotes in different lines make a valid field. It then holds the end of one row and the
- * beginning of another, and so about as many separators as a row. */
+/* Whether a quoted field has swallowed parts of rows. Two stray quotes in different lines make a
+ * valid field, which then has about as many separators as a row. */
 static bool holds_rows(const struct csv *csv, const char *begin, const char *end)
 {
     size_t all = 0;
@@ -121,7 +121,7 @@ static int refuse_quote(struct csv *csv, size_t column)
     return STATUS_MALFORMED;
 }
 
-/* The first quote that is not doubled, or the end of the text. */
+/* Returns the first quote that is not doubled, or the end of the text. */
 static const char *closing_quote(const char *at)
 {
     for (at = strchrnul(at, '"'); at[0] == '"' && at[1] == '"';) {
@@ -167,7 +167,7 @@ static int collect_field(struct csv *csv, size_t column)
     return reader_collect(csv->reader, &csv->field, begin, (size_t)(csv->at - begin));
 }
 
-/* Programs write ="007" and '=1 so that a spreadsheet keeps the text as it is. */
+/* Strips the guard of ="007" and '=1, which programs write so that a spreadsheet keeps the text. */
 static struct bytes without_guard(struct bytes text)
 {
     if (text.size >= 3 && memcmp(text.data, "=\"", 2) == 0 && text.data[text.size - 1] == '"') {

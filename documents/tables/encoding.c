@@ -1,5 +1,5 @@
-/* A text file does not say its encoding. A byte order mark, zeros in every second byte, or valid
- * UTF-8 decide it. Otherwise the code page wins in which the text looks most like words. */
+/* Detects the encoding of a text file from a byte order mark, zeros in every second byte, or valid
+ * UTF-8. Otherwise it chooses the code page in which the text looks most like words. */
 #include "documents/tables/reader.h"
 #include "proto/codec/guard.h"
 
@@ -66,7 +66,7 @@ static bool is_latin(int c)
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-/* How well a character that is no ASCII fits between its neighbours. */
+/* Scores how well a non-ASCII character fits between its neighbours. */
 static int fitness(int before, int c, int after)
 {
     static const wchar_t by_frequency[] = L"аоеинвлрсткмдчуяьйбгпзхшжюыэёфцщъ";
@@ -112,8 +112,8 @@ static const char *best_code_page(struct bytes content)
     return best;
 }
 
-/* Most of the bytes that are no ASCII belong to a Russian letter in UTF-8: D0 or D1, and one from
- * 80 to BF. In Windows-1251 that is «Р» or «С» with a sign behind it. */
+/* Whether most non-ASCII bytes form Russian letters in UTF-8: D0 or D1, then a byte from 80 to BF.
+ * In Windows-1251 such a pair would be «Р» or «С» followed by a symbol. */
 static bool is_damaged_utf8(struct bytes content)
 {
     size_t count = 0;
@@ -126,7 +126,7 @@ static bool is_damaged_utf8(struct bytes content)
     return letter_count > 1 && letter_count > count / 4; /* A letter has two bytes. */
 }
 
-/* The line of the first byte that is not UTF-8. */
+/* Returns the line of the first byte that is not valid UTF-8. */
 static uint32_t damaged_line(struct bytes content)
 {
     uint32_t line = 1;
@@ -203,7 +203,7 @@ static int decode(struct reader *reader, struct bytes content, struct buffer *te
     return convert(reader, best_code_page(content), content, text);
 }
 
-/* A program has read UTF-8 as a code page, and saved the result. These are «а», «о» and «н». */
+/* Whether a program read UTF-8 as a code page and saved it. The signs are garbled «а», «о», «н». */
 static bool is_garbled(const char *text)
 {
     static const char *const signs[] = {"Р°", "Рѕ", "РЅ", "Ð°", "Ð¾", "Ð½"};

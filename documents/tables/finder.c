@@ -14,9 +14,9 @@ struct cutting {
     struct found_tables *tables;
     const struct finder_options *options;
     struct notes *notes;
-    struct found_table last;  /* What the open table inherits from. */
-    struct found_table table; /* The open one. */
-    struct found_table next;  /* What the headings since then say. */
+    struct found_table last;  /* The table from which the current one inherits. */
+    struct found_table table; /* The current table. */
+    struct found_table next;  /* The facts of the headings after the current table. */
     bool has_begun, has_data;
     unsigned below; /* The facts whose captions are below their tables. */
     bool has_caption_below, is_closed;
@@ -32,7 +32,7 @@ static unsigned facts_named(const struct title_facts *facts)
 
 static void overlay(struct title_facts *facts, const struct title_facts *over)
 {
-    /* «5 класс» in the sheet "5А" says nothing new. */
+    /* A heading «5 класс» in the sheet "5А" must not remove the class's letter. */
     if (over->class_title.grade != 0 &&
         (over->class_title.letter[0] != '\0' ||
             over->class_title.grade != facts->class_title.grade)) {
@@ -256,7 +256,7 @@ static void cut_part(struct cutting *c, const struct header *header, bool is_lis
     if (tables->at == NULL || tables->count == first) {
         return;
     }
-    /* A year at the foot of a sheet is better than none. */
+    /* Tables without a year take the year at the foot of the sheet as a hint. */
     for (size_t i = first; i < tables->count && !above.next.own.is_calendar_year; i++) {
         unsigned *year = &tables->at[i].above.year;
         *year = *year != 0 ? *year : above.next.own.year;

@@ -14,20 +14,20 @@
 /* One table of a sheet. Rows are indexes into sheet->rows. */
 struct found_table {
     const struct sheet *sheet;
-    const enum table_row_kind *kinds; /* Of all rows of the sheet. */
-    size_t begin, end;                /* From its first heading to behind its last data. */
-    size_t header, header_end;        /* Perhaps shared with the table above. Equal if none. */
+    const enum table_row_kind *kinds; /* The kind of each row of the whole sheet. */
+    size_t begin, end;                /* Its first heading, and the row after its last data. */
+    size_t header, header_end;        /* May be shared with the table above. Equal if none. */
     const struct header *head;        /* That header, with the columns that the kind has read. */
-    bool is_first;                    /* Of its sheet. */
+    bool is_first;                    /* It is the first table of its sheet. */
     const char *heading;              /* Its own headings as one text, or "". */
     struct title_facts own;           /* What its own headings say. */
-    struct title_facts facts;         /* The same with what it inherits: that is a guess. */
-    struct title_facts above;         /* The same across unknown headings: that is only a hint. */
+    struct title_facts facts;         /* `own` with the inherited facts, which are a guess. */
+    struct title_facts above;         /* Also inherited across unknown headings: only a hint. */
     /* The heading that is not understood, or NULL. It may be that of a table above. */
     const char *unknown;
     bool is_cut_off;         /* `unknown` is one of its own headings. */
     bool is_half_understood; /* That heading also has facts, so the rest may change their sense. */
-    bool is_of_absences;     /* «Ведомость пропусков» */
+    bool is_of_absences;     /* A heading is like «Ведомость пропусков». */
     bool names_marks;        /* Its own headings speak of marks. */
 };
 
@@ -37,13 +37,13 @@ struct found_tables {
     size_t count, room;
 };
 
-/* A text of a grid that only a person can explain. markup/README.md describes the answers. */
+/* The questions about texts of a grid that only the user can explain. See markup/README.md. */
 enum question_topic {
     ASK_HEADING,   /* A heading that applies to values does not fit its role in the markup. */
     ASK_UNCERTAIN, /* A heading is read as a class or as one lesson, but may mean something else. */
-    ASK_SIGN,      /* «О» or «!» among marks. */
-    ASK_DIGITS,    /* "33" among marks of one digit. */
-    ASK_LESSON,    /* Any text of a lesson: a person may have said how to split it. */
+    ASK_SIGN,      /* An unknown sign among marks, such as «О» or «!». */
+    ASK_DIGITS,    /* A number such as "33" among marks of one digit. */
+    ASK_LESSON,    /* Any text of a lesson: the user may have said how to split it. */
 };
 
 struct text_question {
@@ -60,7 +60,7 @@ struct text_question {
 
 struct finder_options {
     struct title_subjects subjects;
-    struct class_title class_title; /* For tables whose class nothing names. It may be zero. */
+    struct class_title class_title; /* The class of tables that name none. It may be zero. */
     bool skips_file_name;
     const struct table_choices *choices; /* May be NULL. */
     const struct markup_edits *edits;    /* May be NULL. */
@@ -69,7 +69,7 @@ struct finder_options {
      * that it means, or ANSWER_AS_WRITTEN. May be NULL: then an unknown heading is an error. */
     const char *(*ask)(void *arg, const struct text_question *question);
     /* Is called if the captions of a sheet seem to be below their tables, and returns whether they
-     * are. `caption` is the first of them. May be NULL: then they are. */
+     * are. `caption` is the first of them. If this is NULL, they are taken to be below. */
     bool (*stands_below)(void *arg, const struct sheet *sheet, size_t row, const char *caption);
     void *arg;
 };
@@ -79,7 +79,7 @@ struct finder_options {
 bool finder_find(struct found_tables *tables, const struct sheet *sheet,
     const struct table_kind *kind, const struct finder_options *options, struct notes *notes);
 
-/* The cells of a row as one text: «Предмет: История; 5А». */
+/* Returns the cells of a row as one text, such as «Предмет: История; 5А». */
 const char *finder_row_text(const struct sheet *sheet, size_t row, struct notes *notes);
 
 /* Returns a sheet with only the columns from `begin` to before `end`, and the rows for which

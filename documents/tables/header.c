@@ -23,15 +23,15 @@ static struct heading heading_at(
                                               : HEADING_FIELD};
 }
 
-/* What the cells of a row look like. */
+/* Counts of the kinds of cells in one row. */
 struct census {
     size_t filled, first;
     size_t named, fields; /* Cells that name a field, and how many different ones they name. */
     size_t last_named;    /* The column of the last of them. */
     size_t key, margin;   /* The columns of the first key and the first value, or SHEET_WHOLE. */
-    size_t plain, values, axis; /* The last counts the values of the most frequent axis. */
+    size_t plain, values, axis; /* `axis` counts the values of the most frequent axis. */
     size_t data, names;         /* Unknown cells with a number or a name, and those with a name. */
-    enum heading_sense opening; /* Of the first cell, but for «№». */
+    enum heading_sense opening; /* The sense of the first cell, not counting «№». */
     bool opens_with_fields;     /* Only fields come before the first value. */
 };
 
@@ -92,7 +92,7 @@ static void set_main(struct header *header, size_t row, size_t corner)
 
 /* ---- lists ---- */
 
-/* «№ | ФИО | Пол | Адрес» names a single field, but people are listed below it. */
+/* Whether a row with a single field, as «№ | ФИО | Пол | Адрес», has people listed below it. */
 static bool heads_people(const struct sheet *sheet, size_t row, const struct census *c)
 {
     return c->names == 0 && strchr(sheet_text(sheet, row, c->last_named), ':') == NULL &&
@@ -100,8 +100,8 @@ static bool heads_people(const struct sheet *sheet, size_t row, const struct cen
             (c->data == 0 && person_name_words(sheet_text(sheet, row + 1, c->last_named)) > 1));
 }
 
-/* The row that names most fields. «Класс: | 5А» in a title names one too, but it has data. Where
- * lists may be stacked, a better row further down belongs to the next one. */
+/* Finds the row that names most fields. «Класс: | 5А» in a title names one too, but it has data.
+ * Where lists may be stacked, a better row further down belongs to the next list. */
 static bool find_best_row(struct header *header, const struct table_kind *kind)
 {
     const struct sheet *sheet = header->sheet;
@@ -153,7 +153,7 @@ static bool is_first_line(const struct table_kind *kind, const struct sheet *she
     return c.data == 0 && c.fields > 0 && (c.filled > 1 || c.first > 0) && is_next_to(sheet, row);
 }
 
-/* Printed forms number their columns: 1, 2, 3. */
+/* Whether the row only numbers the columns 1, 2, 3, as printed forms do. */
 static bool numbers_columns(const struct sheet *sheet, size_t row)
 {
     size_t first;
@@ -273,7 +273,7 @@ static bool heads_grid(struct header *header, const struct table_kind *kind, siz
     const size_t others = c.filled - c.named - c.plain - c.values;
     /* «5А | понедельник | 1 | Химия | 12а» is a lesson, although it seems to name two classes. */
     const bool is_lesson = others > 0 && c.named == 0 && (c.plain > 0 || c.axis < c.values);
-    /* Beside fields there may be more columns that mean nothing to us. */
+    /* A header that has fields may also have more unknown columns. */
     const bool has_axis = c.axis >= 2 && !is_lesson &&
         (2 * others <= c.values || (c.named > 0 && c.plain == 0 && others <= 2 * c.values));
     if (has_axis || (c.opening == HEADING_MARGIN && c.opens_with_fields && !is_caption)) {
@@ -285,7 +285,7 @@ static bool heads_grid(struct header *header, const struct table_kind *kind, siz
     return has_empty_corner(header, kind, row, &c);
 }
 
-/* «Вес | | 1 | 2» */
+/* Whether the row is a line with a name, such as «Вес | | 1 | 2». */
 static bool is_named_line(const struct header *header, const struct table_kind *kind, size_t row)
 {
     size_t first;
@@ -329,7 +329,7 @@ static bool follows_data(const struct sheet *sheet, size_t row)
         strchr(sheet_text(sheet, row - 1, first), ':') == NULL;
 }
 
-/* ---- both ---- */
+/* ---- lists and grids ---- */
 
 /* Finds where the key and the columns before it are repeated. Two columns of names in a list may
  * also be pupils and parents, so there the tables must be alike, and set apart. */
@@ -409,7 +409,7 @@ static size_t next_bare_list(const struct sheet *sheet)
                 value_number(sheet_text(sheet, row + 1, second - 1), &(unsigned){0}));
 }
 
-/* Adds the lines around the main one. None is above row `from`. */
+/* Adds the header's other lines around the main one, but none above row `from`. */
 static void add_lines(struct header *header, const struct table_kind *kind, size_t from)
 {
     const struct sheet *sheet = header->sheet;

@@ -1,7 +1,7 @@
 /* Finds the headers of a sheet, and the rows below each. These rules serve every kind of table. A
  * kind only defines what the text of a cell means to it.
  *
- * In a list each column has a field: «ФИО | Дата рождения». In a grid the columns stand for values,
+ * In a list each column has a field: «ФИО | Дата рождения». In a grid the columns represent values,
  * such as days or classes. Rows are indexes into sheet->rows. Memory and threads: see notes.h. */
 #ifndef DOCUMENTS_TABLES_HEADER_H
 #define DOCUMENTS_TABLES_HEADER_H
@@ -12,7 +12,7 @@ enum { HEADER_LINES_MAX = 4 };
 
 enum heading_sense {
     HEADING_UNKNOWN,
-    HEADING_TEXT,  /* Unknown too, and a row that begins with it is no line above a header. */
+    HEADING_TEXT,  /* Also unknown. A row that begins with it is not a header's upper line. */
     HEADING_FIELD, /* Says what its column holds: «Кабинет». */
     HEADING_MARGIN, /* A field that begins a header if a value follows it: «Урок | Понедельник». */
     HEADING_KEY,   /* A field that makes a header by itself: «ФИО». */
@@ -24,22 +24,22 @@ enum heading_sense {
 
 struct heading {
     enum heading_sense sense;
-    int field;      /* The kind numbers its axes from 0. */
+    int field;      /* A form's field, or a grid's axis, numbered from 0. */
     bool is_placed; /* It applies only from its column on, even if it is alone in its row. */
 };
 
 struct header {
     const struct sheet *sheet;
-    enum table_row_kind *kinds; /* Of all rows of the sheet. */
+    enum table_row_kind *kinds; /* The kind of each row of the whole sheet. */
     size_t begin, end;          /* Its own rows. Both are 0 if the sheet has no header. */
-    size_t lines;               /* How many of them have headings: the last may be «1 | 2 | 3». */
-    size_t main;                /* The line that has made it a header. */
-    size_t corner, margin;      /* The column of its key or first field; the first of values. */
+    size_t lines;               /* Its rows with headings. A last row «1 | 2 | 3» has none. */
+    size_t main;                /* The row by which it was recognised as a header. */
+    size_t corner, margin;      /* The column of its key or first field; the first value column. */
     bool has_key;               /* Also true if names are below an empty corner. */
     size_t width;               /* Another table begins in this column, or the sheet ends. */
-    /* From the top of the sheet, or else from `begin`, to the next header with other columns. */
+    /* Its rows: from the sheet's top, or else `begin`, to the next header with other columns. */
     size_t rows_begin, rows_end;
-    void *columns; /* What table_kind.read has made of it. */
+    void *columns; /* The columns as table_kind.read has parsed them. */
     struct header *next;
 };
 
@@ -58,8 +58,7 @@ struct table_kind {
     void *arg;
     /* Is called after `read` for each table, and gives its cells their roles. May be NULL. */
     void (*propose)(void *arg, const struct found_table *table);
-    bool has_no_line_above; /* Rows of data look like its lines, so a header begins with the main
-                               one. */
+    bool has_no_line_above; /* Data rows look like header lines, so the main line is first. */
     bool follows_prose;     /* The first header of a grid may be far down. */
 };
 

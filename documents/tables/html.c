@@ -1,6 +1,6 @@
-/* The tables of a web page, which many programs export as ".xls". Such HTML is seldom well formed,
- * so this reader only looks for the tags of rows and cells. The page becomes one sheet, in which a
- * paragraph outside the tables is a row of one cell. */
+/* Reads the tables of a web page, which many programs export as ".xls". Such HTML is seldom well
+ * formed, so this reader only looks for the tags of rows and cells. The page becomes one sheet, in
+ * which a paragraph outside the tables is a row of one cell. */
 #include "documents/tables/reader.h"
 
 #include <stdio.h>

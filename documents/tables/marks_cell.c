@@ -1,4 +1,4 @@
-/* What one cell of a table of marks says. */
+/* Parses one cell of a table of marks. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/people_private.h"
 #include "proto/short_names.h"
@@ -48,7 +48,7 @@ static bool read_word(const char *text, struct listed_mark *mark)
     return strcmp(text, ".") == 0 || strcmp(text, "•") == 0;
 }
 
-/* The weight behind a mark, as other journals print it: "4×2", "4₂". Otherwise 0. */
+/* Returns the weight after a mark, as other journals print it ("4×2", "4₂"), or 0. */
 static unsigned weight_behind(const char *text)
 {
     static const char *const small[] = {"₁", "₂", "₃", "₄", "₅"};
@@ -132,8 +132,8 @@ static bool is_letter(utf8proc_int32_t character)
     return utf8proc_islower(character) || utf8proc_isupper(character);
 }
 
-/* The size of the number, the word or the other character that the text begins with. It is 0 for
- * what is no sign: a long word, or the dot within a mean or a date. */
+/* Returns the size of the number, word or other character that the text begins with. Returns 0 if
+ * it cannot be a sign: a long word, or a number that continues as a mean or a date. */
 static size_t sign_size(const char *text)
 {
     size_t size = strspn(text, DIGITS);
@@ -161,7 +161,7 @@ static bool is_readable(const char *text)
     return marks_cell_read(text, &(struct cell_marks){0});
 }
 
-/* «О 4» and «2!3» have signs, and «не был» and "3.61" have none. */
+/* Whether the cell may have unknown signs, like «О 4» or «2!3», and unlike «не был» or "3.61". */
 static bool may_have_signs(const char *text)
 {
     const bool is_number = text[strspn(text, DIGITS)] == '\0';
@@ -194,7 +194,7 @@ const char *marks_sign_proposal(const char *sign)
     if (strcmp(sign, "·") == 0) {
         return ANSWER_NOTHING;
     }
-    /* A Latin H looks the same. «б» and «у» beside a digit may be «балл» and «устно». */
+    /* A Latin H looks like «Н». «б» and «у» beside a digit may mean «балл» and «устно». */
     if (value_is(sign, "н|h|нб")) {
         return "н";
     }
@@ -202,7 +202,7 @@ const char *marks_sign_proposal(const char *sign)
                                                                                : NULL;
 }
 
-/* What one number or sign stands for: "" for nothing, or "none". NULL while that is not known. */
+/* Returns what a number or sign means: "" for nothing, or "none". NULL while that is not known. */
 static const char *explain_sign(
     const struct walk *walk, struct text_question question, bool has_digits, bool is_alone)
 {
@@ -214,7 +214,7 @@ static const char *explain_sign(
     question.topic = is_number ? ASK_DIGITS : ASK_SIGN;
     const char *answer = walk_answer(walk, &question);
     if (answer == NULL && !is_alone && strcmp(sign, "•") == 0) {
-        return NULL; /* «••» is rather two lessons that were attended, so it waits for a person. */
+        return NULL; /* «••» probably means two attended lessons, so the user must answer. */
     }
     answer = answer != NULL ? answer : marks_sign_proposal(sign);
     if (answer != NULL && strcmp(answer, ANSWER_APART) == 0) {

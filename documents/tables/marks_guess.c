@@ -14,7 +14,7 @@ struct marks_guess {
     const struct finder_options *options;
     const struct header *head;
     struct marks_header header;
-    const char *first_name; /* Below the header, while the rows are sorted. */
+    const char *first_name; /* The first name below the header, while rows are classified. */
 };
 
 static const char *text_of(const struct marks_guess *r, size_t row, markup_role role)
@@ -52,7 +52,7 @@ static bool is_idle_row(const struct marks_guess *r, size_t row, bool is_last)
                 person_name_words(name) <= 1);
     }
     const size_t words = person_name_words(name);
-    /* «Основы Религий»: below it the pupils begin anew. */
+    /* A row like «Основы Религий» is a heading if the list of pupils begins again below it. */
     const bool begins_anew =
         r->first_name != NULL && strcmp(sheet_text(r->sheet, row + 1, corner), r->first_name) == 0;
     return !title_has_usual_subject(name) && !((is_last || begins_anew) && filled == 1) &&
@@ -69,7 +69,7 @@ static bool is_label(const struct marks_guess *r, size_t row, const char *name)
         (strchr(name, ':') != NULL || (title.unknown == NULL && title.facts.person == NULL));
 }
 
-/* is_last: a header follows. */
+/* Classifies a row. is_last is true if a header follows it. */
 static enum table_row_kind kind_of(const struct marks_guess *r, size_t row, bool is_last)
 {
     size_t first;

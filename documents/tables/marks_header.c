@@ -1,5 +1,5 @@
-/* The header of a table of marks. It may have several lines: months above days, subjects above
- * periods, or days above kinds of work. Do not add rules here: see marks_guess.c. */
+/* Reads the header of a table of marks. It may have several lines: months above days, subjects
+ * above periods, or days above kinds of work. Do not add rules here: see marks_guess.c. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/people_private.h"
 
@@ -9,7 +9,7 @@
 
 enum { TEXT_MAX = 300, RUN_MAX = 64, SUNDAY = 7, TOP_MARK = 5 };
 
-/* Columns that hold numbers, but no marks. */
+/* The headings of columns whose numbers are not marks. */
 #define NO_MARKS                                                                                                                                                            \
     "ср|средн*|пропуск*|пропущ*|всего|итого|кол|количество|рейтинг|место|качество|успеваемость|" \
     "соу|опоздани*|процент*|возраст|смена|группа|примечани*|номер|пол|тема|задание|вес|"                 \
@@ -107,7 +107,7 @@ struct heading marks_heading_of(const void *arg, const char *text)
     if (sense != HEADING_UNKNOWN) {
         return (struct heading){.sense = sense};
     }
-    /* «Марта Иванова» is no month. */
+    /* A name such as «Марта Иванова» must not be taken for a month. */
     const bool is_name = person_name_words(text) > 1;
     const bool is_text = (!is_name && people_is_sentence(text)) || value_is(text, "средний балл");
     if (!is_name && marks_month_within(text) != 0 && strchr(text, ':') == NULL) {
@@ -216,7 +216,7 @@ static markup_role take_period(struct value_period period, struct marks_column *
     return is_own ? AS_PERIOD : AS_LABEL;
 }
 
-/* «Четверть» above «1 | 2». Otherwise the first number is the day. */
+/* A number below a heading like «Четверть» is a period. Otherwise the first number is the day. */
 static markup_role take_number(
     struct heading_reader *h, const char **text, unsigned number, struct marks_column *column)
 {
@@ -273,7 +273,7 @@ static markup_role take_heading(
         about->is_final = true;
         return value_has_period(about->period) ? AS_LABEL : AS_PERIOD;
     } else if ((about->day != 0 || about->day_number != 0) && !title_has_usual_subject(text)) {
-        /* Nobody teaches on Sunday, so «вс» is rather something else. */
+        /* There are no lessons on Sunday, so «вс» probably means something else. */
         return weekday == SUNDAY ? AS_PART : weekday == 0 ? AS_WORK : AS_LABEL;
     } else if (!isdigit((unsigned char)text[0]) && weekday == 0) {
         about->subject = text;
@@ -284,7 +284,7 @@ static markup_role take_heading(
 
 /* ---- wide cells that are not merged ---- */
 
-/* The place of a day or a period in the school year, or 0. */
+/* Returns a number that sorts the days or the periods of a school year, or 0 for other texts. */
 static uint32_t rank_of(const struct heading_reader *h, const char *text, bool *is_day)
 {
     enum { AFTER_NUMBERS = 10 };
@@ -320,7 +320,7 @@ static size_t end_of_run(const struct heading_reader *h, const char *const *belo
     return end;
 }
 
-/* Whether a mark would go to another place without the heading. Days need no period. */
+/* Whether the heading changes where the marks below it are recorded. Days need no period. */
 static bool is_wide(const struct heading_reader *h, const char *text, const char *below)
 {
     if (text[0] == '\0') {
@@ -365,8 +365,8 @@ static void center_line(struct heading_reader *h, size_t row, const char **texts
     }
 }
 
-/* The heading of each column in one line. A wide cell that is not merged is followed by empty ones.
- * `below` is the line below it, or NULL. */
+/* Returns the heading of each column in one line. A wide cell that is not merged is followed by
+ * empty ones. `below` is the line below it, or NULL. */
 static const char **read_line(
     struct heading_reader *h, size_t row, const char *const *below, struct marks_column *columns)
 {
@@ -383,7 +383,7 @@ static const char **read_line(
         return texts;
     }
     for (size_t at = h->head->margin + 1; at < sheet->width; at++) {
-        /* A work is of one day, a mean of none, and a heading ends with the one above it. */
+        /* A work has one day, a mean has no day, and a heading ends with the one above it. */
         if (sheet_spread(sheet, row, at)[0] == '\0' && below[at][0] != '\0' &&
             value_work_kind(texts[at - 1], 0) == 0 &&
             !(isdigit((unsigned char)texts[at - 1][0]) && strcmp(below[at], "Ср") == 0) &&
@@ -398,7 +398,7 @@ static const char **read_line(
 
 /* ---- the whole header ---- */
 
-/* AS_WEIGHT or AS_WORK for a line that has such a name. */
+/* Returns AS_WEIGHT or AS_WORK if the line is named as one of weights or works, else AS_NONE. */
 static markup_role name_of_line(const struct header *head, size_t row)
 {
     size_t first;
@@ -415,7 +415,7 @@ static void replace_role(struct marks_column *column, markup_role role, markup_r
     }
 }
 
-/* A number of this column's header is no day. */
+/* Stops treating the number in this column's header as a day. */
 static void drop_day_number(struct marks_column *column)
 {
     for (size_t line = 0; line < HEADER_LINES_MAX; line++) {
@@ -490,7 +490,7 @@ void marks_header_read(struct header *head, struct title_subjects subjects, stru
     struct heading_reader h = {
         sheet, head, subjects, notes, {.year_begins = MARKS_ANY_YEAR_BEGINS}};
     struct marks_header *header = arena_alloc(notes->arena, sizeof *header);
-    /* Each column has one to its left. */
+    /* One extra element comes first, so that every column has a left neighbour. */
     struct marks_column *columns = arena_alloc(notes->arena, (sheet->width + 2) * sizeof *columns);
     const char ***lines = arena_alloc(notes->arena, head->lines * sizeof *lines);
     const char **below = NULL;
@@ -576,7 +576,7 @@ static void settle_columns(struct heading_reader *h, struct marks_header *header
     }
 }
 
-/* An unknown word below several days is no name of a work, but says what its columns hold. */
+/* Whether an unknown word is below several days. Then it names a kind of column, and not a work. */
 static bool is_repeated(const struct marks_column *columns, size_t width, size_t at, size_t line)
 {
     const struct marks_column *own = &columns[at];
@@ -612,7 +612,7 @@ static void propose_cell(
         sheet, row, at, role, role >= AS_CLASS ? text : markup_text(sheet, row, at), h->notes);
 }
 
-/* In a line that has such words, no other unknown word is taken for the name of a work either. */
+/* If a line has such a repeated word, none of its unknown words is taken for the name of a work. */
 static void find_parts(struct marks_column *columns, size_t width, size_t line)
 {
     bool has_parts = false;
@@ -659,7 +659,7 @@ static bool holds_only_marks(const struct found_table *table, size_t column)
     return count > 0;
 }
 
-/* «оц» below «АП1» is also below the days, and has its own question there. */
+/* Whether the text also heads columns of values, like «оц» below days. It is asked about there. */
 static bool heads_values(const struct found_table *table, size_t line, const char *text)
 {
     const struct marks_column *columns = ((struct marks_header *)table->head->columns)->columns;

@@ -1,4 +1,4 @@
-/* Makes marks of the values of a markup. */
+/* Turns the values of a markup into marks. */
 #include "documents/tables/marks_private.h"
 #include "documents/tables/people_private.h"
 
@@ -14,11 +14,11 @@ struct marks_reading {
     struct title_subjects subjects;
     struct notes *notes;
     struct value_dates dates, births;
-    const uint8_t *months; /* Of each column whose day is only a number. */
+    const uint8_t *months; /* The month of each column whose day is only a number. */
     bool is_list;          /* The days are in a column. */
     bool has_months, has_year_mark, has_means;
     size_t digits, numbers; /* How many values are one digit, and how many are longer numbers. */
-    struct listed_mark undated; /* The last one with neither a day nor a period. */
+    struct listed_mark undated; /* The last mark with neither a day nor a period. */
     bool has_said_plus, has_said_lack, has_said_year;
 };
 
@@ -29,7 +29,7 @@ static bool read_day_number(const char *text, unsigned *number)
     return value_number(text, number) && *number >= 1 && *number <= DAYS_MAX;
 }
 
-/* Where a person has said that it is a period, a bare number is enough. */
+/* Parses a period. A bare number is enough here, because the user has said that it is a period. */
 static bool read_period(const char *text, struct value_period *period, struct notes *notes)
 {
     return value_period(text, period) ||
@@ -224,7 +224,7 @@ static unsigned day_above(const struct walk *walk, size_t column)
         : 0;
 }
 
-/* The month that is written in this column. The first day also takes one from its left. */
+/* Returns the month written above this column. The first day may also take one from its left. */
 static unsigned month_above(const struct walk *walk, size_t column, bool is_first)
 {
     const struct walk_heading *month = walk_heading(walk, AS_MONTH, column);
@@ -234,7 +234,7 @@ static unsigned month_above(const struct walk *walk, size_t column, bool is_firs
         : 0;
 }
 
-/* The days from `begin` on that rise. `month` is the first one that is written above them. */
+/* A run of rising day numbers. `month` is the first month that is written above them. */
 struct rising_days {
     size_t end;
     unsigned month;
@@ -352,8 +352,8 @@ static void add_mark(struct marks_reading *r, struct listed_mark mark)
     }
 }
 
-/* A mark with neither a day nor a period may be the final mark of the table's period. But it is
- * none beside days, or beside a different such mark of its pupil and subject. */
+/* A mark with neither a day nor a period may be the final mark of the table's period. It is not,
+ * and lacks its day, beside days or beside a different such mark of the same pupil and subject. */
 static bool lacks_day(struct marks_reading *r, const struct marks_about *about, size_t column,
     const struct listed_mark *mark)
 {
@@ -419,7 +419,7 @@ static bool has_decimals(const char *text)
         point[1 + strspn(point + 1, DIGITS)] == '\0';
 }
 
-/* Returns false if its month is not known yet, or has no such day. */
+/* Completes the mark's date. Returns false if its month is not known yet, or has no such day. */
 static bool settle_time(struct marks_reading *r, size_t column, struct marks_about *about)
 {
     if (about->day_number != 0) {
@@ -431,7 +431,7 @@ static bool settle_time(struct marks_reading *r, size_t column, struct marks_abo
         (void)snprintf(date, sizeof date, "%u.%02u", about->day_number, month);
         return value_date(date, &r->dates, &about->day) == VALUE_DATE_OK;
     }
-    /* «Итог» is that of the table's period, unless it follows «Год». */
+    /* «Итог» is the final mark of the table's period, unless it follows «Год». */
     if (about->period.kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_OVERALL && about->is_final &&
         r->table->found->facts.period.number != 0 && !r->has_year_mark && !r->is_list) {
         about->period = (struct value_period){0};
@@ -461,7 +461,7 @@ static void warn_if_merged(struct marks_reading *r, size_t column)
     }
 }
 
-/* Returns what has become of the value. */
+/* Reads one cell, and returns its new state, such as VALUE_USED. */
 static uint8_t read_value(struct marks_reading *r, size_t column, const struct marked_pupil *pupil)
 {
     const char *text = sheet_text(r->walk->sheet, r->walk->row, column);

@@ -1,7 +1,7 @@
-/* Marks, final marks and absences from the tables that a school kept before it came here. A markup
- * is proposed where pupils are in rows, and the columns are days, periods or subjects; where each
- * row is one mark; and for one pupil's report, with subjects in rows. What rows and columns do not
- * give is left open for the caller. It knows nothing of the journal.
+/* Reads marks, final marks and absences from the tables of a school's former journal. A markup is
+ * proposed where pupils are in rows, and the columns are days, periods or subjects; where each row
+ * is one mark; and for one pupil's report, with subjects in rows. What rows and columns do not give
+ * is left open for the caller. It knows nothing of the journal.
  *
  * Memory and threads: see notes.h. */
 #ifndef DOCUMENTS_TABLES_MARKS_LIST_H
@@ -15,24 +15,24 @@ struct marked_pupil {
     struct place place;
     /* The given name may be an initial, «И.», or "": tables of marks often have no more. */
     struct person_name name;
-    uint32_t born;                  /* Mostly 0. */
+    uint32_t born;                  /* The date of birth; usually 0. */
     struct class_title class_title; /* Its grade is 0 if the row names no class. */
 };
 
 struct listed_mark {
     struct place place;
-    const char *text;                 /* Of its whole cell. */
+    const char *text;                 /* The text of its whole cell. */
     const struct marked_pupil *pupil; /* NULL: the pupil of the table. */
     const char *subject;              /* As the file writes it. NULL: the subject of the table. */
     uint32_t day;                     /* 0 for a final mark. */
-    struct value_period period;       /* Of a final mark. Zero: the period of the table. */
+    struct value_period period;       /* For a final mark. Zero: the period of the table. */
     unsigned weight;                  /* 0 if the table gives none. */
     const char *work;                 /* What the table calls the work, «к/р»; mostly "". */
     /* Either a mark, or an attendance code. The other is UNSPECIFIED. */
     Zhurnal__V1__MarkKind kind;
     unsigned number;
     Zhurnal__V1__AttendanceCode attendance;
-    Zhurnal__V1__AbsenceReason reason; /* Of «Б», «УП» and «НП». */
+    Zhurnal__V1__AbsenceReason reason; /* Set for «Б», «УП» and «НП». */
 };
 
 /* A number that is no mark. `text` is NULL if there is none. */
@@ -46,26 +46,25 @@ struct marks_table {
     struct walk *walk;
     /* The caller may change these three. */
     uint32_t year_begins; /* The first day of the school year: it gives "02.09" its year. */
-    unsigned month;       /* Of the first day, if the header has only its number. It may be 0. */
+    unsigned month;       /* The first day's month, if the header has only its number; or 0. */
     bool keeps_month;     /* A day that is smaller than the one before it begins no month. */
     /* What the header leaves open. */
-    bool needs_month;          /* It does not name the month of its first day. */
+    bool needs_month;          /* The header does not name the month of its first day. */
     bool has_odd_months;       /* The days restart where the header names no next month. */
-    bool has_uncertain_finals; /* A person has marked cells that have no day and no period over
-                                  them. */
+    bool has_uncertain_finals; /* The user has marked cells with no day or period above them. */
     bool repeats_finals; /* A row has several equal marks with no day and no period over them. */
     bool has_days, has_days_in_rows, has_subjects_in_rows;
     struct listed_mark *at;
     size_t count, room;
-    /* For each column, a 0 or a decimal such as "4,33". Their cells stay untaken, without a note.
-     */
+    /* For each column, a 0 or a decimal such as "4,33". Such cells are not read, and get no
+     * note. */
     struct odd_number *odd;
 };
 
 /* Whether the sheet looks like a table of marks, and not like a list of people. It adds no note. */
 bool marks_list_fits(const struct sheet *sheet, struct notes *notes);
 
-/* Whether it has marks with the pupils over the columns. Only a person can mark that up. */
+/* Whether the sheet has marks with pupils above the columns. Only the user can mark that up. */
 bool marks_list_is_turned(const struct sheet *sheet);
 
 /* Returns how a sign among marks is read until the user answers: a mark or an absence, an answer of

@@ -25,8 +25,8 @@ struct place {
 
 enum note_kind {
     NOTE_NOT_READ, /* A file, sheet, column or row was left out. */
-    NOTE_WARNING,  /* It was read, but a person should look at it. */
-    NOTE_FAULT,    /* It cannot be read. Nothing may be recorded. */
+    NOTE_WARNING,  /* The data was read, but the user should check it. */
+    NOTE_FAULT,    /* The data cannot be read. Nothing may be recorded. */
     NOTE_KINDS
 };
 
@@ -46,10 +46,10 @@ struct notes {
     enum note_language language;
     struct note *at;
     size_t count, room;
-    size_t counts[NOTE_KINDS]; /* Also those that were not kept. */
+    size_t counts[NOTE_KINDS]; /* Includes the notes that were not kept. */
     struct formatted_text {
         const char *text, *format;
-    } recent[NOTES_RECENT]; /* The last ones, for notes_pattern(). */
+    } recent[NOTES_RECENT]; /* The last formatted texts, for notes_pattern(). */
     size_t formatted;
 };
 
@@ -61,14 +61,14 @@ void notes_init(struct notes *notes, struct arena *arena, enum note_language lan
 void notes_add(struct notes *notes, enum note_kind kind, struct place place, const char *format,
     ...) __attribute__((format(printf, 4, 5)));
 
-/* STATUS_OK, STATUS_INVALID if there is an error, or the status of the arena if it is used up. */
+/* Returns STATUS_OK, STATUS_INVALID after an error, or the arena's status if it is used up. */
 int notes_status(const struct notes *notes);
 
 /* Formats a text in the arena, as it is. Returns NULL if the arena is used up. */
 char *notes_format_list(struct notes *notes, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
-/* What this note shares with all that say the same about other things: its format. "%s" only passes
- * a text on, so then it is the format from which that text was just made, or else the text. */
+/* Returns the pattern by which similar notes are grouped: the note's format. If the format is just
+ * "%s", it is the format from which the text was just made, or else the text itself. */
 const char *notes_pattern(const struct notes *notes, const char *format, const char *text);
 
 /* The next four return "" if the arena is used up. */
@@ -76,12 +76,12 @@ const char *notes_pattern(const struct notes *notes, const char *format, const c
 /* Formats a text in the arena. Bytes that are not UTF-8 are left out. */
 const char *notes_format(struct notes *notes, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* The text, or its first 60 characters and "…": for quoting a cell. */
+/* Shortens a cell's text for quoting: returns the text, or its first 60 characters and "…". */
 const char *notes_excerpt(struct notes *notes, const char *text);
 /* English: `users.csv:7`, `users.csv:7, column C`, `list.xlsx, sheet "5А", cell C7`.
  * Russian: «users.csv, строка 7, столбец C», «list.xlsx, лист "5А", ячейка C7». */
 const char *notes_place(struct notes *notes, struct place place);
-/* "C7". A row or a column that is 0 is left out. */
+/* Formats a cell's reference, such as "C7". A row or a column that is 0 is left out. */
 const char *notes_reference(struct notes *notes, uint32_t row, uint32_t column);
 
 /* Reads "C7", "C" or "7", and returns what follows it. A part that it lacks is not changed. */

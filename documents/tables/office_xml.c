@@ -16,19 +16,19 @@ struct office {
     /* A style may hide a sheet or a text. This lists such styles as "|ta2||T3|". */
     char style[128], hiding_styles[2048];
     unsigned depth;
-    unsigned skipped_depth; /* Of the element that is being skipped, or 0. */
-    unsigned cell_depth;    /* Of the cell or paragraph that is being read, or 0. */
-    unsigned text_depth;    /* Of the element whose text belongs to the cell, or 0. */
+    unsigned skipped_depth; /* The depth of the element that is being skipped, or 0. */
+    unsigned cell_depth;    /* The depth of the cell or paragraph that is being read, or 0. */
+    unsigned text_depth;    /* The depth of the element that has the cell's text, or 0. */
     struct buffer text;
     char value[CELL_NUMBER_SIZE]; /* The value, if the text is only its formatted form. */
     bool is_iso;                  /* The text is a date with a time. */
-    bool has_picture;             /* Or a formula, within a cell of a table. */
+    bool has_picture;             /* A table's cell has a picture or a formula. */
     uint32_t next_row, row_repeat;
     uint32_t column, width, repeat;
-    /* Only for Word. The depths are those of open elements, or 0. */
+    /* These fields are only for Word. The depths are those of open elements, or 0. */
     unsigned row_depth, run_depth;
-    unsigned style_depth;  /* Of the properties of a paragraph. */
-    bool is_in_letters;    /* Other elements have positions, formulas and indents as their text. */
+    unsigned style_depth;  /* The depth of a paragraph's properties. */
+    bool is_in_letters;    /* In <t>. Other elements have positions, formulas or indents as text. */
     bool is_row_deleted;   /* The next row takes its place. */
     bool is_break_deleted; /* The next paragraph continues this one. */
     bool is_paragraph_hidden, is_run_hidden;
@@ -94,7 +94,7 @@ static int repeat_row(struct office *o)
 static void take_value(struct office *o, const struct xml_element *element)
 {
     const char *day = xml_attribute(element, "date-value");
-    const char *time = xml_attribute(element, "time-value"); /* PT08H30M00S */
+    const char *time = xml_attribute(element, "time-value"); /* Such as "PT08H30M00S". */
     const char *number = xml_attribute(element, "value");
     if (day[0] != '\0') {
         (void)cell_number_of_iso(day, o->value);
@@ -167,7 +167,7 @@ static int begin_within_cell(struct office *o, const struct xml_element *element
         return reader_collect(o->reader, &o->text, "-", 1);
     }
     if (o->depth != o->cell_depth + 2) {
-        return STATUS_OK; /* The cells of a table within this cell change nothing of its shape. */
+        return STATUS_OK; /* A table nested in this cell does not change the cell's shape. */
     }
     if (IS(name, "hMerge") && !IS(xml_attribute(element, "val"), "restart") && o->column > 0) {
         const uint32_t row = o->reader->row;
@@ -253,11 +253,11 @@ static void follow_word(struct office *o, const struct xml_element *element)
     } else if (IS(name, "Choice")) {
         o->size_before_choice = o->text.size;
     } else if (IS(name, "Fallback") && o->text.size > o->size_before_choice) {
-        o->skipped_depth = o->depth; /* It has the same text again, for older programs. */
+        o->skipped_depth = o->depth; /* It repeats the text for older programs. */
     }
 }
 
-/* Remarks, footnotes, descriptions of pictures, and the text before a tracked change. */
+/* Whether the element is a remark, a footnote, a picture's description, or text before a change. */
 static bool is_beside_text(const char *name)
 {
     return IS(name, "annotation", "Comment", "note", "desc", "title", "binary-data", "rt",

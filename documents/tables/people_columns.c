@@ -1,4 +1,4 @@
-/* What the columns of a list of people mean: by their headings, or else by what they hold. */
+/* Detects what the columns of a list of people mean: by their headings, or else by contents. */
 #include "documents/tables/people_private.h"
 
 #include <ctype.h>
@@ -7,7 +7,7 @@
 
 enum { SAMPLE_ROWS = 200, REST_SIZE = 512 };
 
-/* The names are what remains of a heading without the words that say whose column it is. */
+/* These names are matched after words such as «матери» have been removed from the heading. */
 static const struct table_field fields[PEOPLE_FIELDS] = {
     [PEOPLE_NAME] = {"name", "ФИО",
         "ф|фи|фамилия имя|фамилия имя отчество|имя фамилия|имя отчество фамилия|полное имя|"
@@ -64,7 +64,7 @@ int people_field_of(const char *heading)
     char rest[REST_SIZE] = "";
     bool is_of_parent = false;
     bool is_of_somebody = false;
-    /* «ФИО матери, место работы, телефон» */
+    /* A heading may list more after the name, as in «ФИО матери, место работы, телефон». */
     bool has_more = value_is(heading, "фио*") && value_has(heading, PEOPLE_PARENT_WORDS);
     int field = field_named(heading, true);
     for (size_t size = 0;
@@ -140,7 +140,7 @@ static bool has_only_years(const struct table *table, size_t column)
     return years > 0;
 }
 
-/* A second date of birth, behind a parent, is the parent's. A year alone is no date. */
+/* A second date of birth, after a parent's column, is the parent's. A year alone is not a date. */
 static void settle_dates(struct table *table)
 {
     bool has_date = false;
@@ -159,7 +159,7 @@ static void settle_dates(struct table *table)
     }
 }
 
-/* A heading may mean another thing beside the others. */
+/* Corrects the fields of headings whose meaning depends on the other columns. */
 static void settle_headings(struct table *table)
 {
     size_t names = 0;
@@ -195,7 +195,7 @@ static void settle_headings(struct table *table)
     }
 }
 
-/* Other tables have such headings too, so they count only beside the names of people. */
+/* Headings of telephones and groups occur in other tables too, so they count only beside names. */
 static void settle_rest(struct table *table)
 {
     const bool has_parents =
@@ -243,7 +243,7 @@ void people_read_groups(struct people_reading *r, size_t row, struct listed_pers
     }
 }
 
-/* ---- by what they hold ---- */
+/* ---- by contents ---- */
 
 enum content {
     CONTENT_OTHER,
@@ -264,7 +264,7 @@ static enum content content_of_cell(const char *text, bool is_alone)
     if (value_date(text, &(struct value_dates){0}, &day) != VALUE_DATE_WRONG) {
         return CONTENT_DATE;
     }
-    /* A bare number is rather the number of the row. */
+    /* A bare number is more probably the number of the row than a class. */
     if (value_class(text, &title) && title.letter[0] != '\0' && strlen(title.letter) <= 4) {
         return CONTENT_CLASS;
     }
@@ -284,7 +284,7 @@ static enum content content_of_cell(const char *text, bool is_alone)
     return CONTENT_NAME;
 }
 
-/* What most cells of the column hold. Titles have one cell, and so do not count in a wide table. */
+/* Returns what most cells of the column contain. A wide table's titles of one cell are ignored. */
 static enum content content_of(const struct table *table, size_t column)
 {
     const struct sheet *sheet = table->sheet;
@@ -306,7 +306,7 @@ static enum content content_of(const struct table *table, size_t column)
                 people_is_in_capitals(text) && !people_has_sign_of_name(text);
         }
     }
-    /* The menu of a site: «ГОСТЕВАЯ КНИГА». */
+    /* Texts such as «ГОСТЕВАЯ КНИГА» come from the menu of a web site, and are not names. */
     if (3 * labels > 2 * counts[CONTENT_NAME]) {
         return CONTENT_OTHER;
     }
@@ -353,7 +353,7 @@ static void guess_name(
     }
 }
 
-/* A second column of names may also continue the list of pupils, or name their teacher. */
+/* Whether the column has the pupils' relatives, rather than more pupils or their teacher. */
 static bool holds_kin(const struct table *table, size_t column)
 {
     char surnames[2][PIECE_SIZE];
@@ -407,7 +407,7 @@ size_t people_name_column(const struct table *table)
 
 void people_columns_settle(struct table *table, struct notes *notes)
 {
-    /* A chosen order is applied at the end. Until then the column is one of names like any. */
+    /* The chosen word order is applied at the end. Until then the column has ordinary names. */
     for (size_t column = 0; column < table->sheet->width; column++) {
         int *field = &table->fields[column];
         *field = *field == PEOPLE_GIVEN_FIRST ? PEOPLE_NAME : *field;

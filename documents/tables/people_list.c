@@ -11,7 +11,7 @@ enum { HASHES = 1 << 14, ALIKE_MAX = 64 };
 
 /* ---- titles and totals ---- */
 
-/* A sheet is often copied from that of another class, with its title. */
+/* Compares the title's class with the sheet's name, as sheets are often copied with the title. */
 static void check_title(struct people_reading *r, size_t row)
 {
     struct class_title named;
@@ -70,7 +70,7 @@ const char *people_next_piece(const char *text, const char *separators, char pie
     return text[size] != '\0' ? text + size + 1 : NULL;
 }
 
-/* «Завуч, учитель химии». «Учитель физики, химии» has a piece that is no role. */
+/* Parses roles such as «Завуч, учитель химии». A piece may be no role: «Учитель физики, химии». */
 static uint32_t roles_of(const char *text)
 {
     char piece[PIECE_SIZE];
@@ -336,7 +336,7 @@ static void read_table(struct people_reading *r, const struct found_table *found
     }
 }
 
-/* «ФИО | Подпись» beside another list names those who sign it. */
+/* Whether the table, like «ФИО | Подпись», only names the people who sign another list. */
 static bool has_signatures(const struct table *table, const struct header *header)
 {
     bool is_signed = false;

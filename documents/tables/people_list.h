@@ -33,10 +33,10 @@ struct listed_group {
 };
 
 struct listed_person {
-    struct place place; /* Of the name. */
+    struct place place; /* The place of the name. */
     struct person_name name;
     const char *id; /* From a column such as sourcedId, never a row's number; "" if none. */
-    /* 0 if the list has none. The date is valid, but it is not checked whether it suits a pupil. */
+    /* The date of birth, or 0. It is a valid date, but may not suit a pupil. */
     uint32_t born;
     struct place born_place;
     uint32_t roles; /* A bit 1 << role for each Zhurnal__V1__Role. At least one is set. */
@@ -47,14 +47,14 @@ struct listed_person {
     /* The texts of the pupil's rows that are not read, and may say who must not read the diary.
      * NULL if there are none. */
     const char *remark;
-    uint64_t phones[LISTED_PHONES_MAX]; /* Of the family, without the country. The rest are 0. */
+    uint64_t phones[LISTED_PHONES_MAX]; /* The family's, without country code. Unused: 0. */
     struct listed_group *groups;
     size_t earlier; /* Private: 1 + the index of the last person before with the same hash. */
 };
 
 struct people_options {
     uint32_t today;
-    /* For people whose role neither a column nor a title gives. ROLE_UNSPECIFIED means pupils. */
+    /* The role of people for whom no column or title gives one. ROLE_UNSPECIFIED means pupils. */
     Zhurnal__V1__Role role;
     bool has_groups; /* A caption such as «Группа 1» gives its pupils that group. */
     struct finder_options finder; /* Its class is that of pupils whose class the list lacks. */
@@ -68,7 +68,7 @@ struct people_options {
 struct people_list {
     struct listed_person *at;
     size_t count, room;
-    bool has_parents; /* Some sheet has a column for them, even an empty one. */
+    bool has_parents; /* Some sheet has a column of parents, even an empty one. */
     /* For the screen of columns: how the first list of each sheet is understood. */
     struct table *tables;
     size_t table_count, table_room;

@@ -1,5 +1,5 @@
-/* The names of a list of people. Whether the given name comes first is decided once, for the whole
- * column. */
+/* Reads the names of a list of people. Whether the given name comes first is decided once, for the
+ * whole column. */
 #include "documents/tables/people_private.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* The parents in a row of a list of people. */
+/* Reads the parents in a row of a list of people. */
 #include "documents/tables/people_private.h"
 #include "proto/words/fold.h"
 
@@ -149,8 +149,8 @@ static bool looks_like_name(
             (has_surname && strlen(name->given) > strlen("ООО")));
 }
 
-/* Of one cell only the first text that may be a name becomes a question, and only if no name comes
- * before it: places of work and addresses follow. The pupil is read in any case. */
+/* In one cell, only the first text that may be a name causes a question, and only if no name comes
+ * before it: later texts are workplaces and addresses. The pupil is read in any case. */
 static void take_parent(struct people_reading *r, struct listed_person *person,
     struct listed_parent parent, enum person_name_result result, const char *text)
 {
@@ -211,7 +211,7 @@ static void read_parent_cell(struct people_reading *r, size_t row, size_t column
     const char *whole = sheet_spread(r->sheet, row, column);
     size_t words = person_name_words(whole);
     bool is_one = words > 0 && words <= 3;
-    size_t first = person->parent_count; /* Of the parents who were named last. */
+    size_t first = person->parent_count; /* The index of the parents who were named last. */
     for (const char *text = is_one ? whole : sheet_lines(r->sheet, row, column); text != NULL;) {
         text = people_next_piece(text, is_one ? "" : ",;/\n", piece);
         const char *rest = value_is_none(piece) ? "" : only_name(piece, buffer);
@@ -234,7 +234,7 @@ static void read_parent_cell(struct people_reading *r, size_t row, size_t column
     }
 }
 
-/* The given name and the patronymic of a parent are those up to the next surname. */
+/* Returns a parent's given name or patronymic, from the columns up to the next parent's surname. */
 static const char *parent_part(
     const struct people_reading *r, size_t row, size_t surname, int field)
 {

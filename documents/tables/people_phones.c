@@ -6,17 +6,17 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Whom a heading, or the words beside a number, name. */
+/* The owner of a number, as a heading or the words beside the number name them. */
 enum { MOTHER = 1, FATHER = 2, FIRST = 4, SECOND = 8, STRANGER = 16 };
 
 struct phone_cell {
     struct people_reading *r;
     struct listed_person *child;
     struct place place;
-    bool is_column;     /* It is in a column of telephones. */
-    unsigned named;     /* By its heading. */
+    bool is_column;     /* The cell is in a column of telephones. */
+    unsigned named;     /* The owner that its heading names. */
     size_t first, end;  /* The parents who get a number if nothing names its owner. */
-    size_t plain_count; /* How many such numbers it has had. */
+    size_t plain_count; /* How many numbers without a named owner it has had. */
 };
 
 void people_add_phone(struct listed_person *person, uint64_t phone)
@@ -51,7 +51,7 @@ static unsigned named_between(const char *begin, const char *end)
     return named_by(words);
 }
 
-/* «Телефон матери», «Родитель 2» */
+/* Returns the owner that a heading such as «Телефон матери» or «Родитель 2» names. */
 static unsigned named_by_heading(const char *heading)
 {
     const unsigned named = named_by(heading);
@@ -61,7 +61,7 @@ static unsigned named_by_heading(const char *heading)
     return value_has(heading, "1|перв*") ? FIRST : value_has(heading, "2|втор*") ? SECOND : 0;
 }
 
-/* SHEET_WHOLE: the parent is in another row than the cell. */
+/* Returns the parent's column, or SHEET_WHOLE if the parent is in another row than the cell. */
 static size_t column_of(const struct phone_cell *cell, const struct listed_parent *parent)
 {
     const struct sheet *sheet = cell->r->sheet;
@@ -191,7 +191,7 @@ void people_read_phones(struct people_reading *r, size_t row, struct listed_pers
             .place = sheet_place(r->sheet, row, column),
             .is_column = true,
             .named = named_by_heading(heading),
-            .plain_count = value_has(heading, "2") ? 1 : 0}; /* «Телефон 2» */
+            .plain_count = value_has(heading, "2") ? 1 : 0}; /* As in «Телефон 2». */
         if (from != SHEET_WHOLE) {
             choose_parents(&cell, from, column);
         } else if (value_has(heading, PEOPLE_PARENT_WORDS)) {

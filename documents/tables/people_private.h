@@ -27,7 +27,7 @@ enum people_field {
     PEOPLE_FIELDS
 };
 
-/* For value_has(). */
+/* Lists of words for value_has(). */
 #define PEOPLE_PUPIL_WORDS                                                                                                                             \
     "ученик*|учениц*|учащ*|обучающ*|ребёнок|ребёнка|дети|детей|воспитанник*|student*|pupil*|" \
     "child*"
@@ -50,7 +50,7 @@ struct people_row {
     const char *group; /* May be NULL. */
 };
 
-/* There is one for each header. */
+/* The state of reading one list. There is one for each header. */
 struct people_reading {
     struct people_list *list;
     struct table *table;
@@ -62,13 +62,13 @@ struct people_reading {
     /* For each row of the sheet: its kind for the screen, and its captions. */
     enum table_row_kind *shown;
     struct people_row *of_rows;
-    /* While the rows are sorted. */
+    /* These fields are used while the rows are classified. */
     uint32_t first_roles;
     const char *group;
     size_t last_row;
-    bool is_after_caption; /* One that names a class or a role follows the last person. */
+    bool is_after_caption; /* A caption with a class or a role follows the last person. */
     struct value_dates dates;
-    /* Of the table that is being read. */
+    /* These fields describe the table that is being read. */
     struct class_title class_title;
     uint32_t roles;
     bool carries_class; /* Each class is named only in its first row. */
@@ -76,7 +76,7 @@ struct people_reading {
     size_t rows, rows_since_total;
     bool has_unread_parent; /* In the current row. A telephone there may be that parent's. */
     enum people_others others;
-    bool signs;           /* The people of this list only sign another. */
+    bool signs;           /* This list only names the people who sign another list. */
     bool is_after_leaver; /* The last person above has left. */
 };
 
@@ -87,7 +87,7 @@ int people_field_of(const char *heading);
 /* Guesses the columns that no heading and no choice specifies. */
 void people_columns_settle(struct table *table, struct notes *notes);
 
-/* The column of the whole name or of the surname, or SHEET_WHOLE. */
+/* Returns the column of the whole name or of the surname, or SHEET_WHOLE. */
 size_t people_name_column(const struct table *table);
 
 /* Adds what the row has in the columns of groups. */
@@ -99,10 +99,10 @@ void people_read_groups(struct people_reading *r, size_t row, struct listed_pers
 bool people_has_sign_of_name(const char *text);
 /* Turns PEOPLE_NAME into PEOPLE_GIVEN_FIRST if a choice, the heading or the names say so. */
 void people_settle_order(struct table *table, struct notes *notes);
-/* person_name_split() for a cell of one of these two fields. */
+/* Calls person_name_split() for a cell whose field is PEOPLE_NAME or PEOPLE_GIVEN_FIRST. */
 enum person_name_result people_split_name(
     struct notes *notes, int field, const char *text, struct person_name *name);
-/* Returns false after an error. `text` is of the column of names. */
+/* Reads the row's name from `text`, its cell among the names. Returns false after an error. */
 bool people_read_name(
     struct people_reading *r, size_t row, const char *text, struct person_name *name);
 
@@ -118,7 +118,7 @@ bool people_read_class(
 
 bool people_is_same_name(const struct person_name *a, const struct person_name *b);
 bool people_is_in_capitals(const char *text);
-/* «Горский» and «Горская». */
+/* Whether two surnames are forms of the same one, like «Горский» and «Горская». */
 bool people_is_kin(const char *surname, const char *other);
 /* Adds the parents, telephones and groups of another row of the same pupil. */
 void people_take_over(
@@ -142,7 +142,7 @@ void people_sort_rows(struct people_reading *r, enum table_row_kind *kinds);
 /* Takes a date of birth and a class from the end of a typed line: «Иванов Иван 01.02.2015 5А». */
 const char *people_cut_line(
     struct people_reading *r, const char *text, const char **born, const char **class_text);
-/* «Группа 1», «2-я подгруппа» */
+/* Whether the text names a group, like «Группа 1» or «2-я подгруппа». */
 bool people_names_group(const char *text);
 /* Whether the text has words that no name has. */
 bool people_is_sentence(const char *text);

@@ -11,7 +11,7 @@
 
 /* ---- headings ---- */
 
-/* Only the plural counts: «Учитель: Лапина В. С.» may be above a list of pupils. */
+/* Only plurals count as roles: «Учитель: Лапина В. С.» may be above a list of pupils. */
 static uint32_t roles_in_title(const char *text)
 {
     if (value_has(text, PEOPLE_PUPIL_WORDS)) {
@@ -207,7 +207,7 @@ static bool has_parent(const struct people_reading *r, size_t row)
     return false;
 }
 
-/* «5А класс | | кл. рук. Лапина В. С.», «5Б класс | 20 чел.», «Класс: 6а | Кл. руководитель: …» */
+/* Finds a heading of several cells: «5А класс | | кл. рук. Лапина В. С.», «5Б класс | 20 чел.». */
 static bool is_wide_heading(struct people_reading *r, size_t row, size_t first)
 {
     struct class_title class_title;
@@ -268,7 +268,7 @@ static enum table_row_kind kind_of(struct people_reading *r, size_t row)
     bool is_title = people_is_sentence(name) || roles_in_title(text) != 0 ||
         (person_name_words(name) == 0 && title_has_usual_subject(name) &&
             !people_has_sign_of_name(name));
-    /* «Кадетский взвод» above the header of the next table */
+    /* A text like «Кадетский взвод» above the header of the next table is a title. */
     is_title = is_title ||
         (row + 1 < r->sheet->row_count && r->table->kinds[row + 1] == TABLE_HEADER &&
             person_name_words(name) < 2);
@@ -358,7 +358,7 @@ static bool keeps_class(const struct people_reading *r, size_t row, const char *
                 value_number(first, &numbers[1]) && numbers[1] == numbers[0] + 1));
 }
 
-/* A heading that names neither a class nor a role is shown as not read, but the finder gets it. */
+/* A heading without a class or a role is shown as not read, but is still passed to the finder. */
 static void take_heading(
     struct people_reading *r, size_t row, enum table_row_kind *kinds, bool is_open)
 {

@@ -17,10 +17,10 @@ enum {
     STRESS = 0x301,
 };
 
-/* These follow the father's name, and belong to it. */
+/* These words follow the father's name, and belong to it. */
 #define SUFFIXES \
     "оглы|оглу|огли|углы|угли|улы|ұлы|уулу|кызы|кизи|гызы|қызы|заде|ogly|oglu|kyzy|qizi|uulu"
-/* These belong to the word after them, if they are written with small letters. */
+/* These words belong to the word after them, if they are written with small letters. */
 #define PREFIXES "де|ди|да|дю|ла|ле|фон|ван|дер|аль|эль|ибн|бен|бин|de|di|da|van|von|der|al|el|bin"
 
 struct word {
@@ -153,7 +153,7 @@ static void end_word(struct name_words *words, struct word *word, bool keeps_pre
 
 /* ---- the words of a text ---- */
 
-/* "12. ", "12) " and "12 ", but not the 1 of «1иса». */
+/* Skips a row's number such as "12. ", "12) " or "12 ", but not the 1 of «1иса». */
 static const char *skip_number(const char *text)
 {
     size_t digits = strspn(text, "0123456789");
@@ -239,7 +239,7 @@ bool person_name_is_patronymic(const char *text)
 bool person_name_is_surname(const char *text)
 {
     static const char *const endings[] = {"ов", "ев", "ова", "ева", "ская", "цкая", "енко", NULL};
-    return person_name_ends(text, endings, strlen("Орл")); /* Not Яков, Лев and Ева. */
+    return person_name_ends(text, endings, strlen("Орл")); /* Excludes Яков, Лев and Ева. */
 }
 
 size_t person_name_words(const char *text)

@@ -33,7 +33,7 @@ bool person_name_is_given(const char *text)
     return false;
 }
 
-/* 2: the word is surely a surname. 1: it may be one. 0: unknown. -2: it is a given name. */
+/* Returns 2 for a certain surname, 1 for a possible one, 0 if unknown, and -2 for a given name. */
 static int weigh_surname(const char *word)
 {
     static const char *const endings[] = {

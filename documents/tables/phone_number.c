@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Numbers of digits. */
+/* The lengths of telephone numbers, in digits. */
 enum { LOCAL_MIN = 5, LOCAL_MAX = 7, NATIONAL = 10, FOREIGN_MAX = 15 };
 
 struct digits {
@@ -15,7 +15,7 @@ struct digits {
     bool is_foreign;
 };
 
-/* Editors turn a hyphen into one of several dashes. Elsewhere a dot belongs to a date. */
+/* Editors turn hyphens into various dashes. Without is_expected, a dot is taken for a date's. */
 static size_t size_of_separator(const char *text, bool is_expected)
 {
     static const char *const separators[] = {" ", "(", ")", "-", "\u2010", "\u2011", "–", "—", "−"};
@@ -54,7 +54,7 @@ static bool are_alike(const char *digits)
     return digits[strspn(digits, (char[]){digits[0], '\0'})] == '\0';
 }
 
-/* «01.09.2026» */
+/* Whether the text begins with a date such as «01.09.2026». */
 static bool is_date(const char *text)
 {
     return fnmatch("[0-3][0-9].[01][0-9].[0-9][0-9]*", text, 0) == 0;

@@ -1,4 +1,4 @@
-/* Telephone numbers as people type them. Pure; any thread. */
+/* Finds telephone numbers as people type them. Pure; any thread. */
 #ifndef DOCUMENTS_TABLES_PHONE_NUMBER_H
 #define DOCUMENTS_TABLES_PHONE_NUMBER_H
 
@@ -8,16 +8,16 @@
 enum { PHONE_NUMBER_SIZE = 24 };
 
 struct phone_number {
-    const char *begin, *end; /* In the text. */
-    /* «+7 900 123-45-67», «+375291234567» or «2-34-56». It is empty if the digits are no number. */
+    const char *begin, *end; /* Where the number is in the text. */
+    /* Like «+7 900 123-45-67», «+375291234567» or «2-34-56». Empty if the digits are no number. */
     char text[PHONE_NUMBER_SIZE];
     uint64_t key; /* The last ten digits. 0: the number is too plain to identify a family. */
 };
 
-/* Finds the first number. It passes over «8 900 000-00-00», which only fills a form. is_expected:
- * the text is meant to hold telephones, so local and mistyped numbers are found too. */
+/* Finds the first number. It skips placeholders such as «8 900 000-00-00». is_expected: the text is
+ * meant to contain telephones, so local and mistyped numbers are found too. */
 bool phone_number_find(const char *text, bool is_expected, struct phone_number *number);
-/* For the `text` of a number. */
+/* Takes the `text` of a struct phone_number. */
 bool phone_number_is_mobile(const char *text);
 
 #endif

@@ -136,8 +136,7 @@ static const char *store(struct arena *arena, const char *text, size_t size)
     return cell;
 }
 
-/* Unicode puts marks in order by a method that is slow for a long run of them. No language has one.
- */
+/* Unicode normalisation is slow for a long run of combining marks, which no language has. */
 static bool has_run_of_marks(const char *text)
 {
     enum { RUN_MAX = 30 };

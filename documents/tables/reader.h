@@ -12,7 +12,7 @@
 
 #include <zip.h>
 
-/* In bytes. Excel's cells hold 32,767 characters. */
+/* The most bytes in one cell. Excel's cells have up to 32,767 characters. */
 enum { READER_TEXT_MAX = 128 << 10 };
 
 /* Rows count from 1, and columns from 0. Both ends belong to the range. */
@@ -24,8 +24,8 @@ struct reader {
     struct workbook *book;
     struct notes *notes;
     const char *file;
-    size_t row_count;    /* Of this file. */
-    struct sheet *sheet; /* The one that is being read, or NULL. */
+    size_t row_count;    /* The rows of this file. */
+    struct sheet *sheet; /* The sheet that is being read, or NULL. */
     struct cell_range *merges;
     size_t merge_count, merge_room;
     uint32_t row; /* The row that is being read. */
@@ -43,13 +43,13 @@ static inline bool reader_begins(struct bytes content, const char *mark)
 
 /* Returns the limit, raised by WORKBOOK_LARGE_FACTOR if the workbook has is_large. */
 size_t reader_limit(const struct reader *reader, size_t limit);
-/* Adds an error about the file. The second also says how to read a file that is too large. */
+/* These add an error about the file. The second also says how to read a file that is too large. */
 int reader_fail(struct reader *reader, const char *english, const char *russian);
 int reader_too_large(struct reader *reader, const char *excess);
 int reader_damaged(struct reader *reader);
 int reader_encrypted(struct reader *reader);
 
-/* Ends the sheet before, and begins one. The name may be NULL. */
+/* Ends the previous sheet, and begins a new one. The name may be NULL. */
 int reader_sheet(struct reader *reader, const char *name, bool is_hidden);
 int reader_end_sheet(struct reader *reader);
 /* Begins a row. The numbers must rise. */
@@ -69,12 +69,12 @@ int reader_collect(struct reader *reader, struct buffer *text, const char *piece
 enum number_style { NUMBER_PLAIN, NUMBER_DATE, NUMBER_TIME };
 enum { CELL_NUMBER_SIZE = 40 };
 
-/* The style that a format of Excel has: one of its own by the id, or else by the code. */
+/* Returns the style of an Excel format: by its id if it is built in, or else by its code. */
 enum number_style cell_number_style(unsigned id, const char *code);
 /* Writes a number as workbook.h describes. Returns `out`. */
 const char *cell_number_text(
     double number, enum number_style style, bool is_1904, char out[CELL_NUMBER_SIZE]);
-/* Writes "2015-03-07T00:00:00.000" in the same way. */
+/* Writes an ISO time such as "2015-03-07T00:00:00.000" as workbook.h describes. */
 const char *cell_number_of_iso(const char *text, char out[CELL_NUMBER_SIZE]);
 
 /* ---- encoding.c ---- */
@@ -82,8 +82,8 @@ const char *cell_number_of_iso(const char *text, char out[CELL_NUMBER_SIZE]);
 /* Finds the encoding, and appends the text to `text` as UTF-8 with "\n" at the ends of lines. A NUL
  * follows it, which the size does not count. */
 int encoding_read(struct reader *reader, struct bytes content, struct buffer *text);
-/* The characters of a code page such as "CP1251"; -1 for a byte without a meaning. Returns false if
- * the system does not know the name. */
+/* Fills the table with the characters of a code page such as "CP1251", and -1 for unused bytes.
+ * Returns false if the system does not know the name. */
 bool encoding_table(const char *name, int table[256]);
 /* Returns the size of a unit of text: 1 or 2 bytes. *first is the offset of the low byte of the
  * first unit, after a byte order mark. */
@@ -93,11 +93,11 @@ size_t encoding_unit(struct bytes content, size_t *first);
 
 /* Refuses an archive that is too large when it is unpacked. Call zip_discard() after STATUS_OK. */
 int unzip_open(struct reader *reader, struct bytes content, zip_t **zip);
-/* Returns -1 if there is no such file. Letter case and the kind of slashes do not count. */
+/* Returns the file's index, or -1. Letter case and the kind of slashes are ignored. */
 zip_int64_t unzip_find(zip_t *zip, const char *name);
-/* The name in UTF-8, without control characters. Returns NULL if the arena is used up. */
+/* Returns the name in UTF-8, without control characters, or NULL if the arena is used up. */
 const char *unzip_name(struct reader *reader, zip_t *zip, zip_int64_t index);
-/* With the index -1 these two say that the file is damaged. */
+/* If the index is -1, these two report that the file is damaged. */
 int unzip_read_xml(
     struct reader *reader, zip_t *zip, zip_int64_t index, const struct xml_handler *handler);
 int unzip_read(struct reader *reader, zip_t *zip, zip_int64_t index, struct buffer *content);

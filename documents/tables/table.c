@@ -38,7 +38,7 @@ int table_field_named(const struct table_form *form, const char *heading)
     if (field != TABLE_NOT_READ || bracket == NULL || form->field_of != NULL) {
         return field;
     }
-    /* «Дата рождения (дд.мм.гггг)» */
+    /* Tries again without a remark in brackets, as in «Дата рождения (дд.мм.гггг)». */
     (void)snprintf(shorter, sizeof shorter, "%.*s", (int)(bracket - heading), heading);
     return field_by_names(form, shorter);
 }

@@ -14,8 +14,8 @@
 #include "documents/tables/workbook.h"
 
 struct table_field {
-    const char *key; /* For programs and English notes: "birthDate". It is a name too. */
-    const char *label; /* For the screen and Russian notes: «Дата рождения». It is a name too. */
+    const char *key; /* The name for programs and English notes: "birthDate". It matches too. */
+    const char *label; /* For the screen and Russian notes: «Дата рождения». It matches too. */
     const char *names; /* More names of the column, as for value_is(): "д.р.|date of birth". */
     bool repeats;      /* Several columns may have it. Otherwise a second one is an error. */
 };
@@ -23,11 +23,11 @@ struct table_field {
 struct table_form {
     const struct table_field *fields; /* A field is an index into these. */
     size_t count;
-    /* Returns the field that a heading names, or TABLE_NOT_READ. If it is NULL, the names do. */
+    /* Returns the field that a heading names, or TABLE_NOT_READ. If NULL, `fields` decide. */
     int (*field_of)(const char *heading);
 };
 
-/* What a person has chosen on the screen of columns. */
+/* The user's choice on the screen of the column mapping. */
 struct table_choice {
     const struct sheet *sheet;
     uint32_t column; /* As in struct place, from 1. 0: the choice is about a row or the sheet. */
@@ -45,7 +45,7 @@ enum table_row_kind {
     TABLE_DATA,
     TABLE_TITLE,   /* Above the header. */
     TABLE_HEADER,  /* Also its second line, a line that numbers the columns, and a repetition. */
-    TABLE_TOTAL,   /* «Итого: 145». */
+    TABLE_TOTAL,   /* A row such as «Итого: 145». */
     TABLE_HEADING, /* Names the rows below it: «5А класс». Only callers set this. */
     TABLE_OTHER,   /* A signature or a remark, or left out by choice. */
     TABLE_LINE,    /* A line such as «Вес» that is separate from the header of a grid. */
@@ -72,8 +72,8 @@ struct table {
 bool table_find(struct table *table, const struct sheet *sheet, const struct table_form *form,
     const struct table_choices *choices, struct notes *notes);
 
-/* The same for one header that the finder has found. Only the first of a sheet has the columns that
- * a person has chosen. */
+/* Like table_find(), for one header that the finder has found. The user's choices of columns apply
+ * only to the first header of a sheet. */
 bool table_of_header(struct table *table, const struct header *header,
     const struct table_form *form, const struct table_choices *choices, struct notes *notes);
 int table_field_named(const struct table_form *form, const char *heading);
@@ -81,10 +81,10 @@ int table_field_named(const struct table_form *form, const char *heading);
 bool table_has_digits(const struct sheet *sheet, size_t row);
 /* Whether the row begins with «Итого», «Всего» or the like. */
 bool table_is_total(const struct sheet *sheet, size_t row);
-/* How many cells of the row have a text of their own. *first is the column of the first. */
+/* Returns how many cells of the row have their own text. *first gets the column of the first. */
 size_t table_filled(const struct sheet *sheet, size_t row, size_t *first);
 
-/* The key that a person has chosen for a column, a row or the sheet (see SHEET_WHOLE), or NULL. */
+/* Returns the user's choice for a column, a row or the sheet (see SHEET_WHOLE), or NULL. */
 const char *table_chosen(
     const struct table_choices *choices, const struct sheet *sheet, size_t row, size_t column);
 /* Whether to read the sheet. One that is empty, hidden or left out by choice is named as not read.
@@ -92,9 +92,9 @@ const char *table_chosen(
 bool table_wants(
     const struct table_choices *choices, const struct sheet *sheet, struct notes *notes);
 
-/* The first column of a field, or SHEET_WHOLE. */
+/* Returns the first column of a field, or SHEET_WHOLE. */
 size_t table_column(const struct table *table, int field);
-/* The cell of a field, by sheet_spread(); "" if no column has the field. */
+/* Returns the field's cell, as sheet_spread() does, or "" if no column has the field. */
 const char *table_text(const struct table *table, size_t row, int field);
 struct place table_place(const struct table *table, size_t row, int field);
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 enum { WORDS_MAX = 48, NAME_WORDS = 3, FIRST_YEAR = 1990, LAST_YEAR = 2199, AUGUST = 8 };
-enum { CENTURY = 2000, SHORT_YEARS_FROM = 15 }; /* «10-11» are grades. */
+enum { CENTURY = 2000, SHORT_YEARS_FROM = 15 }; /* «10-11» means grades, not years. */
 
 static const char USUAL_SUBJECTS[] =
     "матем*|алгебра|алгебре|геометри*|русск*|рус|литерат*|чтение|англ*|немецк*|французск*|иностр*|"
@@ -25,7 +25,7 @@ static const char STAFF_WORDS[] =
 static const char SCHOOL_WORDS[] = "мбоу|маоу|гбоу|мкоу|моу|гаоу|чоу|сош|оош|муниципальн*|"
                                    "государственн*|общеобразоват*|учреждение|организация|"
                                    "министерство|департамент|управление";
-/* These say nothing of where the values of a table belong. */
+/* These words say nothing about where the values of a table belong. */
 static const char PLAIN_WORDS[] =
     "журнал*|ведомост*|сводн*|отч*|выписка|распечатка|выгрузка|экспорт|дневник*|список|таблица|"
     "лист|"
@@ -98,7 +98,7 @@ static void read_period(struct title_reading *r, size_t i)
     }
     if (value_period(pair, &period) && period.kind != 0 && period.number != 0 &&
         found->number == 0) {
-        /* In «Класс 5, четверть 1» the number is the one behind the word. */
+        /* In «Класс 5, четверть 1» the period's number is the one after the word. */
         if (!r->at[next].begins_part || !is_number(&r->at[next + 1])) {
             *found = period;
             mark_read(r, i, next + 1);
@@ -115,15 +115,15 @@ static bool is_in_date(const struct title_reading *r, size_t i)
         *r->at[i - 1].end == '.';
 }
 
-/* «2025-2026», «2025/26», «сентябрь 2025», «с 01.09.2025 по 26.10.2025», «2025 года». A single date
- * is rather the day of printing. */
+/* Reads the year of «2025-2026», «2025/26», «сентябрь 2025», «с 01.09.2025 по 26.10.2025» or «2025
+ * года». A single date is more probably the day of printing. */
 static void read_year(struct title_reading *r, size_t i)
 {
     struct title_facts *facts = &r->title.facts;
     const struct title_word *word = &r->at[i];
     const unsigned year = strlen(word->text) == 4 ? (unsigned)strtoul(word->text, NULL, 10) : 0;
     const unsigned next = (unsigned)strtoul(word[1].text, NULL, 10);
-    /* «25-26» alone, or before «уч. год» */
+    /* A short form such as «25-26» counts only if it is alone, or before «уч. год». */
     if (strlen(word->text) == 2 && next == strtoul(word->text, NULL, 10) + 1 &&
         next > SHORT_YEARS_FROM && facts->year == 0 &&
         (r->count == 2 || value_is(word[2].text, "уч|учебн*|год|года|г|гг"))) {
@@ -147,7 +147,7 @@ static void read_year(struct title_reading *r, size_t i)
     facts->year = facts->year == 0 && month != 0 ? year - (month < AUGUST) : facts->year;
 }
 
-/* «1 и 2 смены» and «1 смена; 2 смена» name none. */
+/* Reads the shift. A heading such as «1 и 2 смены» or «1 смена; 2 смена» gives none. */
 static void read_shift(struct title_reading *r, size_t i)
 {
     const size_t at = i - 1 - (i > 1 && value_is(r->at[i - 1].text, "я|ая"));
@@ -196,7 +196,7 @@ static bool is_of_name(const struct title_word *word)
         !value_is(word->text, PLAIN_WORDS) && !value_is(word->text, CLASS_WORDS);
 }
 
-/* Where the name ends that follows a word such as «Учитель». */
+/* Returns the end of the name that follows a word such as «Учитель». */
 static size_t end_of_name(const struct title_reading *r, size_t begin)
 {
     size_t end = begin;
@@ -228,7 +228,7 @@ static void read_names(struct title_reading *r, size_t i)
         }
         mark_read(r, i - (i > 0 && value_is(word[-1].text, "средняя|основная|начальная")), end);
     } else if (value_is(word->text, STAFF_WORDS)) {
-        /* «учитель математики», «директор школы» */
+        /* The job title may have a second word, as in «учитель математики» or «директор школы». */
         end += !is_of_name(word + 1) &&
             (value_is(word[1].text, USUAL_SUBJECTS) ||
                 value_is(word[1].text, "школы|лицея|гимназии"));
@@ -278,7 +278,7 @@ static void mark_known_subject(struct title_reading *r, struct title_subjects su
     }
 }
 
-/* The words that are left over form one phrase across «и» and «о». */
+/* Returns the end of a phrase of unread words, which continues across words like «и» and «о». */
 static size_t end_of_phrase(const struct title_reading *r, size_t begin)
 {
     size_t end = begin + 1;
@@ -306,7 +306,7 @@ static void read_phrase(struct title_reading *r, size_t begin, size_t end)
         title->facts.subject =
             has_known && end - begin == r->known_words ? r->known : notes_excerpt(r->notes, text);
     } else if (is_subject && value_equals(title->facts.subject, text)) {
-        return; /* «История 5А группа, История» names it twice. */
+        return; /* «История 5А группа, История» names the subject twice. */
     } else if (is_subject) {
         title->facts.subject =
             notes_excerpt(r->notes, notes_format(r->notes, "%s, %s", title->facts.subject, text));

@@ -6,7 +6,7 @@
 
 #include "documents/tables/values.h"
 
-enum { TITLE_LAST_YEAR = 1 }; /* «прошлый год» */
+enum { TITLE_LAST_YEAR = 1 }; /* The year of a heading such as «прошлый год». */
 
 /* What a heading says of the rows below it. Each part may be zero. */
 struct title_facts {
@@ -15,7 +15,7 @@ struct title_facts {
     const char *subject;
     const char *person; /* The pupil of a report, or the teacher of a timetable. */
     struct value_period period;
-    unsigned year;         /* In which the school year begins, or TITLE_LAST_YEAR. */
+    unsigned year;         /* The year in which the school year begins, or TITLE_LAST_YEAR. */
     bool is_calendar_year; /* «2026 год»: the school year may also end in it. */
     unsigned month, weekday, shift;
 };

@@ -1,4 +1,4 @@
-/* A zip in memory, by libzip. Nothing is written to a disk, so a name in it is never a path. */
+/* Reads a zip in memory, with libzip. Nothing is written to disk, so its names are never paths. */
 #include "documents/tables/reader.h"
 #include "proto/codec/guard.h"
 

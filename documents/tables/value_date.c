@@ -10,7 +10,7 @@ enum {
     MONTHS = 12,
     FIRST_YEAR = 1900,
     LAST_YEAR = 2199,
-    USUAL_YEAR = 2030, /* For a caller that names no day that is near. */
+    USUAL_YEAR = 2030, /* Used if the caller does not set value_dates.near. */
     YEARS_AHEAD = 10,
     DAYS_TO_1970 = 25569, /* Excel's number of 1 January 1970. */
     FIRST_SERIAL = 10000, /* In 1927. A smaller number is rather a year, or no date at all. */

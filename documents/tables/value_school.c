@@ -1,4 +1,4 @@
-/* The titles of classes, roles, periods and works. */
+/* Parses the names of classes, roles, periods and works. */
 #include "documents/tables/values.h"
 #include "proto/words/fold.h"
 #include "proto/words/words.h"
@@ -27,7 +27,7 @@ static bool is_one_letter(const char *word, int32_t *letter)
 
 static void set_one_letter(struct class_title *title, int32_t letter)
 {
-    /* A small Latin b does not look like В, and may stand for Б. */
+    /* A small Latin b does not look like В, and may mean Б. */
     int32_t twin = fold_twin(letter);
     twin = twin == letter && letter != 'b' ? fold_twin(utf8proc_toupper(letter))
                                            : utf8proc_toupper(twin);
@@ -105,7 +105,7 @@ enum { TITLE_WORDS_MAX = 48 };
 
 struct title_words {
     char at[TITLE_WORDS_MAX + 3][VALUE_WORD_SIZE]; /* Empty words follow the last. */
-    char before[TITLE_WORDS_MAX + 2];              /* The byte before each. */
+    char before[TITLE_WORDS_MAX + 2];              /* The byte before each word. */
     size_t count;
 };
 
@@ -123,7 +123,7 @@ static bool class_at(const struct title_words *w, size_t i, struct class_title *
     }
     bool has_letter = is_one_letter(w->at[i + 1], &letter) && letter != L'й' && letter != L'я';
     bool is_before_word = value_is(w->at[i + 1 + has_letter], CLASS_WORDS);
-    /* In «6А класс, 1 четверть» the word belongs to the number before it. */
+    /* In «6А класс, 1 четверть» the word «класс» belongs to the number before it. */
     bool is_word_taken = i >= 2 &&
         (isdigit((unsigned char)w->at[i - 2][0]) ||
             (i >= 3 && isdigit((unsigned char)w->at[i - 3][0]) &&

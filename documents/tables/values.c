@@ -35,8 +35,8 @@ static bool is_letter(int32_t c)
         category != UTF8PROC_CATEGORY_LM;
 }
 
-/* The next character that counts, folded, or 0 at the end. In a list of words, "|" and "*" count.
- */
+/* Returns the next significant character, folded, or 0 at the end. With is_list, "|" and "*"
+ * count. */
 static int32_t next_key(const char **text, bool is_list)
 {
     for (;;) {
@@ -155,7 +155,7 @@ static bool read_exponent(const char *text, unsigned *number)
 
 bool value_number(const char *text, unsigned *number)
 {
-    /* "5E1" without a point or a sign is rather a class. */
+    /* A text such as "5E1", without a point or a sign, is more probably a class. */
     if (isdigit((unsigned char)text[0]) && strpbrk(text, "eE") != NULL &&
         strpbrk(text, ".+") != NULL && text[strspn(text, "0123456789.eE+")] == '\0') {
         return read_exponent(text, number);

@@ -17,7 +17,7 @@ enum format {
     FORMAT_JSON
 };
 
-/* The name of a format that people send by mistake, or NULL. */
+/* Returns the name of an unsupported format that people send by mistake, or NULL. */
 static const char *foreign_format(struct bytes content)
 {
     static const char *const formats[][2] = {{"%PDF-", "PDF"}, {"{\\rtf", "RTF"},
@@ -193,8 +193,7 @@ static int read_member(struct reader *reader, zip_t *zip, zip_int64_t index)
     while (name > path && name[-1] != '/' && name[-1] != '\\') {
         name--;
     }
-    /* Folders, and what macOS and Excel keep beside a file, are nothing that a person has put in.
-     */
+    /* Skips folders, and the helper files of macOS and Excel, because the user did not add them. */
     if (name[0] == '\0' || strstr(path, "__MACOSX") != NULL || strncmp(name, "._", 2) == 0 ||
         strncmp(name, "~$", 2) == 0 || strcmp(name, ".DS_Store") == 0) {
         return STATUS_OK;
@@ -205,7 +204,7 @@ static int read_member(struct reader *reader, zip_t *zip, zip_int64_t index)
                 "Файл не прочитан: это не таблица"));
         return STATUS_OK;
     }
-    /* The workbooks of our own export repeat its CSV files, and would pass the limits first. */
+    /* The workbooks of our own export repeat its CSV files, and would exceed the limits first. */
     if (fnmatch("journal-*.xlsx", name, 0) == 0 && unzip_find(zip, "manifest.csv") >= 0) {
         notes_add(notes, NOTE_NOT_READ, (struct place){.file = name}, "%s",
             NOTES_IN(notes,

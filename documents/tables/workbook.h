@@ -17,7 +17,7 @@
 enum {
     WORKBOOK_FILE_MAX = 10 << 20,
     WORKBOOK_UNPACKED_MAX = 100 << 20,
-    WORKBOOK_ROWS_MAX = 50000, /* That are not empty, in all sheets of one file. */
+    WORKBOOK_ROWS_MAX = 50000, /* Counts the non-empty rows in all sheets of one file. */
     WORKBOOK_COLUMNS_MAX = 1000,
     WORKBOOK_SHEETS_MAX = 1000,
     WORKBOOK_CELLS_MAX = 5000000, /* Each row counts up to its last cell that is not empty. */
@@ -31,7 +31,7 @@ struct sheet_row {
     uint32_t number; /* As the spreadsheet shows it; in a text file, the line. From 1. */
     uint32_t count;
     const char **cells; /* None is NULL. */
-    /* NULL, or for each cell the text of the merged cell that covers it, else NULL. */
+    /* NULL, or for each cell the text of the merged cell that covers it, or NULL if none does. */
     const char **merged;
     struct markup_row *markup; /* NULL until markup_begin(). */
     bool is_hidden;
@@ -42,12 +42,12 @@ struct sheet {
     const char *name; /* NULL in a CSV file and in pasted text. */
     /* The name of the sheet, or else that of the file without folders and ending: "5А", "users". */
     const char *title;
-    const char *file_title; /* That of the file in any case. */
+    const char *file_title; /* The file's title, even if the sheet has a name. */
     bool is_hidden;
-    struct sheet_row *rows; /* Only those that are not empty. */
+    struct sheet_row *rows; /* Only the rows that are not empty. */
     size_t row_count, row_room;
-    uint32_t width; /* The largest count of a row. */
-    /* Only in a part of a sheet: see finder_part(). */
+    uint32_t width; /* The number of cells in the longest row. */
+    /* These two are set only in a part of a sheet: see finder_part(). */
     const struct sheet *whole;
     uint32_t first_column;
 };
@@ -71,7 +71,7 @@ enum workbook_form {
     WORKBOOK_XML, /* XML that is no spreadsheet, such as that of aSc Timetables: see xml.h. */
 };
 
-/* Looks only at the first bytes. */
+/* Detects the form of a file from its first bytes. */
 enum workbook_form workbook_form_of(struct bytes content);
 
 /* Adds the sheets of one file; call it for each file of a folder. `file` is only shown in notes,
@@ -87,7 +87,7 @@ const char *sheet_spread(const struct sheet *sheet, size_t row, size_t column);
 /* The same as sheet_spread(), but with "\n" where the cell has line breaks. */
 const char *sheet_lines(const struct sheet *sheet, size_t row, size_t column);
 
-/* The first row that has at least this number, or row_count. */
+/* Returns the index of the first row that has at least this number, or row_count. */
 size_t sheet_row_from(const struct sheet *sheet, uint32_t number);
 
 /* Pass SHEET_WHOLE as the row, the column or both, to name a column, a row or the sheet. */

@@ -1,6 +1,6 @@
-/* Reads xls by FreeXL. That library can crash, loop or take much memory on a damaged file, so it
+/* Reads xls with FreeXL. That library can crash, loop or take much memory on a damaged file, so it
  * runs in a child process with limits, and sends the cells through a pipe. It reads only by a path,
- * so it gets that of a file in memory. */
+ * so it gets the path of a file in memory. */
 #include "documents/tables/xls_records.h"
 
 #include <errno.h>
@@ -20,7 +20,7 @@ enum { CHILD_SECONDS = 10, CHILD_MEMORY = 256 << 20, SILENCE_MS = 120000, PIECE 
 
 enum message_kind { MESSAGE_SHEET, MESSAGE_CELL, MESSAGE_END };
 
-/* A text of `size` bytes follows it, of which the last is a NUL. */
+/* A message of the child. It is followed by a text of `size` bytes, of which the last is a NUL. */
 struct message {
     uint32_t kind, row, column, size;
 };
@@ -144,12 +144,12 @@ static _Noreturn void run_child(struct bytes content, int pipe_end)
 struct receiver {
     struct reader *reader;
     const struct xls_records *records;
-    const struct xls_sheet *sheet; /* The one that is being read, or NULL. */
+    const struct xls_sheet *sheet; /* The sheet that is being read, or NULL. */
     size_t sheet_count, next_formula;
     bool has_ended;
 };
 
-/* Our own reader has found the records whole, so FreeXL fails on what it does not know. */
+/* Our own reader found the records intact, so FreeXL failed on a variant that it does not know. */
 static int refuse_variant(const struct receiver *r)
 {
     return !r->records->is_biff8

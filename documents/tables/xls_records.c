@@ -33,7 +33,7 @@ enum record_type {
 
 #define CHAIN_END 0xFFFFFFFAU /* This and higher numbers name no sector. */
 
-/* Outside the bytes these three read zeros and nothing, so no caller has to check a size. */
+/* Out of bounds, these three return zeros or no bytes, so no caller has to check a size. */
 static uint32_t u16(struct bytes b, size_t at)
 {
     return at + 2 <= b.size ? b.data[at] | (uint32_t)b.data[at + 1] << 8 : 0;
@@ -149,7 +149,7 @@ struct walk {
     struct arena *arena;
     struct xls_records *records;
     uint32_t offsets[WORKBOOK_SHEETS_MAX]; /* Where each sheet begins. */
-    struct xls_sheet *sheet;               /* The one that the records belong to, or NULL. */
+    struct xls_sheet *sheet;               /* The sheet of the current records, or NULL. */
     unsigned depth;                        /* A chart lies within a sheet. */
     bool is_biff8, is_1904;
     uint8_t formats[FORMATS_MAX]; /* By id: 1 + the enum number_style, or 0. */
@@ -157,7 +157,7 @@ struct walk {
     size_t style_count;
 };
 
-/* A text with its length. Before BIFF8 it is in a code page, which is taken to be Windows-1251. */
+/* Reads a text after its length. Before BIFF8 it is in a code page, assumed to be Windows-1251. */
 static const char *read_text(struct walk *w, struct bytes data)
 {
     int table[256];

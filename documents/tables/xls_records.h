@@ -1,6 +1,6 @@
-/* What FreeXL leaves out of an xls file: the saved results of formulas, merged cells, and which
- * sheets and rows are hidden. Without them a cell with a formula would silently be empty. The
- * formats are [MS-CFB] and [MS-XLS]. Only this folder includes this header. Any thread. */
+/* Reads what FreeXL leaves out of an xls file: the saved results of formulas, merged cells, and
+ * hidden sheets and rows. Without them a cell with a formula would silently be empty. The formats
+ * are [MS-CFB] and [MS-XLS]. Only this folder includes this header. Any thread. */
 #ifndef DOCUMENTS_TABLES_XLS_RECORDS_H
 #define DOCUMENTS_TABLES_XLS_RECORDS_H
 
@@ -19,7 +19,7 @@ struct xls_sheet {
     size_t formula_count, formula_room;
     struct cell_range *merges;
     size_t merge_count, merge_room;
-    uint8_t hidden_rows[XLS_ROWS / 8]; /* A bit for each. */
+    uint8_t hidden_rows[XLS_ROWS / 8]; /* One bit for each row. */
 };
 
 struct xls_records {

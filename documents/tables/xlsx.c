@@ -9,7 +9,7 @@
 #include <utf8proc.h>
 
 enum { RELATIONS_MAX = 4 * WORKBOOK_SHEETS_MAX, FORMATS_MAX = 1024, STYLES_MAX = 65536 };
-/* More notes of cells would crowd out the other warnings: see NOTES_KEPT_MAX. */
+/* More comments of cells would crowd out the other warnings: see NOTES_KEPT_MAX. */
 enum { COMMENTS_MAX = 200, COMMENT_SIZE_MAX = 1000 };
 
 struct part {
@@ -26,18 +26,18 @@ struct parts {
 struct xlsx {
     struct reader *reader;
     zip_t *zip;
-    const char *folder; /* Of the workbook: "xl/". */
+    const char *folder; /* The workbook's folder, such as "xl/". */
     const char *workbook, *strings_path, *styles_path;
     struct parts relations, sheets;
     bool is_1904;
     struct buffer strings;        /* Pointers to cells. */
-    struct buffer styles;         /* A byte for each: its enum number_style. */
+    struct buffer styles;         /* One byte for each style: its enum number_style. */
     uint8_t formats[FORMATS_MAX]; /* By id: 1 + the enum number_style, or 0. */
-    struct buffer fonts;          /* A byte for each: whether it strikes out. */
+    struct buffer fonts;          /* One byte for each font: whether it strikes out. */
     struct buffer struck;         /* The same for each style. */
     bool in_cell_styles, in_fonts;
     bool row_is_struck;        /* A cell of this row was named as struck out. */
-    const char *comments_path; /* Of the sheet that is being read, or "". */
+    const char *comments_path; /* The current sheet's comments, or "". */
     struct place comment_place;
     size_t comment_count;
     /* The string or cell that is being read. */
@@ -235,7 +235,7 @@ static int on_string_end(void *context, const char *name)
 
 /* ---- a sheet ---- */
 
-/* The reader counts columns from 0. */
+/* Parses a reference such as "C7". It makes the column count from 0, as the reader does. */
 static const char *read_reference(const char *text, uint32_t *row, uint32_t *column)
 {
     *row = *column = 0;

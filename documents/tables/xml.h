@@ -24,15 +24,15 @@ struct xml_handler {
     void *context;
 };
 
-/* "" if the element has no such attribute. */
+/* Returns the attribute's value, or "" if the element has no such attribute. */
 const char *xml_attribute(const struct xml_element *element, const char *name);
 
 /* Returns STATUS_OK, the status of a handler, or another status after a NOTE_FAULT. */
 int xml_read(
     const char *file, struct bytes content, const struct xml_handler *handler, struct notes *notes);
 
-/* The same for a document that comes in pieces. `next` fills the buffer and sets *size, to 0 at the
- * end. It returns STATUS_OK, or a status that ends the reading. */
+/* The source for xml_read_from(), which reads a document in pieces. `next` fills the buffer and
+ * sets *size, to 0 at the end. It returns STATUS_OK, or a status that ends the reading. */
 struct xml_source {
     int (*next)(void *context, uint8_t *buffer, size_t room, size_t *size);
     void *context;

@@ -1,6 +1,6 @@
 #include "documents/tables/lessons/lesson_times.h"
 
-/* Starts that are closer than this are of one lesson, on days with different bells. */
+/* Starting times that are closer than this are the same lesson, on days with different bells. */
 enum { LESSON_MINUTES_MIN = 25 };
 
 bool lesson_times_is_break(const char *text)
@@ -23,7 +23,7 @@ static bool is_start(const struct sheet *sheet, size_t row, size_t column)
         markup_role_at(sheet, row, column - 1) != AS_TIME;
 }
 
-/* Whether the table has breaks and no lesson in this row or column. The other is SHEET_WHOLE. */
+/* Whether this row or column has breaks and no lesson. One of `row` and `column` is SHEET_WHOLE. */
 static bool has_only_breaks(const struct found_table *table, size_t row, size_t column)
 {
     const size_t count = row == SHEET_WHOLE ? table->end - table->begin : table->sheet->width;
@@ -87,7 +87,7 @@ void lesson_times_find(struct lesson_times *times, const struct walk *walk)
     }
 }
 
-/* The walk gives no time that is between two lessons, and of two times it gives the end. */
+/* walk_heading() is not enough: it misses a time between two lessons, and of two gives the end. */
 static const char *time_of(const struct walk *walk, size_t column)
 {
     const struct walk_heading *heading = walk_heading(walk, AS_TIME, column);

@@ -8,9 +8,9 @@
 enum { LESSON_TIMES_MINUTES = 24 * 60 };
 
 struct lesson_times {
-    uint8_t slots[LESSON_TIMES_MINUTES]; /* By the minute at which a lesson starts. */
+    uint8_t slots[LESSON_TIMES_MINUTES]; /* A lesson's number, by its starting minute. */
     unsigned count;
-    struct place place; /* Of the first time. */
+    struct place place; /* The place of the first time. */
 };
 
 /* Call it after walk_begin(). The count is 0 if the table has numbers, or no times. */

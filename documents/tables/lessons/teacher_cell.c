@@ -6,7 +6,7 @@
 
 enum { LETTER_SIZE = sizeof "А" - 1 };
 
-/* The size of the letter that the text begins with, if it is a word and no initial. Otherwise 0. */
+/* Returns the size of the text's first letter if that is a whole word and no initial, or else 0. */
 static size_t lone_letter_size(const char *text)
 {
     char word[VALUE_WORD_SIZE];
@@ -26,7 +26,7 @@ static bool add_class(struct cell_classes *classes, unsigned grade, const char *
     return is_added;
 }
 
-/* «10ИТ» may be one class, so only the first letters of the alphabet, in its order, are several. */
+/* «10ИТ» may be one class, so only consecutive early letters, like «абв», are several classes. */
 static bool is_run_of_letters(const char *word)
 {
     static const char small[] = "абвгде";
@@ -64,7 +64,7 @@ static const char *take_classes(const char *text, struct cell_classes *classes)
     return text + (strncmp(text, "»", strlen("»")) == 0 ? strlen("»") : strspn(text, "\""));
 }
 
-/* Behind «5А» these may be more classes: «-В», « Б В», « и 5Б», « Химия / 6Б Физика». */
+/* Whether the text after «5А» may be more classes: «-В», « Б В», « и 5Б», « Химия / 6Б Физика». */
 static bool may_name_class(const char *rest, unsigned grade)
 {
     const char *first = rest + strspn(rest, " -,+/");
@@ -97,7 +97,7 @@ const char *teacher_cell_classes(const char *text, struct cell_classes *classes)
         const size_t count = classes->count;
         const char *next = strchr(rest, sign) + 1;
         next = take_classes(next + strspn(next, " "), classes);
-        /* A list has one sign throughout, so «5А, с/з» is a class with its room. */
+        /* A list of classes has one separator, so «5А, с/з» is a class with its room. */
         if (next == NULL || (*next == '/' && sign != '/')) {
             classes->count = count;
             break;

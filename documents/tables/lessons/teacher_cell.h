@@ -1,5 +1,5 @@
-/* What a cell says in a grid of teachers: «5А Алгебра», «8 Ч,Ш,Э (алг)».
- * Memory and threads: see documents/tables/notes.h. */
+/* Parses a cell of a grid of teachers, such as «5А Алгебра» or «8 Ч,Ш,Э (алг)». Memory and threads:
+ * see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_LESSONS_TEACHER_CELL_H
 #define DOCUMENTS_TABLES_LESSONS_TEACHER_CELL_H
 
@@ -10,12 +10,12 @@ struct cell_classes {
     size_t count;
 };
 
-/* «5А», «5А, 6Б», «8 ш/ц», «5аб». Returns the rest of the text. Returns NULL if it begins with no
- * class, and then the count is 0, or if it is not clear which classes it names. */
+/* Parses leading classes: «5А», «5А, 6Б», «8 ш/ц», «5аб». Returns the rest of the text. Returns
+ * NULL if the text begins with no class (then the count is 0), or if its classes are unclear. */
 const char *teacher_cell_classes(const char *text, struct cell_classes *classes);
 
-/* Reads that rest into an empty cell, as timetable_cell_read_as() does. `subject` is the teacher's,
- * or "". A remark such as «(алг)» is added to it. */
+/* Reads the text after the classes into an empty cell, as timetable_cell_read_as() does. `subject`
+ * is the teacher's subject, or "". A remark such as «(алг)» is added to it. */
 void teacher_cell_read(struct timetable_cell *cell, const char *rest, const char *split,
     const char *subject, struct notes *notes);
 

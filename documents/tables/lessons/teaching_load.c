@@ -1,5 +1,5 @@
-/* A teaching load (нагрузка, тарификация): a row has a teacher and a subject. Its classes are in
- * one cell, or above the columns that have its hours. */
+/* Reads a teaching load (нагрузка, тарификация). Each row has a teacher and a subject. Its classes
+ * are in one cell, or above the columns that have its hours. */
 #include "documents/tables/lessons/timetable_list.h"
 
 #include <stdlib.h>
@@ -163,7 +163,7 @@ static bool read_classes(struct timetable_list *list, const char *at, struct lis
     return is_read;
 }
 
-/* A value is the hours of the class that applies to it. Without such a class it names classes. */
+/* A value below a class is its hours. A value that has no class heading is a list of classes. */
 void teaching_load_read_row(
     struct timetable_list *list, const struct walk *walk, struct notes *notes)
 {
@@ -192,7 +192,7 @@ void teaching_load_read_row(
         const char *at = class[0] == '\0' ? text : strpbrk(text, "123456789") != NULL ? class : "";
         if (at == class && walk_heading(walk, AS_CLASS, column)->is_above &&
             value_class_cell(class, &hour.class_title)) {
-            add_assignment(list, hour, text, notes); /* Over a column, «8А-1» has no hours. */
+            add_assignment(list, hour, text, notes); /* A heading «8А-1» contains no hours. */
             at = "";
         }
         const struct walk_heading *total =

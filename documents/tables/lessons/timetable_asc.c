@@ -1,7 +1,6 @@
-/* The XML that aSc Timetables exports. A "lesson" names a subject, its classes, groups and
- * teachers. A "card" puts one hour of it on a day. The form of 2012 writes days, weeks and terms as
- * masks such as "00100". The form of 2008 has the number of the day, and may repeat the lesson on
- * the card. */
+/* Reads the XML of aSc Timetables. A "lesson" names a subject, its classes, groups and teachers. A
+ * "card" puts one hour of it on a day. The form of 2012 writes days, weeks and terms as masks such
+ * as "00100". The form of 2008 has the number of the day, and may repeat the lesson on the card. */
 #include "base/time_units.h"
 #include "documents/tables/lessons/timetable_list.h"
 #include "documents/tables/xml.h"
@@ -43,7 +42,7 @@ static const char *const attribute_names[ATTRIBUTES] = {"id", "name", "short", "
 struct asc_item {
     const char *at[ATTRIBUTES]; /* None is NULL. */
     uint32_t line;
-    bool is_used; /* A lesson has a card; a class was named as not read. */
+    bool is_used; /* For a lesson: it has a card. For a class: it was reported as unread. */
 };
 
 struct asc_items {
@@ -202,7 +201,7 @@ static void add_class(struct asc *asc, const struct card *card, struct asc_item 
     }
 }
 
-/* Returns NULL, or why the journal cannot hold the card. */
+/* Reads the card's day and time. Returns NULL, or why the journal cannot store the card. */
 static const char *read_time(const struct asc *asc, struct card *card)
 {
     struct notes *notes = asc->notes;

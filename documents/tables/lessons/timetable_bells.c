@@ -1,5 +1,5 @@
-/* A sheet of bells. Each column of times is a table, as far down as the numbers of its lessons
- * rise. The words above it may name weekdays. Its shift follows from the times. */
+/* Reads a sheet of bells. Each column of times is a table, as far down as the lesson numbers rise.
+ * The words above it may name weekdays. Its shift follows from the times. */
 #include "base/time_units.h"
 #include "documents/tables/lessons/timetable_list.h"
 
@@ -8,7 +8,7 @@
 enum { ROWS_MAX = 200, COLUMNS_MAX = 60, LESSON_MINUTES_MIN = 25, WORDY_SHARE = 4 };
 enum { ALL_WEEKDAYS = (2 << DAYS_IN_WEEK) - 2 };
 
-/* «8:00–8:40» in one cell, or in two. */
+/* Parses a lesson's times, such as «8:00–8:40», from one cell or from two. */
 static bool bell_at(const struct sheet *sheet, size_t row, size_t column, struct listed_bell *bell)
 {
     const char *text = sheet_text(sheet, row, column);
@@ -48,7 +48,7 @@ bool timetable_bells_fit(const struct sheet *sheet)
     return is_named && rows > 1 && WORDY_SHARE * wordy < rows;
 }
 
-/* «Понедельник», «Вт–Пт», «кроме субботы». Returns a bit for each, or 0 for all. */
+/* Parses «Понедельник», «Вт–Пт» or «кроме субботы». Returns a bit for each day, or 0 for all. */
 static unsigned weekdays_of(const char *heading)
 {
     char word[VALUE_WORD_SIZE];

@@ -13,7 +13,7 @@ static const char HALLS[] = "спортзал|спзал|с/з|сп/з|зал|с
 static const char GROUPS[] = "гр|группа|подгруппа|подгр|п/г|group";
 static const char ODD[] = "неч|нечет|нечетн|нечетная|нечетную|нечетной|числитель|odd";
 static const char EVEN[] = "четн|четная|четную|четной|знаменатель|even";
-/* In a caption these may be other words, such as «четверг» and «четверть». */
+/* Abbreviations of weeks. In a caption they may mean other words, like «четверг» or «четверть». */
 static const char SHORT_ODD[] = "числ";
 static const char SHORT_EVEN[] = "чет|знам";
 
@@ -95,8 +95,8 @@ static size_t word_size(const char *text)
     return size;
 }
 
-/* A slash, a bar or a semicolon becomes the word "/". Square brackets make one word. Returns false
- * if the text has too many words. */
+/* Splits the text into words. A slash, a bar or a semicolon becomes the word "/". A text in square
+ * brackets is one word. Returns false if the text has too many words. */
 static bool split(const char *text, struct words *words, struct notes *notes)
 {
     words->count = 0;
@@ -126,7 +126,7 @@ static const char *word_at(const struct words *words, size_t i)
     return i < words->count ? words->at[i] : "";
 }
 
-/* «И.», «И.И.» and «И.И». Returns what follows them in the word, or NULL if there are none. */
+/* Skips initials: «И.», «И.И.» or «И.И». Returns the rest of the word, or NULL if it has none. */
 static const char *after_initials(const char *word)
 {
     const char *at = word;
@@ -162,7 +162,7 @@ static bool is_patronymic(const char *word)
     return false;
 }
 
-/* How many words from `i` on are the name of a teacher. */
+/* Returns how many words from `i` on are the name of a teacher. */
 static size_t teacher_size(const struct words *words, size_t i)
 {
     size_t first = i + is_name(word_at(words, i));
@@ -171,7 +171,7 @@ static size_t teacher_size(const struct words *words, size_t i)
         end++;
     }
     if (first == i) {
-        /* «И. И. Иванова», or «И.И.Иванова» in one word. */
+        /* The initials may come first: «И. И. Иванова», or «И.И.Иванова» in one word. */
         const char *rest = after_initials(word_at(words, end));
         return is_name(rest != NULL ? rest : end > i ? word_at(words, end) : "") ? end + 1 - i : 0;
     }
@@ -231,7 +231,7 @@ static bool is_week(const char *text)
         value_is(text, SHORT_EVEN);
 }
 
-/* «8:00» and «8:00-8:40». The lesson's number already gives its time. */
+/* Whether the word is like «8:00» or «8:00-8:40». The lesson's number already gives its time. */
 static bool is_time(const char *word)
 {
     const size_t digits = strspn(word, "0123456789");
@@ -279,7 +279,7 @@ static size_t take_detail(
     }
     /* «Мастерская слова» and «3D моделирование» are subjects. */
     bool is_last = next[0] == '\0' || strcmp(next, "/") == 0;
-    const size_t letter = capital_size(piece); /* «А108», but «Английский B1» is a subject. */
+    const size_t letter = capital_size(piece); /* «А108» is a room; «Английский B1» is not. */
     const bool has_wing = letter > 0 && strspn(piece + letter, "0123456789-") >= strlen("108");
     if (((digits > 0 || has_wing) && strlen(piece) <= ROOM_SIZE_MAX && !value_is(piece, "2d|3d")) ||
         (is_last && value_is(piece, HALLS))) {
@@ -326,7 +326,7 @@ void timetable_cell_read(struct timetable_cell *cell, const char *text, struct n
     }
     for (size_t i = 0; i < words.count;) {
         const char *piece = words.at[i];
-        /* «Физика, Химия Ким А. А., Цой И. Л.» has two groups, and two lists in any order. */
+        /* «Физика, Химия Ким А. А., Цой И. Л.» has two groups. Its lists may differ in order. */
         if (is_in_subject && teachers > 1 && words.follows_comma[i] && capital_size(piece) > 0 &&
             teacher_size(&words, i) == 0) {
             is_in_subject = false;
@@ -417,7 +417,7 @@ const char *timetable_cell_split(const struct timetable_cell *cell, struct notes
         parts_text(&cell->teachers, notes), parts_text(&cell->rooms, notes), groups);
 }
 
-/* The rooms from this one on become one: «12/14». */
+/* Joins the rooms from index `from` on into one text, such as «12/14». */
 static void join_rooms(struct cell_parts *rooms, size_t from, struct notes *notes)
 {
     for (; rooms->count > from + 1; rooms->count--) {
@@ -466,7 +466,7 @@ void timetable_cell_take(
     if (value_is_none(text)) {
         return;
     }
-    /* Between teachers a comma divides too. */
+    /* In a list of teachers, a comma separates the groups too. */
     char *copy = arena_copy(notes->arena, text, strlen(text));
     for (char *at = copy; at != NULL && parts == &cell->teachers && *at != '\0'; at++) {
         *at = (char)(*at == ',' ? '/' : *at);
@@ -544,13 +544,13 @@ const char *timetable_cell_lesson(const char **lines, struct notes *notes)
 
 /* ---- hours ---- */
 
-/* A single part applies to all groups. */
+/* Returns the part for group `i`. A single part applies to all groups. */
 static const char *part_of(const struct cell_parts *parts, size_t i)
 {
     return parts->count == 1 ? parts->at[0] : i < parts->count ? parts->at[i] : "";
 }
 
-/* If each group has its own column, a lesson of the whole class is in all, with one room. */
+/* Whether the whole class is together: each group's column has the same subject and room. */
 static bool is_together(const struct timetable_cell *cell)
 {
     const size_t count = cell->subjects.count;
@@ -563,7 +563,7 @@ static bool is_together(const struct timetable_cell *cell)
     return is_same;
 }
 
-/* «303, 103» is one text in a column of rooms. It gives a room to each of as many groups. */
+/* Splits a text such as «303, 103» into one room for each group, if the numbers are equal. */
 static void divide_rooms(struct cell_parts *rooms, size_t groups, struct notes *notes)
 {
     struct words words;

@@ -1,4 +1,4 @@
-/* What a cell of a timetable says: «Англ. язык Иванова И. И. / Петрова А. А., каб. 12/14». A slash
+/* Parses a timetable's cell, like «Англ. язык Иванова И. И. / Петрова А. А., каб. 12/14». A slash
  * divides the class into groups. Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_LESSONS_TIMETABLE_CELL_H
 #define DOCUMENTS_TABLES_LESSONS_TIMETABLE_CELL_H
@@ -15,14 +15,14 @@ struct cell_parts {
 /* A zeroed struct is an empty cell. */
 struct timetable_cell {
     struct cell_parts subjects, teachers, rooms, groups;
-    unsigned weeks[CELL_PARTS_MAX]; /* Of each subject. */
+    unsigned weeks[CELL_PARTS_MAX]; /* The week of each subject. */
     /* For a lesson in several cells: how many were read, and which one had each subject. */
     unsigned pieces, piece_of[CELL_PARTS_MAX];
     struct place places[CELL_PARTS_MAX];    /* The cell of each subject. May be zero. */
-    const char *own_groups[CELL_PARTS_MAX]; /* Of each subject, if a person has named it. */
+    const char *own_groups[CELL_PARTS_MAX]; /* Each subject's group, if the user named it. */
     size_t piece_begins;                    /* The first subject of the last cell that had one. */
     size_t room_columns;   /* From how many columns its rooms come. A group has only one. */
-    bool has_guessed_room; /* No heading or person has said that such a column holds rooms. */
+    bool has_guessed_room; /* Neither a heading nor the user said that a column has rooms. */
     bool has_own_groups;   /* The user has named some groups. */
     bool has_empty_group;  /* A dash replaces the lesson of a group. */
     bool is_side_by_side;
@@ -30,13 +30,13 @@ struct timetable_cell {
     bool has_too_many;
 };
 
-/* Each adds to the cell. The first one tells subjects, teachers, rooms and groups apart. The second
- * is for a column of its own: it only divides the text at slashes. */
+/* Both add a text to the cell. The first splits it into subjects, teachers, rooms and groups. The
+ * second is for a column with only one of these, and only splits the text at slashes. */
 void timetable_cell_read(struct timetable_cell *cell, const char *text, struct notes *notes);
 void timetable_cell_take(
     struct timetable_cell *cell, struct cell_parts *parts, const char *text, struct notes *notes);
 
-/* For a cell that names the group, perhaps with its teacher: "1", «Цой И. Л.:1». */
+/* Adds a text that names the group, perhaps with its teacher: "1", «Цой И. Л.:1». */
 void timetable_cell_take_group(struct timetable_cell *cell, const char *text, struct notes *notes);
 
 /* The same as timetable_cell_read(), unless the user has said how to split the text. `split` is
@@ -46,22 +46,21 @@ void timetable_cell_read_as(
 /* Returns the cell in the format of `split`. */
 const char *timetable_cell_split(const struct timetable_cell *cell, struct notes *notes);
 
-/* The same as timetable_cell_read_as() for the next of the cells that lie side by side or below
- * each other, one for each group. Behind an empty one a subject is that of a later group. */
+/* Like timetable_cell_read_as(), for the next of a lesson's cells, which lie side by side or below
+ * each other, one for each group. A subject after an empty cell belongs to a later group. */
 void timetable_cell_read_next(
     struct timetable_cell *cell, const char *text, const char *split, struct notes *notes);
 
 enum { ODD_WEEK = 1, EVEN_WEEK = 2 };
 
-/* The weeks that a text names, as bits. `may_be_short`: the text is known to be about weeks. */
+/* Returns the weeks that a text names, as bits. `may_be_short`: the text is surely about weeks. */
 unsigned timetable_weeks_in(const char *text, bool may_be_short);
-/* «нечётная», «числитель» and "1" are 1, «чётная» is 2, and «каждая» is 0. */
+/* Parses a week: «нечётная», «числитель» and "1" are 1, «чётная» is 2, and «каждая» is 0. */
 bool timetable_cell_week(const char *text, unsigned *week);
 
-/* In a grid without a column of numbers, a cell begins with its own: «1. Алгебра». Returns the
- * rest. */
+/* Takes the lesson's number from a cell like «1. Алгебра», and returns the rest of the text. */
 const char *timetable_cell_slot(const char *text, unsigned *slot);
-/* «5А Алгебра», «5а-Химия», «10 Б». Returns the rest, or NULL if the text begins with no class. */
+/* Takes the class from «5А Алгебра», «5а-Химия» or «10 Б». Returns the rest; NULL without one. */
 const char *timetable_cell_class(const char *text, struct class_title *title);
 /* A cell may hold a whole day, with a numbered line for each lesson. Returns the first lesson, and
  * moves *lines to the next one, or to NULL. */

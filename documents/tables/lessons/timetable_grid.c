@@ -83,7 +83,7 @@ static bool timetable_heads_grids(const struct sheet *sheet, size_t row, struct 
     return filled > 1 && (weekdays == filled || classes == filled);
 }
 
-/* The first column of the next of these grids, after the one that begins at `begin`. */
+/* Returns the first column of the grid to the right of the one that begins at `begin`. */
 static size_t timetable_next_grid(const struct sheet *sheet, size_t row, size_t begin)
 {
     const struct found_table below = {.sheet = sheet, .begin = row + 1, .end = sheet->row_count};
@@ -109,7 +109,7 @@ static bool has_times_below(const struct sheet *sheet, size_t row, size_t column
         &(struct found_table){.sheet = sheet, .begin = row + 1, .end = end}, column);
 }
 
-/* The number of the lesson at the left edge of the row, or 0. */
+/* Returns the number of the lesson at the left edge of the row, or 0. */
 static unsigned timetable_slot_of_row(const struct sheet *sheet, size_t row)
 {
     unsigned slot = 0;
@@ -145,7 +145,7 @@ static bool may_head_grid(const struct sheet *sheet, size_t row)
         (names_columns || table_filled(sheet, row, &first) == 1);
 }
 
-/* The row after these grids. A grid below them that crosses their borders is not one of them. */
+/* Returns the row after these grids. A lower grid that crosses their borders is not one of them. */
 static size_t timetable_grids_end(const struct sheet *sheet, size_t row, struct notes *notes)
 {
     bool *is_border = arena_alloc(notes->arena, sheet->width + 1);
@@ -179,7 +179,7 @@ enum column_role {
     COLUMN_ROOM,
     COLUMN_TEACHER,
     COLUMN_DETAILS, /* Teachers or rooms, without a heading. */
-    COLUMN_TIMES,   /* The numbers of lessons again, for the columns behind it. */
+    COLUMN_TIMES,   /* Lesson numbers again, for the columns to its right. */
     COLUMN_IDLE,
     COLUMN_UNKNOWN
 };
@@ -187,7 +187,7 @@ enum column_role {
 struct grid_column {
     enum column_role role;
     bool has_heading, has_class, has_position; /* What the header says. */
-    markup_role last;                          /* Of the last cell, in the margin. */
+    markup_role last;                          /* In the margin: the role of its last cell. */
     unsigned slot;                             /* The last number of a lesson in it. */
 };
 
@@ -315,9 +315,9 @@ static void propose_header(struct grid *grid, const struct header *header, size_
             role = is_first_row ? before : column->role;
         } else if (role == COLUMN_UNKNOWN && column->has_class &&
             role_of(sheet_text(grid->sheet, row, i + 1)) == COLUMN_ROOM) {
-            role = COLUMN_LESSON; /* The name of a group: «Хим.-био. | Каб.» */
+            role = COLUMN_LESSON; /* This is a group's name, as in «Хим.-био. | Каб.». */
         } else if (role == COLUMN_UNKNOWN && i < 2 && before == COLUMN_MARGIN) {
-            role = COLUMN_MARGIN; /* «День / класс» */
+            role = COLUMN_MARGIN; /* For example «День / класс». */
         }
         markup_set(grid->sheet, row, i,
             own == AS_NONE && text[0] != '\0' && role < COLUMN_IDLE ? AS_LABEL : own);
@@ -350,7 +350,7 @@ static void propose_lesson_zero(const struct grid *grid, size_t row, size_t i)
     }
 }
 
-/* What is not understood gets the role of the cell above it, so that it is asked about. */
+/* A text that is not understood gets the role of the cell above it, so it causes a question. */
 static markup_role role_in_margin(struct grid *grid, const char *text, struct grid_column *column)
 {
     markup_role role = timetable_weekday(text, &(unsigned){0}) ? AS_WEEKDAY
@@ -422,7 +422,7 @@ static void propose_row(struct grid *grid, size_t row)
             check_own_slot(grid, row, i, &slot);
         } else if (markup_role_at(sheet, row, i) == AS_TIME && slot == 0 &&
             markup_role_at(sheet, row, i - 1) != AS_SLOT) {
-            markup_set(sheet, row, i, AS_NONE); /* A time counts only behind its number. */
+            markup_set(sheet, row, i, AS_NONE); /* A time is read only after a lesson's number. */
         }
     }
 }
@@ -456,7 +456,7 @@ static bool is_explanation(const char *text)
         (strncmp(space, " - ", strlen(" - ")) == 0 || strncmp(space, " – ", strlen(" – ")) == 0);
 }
 
-/* What the header has above this column. */
+/* Returns the role that the header gives this column. */
 static enum column_role role_above(const struct header *header, size_t column)
 {
     enum column_role role = column < header->margin ? COLUMN_MARGIN : COLUMN_LESSON;
@@ -474,7 +474,7 @@ static enum table_row_kind kind_of(const struct header *header, size_t row)
     const char *text = sheet_text(sheet, row, c.first);
     const enum column_role role = role_above(header, c.first);
     if (c.labels == c.filled) {
-        return TABLE_OTHER; /* «Урок | | День недели» above the next header */
+        return TABLE_OTHER; /* Such as «Урок | | День недели» above the next header. */
     }
     if (row < header->begin ||
         (c.filled == 1 && c.of[OF_WEEKDAYS] + c.of[OF_CLASSES] == 1 ? role != COLUMN_ROOM
@@ -497,7 +497,7 @@ static enum table_row_kind kind_of(const struct header *header, size_t row)
                                                                                     : TABLE_DATA;
 }
 
-/* «Большая перемена» between the third and the fourth lesson begins no table. */
+/* Sets the kinds of rows. A row like «Большая перемена» between two lessons begins no new table. */
 static void sort_rows(void *arg, struct header *header)
 {
     const struct grid *grid = arg;
@@ -517,7 +517,7 @@ static void sort_rows(void *arg, struct header *header)
         if (sheet->rows[row].count == 2 && slot_of_row(sheet, row) != 0 &&
             timetable_bell(sheet_text(sheet, row, 1), &bell)) {
             (void)timetable_list_add_bell(grid->list, 0, slot_of_row(sheet, row), bell);
-            *kind = TABLE_OTHER; /* A table of bells above the grids. */
+            *kind = TABLE_OTHER; /* This is a table of bells above the grids. */
             markup_set(sheet, row, 0, AS_SLOT);
             markup_set(sheet, row, 1, AS_TIME);
             continue;

@@ -121,7 +121,7 @@ static unsigned counted_slot(const struct timetable_list *list, unsigned slot)
 unsigned timetable_list_add_bell(
     struct timetable_list *list, unsigned weekdays, unsigned slot, struct listed_bell bell)
 {
-    /* Counted back by lessons with their breaks, a second shift begins after eleven. */
+    /* It is shift 2 if lesson 1 would begin at 11:00 or later, counting lessons and breaks. */
     enum { LESSON_MINUTES = 55, ELEVEN = 11 * 60 };
     const unsigned shift =
         bell.from_minute + LESSON_MINUTES >= ELEVEN + slot % TIMETABLE_SLOT_ZERO * LESSON_MINUTES
@@ -251,7 +251,7 @@ static bool is_list(const struct table *table)
     return table_column(table, SUBJECT) != SHEET_WHOLE && table_column(table, SLOT) != SHEET_WHOLE;
 }
 
-/* «№» and «Название» may head anything. They are of lessons beside a weekday, or below one. */
+/* Any list may have «№» and «Название». They mean lessons only beside or below a weekday. */
 static bool prepare(struct table *table, struct notes *notes)
 {
     const struct sheet *sheet = table->sheet;
@@ -354,8 +354,8 @@ static bool is_about_lessons(const struct sheet *sheet)
     return has_weekday && !has_pupils;
 }
 
-/* Rows of nothing but subjects, or that begin with a weekday and the number 1, are lessons without
- * a header, and no surnames and given names. */
+/* Whether rows have only subjects, or begin with a weekday and the number 1. Such rows are lessons
+ * without a header, and must not be taken for surnames and given names. */
 static bool has_rows_of_lessons(const struct sheet *sheet)
 {
     size_t rows = 0;

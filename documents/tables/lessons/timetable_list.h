@@ -14,7 +14,7 @@
 #include "documents/tables/markup/walk.h"
 
 enum { TIMETABLE_SLOTS_MAX = 30, TIMETABLE_HOURS_MAX = 20000, TIMETABLE_SHIFTS = 2 };
-/* For the readers: the lesson 0. The slot 0 means that there is none. */
+/* The readers' value for lesson 0, because the slot 0 means that there is no slot. */
 enum { TIMETABLE_SLOT_ZERO = 1000 };
 
 struct listed_hour {
@@ -22,16 +22,16 @@ struct listed_hour {
     struct class_title class_title;
     unsigned weekday; /* 1 is Monday. */
     unsigned slot;    /* From 1 to TIMETABLE_SLOTS_MAX. */
-    bool is_double;   /* For the readers: it takes the next slot too. */
+    bool is_double;   /* Only while reading: the lesson takes the next slot too. */
     unsigned week;    /* As in TimetableHour. */
     unsigned shift;   /* 0 if neither a heading nor the time of the lesson gives it. */
     unsigned from_minute, to_minute; /* As in TimetableHour. Only a roster has them. */
-    bool is_of_load;         /* It only says who teaches, and has neither weekday nor slot. */
-    unsigned two_week_hours; /* Of a teaching load, as in PageOpened. */
-    /* As the file writes them. All but the subject may be "". */
+    bool is_of_load;         /* A row of a teaching load: it has neither weekday nor slot. */
+    unsigned two_week_hours; /* In a teaching load, the hours as in PageOpened. */
+    /* These texts are as the file writes them. All but the subject may be "". */
     const char *subject, *teacher, *room;
     const char *group;     /* "1", "2", «мальчики»; "" for the whole class. */
-    bool has_own_group;    /* A person has named it, so its digits are not its number. */
+    bool has_own_group;    /* The user named the group, so its digits are not its number. */
     bool is_group_counted; /* The file names no group. This is its position within the lesson. */
 };
 
@@ -43,13 +43,13 @@ struct listed_bell {
 struct timetable_list {
     struct listed_hour *at;
     size_t count, room;
-    /* By shift - 1, weekday and slot. The weekday 0 has those of the days without their own. */
+    /* Indexed by shift - 1, weekday and slot. Weekday 0 is for the days without their own bells. */
     struct listed_bell bells[TIMETABLE_SHIFTS][DAYS_IN_WEEK + 1][TIMETABLE_SLOTS_MAX + 1];
-    bool has_bells;    /* In a table of their own. */
-    bool bells_differ; /* The file gives one slot of a shift several times. */
-    /* The journal has no lesson 0. The caller sets this to count all lessons from it. */
+    bool has_bells;    /* The file has a separate table of bells. */
+    bool bells_differ; /* The file gives different times for one slot of a shift. */
+    /* The journal has no lesson 0. If the caller sets this, all lessons move up by one. */
     bool counts_from_zero;
-    struct place zero_place; /* Of the first lesson 0; its row is 0 if there is none. */
+    struct place zero_place; /* The place of the first lesson 0. Its row is 0 if there is none. */
     bool has_said_lack; /* A table gets one error about what its hours lack, not one per cell. */
     /* The last table has cells that give no lesson. The caller must ask what to do with them. */
     bool has_unclear;
@@ -64,7 +64,7 @@ bool timetable_list_fits(const struct sheet *sheet, struct notes *notes);
 
 /* Whether it looks like a teaching load: teachers with their subjects, classes and hours. */
 bool teaching_load_fits(const struct sheet *sheet, struct notes *notes);
-/* «1,5 ч в неделю» */
+/* Formats the hours as «1,5 ч в неделю». */
 const char *teaching_load_hours_text(unsigned two_week_hours, struct notes *notes);
 
 /* A table that is about to be read. */
@@ -75,8 +75,8 @@ struct timetable_table {
     bool needs_class, needs_weekday; /* Neither its rows nor its columns give them. */
     struct class_title class_title;  /* These two may be zero. */
     unsigned weekday;
-    unsigned week;                   /* Of the lessons that name none. */
-    const struct listed_bell *bells; /* Only of a table of bells: by slot, from 0. */
+    unsigned week;                   /* The week of the lessons that name none. */
+    const struct listed_bell *bells; /* Set only in a table of bells. Indexed by slot, from 0. */
     unsigned weekdays;               /* The weekdays of the bells, as bits. 0: all. */
 };
 
@@ -85,7 +85,7 @@ struct timetable_options {
     /* Is called before each table is read, and returns false to leave it out. It may change the
      * class and the weekday, and set the week. May be NULL. */
     bool (*settle)(void *arg, struct timetable_table *table);
-    /* Is called after each of them, also after one that is left out. May be NULL. */
+    /* Is called after each table, also after one that is left out. May be NULL. */
     void (*finish)(void *arg);
     void *arg;
 };
@@ -127,19 +127,19 @@ void timetable_read_tables(struct timetable_list *list, const struct found_table
 /* Whether most values from this column on begin with a class, as in a grid of teachers. */
 bool timetable_has_classes_in_cells(const struct found_table *table, size_t first);
 
-/* «5А», «5А (матем.)», «10 класс». A bare number may be a room or a lesson, so it is none. */
+/* Parses «5А», «5А (матем.)» or «10 класс», but no bare number: that may be a room or a lesson. */
 bool timetable_class(const char *text, struct class_title *title);
-/* "3", "3.", «3-й урок», "3 10:20-11:00". "0" is TIMETABLE_SLOT_ZERO. */
+/* Parses a lesson's number: "3", "3.", «3-й урок», "3 10:20-11:00". "0" is TIMETABLE_SLOT_ZERO. */
 bool timetable_slot(const char *text, unsigned *slot);
-/* A weekday that is written in letters, also with a date after it. */
+/* Parses a weekday that is written in letters, also with a date after it. */
 bool timetable_weekday(const char *text, unsigned *weekday);
-/* The two times within "8:30-9:10" or «1 урок 8.30 – 9.10». */
+/* Parses the two times within "8:30-9:10" or «1 урок 8.30 – 9.10». */
 bool timetable_bell(const char *text, struct listed_bell *bell);
 
 /* Whether the row has one filled cell, and no place for a lesson. */
 bool timetable_is_band(const struct sheet *sheet, size_t row);
 
-/* Whether the sheet is of this kind; and its reader, or what proposes its markup. */
+/* These recognise a sheet of bells and read it, or recognise a grid and propose its markup. */
 bool timetable_bells_fit(const struct sheet *sheet);
 void timetable_bells_read(struct timetable_list *list, const struct sheet *sheet,
     const struct timetable_options *options, struct notes *notes);

@@ -1,4 +1,4 @@
-/* Makes lessons of the values of a markup. In a grid, all cells of one class and time are one
+/* Turns the values of a markup into lessons. In a grid, all cells of one class and time are one
  * lesson with its groups. In a list, each row is a lesson. */
 #include "documents/tables/lessons/lesson_times.h"
 #include "documents/tables/lessons/teacher_cell.h"
@@ -17,20 +17,20 @@ struct whole_cell {
 /* A lesson may take several rows, so it is added when the next one begins. */
 struct open_lesson {
     struct timetable_cell cell;
-    struct listed_hour at;    /* Its place has no row while none is open. */
-    size_t row, column;       /* Of its first cell with a text. */
+    struct listed_hour at;    /* The row of its place is 0 while no lesson is open. */
+    size_t row, column;       /* The position of its first cell with a text. */
     struct whole_cell filled; /* Its first cell that is no dash, also a teacher or a room. */
-    size_t room_column;       /* The last one that has given it a room. */
+    size_t room_column;       /* The last column from which it got a room. */
     const char *taken[LESSON_CELLS_MAX]; /* The texts of its last cells, by their address. */
     size_t taken_count;
     struct cell_classes classes; /* Only in a grid of teachers. The first is that of `at`. */
-    size_t above, above_count;   /* The hours of the list that the lesson above it has made. */
+    size_t above, above_count;   /* The range in the list of the hours of the lesson above. */
 };
 
 struct lesson_column {
-    struct open_lesson lesson; /* The one that begins in this column. */
-    struct open_lesson *owner; /* The one that the last cell of this column was part of. */
-    struct whole_cell cell;    /* The one that covers this column in the row that is being read. */
+    struct open_lesson lesson; /* The lesson that begins in this column. */
+    struct open_lesson *owner; /* The lesson that has this column's last cell. */
+    struct whole_cell cell;    /* The cell that covers this column in the current row. */
 };
 
 struct lesson_reading {
@@ -40,11 +40,11 @@ struct lesson_reading {
     struct timetable_table table; /* Its class and weekday follow the rows. */
     struct lesson_column *columns;
     struct lesson_times times;
-    unsigned slot, shift; /* Of the margin. */
+    unsigned slot, shift; /* The values that the margin gives. */
     size_t days_from;     /* A weekday of the margin above this row no longer applies. */
     bool is_list;
-    bool has_tall_lessons; /* Those of a whole class are merged over their rows. */
-    bool has_wide_lessons; /* The same, over their columns. */
+    bool has_tall_lessons; /* Lessons of a whole class are merged over their rows. */
+    bool has_wide_lessons; /* Lessons of a whole class are merged over their columns. */
     bool has_said_date;
 };
 
@@ -53,7 +53,7 @@ struct lesson_reading {
 /* The words of a heading such as «3 и 4 уроки 9:50-11:20». After two times, only further times are
  * counted, because the rest names a room or a break. */
 struct slot_words {
-    unsigned first, last; /* Of the numbers that a lesson can have. */
+    unsigned first, last; /* The first and last number that can be a lesson's. */
     size_t numbers, times;
     bool has_other_words;
 };
@@ -87,7 +87,7 @@ static struct slot_words count_slot_words(const char *text)
 
 enum slot_reading { SLOT_UNKNOWN, SLOT_UNCERTAIN, SLOT_CLEAR };
 
-/* One number, or two that follow each other: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». Any other
+/* Parses one number, or two consecutive ones: «Урок 3», «1-2», «3 и 4 уроки 9:50-11:20». Any other
  * text that begins with a number and has a bell is that one lesson, as in released versions. It is
  * uncertain if it has more numbers or times, which may be those of a second lesson. */
 static enum slot_reading read_slots(const char *text, struct listed_hour *at)
@@ -145,7 +145,7 @@ static bool is_class_uncertain(const struct walk_heading *heading)
     struct listed_hour own = {0};
     struct listed_hour whole = {0};
     (void)value_class_cell(heading->text, &whole.class_title);
-    /* Only a heading of which some words were dropped can have lost its difference. */
+    /* Two headings can be confused only if words were dropped when this one was parsed. */
     if (!heading->is_above || !read_heading(heading, &own) || is_same_class(&own, &whole)) {
         return false;
     }
@@ -240,7 +240,7 @@ static struct listed_hour slots_of(const struct lesson_reading *r, size_t column
     return heading != NULL ? meaning_of(r, heading) : by_time;
 }
 
-/* A week that is alone in its row has become that of the table, which a person may have changed. */
+/* A week that is alone in its row is the table's setting, which the user may have changed. */
 static unsigned week_of(const struct lesson_reading *r, size_t column)
 {
     struct walk_heading *heading = heading_of(r, AS_WEEK, column);
@@ -302,7 +302,7 @@ static void read_bells(struct lesson_reading *r, unsigned slot)
     }
 }
 
-/* Where a day has its name in the middle of its rows, they must not get the day before. */
+/* Reads a row's margin. If a day's name is amid its rows, they must not get the previous day. */
 static void read_margin(struct lesson_reading *r)
 {
     const size_t first = r->walk.first_value;
@@ -323,7 +323,7 @@ static void read_margin(struct lesson_reading *r)
     r->slot = has_slot && at.slot != 0 ? at.slot : r->slot;
     r->table.weekday = is_in_row(r, AS_WEEKDAY) ? at.weekday : r->table.weekday;
     r->table.class_title = is_in_row(r, AS_CLASS) ? at.class_title : r->table.class_title;
-    /* The time of a double lesson is the bell of neither half. */
+    /* The times of a double lesson are not the bell of either of its halves. */
     read_bells(r, (has_slot || r->is_list) && !at.is_double ? at.slot : 0);
 }
 
@@ -371,8 +371,8 @@ static void add_second_half(struct lesson_reading *r, const struct open_lesson *
     }
 }
 
-/* Whether a text has given no hour since `first`, though its table is in order: it names no
- * subject, or it is a lesson 0. The sheet must not show it as read. */
+/* Whether a text has added no hour since index `first`, although its table has no error: it names
+ * no subject, or it is a lesson 0. The sheet must not show it as read. */
 static bool gives_nothing(const struct lesson_reading *r, const char *text, size_t first)
 {
     return r->list->count == first && !r->list->has_said_lack && !value_is_none(text);
@@ -401,7 +401,7 @@ static void end_lesson(struct lesson_reading *r, struct open_lesson *lesson)
     }
     if (!is_read) {
         markup_cell(sheet, lesson->row, lesson->column)->state = VALUE_WRONG;
-        if (lesson->filled.text != NULL) { /* Of a merged cell only the first one is shown. */
+        if (lesson->filled.text != NULL) { /* Only the first cell of a merged one is shown. */
             markup_cell(sheet, lesson->filled.row, lesson->filled.column)->state = VALUE_WRONG;
         }
     } else if (lesson->at.place.row != 0 &&
@@ -440,7 +440,7 @@ static bool take_cell(const struct lesson_reading *r, size_t column, struct open
     return true;
 }
 
-/* «5А Алгебра». The subject may also be beside the teacher, or above the table. */
+/* Reads a cell like «5А Алгебра». The subject may also be beside the teacher or above the table. */
 static void read_lesson_of_teacher(
     struct lesson_reading *r, size_t column, struct open_lesson *lesson, struct listed_hour at)
 {
@@ -520,7 +520,7 @@ static void read_lesson(struct lesson_reading *r, size_t column, struct open_les
         if (!take_cell(r, column, lesson) && count == 0 && !covers_next_group(r, column, lesson)) {
             return;
         }
-        /* Where the whole class has merged cells, the first half alone is the first group. */
+        /* If lessons of the whole class are merged cells, a filled first half alone is group 1. */
         if (text[0] == '\0' && lesson->cell.pieces == 1 &&
             (is_first ? is_lower_half : is_right_half)) {
             lesson->cell.piece_of[0] = 1;
@@ -712,7 +712,7 @@ bool timetable_has_classes_in_cells(const struct found_table *table, size_t firs
     return 2 * count.with_class > count.all;
 }
 
-/* A grid has something above its columns that places their lessons. */
+/* Whether the table is a grid: headings above its columns give classes, days, times or teachers. */
 static bool is_grid(const struct walk *walk)
 {
     static const markup_role roles[] = {AS_CLASS, AS_WEEKDAY, AS_SLOT, AS_TEACHER, AS_TIME};

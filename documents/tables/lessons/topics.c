@@ -35,7 +35,7 @@ static const struct table_field fields[FIELDS] = {
 };
 const struct table_form topics_form = {fields, FIELDS, NULL};
 
-/* The words by which a longer heading of a column is known. */
+/* The words by which a column with a longer heading is recognised. */
 static const char *const heading_words[FIELDS] = {[TOPIC] = "тема|темы|тем|содержание|topic",
     [HOURS] = "часов|часы|hours",
     [DAY] = "дата|даты|date",
@@ -80,7 +80,7 @@ static const char *take_word(const char *text, const char *ends, char word[WORD_
     return text + size + strspn(text + size, ends);
 }
 
-/* "2", "2,0", "2 ч", "2 часа". */
+/* Parses hours such as "2", "2,0", "2 ч" or "2 часа". */
 static bool read_hours(const char *text, unsigned *hours)
 {
     char *end = NULL;
@@ -107,7 +107,7 @@ static bool read_number(const char *text, unsigned *number, unsigned *count)
     return is_range;
 }
 
-/* Of "02.09, 04.09" and "02.09-06.09" the first day counts. */
+/* Parses a day. From a list or a range, "02.09, 04.09" or "02.09-06.09", it takes the first. */
 static bool read_day(const char *text, const struct value_dates *dates, uint32_t *day)
 {
     char first[WORD_SIZE];
@@ -115,7 +115,7 @@ static bool read_day(const char *text, const struct value_dates *dates, uint32_t
     if (value_number(text, &number) && number <= NUMBER_MAX) {
         return false;
     }
-    (void)take_word(text, " ,;-\xe2", first); /* The last byte begins a dash. */
+    (void)take_word(text, " ,;-\xe2", first); /* 0xe2 is the first byte of a dash in UTF-8. */
     return value_date(text, dates, day) != VALUE_DATE_WRONG ||
         (strchr(first, '.') != NULL && value_date(first, dates, day) != VALUE_DATE_WRONG);
 }
@@ -186,7 +186,7 @@ static void name_columns(struct table *table)
     }
 }
 
-/* What most cells of a column hold: NUMBER for any small number, or another field. */
+/* Returns the field that most cells of a column look like. Any small number counts as NUMBER. */
 static int content_of(const struct reader *reader, size_t column)
 {
     const struct sheet *sheet = reader->table->sheet;
@@ -235,7 +235,7 @@ static void guess_columns(const struct reader *reader)
     }
 }
 
-/* A column that the user has chosen is preferred to the first one. */
+/* Keeps one column for each field: the one that the user has chosen, or else the first. */
 static void keep_first_columns(struct table *table)
 {
     for (int field = 0; field < FIELDS; field++) {
@@ -261,7 +261,7 @@ static const char *own_text(const struct table *table, size_t row, int field)
     return column != SHEET_WHOLE ? sheet_text(table->sheet, row, column) : "";
 }
 
-/* The first column of the row that has words. */
+/* Returns the first column of the row that has words. */
 static size_t first_words(const struct sheet *sheet, size_t row)
 {
     size_t column = 0;
@@ -290,7 +290,7 @@ static bool is_head(const struct sheet *sheet, size_t row)
     return true;
 }
 
-/* «Раздел 2», «Глава IV», «1 четверть». «Модуль числа» is a topic. */
+/* Whether the text is like «Раздел 2», «Глава IV» or «1 четверть». «Модуль числа» is a topic. */
 static bool names_section(const char *text, const char *words)
 {
     char first[WORD_SIZE];
@@ -334,7 +334,7 @@ static enum table_row_kind kind_of(const struct reader *reader, size_t row)
                                                                         : TABLE_DATA;
 }
 
-/* "51", «51 ч», «51 час, к/р: 4» */
+/* Parses a total of hours, such as "51", «51 ч» or «51 час, к/р: 4». */
 static bool read_sum(const char *text, unsigned *hours)
 {
     const bool has_unit = is_digit(*text) && value_has(text, "час*");
@@ -398,8 +398,8 @@ static void read_details(
     topic->homework = value_is_none(homework) ? "" : homework;
 }
 
-/* A merged cell is one topic. It comes again only in a row that has its own number, day or hours.
- */
+/* A merged cell is one topic. It is repeated only in a row that has its own number, day or
+ * hours. */
 static bool begins_topic(const struct walk *walk, size_t column)
 {
     const struct sheet *sheet = walk->sheet;
@@ -419,7 +419,7 @@ static bool begins_topic(const struct walk *walk, size_t column)
         text_in_row(walk, AS_HOURS, column, false)[0] != '\0';
 }
 
-/* Hours that are merged over several topics are their sum, so each takes one from the first. */
+/* Hours merged over several topics are their sum, so each later topic takes one from the first. */
 static void take_merged_hour(struct topics_list *list)
 {
     size_t first = list->count;
@@ -620,7 +620,7 @@ static void propose(struct reader *reader)
     }
 }
 
-/* Without a header that is known, the paragraphs of a programme are taken for its topics. */
+/* If a table's header is not recognised, a programme's paragraphs are mistaken for its topics. */
 static void warn_of_unread_table(const struct table *table, struct notes *notes)
 {
     const struct sheet *sheet = table->sheet;

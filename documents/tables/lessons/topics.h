@@ -1,5 +1,5 @@
-/* Reads a teacher's plan of topics (КТП) from a workbook. Heads of one or two lines, headings of
- * sections and rows of totals are no topics. It knows nothing of the journal.
+/* Reads a teacher's plan of topics (КТП) from a workbook. It skips headers of one or two lines,
+ * headings of sections and rows of totals. It knows nothing of the journal.
  *
  * Memory and threads: see documents/tables/notes.h. */
 #ifndef DOCUMENTS_TABLES_LESSONS_TOPICS_H
@@ -14,7 +14,7 @@ struct listed_topic {
     unsigned number; /* The numbers rise. */
     unsigned hours;  /* At least 1. */
     uint32_t day;    /* 0 if the plan names none. */
-    bool has_hours;  /* In a cell of its own. */
+    bool has_hours;  /* The hours are given in a cell of their own. */
     const char *topic, *homework;
 };
 
@@ -28,7 +28,7 @@ struct topics_list {
     struct table table;    /* Its sheet is NULL if no sheet was read. */
 };
 
-/* As workbook_read(). But if the text is no table, its commas stay within the topics. */
+/* Like workbook_read(). But if the text is not a table, its commas do not separate columns. */
 int topics_open(struct workbook *book, const char *file, struct bytes content, struct notes *notes);
 
 /* Reads one sheet: the chosen one, or the one with the most topics. The others are reported as not

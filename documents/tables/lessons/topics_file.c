@@ -50,14 +50,14 @@ static struct heading heading_of(const void *arg, const char *text)
     return (struct heading){.sense = topics_are_named(text) ? HEADING_KEY : HEADING_FIELD};
 }
 
-/* «3 | Тема | 1» is a topic. */
+/* A row with digits, such as «3 | Тема | 1», is a topic and not a header. */
 static bool is_topic(const void *arg, const struct header *above, size_t row)
 {
     (void)arg;
     return table_has_digits(above->sheet, row);
 }
 
-/* In a plan «4ч» are hours. */
+/* Whether the text names a class. In a plan, «4ч» means four hours. */
 static bool names_class(const char *text)
 {
     struct class_title title;
@@ -107,8 +107,8 @@ static struct found_tables find_tables(const struct sheet *sheet, struct notes *
     return found.count > 0 && found.at->sheet == sheet ? found : (struct found_tables){0};
 }
 
-/* 3 for a table of lessons, 2 for one of sections, and 0 for one of another grade. `grade` is 0 if
- * any will do. */
+/* Returns 3 for a table of lessons, 2 for a table of sections, and 0 for a table of another grade.
+ * `grade` is 0 if any grade is accepted. */
 static unsigned rank_of_table(const struct found_table *table, unsigned grade)
 {
     unsigned rank = 1;
@@ -123,8 +123,8 @@ static unsigned rank_of_table(const struct found_table *table, unsigned grade)
     return grade != 0 && table->above.class_title.grade != grade ? 0 : rank;
 }
 
-/* The sheet without the tables of other grades, and without a table of sections beside that of the
- * lessons. NULL if nothing is left. */
+/* Returns the sheet without the tables of other grades, and without a table of sections if there is
+ * one of lessons. Returns NULL if nothing is left. */
 static const struct sheet *plan_within(const struct sheet *sheet, const struct found_tables *found,
     unsigned grade, struct notes *notes)
 {
@@ -169,7 +169,7 @@ static bool is_wanted(
         sheet->row_count > 0;
 }
 
-/* Says what is wrong with the grade. Returns the one whose tables are read, or 0 for any. */
+/* Reports what is wrong with the grade. Returns the grade whose tables are read, or 0 for any. */
 static unsigned check_grade(const struct topics_list *list, unsigned grade, struct notes *notes)
 {
     const bool has_several = (list->grades & (list->grades - 1)) != 0;
@@ -195,7 +195,7 @@ static const struct sheet *best_plan(struct topics_list *list, const struct work
     struct found_tables *found = arena_alloc(notes->arena, (book->count + 1) * sizeof *found);
     size_t best = book->count;
     size_t most = 0;
-    /* In a sheet that is marked up anew, the user chooses the rows, and no heading of a grade. */
+    /* If the user marks up a sheet from scratch, headings of grades do not choose the rows. */
     bool is_marked_anew = false;
     for (size_t i = 0; i < book->count; i++) {
         is_marked_anew |=
@@ -240,7 +240,7 @@ void topics_read(struct topics_list *list, const struct workbook *book, uint32_t
     for (size_t i = 0; i < book->count; i++) {
         if ((sheet == NULL || &book->sheets[i] != sheet_whole(sheet)) &&
             book->sheets[i].row_count > 0) {
-            book->sheets[i].rows->markup = NULL; /* It was only tried. */
+            book->sheets[i].rows->markup = NULL; /* The sheet was only read as a trial. */
             notes_add(notes, NOTE_NOT_READ, sheet_place(&book->sheets[i], SHEET_WHOLE, SHEET_WHOLE),
                 "%s",
                 NOTES_IN(notes, "a plan is read from one sheet", "план читается с одного листа"));

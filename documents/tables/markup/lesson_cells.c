@@ -8,7 +8,7 @@ static bool places_values(const struct sheet *sheet, size_t row, size_t column)
         sheet_text(sheet, row, column)[0] != '\0';
 }
 
-/* «1 класс Урок | 1 класс Педагог» head one lesson. */
+/* Whether the column repeats its left one's class, as in «1 класс Урок | 1 класс Педагог». */
 static bool repeats_class(const struct sheet *sheet, size_t row, size_t column)
 {
     struct class_title own;
@@ -20,7 +20,7 @@ static bool repeats_class(const struct sheet *sheet, size_t row, size_t column)
         strcmp(own.letter, left.letter) == 0;
 }
 
-/* The first column with a value, or 0. */
+/* Returns the first column with a value, or 0. */
 static size_t first_value(const struct sheet *sheet)
 {
     size_t first = sheet->width;
@@ -32,7 +32,7 @@ static size_t first_value(const struct sheet *sheet)
     return first < sheet->width ? first : 0;
 }
 
-/* Where the lessons begin that a row is part of. */
+/* The columns and top rows at which the lessons of the current row begin. */
 struct lesson_edges {
     bool begins[WORKBOOK_COLUMNS_MAX + 1];
     uint32_t tops[WORKBOOK_COLUMNS_MAX + 1];

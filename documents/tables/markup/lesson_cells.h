@@ -7,7 +7,7 @@
 
 /* A lesson begins below each heading of a header, and beside each new heading of the margin. */
 void lesson_cells_number(const struct header *header);
-/* A teacher's name may be merged over the place of a second subject. It is no subject there. */
+/* A teacher's name that is merged over the cell of a second subject is not read as a subject. */
 void lesson_cells_follow_merges(const struct sheet *sheet);
 
 #endif

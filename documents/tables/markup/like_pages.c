@@ -20,7 +20,7 @@ bool like_pages_are_twins(const char *a, const char *b)
         (title_has_usual_subject(a) && title_has_usual_subject(b));
 }
 
-/* Whether the rows begin alike: with twins, in the same column. */
+/* Whether the rows' first cells are in the same column, and satisfy like_pages_are_twins(). */
 static bool begin_alike(const struct sheet *a, size_t row_a, const struct sheet *b, size_t row_b)
 {
     size_t first = 0;
@@ -45,7 +45,7 @@ static bool is_first_wide(const struct sheet *sheet, size_t row)
     return row == 0;
 }
 
-/* Rows of data begin with a number, or like their neighbours, and have a header above them. */
+/* A page cannot begin with a row of data, which begins with a number, or like its neighbours. */
 static bool may_top_page(const struct sheet *sheet, size_t row)
 {
     size_t first;
@@ -63,7 +63,7 @@ bool looks_like_role(markup_role role, const char *text)
         (role == AS_TIME && timetable_bell(text, &(struct listed_bell){0}));
 }
 
-/* «Пн | 1 | Алгебра» comes again with each day, but begins no page. */
+/* Whether the row is like «Пн | 1 | Алгебра», which repeats with each day but begins no page. */
 static bool begins_day(const struct sheet *sheet, size_t row)
 {
     const char *next = sheet_text(sheet, row, sheet_text(sheet, row, 1)[0] != '\0' ? 1 : 2);

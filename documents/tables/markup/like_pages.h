@@ -8,14 +8,14 @@
 enum { TITLE_ROWS_MAX = 20 }; /* The most rows above the top of the first page. */
 enum { TWIN_ROWS_MAX = 300 }; /* How far a repeated page or column is searched for, in rows. */
 
-/* Whether two cells play the same part in their sheets: they have one text, or both name a class,
- * a weekday, a month or a subject. */
+/* Whether two cells are "twins", which play the same part in their sheets: they have the same text,
+ * or both name a class, a weekday, a month or a subject. */
 bool like_pages_are_twins(const char *a, const char *b);
 /* Returns the row that identifies the sheet's printed pages and similar sheets, or row_count. */
 size_t like_pages_top(const struct sheet *sheet);
 bool like_pages_match(const struct sheet *sheet, const struct sheet *other);
 
-/* The first row of the sheet that is like the top of the other's pages, or row_count. */
+/* Returns the first row of the sheet that is like the top of the other's pages, or row_count. */
 size_t like_pages_first(const struct sheet *sheet, const struct sheet *other, size_t other_top);
 /* Each line of a header may repeat its first cell, so only the first of such rows begins a page. */
 bool like_page_begins(

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* Files that were read rightly had up to 2% of odd cells, and misread ones 30% and more. */
+/* Correctly read files had up to 2% of cells that did not parse, and misread ones 30% and more. */
 enum { WRONG_PERCENT_MAX = 5, WRONG_AT_LEAST = 5 };
 
 #define ROW(name, key, traits) {key, traits},

@@ -14,7 +14,7 @@ enum markup_trait {
     MARKUP_NARROW = 2, /* Above the values, it ends where another heading begins. */
 };
 
-/* ROW(name in C, name in answers and JSON, traits). Those from CLASS on are headings. */
+/* The roles: ROW(name in C, name in answers and JSON, traits). Those from CLASS on are headings. */
 #define MARKUP_ROLES(ROW)                                \
     ROW(NONE, "none", 0)                                 \
     ROW(LABEL, "label", 0)                               \
@@ -55,8 +55,8 @@ bool markup_role_is(markup_role role, enum markup_trait trait);
 /* Whether the role is a heading that places values, and continues across empty cells. */
 bool markup_is_axis(markup_role role);
 
-/* What has become of a value. One that no reader has taken is named as not read. The last state is
- * of a heading that a person has struck out: its values are not read either. */
+/* The states of a cell. A value that no reader has taken is reported as not read. HEADING_STRUCK is
+ * for a heading that the user has struck out: its values are not read either. */
 enum { VALUE_UNTAKEN, VALUE_USED, VALUE_WAITING, VALUE_WRONG, VALUE_LEFT_OUT, HEADING_STRUCK };
 
 /* Counts the rows and columns of a cell within its lesson, from 1. */
@@ -71,12 +71,12 @@ struct markup_cell {
 
 struct markup_row {
     struct markup_cell *cells;
-    const char **texts; /* NULL, or for each cell what it counts as, if that is not its own text. */
+    const char **texts; /* NULL, or for each cell the text that replaces its own, if any. */
     bool is_corrected;  /* A markup edit has said what the row is. */
 };
 
-/* Gives a whole sheet a markup in which nothing is read, also anew. Returns false without memory.
- */
+/* Gives a whole sheet an empty markup, which replaces any earlier one. Returns false without
+ * memory. */
 bool markup_begin(const struct sheet *sheet, struct notes *notes);
 
 /* The cell must be within the sheet. */
@@ -84,13 +84,13 @@ struct markup_cell *markup_cell(const struct sheet *sheet, size_t row, size_t co
 /* These two also accept a cell outside the sheet. */
 markup_role markup_role_at(const struct sheet *sheet, size_t row, size_t column);
 void markup_set(const struct sheet *sheet, size_t row, size_t column, markup_role role);
-/* Also says what the cell counts as: a heading may be typed in the middle of its columns. */
+/* Like markup_set(), but also sets the text to read: a heading may be typed amid its columns. */
 void markup_set_text(const struct sheet *sheet, size_t row, size_t column, markup_role role,
     const char *text, struct notes *notes);
 /* Returns the text of markup_set_text(), or else sheet_spread(). */
 const char *markup_text(const struct sheet *sheet, size_t row, size_t column);
 
-/* Gives this state to the values of the table that are not taken; VALUE_LEFT_OUT to all. */
+/* Gives this state to the table's values that are not taken; VALUE_LEFT_OUT to all its values. */
 void markup_settle(const struct found_table *table, uint8_t state);
 
 /* Whether so many values of the table do not parse that the others cannot be trusted. */

@@ -56,7 +56,7 @@ bool markup_edits_correct(const struct markup_edits *edits, const struct sheet *
     return holds;
 }
 
-/* Returns the first edit that counts. Earlier ones do not, because the sheet was marked anew. */
+/* Returns the first edit that applies. Edits before the sheet's last REACH_BLANK are ignored. */
 static size_t first_in_force(const struct markup_edits *edits, const struct sheet *sheet)
 {
     size_t first = edits != NULL ? edits->count : 0;
@@ -79,7 +79,7 @@ struct marking {
     const struct header *header;
     const struct sheet *sheet;
     markup_role role;
-    size_t top, left, bottom, right; /* The last two are exclusive. */
+    size_t top, left, bottom, right; /* `bottom` and `right` are exclusive. */
     bool is_open;                    /* It names columns, and no last row. */
     bool is_own;                     /* The edit was made on this sheet. */
     struct notes *notes;
@@ -126,7 +126,7 @@ static bool is_within_class(const struct marking *m, size_t row)
         !m->sheet->rows[row].markup->is_corrected;
 }
 
-/* A heading that is marked before the values beside it makes its row a header until they are. */
+/* Whether the row is a header only because its heading was marked before the values beside it. */
 static bool awaits_values(const struct marking *m, size_t row)
 {
     bool awaits = m->header->kinds[row] == TABLE_HEADER && m->sheet->rows[row].markup->is_corrected;
@@ -232,7 +232,7 @@ static void settle_row(const struct marking *m, size_t row, bool has_taken_value
             (role >= AS_CLASS && *kind == TABLE_HEADER && is_one_row &&
                 sheet_spread(sheet, row, column)[0] == '\0' &&
                 (column < m->left || column >= m->right) && !markup_role_is(role, MARKUP_NARROW));
-        /* A column that was marked before its header has run through its own name: «День». */
+        /* A column that was marked before its header includes its own label, such as «День». */
         const bool is_label = !was_header && *kind == TABLE_HEADER && column < m->left &&
             role >= AS_CLASS && role <= AS_SLOT &&
             !looks_like_role(role, sheet_spread(sheet, row, column));
@@ -279,7 +279,7 @@ static void mark_cell(const struct marking *m, size_t row, size_t column, const 
         cell->state = HEADING_STRUCK;
     } else if ((m->role == AS_CLASS || m->role == AS_SLOT) && is_whole_line &&
         looks_like_role(AS_WEEKDAY, sheet_spread(sheet, row, column))) {
-        markup_set(sheet, row, column, AS_WEEKDAY); /* A day may be among them. */
+        markup_set(sheet, row, column, AS_WEEKDAY); /* The cells may include a weekday. */
     } else if (is_label_among_classes(m, row, column)) {
         markup_set(sheet, row, column, AS_LABEL);
     } else if (only != NULL && sheet_spread(sheet, row, column)[0] == '\0') {
@@ -349,7 +349,7 @@ static void mark_range(struct marking m, struct range range)
     }
 }
 
-/* ---- the same in other places ---- */
+/* ---- applying an edit to similar places ---- */
 
 /* A cell that is alone in its row is a band: a weekday, a subject or a caption above its rows. */
 static bool mark_bands(const struct marking *m, const struct markup_edit *edit)

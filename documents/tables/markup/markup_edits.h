@@ -9,12 +9,12 @@
 enum { MARKUP_EDITS_MAX = 300 };
 enum { RANGE_OPEN = 1000000 }; /* A last row or column: the range runs to the edge. */
 
-/* As in a spreadsheet, from 1. Rows are numbers, and no indexes. */
+/* Rows and columns count from 1, as in a spreadsheet. Rows are not indexes into sheet->rows. */
 struct range {
     uint32_t top, left, bottom, right;
 };
 
-/* "C2:T2", "F7", "B:B", "2:2", "C4:". Returns what follows it, or NULL. */
+/* Parses a range such as "C2:T2", "F7", "B:B", "2:2" or "C4:". Returns what follows it, or NULL. */
 const char *range_read(const char *text, struct range *range);
 const char *range_text(struct range range, struct notes *notes);
 

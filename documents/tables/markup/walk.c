@@ -11,8 +11,8 @@ static bool has_text(const struct walk_heading *heading)
     return heading != NULL && heading->text[0] != '\0';
 }
 
-/* A heading of the header may reach a column only across empty cells. Then a nearer one that the
- * user has marked overrides it: in the row, or further right in the same header. */
+/* Whether `other` overrides a `heading` that reaches the column only across empty cells. It does if
+ * the user has marked it, and it is nearer: in the row, or further right in the same header. */
 static bool gives_way(const struct walk *walk, const struct walk_heading *heading,
     const struct walk_heading *other, size_t column)
 {
@@ -110,7 +110,7 @@ static struct row_shape shape_of(const struct sheet *sheet, size_t row)
     return shape;
 }
 
-/* The column in which the heading ends. A merged cell and its copies count as one. */
+/* Returns the column in which the heading ends. A merged cell and its copies count as one. */
 static size_t end_of(const struct walk *walk, size_t row, size_t column, bool is_narrow)
 {
     const struct sheet *sheet = walk->sheet;
@@ -197,7 +197,7 @@ static void take_row(struct walk *walk, by_role headings, size_t row, struct row
     }
 }
 
-/* A heading that a person has marked between two tables is about the one below it. */
+/* A heading that the user has marked between two tables belongs to the table below it. */
 static bool heads_table(const struct walk *walk, const struct walk_heading *heading)
 {
     return heading->row >= walk->last_data && walk->sheet->rows[heading->row].markup->is_corrected;
@@ -263,7 +263,7 @@ const char *walk_answer(const struct walk *walk, const struct text_question *que
     return options->ask != NULL ? options->ask(options->arg, question) : NULL;
 }
 
-/* Only a heading of a filled cell is worth a question, but an answer applies to all headings. */
+/* Checks a heading. It asks only if the heading has a filled cell, but an answer applies to all. */
 static void check(const struct walk *walk, struct walk_heading *heading, bool is_needed)
 {
     const bool is_understood = walk->understands == NULL || walk->understands(heading, walk->notes);
@@ -291,8 +291,8 @@ static void check(const struct walk *walk, struct walk_heading *heading, bool is
     }
 }
 
-/* Returns what the headings make of a value in this column. Below one that takes its role away,
- * the others need no answer. */
+/* Returns the role and state that the headings give a value in this column. If one heading takes
+ * the value's role away, the others need no answer. */
 static struct markup_cell check_column(const struct walk *walk, size_t column, bool is_needed)
 {
     struct markup_cell cell = {.role = AS_VALUE};

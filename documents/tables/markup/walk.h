@@ -38,12 +38,12 @@ struct walk {
     bool (*may_leave_out)(const struct walk_heading *heading);
     const struct found_table *table;
     const struct sheet *sheet;
-    size_t row;         /* The one that is being read. */
+    size_t row;         /* The row that is being read. */
     size_t first_value; /* The first column in which the rows so far have values. */
     size_t first_row;   /* The first row of the table that has values. */
     size_t next_row, last_data;
     bool has_asked, is_waiting; /* What walk_ask() has found for this table. */
-    /* By role and column: from the header, and from within the table. */
+    /* The headings by role and column: those of the header, and those within the table. */
     struct walk_heading **above[MARKUP_ROLE_COUNT], **within[MARKUP_ROLE_COUNT];
 };
 
@@ -53,7 +53,7 @@ void walk_begin(struct walk *walk, const struct found_table *table);
  * cells below them the roles that the answers say. Returns false while an answer is missing. A
  * second call only returns the same. */
 bool walk_ask(struct walk *walk);
-/* What a person has answered, or NULL. */
+/* Returns the user's answer to the question, or NULL. */
 const char *walk_answer(const struct walk *walk, const struct text_question *question);
 /* Goes to the next row with values. Returns false after the last, and without memory. */
 bool walk_next(struct walk *walk);
@@ -62,7 +62,7 @@ bool walk_next(struct walk *walk);
 bool walk_has_role(const struct walk *walk, markup_role role);
 /* Whether this cell of the row is for a value, and does not wait for an answer. It may be empty. */
 bool walk_has_value(const struct walk *walk, size_t column);
-/* NULL if no heading of this role applies to the column. walk_text() is then "". */
+/* Returns the column's heading of this role, or NULL if none applies. walk_text() is then "". */
 struct walk_heading *walk_heading(const struct walk *walk, markup_role role, size_t column);
 const char *walk_text(const struct walk *walk, markup_role role, size_t column);
 struct place walk_place(const struct walk *walk, const struct walk_heading *heading);
