@@ -716,7 +716,8 @@ static struct planned *opposite_of(struct lists *l, const struct undo *u, const 
     return item;
 }
 
-/* Restores the unbegun assignments that a timetable voided in the same entry as `successor`. */
+/* If a timetable replaces a teacher who has not begun, it voids that assignment in the entry of
+ * `successor`. This restores such assignments. */
 static void restore_assignments(struct lists *l, struct undo *u, const held_fact *successor)
 {
     HOLDINGS_EACH (at, l, TEACHING_ASSIGNED, held_event(successor)->teaching_assigned->page, 0) {

@@ -24,7 +24,7 @@ enum heading_sense {
 
 struct heading {
     enum heading_sense sense;
-    int field;      /* A form's field, or a grid's axis, numbered from 0. */
+    int field;      /* A form's field, or an axis that the kind numbers from 0. */
     bool is_placed; /* It applies only from its column on, even if it is alone in its row. */
 };
 

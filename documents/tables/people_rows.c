@@ -207,7 +207,8 @@ static bool has_parent(const struct people_reading *r, size_t row)
     return false;
 }
 
-/* Finds a heading of several cells: «5А класс | | кл. рук. Лапина В. С.», «5Б класс | 20 чел.». */
+/* Whether the row is a heading in several cells: «5А класс | | кл. рук. Лапина В. С.», «5Б класс |
+ * 20 чел.» or «Класс: 6а | Кл. руководитель: …». */
 static bool is_wide_heading(struct people_reading *r, size_t row, size_t first)
 {
     struct class_title class_title;

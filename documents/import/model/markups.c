@@ -278,7 +278,8 @@ static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
     return like;
 }
 
-/* Returns the markup to save for similar files. An edit `none` for this sheet alone is left out. */
+/* Returns the markup to save for similar files. Cells set to `none` in this sheet alone are
+ * specific to this file, and are left out. */
 static json_t *describe_to_save(
     const struct markups *m, const struct sheet *sheet, struct notes *notes)
 {

@@ -69,7 +69,7 @@ static bool is_taught_by(const struct timetable_page *page, const struct timetab
 struct candidates {
     struct timetable_page *of_class, *of_group, *by_label, *by_teacher;
     size_t groups, taught;
-    size_t unlabelled; /* Groups of the journal that have no number in their names. */
+    size_t unlabelled; /* The journal's groups that have no number to match with the file. */
 };
 
 static struct candidates find_candidates(

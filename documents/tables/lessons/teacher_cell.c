@@ -26,7 +26,7 @@ static bool add_class(struct cell_classes *classes, unsigned grade, const char *
     return is_added;
 }
 
-/* «10ИТ» may be one class, so only consecutive early letters, like «абв», are several classes. */
+/* «10ИТ» may be one class, so only letters from «абвгде», in that order, are several classes. */
 static bool is_run_of_letters(const char *word)
 {
     static const char small[] = "абвгде";

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* Whether the text is prose. Programs put no space after a separator, but people do. */
+/* Whether the text is prose. Programs put no space after a comma or semicolon, but people do. */
 static bool is_prose(struct bytes text)
 {
     size_t lines = 0;
