@@ -8,7 +8,6 @@
 
 enum { SHIFTS = 3, AFTERNOON = 13 * 60 };
 
-/* Returns the ids of the classes that the row lists, and their number in *count. */
 static uint64_t *read_classes(struct lists *l, const struct roster_row *row, size_t *count)
 {
     const char *at = row->fields[COLUMN_CLASS_IDS];

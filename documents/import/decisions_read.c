@@ -203,7 +203,6 @@ static uint32_t read_word(struct lists *l, const struct table *table, size_t row
     return 0;
 }
 
-/* Returns what is wrong with the row, or NULL. */
 static const char *check_row(struct decisions *d, struct decision_row *row, const char *next)
 {
     struct lists *l = d->l;

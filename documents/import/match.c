@@ -216,7 +216,6 @@ static size_t count_exact(const struct lists *l, const struct list_person *perso
     return found.count;
 }
 
-/* Returns true if another row has the same id as this person. */
 static bool has_id_twice(struct lists *l, struct list_person *person)
 {
     struct list_person *other =
@@ -452,7 +451,6 @@ static struct candidates find_near(const struct lists *l, const struct list_pers
     return found;
 }
 
-/* Whether an earlier import of the same files has registered the person. */
 static bool is_from_same_files(const struct lists *l, uint64_t id)
 {
     const held_fact *fact = holdings_find(l, KIND(PERSON_REGISTERED), id, 0);

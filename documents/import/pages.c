@@ -25,7 +25,6 @@ static const struct roster_row *course_of(struct lists *l, const struct list_cla
     return course;
 }
 
-/* Returns the journal's page of this owner and subject in the page's year, or NULL. */
 static const held_fact *held_page_of(
     const struct lists *l, const struct list_class *page, uint64_t owner)
 {

@@ -85,7 +85,6 @@ uint32_t people_first_day(const struct list_enrolment *enrolment)
 
 /* ---- dates of birth ---- */
 
-/* Returns what is odd about the date of birth, or NULL. */
 static const char *question_about(struct lists *l, const struct list_person *person, uint32_t born)
 {
     const uint32_t day = person->homeroom != NULL ? person->homeroom->year->first_day : l->today;

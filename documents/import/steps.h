@@ -60,7 +60,6 @@ const Zhurnal__V1__Bell *bells_in_file(
 
 /* ---- classes.c ---- */
 
-/* Plans one row of courses. */
 void subjects_plan_row(struct lists *l, struct roster_row *row);
 /* Returns the class of this name in the file or the journal, or else plans a new one. */
 struct list_class *classes_get(
@@ -121,7 +120,6 @@ void enrolments_leave(
     struct lists *l, struct place place, uint64_t pupil, uint64_t class_id, uint32_t day);
 /* Returns false, after a note, if the enrolment's class is closed before this day. */
 bool enrolments_is_open(struct lists *l, const struct list_enrolment *e, uint32_t day);
-/* Plans the enrolments and moves of one pupil. */
 void enrolments_plan(struct lists *l, struct list_person *pupil);
 /* Returns the day on which something takes effect if the file gives none: the year's first day, or
  * today if `has_begun`, so that lessons that were held are not changed. */
@@ -131,7 +129,6 @@ uint32_t enrolments_usual_day(const struct lists *l, const struct list_year *yea
 
 /* Asks about a parent whose row says that a parent lost the rights. Returns whether to import. */
 bool guardians_ask_barred(struct lists *l, struct list_link *link);
-/* Plans the links of one pupil. */
 void guardians_plan(struct lists *l, struct list_person *pupil);
 /* Returns the guardian to whom this fact, listed under GuardianLinked, opens the diary, or 0. */
 uint64_t guardians_reader_by(const struct lists *l, const held_fact *fact);

@@ -580,7 +580,6 @@ static const char *why_it_stays(struct lists *l, const struct undo *u, const hel
 
 /* ---- notes ---- */
 
-/* Returns a description of the event, and sets *person to the person whom it is about. */
 static const char *describe_people(struct lists *l, const Zhurnal__V1__Event *e, uint64_t *person)
 {
     const struct lookup_key key = holdings_key(l, e);

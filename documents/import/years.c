@@ -47,7 +47,6 @@ struct list_year *years_find(const struct lists *l, uint32_t day)
     return overlapping(l, day, day);
 }
 
-/* Returns a year of the journal, other than `except`, that overlaps these days, or NULL. */
 static const held_fact *held_with_days(
     const struct lists *l, uint32_t first_day, uint32_t last_day, uint64_t except)
 {

@@ -121,7 +121,6 @@ static int refuse_quote(struct csv *csv, size_t column)
     return STATUS_MALFORMED;
 }
 
-/* Returns the first quote that is not doubled, or the end of the text. */
 static const char *closing_quote(const char *at)
 {
     for (at = strchrnul(at, '"'); at[0] == '"' && at[1] == '"';) {

@@ -126,7 +126,6 @@ static bool is_damaged_utf8(struct bytes content)
     return letter_count > 1 && letter_count > count / 4; /* A letter has two bytes. */
 }
 
-/* Returns the line of the first byte that is not valid UTF-8. */
 static uint32_t damaged_line(struct bytes content)
 {
     uint32_t line = 1;

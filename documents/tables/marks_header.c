@@ -234,7 +234,6 @@ static markup_role take_number(
     return AS_DAY;
 }
 
-/* Returns the role of this cell of the header. */
 static markup_role take_heading(
     struct heading_reader *h, const char *text, struct marks_column *column)
 {
@@ -398,7 +397,6 @@ static const char **read_line(
 
 /* ---- the whole header ---- */
 
-/* Returns AS_WEIGHT or AS_WORK if the line is named as one of weights or works, else AS_NONE. */
 static markup_role name_of_line(const struct header *head, size_t row)
 {
     size_t first;
@@ -415,7 +413,6 @@ static void replace_role(struct marks_column *column, markup_role role, markup_r
     }
 }
 
-/* Stops treating the number in this column's header as a day. */
 static void drop_day_number(struct marks_column *column)
 {
     for (size_t line = 0; line < HEADER_LINES_MAX; line++) {

@@ -157,7 +157,6 @@ void people_read_phones_beside(
     }
 }
 
-/* Chooses the row's parents who are in the columns from `from` up to `end`. */
 static void choose_parents(struct phone_cell *cell, size_t from, size_t end)
 {
     for (size_t i = 0; i < cell->child->parent_count; i++) {

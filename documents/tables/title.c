@@ -196,7 +196,6 @@ static bool is_of_name(const struct title_word *word)
         !value_is(word->text, PLAIN_WORDS) && !value_is(word->text, CLASS_WORDS);
 }
 
-/* Returns the end of the name that follows a word such as «Учитель». */
 static size_t end_of_name(const struct title_reading *r, size_t begin)
 {
     size_t end = begin;

@@ -17,7 +17,6 @@ enum format {
     FORMAT_JSON
 };
 
-/* Returns the name of an unsupported format that people send by mistake, or NULL. */
 static const char *foreign_format(struct bytes content)
 {
     static const char *const formats[][2] = {{"%PDF-", "PDF"}, {"{\\rtf", "RTF"},

@@ -171,7 +171,6 @@ static int put_cell(struct receiver *r, uint32_t row, uint32_t column, const cha
     return status != STATUS_OK ? status : reader_text(r->reader, column, bytes_of_text(text));
 }
 
-/* Puts the results of the formulas that are above this row. */
 static int put_formulas(struct receiver *r, uint32_t row)
 {
     int status = STATUS_OK;

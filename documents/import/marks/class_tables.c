@@ -155,7 +155,6 @@ const struct class_answer *class_tables_class(struct tables *t, struct class_tit
     return answer;
 }
 
-/* Indexes under each class all pupils who were ever in it. */
 static void list_pupils(struct tables *t)
 {
     const struct holdings *holdings = t->l->holdings;

@@ -2,7 +2,6 @@
  * not recorded that day yet, the import records it. */
 #include "documents/import/marks/old_marks.h"
 
-/* Returns the day of the first lesson that a teacher has recorded, or 0. */
 static uint32_t first_taught_day(const struct old_marks *m)
 {
     uint32_t first = 0;

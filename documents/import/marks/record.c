@@ -462,7 +462,6 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
     }
 }
 
-/* Returns why the journal would accept nothing of this lesson, or NULL. */
 static const char *refusal_of(struct old_marks *m, const struct old_lesson *lesson,
     const Zhurnal__V1__PageOpened *page, struct standing standing)
 {

@@ -24,7 +24,6 @@ static const char *settle(struct tables *t, struct shown_setting setting)
     return value;
 }
 
-/* Returns where the list of choices is kept that all tables of a year share. */
 static struct job_choice **choices_of_year(struct tables *t, uint32_t kind)
 {
     const struct lookup_key key = LOOKUP_KEY(OLD_CHOICES, t->year->year, kind);

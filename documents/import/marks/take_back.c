@@ -23,7 +23,6 @@ static uint64_t recorded_at(const Zhurnal__V1__Event *e)
     }
 }
 
-/* Returns the id of the lesson or work that the event creates, or 0. */
 static uint64_t id_of(const Zhurnal__V1__Event *e)
 {
     return e->kind_case == KIND(LESSON_HELD) ? e->lesson_held->lesson
@@ -60,7 +59,6 @@ static void index_facts(struct old_marks *m)
     }
 }
 
-/* Returns the page to which the event belongs, or 0. */
 static uint64_t page_of(const struct old_marks *m, const Zhurnal__V1__Event *e)
 {
     for (int steps = 0; steps < 2 && recorded_at(e) != 0; steps++) {

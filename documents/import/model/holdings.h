@@ -187,7 +187,6 @@ const char *holdings_subject_name(const struct lists *l, uint64_t subject);
 const char *holdings_page_name(struct lists *l, uint64_t page);
 uint32_t holdings_born(const Zhurnal__V1__Person *person);
 
-/* Returns the day that is `days` days later. */
 uint32_t holdings_day_after(uint32_t day, int days);
 
 #endif

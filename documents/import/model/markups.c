@@ -258,7 +258,6 @@ static json_t *describe_offers(const struct markups *m, const struct workbook *b
     return offers;
 }
 
-/* Returns the first cells of the row with which a printed page begins. */
 static json_t *describe_likeness(const struct sheet *sheet, struct notes *notes)
 {
     const size_t top = like_pages_top(sheet);

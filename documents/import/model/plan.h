@@ -66,7 +66,6 @@ struct planned *plan_make(
 uint32_t plan_part(struct lists *l, struct planned *item, uint64_t person, const char *text);
 /* Makes the event a correction of a fact, whose day it gets. */
 void plan_replace(struct planned *item, const held_fact *fact);
-/* Makes the event that voids a fact. */
 struct planned *plan_void(
     struct lists *l, enum plan_thing thing, struct place place, const held_fact *fact);
 /* Makes the event that undoes a fact. `former` is what the fact has corrected, and is recorded

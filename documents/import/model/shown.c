@@ -332,7 +332,6 @@ static void describe_row(struct lists *l, json_t *cells, const struct shown_line
     }
 }
 
-/* Returns how many cells it has shown. */
 static size_t describe_cells(
     struct lists *l, json_t *object, struct shown_table *table, size_t rows)
 {

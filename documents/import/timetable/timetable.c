@@ -205,7 +205,6 @@ static void drop_dismissed(const struct timetable_import *import, struct timetab
     page->named.count = kept;
 }
 
-/* Returns the names of the teachers who are new on the page. */
 static const char *plan_teachers(const struct timetable_import *import, struct timetable_page *page)
 {
     struct lists *l = import->l;

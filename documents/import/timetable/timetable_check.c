@@ -43,7 +43,6 @@ static bool has_own_hour(const struct timetable_lesson *lesson)
     return lesson->page_count > 0 && !lesson->hour->is_of_load && lesson->joined == NULL;
 }
 
-/* Returns an earlier lesson of the file for the same pupils and time, or NULL. */
 static const struct timetable_lesson *find_clash(
     const struct timetable_import *import, const struct timetable_lesson *lesson)
 {

@@ -65,7 +65,6 @@ static bool is_taught_by(const struct timetable_page *page, const struct timetab
         page->teachers.count == 0 ? &page->named : &page->teachers, teacher);
 }
 
-/* The pages of the lesson's class and subject that may be meant. */
 struct candidates {
     struct timetable_page *of_class, *of_group, *by_label, *by_teacher;
     size_t groups, taught;

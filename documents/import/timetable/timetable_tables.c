@@ -22,7 +22,6 @@ struct lesson_tables {
     bool has_odd_sheet; /* If no sheet is for odd weeks, «чет» means a Thursday or a quarter. */
 };
 
-/* Returns the key of a class at one time, and of its lesson in this subject. */
 static struct lookup_key key_of(
     struct lists *l, const struct listed_hour *hour, const char *subject)
 {

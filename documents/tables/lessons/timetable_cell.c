@@ -162,7 +162,6 @@ static bool is_patronymic(const char *word)
     return false;
 }
 
-/* Returns how many words from `i` on are the name of a teacher. */
 static size_t teacher_size(const struct words *words, size_t i)
 {
     size_t first = i + is_name(word_at(words, i));

@@ -109,7 +109,6 @@ static bool has_times_below(const struct sheet *sheet, size_t row, size_t column
         &(struct found_table){.sheet = sheet, .begin = row + 1, .end = end}, column);
 }
 
-/* Returns the number of the lesson at the left edge of the row, or 0. */
 static unsigned timetable_slot_of_row(const struct sheet *sheet, size_t row)
 {
     unsigned slot = 0;
@@ -456,7 +455,6 @@ static bool is_explanation(const char *text)
         (strncmp(space, " - ", strlen(" - ")) == 0 || strncmp(space, " – ", strlen(" – ")) == 0);
 }
 
-/* Returns the role that the header gives this column. */
 static enum column_role role_above(const struct header *header, size_t column)
 {
     enum column_role role = column < header->margin ? COLUMN_MARGIN : COLUMN_LESSON;

@@ -107,7 +107,6 @@ static enum slot_reading read_slots(const char *text, struct listed_hour *at)
     return words.numbers > 1 || words.times > 2 ? SLOT_UNCERTAIN : SLOT_CLEAR;
 }
 
-/* Sets the member of `at` that the heading specifies. */
 static bool read_heading(const struct walk_heading *heading, struct listed_hour *at)
 {
     const char *text = heading->text;

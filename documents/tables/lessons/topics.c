@@ -261,7 +261,6 @@ static const char *own_text(const struct table *table, size_t row, int field)
     return column != SHEET_WHOLE ? sheet_text(table->sheet, row, column) : "";
 }
 
-/* Returns the first column of the row that has words. */
 static size_t first_words(const struct sheet *sheet, size_t row)
 {
     size_t column = 0;

@@ -20,7 +20,6 @@ static bool repeats_class(const struct sheet *sheet, size_t row, size_t column)
         strcmp(own.letter, left.letter) == 0;
 }
 
-/* Returns the first column with a value, or 0. */
 static size_t first_value(const struct sheet *sheet)
 {
     size_t first = sheet->width;

@@ -20,7 +20,6 @@ bool like_pages_are_twins(const char *a, const char *b)
         (title_has_usual_subject(a) && title_has_usual_subject(b));
 }
 
-/* Whether the rows' first cells are in the same column, and satisfy like_pages_are_twins(). */
 static bool begin_alike(const struct sheet *a, size_t row_a, const struct sheet *b, size_t row_b)
 {
     size_t first = 0;

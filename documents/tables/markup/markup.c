@@ -180,7 +180,6 @@ static bool is_row_unread(const struct sheet *sheet, size_t row, struct notes *n
     return !title_has_facts(&title.facts);
 }
 
-/* A run of unread cells, one below the other. */
 struct unread_run {
     size_t first, count;
 };

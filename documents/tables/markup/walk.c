@@ -86,7 +86,6 @@ bool walk_has_role(const struct walk *walk, markup_role role)
 
 /* ---- taking the headings of a row ---- */
 
-/* Where the values of a row are, and what else it has. */
 struct row_shape {
     size_t first_value, last_value; /* SHEET_WHOLE and 0 if it has none. */
     bool is_band;                   /* It has one heading and nothing else. */
