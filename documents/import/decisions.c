@@ -3,7 +3,6 @@
 
 #include "proto/words/words.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 static const Zhurnal__V1__YearDecided undecided = ZHURNAL__V1__YEAR_DECIDED__INIT;

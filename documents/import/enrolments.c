@@ -17,21 +17,16 @@ static char *order_number(struct lists *l)
     return plan_text(order != NULL ? notes_excerpt(&l->notes, order) : "");
 }
 
-static const struct list_class *class_in_file(const struct lists *l, uint64_t id)
-{
-    return MODEL_FIRST(l, MODEL_CLASS_BY_ID, id, 0);
-}
-
 static const char *name_of(struct lists *l, uint64_t class_id)
 {
-    const struct list_class *class = class_in_file(l, class_id);
+    const struct list_class *class = MODEL_FIRST(l, MODEL_CLASS_BY_ID, class_id, 0);
     return class != NULL ? class->name : holdings_class_name(l, class_id);
 }
 
 /* The result is below 0 if the class's school year is before that of `e`, and above 0 if after. */
 static int compare_years(const struct lists *l, uint64_t class_id, const struct list_enrolment *e)
 {
-    const struct list_class *class = class_in_file(l, class_id);
+    const struct list_class *class = MODEL_FIRST(l, MODEL_CLASS_BY_ID, class_id, 0);
     const held_fact *formed = holdings_find(l, KIND(CLASS_FORMED), class_id, 0);
     const uint32_t begins =
         class != NULL ? class->year->first_day : holdings_year_begins(l, class_id);

@@ -1,8 +1,6 @@
 /* Plans the journal's pages, with the groups and the pupils' individual plans that own them. */
 #include "documents/import/steps.h"
 
-#include <string.h>
-
 #define OWNER(name) ZHURNAL__V1__PAGE_OPENED__OWNER_##name
 
 /* Returns the page's course. If another system's class has none, its title is the subject. */

@@ -4,7 +4,6 @@
 #include "documents/tables/people_private.h"
 
 #include <ctype.h>
-#include <stdio.h>
 #include <string.h>
 
 enum { TEXT_MAX = 300, RUN_MAX = 64, SUNDAY = 7, TOP_MARK = 5 };

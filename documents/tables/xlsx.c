@@ -1,8 +1,8 @@
 /* Reads xlsx (ECMA-376, part 1, chapter 18). The workbook names its sheets, and a file of relations
  * says where they, the shared strings and the styles are in the zip. */
+#include "base/text_match.h"
 #include "documents/tables/reader.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -57,11 +57,6 @@ static bool is_true(const char *value)
     return is(value, "1") || is(value, "true");
 }
 
-static bool ends_with(const char *text, const char *end)
-{
-    return strlen(text) >= strlen(end) && is(text + strlen(text) - strlen(end), end);
-}
-
 static const char *base_of(const char *path)
 {
     return strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
@@ -108,15 +103,15 @@ static int on_relation(void *context, const struct xml_element *element)
 {
     struct xlsx *x = context;
     const char *type = xml_attribute(element, "Type");
-    if (!ends_with(type, "/officeDocument") && !ends_with(type, "/sharedStrings") &&
-        !ends_with(type, "/styles") && !ends_with(type, "sheet")) {
+    if (!text_ends_with(type, "/officeDocument") && !text_ends_with(type, "/sharedStrings") &&
+        !text_ends_with(type, "/styles") && !text_ends_with(type, "sheet")) {
         return STATUS_OK;
     }
     const char *path = path_of(x, xml_attribute(element, "Target"));
-    if (!ends_with(type, "sheet")) {
-        *(ends_with(type, "/styles")                ? &x->styles_path
-                : ends_with(type, "/sharedStrings") ? &x->strings_path
-                                                    : &x->workbook) = path;
+    if (!text_ends_with(type, "sheet")) {
+        *(text_ends_with(type, "/styles")                ? &x->styles_path
+                : text_ends_with(type, "/sharedStrings") ? &x->strings_path
+                                                         : &x->workbook) = path;
         return STATUS_OK;
     }
     return add_part(x, &x->relations, (struct part){xml_attribute(element, "Id"), path, false});
@@ -368,7 +363,7 @@ static int on_sheet_relation(void *context, const struct xml_element *element)
 {
     struct xlsx *x = context;
     const char *target = xml_attribute(element, "Target");
-    if (ends_with(xml_attribute(element, "Type"), "/comments")) {
+    if (text_ends_with(xml_attribute(element, "Type"), "/comments")) {
         x->comments_path = path_of(x, target + (strncmp(target, "../", 3) == 0 ? 3 : 0));
     }
     return STATUS_OK;

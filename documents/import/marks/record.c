@@ -9,8 +9,6 @@
 #include "proto/words/scales.h"
 #include "proto/words/words.h"
 
-#include <string.h>
-
 /* ---- the journal's side ---- */
 
 /* The state of one place in the journal, such as a pupil's mark at a lesson. */

@@ -1,5 +1,6 @@
 #include "documents/import/model/markups.h"
 
+#include "base/text_match.h"
 #include "documents/import/model/sheet_view.h"
 
 #include <stdlib.h>
@@ -26,11 +27,6 @@ static const char *text_of(const json_t *object, const char *key)
 }
 
 /* ---- markup edits ---- */
-
-static bool is_markup_edit(const char *key)
-{
-    return strncmp(key, "mark-", strlen("mark-")) == 0;
-}
 
 /* Parses "mark-1-C2:T2-like". Returns the number of the sheet, or 0 if it is no markup edit. */
 static size_t read_markup_edit(const char *key, const json_t *role, struct markup_edit *edit)
@@ -60,7 +56,8 @@ static void take_markup_edits(struct markups *m, json_t *answers, const struct w
     json_object_foreach(answers, key, role)
     {
         struct markup_edit edit = {0};
-        if (!is_markup_edit(key) || (json_is_string(role) && json_string_length(role) == 0)) {
+        if (!text_begins_with(key, "mark-") ||
+            (json_is_string(role) && json_string_length(role) == 0)) {
             continue;
         }
         const size_t number = read_markup_edit(key, role, &edit);

@@ -1,7 +1,5 @@
 #include "documents/import/model/sheet_view.h"
 
-#include <string.h>
-
 enum { ROWS_MAX = 400, CELLS_MAX = 20000 };
 
 /* ---- ranges ---- */

@@ -6,7 +6,6 @@
 #include <ctype.h>
 #include <limits.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { TAIL_MAX = 16, MARGIN_MAX = 3, SAMPLE_CELLS = 40, COPIES_AT_LEAST = 3, DAY_SIZE = 32 };
