@@ -165,7 +165,7 @@ static void plan_assignment(struct lists *l, const struct assignment *assignment
         begin(l, assignment);
         return;
     }
-    plan_stands(l, assignment->thing);
+    plan_count_stored(l, assignment->thing);
     if (found == NULL ||
         (e->end == 0 && assignment->spans->at[assignment->spans->count - 1].to != 0 &&
             !assignment->spans->at[assignment->spans->count - 1].has_left &&

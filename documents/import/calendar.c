@@ -88,7 +88,7 @@ static bool plan_day(struct lists *l, struct planned *item)
     const bool is_imported = other != NULL && import_id_read(other->fact->ref).import != 0;
     if (same != NULL ||
         (other != NULL && !is_imported && is_for_all(held_event(other)->calendar_day_set))) {
-        plan_stands(l, THING_YEAR);
+        plan_count_stored(l, THING_YEAR);
         return same != NULL && held_is_in_force(same);
     }
     if (is_imported) {
@@ -225,7 +225,7 @@ static void plan_bells(struct lists *l, struct planned *item, bool is_dated)
         }
     }
     if (was_said) {
-        plan_stands(l, THING_YEAR);
+        plan_count_stored(l, THING_YEAR);
         if (last == NULL || !plan_says_same(l, held_event(last), item->event)) {
             (void)job_note(l, SECTION_KEPT, item->place, "%s",
                 SAY(l, "these bells were changed in the journal since, so the journal's are kept",

@@ -170,7 +170,7 @@ static void decide(struct decisions *d, struct decision_row *row,
         is = job_format(l, SAY(l, "%s, order %s", "%s, приказ № %s"), is, e->order_number);
     }
     if (strcmp(is, was) == 0) {
-        plan_stands(l, THING_DECISIONS);
+        plan_count_stored(l, THING_DECISIONS);
         return;
     }
     (void)plan_add(l, item);

@@ -218,7 +218,7 @@ static bool enrolments(
     struct lists *l = d->l;
     const bool is_moved = way->left == NULL && way->last.of != way->own.of;
     if (row->leaving != 0 ? has_left_so(l, row, way) : is_moved && way->last.of == class_id) {
-        plan_stands(l, THING_PUPILS);
+        plan_count_stored(l, THING_PUPILS);
         return true;
     }
     if ((d->next_year != NULL && holdings_year_begins(l, way->last.of) > d->next_year->first_day) ||

@@ -279,7 +279,7 @@ static bool compare_enrolment(
     struct lists *l, const struct list_enrolment *e, struct held_span enrolment)
 {
     const struct held_span *last = last_enrolment(e->person);
-    plan_stands(l, THING_PUPILS);
+    plan_count_stored(l, THING_PUPILS);
     if ((e->begin != 0 && e->begin != enrolment.from) ||
         (e->end != 0 && enrolment.to != 0 && e->end != enrolment.to)) {
         (void)people_note_at(l, SECTION_KEPT, e->place, e->person,

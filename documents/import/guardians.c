@@ -76,7 +76,7 @@ static void compare_link(struct lists *l, const struct list_link *link)
             last->guardian_linked->guardian_kind);
         return;
     }
-    plan_stands(l, THING_PUPILS);
+    plan_count_stored(l, THING_PUPILS);
     /* Somebody else may have opened the diary while the question was on the screen. */
     if (link->remark != NULL && job_answer_is(l, remark_key(l, link, "remark"), "no") &&
         reads(last)) {

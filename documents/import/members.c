@@ -128,7 +128,7 @@ static void join_group(
     struct lists *l = m->l;
     const struct past past = past_of(m, division, group);
     if (past.is_inside) {
-        plan_stands(l, THING_GROUPS);
+        plan_count_stored(l, THING_GROUPS);
         return;
     }
     if (past.was_inside || (past.other != NULL && m->row != NULL && m->row->is_moved)) {

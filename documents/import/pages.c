@@ -108,7 +108,7 @@ static void set_plan(struct lists *l, const struct list_class *page)
     HOLDINGS_EACH (at, l, INDIVIDUAL_PLAN_SET, pupil->id, page->subject) {
         const uint32_t from = held_event(at->thing)->individual_plan_set->from_day;
         if (from >= page->year->first_day || from == begin) {
-            plan_stands(l, THING_GROUPS);
+            plan_count_stored(l, THING_GROUPS);
             return;
         }
     }
@@ -213,7 +213,7 @@ static bool plan_page(struct lists *l, struct list_class *page)
         set_plan(l, page);
     }
     if (held != NULL) {
-        plan_stands(l, THING_PAGES);
+        plan_count_stored(l, THING_PAGES);
     }
     return held != NULL || plan_add(l, item);
 }

@@ -131,7 +131,7 @@ static void update(struct lists *l, struct list_person *person)
     updated->phone_part = plan_part(l, item, person->id, phone);
     changes = with_phone(l, changes, person->held->phone, phone);
     if (item->part_count == 0) {
-        plan_stands(l, THING_PERSONS);
+        plan_count_stored(l, THING_PERSONS);
     } else if (plan_add(l, item)) {
         person->is_touched = true;
         (void)people_note(l, SECTION_CHANGED, person, "%s", changes);

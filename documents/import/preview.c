@@ -117,11 +117,11 @@ static bool put_counts(json_t *preview, const struct lists *l)
     json_t *counts = json_array();
     bool ok = json_object_set_new(preview, "counts", counts) == 0;
     for (unsigned i = 0; ok && i < THING_COUNT; i++) {
-        const size_t all = plan->standing[i] + plan->added[i] + plan->withheld[i];
+        const size_t all = plan->stored[i] + plan->added[i] + plan->withheld[i];
         ok = all == 0 ||
             json_array_append_new(counts,
                 json_pack("{s:s, s:I, s:I, s:I}", "what", plan_thing_name(l, (enum plan_thing)i),
-                    "file", (json_int_t)all, "journal", (json_int_t)plan->standing[i], "record",
+                    "file", (json_int_t)all, "journal", (json_int_t)plan->stored[i], "record",
                     (json_int_t)plan->added[i])) == 0;
     }
     return ok;

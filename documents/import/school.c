@@ -155,13 +155,13 @@ static void plan_role(struct lists *l, struct list_person *person, Zhurnal__V1__
         [ROLE(TECH)] = {"technician", "технический специалист"}};
     const char *name = names[role][l->options.is_russian];
     if (holdings_has_role(l, person->id, role)) {
-        l->plan->standing[THING_ROLES] += role != ROLE(HEAD) ? 1 : 0;
+        l->plan->stored[THING_ROLES] += role != ROLE(HEAD) ? 1 : 0;
     } else if (role == ROLE(HEAD)) {
         (void)people_note(l, SECTION_KEPT, person,
             SAY(l, "only the founder appoints a head, by 'import --found'",
                 "Директора назначает только учредитель"));
     } else if (holdings_all(l, KIND(ROLE_GRANTED), person->id, (uint64_t)role) != NULL) {
-        plan_stands(l, THING_ROLES);
+        plan_count_stored(l, THING_ROLES);
         (void)people_note(l, SECTION_KEPT, person,
             SAY(l, "the role %s was ended in the journal, and an import does not restore it",
                 "Должность «%s» в журнале снята, и список её не возвращает"),

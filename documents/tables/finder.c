@@ -246,8 +246,8 @@ static void cut_part(struct cutting *c, const struct header *header, bool is_lis
     const struct found_table *second = below.below != 0 ? &tables->at[first + 1] : NULL;
     if (options->has_captions_below ||
         (second != NULL &&
-            (options->stands_below == NULL ||
-                options->stands_below(
+            (options->is_caption_below == NULL ||
+                options->is_caption_below(
                     options->arg, second->sheet, second->begin, second->heading)))) {
         below.below = second != NULL ? below.below : ~0U;
         tables->count = first;

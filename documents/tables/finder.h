@@ -70,7 +70,7 @@ struct finder_options {
     const char *(*ask)(void *arg, const struct text_question *question);
     /* Is called if the captions of a sheet seem to be below their tables, and returns whether they
      * are. `caption` is the first of them. If this is NULL, they are taken to be below. */
-    bool (*stands_below)(void *arg, const struct sheet *sheet, size_t row, const char *caption);
+    bool (*is_caption_below)(void *arg, const struct sheet *sheet, size_t row, const char *caption);
     void *arg;
 };
 

@@ -252,7 +252,7 @@ bool marks_list_fits(const struct sheet *sheet, struct notes *notes)
     for (size_t at = 0; header != NULL && at < sheet->width; at++) {
         const struct marks_column *column = &header->columns[at];
         const char *subject = column->about.subject;
-        if ((column->about.day != 0 || column->about.day_number != 0 || column->is_unsure ||
+        if ((column->about.day != 0 || column->about.day_number != 0 || column->is_uncertain ||
                 (column->role == AS_VALUE &&
                     (subject == NULL || title_has_usual_subject(subject)))) &&
             (head.kinds != NULL || header_find_rows(&head, &kind, NULL, notes))) {

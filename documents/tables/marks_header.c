@@ -357,7 +357,7 @@ static void center_line(struct heading_reader *h, size_t row, const char **texts
         }
         for (size_t i = at; i < end && (is_centered || (!is_day && count == 1)); i++) {
             texts[i] = count == 1 && i < last ? texts[last] : texts[i];
-            columns[i].is_unsure |= count != 1;
+            columns[i].is_uncertain |= count != 1;
         }
         is_first = false;
     }
@@ -473,7 +473,7 @@ static void read_column(
         !value_has(column->heading, "оценк*|отметк*|балл|mark|score")) {
         column->role = AS_NONE;
     }
-    column->role = column->is_unsure || at >= header->width ||
+    column->role = column->is_uncertain || at >= header->width ||
             (column->needs_day && about->day == 0 && column->about.day_number == 0)
         ? AS_NONE
         : column->role;
@@ -678,7 +678,7 @@ static void ask_about_column(
         line--;
     }
     const char *text = column->texts[line];
-    if (options->ask == NULL || column->role != AS_NONE || column->is_unsure ||
+    if (options->ask == NULL || column->role != AS_NONE || column->is_uncertain ||
         at <= head->corner || text == NULL || text[0] == '\0' ||
         value_has(column->heading, NO_MARKS) || marks_names_marks(text) ||
         heads_values(table, line, text)) {
@@ -708,7 +708,7 @@ void marks_header_propose(
             column->role = AS_LABEL;
         }
         ask_about_column(table, options, at);
-        if (column->is_unsure) {
+        if (column->is_uncertain) {
             notes_add(notes, NOTE_WARNING, sheet_place(head->sheet, head->begin, at),
                 NOTES_IN(notes,
                     "the column '%s' is not read: it is not clear which heading above it is its "

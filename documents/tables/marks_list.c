@@ -552,7 +552,7 @@ void marks_table_inspect(struct marks_table *table)
 }
 
 /* Finds what only the whole table shows: the order within dates, and what its numbers are like. */
-static void look_at_cells(struct marks_reading *r)
+static void inspect_cells(struct marks_reading *r)
 {
     const struct found_table *found = r->table->found;
     for (size_t at = 0; at < found->sheet->width; at++) {
@@ -585,7 +585,7 @@ void marks_table_read(struct marks_table *table, struct notes *notes)
         .has_months = walk_has_role(walk, AS_MONTH)};
     const bool has_pupils = walk_has_role(walk, AS_PUPIL);
     table->odd = arena_alloc(notes->arena, (walk->sheet->width + 1) * sizeof *table->odd);
-    look_at_cells(&r);
+    inspect_cells(&r);
     while (table->odd != NULL && walk_next(walk)) {
         for (size_t column = walk->first_value; column < walk->sheet->width; column++) {
             const struct marked_pupil *pupil =

@@ -24,8 +24,8 @@ struct marks_column {
     /* The column's role and text in each header line. A wide heading is in all its columns. */
     markup_role roles[HEADER_LINES_MAX];
     const char *texts[HEADER_LINES_MAX];
-    bool needs_day; /* If the column has no day, its heading may be that of a mean. */
-    bool is_unsure; /* It is not clear which heading above it is its own. */
+    bool needs_day;    /* If the column has no day, its heading may be that of a mean. */
+    bool is_uncertain; /* It is not clear which heading above it is its own. */
 };
 
 struct marks_header {

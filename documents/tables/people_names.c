@@ -96,7 +96,7 @@ enum person_name_result people_split_name(
     const bool is_odd = result == PERSON_NAME_OK && name->patronymic[0] == '\0' &&
         (person_name_order(name->surname, name->given) > 1 ||
             person_name_is_patronymic(name->given));
-    return is_odd ? PERSON_NAME_UNSURE : result;
+    return is_odd ? PERSON_NAME_UNCERTAIN : result;
 }
 
 bool people_read_name(
@@ -107,7 +107,7 @@ bool people_read_name(
     const struct place place = sheet_place(r->sheet, row, r->name_column);
     enum person_name_result result =
         person_name_join(r->notes->arena, text, given, patronymic, name);
-    if (result == PERSON_NAME_UNSURE &&
+    if (result == PERSON_NAME_UNCERTAIN &&
         strchr(sheet_lines(r->sheet, row, r->name_column), '\n') != NULL) {
         notes_add(r->notes, NOTE_FAULT, place,
             NOTES_IN(r->notes, "the cell '%s' seems to hold several people. Give each a row",

@@ -161,7 +161,7 @@ static void take_parent(struct people_reading *r, struct listed_person *person,
         last->place.column != parent.place.column;
     if (parent.uncertainty == NULL &&
         (result == PERSON_NAME_OK || result == PERSON_NAME_INITIALS ||
-            (result == PERSON_NAME_UNSURE && person_name_words(text) == 4 &&
+            (result == PERSON_NAME_UNCERTAIN && person_name_words(text) == 4 &&
                 person_name_is_patronymic(parent.name.patronymic)))) {
         (void)person_name_note(result, text, &parent.name, parent.place, r->notes);
         add_parent(r, person, parent);

@@ -59,7 +59,7 @@ static bool is_apostrophe(int32_t c)
 
 /* Ӏ follows one of seven consonants, or is next to a vowel. The Ukrainian and Kazakh І looks the
  * same, and follows a consonant, so it is Ӏ only as a capital among small letters. */
-static bool stands_for_palochka(const struct word *word, size_t i, bool has_small)
+static bool means_palochka(const struct word *word, size_t i, bool has_small)
 {
     static const wchar_t vowels[] = L"аеёиоуыэюя";
     int32_t c = word->at[i];
@@ -91,10 +91,10 @@ static void repair_letters(struct word *word)
     }
     for (size_t i = 0; i < word->count && cyrillic > foreign; i++) {
         int32_t c = word->at[i];
-        word->at[i] = stands_for_palochka(word, i, has_small) ? PALOCHKA
-            : c == 'I'                                        ? L'І'
-            : c == 'i'                                        ? L'і'
-                                                              : fold_twin(c);
+        word->at[i] = means_palochka(word, i, has_small) ? PALOCHKA
+            : c == 'I'                                   ? L'І'
+            : c == 'i'                                   ? L'і'
+                                                         : fold_twin(c);
     }
 }
 
@@ -287,7 +287,8 @@ static size_t group_words(const struct name_words *words, size_t begins[WORDS_MA
     return count;
 }
 
-static enum person_name_result validate(const struct person_name *name, bool is_odd, bool is_unsure)
+static enum person_name_result validate(
+    const struct person_name *name, bool is_odd, bool is_uncertain)
 {
     if (name->surname[0] == '\0') {
         return PERSON_NAME_NONE;
@@ -297,7 +298,7 @@ static enum person_name_result validate(const struct person_name *name, bool is_
     }
     return is_odd                 ? PERSON_NAME_ODD
         : is_initial(name->given) ? PERSON_NAME_INITIALS
-        : is_unsure               ? PERSON_NAME_UNSURE
+        : is_uncertain            ? PERSON_NAME_UNCERTAIN
                                   : PERSON_NAME_OK;
 }
 
@@ -374,7 +375,7 @@ enum person_name_result person_name_join(struct arena *arena, const char *surnam
         enum person_name_result result = person_name_split(arena, surname, name);
         if (third[0] != '\0' && name->patronymic[0] != '\0' &&
             strcmp(third, name->patronymic) != 0) {
-            result = result == PERSON_NAME_OK ? PERSON_NAME_UNSURE : result;
+            result = result == PERSON_NAME_OK ? PERSON_NAME_UNCERTAIN : result;
         }
         name->patronymic = third[0] != '\0' ? third : name->patronymic;
         return result;
@@ -404,7 +405,7 @@ bool person_name_note(enum person_name_result result, const char *text,
     switch (result) {
     case PERSON_NAME_OK:
         return true;
-    case PERSON_NAME_UNSURE:
+    case PERSON_NAME_UNCERTAIN:
         notes_add(notes, NOTE_WARNING, place,
             NOTES_IN(notes,
                 "'%s' is read as the surname '%s', the given name '%s' and the patronymic '%s'. If "

@@ -16,9 +16,9 @@ struct person_name {
 enum person_name_result {
     PERSON_NAME_OK,
     /* With these results the name is set, but the user should check it. */
-    PERSON_NAME_UNSURE,   /* It has so many words that they may be divided in another way. */
-    PERSON_NAME_ODD,      /* It has digits or signs. */
-    PERSON_NAME_INITIALS, /* "Иванов И. И.": given is "И.", and patronymic "И.". */
+    PERSON_NAME_UNCERTAIN, /* It has so many words that they may be divided in another way. */
+    PERSON_NAME_ODD,       /* It has digits or signs. */
+    PERSON_NAME_INITIALS,  /* "Иванов И. И.": given is "И.", and patronymic "И.". */
     /* With these results the name cannot be used. */
     PERSON_NAME_ONE_WORD, /* Only the surname is set. */
     PERSON_NAME_NONE,     /* The text is empty, too long, or no name. */

@@ -12,24 +12,24 @@
 /* ---- the journal's side ---- */
 
 /* The state of one place in the journal, such as a pupil's mark at a lesson. */
-struct standing {
+struct held_state {
     const held_fact *fact; /* The fact in force, or NULL. */
     bool was_there;        /* A fact here was voided or corrected. */
 };
 
-static void note_standing(struct standing *standing, const held_fact *fact)
+static void note_state(struct held_state *state, const held_fact *fact)
 {
-    standing->fact = held_is_in_force(fact) ? fact : standing->fact;
-    standing->was_there = standing->was_there || !held_is_in_force(fact);
+    state->fact = held_is_in_force(fact) ? fact : state->fact;
+    state->was_there = state->was_there || !held_is_in_force(fact);
 }
 
-static struct standing standing_at(const struct old_marks *m, uint32_t kind, uint64_t a, uint64_t b)
+static struct held_state state_at(const struct old_marks *m, uint32_t kind, uint64_t a, uint64_t b)
 {
-    struct standing standing = {0};
+    struct held_state state = {0};
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(kind, a, b))) {
-        note_standing(&standing, at->thing);
+        note_state(&state, at->thing);
     }
-    return standing;
+    return state;
 }
 
 static const char *signed_off(struct lists *l, uint64_t page)
@@ -183,9 +183,9 @@ static void compare_mark(struct old_marks *m, const struct cell *cell, struct pl
     const unsigned held_weight = cell->is_final ? 0 : held_event(fact)->mark_set->weight;
     const bool has_other_weight = weight != 0 && weight != (held_weight != 0 ? held_weight : 1);
     if (held != NULL && is_same_mark(held, mark) && !has_other_weight) {
-        plan_stands(l, item->thing);
+        plan_count_stored(l, item->thing);
     } else if (held == NULL) {
-        plan_stands(l, item->thing);
+        plan_count_stored(l, item->thing);
         old_leave_out(m, cell->place, "%s",
             SAY(l,
                 "the journal has a mark here already, which only the head or a deputy can compare",
@@ -209,11 +209,11 @@ static void compare_mark(struct old_marks *m, const struct cell *cell, struct pl
 /* ---- a lesson ---- */
 
 /* Adds the event unless the journal has it, or had it. Returns whether it will be in force. */
-static bool add_once(struct old_marks *m, struct planned *item, struct standing standing)
+static bool add_once(struct old_marks *m, struct planned *item, struct held_state state)
 {
-    if (standing.fact != NULL) {
-        plan_stands(m->l, item->thing);
-    } else if (standing.was_there) {
+    if (state.fact != NULL) {
+        plan_count_stored(m->l, item->thing);
+    } else if (state.was_there) {
         old_leave_out(m, item->place, "%s", taken_out(m->l));
         return false;
     } else {
@@ -239,26 +239,25 @@ static void record_work(struct old_marks *m, const struct old_lesson *lesson,
 {
     struct planned *item = PLAN_MAKE(m->l, LESSONS, work->place, lesson->day, WORK_SET);
     Zhurnal__V1__WorkSet *set = item->event->work_set;
-    const struct standing standing = standing_at(m, HELD_AT_LESSON, work->id, KIND(WORK_SET));
+    const struct held_state state = state_at(m, HELD_AT_LESSON, work->id, KIND(WORK_SET));
     set->work = work->id;
     set->lesson = lesson->id;
     set->work_kind = work->kind;
     set->weight = work->weight;
     set->title = put_text(m->l, item, page, work->title, &set->title_part);
     set->marks = work->marks;
-    const Zhurnal__V1__WorkSet *held =
-        standing.fact != NULL ? held_event(standing.fact)->work_set : NULL;
+    const Zhurnal__V1__WorkSet *held = state.fact != NULL ? held_event(state.fact)->work_set : NULL;
     if (held != NULL &&
         (held->weight != set->weight || held->work_kind != set->work_kind ||
             held->marks < set->marks)) {
-        plan_replace(item, standing.fact);
+        plan_replace(item, state.fact);
         set->marks = held->marks > set->marks ? held->marks : set->marks;
         add_old(m->l, item);
         (void)job_note(m->l, SECTION_CHANGED, work->place,
             SAY(m->l, "%s, %s: the kind or the weight of a work", "%s, %s: вид или вес работы"),
             holdings_page_name(m->l, lesson->page), job_day(m->l, lesson->day));
     } else {
-        work->is_refused = !add_once(m, item, standing);
+        work->is_refused = !add_once(m, item, state);
     }
 }
 
@@ -270,10 +269,10 @@ static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
         !may_have_mark(m, &cell, old->value)) {
         return;
     }
-    struct standing standing = {.was_there = old->work != NULL && old->work->is_refused};
+    struct held_state state = {.was_there = old->work != NULL && old->work->is_refused};
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_MARK, given_for, old->pupil))) {
         if (held_event(at->thing)->mark_set->slot == old->slot) {
-            note_standing(&standing, at->thing);
+            note_state(&state, at->thing);
         }
     }
     struct planned *item = PLAN_MAKE(m->l, LESSONS, old->place, lesson->day, MARK_SET);
@@ -285,9 +284,9 @@ static void record_mark(struct old_marks *m, const struct old_lesson *lesson,
     set->slot = old->slot;
     set->weight = old->work != NULL ? 0 : old->weight;
     set->mark = make_mark(m->l, old->value);
-    if (standing.fact != NULL) {
-        compare_mark(m, &cell, item, standing.fact, held_event(standing.fact)->mark_set->mark);
-    } else if (add_once(m, item, standing)) {
+    if (state.fact != NULL) {
+        compare_mark(m, &cell, item, state.fact, held_event(state.fact)->mark_set->mark);
+    } else if (add_once(m, item, state)) {
         old_count_new(m, old->place, old->pupil, lesson->page, NEW_MARK);
     }
 }
@@ -313,7 +312,7 @@ static void record_homework(struct old_marks *m, const struct old_lesson *lesson
         set->text = put_text(m->l, item, cell.page, old->text, &set->text_part);
     }
     /* A lesson may have several homeworks. They are in one entry, so all are recorded or none. */
-    (void)add_once(m, item, standing_at(m, HELD_AT_LESSON, lesson->id, KIND(HOMEWORK_SET)));
+    (void)add_once(m, item, state_at(m, HELD_AT_LESSON, lesson->id, KIND(HOMEWORK_SET)));
 }
 
 /* Adds an absence or lateness, unless the pupil has one already. Returns the pupil's only one. */
@@ -409,13 +408,12 @@ static const char *roll_call_news(struct lists *l, const Zhurnal__V1__Attendance
 static void record_roll_call(struct old_marks *m, const struct old_lesson *lesson, struct cell cell)
 {
     struct lists *l = m->l;
-    const struct standing standing =
-        standing_at(m, HELD_AT_LESSON, lesson->id, KIND(ATTENDANCE_TAKEN));
-    if (standing.fact == NULL && standing.was_there) {
+    const struct held_state state = state_at(m, HELD_AT_LESSON, lesson->id, KIND(ATTENDANCE_TAKEN));
+    if (state.fact == NULL && state.was_there) {
         leave_lesson_out(m, lesson, false, taken_out(l));
         return;
     }
-    if (standing.fact != NULL && standing.fact->veiled) {
+    if (state.fact != NULL && state.fact->veiled) {
         leave_lesson_out(m, lesson, false,
             SAY(l,
                 "the journal has absences here already, which only the head or a deputy can "
@@ -439,14 +437,14 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
         return;
     }
     const Zhurnal__V1__AttendanceTaken *held =
-        standing.fact != NULL ? held_event(standing.fact)->attendance_taken : NULL;
+        state.fact != NULL ? held_event(state.fact)->attendance_taken : NULL;
     bool differs = false;
     for (size_t i = 0; held != NULL && i < held->n_exceptions; i++) {
         differs |=
             add_exception(l, taken, &room, held->exceptions[i])->code != held->exceptions[i]->code;
     }
     if (held != NULL && (differs || taken->n_exceptions != held->n_exceptions)) {
-        plan_replace(item, standing.fact);
+        plan_replace(item, state.fact);
         add_old(l, item);
         (void)job_note(l, SECTION_CHANGED, lesson->place,
             SAY(l, "%s, %s: the roll call gets %s", "%s, %s: в перекличку вносится %s"),
@@ -454,14 +452,14 @@ static void record_roll_call(struct old_marks *m, const struct old_lesson *lesso
             roll_call_news(l, taken, held));
         return;
     }
-    const bool is_new = add_once(m, item, standing) && standing.fact == NULL;
+    const bool is_new = add_once(m, item, state) && state.fact == NULL;
     for (size_t i = 0; is_new && i < taken->n_exceptions; i++) {
         old_count_new(m, lesson->place, taken->exceptions[i]->pupil, lesson->page, NEW_ABSENCE);
     }
 }
 
 static const char *refusal_of(struct old_marks *m, const struct old_lesson *lesson,
-    const Zhurnal__V1__PageOpened *page, struct standing standing)
+    const Zhurnal__V1__PageOpened *page, struct held_state state)
 {
     struct lists *l = m->l;
     const Zhurnal__V1__SchoolYearOpened *year = holdings_year(l, page->year);
@@ -481,13 +479,13 @@ static const char *refusal_of(struct old_marks *m, const struct old_lesson *less
     if (school_is_locked(m, lesson->page, lesson->day)) {
         return signed_off(l, lesson->page);
     }
-    if (standing.fact != NULL && !standing.fact->imported) {
+    if (state.fact != NULL && !state.fact->imported) {
         return job_format(l,
             SAY(l, "a teacher has recorded this lesson of %s",
                 "этот урок на странице «%s» записал учитель"),
             holdings_page_name(l, lesson->page));
     }
-    return standing.fact == NULL && standing.was_there ? taken_out(l) : NULL;
+    return state.fact == NULL && state.was_there ? taken_out(l) : NULL;
 }
 
 /* Reports the marks of earlier imports that the file now lacks. They are not deleted. */
@@ -540,18 +538,17 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
 {
     struct lists *l = m->l;
     const Zhurnal__V1__PageOpened *page = holdings_page(m->l, lesson->page);
-    const struct standing standing =
-        standing_at(m, HELD_AT_SLOT, lesson->page, (uint64_t)lesson->day << 8 | lesson->slot);
+    const struct held_state state =
+        state_at(m, HELD_AT_SLOT, lesson->page, (uint64_t)lesson->day << 8 | lesson->slot);
     if (page == NULL) {
         return;
     }
-    const char *refusal = refusal_of(m, lesson, page, standing);
+    const char *refusal = refusal_of(m, lesson, page, state);
     if (refusal != NULL) {
         leave_lesson_out(m, lesson, true, refusal);
         return;
     }
-    lesson->id =
-        standing.fact != NULL ? held_event(standing.fact)->lesson_held->lesson : lesson->id;
+    lesson->id = state.fact != NULL ? held_event(state.fact)->lesson_held->lesson : lesson->id;
     struct planned *item = PLAN_MAKE(l, LESSONS, lesson->place, lesson->day, LESSON_HELD);
     item->event->lesson_held->lesson = lesson->id;
     item->event->lesson_held->page = lesson->page;
@@ -559,7 +556,7 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
     item->event->lesson_held->topic =
         put_text(l, item, page, lesson->topic, &item->event->lesson_held->topic_part);
     plan_join(l, true);
-    (void)add_once(m, item, standing);
+    (void)add_once(m, item, state);
     record_items(m, lesson, page);
     plan_join(l, false);
 }
@@ -567,10 +564,10 @@ static void record_lesson(struct old_marks *m, struct old_lesson *lesson)
 /* ---- periods ---- */
 
 /* Finds the final mark, or the marks brought from another school, for this pupil and subject. */
-static struct standing final_standing(
+static struct held_state final_state(
     const struct old_marks *m, const struct old_final *final, uint64_t subject)
 {
-    struct standing standing = {0};
+    struct held_state state = {0};
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_FINAL, final->pupil, final->period))) {
         const Zhurnal__V1__Event *e = held_event(at->thing);
         const bool is_brought = e->kind_case == KIND(MARKS_BROUGHT);
@@ -582,10 +579,10 @@ static struct standing final_standing(
                                    : 0) == subject &&
             ((closes && final->value.kind != MARK_KIND(UNSPECIFIED)) ||
                 (is_brought && final->is_brought))) {
-            note_standing(&standing, at->thing);
+            note_state(&state, at->thing);
         }
     }
-    return standing;
+    return state;
 }
 
 static uint32_t earlier(uint32_t a, uint32_t b)
@@ -614,7 +611,7 @@ static void record_brought(
     }
     if (school_enrolments(m, final->pupil)->count > 0 &&
         (brought->n_marks > 0 || brought->final_mark != NULL)) {
-        (void)add_once(m, item, final_standing(m, final, cell.page->subject));
+        (void)add_once(m, item, final_state(m, final, cell.page->subject));
     }
 }
 
@@ -678,12 +675,12 @@ static void record_final(struct old_marks *m, const struct old_final *final)
         record_brought(m, final, cell, day);
         return;
     }
-    const struct standing standing = final_standing(m, final, page->subject);
-    const Zhurnal__V1__Event *e = standing.fact != NULL ? held_event(standing.fact) : NULL;
+    const struct held_state state = final_state(m, final, page->subject);
+    const Zhurnal__V1__Event *e = state.fact != NULL ? held_event(state.fact) : NULL;
     const bool is_brought = e != NULL && e->kind_case == KIND(MARKS_BROUGHT);
-    const Zhurnal__V1__Mark *held = e == NULL || standing.fact->veiled ? NULL
-        : is_brought ? e->marks_brought->final_mark
-                     : e->final_mark_set->mark;
+    const Zhurnal__V1__Mark *held = e == NULL || state.fact->veiled ? NULL
+        : is_brought                                                ? e->marks_brought->final_mark
+                                                                    : e->final_mark_set->mark;
     struct planned *item = PLAN_MAKE(l, FINALS, final->place, day, FINAL_MARK_SET);
     Zhurnal__V1__FinalMarkSet *set = item->event->final_mark_set;
     set->pupil = final->pupil;
@@ -691,15 +688,15 @@ static void record_final(struct old_marks *m, const struct old_final *final)
     set->period = final->period;
     set->mark = make_mark(l, final->value);
     if (held != NULL && is_same_mark(held, set->mark)) {
-        plan_stands(l, THING_FINALS);
+        plan_count_stored(l, THING_FINALS);
     } else if (is_brought || (e != NULL && e->final_mark_set->page != final->page)) {
         old_leave_out(m, final->place, "%s",
             SAY(l, "the journal has this final mark from another page or school",
                 "эта итоговая отметка уже есть: с другой страницы или из другой школы"));
     } else if (may_have_final(m, &cell, period) && may_have_mark(m, &cell, final->value)) {
         if (e != NULL) {
-            compare_mark(m, &cell, item, standing.fact, held);
-        } else if (add_once(m, item, standing)) {
+            compare_mark(m, &cell, item, state.fact, held);
+        } else if (add_once(m, item, state)) {
             old_count_new(m, final->place, final->pupil, final->page, NEW_FINAL);
         }
     }
@@ -709,12 +706,12 @@ static void record_final(struct old_marks *m, const struct old_final *final)
 
 static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
 {
-    struct standing standing = {0};
+    struct held_state state = {0};
     LOOKUP_EACH (at, lookup_all(&m->lookup, LOOKUP_KEY(HELD_EXCUSE, excuse->pupil, 0))) {
         const Zhurnal__V1__AbsenceExcused *e = held_event(at->thing)->absence_excused;
         if (e->from_day == excuse->from && e->to_day == excuse->to &&
             e->absence_reason == excuse->reason) {
-            note_standing(&standing, at->thing);
+            note_state(&state, at->thing);
         }
     }
     if (school_enrolments(m, excuse->pupil)->count == 0) {
@@ -730,7 +727,7 @@ static void record_excuse(struct old_marks *m, const struct old_excuse *excuse)
     item->event->absence_excused->from_day = excuse->from;
     item->event->absence_excused->to_day = excuse->to;
     item->event->absence_excused->absence_reason = excuse->reason;
-    (void)add_once(m, item, standing);
+    (void)add_once(m, item, state);
 }
 
 void record_old_marks(struct old_marks *m)

@@ -14,7 +14,7 @@ enum { QUESTIONS_MAX = 60, PROPOSED_MAX = 300, SIGNS_MAX = 8 };
 enum { SLOTS_OFFERED = 12, PERIODS_OFFERED = 4, MONTHS = 12 };
 
 /* Asks if captions are below tables. Similar sheets share the answer, unless one has its own. */
-static bool stands_below(void *arg, const struct sheet *sheet, size_t row, const char *caption)
+static bool is_caption_below(void *arg, const struct sheet *sheet, size_t row, const char *caption)
 {
     struct lists *l = arg;
     const struct place place = sheet_place(sheet, row, SHEET_WHOLE);
@@ -216,7 +216,7 @@ static bool is_repeated(struct lists *l, const struct text_question *question, c
 }
 
 /* Among other unknown signs, a dot may as well mean that the pupil was present. */
-static bool is_unsure_sign(const char *sign)
+static bool is_uncertain_sign(const char *sign)
 {
     const char *proposal = marks_sign_proposal(sign);
     return proposal == NULL || strcmp(proposal, "долг") == 0;
@@ -267,7 +267,7 @@ static const char *ask_now(struct lists *l, const struct text_question *question
         }
         job_reopen(l, note); /* Values depend on the answer, so a default is not enough. */
     }
-    if (note != NULL && is_sign && !note->is_answered && is_unsure_sign(text) &&
+    if (note != NULL && is_sign && !note->is_answered && is_uncertain_sign(text) &&
         lookup_claim(l, &l->shown,
             LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)l->last_table, (uintptr_t)note), note) == NULL) {
         lookup_add(l, &l->shown, LOOKUP_KEY(SHOWN_SIGNS, (uintptr_t)l->last_table, 0), note);
@@ -318,6 +318,6 @@ struct finder_options shown_finder_options(struct lists *l)
         .edits = &l->markups.edits,
         .has_captions_below = job_answer_is(l, "captions", "above"),
         .ask = ask,
-        .stands_below = stands_below,
+        .is_caption_below = is_caption_below,
         .arg = l};
 }

@@ -128,9 +128,9 @@ bool plan_add(struct lists *l, struct planned *item)
     return true;
 }
 
-void plan_stands(struct lists *l, enum plan_thing thing)
+void plan_count_stored(struct lists *l, enum plan_thing thing)
 {
-    l->plan->standing[thing]++;
+    l->plan->stored[thing]++;
 }
 
 bool plan_open_page(struct lists *l, const struct new_page *page)
@@ -205,11 +205,11 @@ bool plan_define(
     struct lists *l, struct planned *item, const held_fact *held, const char *is, const char *was)
 {
     if (held != NULL && plan_says_same(l, held_event(held), item->event)) {
-        plan_stands(l, item->thing);
+        plan_count_stored(l, item->thing);
         return true;
     }
     if (held != NULL && was_corrected(l, item->event) && !goes_back(l, item, is, was)) {
-        plan_stands(l, item->thing);
+        plan_count_stored(l, item->thing);
         return false;
     }
     if (held != NULL) {

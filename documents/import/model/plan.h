@@ -49,7 +49,7 @@ struct planned {
 struct list_plan {
     struct planned *first, *last;
     size_t count;
-    size_t standing[THING_COUNT], added[THING_COUNT], withheld[THING_COUNT];
+    size_t stored[THING_COUNT], added[THING_COUNT], withheld[THING_COUNT];
     bool is_joining, has_joined;
     uint64_t head, secretary; /* The command line records as these two people. */
     uint64_t import;
@@ -78,7 +78,7 @@ bool plan_may(const struct lists *l, enum plan_rank rank);
 /* Adds the event. If the user may not record it, counts it for a deputy and returns false. */
 bool plan_add(struct lists *l, struct planned *item);
 /* Counts something of the file that the journal has already. */
-void plan_stands(struct lists *l, enum plan_thing thing);
+void plan_count_stored(struct lists *l, enum plan_thing thing);
 /* All that is added between plan_join(l, true) and plan_join(l, false) goes into one entry. */
 void plan_join(struct lists *l, bool is_joining);
 

@@ -307,7 +307,7 @@ static void plan_hours(struct timetable_import *import, struct timetable_page *p
     if (text[0] != '\0' || page->listed != NULL || page->is_in_load) {
         name_page(l, page, text, skip);
         if (text[0] == '\0' && !has_other_hours) {
-            plan_stands(l, page->listed != NULL ? THING_TIMETABLE : THING_PAGES);
+            plan_count_stored(l, page->listed != NULL ? THING_TIMETABLE : THING_PAGES);
         }
     }
     if (page->later_day != 0 && gets_hours(page)) {

@@ -487,11 +487,11 @@ static enum table_row_kind kind_of(const struct header *header, size_t row)
         return TABLE_HEADING;
     }
     /* Above the lessons of a column there may be a heading too. */
-    const bool stands_apart = c.filled == 1
+    const bool is_set_apart = c.filled == 1
         ? sheet->rows[row].number > sheet->rows[row - 1].number + 1 ||
             value_has(text, "класс|смена")
         : c.filled <= 3 && value_has(text, "класс");
-    return stands_apart && c.numbers == 0 && header->kinds[row + 1] == TABLE_HEADER ? TABLE_HEADING
+    return is_set_apart && c.numbers == 0 && header->kinds[row + 1] == TABLE_HEADER ? TABLE_HEADING
                                                                                     : TABLE_DATA;
 }
 

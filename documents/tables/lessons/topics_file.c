@@ -96,7 +96,7 @@ static bool never(void *arg, const struct sheet *sheet, size_t row, const char *
 /* A programme is prose with tables, of which those with a column of topics matter. */
 static struct found_tables find_tables(const struct sheet *sheet, struct notes *notes)
 {
-    const struct finder_options options = {.skips_file_name = true, .stands_below = never};
+    const struct finder_options options = {.skips_file_name = true, .is_caption_below = never};
     struct table_kind kind = {
         NULL, heading_of, is_topic, find_grades, .arg = notes, .follows_prose = true};
     struct found_tables found = {0};
