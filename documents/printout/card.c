@@ -1,5 +1,5 @@
-/* The report card of a pupil (табель). For one who leaves, it also has the marks of lessons in the
- * periods that have no final mark yet. */
+/* The report card of a pupil (табель). The card of a pupil who leaves also has the marks of lessons
+ * in the periods that have no final mark yet. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
@@ -26,7 +26,7 @@ static const Zhurnal__V1__Mark *final_of(const Zhurnal__V1__CardSubject *subject
     return NULL;
 }
 
-/* Exams and the overall mark have a column only in the table of marks, and only with a mark. */
+/* Exams and the overall mark get a column only in the table of marks, and only if one is set. */
 static bool has_column(const struct work *w, size_t i, bool of_marks)
 {
     const Zhurnal__V1__PeriodDefined *period = w->card->periods[i]->period;
@@ -306,8 +306,8 @@ static int take_decision(
         err);
 }
 
-/* The card of a signed year names its subjects as they were signed. It goes to the family, so it
- * has only the present names of persons. */
+/* The card of a signed year has the subject names as they were signed. The family gets the card, so
+ * it has only the current names of persons. */
 static int ask_decision(struct printout *printout, struct error *err)
 {
     const struct work *w = printout->work;

@@ -8,7 +8,7 @@
 /* A pupil has a line for each decision about him, also for one that later minutes have changed. */
 struct line {
     const Zhurnal__V1__PupilYear *pupil;
-    size_t number; /* In the answer, which is sorted by class and name. */
+    size_t number; /* The pupil's position in the answer, which is sorted by class and name. */
     enum { DECIDED, PROPOSED, OPEN } state;
     Zhurnal__V1__YearDecision decision;
     const char *protocol;
@@ -45,7 +45,7 @@ static size_t fill_lines(const Zhurnal__V1__GetYearResultsResponse *results, str
                     (struct line){pupil, i, DECIDED, one->decision, one->protocol_number, one};
             }
         }
-        /* No draft promises a certificate: the lists of May are printed before the exams. */
+        /* A draft never proposes a certificate: the lists of May are printed before the exams. */
         const Zhurnal__V1__YearDecision next =
             pupil->final_grade ? pupil->proposed_admission : pupil->proposal;
         if (decision_last(pupil) == NULL) {

@@ -1,4 +1,4 @@
-/* The council's decision about a pupil, in the words of all printouts. */
+/* Words the decision of the teachers' council about a pupil, in the same way for all printouts. */
 #include "documents/printout/job.h"
 #include "proto/words/promotion.h"
 

@@ -233,7 +233,7 @@ static void write_task(struct html *html, const Zhurnal__V1__PageHomework *homew
     }
 }
 
-/* The words of reports never change, so the hash of the text stays. */
+/* This uses the words of reports. They never change, so the text keeps its hash. */
 static void write_works(struct html *html, const struct work *w, const Zhurnal__V1__DiaryHour *hour)
 {
     for (size_t i = 0; w->diary->level >= LEVEL_OF_SIGNATURES && i < w->diary->n_planned_works;

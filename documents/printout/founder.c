@@ -1,10 +1,10 @@
 /* The page for the school's founder (учредитель): a signed checkpoint, without names or marks. It
- * is kept outside the school, so that an inspector's first audit has a past to compare with. */
+ * is kept outside the school, so an inspector's first audit can compare with that checkpoint. */
 #include "documents/printout/job.h"
 
 #include <string.h>
 
-/* This is not in printout.css, because the checker of archives knows that file by its hash. */
+/* These styles are not in printout.css, because the archive checker knows that file by its hash. */
 const char founder_css[] =
     ".qr svg { width: 235px; height: 235px; }\n"
     ".founder p { margin-top: 4mm; font-size: 11pt; }\n"
@@ -40,8 +40,8 @@ static void write_page(struct printout *printout)
     html_end(html, "section");
 }
 
-/* Other printouts ask for their checkpoint last. Here it is a part of the text, so the hash in the
- * register of documents says which one the school has sent. */
+/* Other printouts ask for their checkpoint last. Here the checkpoint is a part of the text, so the
+ * hash in the register of documents identifies the checkpoint that the school has sent. */
 static int take_proof(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     const char *note = ((const Zhurnal__V1__GetProofResponse *)reply)->checkpoint;

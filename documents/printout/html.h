@@ -1,9 +1,9 @@
-/* Writes a document twice at once: as HTML, and as the plain text of which its hash is taken. In
- * the text a cell ends with a tab, and a row or paragraph with a line break.
+/* Writes a document in two forms at once: as HTML, and as the plain text that is hashed. In the
+ * text a cell ends with a tab, and a row or paragraph with a line break.
  *
- * Tags and classes are the program's own. Whatever people have written goes through html_text(),
- * which escapes it. No function fails: html_close() says whether all was written. Any thread, one
- * at a time. */
+ * Tags and classes are not escaped. Whatever people have written must go through html_text(), which
+ * escapes it. No function fails: html_close() says whether all was written. Any thread, one at a
+ * time. */
 #ifndef DOCUMENTS_PRINTOUT_HTML_H
 #define DOCUMENTS_PRINTOUT_HTML_H
 
@@ -16,21 +16,21 @@ struct html {
     FILE *page_file, *text_file;
     char *page, *text; /* Valid after html_close(). */
     size_t page_size, text_size;
-    struct buffer marks; /* Of html_mark(). html_close() sorts them. */
+    struct buffer marks; /* The marks that html_mark() has written. html_close() sorts them. */
     bool lacks_memory;
 };
 
 void html_open(struct html *html);
-/* False: out of memory. */
+/* Finishes the HTML and the text. Returns false if memory ran out. */
 bool html_close(struct html *html);
 void html_free(struct html *html);
 
-/* class_name NULL: none. */
+/* Writes a start tag. class_name may be NULL. */
 void html_begin(struct html *html, const char *tag, const char *class_name);
 void html_end(struct html *html, const char *tag);
 /* A cell over several columns and rows. */
 struct html_span {
-    size_t columns, rows; /* 0 is 1. */
+    size_t columns, rows; /* 0 means 1. */
 };
 void html_begin_wide(
     struct html *html, const char *tag, const char *class_name, struct html_span span);
@@ -47,7 +47,7 @@ struct html_place {
 };
 /* Writes a mark, and remembers it for html_count_marks_not_in(). `mark` may be NULL. */
 void html_mark(struct html *html, const Zhurnal__V1__Mark *mark, struct html_place place);
-/* How many marks of `html` are not the same at the same place of `other`. Both are closed. */
+/* Counts the marks of `html` that `other` lacks at the same place. Both must be closed. */
 size_t html_count_marks_not_in(const struct html *html, const struct html *other);
 
 /* Escapes text for HTML. */

@@ -15,23 +15,23 @@
 
 struct printout;
 
-/* Takes an answer. It asks for more, or writes and calls job_end_section(). */
+/* Handles the answer to a call. It makes the next call, or writes and calls job_end_section(). */
 typedef int (*job_take)(
     struct printout *printout, const ProtobufCMessage *reply, struct error *err);
 
 struct document {
-    uint64_t of; /* The page, pupil or class. */
+    uint64_t of; /* The id of the page, pupil or class that the document is about. */
     uint32_t from_day, to_day;
-    uint64_t period;        /* Of a report card: any of its year. 0: it has none. */
-    const char *year_label; /* Of a report card, and of the council's lists. */
+    uint64_t period;        /* For a report card: any period of its year, or 0 if there is none. */
+    const char *year_label; /* It is set for a report card, and for the council's lists. */
     uint8_t sha256[SHA256_SIZE];
     size_t page_begin; /* Where its contents begin in html.page. */
 };
 
 /* The signatures of the current section: see signed_state.c. It points into `replies`. */
 struct signed_state {
-    uint64_t index; /* Of the last signing that the section shows. 0: it shows none. */
-    int64_t at_ms;  /* Of that entry. 0: it is not known. */
+    uint64_t index; /* The last signing that the section shows, or 0 if it shows none. */
+    int64_t at_ms;  /* The time of that signing, or 0 if it is not known. */
     bool is_open;   /* A page of the section is not signed, or has changed. */
     Zhurnal__V1__Renamed **renamed;
     size_t renamed_count, renamed_room;
@@ -47,41 +47,41 @@ enum { DOCUMENTS_MAX = 1000 };
 struct printout {
     struct printout_options options;
     Zhurnal__V1__Actor actor;
-    struct arena lasting; /* Of the whole printout. */
-    struct arena replies; /* Of one page, diary or list. */
+    struct arena lasting; /* This memory lasts until the printout is freed. */
+    struct arena replies; /* This memory lasts for one page, diary or list. */
 
     struct document_calls calls;
     job_take take;
     /* Called if the actor may not make this call. If it is NULL, the printout fails instead. */
     int (*without)(struct printout *printout, struct error *err);
 
-    const Zhurnal__V1__GetSchoolResponse *school; /* Of the period's year. */
+    const Zhurnal__V1__GetSchoolResponse *school; /* The school in the period's year. */
     uint32_t today;                               /* In the school's time zone. */
     uint32_t level; /* The feature level of the wording. 0: an older node has answered. */
     size_t years_tried;
     const Zhurnal__V1__PeriodDefined *period; /* NULL: not known yet, or the printout has none. */
     struct signed_state signed_state;
 
-    uint64_t ids[DOCUMENTS_MAX]; /* Of the pupils or pages of a class. */
+    uint64_t ids[DOCUMENTS_MAX]; /* The pupils or pages of a class that are to be printed. */
     size_t id_count, next_id;
-    /* Of a journal's pages, in `lasting`. Its first sheets ask for them, and they are costly. */
+    /* The sign-offs of a journal's pages. They are costly to get, so `lasting` keeps them. */
     const Zhurnal__V1__GetControlResponse *controls[DOCUMENTS_MAX];
     size_t control_count;
 
     struct html html;  /* The bodies of all documents. */
-    size_t text_begin; /* Of the present document, in html.text. */
-    size_t page_begin; /* The same in html.page. */
+    size_t text_begin; /* Where the current document begins in html.text. */
+    size_t page_begin; /* Where it begins in html.page. */
     struct document documents[DOCUMENTS_MAX];
     size_t document_count;
-    char title[WORDS_NAME_SIZE]; /* Of the file. */
-    char *style;                 /* Once all is written. */
+    char title[WORDS_NAME_SIZE]; /* The title of the file. */
+    char *style;                 /* The CSS. It is set after all documents are written. */
     uint64_t index;
     int64_t recorded_at_ms;
     uint64_t read_index;    /* The newest index of all replies. */
-    uint64_t as_of;         /* All is read as of this index. 0: it is not known yet. */
-    const char *checkpoint; /* A signed note that covers it, in an arena. NULL: there is none. */
-    uint32_t revision;      /* Of a summary sheet. */
-    uint64_t epoch, size;   /* Of the checkpoint. */
+    uint64_t as_of;         /* All data is read as of this index. 0: it is not known yet. */
+    const char *checkpoint; /* A signed note that covers the printout, in an arena, or NULL. */
+    uint32_t revision;      /* The revision number of a summary sheet. */
+    uint64_t epoch, size;   /* The epoch and the tree size of the checkpoint. */
     bool is_revision_known;
     bool awaits_level;
     bool is_again; /* The printout was registered before. */
@@ -90,11 +90,11 @@ struct printout {
     void *work;
 };
 
-/* All requests begin with actor and school: job_call() sets them, and an as_of_index that is
- * still 0. request lies in an arena. */
+/* Makes an empty request in an arena. All requests begin with actor and school. job_call() sets
+ * these two, and also as_of_index if that is still 0. */
 #define JOB_NEW(printout, type) ((void *)job_new((printout), &zhurnal__v1__##type##__descriptor))
 ProtobufCMessage *job_new(struct printout *printout, const ProtobufCMessageDescriptor *type);
-/* Returns a status. */
+/* Makes this request the next call. take() will get its answer. Returns a status. */
 int job_call(struct printout *printout, void *request, job_take take);
 
 /* Makes the first call of the printout itself. */
@@ -113,7 +113,7 @@ void job_put_name(
 bool job_enrolment_meets(const Zhurnal__V1__Span *enrolment, uint32_t from_day, uint32_t to_day);
 /* Writes lines for a handwritten signature. name may be NULL. */
 void job_sign(struct printout *printout, const char *position, const char *name);
-/* The same for a person who may have been renamed since a signing. */
+/* Like job_sign(), for a person who may have been renamed since a signing. */
 void job_sign_person(
     struct printout *printout, const char *position, uint64_t person, const char *name);
 
@@ -127,14 +127,14 @@ const char *printout_school_name(const struct printout *printout, uint32_t last_
 /* Whether a planned name has begun since the last entry that the printout shows. */
 bool printout_school_has_new_name(const struct printout *printout);
 int32_t printout_school_offset(const struct printout *printout, int64_t at_ms);
-/* NULL: there is no such class in that year. */
+/* Returns the class, or NULL if the printout's year has no such class. */
 const Zhurnal__V1__ClassFormed *printout_school_class(
     const struct printout *printout, uint64_t class_id);
-/* Sets printout->period if it is not known. grade 0: any. */
+/* Sets printout->period if it is not known yet. Grade 0 means any grade. */
 int printout_school_choose_period(struct printout *printout, uint32_t grade, struct error *err);
 const Zhurnal__V1__PeriodDefined *printout_school_find_period(
     const struct printout *printout, uint64_t period);
-/* id 0: the year of the printout's day. An unknown year is an empty one. */
+/* Returns the school year, or an empty one if it is unknown. id 0: that of the printout's day. */
 const Zhurnal__V1__SchoolYearOpened *printout_school_year(
     const struct printout *printout, uint64_t id);
 /* Returns the day as of which the class list shows its pupils. */
@@ -142,13 +142,13 @@ uint32_t printout_school_class_day(const struct printout *printout);
 /* Whether the subject is marked by half-years in that grade, and the period is quarter I or III. */
 bool printout_school_skips_mark(const struct printout *printout,
     const Zhurnal__V1__PeriodDefined *period, uint32_t grade, uint64_t subject);
-/* Writes which subjects of the grade are marked by half-years, if any are. subject 0: of all. */
+/* Writes which subjects of the grade are marked by half-years, if any. subject 0: all subjects. */
 void printout_school_write_half_years(struct printout *printout, uint32_t grade, uint64_t subject);
-/* NULL: there is no such subject. */
+/* Returns the subject's definition, or NULL if there is no such subject. */
 const Zhurnal__V1__SubjectDefined *printout_school_subject(
     const struct printout *printout, uint64_t subject);
 bool printout_school_is_marked(const struct printout *printout, uint64_t subject);
-/* Below feature level 13 all subjects are lessons. */
+/* Below feature level 13, every subject has the kind of ordinary lessons. */
 Zhurnal__V1__SubjectKind printout_school_subject_kind(
     const struct printout *printout, uint64_t subject);
 uint32_t printout_school_week_days(const struct printout *printout);
@@ -158,18 +158,18 @@ const char *printout_school_year_label(const struct printout *printout);
 
 /* ---- redraw.c ---- */
 
-/* The figure with the QR code of the i-th document. False: out of memory. */
+/* Writes the figure with the QR code of document i. Returns false if memory ran out. */
 bool redraw_write_code(const struct printout *printout, size_t i, FILE *out);
-/* Finds the index of the printout that is named, and goes on with job_begin(). */
+/* Finds the index of the printout that a QR code names, and then calls job_begin(). */
 int redraw_begin(struct printout *printout);
 /* Sets the error that the node is too old, and returns its status. */
 int redraw_refuse_old_node(struct error *err);
 
 /* ---- signature.c: what GetControl says ---- */
 
-/* period 0: all periods. */
+/* Calls GetControl for the signatures of the page in this period. Period 0 means all periods. */
 int signature_ask(struct printout *printout, uint64_t page, uint64_t period, job_take take);
-/* NULL: the page is not signed for this period. */
+/* Returns the page's signature for this period, or NULL if the page is not signed for it. */
 const Zhurnal__V1__PeriodLock *signature_find(const struct printout *printout,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period);
 /* Gives the signatures that the page shows to signed_state_note(). False: out of memory. */
@@ -184,15 +184,15 @@ bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock 
 /* The section is signed only if the page of `control` is. lock: that of its period, or NULL. */
 void signed_state_require(struct printout *printout, const Zhurnal__V1__GetControlResponse *control,
     const Zhurnal__V1__PeriodLock *lock);
-/* Calls then(). Before that it sets drawn_at, if the section is signed and has not changed. The
- * caller then asks for its data again, as of that index. */
+/* Sets drawn_at if the section is signed and has not changed since, and then calls then(). If
+ * drawn_at is set, the caller asks for its data again, as of that index. */
 int signed_state_enter(struct printout *printout, uint64_t year,
     int (*then)(struct printout *printout, struct error *err), struct error *err);
 void signed_state_leave(struct printout *printout);
 /* Whether the result comes from the current data, as those of exams and overall marks do. */
 bool signed_state_is_later(
     const struct printout *printout, const Zhurnal__V1__SubjectResult *result);
-/* The class as it was signed, with those later results. NULL: out of memory. */
+/* Returns the class as it was signed, with the current exams and overall marks. NULL: no memory. */
 const Zhurnal__V1__GetClassResponse *signed_state_class(struct printout *printout,
     const Zhurnal__V1__GetClassResponse *then, const Zhurnal__V1__GetClassResponse *now);
 
@@ -203,12 +203,12 @@ const Zhurnal__V1__GetClassResponse *signed_state_class(struct printout *printou
 struct named {
     Zhurnal__V1__Renamed__OfCase of;
     uint64_t id;
-    const char *name; /* As an answer has it. */
+    const char *name; /* The name as the node has returned it. */
 };
 #define NAMED(of, id, name) ((struct named){ZHURNAL__V1__RENAMED__OF_##of, (id), (name)})
 /* Words to print instead of a pupil whom the page does not name. No new name is added. */
 #define NAMED_NOBODY(words) ((struct named){.name = (words)})
-/* A row whose name is NULL is «Вне списка». */
+/* Returns the name of the pupil in a row. If the row's name is NULL, it is «Вне списка». */
 struct named names_of_row(const Zhurnal__V1__PagePupil *row);
 
 enum name_form { NAME_WHOLE, NAME_SHORT /* Without the patronymic. */, NAME_INITIALS };
@@ -226,7 +226,7 @@ void names_place_hidden(
 
 /* ---- decision.c: what GetYearResults says ---- */
 
-/* class_id and pupil may be 0. */
+/* Calls GetYearResults. class_id and pupil may be 0. */
 int decision_ask(
     struct printout *printout, uint64_t year, uint64_t class_id, uint64_t pupil, job_take take);
 /* Returns the decision about the year, or else about the exams, or NULL if there is none. */
@@ -238,16 +238,16 @@ bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__
 void decision_write_debts(
     struct html *html, const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
 
-/* ---- one file each ---- */
+/* ---- the kinds of printouts: each has its own file ---- */
 
 int page_ask(struct printout *printout, uint64_t page, struct error *err);
 int diary_ask(struct printout *printout, uint64_t pupil, struct error *err);
-/* Finds out who waits for the week's diary on paper. */
+/* Asks which pupils' families are waiting for a printed diary of the week. */
 int diary_ask_whose(struct printout *printout);
 int list_ask(struct printout *printout, struct error *err);
 int sheet_ask(struct printout *printout, struct error *err);
 int card_ask(struct printout *printout, uint64_t pupil);
-/* Finds out who is in the class at the end of its year. */
+/* Asks which pupils are in the class at the end of its year. */
 int card_ask_whose(struct printout *printout, struct error *err);
 int council_ask(struct printout *printout);
 int founder_ask(struct printout *printout);

@@ -11,13 +11,13 @@
 enum { PERSONS_MAX = 1000 };
 
 struct work {
-    const Zhurnal__V1__GetClassResponse *class; /* Of a journal; else NULL. */
-    size_t next_page;                           /* Whose signature is asked for. */
+    const Zhurnal__V1__GetClassResponse *class; /* NULL unless a class journal is printed. */
+    size_t next_page;                           /* The next page whose signature is asked for. */
     Zhurnal__V1__Person **persons;
     size_t person_count, person_room;
 };
 
-/* class_id and pupil 0: any. */
+/* Whether the person has this role. A class_id or pupil of 0 matches any. */
 static bool has_grant(
     const Zhurnal__V1__Person *person, Zhurnal__V1__Role role, uint64_t class_id, uint64_t pupil)
 {
@@ -65,7 +65,7 @@ static const Zhurnal__V1__Person *find_person(const struct work *w, uint64_t id)
 /* Writes «2015-03-07» as 07.03.2015. A text that is not a date is written unchanged. */
 static void write_birth_date(struct html *html, const char *text)
 {
-    enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* Where each ends or begins. */
+    enum { YEAR = 4, MONTH = 5, DAY = 8, SIZE = 10 }; /* The year's end, and the others' starts. */
     html_begin(html, "td", "date");
     if (strlen(text) == SIZE && text[YEAR] == '-' && text[DAY - 1] == '-') {
         html_format(html, "%s.%.2s.%.4s", text + DAY, text + MONTH, text);
@@ -92,7 +92,7 @@ static void write_guardians(struct printout *printout, const struct work *w, uin
 struct row {
     uint64_t person;
     const char *name;
-    uint32_t from_day, to_day; /* In the class; 0: always. */
+    uint32_t from_day, to_day; /* The pupil's days in the class. 0 means no limit. */
 };
 
 static void write_row(
@@ -333,7 +333,7 @@ static int take_persons(struct printout *printout, const ProtobufCMessage *reply
         (struct document){.of = printout->options.id, .from_day = day, .to_day = day}, err);
 }
 
-/* token NULL: from the first one on. */
+/* Asks for the next portion of the class's persons, or for the first one if token is NULL. */
 static int ask_persons(struct printout *printout, char *token)
 {
     Zhurnal__V1__ListPersonsRequest *request = JOB_NEW(printout, list_persons_request);
@@ -388,7 +388,7 @@ static int take_control(struct printout *printout, const ProtobufCMessage *reply
         : STATUS_NO_MEMORY;
 }
 
-/* The first sheets of a journal are signed when all its pages are. */
+/* The first sheets of a journal count as signed when all its pages are signed. */
 static int ask_control(struct printout *printout, struct work *w, struct error *err)
 {
     return printout->level >= LEVEL_OF_FAMILIES && w->next_page < w->class->n_pages

@@ -17,7 +17,7 @@ static const Zhurnal__V1__Renamed *find(
     Zhurnal__V1__Renamed *const *list, size_t count, struct named named)
 {
     for (size_t i = 0; i < count; i++) {
-        /* All members of the oneof are ids, at the same place. */
+        /* All members of the oneof are ids and share one place, so `person` reads any of them. */
         if (list[i]->of_case == named.of && list[i]->person == named.id) {
             return list[i];
         }
@@ -25,7 +25,7 @@ static const Zhurnal__V1__Renamed *find(
     return NULL;
 }
 
-/* Initials follow a no-break space. */
+/* Returns the length of the surname. It ends at a space, or at the no-break space of initials. */
 static int surname_size(const char *name)
 {
     const char *space = strstr(name, "\u00a0");

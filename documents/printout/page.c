@@ -1,5 +1,5 @@
-/* A page of the journal: the marks in blocks as wide as a sheet, then topics and homework, then
- * what was corrected. */
+/* Prints a page of the journal: first the marks, in blocks as wide as a sheet, then topics and
+ * homework, and then the corrections. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
@@ -20,7 +20,7 @@ enum {
     MONTH = 100,
 };
 
-/* A lesson; or the mean or final marks of a period. */
+/* A column shows a lesson, or the means of a period, or its final marks. */
 struct column {
     const Zhurnal__V1__PageLesson *lesson;
     const Zhurnal__V1__PeriodDefined *period;
@@ -38,7 +38,7 @@ struct work {
     const Zhurnal__V1__GetPageResponse *parts[PARTS_MAX];
     size_t part_count;
     const Zhurnal__V1__GetControlResponse *control; /* NULL: the printout shows no signatures. */
-    const struct work *present; /* Not NULL: this is the page as it was signed. */
+    const struct work *present; /* The current page, if this one is the page as it was signed. */
     Zhurnal__V1__PagePupil **pupils;
     size_t pupil_count;
     bool has_days_away;
@@ -50,7 +50,7 @@ struct work {
     size_t correction_count, next_correction;
     struct column *columns;
     size_t column_count;
-    const Zhurnal__V1__PeriodDefined *periods[PERIODS_MAX]; /* Those with a column. */
+    const Zhurnal__V1__PeriodDefined *periods[PERIODS_MAX]; /* The periods that have a column. */
     size_t period_count;
 };
 
@@ -79,7 +79,7 @@ static void keep_until_last_mark(const struct work *w)
     }
 }
 
-/* All lessons and results of the answers, in one list each. */
+/* Joins the lessons of all answers into one list, and their results into another. */
 static bool join_parts(struct printout *printout, struct work *w)
 {
     size_t lessons = 0;
@@ -162,7 +162,7 @@ static bool add_unlisted(
         w->pupils[w->pupil_count++] = pupil;
     }
     room = w->result_count;
-    for (size_t i = 0; i < year->n_results; i++) { /* Those of the others are found earlier. */
+    for (size_t i = 0; i < year->n_results; i++) { /* A listed pupil's own result is found first. */
         w->results =
             arena_grow(&printout->replies, w->results, w->result_count, sizeof(void *), &room);
         if (w->results == NULL) {
@@ -388,7 +388,7 @@ static void write_result_cell(
     html_end(html, "td");
 }
 
-/* NULL: there is no answer, or it does not describe the page. */
+/* Returns the page's summary, or NULL if `control` is NULL or does not describe the page. */
 static const Zhurnal__V1__PageSummary *summary_of(const Zhurnal__V1__GetControlResponse *control)
 {
     return control != NULL && control->n_pages > 0 ? control->pages[0]->page : NULL;
@@ -410,7 +410,7 @@ static void write_title(struct printout *printout, struct html *html, const stru
     html_text(html, page->year_label);
 }
 
-/* The head of each table names the page: it is repeated on every sheet, and sheets get lost. */
+/* The head of each table names the page. It is repeated on every sheet, because sheets get lost. */
 static void write_caption(
     struct printout *printout, struct html *html, const struct work *w, size_t columns)
 {
@@ -596,8 +596,8 @@ static void write_correction(
     html_end(html, "li");
 }
 
-/* Marks that came along from the page of a former class, or from another school. The answer has
- * those of the whole year. */
+/* Writes the marks that pupils brought from the page of a former class, or from another school. The
+ * answer has the brought marks of the whole year. */
 static void write_brought(struct printout *printout, struct html *html, const struct work *w)
 {
     char day[WORDS_SIZE];
@@ -793,7 +793,7 @@ static int take_page(struct printout *printout, const ProtobufCMessage *reply, s
 {
     const Zhurnal__V1__GetPageResponse *page = (const void *)reply;
     struct work *w = printout->work;
-    if (printout->period == NULL) { /* Only its grade was asked for, which old nodes do not tell. */
+    if (printout->period == NULL) { /* The first call is only for the grade. Old nodes omit it. */
         uint32_t grade =
             page->grade != 0 ? page->grade : (uint32_t)strtoul(page->class_name, NULL, 10);
         int status = printout_school_choose_period(printout, grade, err);
@@ -824,7 +824,7 @@ static uint32_t last_day(const struct printout *printout, uint32_t from_day)
 {
     const Zhurnal__V1__PeriodDefined *period = printout->period;
     if (period == NULL) {
-        return from_day; /* Only the grade is asked for. */
+        return from_day; /* One day is enough, because only the page's grade is needed. */
     }
     /* A year ends with its exams, which come after its last day. */
     return period->period_kind == PERIOD(YEAR) ? 0 : period->last_day;

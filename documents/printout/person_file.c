@@ -19,7 +19,7 @@ enum { ARENA_LIMIT = 256 << 20, YEAR = 10000, FIRST_OF_SEPTEMBER = 901, CENTURY 
 
 enum grouping { AS_ONE, BY_YEAR, BY_YEAR_AND_SUBJECT };
 
-/* In the order of the file. The last row also takes the sections of a newer node. */
+/* The sections in the order of the file. The last row also takes unknown ones of a newer node. */
 static const struct section {
     Zhurnal__V1__PersonSection value;
     enum grouping grouping;
@@ -65,8 +65,8 @@ static const char STYLE[] =
     ".item small{display:inline;margin-left:.6em}}";
 
 struct person_file_line {
-    size_t section; /* In SECTIONS. */
-    uint32_t year;  /* In which the school year begins. 0: the section is not divided so. */
+    size_t section; /* The position in SECTIONS. */
+    uint32_t year;  /* The year in which the school year begins. 0: not grouped by year. */
     const char *subject;
     uint32_t day;
     size_t order;

@@ -18,7 +18,7 @@
 struct person_file_line;
 
 struct person_file {
-    struct arena arena; /* Holds all that follows. */
+    struct arena arena; /* It holds the memory of all fields below. */
     uint64_t index;
     const char *title, *statements, *omissions; /* As HTML. NULL: no answer had a heading. */
     struct person_file_line *lines;
@@ -28,17 +28,17 @@ struct person_file {
 void person_file_init(struct person_file *file);
 void person_file_deinit(struct person_file *file);
 
-/* Keeps nothing of the answer. STATUS_OK, STATUS_TOO_LARGE or STATUS_NO_MEMORY. */
+/* Copies what it needs from the answer. Returns STATUS_OK, STATUS_TOO_LARGE or STATUS_NO_MEMORY. */
 int person_file_add(struct person_file *file, const Zhurnal__V1__ExportPersonResponse *answer);
 
-/* STATUS_OK, STATUS_MALFORMED if no answer had a heading, or STATUS_IO. */
+/* Returns STATUS_OK, STATUS_MALFORMED if no answer had a heading, or STATUS_IO. */
 int person_file_write(struct person_file *file, FILE *out);
 
 /* Changes the request so that it asks for the next part. False: this answer is the last. */
 bool person_file_ask_on(
     Zhurnal__V1__ExportPersonRequest *request, const Zhurnal__V1__ExportPersonResponse *answer);
 
-/* Both are in Russian, and static. The state of an item in force is "". */
+/* Both return a static Russian label. For an item in force, the label of the state is "". */
 const char *person_file_section(Zhurnal__V1__PersonSection section);
 const char *person_file_state(Zhurnal__V1__PersonItemState state);
 

@@ -19,12 +19,12 @@
 
 enum {
     LASTING_MAX = 64 << 20,
-    REPLIES_MAX = 256 << 20, /* A page of a year comes in some answers of at most 4 MiB. */
+    REPLIES_MAX = 256 << 20, /* A page of a whole year needs several answers of up to 4 MiB. */
     REVISIONS_MAX = 1000,
-    CHECKPOINT_MAX = 512, /* Bytes. The QR code of a longer one would be too fine to read. */
+    CHECKPOINT_MAX = 512, /* Bytes. The QR code of a longer checkpoint would be too fine. */
 };
 
-/* The file printout.css. */
+/* Embeds the file printout.css as the string printout_css. */
 __asm__(".pushsection .rodata\n"
         ".globl printout_css\n"
         "printout_css: .incbin \"documents/printout/printout.css\"\n"
@@ -89,7 +89,7 @@ int job_call(struct printout *printout, void *request, job_take take)
 
 /* ---- the end ---- */
 
-/* The footer of a document, on each of its sheets. Its text is the program's own. */
+/* Writes the footer that each sheet of document i has. People have written none of its text. */
 static void write_footer(const struct printout *printout, size_t i, FILE *out)
 {
     char hash[2 * SHA256_SIZE + 1];
@@ -179,7 +179,7 @@ static int take_registered(
 {
     const Zhurnal__V1__AppendResponse *answer = (const void *)reply;
     (void)err;
-    if (answer->index == 0) { /* This revision is the next one. */
+    if (answer->index == 0) { /* The trial call has found the next revision. */
         printout->is_revision_known = true;
         return register_printout(printout);
     }
@@ -216,7 +216,7 @@ static void fill_printout(
     };
     issued->printout_kind = (Zhurnal__V1__PrintoutKind)kinds[printout->options.kind].kind;
     issued->of_case = kinds[printout->options.kind].of;
-    issued->page = document->of; /* All members of the oneof are ids, at the same place. */
+    issued->page = document->of; /* All members of the oneof are ids, and share one place. */
     issued->from_day = document->from_day;
     issued->to_day = document->to_day;
     issued->sha256 = (ProtobufCBinaryData){SHA256_SIZE, document->sha256};
@@ -361,7 +361,7 @@ int job_end_section(struct printout *printout, struct document document, struct 
 {
     bool has_more =
         printout->options.kind == PRINTOUT_JOURNAL && printout->next_id < printout->id_count;
-    if (document.year_label != NULL) { /* It may be a part of the signed school. */
+    if (document.year_label != NULL) { /* It may point into memory that is freed below. */
         document.year_label =
             arena_copy(&printout->lasting, document.year_label, strlen(document.year_label));
         if (document.year_label == NULL) {
@@ -370,7 +370,7 @@ int job_end_section(struct printout *printout, struct document document, struct 
     }
     signed_state_leave(printout);
     arena_reset(&printout->replies);
-    if (is_by_pupil(printout) && document.of == 0) { /* It was only asked whose they are. */
+    if (is_by_pupil(printout) && document.of == 0) { /* This section has only found the pupils. */
         return next_pupil(printout, err);
     }
     if (has_more) {
@@ -401,8 +401,8 @@ static void put_enrolment(struct printout *printout, uint32_t from_day, uint32_t
     if (from_day > printout->period->first_day) {
         html_format(&printout->html, " с %s", words_day(from_day, day));
     }
-    /* Exams end after the year. A sheet must not change when its graduates leave in between. A page
-     * keeps its form, because a registered one is printed again. */
+    /* Exams end after the year, and a summary sheet must not change when its graduates leave in
+     * between. A page keeps its old text, because a registered page may be printed again. */
     const bool has_stayed = printout->options.kind == PRINTOUT_SHEET &&
         to_day >= printout_school_year(printout, printout->period->year)->last_day;
     if (to_day != 0 && to_day < printout->period->last_day && !has_stayed) {
@@ -553,7 +553,7 @@ static int take_former(struct printout *printout, const ProtobufCMessage *reply,
         printout->is_revision_known = true;
     } else if (printout->options.kind == PRINTOUT_PAGE ||
         printout->options.kind == PRINTOUT_DIARY ||
-        is_by_pupil(printout)) { /* Of the others the journal does not show the past. */
+        is_by_pupil(printout)) { /* The other kinds cannot be read as of a past index. */
         printout->as_of = former->index;
         printout->options.now_ms = former->recorded_at_ms;
     }
@@ -583,7 +583,7 @@ static int take_reply(void *arg, struct bytes reply, struct error *err)
     if (index != NULL && *index > printout->read_index) {
         printout->read_index = *index;
     }
-    if (is_school && printout->as_of == 0) { /* So the QR code can name one index for all. */
+    if (is_school && printout->as_of == 0) { /* All calls use the one index of the QR code. */
         printout->as_of = printout->options.min_index = printout->read_index;
     }
     const uint64_t *as_of = values_place(printout->calls.next.request, "as_of_index");
@@ -665,8 +665,8 @@ struct document_calls *printout_calls(struct printout *printout)
 
 /* ---- a finished printout ---- */
 
-/* Each document begins with the QR code. It is put in here, so it is no part of the text that is
- * hashed. False: out of memory. */
+/* Writes each document with its QR code at the beginning. The code is inserted only here, so it is
+ * not a part of the hashed text. Returns false if memory ran out. */
 static bool write_documents(const struct printout *printout, FILE *out)
 {
     size_t written = 0;

@@ -20,18 +20,18 @@
 
 struct printout_options {
     enum printout_kind kind;
-    uint64_t id;     /* The page, pupil, class or year; of PRINTOUT_ASKED the school. */
-    uint64_t period; /* 0: the one that `day` is in. */
-    bool is_of_year; /* With period 0: the whole school year. */
+    uint64_t id;     /* The page, pupil, class or year. For PRINTOUT_ASKED it is the school. */
+    uint64_t period; /* 0 means the period that contains `day`. */
+    bool is_of_year; /* If `period` is 0, print the whole school year. */
     uint32_t day;    /* Any day of the diary's week, or of the period. 0: today. */
     int64_t now_ms;  /* Since 1970 UTC. */
     uint64_t school, person;
-    uint64_t session; /* For AppendRequest. */
+    uint64_t session; /* The session that the registering AppendRequest names. */
     Zhurnal__V1__Role role;
-    uint64_t as_of;      /* The log index to show. 0: that of the first answer. */
-    uint64_t min_index;  /* No answer is older. */
-    uint32_t level;      /* The feature level of the wording. 0: the level at its index. */
-    const char *address; /* Of the school's portal, for the QR code. Borrowed. NULL: unknown. */
+    uint64_t as_of;             /* The log index to show. 0: that of the first answer. */
+    uint64_t min_index;         /* No answer may be older than this log index. */
+    uint32_t level;             /* The feature level of the wording. 0: the level at its index. */
+    const char *address;        /* The school's portal, for the QR code. Borrowed. NULL: unknown. */
     struct printout_name named; /* See printout_options_of_name(). */
     bool is_registered;
     /* The id of the registering entry. An id is recorded only once: if it was before, pages and
@@ -51,12 +51,12 @@ bool printout_is_of_class(enum printout_kind kind);
 /* Whether the role may register this kind of printout. The validator checks that too. */
 bool printout_may_register(enum printout_kind kind, Zhurnal__V1__Role role);
 
-/* Whether classes of this grade have the period. grade 0: any. */
+/* Whether classes of this grade have the period. Grade 0 matches any period. */
 bool printout_school_has_period(const Zhurnal__V1__PeriodDefined *period, uint32_t grade);
 
 struct printout;
 
-/* NULL: out of memory. */
+/* Returns NULL if memory ran out. */
 struct printout *printout_create(const struct printout_options *options);
 void printout_free(struct printout *printout);
 struct document_calls *printout_calls(struct printout *printout);
@@ -68,7 +68,7 @@ struct document_calls *printout_calls(struct printout *printout);
 char *printout_html(const struct printout *printout, const char *before);
 /* Returns the HTML of the documents alone, without style and QR codes. */
 const char *printout_markup(const struct printout *printout);
-/* The text inside <style>, for a Content-Security-Policy that names its hash. */
+/* Returns the text inside <style>, so that a Content-Security-Policy can name its hash. */
 const char *printout_style(const struct printout *printout);
 /* Returns the printout's title, for people to read. */
 const char *printout_title(const struct printout *printout);
@@ -82,16 +82,16 @@ bool printout_awaits_level(const struct printout *printout);
 /* ---- a finished printout that was requested by its name ---- */
 
 struct printout_description {
-    char period[WORDS_NAME_SIZE]; /* «II четверть, 2026/27», or its days. */
+    char period[WORDS_NAME_SIZE]; /* For example «II четверть, 2026/27», or the days. */
     uint64_t index;
-    char moment[WORDS_SIZE]; /* Of that index, by the journal and not by the code. */
-    bool has_hidden;         /* A block or an erasure has taken a name or a text from it. */
+    char moment[WORDS_SIZE]; /* The time of that index, from the log and not the QR code. */
+    bool has_hidden;         /* A block or an erasure hides a name or a text in it. */
 };
 void printout_describe(const struct printout *printout, struct printout_description *out);
 
 struct printout_changes {
-    bool differs;         /* In anything. */
-    size_t changed_marks; /* They were corrected or removed. */
+    bool differs;         /* The two printouts differ in any way. */
+    size_t changed_marks; /* Marks that were corrected or removed. */
     size_t added_marks;
 };
 struct printout_changes printout_compare(const struct printout *then, const struct printout *now);

@@ -53,7 +53,7 @@ void printout_name_write(FILE *out, const char *address, const struct printout_n
     }
 }
 
-/* Takes a dot and a number. */
+/* Parses a dot and a decimal number, and moves *at past them. */
 static bool take_number(const char **at, uint64_t *number)
 {
     if (**at != '.') {

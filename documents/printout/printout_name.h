@@ -15,20 +15,20 @@
 enum printout_kind {
     PRINTOUT_PAGE,    /* A page of the journal in a period. */
     PRINTOUT_DIARY,   /* A pupil's week. */
-    PRINTOUT_DIARIES, /* The same week of a whole class. */
-    PRINTOUT_ASKED,   /* The same week of all whose families wait for it on paper. */
-    PRINTOUT_LIST,    /* A class, today or on the nearest day of its year. */
-    PRINTOUT_SHEET,   /* Its final marks of a period; of a year with all periods in it. */
-    PRINTOUT_JOURNAL, /* Its list and all its pages in a period. */
+    PRINTOUT_DIARIES, /* The diaries of a whole class for one week. */
+    PRINTOUT_ASKED,   /* One week's diaries that families have asked to get on paper. */
+    PRINTOUT_LIST,    /* A class's list, today or on the nearest day of its year. */
+    PRINTOUT_SHEET,   /* A class's final marks of a period, or of all periods of a year. */
+    PRINTOUT_JOURNAL, /* A class's list and all its pages in a period. */
     PRINTOUT_CARD,    /* A pupil's report card, of the period's year or else of his last one. */
-    PRINTOUT_CARDS,   /* Those of a whole class. */
+    PRINTOUT_CARDS,   /* The report cards of a whole class. */
     PRINTOUT_LEAVER,  /* A report card with the current marks, for the next school. */
     PRINTOUT_COUNCIL, /* The pupils of a year by the council's decisions. */
     PRINTOUT_FOUNDER, /* The school's checkpoint after a period. Its QR code has no name. */
     PRINTOUT_KINDS,
 };
 
-/* "page", "diary" … False: there is no such kind. */
+/* Finds a kind by its name, such as "page" or "diary". Returns false if there is no such kind. */
 bool printout_find_kind(const char *name, enum printout_kind *kind);
 const char *printout_kind_name(enum printout_kind kind);
 
@@ -45,7 +45,7 @@ struct printout_name {
 };
 
 bool printout_name_has_day(enum printout_kind kind);
-/* address: the school's portal, with a slash at its end, or empty. */
+/* Writes the line. `address` is the school's portal with a slash at its end, or is empty. */
 void printout_name_write(FILE *out, const char *address, const struct printout_name *name);
 /* Finds the first name in a text. False: there is none, or it is damaged. */
 bool printout_name_find(struct bytes text, struct printout_name *name);

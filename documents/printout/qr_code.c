@@ -5,8 +5,8 @@
 
 enum { ECI_UTF_8 = 26 };
 
-/* Without the ECI header a scanner guesses the encoding, and often spoils the dash of a signature.
- * The lowest level of correction gives the largest modules, which matters more on office paper. */
+/* Without the ECI header a scanner guesses the encoding, and often spoils a signature's dash. The
+ * lowest error correction gives the largest squares, which matters more on office paper. */
 static QRcode *encode(const char *text)
 {
     QRinput *input = QRinput_new2(0, QR_ECLEVEL_L);
@@ -19,7 +19,7 @@ static QRcode *encode(const char *text)
     return code;
 }
 
-/* One path, so that no hairline shows between two rows. */
+/* The whole code is one SVG path, so that no thin line shows between two rows. */
 bool qr_code_write(FILE *out, const char *id, const char *text)
 {
     QRcode *code = encode(text);

@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/* Writes a <symbol> with this id, which is the program's own. text is UTF-8. False: out of memory,
- * or the text is too long for a QR code. */
+/* Writes the code as an SVG <symbol>. `id` must be safe in HTML, and `text` is UTF-8. Returns false
+ * if memory ran out, or if the text is too long for a QR code. */
 bool qr_code_write(FILE *out, const char *id, const char *text);
 
 #endif

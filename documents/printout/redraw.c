@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { ADDRESS_MAX = 120 }; /* With a longer one the code would be too fine to read. */
+enum { ADDRESS_MAX = 120 }; /* With a longer address the QR code would be too fine to read. */
 
 /* ---- the QR code ---- */
 
@@ -38,7 +38,7 @@ bool redraw_write_code(const struct printout *printout, size_t i, FILE *out)
     }
     const struct printout_name name = name_of(printout, &printout->documents[i]);
     const char *address = printout->options.address;
-    if (name.kind != PRINTOUT_FOUNDER) { /* That page has nothing that could be drawn again. */
+    if (name.kind != PRINTOUT_FOUNDER) { /* The founder's page cannot be regenerated. */
         printout_name_write(
             code, address != NULL && strlen(address) <= ADDRESS_MAX ? address : "", &name);
         (void)fputc('\n', code);
@@ -71,8 +71,8 @@ void printout_options_of_name(struct printout_options *options, const struct pri
     options->named = *name;
 }
 
-/* After a restore the index may be that of a later entry. But if the school's entries of the
- * checkpoint are all kept, the printout shows nothing beyond the last of them. */
+/* After a restore, the index in the QR code may belong to a later entry. But if all the school's
+ * entries in the checkpoint are kept, the printout shows nothing after the last of them. */
 static int take_proof(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     const Zhurnal__V1__GetProofResponse *proof = (const void *)reply;
@@ -117,7 +117,7 @@ int redraw_refuse_old_node(struct error *err)
         "a node of an earlier release cannot show this printout as it was then: upgrade all nodes");
 }
 
-/* ---- what its reader must know ---- */
+/* ---- the description of a regenerated printout ---- */
 
 void printout_describe(const struct printout *printout, struct printout_description *out)
 {
@@ -142,7 +142,7 @@ void printout_describe(const struct printout *printout, struct printout_descript
     out->has_hidden = strstr(printout->html.text, NAME_CHANGED) != NULL;
     for (int is_erased = 0; is_erased <= 1; is_erased++) {
         (void)words_hidden_name(is_erased, 0, from);
-        from[strlen(from) - 1] = '\0'; /* Without the number. */
+        from[strlen(from) - 1] = '\0'; /* Cut off the number, to match any hidden name. */
         out->has_hidden |= strstr(printout->html.text, from) != NULL ||
             strstr(printout->html.text, words_hidden_text(is_erased)) != NULL;
     }

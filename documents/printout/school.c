@@ -14,12 +14,12 @@ enum { WEEK_DAYS = 6, GRADE_SIZE = 11 };
 
 struct asked {
     int (*then)(struct printout *printout, struct error *err);
-    size_t years_tried; /* For a class that the year of the day does not have. */
+    size_t years_tried; /* Other years are searched if the day's year lacks the class. */
 };
 
 static int ask_year(struct printout *printout, uint64_t year);
 
-/* The i-th school year, from 0; 0: there is none. */
+/* Returns the id of the i-th school year, counted from 0, or 0 if there is none. */
 static uint64_t year_at(const struct printout *printout, size_t i)
 {
     const Zhurnal__V1__GetSchoolResponse *school = printout->school;
@@ -239,7 +239,7 @@ bool printout_school_has_period(const Zhurnal__V1__PeriodDefined *period, uint32
         (period->first_grade <= grade && grade <= period->last_grade);
 }
 
-/* GetSchool gives only the lists of the printout's year, and the newest comes last. */
+/* GetSchool gives only this year's lists of half-year subjects, and the newest list comes last. */
 static bool is_listed_for_half_years(
     const struct printout *printout, uint32_t grade, uint64_t subject)
 {

@@ -1,5 +1,5 @@
-/* The summary sheet of a class (сводная ведомость): its final marks of a period, subject by
- * subject. Of a year each pupil has a line for every period in it, and the council's decision. */
+/* The summary sheet of a class (сводная ведомость): its final marks of a period, by subject. In the
+ * sheet of a year, each pupil has a line for every period, and the council's decision. */
 #include "documents/printout/job.h"
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
@@ -15,7 +15,7 @@ struct subject {
     const char *name;
 };
 
-/* Pages by their subjects. */
+/* A list of pages in which a subject is not repeated for each group. */
 struct pages {
     const Zhurnal__V1__PageSummary *at[SUBJECTS_MAX];
     bool is_at_home[SUBJECTS_MAX];
@@ -30,7 +30,7 @@ struct work {
     size_t subject_count;
     const Zhurnal__V1__GetClassResponse *class;
     const Zhurnal__V1__GetYearResultsResponse *decisions; /* NULL: the class has none. */
-    struct pages open, changed; /* These are not signed off; these differ from what was signed. */
+    struct pages open, changed; /* The unsigned pages, and those that changed after signing. */
     size_t next_page;
 };
 
@@ -69,7 +69,7 @@ static int by_name(const void *left, const void *right)
     return strcmp(a->name, b->name);
 }
 
-/* Groups of a class have the same subject on several pages. A club has no column. */
+/* Each subject gets one column, even if several groups have pages for it. A club gets none. */
 static void choose_subjects(const struct printout *printout, struct work *w)
 {
     for (size_t i = 0; i < w->class->n_pages; i++) {
@@ -338,7 +338,7 @@ static int write_unknown_control(struct printout *printout, struct error *err)
     return write_sheet(printout, w, err);
 }
 
-/* In the earlier form only the office may see the sign-offs. A check of a printout has no role. */
+/* At older levels only the office may see the sign-offs. A check of a printout has no role. */
 static int ask_control(struct printout *printout, struct work *w, struct error *err)
 {
     const bool is_class_teacher = printout->options.role == ROLE(CLASS_TEACHER);
@@ -364,7 +364,7 @@ static int take_decisions(
     return ask_control(printout, w, err);
 }
 
-/* Below this level there are no decisions, and a node may not know the call. */
+/* Below LEVEL_OF_SECOND_YEAR there are no decisions, and a node may not know GetYearResults. */
 static int take_level(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
 {
     return ((const Zhurnal__V1__GetAccessResponse *)reply)->level >= LEVEL_OF_SECOND_YEAR

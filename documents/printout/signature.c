@@ -1,4 +1,4 @@
-/* What a printout says of the signatures of a page, from LEVEL_OF_SIGNATURES on.
+/* Writes who has signed a page and when. Printouts show this from LEVEL_OF_SIGNATURES on.
  *
  * A check makes the printout again on a later day, and must get the same text. So nothing here
  * depends on whether an unlock is still running. */
@@ -33,8 +33,8 @@ int signature_ask(struct printout *printout, uint64_t page, uint64_t period, job
     return job_call(printout, request, take);
 }
 
-/* An unlock ends the signature of a year that is not closed. But GetControl lists it while that
- * unlock runs. Below the level, any running unlock counts. */
+/* An unlock ends the signature of a year that is not closed, although GetControl still lists it
+ * while the unlock runs. Below LEVEL_OF_SIGNATURES, a running unlock ends any signature. */
 const Zhurnal__V1__PeriodLock *signature_find(const struct printout *printout,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period)
 {
@@ -49,8 +49,8 @@ const Zhurnal__V1__PeriodLock *signature_find(const struct printout *printout,
     return NULL;
 }
 
-/* «II четверть. Подписана: Исаева А. Р., 30.12.2026 14:05». A heading stands out in black and
- * white too. */
+/* Writes a line such as «II четверть. Подписана: Исаева А. Р., 30.12.2026 14:05». For a changed
+ * page the line is a heading, because a heading is easy to see in black and white too. */
 static void write_lock(struct printout *printout, const Zhurnal__V1__PeriodDefined *period,
     const Zhurnal__V1__PeriodLock *lock)
 {

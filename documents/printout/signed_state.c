@@ -83,7 +83,7 @@ static int take_school(struct printout *printout, const ProtobufCMessage *reply,
     const Zhurnal__V1__PeriodDefined *period = printout->period != NULL
         ? printout_school_find_period(printout, printout->period->period)
         : NULL;
-    if (period == NULL && printout->period != NULL) { /* It is younger than the closing too. */
+    if (period == NULL && printout->period != NULL) { /* The period was added after the closing. */
         printout->school = now;
         return state->then(printout, err);
     }
@@ -152,9 +152,9 @@ static bool has_later_mark(
     return false;
 }
 
-/* Below level 12 GetClass lists a pupil's own page in every period, so the present decides on
- * those. A late order can bring a group's page to the class without changing it. Such a page is
- * shown only if an exam or an overall mark needs its column. */
+/* Below level 12 GetClass lists a pupil's own page in every period, so such pages come from `now`.
+ * A late school order can bring a group's page to the class without changing the page. Such a page
+ * is shown only if an exam or an overall mark needs its column. */
 static void join_pages(const struct printout *printout, const Zhurnal__V1__GetClassResponse *then,
     const Zhurnal__V1__GetClassResponse *now, Zhurnal__V1__GetClassResponse *both)
 {
