@@ -58,7 +58,7 @@ bool addressees_pupils(struct source *source, const struct fact *fact, struct pu
 
 struct search {
     struct source *source;
-    struct message_reader reader; /* Each candidate in turn. */
+    struct message_reader reader; /* It is set to each candidate in turn. */
     uint64_t actor;               /* The event's author, who is not notified. */
     addressees_cb each;
     void *arg;
@@ -107,7 +107,7 @@ static bool needs_reminder(const struct search *s, const struct question *q, uin
         : messages_receipt(s->reader.facts, q->sent, pupil, s->reader.today) != RECEIPT_READ;
 }
 
-/* A recorded_cb. */
+/* A callback of the type recorded_cb. */
 static bool try_reminded(void *arg, uint32_t k, const struct fact *fact)
 {
     struct search *s = arg;

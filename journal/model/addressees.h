@@ -9,7 +9,7 @@
 /* Returns the actor in the form that facts/messages.h needs. */
 struct message_reader addressees_actor(const struct reading *reading);
 
-/* A person with his name, for an answer. NULL: no memory. */
+/* Returns a new Correspondent with the person's name, or NULL if there is no memory. */
 Zhurnal__V1__Correspondent *addressees_correspondent(
     struct source *source, uint64_t person, uint32_t role);
 
@@ -18,11 +18,11 @@ bool addressees_pupils(struct source *source, const struct fact *fact, struct pu
 
 /* pupil: the child through whom a guardian gets the message, or 0. False ends the search. */
 typedef bool (*addressees_cb)(void *arg, uint64_t person, uint64_t pupil, bool is_of_work);
-/* For one fact of a MessageSent: all who read it by that fact today, except its author. For a
- * ReminderSent: the guardians of the families that have not read its message, or have not answered
- * its question. For a ChoiceMade that changes an answer, or that the author records: the pupil's
- * other guardians. A withdrawn message has none. A person may come twice. False: each() has said
- * so, or there is no memory. */
+/* Calls each() for the recipients. For a fact of a MessageSent, these are all who read the message
+ * by that fact today, except its author. For a ReminderSent, they are the guardians of families
+ * that have not read its message, or not answered its question. For a ChoiceMade that changes an
+ * answer, or that the author records, they are the pupil's other guardians. A withdrawn message has
+ * none. A person may come twice. Returns false if each() did, or if there is no memory. */
 bool addressees_each(
     struct reading *reading, const struct fact *fact, addressees_cb each, void *arg);
 

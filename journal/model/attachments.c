@@ -19,7 +19,7 @@
 
 /* ---- uploading ---- */
 
-/* An actor without a role uploads as one of the staff. */
+/* Whether the actor has one of the roles. If he names no role, only his staff roles count. */
 static bool acts_in(const struct read_rights *access, uint32_t roles)
 {
     bool acts = false;
@@ -68,7 +68,7 @@ static bool is_in_diary(
     return homework != NULL && reading_homework_narrow(homework, pupil);
 }
 
-/* The actor reads the homework on its page, or in the diary of somebody who was ever there. */
+/* The actor may read homework if he may read its page, or the diary of a pupil who was on it. */
 static bool may_read_homework(struct reading *reading, const struct fact *homework)
 {
     const struct fact *opened = pages_find(&reading->source, homework->text.page);
@@ -123,7 +123,7 @@ struct opening {
     struct file_state state;
     bool is_named;
     bool was_had;
-    const struct fact *having; /* The newest that has the file; NULL: none. */
+    const struct fact *having; /* The newest event that has the file, or NULL. */
 };
 
 static bool look_at(void *arg, struct fact_list row, const struct fact *fact)
@@ -196,7 +196,7 @@ bool attachments_list(struct source *source, struct fact_list row, const struct 
     const struct file_names names = file_rows_names_of(source_event(source, fact));
     bool ok = true;
     for (size_t i = 0; ok && i < names.count; i++) {
-        assert(names.at[i]->sha256.len == SHA256_SIZE); /* The rule has checked it. */
+        assert(names.at[i]->sha256.len == SHA256_SIZE); /* The validator has checked the size. */
         Zhurnal__V1__AttachedFile *file =
             source_new(source, &zhurnal__v1__attached_file__descriptor);
         ok = SOURCE_ADD(source, files, at, file) && describe(source, row, fact, names.at[i], file);

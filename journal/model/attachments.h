@@ -11,8 +11,8 @@
 #include "journal/files/file_rows.h"
 #include "journal/model/reading.h"
 
-/* STATUS_DENIED: the actor may record no event that has files. STATUS_PRECONDITION: the feature
- * level does not yet allow files from this actor. */
+/* Checks whether the actor may upload. Returns STATUS_DENIED if he may record no event that has
+ * files, and STATUS_PRECONDITION if the feature level does not yet allow files from him. */
 int attachments_check_upload(struct reading *reading);
 
 /* Whether the actor may read the file in this event, which names it. `row` is the row of the fact.

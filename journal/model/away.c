@@ -12,7 +12,7 @@ struct response {
     struct source *source;
     const struct whole_school *school;
     struct page_teachers staff;   /* Each teacher of the pages once, by id. */
-    struct candidate *candidates; /* One for each of them. */
+    struct candidate *candidates; /* One item for each teacher of `staff`. */
 };
 
 /* ---- who teaches, and when ---- */
@@ -50,8 +50,8 @@ static void raise_ranks(
     }
 }
 
-/* One pass over the school ranks everybody. A pass for each teacher would cost the square of its
- * size. */
+/* Ranks all teachers in one pass over the school's lessons. A pass for each teacher would take
+ * quadratic time. */
 static void rank_staff(struct response *r, const struct whole_school_lesson *open)
 {
     const Zhurnal__V1__PlannedLesson *lesson = open->shown;

@@ -6,8 +6,8 @@
 
 #include "journal/model/whole_school.h"
 
-/* Adds the absences and the free teachers to the timetable of the whole school. If `away` is asked
- * for, only the lessons of those who are away stay. False: no memory. */
+/* Adds the absent and the free teachers to the timetable of the whole school. If `away` is asked
+ * for, the reply keeps only the lessons of absent teachers. Returns false if there is no memory. */
 bool away_answer(const struct whole_school *school, const Zhurnal__V1__GetTimetableRequest *asked,
     Zhurnal__V1__GetTimetableResponse *reply);
 

@@ -58,8 +58,7 @@ static bool add_class(struct bells *bells, uint64_t class_id, uint32_t since)
     return true;
 }
 
-/* Groups are formed in August too, when their pupils are still in the classes of the year before.
- */
+/* In August a new group's pupils are still in their old classes, so use the year's first day. */
 static bool add_class_of(
     struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day, bool is_dated)
 {
@@ -69,7 +68,7 @@ static bool add_class_of(
     return enrolled == NULL || add_class(bells, enrolled->move.to, is_dated ? day : 0);
 }
 
-/* A pupil who joins a group at feature level 13 or later brings his class only from that day on.
+/* If a pupil joins a group at feature level 13 or later, his class counts only from that day on.
  * Otherwise he would change the days off, the times and the pay of earlier lessons. */
 static const struct bells_classes *classes_of(struct bells *bells, const struct fact *opened)
 {
@@ -220,7 +219,7 @@ bool bells_find_remote(struct bells *bells, const struct fact *opened, uint64_t 
 struct class_on_day {
     uint64_t class_id;
     uint32_t shift;
-    const struct fact *shift_set; /* NULL: it has the shift with which it was formed. */
+    const struct fact *shift_set; /* NULL: the class still has its first shift. */
 };
 
 struct classes_on_day {
@@ -256,7 +255,7 @@ static void find_classes_on(
     }
 }
 
-/* Of two on one day, the later event counts. */
+/* Compares facts by day. Of two facts of one day, the one that was recorded later counts. */
 static bool is_before(const struct fact *a, const struct fact *b)
 {
     return a->day != b->day    ? a->day < b->day
@@ -321,7 +320,7 @@ static const struct bells_event *find_schedule(
     return found;
 }
 
-/* A group from two shifts counts as one of the earlier shift. */
+/* A group with pupils from two shifts belongs to the earlier shift. */
 static uint32_t shift_of(const struct classes_on_day *classes)
 {
     uint32_t shift = classes->count > 0 ? classes->at[0].shift : 1;
@@ -331,7 +330,7 @@ static uint32_t shift_of(const struct classes_on_day *classes)
     return shift;
 }
 
-/* NULL: these classes have no bells on that day. */
+/* Returns the bell schedule of these classes on that day, or NULL if they have none. */
 static const struct bells_event *schedule_on(struct bells *bells, const struct fact *opened,
     const struct classes_on_day *classes, uint32_t day)
 {

@@ -17,9 +17,9 @@ enum { BELLS_CLASSES_MAX = 16 };
 /* The classes whose pupils are on a page. */
 struct bells_classes {
     uint64_t page;
-    size_t count; /* 0: none, or too many. Such a page goes by the whole school's days. */
+    size_t count; /* 0: none, or too many. The page then uses the whole school's calendar. */
     const struct fact *formed[BELLS_CLASSES_MAX];
-    uint32_t since[BELLS_CLASSES_MAX]; /* The day on which the first pupil of each has joined. */
+    uint32_t since[BELLS_CLASSES_MAX]; /* For each class, the day when its first pupil joined. */
 };
 
 struct bells {
@@ -28,19 +28,19 @@ struct bells {
     size_t n_events;
     const struct fact **shifts; /* ClassShiftSet. */
     size_t n_shifts;
-    struct bells_classes classes; /* Of the page that was asked about last. */
+    struct bells_classes classes; /* Cached for the page that was asked about last. */
     bool has_remote_days;
     /* Set it after opening, to get the days as if no single class had a day off. */
     bool ignores_days_off_of_classes;
 };
 
-/* False: no memory. */
+/* Reads the calendar, the shifts and the bells. Returns false if there is no memory. */
 bool bells_open(struct bells *bells, struct source *source);
 
 struct bells_day {
-    uint32_t weekday; /* By whose timetable there are lessons, 1 … 7; 0: there are none. */
-    uint32_t week;    /* Of the school year: 1 is odd, 2 is even. */
-    char *remote;     /* The reason of a distance day, which may be "". NULL: it is none. */
+    uint32_t weekday; /* The weekday whose timetable applies, 1 … 7. 0: there are no lessons. */
+    uint32_t week;    /* The week of the school year: 1 is odd, 2 is even. */
+    char *remote;     /* The reason for distance learning, which may be "". NULL on other days. */
     const struct bells_event *set; /* The CalendarDaySet in force; NULL: a usual day. */
 };
 /* Returns what the calendar says about this day for this page. */
@@ -48,12 +48,12 @@ struct bells_day bells_day(struct bells *bells, const struct fact *opened, uint3
 /* Returns the CalendarDaySet in force for the pupil's class of that day, or NULL. */
 const struct bells_event *bells_day_of_pupil(struct bells *bells, uint64_t pupil, uint32_t day);
 
-/* Leaves *remote as it is unless this is a distance day of the page, or from feature level 13 on of
- * the pupil's class. The pupil may be 0. False: no memory. */
+/* Sets *remote only if this is a day of distance learning for the page, or (from feature level 13
+ * on) for the pupil's class. The pupil may be 0. Returns false if there is no memory. */
 bool bells_find_remote(struct bells *bells, const struct fact *opened, uint64_t pupil, uint32_t day,
     Zhurnal__V1__RemoteDay **remote);
 
-/* Returns a slot's times by the page's bells of that day. For own times, see schedule.h. */
+/* Returns a slot's times by the page's bells of that day. schedule.h adds a lesson's own times. */
 struct lesson_time bells_find(
     struct bells *bells, const struct fact *opened, uint32_t day, uint32_t slot);
 

@@ -11,10 +11,10 @@
 /* Whether a block or erasure hides this CredentialSet, SubscriptionSet or CalendarAddressSet. */
 bool contacts_is_hidden(struct source *source, const struct fact *fact);
 
-/* When the password or code of this CredentialSet expires, or has expired. 0: never. */
+/* Returns when the password or code of this CredentialSet expires or has expired. 0: never. */
 int64_t contacts_expiry(struct source *source, const struct fact *credential, uint32_t today);
 
-/* Sets `phone` and `phone_state`. The caller checks the right to them. False: no memory. */
+/* Sets `phone` and `phone_state`. The caller checks the right to read them. False: no memory. */
 bool contacts_read_phone(struct source *source, Zhurnal__V1__Person *person);
 
 #endif

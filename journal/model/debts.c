@@ -85,7 +85,7 @@ static bool add_attempts(struct source *source, struct fact_list list, const str
     return source->arena->status == STATUS_OK;
 }
 
-/* A failed retake repeats the mark, and so changes nothing. */
+/* Whether the mark differs from that at the year's closing. A failed retake is no change. */
 static bool has_changed(struct fact_list list, const struct fact *mark, const struct fact *closed)
 {
     const struct fact *then = mark;

@@ -9,15 +9,15 @@
 
 struct debts_year {
     struct reading *reading;
-    const struct fact *opened; /* Its SchoolYearOpened. */
-    const struct fact *closed; /* Its YearClosed, or NULL. */
-    uint32_t changed_marks; /* debts_add() counts the marks that differ from those at `closed`. */
+    const struct fact *opened; /* The year's SchoolYearOpened. */
+    const struct fact *closed; /* The year's YearClosed, or NULL. */
+    uint32_t changed_marks;    /* debts_add() counts here the marks changed since `closed`. */
 };
 
 /* Both functions need `pupil` and `grade` of the row, and return false if there is no memory. */
-/* Fills `debts`. With own_pages, it leaves out those on pages that the actor may not read. */
+/* Fills row->debts. With own_pages, it omits the debts on pages that the actor may not read. */
 bool debts_add(struct debts_year *year, Zhurnal__V1__PupilYear *row, bool own_pages);
-/* Fills `missing`. */
+/* Fills row->missing with the final marks that the pupil still lacks. */
 bool debts_add_missing(const struct debts_year *year, Zhurnal__V1__PupilYear *row);
 
 #endif

@@ -11,7 +11,7 @@
 
 enum {
     DAYS_MAX = 7,
-    /* Fields of zhurnal.v1.DiaryLesson and PageLesson. */
+    /* Field numbers of zhurnal.v1.DiaryLesson and PageLesson. */
     DIARY_LESSON = 3,
     LESSON_MARKS = 8,
     LESSON_ATTENDANCE_TAKEN = 9,
@@ -19,7 +19,7 @@ enum {
     LESSON_COMMENTS = 11,
     LESSON_ATTENDANCE_REF = 14,
     LESSON_ATTENDANCE_TIMELINESS = 19,
-    /* The field of AttendanceException, and its value. */
+    /* The field number of AttendanceException.code, and its value for an absence. */
     EXCEPTION_CODE = 2,
     ABSENT = ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT,
 };
@@ -27,8 +27,8 @@ enum {
 /* The groups of a line's fields, in the order in which they are cached. Most fields are adjacent,
  * so that a diary copies them at once. */
 enum piece {
-    PIECE_LINE,   /* Of the DiaryLesson, but for the lesson. */
-    PIECE_LESSON, /* Of the lesson, for all pupils. */
+    PIECE_LINE,   /* The fields of the DiaryLesson, except `lesson`. */
+    PIECE_LESSON, /* The fields of the lesson that all pupils share. */
     PIECE_ROLL,   /* The roll call, for the pupils whom it covers. */
     PIECE_PUPILS, /* Marks, absences and comments: each for one pupil. */
     PIECES,
@@ -40,7 +40,7 @@ struct diary_record {
     uint64_t roll_index; /* The log index of the roll call; 0: there was none. */
     uint32_t roll_day;
     uint32_t day;
-    uint32_t sizes[PIECES]; /* Of the pieces, which follow. */
+    uint32_t sizes[PIECES]; /* The sizes of the pieces, which follow this struct. */
     uint8_t slot;
     bool has_due;
     bool is_personal; /* The line is read separately for each pupil. */
@@ -101,7 +101,7 @@ static enum piece piece_of(uint32_t lesson_field)
     }
 }
 
-/* Puts the fields of an encoded DiaryLesson behind the record. */
+/* Stores the fields of an encoded DiaryLesson after the record, grouped into pieces. */
 static void put_pieces(struct diary_record *record, struct bytes encoded)
 {
     uint8_t *at = (uint8_t *)(record + 1);
@@ -247,7 +247,7 @@ bool diary_cache_add_lines(struct source *source, struct page_enrolment *enrolme
 
 /* ---- the fields about one pupil ---- */
 
-/* Marks, absences and comments begin with their pupil. */
+/* Whether an encoded mark, absence or comment is about the pupil. Each begins with his id. */
 static bool is_of(const struct wire_field *field, uint64_t pupil)
 {
     uint8_t begin[1 + sizeof pupil] = {1 << 3 | WIRE_FIXED64};
@@ -273,7 +273,7 @@ static bool says_absent(struct bytes exception)
     return false;
 }
 
-/* Copies the fields that are about the pupil. False: a text about him is missing. */
+/* Copies the fields that are about the pupil. Returns false if the cache lacks a text about him. */
 static bool take_own(struct bytes fields, uint64_t pupil, uint8_t **at, bool *is_missed)
 {
     struct wire_reader reader = wire_reader_of(fields);
@@ -291,7 +291,7 @@ static bool take_own(struct bytes fields, uint64_t pupil, uint8_t **at, bool *is
     return true;
 }
 
-/* The DiaryLesson of this pupil, encoded. room has record_size() and WIRE_HEAD_MAX bytes. */
+/* Encodes this pupil's DiaryLesson into `room`, which has record_size() + WIRE_HEAD_MAX bytes. */
 static bool take(
     struct source *source, struct diary_line *line, uint64_t pupil, uint8_t *room, size_t *size)
 {

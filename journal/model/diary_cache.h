@@ -10,7 +10,7 @@
 
 #include "journal/model/diary_line.h"
 
-/* As diary_line_add_all(). days: those that the call asks for. */
+/* Like diary_line_add_all(), but uses the cache. `days` are the days that the call asks for. */
 bool diary_cache_add_lines(struct source *source, struct page_enrolment *enrolment,
     struct day_span days, struct diary_lines *lines);
 

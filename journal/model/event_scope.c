@@ -83,7 +83,7 @@ static bool reads_as_author(struct reading *reading, const struct fact *fact)
     if (fact->kind == KIND(MESSAGE_SENT)) {
         return messages_ways_by_fact(&actor, fact) != 0;
     }
-    /* An action refers to its message, and may be recorded in another role than the message. */
+    /* These events refer to a message, and may be recorded in another role than the message. */
     if (fact->kind == KIND(MESSAGE_READ) || fact->kind == KIND(MESSAGE_WITHDRAWN) ||
         fact->kind == KIND(REMINDER_SENT) || fact->kind == KIND(CHOICE_MADE)) {
         return messages_key_knows_action(&actor, fact);
@@ -97,7 +97,7 @@ bool event_scope_may_read(
 {
     const struct read_rights *access = &reading->access;
     const bool is_limited = reading->source.reader->caller_roles != 0;
-    /* An event that has left no fact comes without its kind, so it may be of an account too. */
+    /* An event that has left no fact has no kind here, so it might be about an account. */
     const struct event_row *row = event_table_find(fact->kind);
     if (is_limited && (row == NULL || (row->flags & EVENT_IS_OF_ACCOUNT) != 0)) {
         return false;

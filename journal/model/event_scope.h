@@ -1,12 +1,12 @@
-/* What a fact is about, and so who may read it. GetHistory and WatchChanges ask it of any event.
- * Threads: the source's. */
+/* Finds what a fact is about, and so who may read it. GetHistory and WatchChanges use this for
+ * events of any kind. Threads: the source's. */
 #ifndef JOURNAL_MODEL_EVENT_SCOPE_H
 #define JOURNAL_MODEL_EVENT_SCOPE_H
 
 #include "journal/model/reading.h"
 #include "journal/rules/event_table.h"
 
-/* The scope that the row of the fact's kind gives, with `page` filled in from `lesson`. */
+/* Returns the scope that the event table gives for the fact, with `page` found from `lesson`. */
 struct event_scope event_scope_fact(struct source *source, const struct fact *fact);
 
 /* Whether the actor may read the event itself. */

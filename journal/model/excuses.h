@@ -1,4 +1,4 @@
-/* What school and family have said about a pupil's absence on a day. Threads: the source's. */
+/* Finds whether a pupil's absence on a day is excused or reported. Threads: the source's. */
 #ifndef JOURNAL_MODEL_EXCUSES_H
 #define JOURNAL_MODEL_EXCUSES_H
 

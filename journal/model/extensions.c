@@ -1,4 +1,4 @@
-/* What a later DeadlineExtended covers: see lesson.h. */
+/* Decides which late events a later DeadlineExtended covers. lesson.h declares the functions. */
 #include "journal/model/lesson.h"
 #include "journal/rules/deadlines.h"
 #include "proto/short_names.h"
@@ -10,7 +10,7 @@ static bool has_day(const struct fact *extension, uint32_t day)
 
 bool extensions_cover(struct source *source, const struct extensions_event *event)
 {
-    /* These were due on the lesson's own day, before their limit on the next one. */
+    /* These events were due on the lesson's own day, and have a second limit on the next day. */
     const bool has_two_limits = event->kind == KIND(ATTENDANCE_TAKEN) ||
         (event->kind == KIND(MARK_SET) && !event->is_of_written_work);
     FOR_EACH_FACT (fact, &source->facts, ROW_SCHOOL, 0, KIND(DEADLINE_EXTENDED)) {

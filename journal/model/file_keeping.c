@@ -49,8 +49,8 @@ static int64_t days_after_end(struct source *source, const struct fact *gone, in
 
 /* ---- one event ---- */
 
-/* For homework the year of its page counts, and for a message that of its day. Level 1 accepts
- * homework outside any year. */
+/* Homework uses the school year of its page, and a message uses the year of its day. Level 1
+ * accepts homework outside any year. */
 static int64_t after_year_ms(struct source *source, const struct fact *fact)
 {
     const bool is_message = fact->kind == KIND(MESSAGE_SENT);
@@ -89,8 +89,8 @@ static const struct fact *replaced_by(struct source *source, const struct fact *
     return NULL;
 }
 
-/* The answer or the mark for this very work; NULL: there is none. After a merge by mistake it could
- * be the mark of another pupil, so a merged pupil's work is kept like an unchecked one. */
+/* Returns the teacher's answer or mark for this very work, or NULL. After a wrong merge it could be
+ * the mark of another pupil, so a merged pupil's work is kept like an unchecked one. */
 static const struct fact *checked_by(
     struct source *source, struct fact_list lesson, const struct fact *work)
 {
@@ -138,7 +138,7 @@ struct needing {
     struct file_need need;
     bool has_erased;        /* An erasure record covers the file in one of its events. */
     bool has_unchecked;     /* An event other than a checked work needs the file. */
-    uint64_t checked_index; /* Of the newest work that is checked. */
+    uint64_t checked_index; /* The log index of the newest checked work. */
 };
 
 static void note_checking(struct needing *n, struct fact_list row, const struct fact *fact)
@@ -155,7 +155,7 @@ static void note_checking(struct needing *n, struct fact_list row, const struct 
 static bool add_need(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct needing *n = arg;
-    /* A file that has expired may still be beside a backup, where an erasure must find it. */
+    /* An expired file may still be stored with a backup, where an erasure must find it. */
     const bool is_its = n->state->stored_index == 0 && fact->kind != KIND(HOMEWORK_SET)
         ? fact->index > n->state->head_index
         : named_files_has(&n->source->facts, n->state, row, fact);
@@ -183,7 +183,7 @@ struct file_need file_keeping_need(struct source *source, const struct file_stat
     struct needing n = {.source = source, .state = state};
     (void)file_rows_each_naming(&source->facts, state->file.sha256, add_need, &n);
     n.need.is_erased = n.has_erased && n.need.until_ms == 0;
-    /* The entry that names an upload may still wait in a browser. */
+    /* The entry that will name an uploaded file may still be waiting in a browser. */
     n.need.is_checked =
         state->of_family && !n.has_unchecked && n.checked_index == state->changed_index;
     const int64_t waits_until_ms = days_after(source, state->changed_index, state->uploaded_at_ms,

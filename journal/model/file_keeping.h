@@ -1,5 +1,5 @@
-/* How long a stored file is kept. This is the only place that decides it. The validator does not
- * ask here, so the periods may change without a feature level.
+/* Decides how long a stored file is kept. No other code decides that. The validator does not use
+ * this module, so the periods may change without a feature level.
  *
  * Threads: those of the source's transactions. Failures are recorded in the transactions. */
 #ifndef JOURNAL_MODEL_FILE_KEEPING_H
@@ -24,12 +24,12 @@ int64_t file_keeping_until_ms(struct source *source, struct fact_list row, const
 
 struct file_need {
     int64_t until_ms;             /* The file expires when the log has an entry of this time. */
-    uint32_t homeworks, messages; /* How many of these in force have the file. */
-    const struct fact *newest;    /* Of this homework, unless it is hidden; NULL: there is none. */
+    uint32_t homeworks, messages; /* How many homeworks and messages in force have the file. */
+    const struct fact *newest;    /* The newest such homework that is not hidden, or NULL. */
     bool is_erased;  /* The file is erased, and nothing else needs it. until_ms is 0. */
     bool is_checked; /* It is a family's file, and only checked works need it. */
 };
-/* The source is of the file's school. */
+/* Finds what needs the file, and until when. The source must be for the file's school. */
 struct file_need file_keeping_need(struct source *source, const struct file_state *state);
 
 /* Adds the files to delete early so that the school falls to FILE_KEEPING_CROWDED_PERCENT of the

@@ -11,9 +11,9 @@
 struct viewing {
     struct source *source;
     Zhurnal__V1__PageLesson *lesson;
-    struct fact_list facts;    /* Of the lesson. */
-    const struct fact *opened; /* The page. */
-    uint64_t pupil;            /* 0: all. */
+    struct fact_list facts;    /* The facts of the lesson. */
+    const struct fact *opened; /* The PageOpened of its page. */
+    uint64_t pupil;            /* 0 means all pupils. */
 };
 
 /* Returns how often a fact was corrected: the number of its earlier versions. */
@@ -138,7 +138,7 @@ static bool add_attendance(struct viewing *v, const struct fact *fact)
         return lesson->attendance_ref != NULL;
     }
     if (fact->attendance.code == 0 || (v->pupil != 0 && v->pupil != fact->attendance.pupil)) {
-        return true; /* Corrected to «was there»; or another pupil. */
+        return true; /* The absence was corrected to "present", or is another pupil's. */
     }
     if (has_moved(v, fact)) {
         return true;
@@ -177,8 +177,8 @@ static bool add_work(struct viewing *v, const struct fact *fact)
     return work->title != NULL && work->ref != NULL;
 }
 
-/* The page's works that were corrected, with those that are gone. Most pages have none, and diaries
- * ask for each mark. */
+/* Returns all versions of the page's works that were corrected. Most pages have none, and diaries
+ * need the list for each mark, so it is cached. */
 static struct fact_list read_works(struct source *source, uint64_t page)
 {
     const struct cache_key key = {.kind = CACHE_WORKS, .school = source->facts.school, .id = page};
@@ -311,7 +311,7 @@ static bool add_fact(struct viewing *v, const struct fact *fact)
     case KIND(NOTE_ADDED):
         return add_note(v, fact);
     default:
-        return true; /* The lesson itself, what was handed in, and when a work was checked. */
+        return true; /* The lesson itself, handed-in work and the checking of a work add nothing. */
     }
 }
 

@@ -5,8 +5,8 @@
 #include "journal/model/source.h"
 #include <zhurnal/v1/page.pb-c.h>
 
-/* held is the lesson's LessonHeld, opened the PageOpened of its page. pupil: only what concerns
- * this pupil; 0: everything. NULL: no memory. */
+/* Returns the lesson, or NULL if there is no memory. `held` is its LessonHeld, and `opened` the
+ * PageOpened of its page. If `pupil` is not 0, the lesson has only what concerns this pupil. */
 Zhurnal__V1__PageLesson *reading_lesson(
     struct source *source, const struct fact *held, const struct fact *opened, uint64_t pupil);
 
@@ -23,9 +23,9 @@ bool reading_voided_marks(struct source *source, uint64_t page, uint64_t lesson,
 bool reading_was_called(
     struct source *source, const struct fact *opened, const struct fact *roll, uint64_t pupil);
 
-/* Homework, as pages and diaries show it. NULL: no memory. */
+/* Returns the homework as pages and diaries show it, or NULL if there is no memory. */
 Zhurnal__V1__PageHomework *reading_homework(struct source *source, const struct fact *fact);
-/* The WorkSet for the photos of this homework. NULL: it wants none, or the work was voided. */
+/* Returns the WorkSet for this homework's photos. NULL: it wants none, or the work was voided. */
 const struct fact *reading_work_of(struct source *source, const struct fact *homework);
 /* Removes the names of all other pupils, which this pupil's family must not see. Returns false if
  * the homework is only for other pupils. With pupil 0, all names are kept. */
@@ -37,22 +37,21 @@ uint32_t reading_weight(struct source *source, uint64_t page, const struct fact 
 /* ---- extensions.c ---- */
 
 /* Whether a DeadlineExtended covers an event that was recorded before it. Such an event keeps its
- * verdict, but pages and reports do not count it as late. Both ask here. */
+ * verdict, but pages and reports do not count it as late. Both use these functions. */
 
 /* An event with the verdict GRACE or LATE. */
 struct extensions_event {
     uint32_t kind;
-    bool is_of_written_work; /* Of a mark: it is for a work that is no answer at the lesson. */
+    bool is_of_written_work; /* The mark is for a work other than an answer at the lesson. */
     bool is_late;
     uint64_t page, author;
     uint32_t day, recorded_day;
-    uint32_t
-        limit_day; /* Of the verdict's due_at_ms. A midnight belongs to the day that it ends. */
+    uint32_t limit_day; /* The day of the verdict's due_at_ms. Midnight counts as the day before. */
 };
 
 bool extensions_cover(struct source *source, const struct extensions_event *event);
 
-/* The same for a fact of a lesson on this page, with any verdict. row: the lesson's facts. */
+/* Like extensions_cover(), for a lesson's fact with any verdict. `row` has the lesson's facts. */
 bool extensions_cover_fact(
     struct source *source, uint64_t page, struct fact_list row, const struct fact *fact);
 

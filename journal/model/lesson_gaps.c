@@ -15,10 +15,9 @@ struct search {
     struct source *source;
     const struct schedule_holder *holder;
     Zhurnal__V1__PlannedLesson *lesson;
-    struct fact_list facts; /* Of the lesson. Empty: it is not recorded. */
+    struct fact_list facts; /* The lesson's facts. Empty if it is not recorded. */
 };
 
-/* NULL: no memory. */
 static Zhurnal__V1__LessonGap *add_gap(struct search *s, Zhurnal__V1__GapKind kind)
 {
     Zhurnal__V1__LessonGap *gap = source_new(s->source, &zhurnal__v1__lesson_gap__descriptor);

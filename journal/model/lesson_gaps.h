@@ -6,8 +6,8 @@
 #include "journal/model/schedule.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* Fills in the topic, the gaps and the numbers of pupils of the lesson, whose other fields are set.
- * False: no memory. */
+/* Fills in the lesson's topic, its gaps and its numbers of pupils. Its other fields must be set
+ * already. Returns false if there is no memory. */
 bool lesson_gaps_add(struct source *source, const struct schedule_holder *holder,
     Zhurnal__V1__PlannedLesson *lesson);
 

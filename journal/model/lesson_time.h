@@ -1,5 +1,5 @@
-/* When a lesson takes place. The number of its bell does not say that: each shift, and some
- * classes, have bells of their own. Pure; any thread. */
+/* The time of a lesson. The lesson's number (slot) does not give it, because each shift, and some
+ * classes, have their own bells. Pure; any thread. */
 #ifndef JOURNAL_MODEL_LESSON_TIME_H
 #define JOURNAL_MODEL_LESSON_TIME_H
 
@@ -8,9 +8,9 @@
 
 struct lesson_time {
     uint32_t slot;
-    uint32_t shift;                  /* From 1. */
-    uint32_t from_minute, to_minute; /* Both are 0 if it has no bell. */
-    /* Its minutes are those of other classes and probably wrong, or its bells end before it. */
+    uint32_t shift;                  /* The first shift is 1. */
+    uint32_t from_minute, to_minute; /* Both are 0 if the slot has no bell. */
+    /* The minutes are from other classes and probably wrong, or the bells end before this slot. */
     bool lacks_own_bells;
 };
 
@@ -19,8 +19,8 @@ struct lesson_time {
  * together. Lessons of one teacher and one kind of subject that are together are one paid hour. */
 bool lesson_time_is_together(struct lesson_time a, struct lesson_time b);
 
-/* Whether two lessons of one day share any minute, so that nobody can be at both. Where the minutes
- * of one are not known, only the same bell of the same shift counts. */
+/* Whether two lessons of one day share any minute, so that nobody can be at both. If the minutes of
+ * one are not known, they overlap only in the same slot of the same shift. */
 bool lesson_time_overlaps(struct lesson_time a, struct lesson_time b);
 
 #endif

@@ -8,11 +8,11 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 
-/* A copy of the text, shortened if it has more than `most` bytes. */
+/* Returns a copy of the text, shortened if it has more than `most` bytes. */
 char *long_texts_shorten(struct arena *arena, struct bytes text, size_t most);
 
-/* As guard_decode(), but each long text is shortened first. So the whole text takes no room in the
- * arena. The message must be one that the guard has let pass before. */
+/* Like guard_decode(), but shortens each long text first, so that the whole text takes no room in
+ * the arena. The message must have passed the guard's check before. */
 ProtobufCMessage *long_texts_decode(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, size_t most, struct arena *arena);
 

@@ -3,7 +3,7 @@
 #include "journal/erasure/coverage.h"
 #include "proto/short_names.h"
 
-/* The version that this homework has corrected; NULL: it is the first. */
+/* Returns the version that this homework has corrected, or NULL if it is the first version. */
 static const struct fact *corrected_by(struct fact_list lesson, const struct fact *homework)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, lesson) {
@@ -58,7 +58,7 @@ static const Zhurnal__V1__Attachment *find(
     return &none;
 }
 
-/* A reply may be about a child whom only the message before it names. */
+/* A reply may be about a child who is named only in the earlier message. */
 static Zhurnal__V1__TextState state_by_child(struct source *source, const struct fact *sent)
 {
     const enum coverage coverage =

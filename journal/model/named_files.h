@@ -13,10 +13,10 @@
 #include "journal/files/file_rows.h"
 #include "journal/model/source.h"
 
-/* Whether the event has the file. The file of a homework may have expired even so. */
+/* Whether the event has the file. For homework this may be true although the file has expired. */
 bool named_files_has(struct facts *facts, const struct file_state *state, struct fact_list row,
     const struct fact *fact);
-/* The same, as if the file had never been deleted. */
+/* Like named_files_has(), but as if the file had never been deleted. */
 bool named_files_had(struct facts *facts, const uint8_t sha256[SHA256_SIZE], struct fact_list row,
     const struct fact *fact);
 

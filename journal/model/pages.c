@@ -149,7 +149,7 @@ static bool is_group_move(const struct fact *fact)
 static bool ends(const struct fact *fact, const struct fact *begin)
 {
     if (is_group_move(begin) && fact->kind == KIND(PUPIL_LEFT)) {
-        return fact->day >= begin->day; /* Also where he joined on his last day. */
+        return fact->day >= begin->day; /* Even if he joined the group on his last day. */
     }
     if (fact->day < begin->day || (fact->day == begin->day && fact <= begin)) {
         return false;
@@ -170,7 +170,7 @@ const struct fact *pages_next_end(const struct source *source, struct fact_list 
             people_is_forestalled(&source->facts, person, fact)) {
             continue;
         }
-        /* PupilLeft and GroupLeft name the last day, all others the first in another class. */
+        /* PupilLeft and GroupLeft name the last day, other moves the first day in a new class. */
         const bool leaves = fact->move.to == 0;
         const uint32_t last = leaves ? fact->day : pages_day_beside(fact->day, -1);
         if (last < *to_day || (leaves && last == *to_day)) {
@@ -219,8 +219,8 @@ bool pages_enrolment_in(struct source *source, uint64_t pupil, uint64_t owner, s
     return found;
 }
 
-/* The days on which the pupil was on pages of this owner: the class, one of the groups, or himself,
- * while he was in the class that he entered with `entered`. */
+/* Adds the days on which the pupil was on this page, while he was in the class that he entered with
+ * `entered`. The page's owner is that class, one of his groups, or he himself. */
 static bool add_owner(struct source *source, const struct fact *opened, uint64_t pupil,
     const struct fact *entered, struct day_span days, struct page_list *list)
 {
@@ -273,7 +273,7 @@ bool pages_add_enrolments(struct source *source, const struct fact *opened, uint
     return ok;
 }
 
-/* ---- pages of somebody ---- */
+/* ---- the pages of a pupil, a class or a teacher ---- */
 
 /* Most pupils have no page of their own, and finding that a row is missing costs more than reading
  * one. So the result is cached. */
@@ -283,7 +283,7 @@ static struct fact_list pages_of(struct source *source, uint64_t owner)
     struct cache_rows rows = {0};
     struct source part;
     struct bytes kept;
-    if (source->facts.as_of != 0) { /* The cache has no past, and a part would read the row anew. */
+    if (source->facts.as_of != 0) { /* A read of the past cannot use the cache. */
         return facts_with_history(&source->facts, ROW_PAGES_OF, owner, 0);
     }
     if (source_find_part(source, &key, &kept)) {

@@ -9,22 +9,22 @@
 
 #include "journal/model/reading.h"
 
-/* A page, and the days on which its pupil or teacher was there. Both inclusive. */
+/* A page, and the days on which a pupil or teacher was on it. Both ends are inclusive. */
 struct page_enrolment {
-    const struct fact *opened; /* Its PageOpened. */
+    const struct fact *opened; /* The page's PageOpened. */
     struct day_span days;
-    char *subject_name; /* For readers that need it more than once; NULL at first. */
+    char *subject_name; /* A cache for callers that need the name often. NULL at first. */
 };
 
 struct page_list {
     struct page_enrolment **at;
-    size_t n_at; /* As SOURCE_ADD() wants it. */
+    size_t n_at; /* SOURCE_ADD() requires this name. */
 };
 
-/* The page's PageOpened; NULL: there is no such page. */
+/* Returns the page's PageOpened, or NULL if there is no such page. */
 const struct fact *pages_find(struct source *source, uint64_t page);
 
-/* Whether an absence on this page is a missed lesson. One from a club, for example, is not. */
+/* Whether an absence on this page counts as a missed lesson. An absence from a club does not. */
 bool pages_counts_absences(struct source *source, const struct fact *opened);
 
 /* Returns the day after (step 1) or before (-1). At level 1 an event may name an invalid date. Then
@@ -38,7 +38,7 @@ bool pages_is_of_days(struct source *source, const struct fact *opened, struct d
 /* Whether a lesson was held on the page on one of the days. */
 bool pages_has_lesson(struct source *source, const struct fact *opened, struct day_span days);
 
-/* The grade of the pupil's class on that day, or of the last one before it; 0: there was none. */
+/* Returns the grade of the pupil's class on that day, or of his last class before it, or 0. */
 uint8_t pages_pupil_grade(struct source *source, uint64_t pupil, uint32_t day);
 /* Returns the page's grade, as in PageSummary. */
 uint8_t pages_grade(struct source *source, const struct fact *opened);
@@ -91,7 +91,7 @@ bool pages_teachers(struct source *source, const struct fact *opened, struct day
 /* Adds those who were class teacher on one of the days. */
 bool pages_class_teachers(
     struct source *source, uint64_t class_id, struct day_span days, struct page_teachers *list);
-/* By subject, in the order of the Russian alphabet. */
+/* Sorts the pages by subject, in the order of the Russian alphabet. */
 void pages_sort(Zhurnal__V1__PageSummary **pages, size_t count);
 
 /* Returns the page's summary, with the teachers of those days. NULL: no memory. */
@@ -100,13 +100,13 @@ Zhurnal__V1__PageSummary *pages_summary(
 /* The name of the page's class, group or pupil. NULL: no memory. */
 char *pages_owner_name(struct source *source, const struct fact *opened);
 
-/* Who was ever in a class or a group: distinct pupils of the row. */
+/* A list of distinct pupils. pages_pupils_of_row() finds all who were ever in a class or group. */
 struct pupil_ids {
     uint64_t *at;
     size_t count;
 };
 bool pages_pupils_of_row(struct source *source, struct fact_list row, struct pupil_ids *ids);
-/* The same for the class or group of a page; or the one pupil whose page it is. */
+/* Finds all who were ever in the page's class or group, or the one pupil whose own page it is. */
 bool pages_pupils_ever(struct source *source, const struct fact *opened, struct pupil_ids *ids);
 
 #endif

@@ -6,10 +6,10 @@
 #include <zhurnal/v1/journal.pb-c.h>
 
 struct plan {
-    const Zhurnal__V1__PlanSet *set; /* NULL: the page has none. */
-    size_t at;                       /* The topic that was taught last. */
+    const Zhurnal__V1__PlanSet *set; /* NULL: the page has no plan. */
+    size_t at;                       /* The position of the topic that was taught last. */
     uint32_t hours;                  /* The lessons spent on that topic. */
-    uint32_t day;                    /* Of the last lesson; 0: there was none. */
+    uint32_t day;                    /* The day of the last lesson, or 0 if there was none. */
 };
 
 /* Positions the plan after the last lesson of the page. */

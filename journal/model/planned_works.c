@@ -33,7 +33,7 @@ Zhurnal__V1__WorkKind planned_works_announced_by(struct source *source, const st
     }
     const Zhurnal__V1__Event *event = source_event(source, homework);
     const Zhurnal__V1__HomeworkSet *set = event->homework_set;
-    /* An announcement has never named pupils or files. */
+    /* Homework that announces a work has never named pupils or files. */
     if (event->kind_case != KIND(HOMEWORK_SET) || set->n_pupils > 0 || set->n_attachments > 0) {
         return WORK(UNSPECIFIED);
     }
@@ -50,7 +50,7 @@ Zhurnal__V1__WorkKind planned_works_announced_by(struct source *source, const st
 Zhurnal__V1__PageHomework *planned_works_as_homework(
     struct source *source, const Zhurnal__V1__PlannedWork *work)
 {
-    /* The rule of WorkPlanned accepts no other kind. */
+    /* The validator accepts no other kind in a WorkPlanned. */
     assert(work->work_kind > 0 && work->work_kind < sizeof recorded_names / sizeof *recorded_names);
 
     Zhurnal__V1__PageHomework *homework =
@@ -173,7 +173,7 @@ static bool add_work(
 
 /* ---- the works of a page ---- */
 
-/* Widens the days by those from which a lesson was moved into them: it may bring a work along. */
+/* Widens the span to the days from which a lesson was moved into it, maybe with its work. */
 static struct day_span with_origins(struct source *source, uint64_t page, struct day_span span)
 {
     struct days days;

@@ -1,5 +1,5 @@
-/* The works that teachers have announced. From level 12 on each is a WorkPlanned. Below it the
- * portal recorded homework whose text is the name of a work, and only this module knows that.
+/* The works that teachers have announced. From level 12 on, each is a WorkPlanned. At older levels
+ * the portal recorded homework whose text is the name of a work. Only this module knows that.
  *
  * Results live in the source's arena. Threads: the source's. */
 #ifndef JOURNAL_MODEL_PLANNED_WORKS_H
@@ -14,16 +14,16 @@ Zhurnal__V1__WorkKind planned_works_announced_by(
 /* Whether the list has homework in force that is for all pupils, and is no announcement. */
 bool planned_works_has_task(struct source *source, struct fact_list list);
 
-/* The work as homework of those levels. NULL: no memory. */
+/* Returns the work in the form of homework, as levels below 12 had it. NULL: no memory. */
 Zhurnal__V1__PageHomework *planned_works_as_homework(
     struct source *source, const Zhurnal__V1__PlannedWork *work);
 
 /* Initialize it with zeros. */
 struct planned_works {
-    Zhurnal__V1__PlannedWork **at; /* By day and slot. */
+    Zhurnal__V1__PlannedWork **at; /* Sorted by day and slot. */
     size_t n_at;
-    bool skips_homework; /* The caller wants no work that homework has announced. */
-    uint64_t pupil;      /* As in struct schedule. */
+    bool skips_homework; /* Set it to omit the works that were announced as homework. */
+    uint64_t pupil;      /* It means the same as `pupil` of struct schedule. */
     struct bells bells;  /* Private: they are read when the first work is found. */
 };
 

@@ -104,7 +104,7 @@ bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *k
 {
     bool ok = true;
     FOR_EACH_FACT_IN (fact, &source->facts, from, ANY_KIND) {
-        /* A merge may show one enrolment on two days. */
+        /* After a merge of persons, one enrolment may be listed on two days. */
         bool is_repeated = fact > from.at && fact->index == fact[-1].index &&
             fact->event == fact[-1].event &&
             (fact->kind != fact[-1].kind || fact->day == fact[-1].day);

@@ -5,22 +5,23 @@
 #include "journal/model/source.h"
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* with_parts: the actor may read the texts about persons that the event names. A family gets
- * the text of a reason only if the event is about one person: why a lesson was cancelled is the
- * affair of the staff. A telephone is never quoted, like all contacts. NULL: no memory. */
+/* Returns the fact's event, or NULL if there is no memory. with_parts: the actor may read the
+ * personal texts that it names. A family gets the text of a reason only if the event is about one
+ * person, so it does not learn why a lesson was cancelled. Telephones and other contacts are never
+ * quoted. */
 Zhurnal__V1__Fact *quote_fact(struct source *source, const struct fact *fact, bool with_parts);
 
 struct quote_list {
     Zhurnal__V1__Fact **at;
     size_t n_at;
 };
-/* Quotes the facts of these kinds in the list that belong into the answer. One event is quoted
- * once. False: no memory. */
+/* Quotes those facts in `from` that have one of these kinds and belong in the answer. Each event is
+ * quoted once. Returns false if there is no memory. */
 bool quote_kinds(struct source *source, struct fact_list from, const uint16_t *kinds, size_t count,
     bool with_parts, struct quote_list *list);
 
-/* The school's name for an answer that ends with this day; 0: today's. It is empty if the school is
- * not registered. NULL: no memory. */
+/* Returns the school's name for an answer that ends on this day, or today's name for 0. The name is
+ * empty if the school is not registered. NULL: no memory. */
 char *quote_school_name(struct source *source, uint32_t last_day);
 
 #endif

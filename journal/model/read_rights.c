@@ -7,8 +7,6 @@
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
-
 /* No person has this id. 0 cannot be used, because in facts it means "none". */
 #define NOBODY UINT64_MAX
 
@@ -209,7 +207,7 @@ static enum read_rights_scope scope_of(
         : (enum read_rights_scope)access_table[role][thing];
 }
 
-/* A head, deputy or secretary of one class alone does not see the school. */
+/* A head, deputy or secretary whose grant is for one class may not read the whole school. */
 static bool is_for_school(const Zhurnal__V1__Grant *grant)
 {
     return grant->class_id == 0 || grant->role == (int)ROLE(PUPIL) ||
@@ -251,7 +249,7 @@ static bool is_in_class(const struct read_rights *access, uint64_t pupil, uint64
     return is_in_class_on(access->facts, pupil, class_id, access->today);
 }
 
-/* Today, or on the nearest day of the page's year: in autumn last year's classes are empty. */
+/* Checks today, or the nearest day of the page's year: in autumn last year's classes are empty. */
 static bool is_in_class_for(
     const struct read_rights *access, const struct fact *opened, uint64_t pupil, uint64_t class_id)
 {
@@ -265,7 +263,7 @@ static bool is_in_class_for(
         (day != access->today && is_in_class_on(access->facts, pupil, class_id, day));
 }
 
-/* Pages of the class itself, of a group with one of its pupils, and of a single pupil. */
+/* A class's pages are its own, those of groups with one of its pupils, and its pupils' own. */
 static bool is_page_of_class(
     const struct read_rights *access, const struct fact *opened, uint64_t class_id)
 {
@@ -318,7 +316,7 @@ static bool is_guardian_in_class(
     return false;
 }
 
-/* Whether the person is one whom the grant is about: the pupil, or one of the class or the page. */
+/* Whether the grant covers the person: as its pupil, or as a member of its class or page. */
 static bool is_own_person(
     const struct read_rights *access, const Zhurnal__V1__Grant *grant, uint64_t person)
 {

@@ -1,13 +1,13 @@
-/* What an actor may see. The journal itself says it: who teaches a page, is a class teacher, is
- * whose guardian. Every read call asks here, and nowhere else.
+/* Decides what an actor may read. That follows from the journal itself: who teaches a page, who is
+ * a class teacher, and who is whose guardian. Every read call checks its rights only here.
  *
- * Rights are those of today, also for a reader of the past. They are held as grants, which
- * GetAccess lists. What each role reads is one table, in read_rights.c.
+ * Today's rights apply, also to a read of the past. They are a list of grants, which GetAccess
+ * returns. One table in read_rights.c says what each role may read.
  *
  * An auditor reads everything. At feature level 1 anybody could grant any role, so there the
  * certificate alone decides, as it did when those entries were written.
  *
- * Threads: those of the facts' transaction. Failures are the transaction's. */
+ * Threads: those of the facts' transaction. Failures are recorded in the transaction. */
 #ifndef JOURNAL_MODEL_READ_RIGHTS_H
 #define JOURNAL_MODEL_READ_RIGHTS_H
 
@@ -17,7 +17,7 @@
 enum read_rights_thing {
     READ_RIGHTS_SCHOOL, /* Years, classes, subjects, bells: nothing about a person. */
     READ_RIGHTS_ROSTER, /* Names, classes, guardians, school orders. */
-    READ_RIGHTS_STAFF,  /* The same of the school's staff. */
+    READ_RIGHTS_STAFF,  /* The same data about the school's staff. */
     READ_RIGHTS_PAGE,   /* The journal's pages, with all their pupils. */
     READ_RIGHTS_DIARY,  /* One pupil in all subjects. */
     READ_RIGHTS_CLASS,  /* A class in all subjects. */
@@ -27,7 +27,7 @@ enum read_rights_thing {
 enum read_rights_scope {
     READ_RIGHTS_NONE,
     READ_RIGHTS_ASKED, /* A diary that the family has asked for on paper. */
-    READ_RIGHTS_OWN,   /* What the grant is for: the page, the class, the pupil. */
+    READ_RIGHTS_OWN,   /* Only the page, class or pupil that the grant is for. */
     READ_RIGHTS_ALL,
 };
 
@@ -36,10 +36,10 @@ extern const uint8_t access_table[READ_RIGHTS_ROLES]
                                  [READ_RIGHTS_THINGS]; /* enum read_rights_scope */
 
 struct read_rights {
-    struct facts *facts; /* As of now. */
+    struct facts *facts; /* The current facts, also in a read of the past. */
     uint64_t person;
-    uint32_t role;         /* Only what this role reads; 0: what any of the person's roles reads. */
-    uint32_t barred_roles; /* As 1 << role. Only read_rights_limit() sets any. */
+    uint32_t role;         /* Only this role's grants count. 0: all roles of the person count. */
+    uint32_t barred_roles; /* Bits 1 << role. Only read_rights_limit() sets any. */
     uint32_t today;
     bool reads_all;
     Zhurnal__V1__Grant **grants;
@@ -56,37 +56,36 @@ void read_rights_limit(struct read_rights *access, uint32_t roles);
 
 /* Whether the actor may see this thing of the whole school. */
 bool read_rights_to_all(const struct read_rights *access, enum read_rights_thing thing);
-/* Whether the actor may see any such thing. */
+/* Whether the actor may read this kind of data for at least one page, class or person. */
 bool read_rights_to_anything(const struct read_rights *access, enum read_rights_thing thing);
 bool read_rights_to_school(const struct read_rights *access);
 /* opened is the page's PageOpened, or NULL if there is no such page. Only an actor who may read all
  * pages learns that a page does not exist. */
 bool read_rights_to_page(const struct read_rights *access, const struct fact *opened);
 bool read_rights_to_class(const struct read_rights *access, uint64_t class_id);
-/* READ_RIGHTS_ROSTER or READ_RIGHTS_DIARY of one person. Everybody may read what the roster has of
- * himself.
- */
+/* Whether the actor may read READ_RIGHTS_ROSTER or READ_RIGHTS_DIARY of one person. Everybody may
+ * read his own data in the roster. */
 bool read_rights_to_person(
     const struct read_rights *access, enum read_rights_thing thing, uint64_t person);
-/* The same for READ_RIGHTS_ROSTER, but not because the person is the actor or is of the staff. */
+/* The same for READ_RIGHTS_ROSTER, without the rights to one's own data and to that of staff. */
 bool read_rights_to_pupil(const struct read_rights *access, uint64_t pupil);
-/* Birth dates, excuses and documents of a person are for the office, the class teacher and the
- * family. */
+/* Whether the actor may read the person's birth date, excuses and documents. The office, the class
+ * teacher and the family may. */
 bool read_rights_to_private(const struct read_rights *access, uint64_t person);
-/* A telephone is for the office, its owner, and today's class teacher of the owner's child. */
+/* The office may read a telephone, and so may its owner and today's class teacher of his child. */
 bool read_rights_to_phone(const struct read_rights *access, uint64_t person);
-/* Whether the actor holds one of these roles (1 << role) for the whole school, or for this class;
- * class_id 0: the report is about more than a class. */
+/* Whether the actor has one of these roles (1 << role) for the whole school, or for this class. A
+ * class_id of 0 means that the report is about more than one class. */
 bool read_rights_to_report(const struct read_rights *access, uint32_t roles, uint64_t class_id);
 /* Whether the actor reads as this pupil, or as his guardian. */
 bool read_rights_as_family(const struct read_rights *access, uint64_t pupil);
 /* Whether the actor reads as today's class teacher of this class. An assignment that has just ended
  * or begins soon does not count. */
 bool read_rights_as_class_teacher(const struct read_rights *access, uint64_t class_id);
-/* The teacher whose pages and timetable are the actor's own. That is the actor in every role,
- * unless the certificate bars all his roles of the staff. Then it is an id that nobody has. */
+/* Returns the teacher whose pages and timetable the actor may read as his own. That is the actor in
+ * every role, unless the certificate bars all his staff roles. Then it is an id that nobody has. */
 uint64_t read_rights_own_teacher(const struct read_rights *access);
-/* Whether the actor reads what he has written or got as a member of the staff. */
+/* Whether the actor may read the messages that he has sent or received as a member of the staff. */
 bool read_rights_to_work_letters(const struct read_rights *access);
 
 #endif

@@ -37,13 +37,13 @@ void reading_begin(struct reading *reading, const struct journal_reader *reader,
     reading->source.hides_reasons = !read_rights_to_all(&reading->access, READ_RIGHTS_STAFF);
 }
 
-/* The index that the answer is as of. */
+/* Sets the reply's `index`: the log index whose state the answer shows. */
 static int put_index(struct reading *reading, const ProtobufCMessage *reply)
 {
     const struct journal_reader *reader = reading->source.reader;
     uint64_t applied = journal_progress(reader->views, reader->journal).index;
     uint64_t *index = values_place(reply, "index");
-    assert(index != NULL); /* Every answer begins with it. */
+    assert(index != NULL); /* Every answer begins with this field. */
     *index = source_index(&reading->source);
     return *index <= applied ? STATUS_OK
                              : error_set(reading->err, STATUS_OUT_OF_RANGE,
@@ -55,7 +55,7 @@ static int put_index(struct reading *reading, const ProtobufCMessage *reply)
 int reading_fit(const struct journal_reader *reader, struct arena *arena,
     reading_attempt_cb attempt, void *arg, struct error *err)
 {
-    /* Encoding takes several times the size of its result. */
+    /* Encoding needs several times as much memory as its result. */
     enum { TEXT_MIN = 64, SHORTER_BY = 4, ENCODING = 5 };
     const struct arena_mark mark = arena_mark(arena);
     struct journal_reader own = *reader;

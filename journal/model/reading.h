@@ -15,10 +15,10 @@
 #include "journal/model/source.h"
 
 enum {
-    READING_REPLY_MAX = 3 << 20,         /* Encoded. An answer that has a continuation ends here. */
-    READING_MESSAGE_MAX = (4 << 20) - 1, /* No answer is larger: stock clients take no more. */
-    READING_TEXT_MAX = 80000,       /* Bytes of a text in an answer that was too large, at first. */
-    READING_ARENA_LIMIT = 64 << 20, /* What an arena for one answer must have. */
+    READING_REPLY_MAX = 3 << 20, /* Encoded bytes. An answer with a continuation ends here. */
+    READING_MESSAGE_MAX = (4 << 20) - 1, /* The largest answer that standard gRPC clients take. */
+    READING_TEXT_MAX = 80000, /* The first limit for texts if an answer is too large. Bytes. */
+    READING_ARENA_LIMIT = 64 << 20, /* The limit that the arena of one answer must have. */
     READING_LAST_DAY = 99990101,    /* The end of an open range of days. */
 };
 static_assert((int)RANGES_LAST_DAY < (int)READING_LAST_DAY, "reads take each day of an event");
@@ -39,12 +39,12 @@ struct reading_call {
     const ProtobufCMessageDescriptor *reply;
 };
 
-/* The request may have the fields `school`, `actor` and `as_of_index`; the reply has `index`.
- * *reply is in the arena, whose limit is READING_ARENA_LIMIT. It borrows from the log: encode it
- * before the reader's transactions end.
+/* Answers a read call. The request may have the fields `school`, `actor` and `as_of_index`; the
+ * reply has `index`. *reply is in the arena, whose limit is READING_ARENA_LIMIT. It borrows from
+ * the log: encode it before the reader's transactions end.
  *
- * STATUS_DENIED, STATUS_NOT_FOUND, STATUS_INVALID, STATUS_TOO_LARGE, STATUS_NO_MEMORY or a
- * transaction's. */
+ * Fails with STATUS_DENIED, STATUS_NOT_FOUND, STATUS_INVALID, STATUS_TOO_LARGE, STATUS_NO_MEMORY or
+ * the status of a transaction. */
 int reading_answer(const struct journal_reader *reader, const struct reading_call *call,
     const ProtobufCMessage *request, struct arena *arena, const ProtobufCMessage **reply,
     struct error *err);
@@ -57,8 +57,8 @@ typedef int (*reading_attempt_cb)(const struct journal_reader *reader, void *arg
 int reading_fit(const struct journal_reader *reader, struct arena *arena,
     reading_attempt_cb attempt, void *arg, struct error *err);
 
-/* What reading_answer() begins with, for calls that answer in pieces: makes the source and the
- * rights for this request. */
+/* Sets up the source and the rights for this request. reading_answer() begins with this, and calls
+ * that answer in pieces use it directly. */
 void reading_begin(struct reading *reading, const struct journal_reader *reader,
     const ProtobufCMessage *request, struct arena *arena, struct error *err);
 
@@ -74,7 +74,7 @@ bool reading_may_read_phone(struct reading *reading, uint64_t person);
 /* Sets the error that the actor may not read this. It does not say whether the data exists. */
 int reading_refuse(struct reading *reading);
 int reading_no_memory(struct reading *reading);
-/* From … to, both inclusive; 0 is open, and becomes the first or last day of all. */
+/* A range of days, with both ends included. 0 is an open end: before or after all days. */
 struct day_span {
     uint32_t from, to;
 };
@@ -86,23 +86,23 @@ static inline struct day_span day_span_common(struct day_span a, struct day_span
         .from = a.from > b.from ? a.from : b.from, .to = a.to < b.to ? a.to : b.to};
 }
 
-/* Whether `a` is nearer to today than `b`, of years or periods: the one that began last, or, where
- * none has begun, the first; of those that begin on one day, the shorter. */
+/* Whether the year or period `a` is nearer to today than `b`. The nearest is the one that began
+ * last, or the first if none has begun. If both begin on one day, it is the shorter one. */
 bool reading_is_nearer(const struct reading *reading, struct day_span a, struct day_span b);
 
-/* The SchoolYearOpened with this id, or STATUS_NOT_FOUND. For id 0 it is today's year, or NULL in a
- * school that has none. */
+/* Finds the SchoolYearOpened with this id, or returns STATUS_NOT_FOUND. For id 0 it finds today's
+ * year, or NULL in a school that has none. */
 int reading_find_year(struct reading *reading, uint64_t id, const struct fact **year);
 
-/* For a list with a continuation: whether the answer has room for this item after those that were
- * asked about before. The first one always has. */
+/* Whether an answer with a continuation has room for this item, after the items that were passed
+ * here before. There is always room for the first item. */
 bool reading_has_room(struct reading *reading, const ProtobufCMessage *item);
 
-/* Ends an answer after a whole day where a message may hold no more. */
+/* The state for ending an answer after a whole day, when the message has no room for more. */
 struct reading_cut {
     const ProtobufCMessage *reply;
-    size_t size;       /* Of the reply so far, encoded; 0: not counted yet, since it is small. */
-    uint32_t next_day; /* The first day that did not fit; 0: all is there. */
+    size_t size;       /* The reply's encoded size so far. 0: still too small to be counted. */
+    uint32_t next_day; /* The first day that did not fit, or 0 if all days fit. */
     size_t day_start;  /* Private: the number of lessons before the day that is being read. */
     uint32_t day;
 };

@@ -7,8 +7,8 @@
 
 struct reading {
     struct source *source;
-    uint64_t index; /* The entry, */
-    uint32_t k;     /* and its event that is read now. */
+    uint64_t index; /* The entry that is being read. */
+    uint32_t k;     /* The number of its event that is being read. */
     recorded_cb each;
     void *arg;
 };
@@ -30,7 +30,7 @@ static bool read_along(struct reading *r, const struct fact *gone)
     return ok;
 }
 
-/* The facts that event number `event` of the entry has left, in force or not. */
+/* Reports the facts that event number `event` of the entry has left, in force or not. */
 static bool read_event(struct reading *r, uint64_t index, struct bytes places, uint32_t event)
 {
     struct facts *facts = &r->source->facts;
@@ -47,8 +47,8 @@ static bool read_event(struct reading *r, uint64_t index, struct bytes places, u
     return ok;
 }
 
-/* The event that this one takes out of force; NULL: none. What an EntryCorrected of level 1 names
- * may be an older version, or stay in force. */
+/* Returns the event that this one replaces or voids, or NULL. An EntryCorrected of level 1 does not
+ * count, because the event that it names may be an older version, or may stay in force. */
 static const Zhurnal__V1__EventRef *gone_by(
     const struct entry *entry, const Zhurnal__V1__Event *event)
 {

@@ -66,7 +66,7 @@ uint32_t results_list_day(struct source *source, const struct fact *period)
 
 /* ---- one result ---- */
 
-/* A page while it is added up. */
+/* The argument of weight_of(): the page whose marks are being added up. */
 struct weighing {
     struct source *source;
     uint64_t page;
@@ -100,8 +100,8 @@ static struct tally_list read_tallies(struct source *source, uint64_t page, stru
     return tallies;
 }
 
-/* What all pupils have on the page on these days. An answer about a class asks for each pupil, and
- * gets the same list. NULL: no memory. */
+/* Returns the sums of all pupils on the page on these days. An answer about a class asks once for
+ * each pupil, so the list is reused. NULL: no memory. */
 static const struct tally_list *find_tallies(
     struct source *source, uint64_t page, struct day_span days)
 {
@@ -136,12 +136,12 @@ const struct fact *results_find_period(struct source *source, uint64_t id)
     return NULL;
 }
 
-/* Which result is added up. */
+/* Identifies the result that is being computed. */
 struct question {
     uint64_t pupil, subject;
     const struct fact *period;
     uint8_t grade;
-    struct day_span days; /* Whose marks count. They may begin before the period. */
+    struct day_span days; /* The days whose marks count. They may begin before the period. */
 };
 
 /* Whether period `id` is within the days. Marks brought for a quarter count for its year too. */
@@ -158,7 +158,7 @@ static bool is_year(const struct fact *period)
     return period->period.period_kind == ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
 }
 
-/* As journal/rules/means.h has it. */
+/* Whether period `id` counts in the mean of the year, by the rule of journal/rules/means.h. */
 static bool is_part_of_year(struct source *source, uint64_t id, const struct question *q)
 {
     const struct fact *part = is_year(q->period) ? results_find_period(source, id) : NULL;
@@ -180,8 +180,7 @@ static bool put_final(
     return true;
 }
 
-/* For answers about all subjects: most have no final mark yet, and one search finds those that do.
- */
+/* Reads all final marks of the pupil in one search, because most subjects have none yet. */
 static void find_finals(struct source *source, uint64_t pupil)
 {
     struct source_finals *finals = &source->finals;
@@ -217,7 +216,7 @@ static struct fact_list finals_of(struct source *source, uint64_t pupil, uint64_
     return (struct fact_list){0};
 }
 
-/* Final marks, and the sheets of other schools. parts: final marks of the year's parts. */
+/* Adds final marks and marks from other schools. `parts` sums those of the year's periods. */
 static bool sum_finals(struct source *source, const struct question *q, struct tally *sum,
     struct tally *parts, Zhurnal__V1__SubjectResult *result)
 {
@@ -285,7 +284,7 @@ static bool add_result(struct source *source, const struct fact *period,
     if (!sum_finals(source, &q, &sum, &parts, &wanted)) {
         return false;
     }
-    /* portal/web/lib/mean.js rounds alike; tests/portal/browser_rules.json tests both. */
+    /* portal/web/lib/mean.js rounds the same way. tests/portal/browser_rules.json tests both. */
     wanted.mean =
         mean->weight != 0 ? (HUNDREDTHS * mean->sum + mean->weight / 2) / mean->weight : 0;
     wanted.marks = sum.marks;
@@ -404,7 +403,7 @@ bool results_encoded(
 
 /* ---- marks from elsewhere ---- */
 
-/* fact: the mark, or the sheet of another school that names it. */
+/* `fact` is the mark itself, or the sheet of another school that lists the mark. */
 static bool add_brought(struct source *source, const Zhurnal__V1__BroughtMark *wanted,
     const struct fact *fact, uint32_t kind, uint32_t number, struct brought_list *list)
 {
@@ -423,7 +422,7 @@ static bool add_brought(struct source *source, const Zhurnal__V1__BroughtMark *w
     return brought->author_name != NULL && SOURCE_ADD(source, list, at, brought);
 }
 
-/* The shortest period of that day: a quarter, not its year. NULL: none. */
+/* Returns the shortest period that includes the day (a quarter and not its year), or NULL. */
 static const struct fact *period_of(const struct period_list *periods, uint32_t day)
 {
     const struct fact *found = NULL;
@@ -438,7 +437,7 @@ static const struct fact *period_of(const struct period_list *periods, uint32_t 
     return found;
 }
 
-/* A pupil's marks while they are brought from another page. */
+/* The state while a pupil's marks are collected from another page. */
 struct bringing {
     struct source *source;
     uint64_t pupil;

@@ -8,36 +8,36 @@
 
 #include "journal/model/pages.h"
 
-/* PeriodDefined facts. */
+/* A list of PeriodDefined facts. */
 struct period_list {
     const struct fact **at;
     size_t n_at;
 };
 
-/* Periods of this year and grade that have one of the days. 0: of all years, of all grades. The
- * functions return false where there is no memory. */
+/* Finds the periods of this year and grade that include one of the days. A year or grade of 0
+ * matches all. The functions return false if there is no memory. */
 bool results_periods(struct source *source, struct day_span days, uint64_t year, uint8_t grade,
     struct period_list *periods);
-/* The PeriodDefined in force. NULL: there is none. */
+/* Returns the period's PeriodDefined that is in force, or NULL. */
 const struct fact *results_find_period(struct source *source, uint64_t id);
-/* The day whose pupils count in the period's results: its last one. Exams and overall marks take
- * that of the year if it is earlier, because graduates leave in between. */
+/* Returns the day whose pupils count in the period's results: its last day. For exams and overall
+ * marks it is the year's last day if that is earlier, because graduates leave in between. */
 uint32_t results_list_day(struct source *source, const struct fact *period);
-/* From the first day of the first period to the last day of the last. */
+/* Returns the days from the start of the first period to the end of the last one. */
 struct day_span results_days(const struct period_list *periods);
 
 struct result_list {
     Zhurnal__V1__SubjectResult **at;
     size_t n_at;
 };
-/* One result for each subject and period, but for those that are empty. pages: pages_of_marks() of
- * results_days(); subject 0: all of them. */
+/* Adds the pupil's result for each subject and period, except the empty ones. `pages` must be
+ * pages_of_marks() for results_days(). Subject 0 means all subjects. */
 bool results_add(struct source *source, uint64_t pupil, uint64_t subject,
     const struct page_list *pages, const struct period_list *periods, struct result_list *list);
 
-/* The results of a diary, in all subjects, as the field `results` of GetDiaryResponse. They change
- * with the pupil's own marks alone, and a family that leafs through the weeks of a quarter asks for
- * the same ones each time. So they are kept (journal/facts/cache.h). */
+/* Encodes the pupil's results in all subjects as the field `results` of GetDiaryResponse. They
+ * change only with the pupil's own marks, and a family that goes through the weeks of a quarter
+ * asks for the same results each time. So they are cached (journal/facts/cache.h). */
 bool results_encoded(struct source *source, uint64_t pupil, const struct period_list *periods,
     struct bytes *encoded);
 

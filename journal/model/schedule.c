@@ -101,7 +101,7 @@ static bool apply_change(
             return false;
         }
         lesson->is_planned = true;
-        lesson->is_cancelled = false; /* Another lesson may have left this bell. */
+        lesson->is_cancelled = false; /* Another lesson may have left this slot. */
     }
     return true;
 }
@@ -116,7 +116,7 @@ static void apply_room(const struct schedule_day *lessons, const struct fact *se
     }
 }
 
-/* The last move to this bell before the change `until`, which may be NULL. NULL: there is none. */
+/* Returns the last move to this slot before the change `until` (which may be NULL), or NULL. */
 static const struct fact *last_arrival(
     const struct schedule_lesson *lesson, const struct fact *until)
 {
@@ -145,7 +145,7 @@ static bool ends_all_lessons(const struct bells_event *set)
     return is_day_off(set) && set->fact->calendar.is_from_level_13;
 }
 
-/* Whether the pupil's class is off, although the page is not. */
+/* Whether the pupil's class has a day off, although the page as a whole does not. */
 static bool is_off_for_pupil(struct schedule *s, uint32_t day)
 {
     return s->pupil != 0 &&
@@ -244,9 +244,9 @@ static struct schedule_moves moves_of(const struct schedule_lesson *lesson)
     return moves;
 }
 
-/* The hour of the timetable that the lesson comes from, or NULL. From feature level 12 on a moved
- * lesson keeps its hour, and so its room. From level 13 on that is the hour as it was at the move.
- * Otherwise a new timetable would change a lesson that was held before its day. */
+/* Finds the timetable's hour that the lesson comes from, or NULL. From feature level 12 on, a moved
+ * lesson keeps its hour, and so its room. From level 13 on, the hour is read as of the move.
+ * Otherwise a new timetable would change a lesson that was moved forward and is held already. */
 static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
     const Zhurnal__V1__TimetableHour **hour)
 {
@@ -274,7 +274,7 @@ static bool find_hour(struct schedule *s, const struct schedule_lesson *lesson,
     return ok;
 }
 
-/* A moved lesson keeps the own times of its hour only where it has got no bell. */
+/* An hour may have its own times. A moved lesson keeps them only if its new slot has no bell. */
 static void use_own_times(const struct schedule_lesson *lesson,
     const Zhurnal__V1__TimetableHour *hour, struct lesson_time *time)
 {
@@ -397,7 +397,7 @@ static const struct schedule_holder *first_substitute(const struct schedule_hold
     return NULL;
 }
 
-/* It reads no names, because an export has only the facts. */
+/* This reads no names, because an export has only the facts. */
 bool schedule_find_holders(
     struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders)
 {
@@ -453,7 +453,7 @@ bool schedule_find_first(struct schedule *schedule, const struct schedule_day *l
 {
     *first = NULL;
     for (size_t i = 0; i < lessons->n_at && *first == NULL; i++) {
-        struct schedule_lesson copy = *lessons->at[i]; /* The lesson keeps its list of changes. */
+        struct schedule_lesson copy = *lessons->at[i]; /* A copy, so its changes stay the same. */
         struct schedule_holders holders;
         copy.changes = NULL;
         copy.n_changes = 0;
@@ -563,7 +563,7 @@ bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesso
     return ok;
 }
 
-/* ---- until when it is to be recorded ---- */
+/* ---- the time limit for recording a lesson ---- */
 
 /* Returns when the holder was first able to record the event, as the rules compute it. */
 static int64_t possible_since_ms(struct facts *facts, const struct schedule_duty *duty)

@@ -1,6 +1,6 @@
-/* The lessons of a page on a day: those that its timetable plans, what the office has changed about
- * them, who is to hold them, and until when they are to be recorded. Whatever shows a lesson copies
- * it from schedule_resolve(), and derives nothing.
+/* The lessons of a page on a day: what the timetable plans, what the office has changed, who is to
+ * teach them, and until when they must be recorded. Code that shows a lesson copies it from
+ * schedule_resolve(), and computes nothing itself.
  *
  * Threads: the source's. Functions that return bool return false where there is no memory. */
 #ifndef JOURNAL_MODEL_SCHEDULE_H
@@ -12,8 +12,8 @@ struct schedule {
     struct source *source;
     struct bells *bells;
     const struct fact *opened; /* The page's PageOpened. */
-    /* 0, or the pupil whose lessons these are. From feature level 13 on, a day off or a distance
-     * day of his class also holds for him in a group that is shared with another class. */
+    /* The pupil whose lessons these are, or 0. From feature level 13 on, a day off or a distance
+     * day of his class also applies to him in a group that is shared with another class. */
     uint64_t pupil;
     /* Private: the TimetableSet that was read last, because the next day mostly has the same. */
     const struct fact *set;
@@ -26,7 +26,7 @@ struct schedule_lesson {
     bool is_cancelled; /* It was cancelled, or moved away from here. */
     bool is_replaced;  /* A substitute teaches another subject. schedule_find_holders() sets it. */
     uint64_t held;     /* The id of its LessonHeld; 0: it is not recorded. */
-    const Zhurnal__V1__TimetableHour *hour; /* NULL: the timetable has nothing at this bell. */
+    const Zhurnal__V1__TimetableHour *hour; /* NULL: the timetable has nothing in this slot. */
     const struct fact *room_change;         /* The newest LessonRoomSet, or NULL. */
     /* The cancellations, moves and substitutions that concern it. */
     const struct fact **changes;
@@ -34,16 +34,16 @@ struct schedule_lesson {
 };
 
 struct schedule_day {
-    struct schedule_lesson **at; /* By slot. */
+    struct schedule_lesson **at; /* Sorted by slot. */
     size_t n_at;
 };
 
-/* Only what the timetable and the calendar plan, in no order. */
+/* Reads only the lessons that the timetable and the calendar plan. They are not sorted. */
 bool schedule_read_timetable(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
-/* Every bell of the day at which the page has a lesson that is planned, cancelled or held. From
- * feature level 13 on, a day off also ends the lessons that had been moved to that day. */
+/* Reads every slot of the day in which the page has a planned, cancelled or held lesson. From
+ * feature level 13 on, a day off also cancels the lessons that had been moved to that day. */
 bool schedule_read_day(struct schedule *schedule, uint32_t day, struct schedule_day *lessons);
-/* *lesson is NULL if the page has nothing at this bell. */
+/* Reads the lesson in one slot. *lesson is NULL if the page has none there. */
 bool schedule_read_slot(
     struct schedule *s, uint32_t day, uint32_t slot, struct schedule_lesson **lesson);
 
@@ -59,7 +59,7 @@ struct schedule_holder {
     uint64_t teacher;                /* The page's teacher: the holder, or the one he replaces. */
     const struct fact *page;         /* Where the holder records. A substitute may use his own. */
     const struct fact *substitution; /* NULL: he is the page's own teacher. */
-    size_t n_changes;                /* Of the lesson, up to his substitution. */
+    size_t n_changes; /* The number of the lesson's changes up to his substitution. */
 };
 
 struct schedule_holders {
@@ -67,14 +67,14 @@ struct schedule_holders {
     size_t n_at;
 };
 
-/* Call it once for a lesson, because it adds the substitutions to the lesson's changes. */
+/* Finds who teaches the lesson. Call it only once: it adds substitutions to lesson->changes. */
 bool schedule_find_holders(
     struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_holders *holders);
 
 /* Whether the page's own subject is taught in this lesson. One that is not recorded yet counts.
  * Below feature level 13 a replaced lesson counts too. Call schedule_find_holders() first. */
 bool schedule_takes_place(struct schedule *schedule, const struct schedule_lesson *lesson);
-/* The first lesson of the day that takes place; NULL: none does. It finds the holders itself. */
+/* Finds the day's first lesson that takes place, or NULL. It calls schedule_find_holders(). */
 bool schedule_find_first(struct schedule *schedule, const struct schedule_day *lessons,
     const struct schedule_lesson **first);
 /* For a day on which no lesson of the page takes place: whether this entry's homework or work was
@@ -85,28 +85,28 @@ bool schedule_has_lost_lesson(
 /* Whether a timetable with any lessons is in force for the page on that day. */
 bool schedule_has_timetable(struct schedule *schedule, uint32_t day);
 
-/* The lesson as it will be. */
+/* A lesson after all changes: its teachers, subject, time and room. */
 struct schedule_resolved {
     struct schedule_holders holders;
     const struct schedule_holder *substitute; /* The first substitute holder, or NULL. */
-    const struct fact *page; /* Whose subject is taught: a substitute may bring his own. */
+    const struct fact *page; /* The page whose subject is taught. It may be a substitute's. */
     struct lesson_time time;
-    char *room;                     /* "": it has none. */
+    char *room;                     /* "" if the lesson has no room. */
     char *usual_room;               /* "" unless room_change has replaced it. */
-    const struct fact *room_change; /* NULL: it is in its usual room. */
-    Zhurnal__V1__RemoteDay *remote; /* NULL: it is held at school. */
+    const struct fact *room_change; /* NULL: the lesson is in its usual room. */
+    Zhurnal__V1__RemoteDay *remote; /* NULL: the lesson is held at school. */
     struct schedule_moves moves;
 };
 
-/* It calls schedule_find_holders(). */
+/* Applies all changes to the lesson. It calls schedule_find_holders() itself. */
 bool schedule_resolve(
     struct schedule *schedule, struct schedule_lesson *lesson, struct schedule_resolved *resolved);
 
-/* The time alone, of any lesson of the page. */
+/* Finds only the time of a lesson of the page, whether it is planned or not. */
 bool schedule_find_time(
     struct schedule *schedule, uint32_t day, uint32_t slot, struct lesson_time *time);
 
-/* Who recorded this lesson first, whoever has corrected it since. */
+/* Returns the person who first recorded this lesson, even if another has corrected it since. */
 uint64_t schedule_recorder(struct source *source, uint64_t lesson);
 
 /* A substitute who teaches another subject records it on that subject's page. From feature level 12
@@ -116,7 +116,7 @@ bool schedule_drop_held_instead(struct schedule *schedule, struct schedule_lesso
 
 /* Something that a holder has yet to record for a lesson. */
 struct schedule_duty {
-    uint32_t kind; /* Of the event. */
+    uint32_t kind; /* The kind of the event that is to be recorded. */
     uint32_t day, slot;
     uint64_t person;
     const struct fact *page; /* The page on which the holder records. */

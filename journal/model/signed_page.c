@@ -9,10 +9,10 @@
 
 #include <stdlib.h>
 
-/* One thing that a page says. Lines are compared by their bytes, so all fields have one size. */
+/* One item of a page's contents. Lines are compared by their bytes, so all fields have one size. */
 struct line {
     uint64_t kind;
-    uint64_t pupil; /* 0: it is about nobody. */
+    uint64_t pupil; /* 0: the line is not about a pupil. */
     uint64_t values[4];
 };
 enum {
@@ -179,7 +179,7 @@ static int by_bytes(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct line));
 }
 
-/* A page or a period may have been added after its year was closed. Then it was empty. */
+/* A page or period may have been added after its year was closed. At the closing it was empty. */
 static bool read_version(struct version *v, const struct fact *opened, const struct fact *period)
 {
     const struct fact *own_page = pages_find(&v->source, opened->page.page);

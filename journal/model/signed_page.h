@@ -1,10 +1,10 @@
-/* What the signature of a page covers, and whether that has changed since.
+/* Decides what the signature of a page covers, and whether that has changed since.
  *
- * In a period a page says who was on it and on which of the period's days, what was recorded at its
- * lessons, and the results of the pupils who stayed to the end. A pupil's own page also says the
- * days of his individual plans. Names, teachers and the plan of topics are not covered: a printout
- * shows them as they were signed (documents/printout/signed_state.c). A text is compared by the
- * event that has it, so an erasure changes nothing.
+ * A signature for a period covers who was on the page and on which of the period's days, what was
+ * recorded at its lessons, and the results of the pupils who stayed to the end. On a pupil's own
+ * page it also covers the days of his individual plans. Names, teachers and the plan of topics are
+ * not covered: a printout shows them as they were signed (documents/printout/signed_state.c). A
+ * text is compared by the event that has it, so an erasure changes nothing.
  *
  * The page is read twice and compared. So no event has to say what it changes, and logs of every
  * feature level are covered. Threads: the source's. */
@@ -13,9 +13,9 @@
 
 #include "journal/model/source.h"
 
-/* Whether the page says something else in the source than it did at that index. opened and period
- * are the source's PageOpened and PeriodDefined. It takes nothing from the source's arena, so one
- * answer can ask for all pages of a school. False: no memory. */
+/* Finds whether the page's contents in the source differ from those at that index. opened and
+ * period are the source's PageOpened and PeriodDefined. It takes no memory from the source's arena,
+ * so one answer can check all pages of a school. False: no memory. */
 bool signed_page_differs(const struct source *source, const struct fact *opened,
     const struct fact *period, uint64_t index, bool *differs);
 

@@ -124,7 +124,7 @@ static bool read_entry(struct source *source, struct source_entry *entry)
     return true;
 }
 
-/* NULL: no memory. */
+/* Returns the source's item for this index, and adds one if there is none. NULL: no memory. */
 static struct source_entry *find_entry(struct source *source, uint64_t index)
 {
     struct source_entry **bucket = &source->buckets[index % SOURCE_BUCKETS];
@@ -228,7 +228,7 @@ Zhurnal__V1__TextState source_draft_state(const char *text)
     return text == words_hidden_text(false) ? STATE(BLOCKED) : STATE(UNSPECIFIED);
 }
 
-/* The fact of source_find_event() has no kind, and says nothing that the event could take over. */
+/* A fact from source_find_event() has no kind, and no data with which to complete the event. */
 static const Zhurnal__V1__Event *make_whole(
     struct source *source, const struct fact *fact, const Zhurnal__V1__Event *event)
 {
@@ -242,7 +242,7 @@ static const Zhurnal__V1__Event *make_whole(
     const Zhurnal__V1__Event *first =
         with_texts(source, fact->text.whole_index, fact->text.whole_offset);
     if (first->kind_case != KIND(HOMEWORK_SET)) {
-        return &empty; /* Nobody knows whom it was for. */
+        return &empty; /* It is not known which pupils the homework was for. */
     }
     *whole->homework_set = *first->homework_set;
     whole->homework_set->text = event->entry_corrected->homework;
@@ -250,8 +250,8 @@ static const Zhurnal__V1__Event *make_whole(
     return whole;
 }
 
-/* An event about merged persons names the kept ids, and agrees with its fact as facts/merges.h
- * shows it. Events that say who an id is stay as they are. */
+/* In an event about merged persons, the kept ids replace the dropped ones, so that it agrees with
+ * its fact as facts/merges.h shows it. Events that define a person's identity are not changed. */
 static const Zhurnal__V1__Event *as_merged(
     struct source *source, const struct fact *fact, const Zhurnal__V1__Event *event)
 {
@@ -260,7 +260,7 @@ static const Zhurnal__V1__Event *as_merged(
         kind == KIND(PERSON_UPDATED) || !merges_exist(&source->facts)) {
         return event;
     }
-    /* Each call decodes the event anew, so it may be changed. */
+    /* Each call decodes the event again, so it is safe to modify. */
     Zhurnal__V1__Event *own = (void *)(uintptr_t)merges_rename_event(&source->facts, event, NULL);
     if (kind == fact->kind && kind == KIND(GUARDIAN_LINKED)) {
         own->guardian_linked->restricted = fact->guardian.restricted;
@@ -278,7 +278,7 @@ Zhurnal__V1__TextState source_state_of(enum coverage coverage)
                                        : STATE(UNSPECIFIED);
 }
 
-/* It takes the ids as they were recorded, because a later merge must not widen a block. */
+/* This uses the ids as they were recorded, because a later merge must not widen a block. */
 Zhurnal__V1__TextState source_files_state(struct source *source, const struct fact *homework)
 {
     if (!coverage_has_blocks(&source->facts)) {
@@ -291,7 +291,7 @@ Zhurnal__V1__TextState source_files_state(struct source *source, const struct fa
     return source_state_of(coverage_at(source, index, event));
 }
 
-/* The event as answers have it. Each call decodes it anew, so it may be changed. */
+/* Returns the event as answers show it. Each call decodes it again, so it is safe to modify. */
 static const Zhurnal__V1__Event *as_answered(
     struct source *source, const struct fact *fact, const Zhurnal__V1__Event *recorded)
 {
@@ -316,7 +316,7 @@ const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct
         : as_answered(source, fact, event);
 }
 
-/* Only entries of the journal have a level, so Raft's own records are passed over. */
+/* Only entries of the journal have a level, so Raft's own records are skipped. */
 uint32_t source_index_level(struct source *source)
 {
     uint32_t level = 0;
@@ -385,7 +385,7 @@ Zhurnal__V1__EventRef *source_ref(struct source *source, const struct fact *fact
         return NULL;
     }
     zhurnal__v1__event_ref__init(ref);
-    /* Borrowed from the log: see reading_answer(). */
+    /* The id is borrowed from the log: see reading_answer(). */
     const struct bytes id = entry_id(source, fact->index);
     ref->entry_id = (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)id.data, .len = id.size};
     ref->event = fact->event;
@@ -484,8 +484,8 @@ char *source_open_part(struct source *source, const struct fact *fact, uint32_t 
 
 /* ---- names ---- */
 
-/* Ids have up to 16 digits, which no list has room for. So a hidden person has the number of the
- * first block of his name. A voided block counts too, so the number never changes. */
+/* Ids have up to 16 digits, which is too long for a list. So a hidden person is shown with the
+ * number of the first block of his name. A voided block counts too, so the number never changes. */
 static uint64_t number_of_hidden(struct source *source, uint64_t person)
 {
     const struct fact_list list = blocks_of_person(&source->facts, person);
@@ -564,7 +564,7 @@ char *source_person_name(struct source *source, uint64_t person)
     return source_stated_name(source, person, &state);
 }
 
-/* One byte for the grade, then the name. */
+/* Returns one byte with the class's grade, followed by its name. */
 static char *make_class(struct source *source, uint64_t class_id)
 {
     enum { GRADE_SIZE = 11 };

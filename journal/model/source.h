@@ -19,17 +19,16 @@
 
 /* What a read call works with. */
 struct journal_reader {
-    struct txn *views; /* Begun first. */
+    struct txn *views; /* This transaction must be begun first. */
     struct journal *journal;
-    struct log_reader *log; /* Opened after views, so that it holds all that facts refer to. */
-    const Zhurnal__V1__Principal *caller; /* Whom the certificate names. */
-    uint32_t caller_roles; /* Those of a limited certificate, as 1 << role. 0: it is not limited. */
-    int64_t now_ms;        /* Since 1970 UTC. It decides which rights hold today. */
+    struct log_reader *log; /* Opened after `views`, so it has all records of the facts. */
+    const Zhurnal__V1__Principal *caller; /* The caller, as its certificate identifies it. */
+    uint32_t caller_roles; /* A limited certificate's roles, as 1 << role. 0: not limited. */
+    int64_t now_ms;        /* Since 1970 UTC. It decides which rights are in force today. */
     int64_t unsure_ms;     /* How much of now_ms may be a clock jump (base/trusted_time.h). */
-    uint64_t file_quota;   /* Bytes of files that the node lets a school have. */
-    size_t text_max;       /* Not 0: texts with more bytes are shortened. reading_fit() sets it. */
-    /* Where log is NULL, this gives the records (reports/extract.h). It fails views if it cannot.
-     */
+    uint64_t file_quota;   /* The bytes of files that the node allows each school. */
+    size_t text_max;       /* If not 0, longer texts are shortened. reading_fit() sets it. */
+    /* Reads the records if `log` is NULL (reports/extract.h). On an error it fails `views`. */
     bool (*read_record)(void *arg, uint64_t index, struct record *record);
     void *arg;
 };
@@ -41,14 +40,14 @@ enum { SOURCE_BUCKETS = 64 };
 struct source_entry {
     uint64_t index;
     struct bytes entry_id;
-    struct bytes payload; /* NULL: nobody has asked for more than the id. */
-    struct bytes *parts;  /* NULL: nobody has asked for one. */
+    struct bytes payload; /* NULL as long as only the id was needed. */
+    struct bytes *parts;  /* NULL until a part is needed. */
     size_t part_count;
-    uint32_t level;            /* It is set with the payload. */
-    struct source_entry *next; /* In its bucket. */
+    uint32_t level;            /* The feature level. It is set with the payload. */
+    struct source_entry *next; /* The next entry in the same bucket. */
 };
 
-/* All rows ROW_FINALS of one pupil. */
+/* The final marks of one pupil (his rows ROW_FINALS), by subject. */
 struct source_final {
     uint64_t subject;
     struct fact_list list;
@@ -71,28 +70,28 @@ struct source {
     bool hides_reasons; /* The actor is not of the staff: see quote.h. */
     const struct journal_reader *reader;
     struct facts facts; /* facts.as_of is the index that the answer is as of; 0: now. */
-    uint32_t level;     /* Not 0: source_level() gives this, whatever the index is. */
+    uint32_t level;     /* If not 0, source_level() returns this for any index. */
     struct arena *arena;
-    struct source_entry *entry; /* The one that was opened last. */
+    struct source_entry *entry; /* The entry that was opened last. */
     struct source_entry *buckets[SOURCE_BUCKETS];
     struct source_finals finals;
-    struct source_tallies *tallies; /* Those that were asked for. */
-    uint64_t works_of;              /* The page whose corrected works are in the list; 0: none. */
+    struct source_tallies *tallies; /* The sums that were computed so far. */
+    uint64_t works_of;              /* The page whose corrected works are in `works`, or 0. */
     struct fact_list works;
-    bool is_shared;   /* The answer is for many readers, so it holds no text about a person. */
-    bool is_personal; /* Such a text was left out. */
+    bool is_shared;   /* The result is for many readers, so it must have no personal text. */
+    bool is_personal; /* A personal text was left out for that reason. */
 };
 
 void source_init(struct source *source, const struct journal_reader *reader, uint64_t school,
     uint64_t as_of, struct arena *arena);
 /* The first failure of the transactions, or STATUS_OK. */
 int source_status(const struct source *source);
-/* The index that the answer is as of. */
+/* Returns the log index whose state the answer shows. */
 uint64_t source_index(const struct source *source);
-/* The feature level at that index. */
+/* Returns the feature level at source_index(). */
 uint32_t source_level(struct source *source);
-/* When the last entry up to source_index() was recorded, and at which level. 0 ms: there is none.
- */
+/* These return the time and the feature level of the last entry up to source_index(). The time is 0
+ * if there is no such entry. */
 int64_t source_index_ms(struct source *source);
 uint32_t source_index_level(struct source *source);
 
@@ -106,17 +105,17 @@ const struct fact *source_latest(
  * of entry/lesson_texts.h, or placeholders, are put into their string fields; only
  * HomeworkSet.text_part stays a part. */
 const Zhurnal__V1__Event *source_event(struct source *source, const struct fact *fact);
-/* The same, for answers that show the event itself. An EntryCorrected of level 1 was not validated,
- * so it is given as it was recorded. */
+/* Like source_event(), for answers that show the event itself. An EntryCorrected of level 1 was not
+ * validated, so it is returned as it was recorded. */
 const Zhurnal__V1__Event *source_shown_event(struct source *source, const struct fact *fact);
-/* Any event by its place in the log, as if it were a fact: for those that leave none. False: it is
- * not there. */
+/* Finds any event by its place in the log, and describes it as a fact. This is for events that
+ * leave no fact. Returns false if there is no such event. */
 bool source_find_event(struct source *source, uint64_t index, uint32_t event, struct fact *fact);
-/* The entry as it is stored. Take no personal text from it. Empty: it cannot be read. */
+/* Returns the stored entry, or nothing if it cannot be read. Take no personal text from it. */
 struct bytes source_payload(struct source *source, uint64_t index);
 Zhurnal__V1__EventRef *source_ref(struct source *source, const struct fact *fact);
-/* The index of the entry with this id. *places: the rows with its facts, for verdicts_next_place().
- * 0: there is none. */
+/* Returns the index of the entry with this id, or 0 if there is none. *places lists the rows with
+ * its facts, for verdicts_next_place(). */
 uint64_t source_find_entry(struct source *source, ProtobufCBinaryData id, struct bytes *places);
 /* The text of a part that the fact's event names; "" if number is 0. A text that is blocked or
  * erased is replaced by a placeholder, and *state says why. */
@@ -125,19 +124,19 @@ char *source_stated_part(
     struct source *source, const struct fact *fact, uint32_t number, Zhurnal__V1__TextState *state);
 Zhurnal__V1__TextState source_part_state(
     struct source *source, const struct fact *fact, uint32_t number);
-/* The same text for programs: a hidden one is "". */
+/* Like source_part(), but for programs: a hidden text is "" and not a placeholder. */
 char *source_open_part(struct source *source, const struct fact *fact, uint32_t number);
 Zhurnal__V1__TextState source_state_of(enum coverage coverage);
 /* `text` must be a string of source_event() itself, not a copy. Draft texts are never erased. */
 Zhurnal__V1__TextState source_draft_state(const char *text);
-/* Files are hidden like notes, if each pupil whom their homework is for has his notes hidden. */
+/* A homework's files are hidden if the notes of each pupil whom it is for are hidden. */
 Zhurnal__V1__TextState source_files_state(struct source *source, const struct fact *homework);
 
 /* A person's name; borrowed from the log. A hidden surname is a placeholder, whose number no other
  * person of the school has. Other hidden parts are empty. */
 struct source_name {
     struct bytes surname, given_name, patronymic, birth_date;
-    Zhurnal__V1__TextState state; /* Of the surname. */
+    Zhurnal__V1__TextState state; /* Whether the surname is hidden, and why. */
     bool lacks_part;              /* The surname, the given name or the patronymic is hidden. */
 };
 void source_name_of(struct source *source, uint64_t person, struct source_name *name);
@@ -148,7 +147,7 @@ char *source_person_name(struct source *source, uint64_t person);
 char *source_stated_name(struct source *source, uint64_t person, Zhurnal__V1__TextState *state);
 /* Returns a name such as «5А». */
 char *source_class_name(struct source *source, uint64_t class_id);
-/* 0: there is no such class. */
+/* Returns the class's grade, or 0 if there is no such class. */
 uint8_t source_class_grade(struct source *source, uint64_t class_id);
 char *source_group_name(struct source *source, uint64_t group);
 char *source_subject_name(struct source *source, uint64_t subject);
@@ -159,15 +158,15 @@ Zhurnal__V1__SubjectKind source_subject_kind(struct source *source, uint64_t sub
 bool source_find_part(struct source *source, const struct cache_key *key, struct bytes *part);
 void source_put_part(struct source *source, const struct cache_key *key,
     const struct cache_rows *rows, struct bytes part);
-/* Begins a part: a source in the same arena that notes its rows, and leaves out texts about
- * persons. It must not be older than the rows that it asks for, so it reads them all itself. */
+/* Begins a cached part: a source in the same arena that tracks its rows, and omits personal texts.
+ * The part must not be older than the rows that it tracks, so it reads them all itself. */
 void source_begin_part(struct source *part, const struct source *source, struct cache_rows *rows);
 
 /* Puts encoded fields into a message that has none. They are stored as one unknown field, because
  * protobuf-c writes such a field unchanged. False: no memory. */
 bool source_put_fields(struct source *source, ProtobufCMessage *message, struct bytes fields);
 
-/* An empty message. */
+/* Returns a new empty message of this type. */
 void *source_new(struct source *source, const ProtobufCMessageDescriptor *descriptor);
 /* Adds item to the repeated field of a message; false where there is no memory. */
 #define SOURCE_ADD(source, message, field, item)                                           \
@@ -175,9 +174,8 @@ void *source_new(struct source *source, const ProtobufCMessageDescriptor *descri
         ((message)->field = source_grow((source), (message)->field, (message)->n_##field), \
             (message)->field != NULL) &&                                                   \
         ((message)->field[(message)->n_##field++] = (item), true))
-/* Room for one more in a list of pointers in the arena: items, or a larger copy of it. */
+/* Makes room for one more pointer in a list in the arena. Returns `items`, or a larger copy. */
 void *source_grow(struct source *source, void *items, size_t count);
-/* A copy of the text. */
 char *source_copy(struct source *source, const char *text);
 
 #endif

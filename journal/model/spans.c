@@ -18,7 +18,7 @@ static Zhurnal__V1__Span *add_span(
     return span->begun_by != NULL ? span : NULL;
 }
 
-/* At level 1 an end could name the day 0, which is before all days and must not read as open. */
+/* At level 1 an end could name day 0. That is before all days, but in a span 0 means "open". */
 static bool add_end(
     struct source *source, Zhurnal__V1__Span *span, const struct fact *end, uint32_t last_day)
 {
@@ -63,7 +63,7 @@ bool spans_add_enrolment(
         span->of_case = ZHURNAL__V1__SPAN__OF_SUBJECT;
         span->subject = fact->plan.subject;
         span->from_day = fact->plan.from_day;
-        /* The end of a school year may be a number that is not in the calendar. */
+        /* The last day of a school year may be an invalid date. */
         span->to_day = end != fact->plan.to_day ? pages_day_beside(end + 1, -1) : end;
         return true;
     }

@@ -10,14 +10,14 @@
 
 struct span_list {
     Zhurnal__V1__Span **at;
-    size_t n_at; /* As SOURCE_ADD() wants it. */
+    size_t n_at; /* SOURCE_ADD() requires this name. */
 };
 
 /* Adds the enrolment in a class or group, or the individual plan, that this fact of the pupil's row
  * begins. Any other fact adds nothing, and neither does one that is not in force. */
 bool spans_add_enrolment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list);
-/* The same for an assignment, from the row of its page, class or person. */
+/* Like spans_add_enrolment(), for an assignment in the row of its page, class or person. */
 bool spans_add_assignment(
     struct source *source, struct fact_list row, const struct fact *fact, struct span_list *list);
 /* Fills an empty list with the pupil's enrolment periods on the page, by day. Adjacent ones are

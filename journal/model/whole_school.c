@@ -113,7 +113,7 @@ static int by_place(const void *left, const void *right)
     return order != 0 ? order : (a_page > b_page) - (a_page < b_page);
 }
 
-/* The others are the lessons of its room on that day, by page. */
+/* `others` are the lessons in the same room on that day, sorted by page. */
 static bool put_joined(struct source *source, const struct whole_school_lesson *lesson,
     struct whole_school_lesson *const *others, size_t count)
 {

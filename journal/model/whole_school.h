@@ -11,7 +11,7 @@
 struct whole_school_page {
     const struct fact *opened;
     Zhurnal__V1__PageSummary *summary;
-    struct pupil_ids pupils; /* Who was ever on it, unless it is a class's page. */
+    struct pupil_ids pupils; /* All who were ever on the page. Not set for a class's page. */
 };
 
 struct whole_school_lesson {
@@ -27,24 +27,24 @@ struct whole_school {
     struct day_span days;
     struct whole_school_page **pages;
     size_t n_pages;
-    struct whole_school_lesson **lessons; /* By day and slot. */
+    struct whole_school_lesson **lessons; /* Sorted by day and slot. */
     size_t n_lessons;
 };
 
 /* Sets `pupils` of each page, and class_ids of its summary. */
 bool whole_school_put_classes(const struct whole_school *school);
 
-/* Whether both name the same room, in upper or lower case. */
+/* Whether both lessons name the same room. Upper and lower case count as equal. */
 bool whole_school_share_room(
     const struct whole_school_lesson *a, const struct whole_school_lesson *b);
-/* Whether one teacher holds both together, in one room that has a name, and as one kind of subject.
- * A combined class is recorded in this way. */
+/* Whether one teacher gives both lessons together, in one named room, and as one kind of subject. A
+ * combined class is recorded in this way. */
 bool whole_school_are_joined(
     const struct whole_school_lesson *a, const struct whole_school_lesson *b);
 /* Sets joined_pages of each lesson. */
 bool whole_school_put_joined(const struct whole_school *school);
 
-/* Whether the person is among those who hold the lesson. */
+/* Whether the person is one of those who teach the lesson. */
 bool whole_school_is_holder(const struct whole_school_lesson *lesson, uint64_t person);
 /* The kind of the subject that is taught. A substitute may bring another subject. */
 Zhurnal__V1__SubjectKind whole_school_kind_of(const struct whole_school_lesson *lesson);

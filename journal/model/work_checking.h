@@ -11,11 +11,11 @@
 #include "journal/model/source.h"
 
 struct work_checking {
-    uint32_t waiting_pupils; /* They wait for a mark. 0: the work is checked. */
-    uint32_t finished_day;   /* 0: it is not checked, or there is no such lesson. */
+    uint32_t waiting_pupils; /* The pupils who still wait for a mark. 0: the work is checked. */
+    uint32_t finished_day;   /* 0: the work is not checked, or there is no such lesson. */
 };
 
-/* False: no memory. */
+/* Fills *checking. Returns false if there is no memory. */
 bool work_checking_find(
     struct source *source, uint64_t lesson, uint64_t work, struct work_checking *checking);
 

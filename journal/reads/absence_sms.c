@@ -9,7 +9,7 @@ struct absences {
     size_t n_at;
 };
 
-/* When an absence was first recorded. */
+/* Absences are divided into parts by the time at which they were first recorded. */
 enum part { BEFORE_SUBSCRIPTION, BEFORE_NEWEST_VERSION, SINCE_NEWEST_VERSION, PARTS };
 
 /* All absences of the pupil's day, including those that are no longer in force. */
@@ -26,7 +26,7 @@ bool absence_sms_covers(const struct fact *fact)
         fact->attendance.code == ZHURNAL__V1__ATTENDANCE_CODE__ATTENDANCE_CODE_ABSENT;
 }
 
-/* A corrected roll call repeats an absence, which then stays in its part. */
+/* A corrected roll call repeats an absence. The new version stays in the part of the old one. */
 static enum part part_of(const struct missed_day *day, const struct fact *absence)
 {
     for (enum part part = 0; part < PARTS; part++) {
@@ -44,7 +44,7 @@ static enum part part_of(const struct missed_day *day, const struct fact *absenc
                                                       : SINCE_NEWEST_VERSION;
 }
 
-/* A facts_each_cb. */
+/* A callback of the type facts_each_cb. */
 static bool collect(void *arg, const struct fact *fact)
 {
     struct missed_day *day = arg;

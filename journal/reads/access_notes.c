@@ -28,8 +28,8 @@ static bool is_from_hidden_name(struct source *source, const struct unusual_acti
     return name.lacks_part;
 }
 
-/* For unusual_search.each. A merge is found through each child of the parent. If memory ends, the
- * arena says so. */
+/* A callback for unusual_search.each. It skips repeats, because a merge is found through each child
+ * of the parent. If memory runs out, the arena's status says so. */
 static void keep_action(void *arg, const struct unusual_action *action)
 {
     struct found_actions *found = arg;
@@ -47,7 +47,7 @@ static void keep_action(void *arg, const struct unusual_action *action)
     }
 }
 
-/* A merge of another parent gives somebody the diary, so it is shown. His codes are not. */
+/* The other parent's merges are shown, as they give access to the diary. His codes are not. */
 static void find_of_child(const struct unusual_search *search, uint64_t pupil)
 {
     unusual_actions_find(search, pupil);
@@ -66,8 +66,8 @@ static int by_newest(const void *left, const void *right)
                                 : (a->event < b->event) - (a->event > b->event);
 }
 
-/* A merge has the names of its time, because today's would not tell who was meant. A note of a new
- * name has only today's name, because a family is never shown the former name of a child. */
+/* A note of a merge has the names of its time, because today's would not show who was meant. A note
+ * of a new name has only today's name, because a family is never shown a child's former name. */
 static bool add_note(
     struct source *source, const struct unusual_action *action, Zhurnal__V1__GetPersonResponse *out)
 {

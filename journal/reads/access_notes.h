@@ -1,4 +1,4 @@
-/* GetPersonResponse.access_notes. Threads: any one, over read transactions. */
+/* Fills GetPersonResponse.access_notes. Threads: any one, over read transactions. */
 #ifndef JOURNAL_READS_ACCESS_NOTES_H
 #define JOURNAL_READS_ACCESS_NOTES_H
 

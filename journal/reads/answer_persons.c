@@ -96,12 +96,12 @@ static bool is_of_family(const struct asker *asker, uint64_t pupil)
     return asker->person == pupil;
 }
 
-/* A value_cb. */
+/* A callback of the type value_cb. */
 static bool add_pupil(void *arg, struct answer_value value)
 {
     const struct asker *asker = arg;
     if (value.message != NULL) {
-        /* The author's lists of a class get one line, and not one for each pupil. */
+        /* The author's list of a whole class is logged as the class, and not as each pupil. */
         const bool is_of_author = value.message->descriptor == &zhurnal__v1__receipts__descriptor ||
             (value.message->descriptor == &zhurnal__v1__question__descriptor &&
                 values_message(value.parent, "receipts") != NULL);
@@ -152,7 +152,7 @@ static void add_if_guardian(struct adding *a, uint64_t person)
     }
 }
 
-/* A recorded_cb. */
+/* A callback of the type recorded_cb. */
 static bool add_subject_of_letter(void *arg, uint32_t k, const struct fact *fact)
 {
     (void)k;
@@ -170,7 +170,7 @@ static void add_addressee(struct adding *a, const Zhurnal__V1__Message *letter)
     }
 }
 
-/* A pupil's birth date is covered by the line of his class. */
+/* A pupil's birth date needs no line in the access log, because his class's line covers it. */
 static void add_card(struct adding *a, const Zhurnal__V1__Person *card)
 {
     const bool is_pupil =
@@ -202,7 +202,7 @@ struct noting {
     int64_t recorded_at_ms;
 };
 
-/* For unusual_search.each. */
+/* A callback for unusual_search.each. */
 static void add_other_of_action(void *arg, const struct unusual_action *action)
 {
     const struct noting *noting = arg;
@@ -210,7 +210,7 @@ static void add_other_of_action(void *arg, const struct unusual_action *action)
         noting->adding, action->recorded_at_ms == noting->recorded_at_ms ? action->other : 0);
 }
 
-/* A note about a new link has the name of that parent. */
+/* A note about a new guardian link shows that parent's name, so the parent is logged. */
 static void add_other_of_note(struct adding *a, const Zhurnal__V1__AccessNote *note)
 {
     struct noting noting = {a, note->recorded_at_ms};
@@ -245,7 +245,7 @@ static bool may_name_guardian(const char *field)
     return may;
 }
 
-/* A value_cb. */
+/* A callback of the type value_cb. */
 static bool add_adult(void *arg, struct answer_value value)
 {
     if (value.message != NULL) {

@@ -18,11 +18,11 @@ void answer_persons_add_pupils(struct source *source, uint64_t asker,
 void answer_persons_add_adults(
     struct source *source, const ProtobufCMessage *reply, struct read_objects *objects);
 
-/* The pupil whose own page this is. 0: it is no such page. */
+/* Returns the pupil whose own page this is, or 0 for any other page. */
 uint64_t answer_persons_of_own_page(struct source *source, uint64_t page);
 /* Returns the person whose personal text a message is, by this fact of it, or 0. */
 uint64_t answer_persons_of_letter(const struct fact *fact);
-/* A fact of the event that an answer or a request refers to. NULL: it has none. */
+/* Returns a fact of the event that an answer or a request refers to, or NULL if it has none. */
 const struct fact *answer_persons_find_event(
     struct source *source, const Zhurnal__V1__EventRef *ref);
 

@@ -23,8 +23,8 @@ bool card_answers_protection(struct reading *reading, Zhurnal__V1__Protection **
 /* Each draw (a request for a code from the card) gets the card's next number. */
 struct numbering {
     struct fact_list draws;
-    size_t skipped;       /* By the restores and recoveries since the card was issued. */
-    uint64_t epoch_index; /* Of the last of them. 0: there was none. */
+    size_t skipped;       /* Numbers skipped by restores and recoveries since the card's issue. */
+    uint64_t epoch_index; /* The index of the last restore or recovery, or 0. */
 };
 
 static bool find_numbering(struct source *source, const struct fact *issued, struct numbering *out)

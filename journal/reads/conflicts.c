@@ -6,7 +6,7 @@
 
 #define CONFLICT(name) ZHURNAL__V1__CONFLICT_KIND__CONFLICT_KIND_##name
 
-/* A timetable in which everything clashes has a hundred thousand pairs. */
+/* A limit is needed: a timetable in which everything clashes has a hundred thousand conflicts. */
 enum { CONFLICTS_MAX = 500 };
 
 struct answer {
@@ -27,7 +27,7 @@ static bool add(struct answer *a, Zhurnal__V1__Conflict *conflict)
     if (!SOURCE_ADD(a->source, reply, conflicts, conflict)) {
         return false;
     }
-    /* Conflicts of one first day stay in the order in which they were found. */
+    /* Insert by first day. Conflicts of the same day stay in the order in which they were found. */
     size_t at = reply->n_conflicts - 1;
     for (; at > 0 && reply->conflicts[at - 1]->from_day > conflict->from_day; at--) {
         reply->conflicts[at] = reply->conflicts[at - 1];
@@ -36,7 +36,6 @@ static bool add(struct answer *a, Zhurnal__V1__Conflict *conflict)
     return true;
 }
 
-/* NULL: no memory. */
 static Zhurnal__V1__Conflict *new_conflict(
     struct answer *a, Zhurnal__V1__ConflictKind kind, const struct whole_school_lesson *first)
 {
@@ -189,7 +188,7 @@ static bool find_pairs(struct answer *a)
     return ok;
 }
 
-/* Pairs come last, because only they can be so many that they fill the answer. */
+/* Conflicts of two lessons come last, because only they can be so many as to fill the answer. */
 bool conflicts_answer(struct reading *reading, const struct whole_school *school,
     Zhurnal__V1__GetTimetableResponse *reply)
 {

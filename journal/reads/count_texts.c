@@ -16,7 +16,7 @@
 #define CATEGORY(name) ZHURNAL__V1__TEXT_CATEGORY__TEXT_CATEGORY_##name
 
 enum { NEWEST_MAX = 200, ENTRY_DRAFT = 1, DRAFT_ENTRY_ID = 1, DRAFT_ACTOR = 3, ACTOR_PERSON = 1 };
-enum { STRETCH = 2048 }; /* Entries. The cache has one part for each stretch of a school. */
+enum { STRETCH = 2048 }; /* Entries. A school's log is cached in stretches of this size. */
 
 struct counting {
     struct source *source;
@@ -24,7 +24,7 @@ struct counting {
     bool lists_texts;
     struct fact ids[MERGES_IDS_MAX];
     struct coverage_trial trial;
-    struct arena arena; /* Of one record. */
+    struct arena arena; /* It holds the memory for one record. */
 };
 
 /* ---- the block ---- */
@@ -43,7 +43,7 @@ static void try_proposed(struct counting *c, const Zhurnal__V1__TextsBlocked *pr
     c->trial.block.count = ids.count;
 }
 
-/* False: the school has no such block. */
+/* Sets up the count for a recorded block. Returns false if the school has no such block. */
 static bool try_recorded(struct counting *c, const Zhurnal__V1__EventRef *ref)
 {
     struct facts *facts = &c->source->facts;
@@ -93,7 +93,7 @@ static bool add_to_count(struct counting *c, const struct coverage_tried *part)
     return true;
 }
 
-/* Only its author and its recipients read such an event, and not the head. */
+/* Whether the event is private mail: only its author and its recipients read it, not the head. */
 static bool is_letter(uint16_t kind)
 {
     const struct event_row *row = event_table_find(kind);
@@ -124,7 +124,7 @@ static bool add_to_list(struct counting *c, const struct record *record,
     (void)wire_first(record->payload, ENTRY_DRAFT, &draft);
     (void)wire_first(draft, DRAFT_ENTRY_ID, &id);
     (void)wire_first(draft, DRAFT_ACTOR, &actor);
-    /* Borrowed from the log: see reading_answer(). */
+    /* The id is borrowed from the log: see reading_answer(). */
     text->entry_id = (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)id.data, .len = id.size};
     text->index = record->index;
     text->recorded_at_ms = entry_recorded_at(record->payload);
@@ -194,9 +194,9 @@ static bool count_record(struct counting *c, const struct record *record)
     return ok;
 }
 
-/* The indexes of the entries with personal texts, in the stretch from this position on. Few entries
- * have any, and one screen counts for many blocks. An entry never gains or loses one, so the list
- * depends on no row. */
+/* Finds the indexes of the entries with personal texts, in the stretch that begins at `first`. The
+ * list is cached: few entries have such texts, and one screen counts for many blocks. An entry
+ * never gains or loses a text, so the list depends on no row. */
 static bool find_texts(
     struct counting *c, struct school_entries *entries, uint64_t first, struct bytes *indexes)
 {
@@ -228,7 +228,7 @@ static bool find_texts(
     return indexes->data != NULL;
 }
 
-/* The newest entry is first. */
+/* Counts the texts in the school's entries, from the newest entry to the oldest. */
 static bool count_school(struct counting *c, uint64_t school)
 {
     const struct journal_reader *reader = c->source->reader;

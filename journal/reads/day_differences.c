@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-enum { END_WITHOUT_BELLS = 19 * MINUTES_IN_HOUR }; /* A second shift is over by then too. */
+enum { END_WITHOUT_BELLS = 19 * MINUTES_IN_HOUR }; /* 19:00, when even a second shift is over. */
 
 typedef Zhurnal__V1__PupilDay Day;
 typedef Zhurnal__V1__DayLesson Lesson;
@@ -73,7 +73,7 @@ static struct day_difference compare(
 {
     Day *before = &then->value, *after = &now->value;
     const bool has_same_start = pupil_day_has_same_start(before, after);
-    /* A pupil who has left must not hear that he has no lessons. */
+    /* A pupil who has left the school must not be notified that he has no lessons. */
     if (!then->is_enrolled || !now->is_enrolled ||
         (has_same_start && have_same_lessons(before, after))) {
         return (struct day_difference){0};

@@ -24,15 +24,15 @@ struct response {
     const Zhurnal__V1__NoticeRef *only;
     Zhurnal__V1__ListNoticesResponse *reply;
     struct day_differences claimed;
-    struct day_differences later; /* From there to the newest DaysProgress, with has_later. */
+    struct day_differences later; /* From `claimed` to the newest DaysProgress, if has_later. */
     bool has_later;
-    struct day_differences beyond; /* As `claimed`, for the days after its last one. */
+    struct day_differences beyond; /* Like `claimed`, for the days after its last one. */
     bool has_beyond;
     size_t changes;
-    /* The rest is of one pupil. */
+    /* The remaining fields are about the current pupil. */
     Zhurnal__V1__Notice draft;
     struct pupil_difference found, found_later;
-    bool lasts[DAY_NOTIFICATIONS_DAYS]; /* The change of this day holds for later weeks too. */
+    bool lasts[DAY_NOTIFICATIONS_DAYS]; /* This day's change applies to later weeks too. */
     Zhurnal__V1__DayChange with_tasks;  /* The pupil's subscribers share these tasks. */
 };
 
@@ -127,7 +127,7 @@ static bool is_asked_for(const struct response *r, const struct fact *subscripti
         (r->only == NULL || subscribers_is_named_by(subscription, r->only));
 }
 
-/* A subscribers_cb. */
+/* A callback of the type subscribers_cb. */
 static bool add_notification(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;

@@ -12,7 +12,7 @@
 bool day_notifications_read(struct reading *reading, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
 
-/* Adds the newest FamiliesUnreached of each claim of these days, if it has any such family. */
+/* Adds the newest FamiliesUnreached of each claim of these days, if it lists any family. */
 bool day_notifications_add_unreached(
     struct source *source, struct day_span days, Zhurnal__V1__GetTimetableResponse *reply);
 

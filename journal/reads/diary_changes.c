@@ -51,7 +51,6 @@ static int64_t changed_at_ms(const struct search *s, const struct fact *fact)
         : fact->recorded_at_ms;
 }
 
-/* NULL: no memory. */
 static Change *add(
     struct search *s, const struct fact *fact, Zhurnal__V1__DiaryChangeKind kind, uint32_t day)
 {
@@ -105,7 +104,7 @@ static uint32_t due_day_of(const struct fact *fact)
     return fact->kind == KIND(WORK_PLANNED) ? fact->planned.due_day : fact->text.due_day;
 }
 
-/* Of homework or a work that is gone. kind: 0 for homework. */
+/* Adds a change for homework or a work that is no longer in force. kind is 0 for homework. */
 static bool add_task(struct search *s, const struct fact *fact, Zhurnal__V1__WorkKind kind)
 {
     const struct fact *next = next_version(s, fact);
@@ -160,7 +159,7 @@ static bool add_of_enrolment(struct search *s, struct day_span span)
     const uint64_t page = s->opened->page.page;
     struct fact_list list;
     bool ok = true;
-    /* The hours have just read these rows, and a search by days would read them again. */
+    /* Use the rows that diary_hours.c has just read. A search by days would read them again. */
     for (uint32_t day = span.from; ok && day <= span.to; day = pages_day_beside(day, 1)) {
         list = days_on(facts, page, day);
         FOR_EACH_FACT_WITH_HISTORY (fact, list) {

@@ -46,7 +46,6 @@ static bool put_page(struct hours *h, const struct fact *opened, Hour *hour)
     return hour->subject_name != NULL;
 }
 
-/* NULL: no memory. */
 static Hour *add_hour(struct hours *h, const struct fact *opened, uint32_t day, uint32_t slot)
 {
     Hour *hour = source_new(h->source, &zhurnal__v1__diary_hour__descriptor);
@@ -58,7 +57,7 @@ static Hour *add_hour(struct hours *h, const struct fact *opened, uint32_t day, 
     return put_page(h, opened, hour) ? hour : NULL;
 }
 
-/* An hour for something that the timetable does not have. NULL: no memory. */
+/* Adds an hour for something that is not in the timetable. NULL: no memory. */
 static Hour *add_unplanned(struct hours *h, const struct fact *opened, uint32_t day, uint32_t slot)
 {
     Hour *hour = add_hour(h, opened, day, slot);
@@ -80,7 +79,7 @@ static void put_time(struct hours *h, struct lesson_time time, Hour *hour)
         local_ms - (int64_t)deadlines_offset_minutes(&h->source->facts, local_ms) * MS_IN_MINUTE;
 }
 
-/* A substitute may hold another subject. The hour is then one of that page. */
+/* A substitute may teach another subject. The hour then belongs to that subject's page. */
 static bool put_substitute(struct hours *h, const struct schedule_resolved *resolved, Hour *hour)
 {
     hour->substitute_name = source_person_name(h->source, resolved->substitute->person);
@@ -119,7 +118,7 @@ static bool may_give_homework(struct hours *h, const struct schedule_lesson *les
 /* What the earlier days pass on to the page's next lesson. */
 struct left {
     bool is_awaited;                     /* The last lesson may still give homework. */
-    Zhurnal__V1__PageHomework **carried; /* Due at lessons that did not take place. */
+    Zhurnal__V1__PageHomework **carried; /* Homework due at lessons that did not take place. */
     size_t n_carried;
 };
 
@@ -202,7 +201,7 @@ static bool note_day(struct hours *h, struct schedule *schedule, uint32_t day,
         carry_homework(h, schedule, day, left);
 }
 
-/* Notes the days before this one, from the last lesson that took place on. */
+/* Calls note_day() for the days before this one, from the last lesson that took place on. */
 static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, struct left *left)
 {
     struct schedule_day before[BACK_DAYS];
@@ -219,8 +218,8 @@ static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, 
     return ok;
 }
 
-/* A lesson that is held outside the timetable gets its hour from its line, unless it carries
- * homework. */
+/* A lesson that is held outside the timetable gets its hour later, from its diary line. It gets one
+ * here only if homework is carried over to it. */
 static bool add_planned(
     struct hours *h, struct schedule *schedule, struct schedule_lesson *lesson, struct left *left)
 {
@@ -346,7 +345,6 @@ static const struct fact *homework_of(struct hours *h, const struct diary_line *
         : NULL;
 }
 
-/* NULL: no memory. */
 static Hour *add_hour_of_homework(struct hours *h, const struct diary_line *line)
 {
     struct schedule schedule = schedule_of(h, line->enrolment->opened);

@@ -7,9 +7,9 @@
 
 enum { DIARY_HOURS_DAYS_MAX = 366 };
 
-/* Fills `hours`, `days` and `next_school_day`. lines: one for each of the reply's lessons, in their
- * order. The first day must be in the calendar, and the last one too unless the reply has a
- * next_day. False: no memory. */
+/* Fills `hours`, `days` and `next_school_day`. `lines` has one line for each of the reply's
+ * lessons, in their order. The first day must be a valid date, and so must the last one unless the
+ * reply has a next_day. False: no memory. */
 bool diary_hours_read(struct source *source, uint64_t pupil, struct day_span days,
     const struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply);
 

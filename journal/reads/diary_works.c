@@ -19,7 +19,6 @@ static bool is_before(const struct diary_line *line, const Zhurnal__V1__PlannedW
         : line->slot == 0 && line->enrolment->opened->page.page < work->page;
 }
 
-/* NULL: no memory. */
 static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
     const Zhurnal__V1__PlannedWork *work, struct diary_lines *lines,
     Zhurnal__V1__GetDiaryResponse *reply)
@@ -34,7 +33,7 @@ static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
     const struct diary_line empty = {.enrolment = enrolment, .day = work->day};
     Zhurnal__V1__DiaryLesson *lesson = diary_line_read(source, &empty, 0);
     *line = empty;
-    line->has_due = true; /* Only now, because the day may have homework for other pupils. */
+    line->has_due = true; /* It is set only now, because the day may have others' homework. */
     size_t position = 0;
     while (position < lines->n_at && is_before(lines->at[position], work)) {
         position++;
@@ -50,8 +49,8 @@ static Zhurnal__V1__DiaryLesson *insert_line(struct source *source,
 bool diary_works_add_as_homework(struct source *source, const struct planned_works *works,
     struct diary_lines *lines, Zhurnal__V1__GetDiaryResponse *reply)
 {
-    /* A line from the cache has its homework encoded already. So works go before it in all lines,
-     * and the last work is added first. */
+    /* A cached line has its homework encoded already. So in all lines the works go before the
+     * homework, and the last work is added first. */
     for (size_t i = works->n_at; i > 0; i--) {
         const Zhurnal__V1__PlannedWork *work = works->at[i - 1];
         if (work->is_from_homework) {

@@ -1,4 +1,4 @@
-/* GetAccess: what the actor may do here. */
+/* GetAccess: what the actor may do in this school. */
 #include "journal/facts/blocks.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/watch_changes.h"

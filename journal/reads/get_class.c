@@ -1,5 +1,5 @@
-/* GetClass: a class at a glance, subjects by pupils, in one period. For the summary sheet of a year
- * its pupils have the results of all periods, also of those before they came into the class. */
+/* GetClass: a table of a class's pupils and subjects in one period. For the summary sheet of a
+ * year, the pupils have the results of all periods, also of those before they joined the class. */
 #include "journal/model/results.h"
 #include "journal/model/signed_page.h"
 #include "journal/reads/calls.h"
@@ -12,7 +12,7 @@ struct response {
     struct reading *reading;
     struct source *source;
     uint64_t class_id;
-    struct day_span days; /* Of the period that is asked for. */
+    struct day_span days; /* The days of the requested period. */
     struct period_list periods;
     Zhurnal__V1__GetClassResponse *reply;
     struct result_list results;

@@ -11,7 +11,7 @@ struct response {
     struct source *source;
     const Zhurnal__V1__GetControlRequest *asked;
     bool with_texts;                /* The actor may read remarks, and why a page was unlocked. */
-    Zhurnal__V1__PageControl *page; /* The one that is being read. */
+    Zhurnal__V1__PageControl *page; /* The page that is being read. */
     uint32_t day;                   /* The pages name the teachers of this day. */
 };
 
@@ -39,7 +39,7 @@ static bool add_answer(
 static uint32_t text_part(const Zhurnal__V1__Event *event, uint64_t remark)
 {
     if (event->kind_case != KIND(INSPECTION_RECORDED)) {
-        return 0; /* It cannot be read. */
+        return 0; /* The event cannot be read. */
     }
     for (size_t i = 0; i < event->inspection_recorded->n_remarks; i++) {
         if (event->inspection_recorded->remarks[i]->remark == remark) {
@@ -87,7 +87,7 @@ static Zhurnal__V1__PeriodLock *find_lock(const struct response *r, uint64_t per
     return NULL;
 }
 
-/* A page that was unlocked is signed off anew. */
+/* Records a sign-off. If the page was unlocked and signed again, the new one replaces the old. */
 static bool sign_off(struct response *r, const struct fact *fact, uint64_t period)
 {
     Zhurnal__V1__PeriodLock *lock = find_lock(r, period);
@@ -125,7 +125,7 @@ static void undo_year(struct response *r, const struct fact *unlocked)
     page->n_locks = kept;
 }
 
-/* YearClosed locks also a period that nobody has signed off. It is listed while it is open. */
+/* YearClosed also locks a period that nobody has signed. It is listed while an unlock runs. */
 static bool lock_by_closing(struct response *r, const struct fact *unlocked)
 {
     const uint64_t id = unlocked->control.period;
@@ -154,7 +154,7 @@ static bool unlock(struct response *r, const struct fact *fact)
 
 /* ---- changes since the signing ---- */
 
-/* A period that was signed keeps its signature, so closing a year hides no change. */
+/* A period that was signed keeps its own signature, so closing a year hides no change. */
 static bool lock_closed_year(struct response *r, const struct fact *opened)
 {
     const struct day_span always = {0, READING_LAST_DAY};
@@ -225,7 +225,7 @@ static bool add_page(struct response *r, Zhurnal__V1__GetControlResponse *reply,
         return false;
     }
     r->page->page = pages_summary(r->source, opened, (struct day_span){r->day, r->day});
-    /* Nobody takes a pupil's own page over when the plan ends, so its former teachers are asked. */
+    /* A pupil's own page has no teacher after his plan ends, so its former teachers are named. */
     if (r->page->page != NULL && r->page->page->pupil != 0 && r->page->page->n_teachers == 0) {
         r->page->page = pages_summary(r->source, opened, (struct day_span){0, r->day});
     }

@@ -8,7 +8,7 @@
 
 enum { SAMPLES = 8 };
 
-/* A day more than the longest life of a portal's cookie. */
+/* Ended sessions are listed for a day more than the longest life of a portal's cookie. */
 static const int64_t ENDED_FOR_MS = INT64_C(181) * 24 * 3600 * 1000;
 
 static char *secret_of(struct reading *reading, const struct fact *credential)
@@ -40,7 +40,7 @@ static bool add_ended(struct source *source, struct fact_list list, uint64_t sin
     return true;
 }
 
-/* Earlier sessions have ended with their credential. */
+/* Lists the ended sessions of this credential. Earlier ones have ended with their credential. */
 static bool list_ended(
     struct source *source, const struct fact *credential, Zhurnal__V1__GetCredentialResponse *reply)
 {
@@ -59,7 +59,6 @@ static bool list_ended(
     return has_memory;
 }
 
-/* False: out of memory. */
 static bool describe(struct reading *reading, const struct fact *fact, uint64_t session,
     Zhurnal__V1__GetCredentialResponse *credential)
 {

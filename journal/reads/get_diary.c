@@ -27,7 +27,7 @@ struct diary {
     struct source *source;
     uint64_t pupil;
     struct day_span days;
-    struct diary_lines lines; /* After read_lines(): those of the reply's lessons. */
+    struct diary_lines lines; /* After read_lines(), one for each lesson of the reply. */
     Zhurnal__V1__GetDiaryResponse *reply;
 };
 
@@ -44,7 +44,7 @@ static int by_time(const void *left, const void *right)
                              : (page_a > page_b) - (page_a < page_b);
 }
 
-/* A day that has homework for others alone shows nothing. */
+/* Whether a line has nothing to show, for example only homework for other pupils. */
 static bool is_empty(const struct diary_line *line, const Zhurnal__V1__DiaryLesson *lesson)
 {
     return line->record == NULL &&
@@ -85,7 +85,7 @@ static bool add_outside(struct diary *d, const struct page_list *pages, const st
     struct day_span left = day_span_common(d->days, year);
     size_t first = d->lines.n_at;
     bool ok = true;
-    /* As a limit, a day need not be in the calendar. */
+    /* These days are only limits, so they need not be valid dates. */
     while (ok && left.from <= left.to) {
         const struct page_enrolment *next = next_enrolment(pages, opened, left.from);
         bool is_soon = next != NULL && next->days.from <= left.to;
@@ -218,7 +218,7 @@ static int read_hours(struct diary *d)
 
 /* ---- the call ---- */
 
-/* The monday, or the sunday, of the day's week. */
+/* These return the Monday and the Sunday of the day's week. */
 static uint32_t monday_of(uint32_t day)
 {
     return civil_day_of_number(civil_day_number(day) - (int64_t)civil_day_weekday(day) + 1);

@@ -16,7 +16,7 @@ struct response {
     Zhurnal__V1__GetHistoryResponse *reply;
 };
 
-/* ---- the chain ---- */
+/* ---- the chain of versions ---- */
 
 static uint64_t find_entry(
     const struct response *r, const Zhurnal__V1__EventRef *ref, struct bytes *places)
@@ -93,7 +93,7 @@ static const struct fact *find_next(const struct response *r, const struct fact 
 
 /* ---- versions ---- */
 
-/* A recorded_cb. */
+/* A callback of the type recorded_cb. */
 static bool may_read_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct reading *reading = arg;
@@ -156,7 +156,7 @@ int reads_get_history(struct reading *reading, const void *request, void *reply)
     const Zhurnal__V1__GetHistoryRequest *asked = request;
     struct response r = {.reading = reading, .source = &reading->source, .reply = reply};
     struct fact own;
-    /* The request may name a version that came after as_of_index, so the rows stay whole. */
+    /* The request may name a version that came after as_of_index, so the rows are read whole. */
     reading->source.facts.last_index = 0;
     const struct fact *fact = find_fact(&r, asked->ref);
     fact = fact != NULL ? fact : find_voided(&r, asked->ref);

@@ -8,9 +8,9 @@
 struct response {
     struct source *source;
     Zhurnal__V1__GetOverallMarksResponse *reply;
-    const struct fact *opened; /* NULL: a class is asked for. */
+    const struct fact *opened; /* The requested page, or NULL if a class is requested. */
     uint64_t class_id;
-    uint32_t last_day; /* Of the year. */
+    uint32_t last_day; /* The last day of the school year. */
     uint32_t mark_day; /* The validator requires a pupil to be on the page on this day. */
     struct subject_list subjects;
 };

@@ -15,11 +15,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* A page while it is read. */
+/* The state of a GetPage call while it reads its page. */
 struct response {
     struct reading *reading;
     struct source *source;
-    const struct fact *opened; /* Its PageOpened. */
+    const struct fact *opened; /* The page's PageOpened. */
     uint64_t id;
     struct day_span days;
     Zhurnal__V1__GetPageResponse *page;
@@ -27,7 +27,7 @@ struct response {
 
 /* ---- people ---- */
 
-/* The school year of the page; 0 … the last day of all where it is not known. */
+/* Returns the days of the page's school year, or all days if the year is not known. */
 static struct day_span year_of(struct response *r)
 {
     const struct fact *year = pages_year(r->source, r->opened);
@@ -250,10 +250,10 @@ static bool read_results(struct response *r)
     return ok;
 }
 
-/* ---- lessons, by whole days, up to what a message may hold ---- */
+/* ---- lessons: as many whole days as fit into a message ---- */
 
 struct lessons {
-    uint32_t number; /* Of the page's lessons so far, those of earlier days included. */
+    uint32_t number; /* The count of the page's lessons so far, with those of earlier days. */
     struct reading_cut cut;
 };
 
@@ -290,7 +290,7 @@ static void note_extensions(
 {
     const struct fact_list list =
         facts_with_history(&r->source->facts, ROW_LESSON, held->lesson.lesson, 0);
-    size_t marks = 0; /* The lesson has them in the order of the row. */
+    size_t marks = 0; /* The lesson has its marks in the order of the row. */
     lesson->extended_later = extensions_cover_fact(r->source, r->id, list, held);
     FOR_EACH_FACT_IN (fact, &r->source->facts, list, ANY_KIND) {
         if (fact->kind == KIND(MARK_SET)) {
@@ -367,7 +367,7 @@ static int add_day(struct response *r, struct lessons *lessons, struct fact_list
     return status;
 }
 
-/* Leaves out days on which the page can have no lessons. */
+/* Opens the page's days in this range, without those outside its school year. */
 static void open_days(struct response *r, uint32_t from, uint32_t to, struct days *days)
 {
     uint32_t first;
@@ -423,7 +423,7 @@ static int read_planned_works(struct response *r)
     return ok ? STATUS_OK : reading_no_memory(r->reading);
 }
 
-/* The first day from this one on that is a distance day for anybody. UINT32_MAX: there is none. */
+/* Returns the first day from `from` on with distance learning for anybody, or UINT32_MAX. */
 static uint32_t next_remote_day(struct response *r, uint32_t from)
 {
     uint32_t next = UINT32_MAX;
@@ -435,7 +435,7 @@ static uint32_t next_remote_day(struct response *r, uint32_t from)
     return next;
 }
 
-/* The calendar is read from the log, so it is opened only if there is such a day. */
+/* The calendar is read from the log, so it is opened only if there is a distance day. */
 static int read_remote_days(struct response *r)
 {
     struct bells bells;

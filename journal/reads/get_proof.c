@@ -78,9 +78,8 @@ static int put_recoveries(
     return STATUS_OK;
 }
 
-/* Anybody who may write can have entries refused under any id. So only the schools with facts
- * count. The key of each row of facts begins with its school, and one search finds the next school.
- */
+/* Lists only the schools with facts, because any writer can leave refused entries under any id. The
+ * key of each row of facts begins with its school, so one search finds the next school. */
 static int put_schools(struct txn *txn, struct checked_table facts, struct get_proof *answer)
 {
     Zhurnal__V1__GetProofResponse *reply = &answer->reply;

@@ -1,4 +1,4 @@
-/* GetProof, as far as the views answer it: all but the signature and the keys.
+/* The part of GetProof that comes from the views: everything but the signature and the keys.
  *
  * Threads: any one, over a read transaction. */
 #ifndef JOURNAL_READS_GET_PROOF_H

@@ -1,5 +1,5 @@
-/* GetReportCard: a pupil's final marks and absences in a school year, and what the next school
- * needs besides. */
+/* GetReportCard: a pupil's final marks and absences in a school year, and the other data that the
+ * pupil's next school needs. */
 #include "journal/facts/days.h"
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
@@ -19,8 +19,8 @@ struct response {
     Zhurnal__V1__GetReportCardResponse *reply;
     struct source *source;
     uint64_t pupil;
-    struct day_span enrolment; /* In the class. */
-    struct day_span days;      /* Of the year. */
+    struct day_span enrolment; /* The pupil's days in the class. */
+    struct day_span days;      /* The days of the school year. */
     uint32_t day;              /* Today, clamped to both spans. */
     struct period_list periods;
     struct page_list pages;
@@ -29,7 +29,7 @@ struct response {
 
 /* ---- the class, and who signs ---- */
 
-/* Without a year, a class that the pupil has not come to yet is not his last one. */
+/* If no year is requested, this finds the pupil's last class, but not one that he enters later. */
 static void find_class(struct response *r, uint32_t today)
 {
     const struct day_span days = {0, READING_LAST_DAY};
@@ -277,7 +277,7 @@ int reads_get_report_card(struct reading *reading, const void *request, void *re
     struct response r = {.asked = request, .reply = reply, .source = &reading->source};
     r.pupil = merges_kept(&r.source->facts, r.asked->pupil);
     find_class(&r, access->today);
-    /* A class teacher still prints for a pupil who has left her class. */
+    /* A class teacher may still print the card of a pupil who has left her class. */
     if (!reading_may_read_person(reading, READ_RIGHTS_DIARY, r.pupil) &&
         !read_rights_to_class(access, r.reply->class_id)) {
         return reading_refuse(reading);

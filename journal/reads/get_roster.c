@@ -60,11 +60,11 @@ struct roster_answer {
     struct reading *reading;
     struct source *source;
     Zhurnal__V1__GetRosterResponse *out;
-    size_t size; /* Encoded, so far. */
+    size_t size; /* The encoded size of the answer so far. */
     bool with_old_marks, with_references;
     uint32_t kept_from;
     uint64_t only_year;
-    struct fact_list of_year; /* Its classes, groups and pages. */
+    struct fact_list of_year; /* The year's classes, groups and pages. */
     struct span_list enrolments, assignments;
 };
 
@@ -81,7 +81,7 @@ static bool is_of_year(const struct roster_answer *a, struct fact_list list)
         (page != NULL && page->page.year == a->only_year);
 }
 
-/* Whether it moves a pupil into a class or group of the year, or out of such a group. */
+/* Whether the fact moves a pupil into a class or group of the year, or out of such a group. */
 static bool is_move_of_year(const struct roster_answer *a, const struct fact *fact)
 {
     const uint64_t id = fact->kind == KIND(GROUP_LEFT) ? fact->move.from : people_entered(fact);
@@ -145,7 +145,7 @@ static bool is_wanted(
     if (fact->kind == KIND(GUARDIAN_LINKED) || fact->kind == KIND(GUARDIAN_UNLINKED)) {
         return is_listed && fact->guardian.pupil == id;
     }
-    if (fact->kind == KIND(HALF_YEAR_MARKS_SET)) { /* It also has a fact for each subject. */
+    if (fact->kind == KIND(HALF_YEAR_MARKS_SET)) { /* This event also has a fact per subject. */
         return is_listed && fact->course.subject == 0;
     }
     if (fact->kind == KIND(PERSON_REGISTERED) || fact->kind == KIND(PERSON_UPDATED)) {
@@ -268,8 +268,8 @@ static bool add_id(struct source *source, uint64_t **ids, size_t *count, uint64_
     return *ids != NULL;
 }
 
-/* A page or class cannot be voided while a fact refers to it, and the roster lists only some of
- * those. So the undo of an import is told one of the others. */
+/* A page or class cannot be voided while a fact refers to it, and the roster lists only some such
+ * facts. So this adds one of the unlisted facts, which the undo of an import needs to know. */
 static bool add_reference(
     struct roster_answer *a, const struct fact_row *row, struct fact_list list)
 {
@@ -286,7 +286,7 @@ static bool add_reference(
     return true;
 }
 
-/* The same for the days of a page without lessons, of which one may be cancelled or moved. */
+/* Like add_reference(), for a page without lessons: a planned one may be cancelled or moved. */
 static bool add_reference_of_days(struct roster_answer *a, uint64_t page)
 {
     const struct fact *found = NULL;
@@ -342,7 +342,7 @@ static bool add_row(
     return ok && (opened == NULL || add_if_taught(a, opened));
 }
 
-/* Adds the rows of one part from this id on, or sets the token where the answer is full. */
+/* Adds the rows of one part from this id on. If the answer gets full, it sets the token. */
 static bool add_part(struct roster_answer *a, size_t number, uint64_t from)
 {
     struct facts_walk walk;
@@ -423,7 +423,7 @@ static void note_records(struct roster_answer *a, enum fact_row_kind kind)
     struct fact_row row;
     struct fact_list list;
     facts_walk_open(&walk, facts, kind, 0, 0);
-    walk.as_stored = true; /* To show a merged row, the facts would keep others in the arena. */
+    walk.as_stored = true; /* Merged rows would cache other rows in the arena that is freed here. */
     (void)merges_exist(facts);
     const struct arena_mark mark = arena_mark(a->source->arena);
     while (facts_walk_next(&walk, &row, &list)) {
@@ -445,7 +445,8 @@ static void note_records(struct roster_answer *a, enum fact_row_kind kind)
     facts_walk_close(&walk);
 }
 
-/* For example a substitution. The client knows the other assignments, and may void them. */
+/* Whether the person has an assignment that the roster does not list, such as a substitution. The
+ * client knows the listed ones, and may void them. */
 static bool has_unlisted_assignment(struct facts *facts, struct fact_list person)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, person) {
@@ -465,7 +466,7 @@ static bool add_records(struct roster_answer *a)
     struct fact_list list;
     bool ok = true;
     facts_walk_open(&walk, &a->source->facts, ROW_PERSON, 0, 0);
-    while (ok && facts_walk_next(&walk, &row, &list)) { /* By their ids. */
+    while (ok && facts_walk_next(&walk, &row, &list)) { /* The rows come sorted by id. */
         Zhurnal__V1__PersonRecords *records =
             source_new(a->source, &zhurnal__v1__person_records__descriptor);
         ok = SOURCE_ADD(a->source, a->out, records, records);

@@ -21,7 +21,7 @@ static bool quote(struct response *r, struct fact_list list, uint16_t kind)
     return quote_kinds(r->source, list, &kind, 1, true, &r->facts);
 }
 
-/* Classes and groups of the year, and all subjects: each in a row of its own. */
+/* Quotes the year's classes or groups, or all subjects. Each of them has its own row. */
 static bool quote_rows(struct response *r, enum fact_row_kind row_kind, uint16_t kind)
 {
     struct facts_walk walk;

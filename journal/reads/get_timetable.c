@@ -22,7 +22,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-/* Whose timetable is asked for, by the generated names. */
 #define OF(name) ZHURNAL__V1__GET_TIMETABLE_REQUEST__OF_##name
 
 enum { DAYS_MAX = 62, SCHOOL_DAYS_MAX = 7, CONFLICT_DAYS_MAX = 14 };
@@ -31,10 +30,10 @@ enum { DAYS_MAX = 62, SCHOOL_DAYS_MAX = 7, CONFLICT_DAYS_MAX = 14 };
 struct planned_page {
     const struct fact *opened;
     const struct fact
-        *shown; /* Where the lesson is written: a substitute may hold another subject. */
+        *shown; /* The page that records the lesson. A substitute may teach another subject. */
     struct day_span days;
-    const struct fact *substitution; /* Only the lessons that it gives to somebody; NULL: all. */
-    struct whole_school_page listed; /* With the summary of `shown`. */
+    const struct fact *substitution; /* If not NULL, only its lessons are shown. */
+    struct whole_school_page listed; /* It has the summary of `shown`. */
     struct plan plan;
     struct schedule schedule;
 };
@@ -45,12 +44,12 @@ struct timetable {
     struct day_span days;
     uint64_t teacher; /* Whose timetable it is; 0: not a teacher's. */
     bool with_gaps;
-    bool is_whole_school;       /* It has no topics: they would cost all lessons of the year. */
-    struct planned_works works; /* Of the page that is being read. */
+    bool is_whole_school;       /* No topics then: they need all lessons of the year. */
+    struct planned_works works; /* The works of the page that is being read. */
     struct planned_page **pages;
     size_t n_pages;
     struct bells bells;
-    struct whole_school school; /* It collects the lessons of any other timetable too. */
+    struct whole_school school; /* It collects the lessons for any kind of timetable. */
     Zhurnal__V1__GetTimetableResponse *reply;
 };
 
@@ -107,7 +106,7 @@ static bool add_substitution(struct timetable *t, const struct fact *fact)
         add_pages(t, &list, fact);
 }
 
-/* The teacher's own pages, and those on which he substitutes. */
+/* Adds the teacher's own pages, and those on which he substitutes. */
 static bool add_teacher(struct timetable *t, uint64_t teacher)
 {
     struct page_list own = {0};
@@ -199,7 +198,7 @@ static struct holder choose_holder(struct timetable *t, const struct planned_pag
     for (size_t i = 0; i < holders->n_at; i++) {
         const struct schedule_holder *who = holders->at[i];
         if (chosen.who.substitution != NULL && is_shown(page, chosen.who.substitution)) {
-            /* Programs void the last change to end `substitute`. */
+            /* Clients void the last change to remove `substitute`, so it must be his. */
             lesson->n_changes = chosen.who.n_changes;
             break;
         }
@@ -264,8 +263,8 @@ static bool put_substitution(struct timetable *t, const struct planned_page *pag
                 put_page(t, holder->who.page, lesson->day, &lesson->held_page)));
 }
 
-/* Whoever has recorded a lesson is paid for it, whatever was planned. Lessons from a former journal
- * are recorded by the office. */
+/* The person who has recorded a lesson is paid for it, whoever was planned. This does not apply to
+ * lessons from a former journal, because the office records those. */
 static bool put_holders(
     struct timetable *t, const struct schedule_holders *holders, Zhurnal__V1__PlannedLesson *lesson)
 {
@@ -308,7 +307,7 @@ static bool put_resolved(struct timetable *t, const struct schedule_resolved *re
         put_holders(t, &resolved->holders, lesson);
 }
 
-/* A lesson that has gone to another subject neither offers a topic of the plan, nor uses one up. */
+/* Whether the lesson uses up a topic of the plan. One that went to another subject does not. */
 static bool takes_topic(const struct planned_page *page, const struct schedule_lesson *lesson,
     const struct schedule_holder *who)
 {
@@ -321,14 +320,14 @@ static void put_topic(
 {
     char *topic = lesson->plan_topic;
     plan_next(&page->plan, lesson->day, &lesson->plan_number, &topic);
-    /* The topics of a pupil's own page are about that pupil. */
+    /* The topics of a pupil's own page are personal data of that pupil. */
     if (page->opened->page.owner_kind != ZHURNAL__V1__PAGE_OPENED__OWNER_PUPIL ||
         read_rights_to_page(&t->reading->access, page->opened)) {
         lesson->plan_topic = topic;
     }
 }
 
-/* A work is not written at a lesson that has gone to another subject. */
+/* Adds the lesson's planned works. A lesson that went to another subject has none. */
 static bool put_works(
     struct timetable *t, const struct schedule_holder *who, Zhurnal__V1__PlannedLesson *lesson)
 {
@@ -392,8 +391,8 @@ static int by_slot(const void *left, const void *right)
     return order != 0 ? order : numbers_compare(b->substitute, a->substitute);
 }
 
-/* A substitute with a subject of his own writes on a page that may be his anyway: he sees the
- * lesson once, and one that does not take place never hides it. */
+/* Sorts the lessons, and removes repeats. A substitute may record on a page that is his own anyway.
+ * He sees that lesson once, and a lesson that does not take place never hides it. */
 static void sort_lessons(struct whole_school *school)
 {
     size_t count = 0;
@@ -540,8 +539,8 @@ static bool answer(struct timetable *t, const Zhurnal__V1__GetTimetableRequest *
     return ok && ((!t->is_whole_school && asked->of_case != OF(AWAY)) || answer_school(t, asked));
 }
 
-/* A timetable has no marks in it: the staff may read each other's. Who is away is for the office,
- * and so are conflicts. */
+/* A timetable has no marks, so the staff may read each other's. Only the office may read who is
+ * away, and the conflicts. */
 static bool may_read(
     const struct read_rights *access, const Zhurnal__V1__GetTimetableRequest *request)
 {

@@ -35,7 +35,7 @@ static const struct fact *find_year(struct source *source, uint64_t year)
     return pages_year(source, &(struct fact){.page.year = year});
 }
 
-/* The first day of the school year of the class that the move leads to; 0: there is none. */
+/* Returns the first day of the school year of the class that the move leads to, or 0. */
 static uint32_t year_entered(struct source *source, const struct fact *move)
 {
     const struct fact *formed = move != NULL
@@ -156,7 +156,7 @@ static bool is_later(const struct fact *a, const struct fact *b)
 }
 
 /* Whether no later decision is about the same matter: the exams of that year, or its end. With
- * in_protocol, only those of the same protocol count. */
+ * in_protocol, only decisions in the same minutes of the council count. */
 static bool is_last_word(
     struct source *source, struct fact_list list, const struct fact *fact, bool in_protocol)
 {
@@ -251,7 +251,7 @@ static bool has_earlier_debt(const Zhurnal__V1__PupilYear *row)
 
 /* ---- the proposal ---- */
 
-/* The marks that GetOverallMarks shows with a page, and without a recorded mark. */
+/* Adds the overall marks that GetOverallMarks shows with a page, but that are not recorded. */
 static bool add_missing_overall(struct response *r, Zhurnal__V1__PupilYear *row)
 {
     const uint64_t year = r->year.opened->year.year;

@@ -1,9 +1,9 @@
-/* ListAbsences: absences of which families have told the school.
+/* ListAbsences: the absences that families have reported to the school.
  *
- * They speak of a child's health, so each reader gets only what he needs. A page's teachers learn
- * the days. The office also learns who has reported them, and whether the school has answered. The
- * family and the class teacher learn the reason. The text is for its author and the class teacher.
- */
+ * Reports are about a child's health, so each reader gets only what he needs. A page's teachers get
+ * the days. The office also gets who has reported them, and whether the school has answered. The
+ * family and the class teacher get the reason. Only the author and the class teacher get the
+ * text. */
 #include "base/civil_day.h"
 #include "journal/facts/days.h"
 #include "journal/facts/guardians.h"
@@ -25,12 +25,12 @@ struct listing {
     struct reading *reading;
     struct source *source;
     uint32_t today, from_day;
-    const struct fact *opened; /* The page that is asked about; NULL: none is. */
+    const struct fact *opened; /* The requested page, or NULL. */
     struct bells bells;
     Zhurnal__V1__ListAbsencesResponse *reply;
 };
 
-/* ---- what the school has said ---- */
+/* ---- the school's answer ---- */
 
 static const struct fact *find_answer(struct listing *l, const struct fact *report)
 {
@@ -107,7 +107,7 @@ static bool put_health(struct listing *l, const struct fact *fact, Zhurnal__V1__
     return out->text != NULL;
 }
 
-/* A family does not learn the name of a parent whose link has closed. */
+/* A family is not shown the name of a parent whose guardian link is closed. */
 static bool names_author(struct listing *l, const struct fact *fact)
 {
     const struct read_rights *access = &l->reading->access;
@@ -212,7 +212,7 @@ static bool add_roll_calls(struct listing *l, uint64_t pupil)
     return ok;
 }
 
-/* ---- whose ---- */
+/* ---- the pupils of a page, a class or the school ---- */
 
 static bool add_page(struct listing *l)
 {

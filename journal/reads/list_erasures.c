@@ -17,7 +17,7 @@
 enum { PAGE_BLOCKS = 500 };
 
 struct found {
-    struct source *source; /* Of its school. */
+    struct source *source; /* A source for the block's school. */
     struct fact block;
 };
 
@@ -36,9 +36,8 @@ static bool is_asked(const struct search *s, struct facts *facts, const struct f
             merges_kept(facts, block->block.person) == merges_kept(facts, asked->person));
 }
 
-/* Keeps the newest blocks of the school, one entry more than an answer takes. All blocks of a
- * district would not fit into the answer's arena. False: no memory. Lifted blocks are listed too.
- */
+/* Keeps the newest blocks of the school, lifted ones too: one entry more than an answer takes. All
+ * blocks of a district would not fit into the answer's arena. False: no memory. */
 static bool search_school(struct search *s, uint64_t school)
 {
     const struct source *all = &s->reading->source;
@@ -79,7 +78,7 @@ static int compare_newest_first(const void *left, const void *right)
     return (a->event < b->event) - (a->event > b->event);
 }
 
-/* Returns the newest of its events. NULL: no memory. */
+/* Sets whether the block is in force, erased or lifted. Returns its newest event, or NULL. */
 static const Zhurnal__V1__Recording *tell_end(
     struct source *source, const struct fact *block, Zhurnal__V1__Erasure *erasure)
 {

@@ -17,18 +17,18 @@
 
 enum { LIMIT_USUAL = 50, LIMIT_MAX = 500, QUESTIONS_LISTED_MAX = 20, TOKEN_SIZE = 32 };
 
-/* ---- which ---- */
+/* ---- which messages are listed ---- */
 
 struct message_list {
     struct source *source;
     struct message_reader actor;
-    const struct fact **at; /* The facts of MessageSent by which the actor reads. */
+    const struct fact **at; /* The MessageSent facts through which the actor reads. */
     size_t n_at;
-    const struct fact **reads; /* The actor's own MessageRead. */
+    const struct fact **reads; /* The actor's own MessageRead facts. */
     size_t n_reads;
 };
 
-/* A closed conversation keeps its lines, without the texts. */
+/* The messages of a closed conversation are still listed, without their texts. */
 static bool is_listed(const struct message_list *list, const struct fact *fact)
 {
     return messages_ways_by_fact(&list->actor, fact) != 0 ||
@@ -36,7 +36,7 @@ static bool is_listed(const struct message_list *list, const struct fact *fact)
             messages_is_closed_by_fact(&list->actor, fact));
 }
 
-/* A messages_row_cb. */
+/* A callback of the type messages_row_cb. */
 static bool add_row(void *arg, uint64_t of)
 {
     struct message_list *list = arg;
@@ -102,7 +102,7 @@ static bool is_closed(const struct read_rights *access, const struct fact *fact)
         conversations_is_closed(access->facts, &c, access->today);
 }
 
-/* What has become of the message, and what the actor can do with it. */
+/* Sets the state of the message, such as withdrawn, and what the actor can do with it. */
 static void put_state(
     struct reading *reading, const struct fact *fact, unsigned ways, Zhurnal__V1__Message *message)
 {
@@ -192,7 +192,7 @@ static Zhurnal__V1__Message *read_message(struct reading *reading, const struct 
 
 /* ---- the call ---- */
 
-/* Newest first. */
+/* Sorts messages with the newest first. */
 static int by_time(const void *left, const void *right)
 {
     const struct fact *a = *(const struct fact *const *)left;
@@ -201,7 +201,7 @@ static int by_time(const void *left, const void *right)
                                 : (a->event < b->event) - (a->event > b->event);
 }
 
-/* The token names the last message of the answer before: «index.event». */
+/* The token names the last message of the previous answer, as "index.event". */
 static size_t find_start(const struct message_list *list, const char *token)
 {
     char *rest = NULL;

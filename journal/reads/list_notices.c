@@ -46,11 +46,11 @@ struct response {
     struct source *source;
     const Zhurnal__V1__ListNoticesRequest *asked;
     Zhurnal__V1__ListNoticesResponse *reply;
-    uint64_t index;            /* The entry that is read now, */
-    size_t first;              /* and its first notification in the reply. */
+    uint64_t index;            /* The entry that is being read. */
+    size_t first;              /* The position of its first notification in the reply. */
     size_t left_out;           /* The number of its notifications that did not fit. */
     Zhurnal__V1__Notice draft; /* What all notifications of a fact have in common. */
-    uint64_t page;             /* Of that fact, or 0. */
+    uint64_t page;             /* The page of that fact, or 0. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
     bool knows_start;          /* The draft says when its pupil comes to school. */
     struct fact absence; /* The absence that the fact records or turns into a delay; else zeroed. */
@@ -139,7 +139,7 @@ static bool put_mark(struct response *r, uint8_t kind, uint8_t number)
     return mark != NULL;
 }
 
-/* When the entry that is read now was recorded, by the school's clocks. 0: it cannot be read. */
+/* Returns when the current entry was recorded, in the school's local time. 0: it is unreadable. */
 static int64_t entry_time_ms(const struct response *r)
 {
     struct facts *facts = &r->source->facts;
@@ -161,7 +161,7 @@ static void put_work_of_mark(struct response *r, const struct fact *mark)
     }
 }
 
-/* A work that is moved keeps the day of its first announcement, but is news of another day. */
+/* A moved work keeps the day of its first announcement, so `day` is taken from this entry. */
 static bool put_plan(struct response *r, const struct fact *fact)
 {
     const Zhurnal__V1__Event *event = source_event(r->source, fact);
@@ -207,7 +207,7 @@ static bool put_homework(struct response *r, const struct fact *fact)
     return r->draft.homework != NULL;
 }
 
-/* Homework without a day is for the next lesson, which is within a week. */
+/* Returns the last day that the fact is about. Homework without a day is due within a week. */
 static uint32_t last_day_of(const struct fact *fact)
 {
     if (topic_of(fact) == TOPIC(TIMETABLE)) {
@@ -240,8 +240,8 @@ static bool comes_earlier(const struct response *r, const Zhurnal__V1__GetDiaryR
     return day->begin_slot < r->draft.slot;
 }
 
-/* When the draft's pupil comes to school on its day. A whole school's lessons may be cancelled at
- * once, so the pupil's hours are read in an arena of their own. */
+/* Sets when the draft's pupil comes to school on its day. A whole school's lessons may be cancelled
+ * at once, so the pupil's hours are read in a separate arena. */
 static bool put_start(struct response *r)
 {
     Zhurnal__V1__Notice *draft = &r->draft;
@@ -250,7 +250,7 @@ static bool put_start(struct response *r)
     struct arena arena;
     arena_init(&arena, READING_ARENA_LIMIT);
     source_init(&source, r->source->reader, r->source->facts.school, 0, &arena);
-    diary.next_day = draft->day; /* So the next school day is not sought. */
+    diary.next_day = draft->day; /* This prevents a search for the next school day. */
     const bool ok = !civil_day_exists(draft->day) ||
         diary_hours_read(&source, draft->ref->pupil, (struct day_span){draft->day, draft->day},
             &(struct diary_lines){0}, &diary);
@@ -329,8 +329,8 @@ static Zhurnal__V1__Notice *find_notification(
     return NULL;
 }
 
-/* Whether the subscriber has heard of the fact's first version: that entry was before this
- * message's. A digest has only the last value of what was corrected within its own day. */
+/* Whether the subscriber was notified of the fact's first version, in an entry before this
+ * message's. If a fact is corrected within a digest's day, the digest has only the last value. */
 static bool knows_origin(const struct response *r, const struct fact *subscription)
 {
     const Zhurnal__V1__DigestProgress *digest = r->asked->digest;
@@ -353,7 +353,7 @@ static bool misses_digest(const struct response *r, uint32_t hour)
     const uint32_t days[] = {is_homework ? r->draft.due_day : first_day,
         is_homework ? r->draft.former_due_day : r->draft.moved_to_day};
     const int64_t digest_ms = subscribers_next_digest_ms(at_ms, hour);
-    /* Homework that is written down after its lesson helps nobody. */
+    /* Homework that is recorded after the lesson for which it is due is of no use. */
     const int64_t useful_ms = is_homework ? OUTLOOKS_NOON_MS : MS_IN_DAY;
     bool misses = false;
     for (size_t i = 0; i < sizeof days / sizeof *days && !misses; i++) {
@@ -387,7 +387,7 @@ static bool is_wanted(const struct response *r, const struct fact *subscription)
         !misses_digest(r, digest->hour);
 }
 
-/* An absence is no news to the parent who has reported it, nor to the pupil. */
+/* Whether the person needs no notification of a reported absence: its reporter, and the pupil. */
 static bool knows_absence(const struct response *r, uint64_t person)
 {
     const uint64_t pupil = r->absence.attendance.pupil;
@@ -398,7 +398,7 @@ static bool knows_absence(const struct response *r, uint64_t person)
 /* Parts are split by person, so a subscription that changes meanwhile shifts no other one. */
 static bool has_room(struct response *r, uint64_t person)
 {
-    const uint64_t SPREAD = UINT64_C(0x9E3779B97F4A7C15); /* Ids may count in steps. */
+    const uint64_t SPREAD = UINT64_C(0x9E3779B97F4A7C15); /* For hashing: ids may go in steps. */
     if (r->asked->parts != 0) {
         return (person * SPREAD >> 32) % r->asked->parts + 1 == r->asked->part;
     }
@@ -406,7 +406,7 @@ static bool has_room(struct response *r, uint64_t person)
     return r->left_out == 0;
 }
 
-/* A subscribers_cb. */
+/* A callback of the type subscribers_cb. */
 static bool add_notification(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
@@ -449,7 +449,7 @@ static bool add_notification(void *arg, const struct fact *subscription)
 
 /* ---- whom a fact concerns ---- */
 
-/* A parent who is restricted now is not named. */
+/* Names the parent who has reported the absence, unless that parent is restricted now. */
 static bool put_reporter(struct response *r, uint64_t pupil)
 {
     FOR_EACH_GUARDIAN (link, r->reading->access.facts, pupil, r->reading->access.today) {
@@ -514,7 +514,7 @@ static bool add_homework(struct response *r, const struct fact *fact)
     return ok;
 }
 
-/* An addressees_cb. */
+/* A callback of the type addressees_cb. */
 static bool add_reader(void *arg, uint64_t person, uint64_t pupil, bool is_of_work)
 {
     struct response *r = arg;
@@ -526,8 +526,8 @@ static bool add_reader(void *arg, uint64_t person, uint64_t pupil, bool is_of_wo
 
 /* ---- what is news ---- */
 
-/* The version that the fact has replaced, or the one that has replaced it; NULL: there is none. A
- * corrected roll call says everything anew, and may leave pupils out. */
+/* Returns the previous (is_before) or the next version of the fact, or NULL if there is none. A
+ * corrected roll call repeats all its absences, and may leave pupils out. */
 static const struct fact *other_version(struct response *r, const struct fact *fact, bool is_before)
 {
     const struct fact_list list = event_table_first_row(&r->source->facts, fact);
@@ -655,12 +655,12 @@ static bool add_concerned(struct response *r, const struct fact *fact)
     }
 }
 
-/* A recorded_cb. */
+/* A callback of the type recorded_cb. */
 static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct response *r = arg;
     Zhurnal__V1__NoticeRef ref = ZHURNAL__V1__NOTICE_REF__INIT;
-    const struct fact said = *fact; /* Rows may move while others are read. */
+    const struct fact said = *fact; /* A copy, because rows may move while others are read. */
     zhurnal__v1__notice__init(&r->draft);
     if ((r->asked->only != NULL && r->asked->only->event != k) || !find_news(r, &said)) {
         return true;

@@ -1,5 +1,5 @@
-/* ListOtherWorks: what the pupils of a page are to write in other subjects, so that their teacher
- * can choose a free day. */
+/* ListOtherWorks: the tests and other works that are planned in other subjects for the pupils of a
+ * page, so that their teacher can choose a free day. */
 #include "journal/facts/people.h"
 #include "journal/model/planned_works.h"
 #include "journal/reads/calls.h"

@@ -39,7 +39,7 @@ static bool find_pages(struct reading *reading, const Zhurnal__V1__ListPagesRequ
     }
 }
 
-/* 0: the request is about no class, and about no pupil who has one. */
+/* Returns the requested class, or the requested pupil's class on that day, or 0. */
 static uint64_t find_class(
     struct reading *reading, const Zhurnal__V1__ListPagesRequest *request, uint32_t day)
 {

@@ -1,4 +1,4 @@
-/* ListPersons and GetPerson: who is who in the school. */
+/* ListPersons and GetPerson: the persons of the school, with their roles. */
 #include "journal/facts/accounts.h"
 #include "journal/facts/guardians.h"
 #include "journal/facts/merges.h"
@@ -19,7 +19,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Enumerators by the generated names. */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
 enum { LIMIT_USUAL = 100, LIMIT_MAX = 1000, TOKEN_SIZE = 21, NAME_SIZE = 1024 };
@@ -44,7 +43,7 @@ static Zhurnal__V1__Person *read_names(struct source *source, uint64_t id)
         : NULL;
 }
 
-/* A guardian's children are shown to those who may know them. */
+/* Adds the person's grants. A guardian's children are shown only if the actor may know them. */
 static bool read_grants(struct reading *reading, Zhurnal__V1__Person *person, uint32_t day)
 {
     struct read_rights theirs;
@@ -271,7 +270,7 @@ static bool quote_left_groups(
     return ok;
 }
 
-/* What the actor may know of the person's own facts. */
+/* Quotes those of the person's own facts that the actor may read. */
 static bool quote_person(struct reading *reading, uint64_t person, struct quote_list *facts)
 {
     static const uint16_t kinds[] = {KIND(PUPIL_ENROLLED), KIND(PUPIL_MOVED), KIND(PUPIL_LEFT),
@@ -354,7 +353,7 @@ struct listing {
     struct source *source;
     const Zhurnal__V1__ListPersonsRequest *asked;
     uint32_t day;
-    Zhurnal__V1__Person **persons; /* All that fit, before they are cut to one answer. */
+    Zhurnal__V1__Person **persons; /* All matching persons, before the cut to one answer. */
     size_t n_persons;
 };
 
@@ -414,7 +413,7 @@ static bool add_person(struct listing *l, uint64_t id)
 {
     for (size_t i = 0; i < l->n_persons && l->asked->class_id != 0; i++) {
         if (l->persons[i]->person == id) {
-            return true; /* The guardian of two children in the class. */
+            return true; /* A guardian of two children in the class is listed once. */
         }
     }
     if ((l->asked->staff && !is_of_staff(&l->source->facts, id)) ||
@@ -481,7 +480,7 @@ static int by_name(const void *left, const void *right)
     return order != 0 ? order : (a->person > b->person) - (a->person < b->person);
 }
 
-/* The token is the id of the last person of the answer before. */
+/* The token is the id of the last person of the previous answer. */
 static int find_start(struct listing *l, size_t *start)
 {
     *start = 0;

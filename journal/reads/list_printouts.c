@@ -1,5 +1,5 @@
-/* ListPrintouts: the diaries that families want on paper. Whoever prints a diary sees who waits for
- * it; a family sees what it has asked for. */
+/* ListPrintouts: the diaries that families want on paper. A person who may print a diary sees who
+ * waits for it. A family sees what it has asked for. */
 #include "journal/facts/merges.h"
 #include "journal/facts/notifications.h"
 #include "journal/facts/people.h"
@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-/* As the sheets are handed out: 5А, 10А, and in a class by name. */
+/* Sorts in the order in which the sheets are handed out: 5А before 10А, and in a class by name. */
 static int by_class(const void *left, const void *right)
 {
     const Zhurnal__V1__Printout *a = *(Zhurnal__V1__Printout *const *)left;

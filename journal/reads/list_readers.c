@@ -6,8 +6,6 @@
 #include "journal/reads/message_readers.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
-
 static Zhurnal__V1__Reader *new_reader(struct reading *reading, uint64_t person, uint32_t role)
 {
     Zhurnal__V1__Reader *reader = source_new(&reading->source, &zhurnal__v1__reader__descriptor);

@@ -37,7 +37,7 @@ static uint64_t *copy_ids(struct arena *arena, const uint64_t *ids, size_t count
 
 /* ---- the school ---- */
 
-/* For a request without a school: the only one of the caller's in which the pupil is known. */
+/* If the request names no school, finds the only school of the caller that knows the pupil. */
 static int find_school(struct reading *reading, uint64_t pupil, uint64_t *school)
 {
     Zhurnal__V1__ListSchoolsResponse all = ZHURNAL__V1__LIST_SCHOOLS_RESPONSE__INIT;
@@ -80,7 +80,7 @@ static Zhurnal__Peer__V1__ScannedObject *add_object(struct source *source, scan_
     return object;
 }
 
-/* A page that was voided may have been read before. */
+/* Voided pages are added too, because somebody may have read them before they were voided. */
 static bool add_pages(
     struct source *source, scan_filter *filter, uint64_t owner, const struct fact *since)
 {
@@ -176,7 +176,7 @@ int list_reads_filter(const struct journal_reader *reader,
 
 /* ---- names ---- */
 
-/* «7А Алгебра» */
+/* Returns a name such as «7А Алгебра». */
 static char *page_name(struct source *source, uint64_t page)
 {
     const struct fact *opened = pages_find(source, page);

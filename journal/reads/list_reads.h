@@ -10,7 +10,7 @@
 #include <zhurnal/v1/reads.pb-c.h>
 
 /* Checks the right of the actor, and fills in the filter's schools, objects, readers and offset
- * from UTC. The caller has checked the certificate. All it points to is in the arena. */
+ * from UTC. The caller has checked the certificate. The filter points only into the arena. */
 int list_reads_filter(const struct journal_reader *reader,
     const Zhurnal__V1__ListReadsRequest *request, struct arena *arena,
     Zhurnal__Peer__V1__ScanReadsRequest *filter, struct error *err);

@@ -53,7 +53,7 @@ static bool add_children(struct response *r)
     return true;
 }
 
-/* A guardian who was restricted since learns no more of that child. */
+/* Whether the guardian made the request, and may still see it: he is not restricted now. */
 static bool is_own(struct response *r, const struct fact *request)
 {
     const uint64_t reader = r->reading->access.person;
@@ -116,7 +116,7 @@ static bool add_request(struct response *r, const struct fact *fact, const struc
         (answer == NULL || tell_answer(r, answer, request));
 }
 
-/* ---- their blocks ---- */
+/* ---- the blocks of the requests ---- */
 
 static bool is_same_ref(const Zhurnal__V1__EventRef *a, const Zhurnal__V1__EventRef *b)
 {
@@ -139,7 +139,7 @@ static bool add_block(struct response *r, const struct fact *block)
     return ok;
 }
 
-/* A block is newer than the request that it names. */
+/* A block is newer than the request that it names, so older blocks are skipped. */
 static bool add_blocks(struct response *r)
 {
     if (r->out->n_requests == 0) {

@@ -43,7 +43,7 @@ static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchools
     return school->name != NULL;
 }
 
-/* An auditor of some schools learns of no other. */
+/* An auditor whose certificate names some schools is not shown any other school. */
 static bool is_listed_for(const Zhurnal__V1__Principal *caller, uint64_t id)
 {
     bool is_listed = caller->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR ||

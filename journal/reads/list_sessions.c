@@ -32,7 +32,7 @@ struct session_listing {
     bool has_memory;
 };
 
-/* Gives the facts of the person's rows of one kind, from the row `from` on. */
+/* Calls each() for the facts in the person's rows of one kind, from the row `from` on. */
 static void each_fact(struct session_listing *l, enum fact_row_kind kind, uint64_t from,
     void (*each)(struct session_listing *l, const struct fact *fact))
 {
@@ -50,8 +50,8 @@ static void each_fact(struct session_listing *l, enum fact_row_kind kind, uint64
     facts_walk_close(&walk);
 }
 
-/* The person's first password or code after this time, unless that session has set it: a session
- * outlives its own change of the password. NULL: there is none. */
+/* Returns the person's first password or code after this time, or NULL. One that the session
+ * `but_of` has set is skipped, because a session survives its own change of the password. */
 static const struct fact *find_credential(
     struct source *source, uint64_t person, int64_t after_ms, uint64_t but_of)
 {
@@ -64,7 +64,7 @@ static const struct fact *find_credential(
     return NULL;
 }
 
-/* ---- disownings ---- */
+/* ---- disownings: reports of «Это не я» ---- */
 
 static bool add_disowning(struct session_listing *l, const struct fact *fact)
 {
@@ -109,7 +109,7 @@ static int64_t add_disownings(struct session_listing *l, bool of_all)
 
 /* ---- sessions ---- */
 
-/* at_ms tells the days of entries without a session apart. NULL: it is not listed. */
+/* Returns the listed session, or NULL. Entries without a session are grouped by at_ms's day. */
 static Summary *find_session(struct session_listing *l, uint64_t session, int64_t at_ms)
 {
     struct facts *facts = &l->source->facts;
@@ -125,7 +125,7 @@ static Summary *find_session(struct session_listing *l, uint64_t session, int64_
     return NULL;
 }
 
-/* NULL: there is no room, or no memory. */
+/* Finds the session's summary, or adds one. Returns NULL if there is no room, or no memory. */
 static Summary *add_session(
     struct session_listing *l, uint64_t session, uint64_t index, int64_t at_ms)
 {
@@ -182,7 +182,7 @@ static void note_sign_in(struct session_listing *l, const struct fact *fact)
     }
     const Zhurnal__V1__SessionBegun *begun = event->session_begun;
     if (summary->began_at_ms == 0) {
-        /* An outage may have lost the SessionConfirmed of a session that has recorded. */
+        /* A session with entries is finished, even if an outage lost its SessionConfirmed. */
         summary->unfinished = begun->draws_code && summary->entries == 0;
         summary->began_at_ms = fact->recorded_at_ms;
         summary->device = begun->device;
@@ -277,7 +277,7 @@ int reads_list_sessions(struct reading *reading, const void *request, void *repl
         .person = asked->person != 0 ? asked->person : access->person,
         .since_ms = reading->source.reader->now_ms - LISTED_MS,
         .has_memory = true};
-    /* Each role of the staff gives the first right, but a technician has only the second. */
+    /* Each staff role gives the first right below, but a technician has only the second. */
     if (!read_rights_to_anything(access, READ_RIGHTS_STAFF) &&
         !read_rights_to_work_letters(access)) {
         return reading_refuse(reading);

@@ -3,8 +3,8 @@
 #include "journal/reads/calls.h"
 #include "proto/short_names.h"
 
-/* A key that is recorded again after its end is listed again, so the first end after a record is
- * its own. 0: there is none. */
+/* Returns when this witness was ended, or 0. A key that is recorded again after its end is listed
+ * again, so the first end after a record belongs to that record. */
 static int64_t find_end(
     const struct facts *facts, struct fact_list list, const struct fact *recorded)
 {

@@ -8,8 +8,6 @@
 #include "journal/model/recorded.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
-
 /* ---- the field `pupils` ---- */
 
 static bool is_child(const struct read_rights *access, const Zhurnal__V1__Grant *grant)
@@ -18,8 +16,9 @@ static bool is_child(const struct read_rights *access, const Zhurnal__V1__Grant 
         (access->role == 0 || access->role == ROLE(GUARDIAN));
 }
 
-/* The children whom a conversation is about, as far as the actor may know them. Where it names
- * none, they are those who are closest to the teacher. A closed one is about the closed links. */
+/* Finds the children whom a conversation is about, if the actor may know them. If it names none,
+ * they are those closest to the teacher. A closed conversation is about those of the closed
+ * links. */
 static size_t find_children(
     struct reading *reading, const struct conversation *c, enum pupil_tie loosest, uint64_t *pupils)
 {
@@ -93,9 +92,9 @@ struct making {
     struct source *source;
     const struct fact *sent;
     Zhurnal__V1__Message *message;
-    /* The two sides of a conversation between school and home. 0: it lacks this side. */
+    /* The two sides of a conversation between school and family. 0: there is no such person. */
     uint64_t teacher, guardian, pupil;
-    struct pupil_ids counted; /* A merge may make one pupil of two whom the message names. */
+    struct pupil_ids counted; /* Two pupils whom the message names may have been merged. */
     size_t counted_room;
 };
 
@@ -154,7 +153,7 @@ static bool add_family(struct making *m, Zhurnal__V1__Receipts *receipts, uint64
     return SOURCE_ADD(m->source, receipts, unread, pupil);
 }
 
-/* A recorded_cb. */
+/* A callback of the type recorded_cb. */
 static bool add_addressees(void *arg, uint32_t k, const struct fact *fact)
 {
     struct making *m = arg;
@@ -238,7 +237,7 @@ static bool has_these_pupils(struct making *m, const struct fact *page, struct p
     return count == m->message->n_pupils;
 }
 
-/* A MessageSent lists the pupils of a group, and does not name the group. */
+/* Finds the group by its pupils, because a MessageSent lists them and does not name the group. */
 static bool put_group_name(struct making *m)
 {
     const struct day_span day = {m->sent->day, m->sent->day};

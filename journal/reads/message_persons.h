@@ -5,8 +5,8 @@
 
 #include "journal/model/reading.h"
 
-/* Fills `pupils`: those whom the message names and the actor knows; of one to a class, the actor's
- * own children; of a pupil's letter, its author. */
+/* Fills `pupils` with those whom the message names and the actor knows. For a message to a class,
+ * these are the actor's own children. For a pupil's message, it is the author. */
 bool message_persons_put_pupils(struct reading *reading, const struct fact *fact,
     const Zhurnal__V1__MessageSent *sent, Zhurnal__V1__Message *message);
 /* Fills `others`, `about`, `receipts` and `group_name`, after all other fields. The actor reads the

@@ -11,11 +11,9 @@
 
 #include <stdlib.h>
 
-/* Roles by the generated names. */
-
 enum { CHANGE_IS_NEW_DAYS = 14 };
 
-/* The functions that take it return false where there is no memory. */
+/* The functions that take this struct return false if there is no memory. */
 struct making {
     struct reading *reading;
     struct source *source;
@@ -24,7 +22,7 @@ struct making {
     bool is_withdrawn, is_for_author;
 };
 
-/* The pupil whom the grant gives to the actor in this role, if the actor reads in it. Else 0. */
+/* Returns the pupil of grant i if the grant has this role and the actor reads in it, or else 0. */
 static uint64_t pupil_of_grant(const struct read_rights *access, size_t i, uint32_t role)
 {
     const bool has_role =
@@ -132,7 +130,7 @@ static bool add_answers(struct making *m, Zhurnal__V1__AskedPupil *pupil)
         (add_made(m, last, pupil) && (other == NULL || add_made(m, other, pupil)));
 }
 
-/* A merge may make one pupil of two whom the message names. */
+/* Adds the pupil only once: two pupils whom the message names may have been merged. */
 static bool add_pupil(struct making *m, uint64_t id, bool may_answer)
 {
     const struct read_rights *access = &m->reading->access;
@@ -160,7 +158,7 @@ static bool add_pupil(struct making *m, uint64_t id, bool may_answer)
 
 /* ---- whose answers the actor sees ---- */
 
-/* A recorded_cb. */
+/* A callback of the type recorded_cb. */
 static bool add_addressees(void *arg, uint32_t k, const struct fact *fact)
 {
     struct making *m = arg;

@@ -6,8 +6,6 @@
 #include "journal/model/recorded.h"
 #include "proto/short_names.h"
 
-/* Roles by the generated names. */
-
 /* ---- closed links ---- */
 
 bool message_readers_may_write_about(const struct read_rights *access, uint64_t pupil)
@@ -71,7 +69,7 @@ struct search {
     const struct fact *sent;
     Zhurnal__V1__Message *message;
     bool shows_who_has_read;
-    /* The conversations in which the actor has a part by this message, and the last of them. */
+    /* How many of this message's conversations the actor is in, and the last one's data. */
     size_t count;
     uint64_t guardian;
     bool is_closed;
@@ -138,7 +136,7 @@ static void note_conversation(struct search *s, const struct fact *fact)
     }
 }
 
-/* A recorded_cb. */
+/* A callback of the type recorded_cb. */
 static bool add_by_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct search *s = arg;

@@ -14,11 +14,11 @@ bool message_readers_put(
 /* Whether the actor knows the pupil in a role that writes to families. Only then may he learn which
  * guardians of the pupil are restricted. */
 bool message_readers_may_write_about(const struct read_rights *access, uint64_t pupil);
-/* A link that is closed, as far as the actor may know it. */
+/* Describes a closed guardian link, as far as the actor may know it. */
 Zhurnal__V1__ClosedLink *message_readers_closed_link(
     struct reading *reading, struct guardian_link link);
-/* All such links of a guardian, for a member of the staff. A voided link was a mistake, so it is
- * given only where it may explain why a conversation is closed. */
+/* Lists all closed links of a guardian, for a member of the staff. A voided link was a mistake, so
+ * it is listed only if it may explain why a conversation is closed. */
 bool message_readers_closed_links(struct reading *reading, uint64_t guardian, bool with_voided,
     Zhurnal__V1__ClosedLink ***links, size_t *count);
 

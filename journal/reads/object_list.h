@@ -1,4 +1,4 @@
-/* Fills a struct read_objects, without an object twice. Threads: any. */
+/* Fills a struct read_objects, and skips the objects that it has already. Threads: any. */
 #ifndef JOURNAL_READS_OBJECT_LIST_H
 #define JOURNAL_READS_OBJECT_LIST_H
 
@@ -6,12 +6,12 @@
 
 /* Beyond READ_OBJECTS_MAX objects only the count grows, until object_list_finish(). */
 void object_list_add(struct read_objects *objects, struct read_object object);
-/* It adds nothing if the id is 0. */
+/* Adds the object with this id, unless the id is 0. */
 void object_list_add_id(struct read_objects *objects, enum read_object_kind kind, uint64_t id);
-/* Leaves from 1 to READ_OBJECTS_MAX objects. */
+/* An empty list gets the object `otherwise`. A list with too many objects becomes the school. */
 void object_list_finish(struct read_objects *objects, enum read_object_kind otherwise);
-/* For lines that a line about the school must not replace, however many they are. Returns the
- * objects to which the next one is added, which may be new ones in the source's arena. */
+/* Adds an object that a line about the whole school must not replace, however many there are.
+ * Returns the list for the next object, which may be a new list in the source's arena. */
 struct read_objects *object_list_add_unbounded(
     struct source *source, struct read_objects *objects, struct read_object object);
 

@@ -32,13 +32,13 @@ struct child {
     struct source *source;
     uint64_t pupil;
     bool wants_changes, wants_lost_works;
-    bool with_days; /* As in ListNoticesRequest. */
+    bool with_days; /* The field of ListNoticesRequest with this name. */
     Zhurnal__V1__GetDiaryResponse diary;
     struct planned_works works;
-    Zhurnal__V1__OutlookDay *day; /* The one that is being filled. */
+    Zhurnal__V1__OutlookDay *day; /* The day that is being filled. */
 };
 
-/* The lines that GetDiary takes from its cache are encoded, so these are read anew. */
+/* The lines that GetDiary takes from its cache are encoded, so this reads the lines itself. */
 static bool read_diary(struct child *c, struct day_span days, bool with_next_day)
 {
     struct page_list pages = {0};
@@ -52,7 +52,7 @@ static bool read_diary(struct child *c, struct day_span days, bool with_next_day
     for (size_t i = 0; ok && i < lines.n_at; i++) {
         Zhurnal__V1__DiaryLesson *lesson = diary_cache_read_line(c->source, lines.at[i], c->pupil);
         if (lesson != NULL && lines.at[i]->lesson == 0 && lesson->n_due == 0) {
-            continue; /* Its homework is for others. */
+            continue; /* The line has only homework for other pupils. */
         }
         lines.at[c->diary.n_lessons] = lines.at[i];
         ok = SOURCE_ADD(c->source, &c->diary, lessons, lesson);
@@ -73,7 +73,7 @@ static bool add_line(struct child *c, const Line *line)
     return line->homework != NULL && SOURCE_ADD(c->source, c->day, lines, copy);
 }
 
-/* Adds the works of this hour, or (NULL) all that are left of the day. */
+/* Adds the works of this hour. If `hour` is NULL, it adds all remaining works of the day. */
 static bool add_works(struct child *c, const Hour *hour)
 {
     bool ok = true;
@@ -105,7 +105,7 @@ static bool is_task(const Zhurnal__V1__PageHomework *homework)
     return !homework->is_announcement && (!is_nothing || homework->n_attachments > 0);
 }
 
-/* The first grade gets no homework. */
+/* Whether homework may still be given for this hour. The first grade gets no homework. */
 static bool is_awaited(struct child *c, const Hour *hour)
 {
     const struct fact *defined =
@@ -168,7 +168,7 @@ static bool add_hour(struct child *c, const Hour *hour)
         }
     }
     line.homework_awaited = c->day->n_lines == first && is_awaited(c, hour);
-    for (size_t i = 0; ok && i < first; i++) { /* A double lesson says it once. */
+    for (size_t i = 0; ok && i < first; i++) { /* A double lesson shows "awaited" only once. */
         line.homework_awaited = line.homework_awaited &&
             (c->day->lines[i]->cancelled ||
                 strcmp(c->day->lines[i]->subject_name, line.subject_name) != 0);
@@ -176,7 +176,7 @@ static bool add_hour(struct child *c, const Hour *hour)
     return ok && (!line.homework_awaited || add_line(c, &line));
 }
 
-/* NULL: neither the timetable nor the calendar says anything of that day. */
+/* Returns the day, or NULL if neither the timetable nor the calendar has anything for it. */
 static const Zhurnal__V1__PupilDay *find_day(const struct child *c, uint32_t day)
 {
     for (size_t i = 0; i < c->diary.n_days; i++) {
@@ -217,7 +217,7 @@ static bool is_day_off(const struct child *c, uint32_t day)
     return find_day(c, day) != NULL && find_day(c, day)->is_day_off;
 }
 
-/* Days off in a row are named once, on the eve of the first. c->diary has the day `after`. */
+/* Several days off are named once, on the day before the first. c->diary has the day `after`. */
 static bool add_days(struct child *c, uint32_t after, Zhurnal__V1__Outlook *outlook)
 {
     const uint32_t school_day = c->diary.next_school_day;
@@ -306,7 +306,7 @@ static bool fill(
 
 struct response {
     struct source *source;
-    struct source *diaries; /* As of the index that the outlooks are of. */
+    struct source *diaries; /* Reads the diaries as of the index of the outlooks. */
     bool with_days;
     Zhurnal__V1__ListNoticesResponse *reply;
     Zhurnal__V1__Notice draft;

@@ -1,4 +1,4 @@
-/* What a digest says of each child beside its news: whether the day was missed, and what is due on
+/* The outlook of each child in a digest: whether the child has missed the day, and what is due on
  * the next school day. It is taken from the hours of the diary. Threads: the source's. */
 #ifndef JOURNAL_READS_OUTLOOKS_H
 #define JOURNAL_READS_OUTLOOKS_H

@@ -21,7 +21,7 @@ struct delivery {
     uint64_t taken_index;
     int64_t taken_ms;
     uint64_t after_index;  /* Only later entries can have a pending notification. */
-    int64_t subscribed_ms; /* Of its oldest subscription. */
+    int64_t subscribed_ms; /* The time of the oldest subscription to this delivery. */
 };
 
 static void subscribe(struct delivery *delivery, uint64_t after_index, int64_t at_ms)
@@ -71,7 +71,7 @@ static void find_deliveries(struct source *source, struct delivery all[HOURS])
     facts_walk_close(&walk);
 }
 
-/* When the digest of this hour should tell of what was recorded at that time. */
+/* Returns when the digest of this hour is due for an entry that was recorded at at_ms. */
 static int64_t digest_due_ms(
     struct source *source, const struct delivery *delivery, uint32_t hour, int64_t at_ms)
 {
@@ -132,7 +132,7 @@ static int64_t first_due_ms(
     return first_ms;
 }
 
-/* The next entry, with its time. 0: none is old enough to be overdue. */
+/* Returns the index of the next entry, and sets its time. 0: none is old enough to be overdue. */
 static uint64_t next_old(struct source *source, struct recorded_entries *entries, int64_t *at_ms)
 {
     struct record record;

@@ -6,7 +6,7 @@
 
 #include "journal/model/reading.h"
 
-/* The request's changed_days is NULL, or checked. */
+/* The caller has checked the request's changed_days, unless that is NULL. */
 bool pending_days_read(struct source *source, const Zhurnal__V1__ListNoticesRequest *asked,
     Zhurnal__V1__ListNoticesResponse *reply);
 

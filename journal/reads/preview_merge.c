@@ -15,7 +15,7 @@
 
 struct preview {
     struct source *source; /* The journal as it is. */
-    struct facts after;    /* The same with the merge. */
+    struct facts after;    /* The journal as it would be after the merge. */
     uint64_t person, dropped;
     uint32_t today;
     Zhurnal__V1__PreviewMergeResponse *reply;
@@ -55,7 +55,6 @@ static bool is_listed(
     return false;
 }
 
-/* NULL: no memory. */
 static Zhurnal__V1__DiaryAccess *access_of(struct source *source, uint64_t reader, uint64_t pupil)
 {
     Zhurnal__V1__DiaryAccess *access = source_new(source, &zhurnal__v1__diary_access__descriptor);
@@ -98,7 +97,7 @@ static bool read_access(struct preview *p)
         ok = ok && compare_access(p, link.guardian, link.pupil) &&
             compare_access(p, p->dropped, link.pupil);
     }
-    /* A pupil who signs in reads the own diary. */
+    /* A pupil who can sign in gains access to the diary of the dropped id. */
     if (ok && accounts_of_person(&p->source->facts, p->person) != NULL && is_pupil(p, p->dropped) &&
         !is_listed(p->reply->gains, p->reply->n_gains, p->person, p->dropped)) {
         Zhurnal__V1__DiaryAccess *access = access_of(p->source, p->person, p->dropped);

@@ -48,7 +48,7 @@ bool proposals_subjects(struct source *source, struct subject_list *subjects)
     return ok;
 }
 
-/* NULL: no memory. */
+/* Returns the pupil's result for the period, and adds one if there is none. NULL: no memory. */
 static Zhurnal__V1__SubjectResult *result_for(
     struct source *source, uint64_t pupil, uint64_t period, struct result_list *list)
 {

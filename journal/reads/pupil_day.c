@@ -5,7 +5,7 @@
 
 typedef Zhurnal__V1__PupilDay Day;
 
-/* Whether it was recorded so late that it changed one of the coming days. */
+/* Whether the calendar day was recorded so late that it changed one of the coming days. */
 static bool is_short_notice(struct bells *bells, const struct fact *set)
 {
     const uint32_t recorded = deadlines_day_at(&bells->source->facts, set->recorded_at_ms);
@@ -31,7 +31,7 @@ void pupil_day_begin(Day *day, struct bells *bells, uint64_t pupil, uint32_t dat
     }
 }
 
-/* Nobody has to attend a club or ГПД. */
+/* Nobody has to attend a club or the after-school group (ГПД). */
 static bool must_attend(Zhurnal__V1__SubjectKind kind)
 {
     return kind == 0 || kind == ZHURNAL__V1__SUBJECT_KIND__SUBJECT_KIND_EXTRACURRICULAR;
@@ -44,7 +44,7 @@ static void count_at_school(Day *day, const Zhurnal__V1__DayLesson *lesson, bool
         day->come_slot = lesson->slot;
         day->come_minute = lesson->from_minute;
     }
-    /* A club may end while ГПД goes on. */
+    /* A club may end before the after-school group does. */
     if (lesson->to_minute == 0 || lesson->to_minute > day->leave_minute) {
         day->leave_slot = lesson->slot;
         day->leave_minute = lesson->to_minute;
@@ -81,7 +81,7 @@ bool pupil_day_is_blank(const Day *day)
         !day->is_day_off;
 }
 
-/* The numbers of lessons count only where there are no bells. */
+/* Returns a value for comparing times. The slot is used only if the lesson has no bell. */
 static int64_t time_of(uint32_t slot, uint32_t minute)
 {
     return minute != 0 ? minute : -(int64_t)slot;

@@ -11,12 +11,12 @@ enum {
     DAY_NOTIFICATIONS_DAYS = 14
 }; /* Families are notified when one of this many coming days changes. */
 
-/* A day without lessons, with what the calendar says of the pupil's class. */
+/* Initializes a day without lessons, with what the calendar says about the pupil's class. */
 void pupil_day_begin(
     Zhurnal__V1__PupilDay *day, struct bells *bells, uint64_t pupil, uint32_t date);
-/* Counts the next lesson, in the order of the clock. It does not add it to day->lessons. */
+/* Updates the day for its next lesson, in the order of time. It does not add to day->lessons. */
 void pupil_day_count(Zhurnal__V1__PupilDay *day, const Zhurnal__V1__DayLesson *lesson);
-/* Whether neither the timetable nor the calendar says anything of it. */
+/* Whether neither the timetable nor the calendar has anything for this day. */
 bool pupil_day_is_blank(const Zhurnal__V1__PupilDay *day);
 
 /* Whether both days have the same state, and the same times to begin and to come to school. */

@@ -80,7 +80,6 @@ static bool resolve_page(struct pupil_plans *plans, uint64_t pupil, struct page_
     return ok;
 }
 
-/* NULL: no memory. */
 static const struct page_plan *find_page(struct pupil_plans *plans, uint64_t pupil, uint64_t page)
 {
     for (size_t i = 0; i < plans->n_pages; i++) {
@@ -162,7 +161,6 @@ static void note_enrolment(struct pupil_plans *plans, uint64_t pupil, struct pup
     }
 }
 
-/* NULL: no memory. */
 static struct pupil_plan *make_plan(
     struct pupil_plans *plans, uint64_t pupil, struct page_list enrolments, bool is_new)
 {

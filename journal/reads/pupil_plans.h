@@ -15,10 +15,10 @@ enum { PUPIL_PLANS_DAYS = DAY_NOTIFICATIONS_DAYS + 1 };
 /* The struct must not be moved in memory. */
 struct pupil_plans {
     struct source source;
-    /* Private. */
+    /* The remaining fields are private. */
     struct bells bells;
     uint32_t dates[PUPIL_PLANS_DAYS];
-    uint64_t class_id; /* Whose `pages` and plans are kept. */
+    uint64_t class_id; /* The class whose `pages` and plans are cached here. */
     struct page_plan **pages;
     struct pupil_plan **made;
     size_t n_pages, n_made;
@@ -37,8 +37,9 @@ bool pupil_plans_open(
     struct pupil_plans *plans, const struct source *now, uint64_t index, uint32_t first_day);
 struct day_span pupil_plans_days(const struct pupil_plans *plans);
 
-/* If the pupil has no pages at this index, he gets those of `later`, which may be NULL. So a new
- * pupil has had the days of his class. NULL: no memory. */
+/* Returns the pupil's plan, or NULL if there is no memory. If he has no pages at this index, he
+ * gets those of `later`, which may be NULL. So a new pupil is compared with the days of his
+ * class. */
 struct pupil_plan *pupil_plans_read(
     struct pupil_plans *plans, uint64_t pupil, const struct pupil_plan *later);
 

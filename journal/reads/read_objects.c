@@ -104,19 +104,19 @@ void read_objects_of_request(const ProtobufCMessage *request, struct read_object
 
 /* ---- answers ---- */
 
-/* `message` is a request or a listener. 0: it has no actor. */
+/* Returns the actor of `message`, which is a request or a listener, or 0 if it has none. */
 static uint64_t asker_of(struct source *source, const ProtobufCMessage *message)
 {
     const Zhurnal__V1__Actor *actor = values_message(message, "actor");
     return merges_kept(&source->facts, actor != NULL ? actor->person : 0);
 }
 
-/* Each of these functions adds what the answer holds, to objects that are empty. */
+/* Each of these functions gets an empty `objects`, and adds the objects that the answer has. */
 typedef void (*answer_cb)(
     struct source *source, const void *request, const void *reply, struct read_objects *objects);
 
-/* What the request names, and each pupil of the answer. A pupil, a page or a class in the request
- * says all, but the card of a guardian also tells of children. */
+/* Adds the objects that the request names, and each pupil of the answer. A pupil, a page or a class
+ * in the request is enough. A person is not, because a guardian's data also lists his children. */
 static void of_pupils(
     struct source *source, const void *request, const void *reply, struct read_objects *objects)
 {
@@ -286,7 +286,7 @@ static bool add_objects_of_fact(void *arg, uint32_t k, const struct fact *fact)
     return true;
 }
 
-/* Adds whom the event is about, and the pages and addressees of all its facts. */
+/* Adds the person whom the event is about, and the pages and addressees of all its facts. */
 static void add_event(
     struct source *source, const Zhurnal__V1__EventRef *ref, struct read_objects *objects)
 {
@@ -350,7 +350,7 @@ struct file_owner {
     struct adding adding;
     struct reading reading;
     const uint8_t *sha256;
-    uint64_t pupil; /* Of the homework that names the file. */
+    uint64_t pupil; /* The pupil of the homework that names the file. */
     bool is_shared;
 };
 
@@ -365,7 +365,7 @@ static void note_homework(struct file_owner *owner, const struct fact *homework)
     owner->pupil = pupil;
 }
 
-/* Two families may have sent the same bytes. Neither must learn that the other one opens them. */
+/* Two families may have uploaded the same file. Neither must learn that the other opens it. */
 static bool find_owner(void *arg, struct fact_list row, const struct fact *fact)
 {
     struct file_owner *owner = arg;
@@ -429,7 +429,7 @@ static enum read_object_kind unnamed_of(const ProtobufCMessage *request)
     return row_of(request).unnamed;
 }
 
-/* The rows of a class and of a group grow with each pupil who comes. */
+/* Returns the object's version. The row of a class or group grows with each pupil who joins. */
 static uint64_t version_of(struct source *source, const struct read_object *object)
 {
     const struct fact *opened =
@@ -445,7 +445,7 @@ static uint64_t version_of(struct source *source, const struct read_object *obje
     return facts_stored(&source->facts, &row).count;
 }
 
-/* A line without a role is shown with the reader's first one, which a limited key may lack. */
+/* A line without a role shows the reader's first role, which a limited certificate may lack. */
 static void add_roles_of_key(const struct journal_reader *reader, const ProtobufCMessage *request,
     struct read_objects *objects, struct arena *arena)
 {
@@ -477,7 +477,7 @@ const struct read_objects *read_objects_of_answer(const struct journal_reader *r
     const ProtobufCMessage *request, const ProtobufCMessage *reply, struct arena *arena)
 {
     if (request->descriptor == REQUEST(get_diary) && reader->caller_roles == 0) {
-        return NULL; /* Most reads are diaries, so they take the shortest way. */
+        return NULL; /* Most reads are diaries, so they return early. */
     }
     struct read_objects *objects = arena_alloc(arena, sizeof *objects);
     answer_cb add_answer = row_of(request).add_answer;

@@ -1,4 +1,4 @@
-/* Whose data a call gives out, for the access log (node/access_log/).
+/* Finds whose data a call returns, for the access log (node/access_log/).
  *
  * A request names its object by its fields `pupil`, `person`, `page` and `class_id`. Without them
  * its row in calls.def says whether it reads the whole school. Some calls choose the people
@@ -26,15 +26,15 @@ enum { READ_OBJECTS_MAX = 64 };
 struct read_object {
     enum read_object_kind kind;
     uint64_t id;
-    uint64_t reader; /* For whom a front end reads, if the request has no actor. */
-    uint32_t role;   /* The reader's. */
-    /* A read with another version is recorded again within the hour. That of a page or a class
-     * changes when a pupil comes. That of a file's owner is the id of the file. */
+    uint64_t reader; /* The person for whom a front end reads, if the request has no actor. */
+    uint32_t role;   /* The reader's role. */
+    /* A read of another version is logged again even within the same hour. The version of a page or
+     * a class changes when a pupil joins. For a file's owner, the version is the id of the file. */
     uint64_t version;
 };
 
 struct read_objects {
-    uint64_t index; /* The answer is as of this index. 0: the node's applied one. */
+    uint64_t index; /* The answer is as of this index. 0: the node's applied index. */
     size_t count;   /* At least 1. */
     struct read_object at[READ_OBJECTS_MAX];
     struct read_objects *next; /* Adults, notifications and changes may exceed that limit. */
@@ -43,8 +43,8 @@ struct read_objects {
 /* Finds the objects that the request names. request may be NULL. */
 void read_objects_of_request(const ProtobufCMessage *request, struct read_objects *objects);
 
-/* What the answer holds, in the arena. reply is NULL for a stream. Returns NULL if the request says
- * all, and also without memory. */
+/* Returns the objects that the answer has, in the arena. reply is NULL for a stream. Returns NULL
+ * if the request names all of them, and also if there is no memory. */
 const struct read_objects *read_objects_of_answer(const struct journal_reader *reader,
     const ProtobufCMessage *request, const ProtobufCMessage *reply, struct arena *arena);
 

@@ -5,7 +5,7 @@
 
 #define OF(name) ZHURNAL__V1__RENAMED__OF_##name
 
-/* The functions that take it return false where there is no memory. */
+/* The functions that take this struct return false if there is no memory. */
 struct comparison {
     struct source *now;
     struct source then;
@@ -26,7 +26,7 @@ static bool add_if_renamed(struct comparison *c, Zhurnal__V1__Renamed__OfCase of
         return false;
     }
     renamed->of_case = of;
-    renamed->person = id; /* All members of the oneof are ids, at the same place. */
+    renamed->person = id; /* All members of the oneof are ids, and share one place. */
     renamed->signed_name = source_copy(c->now, signed_name);
     renamed->name = name;
     return renamed->signed_name != NULL;
@@ -41,7 +41,7 @@ static bool add_thing(struct comparison *c, Zhurnal__V1__Renamed__OfCase of, uin
         add_if_renamed(c, of, id, signed_name, name_of(c->now, id));
 }
 
-/* Most cards have not changed, and their texts need not be read. A void changes a card too. */
+/* Whether the person's data was changed or voided since the signing. If not, no text is read. */
 static bool has_card_changed(struct comparison *c, uint64_t person)
 {
     const struct fact_list row = facts_with_history(&c->now->facts, ROW_PERSON, person, 0);
@@ -87,7 +87,7 @@ static bool add_persons(struct comparison *c, const struct fact *opened)
     return ok;
 }
 
-/* The owner of a pupil's own page is among its pupils. */
+/* Adds the page's class or group. The owner of a pupil's own page is handled with its pupils. */
 static bool add_owner(struct comparison *c, const struct fact *opened)
 {
     switch (opened->page.owner_kind) {
@@ -129,7 +129,7 @@ uint64_t renamed_last_index(struct source *source, uint64_t person)
                 numbers[k] != 0 ? source_open_part(source, fact, numbers[k]) : said[k];
             if (text != NULL && said[k] != NULL && said[k][0] != '\0' &&
                 strcmp(said[k], text) != 0) {
-                /* A card that was merged into this one comes first, but may be the younger one. */
+                /* The facts of a merged person come first, but may be the newer ones. */
                 const uint64_t end = fact->index > said_at[k] ? fact->index : said_at[k] + 1;
                 index = end > index ? end : index;
             }

@@ -1,4 +1,4 @@
-/* Names that have changed: since a page was signed, and on a person's card.
+/* Finds the names that have changed since a page was signed, or in a person's data.
  *
  * A name is read at both indexes and compared, so corrections, voids and logs of every feature
  * level are covered. Threads: the source's. */

@@ -30,7 +30,7 @@ static Zhurnal__V1__Mark *new_mark(struct source *source, uint8_t kind, uint8_t 
     return mark;
 }
 
-/* The facts of the exceptions follow that of the roll call. */
+/* The facts of absent or late pupils directly follow the fact of the roll call. */
 static void say_exceptions(struct source *source, const struct fact *fact, const struct fact *end,
     Zhurnal__V1__AttendanceTaken *taken)
 {
@@ -118,7 +118,7 @@ static bool tell(struct telling *t, const struct fact *fact, const struct fact *
     }
     event->day = fact->day;
     event->kind_case = (Zhurnal__V1__Event__KindCase)fact->kind;
-    event->mark_set = message; /* All members of the union are such pointers. */
+    event->mark_set = message; /* All members of the union are pointers to messages. */
     quote->event = event;
     quote->ref = source_ref(source, fact);
     told->fact = quote;
@@ -168,7 +168,7 @@ static bool tell_lesson(struct telling *t, struct fact_list list)
     return ok;
 }
 
-/* The first lesson of the page since the journal is kept here. */
+/* Reports the page's first lesson that was recorded in this journal, and not imported. */
 static bool tell_first_lesson(struct telling *t, const struct fact *opened)
 {
     struct facts *facts = &t->source->facts;

@@ -10,7 +10,8 @@
  * Returns false if there is no memory. kept_from is imports_kept_from(). */
 bool roster_marks_add(struct reading *reading, uint32_t kept_from, const struct fact_row *row,
     struct fact_list list, Zhurnal__V1__GetRosterResponse *out, size_t *size);
-/* The same for one fact that refers to the page or class of this row. Its event names only that. */
+/* Like roster_marks_add(), for one fact that refers to this row's page or class. The event in the
+ * answer has only that reference. */
 bool roster_marks_add_reference(struct reading *reading, const struct fact_row *row,
     const struct fact *fact, Zhurnal__V1__GetRosterResponse *out, size_t *size);
 

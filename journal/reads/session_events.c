@@ -9,7 +9,7 @@ struct described_entry {
     struct reading *reading;
     struct source *source;
     uint64_t person, index;
-    Zhurnal__V1__SessionEvent **events; /* Event number 1 is the first. */
+    Zhurnal__V1__SessionEvent **events; /* Event number k is at position k - 1. */
 };
 
 static bool set_kind(struct source *source, Zhurnal__V1__SessionEvent *event, uint32_t kind)
@@ -31,7 +31,6 @@ static bool set_page(struct source *source, Zhurnal__V1__SessionEvent *event, ui
     return event->class_name != NULL && event->subject_name != NULL;
 }
 
-/* NULL: no memory. */
 static Zhurnal__V1__PersonChange *find_change(
     struct source *source, Zhurnal__V1__SessionEvent *event, uint64_t person)
 {
@@ -95,7 +94,6 @@ static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
     return set_page(d->source, event, scope.page);
 }
 
-/* NULL: no memory. */
 static Zhurnal__V1__SessionEvent *begin_event(
     struct source *source, const Zhurnal__V1__Draft *draft, uint32_t k)
 {

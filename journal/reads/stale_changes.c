@@ -80,7 +80,7 @@ static bool is_former_absence(const struct search *s, const struct fact *fact)
     return is_absence(s, fact) && !facts_in_force(s->facts, fact);
 }
 
-/* The entry that has made the substitution, before all its corrections. */
+/* Returns the index of the entry that first made the substitution, before all its corrections. */
 static uint64_t first_index(struct fact_list list, const struct fact *set)
 {
     for (size_t i = list.count; i > 0; i--) {
@@ -92,8 +92,9 @@ static uint64_t first_index(struct fact_list list, const struct fact *set)
     return set->index;
 }
 
-/* Whether the substitution was made for an absence that had some of these days, and that was
- * corrected or voided afterwards. One that began while she was at school has another cause. */
+/* Whether the substitution was made for an absence on some of these days, which was corrected or
+ * voided afterwards. A substitution that began while the teacher was at school has another
+ * cause. */
 static bool has_lost_absence(struct search *s, const struct fact *set, struct day_span days)
 {
     const uint32_t first = set->substitution.from_day;
@@ -140,7 +141,7 @@ static struct day_span days_back(struct search *s, uint64_t person, uint32_t day
     return day_span_common(days, present);
 }
 
-/* Joined groups get their room in the entry of the substitution. */
+/* Adds the change of room that joined groups get in the same entry as the substitution. */
 static bool add_room_of(struct search *s, Zhurnal__V1__Conflict *conflict, const struct fact *set)
 {
     const struct fact_list list =
@@ -183,7 +184,7 @@ static bool is_in_use(const struct search *s, const struct fact *set, uint32_t d
     return is;
 }
 
-/* A substitution of one lesson stays when that lesson is recorded. */
+/* A substitution for one lesson is not stale if the substitute has recorded that lesson. */
 static bool add_substitution(
     struct search *s, Zhurnal__V1__Conflict *conflict, const struct fact *set)
 {
@@ -321,7 +322,7 @@ static Zhurnal__V1__Conflict *conflict_at(
     return conflict;
 }
 
-/* The lesson may be NULL. One that was cancelled or moved away still exists. */
+/* Whether the changed lesson is gone. It may be NULL. A cancelled or moved lesson still exists. */
 static bool is_gone(const struct schedule_lesson *lesson, const struct fact *change)
 {
     if (lesson == NULL || lesson->held != 0 || lesson->hour != NULL) {
@@ -379,7 +380,7 @@ static bool check_page(struct search *s, const struct whole_school_page *page)
     return ok;
 }
 
-/* The teacher's substitutions on this page, and those of their substitutes. */
+/* Checks the substitutions of the page's teachers, and then those of their substitutes. */
 static bool check_substitutions(struct search *s, const struct whole_school_page *page)
 {
     struct page_teachers absent = {0};

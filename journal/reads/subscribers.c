@@ -166,8 +166,8 @@ static bool was_taken_back_to_before(
     return at_ms < fact->recorded_at_ms && subscribers_school_time_ms(facts, at_ms) < school_ms;
 }
 
-/* The day of the digest that the subscriber waits for; 0: he waits for none. It is yesterday if no
- * front end has run since that hour. */
+/* Returns the day of the digest that the subscriber waits for, or 0 if he waits for none. The day
+ * is yesterday if no front end has run since that digest's hour. */
 static uint32_t due_day_of(struct facts *facts, const struct fact *subscription, int64_t school_ms)
 {
     const int64_t hour_ms = (int64_t)subscription->subscription.digest_hour * MS_IN_HOUR;

@@ -1,4 +1,4 @@
-/* Who has subscribed to what concerns a pupil, where it is sent, and whose digest is due. */
+/* Finds the subscribers to news about a pupil, their addresses, and whose digest is due. */
 #ifndef JOURNAL_READS_SUBSCRIBERS_H
 #define JOURNAL_READS_SUBSCRIBERS_H
 
@@ -9,32 +9,32 @@
 
 /* Returns the topics that the subscription gets at once, and those of its digest. */
 unsigned subscribers_all_topics(const struct fact *subscription);
-/* Whether it is by e-mail or for an app. An SMS or a push has no room for homework. */
+/* Whether the subscription is by e-mail or for an app. An SMS or push has no room for homework. */
 bool subscribers_gets_long_texts(const struct fact *subscription);
 bool subscribers_is_named_by(const struct fact *subscription, const Zhurnal__V1__NoticeRef *ref);
 
 /* A copy of the draft, addressed to this subscription. NULL: no memory. */
 Zhurnal__V1__Notice *subscribers_notification(
     struct source *source, const struct fact *subscription, const Zhurnal__V1__Notice *draft);
-/* As much of a homework's text as a subscriber is sent. NULL: no memory. */
+/* Returns the homework's text, shortened for a notification. NULL: no memory. */
 char *subscribers_shorten(struct source *source, const char *text);
 
-/* A subscription that is in force. False ends the search. */
+/* Gets a subscription that is in force. Returning false ends the search. */
 typedef bool (*subscribers_cb)(void *arg, const struct fact *subscription);
 
 /* Calls each() for subscriptions of the pupil and his guardians. False: it returned false. */
 bool subscribers_of_pupil(struct reading *reading, uint64_t pupil, subscribers_cb each, void *arg);
 bool subscribers_person(struct reading *reading, uint64_t person, subscribers_cb each, void *arg);
 
-/* What the school's clocks show at that moment, in milliseconds since 1970. */
+/* Returns that moment in the school's local time, in milliseconds since 1970. */
 int64_t subscribers_school_time_ms(struct facts *facts, int64_t at_ms);
-/* When the next digest of this hour comes after that moment. Both are by the school's clocks. */
+/* Returns the time of this hour's next digest after school_ms. Both are the school's local time. */
 int64_t subscribers_next_digest_ms(int64_t school_ms, uint32_t hour);
-/* The next subscription of a walk through ROW_SUBSCRIPTION that has a digest; NULL: none. */
+/* Returns the next subscription with a digest in a walk through ROW_SUBSCRIPTION, or NULL. */
 const struct fact *subscribers_next_with_digest(struct facts_walk *walk);
 /* Fills in due_digest and its day, if there is one. False: no memory. */
 bool subscribers_put_due_digest(struct source *source, Zhurnal__V1__ListNoticesResponse *reply);
-/* The entry after which the oldest of these digests begins. */
+/* Returns the index of the entry after which the oldest of these digests begins. */
 uint64_t subscribers_digests_start(struct facts *facts, const Zhurnal__V1__DigestProgress *digests);
 
 #endif

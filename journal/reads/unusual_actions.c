@@ -10,7 +10,7 @@
 
 static const int64_t DAY_MS = INT64_C(24) * 3600 * 1000;
 
-/* A row of a dropped id is not shown, but what was done to that id stays in the register. */
+/* Reads the stored row: a dropped id has no shown row, but actions on it must stay listed. */
 static struct fact_list stored(struct source *source, enum fact_row_kind kind, uint64_t id)
 {
     return facts_stored(
@@ -36,7 +36,7 @@ static void give(const struct unusual_search *s, const struct fact *at,
             .other = other});
 }
 
-/* Finds the EntryVoided of the fact, if it is asked for. */
+/* Finds the EntryVoided of the fact, if the search includes that entry. */
 static bool find_void(const struct unusual_search *s, const struct fact *fact, struct fact *at)
 {
     return fact->gone_index != 0 && (s->index == 0 || fact->gone_index == s->index) &&
@@ -44,7 +44,7 @@ static bool find_void(const struct unusual_search *s, const struct fact *fact, s
         source_event(s->source, at)->kind_case == KIND(ENTRY_VOIDED);
 }
 
-/* From now on the facts answer as of this index. Returns the index to go back to. */
+/* Makes the source read as of this index. Returns the previous index, to be restored later. */
 static uint64_t look_at(struct source *source, uint64_t index)
 {
     const uint64_t before = source->facts.as_of;
@@ -122,8 +122,9 @@ static bool was_linked_long_before(struct facts *facts, uint64_t pupil, int64_t 
     return false;
 }
 
-/* `at` may have opened the diary: it is the link, or voids the end of one. The facts of that time
- * are read anew, because a later merge may have made this parent one with a real one. */
+/* Checks whether `at` gave access to a diary: it is a guardian link, or voids the end of one. The
+ * facts are read as of that time, because this parent may since have been merged with a real
+ * one. */
 static void check_opening(
     const struct unusual_search *s, const struct fact *at, const struct fact *link)
 {
@@ -177,7 +178,7 @@ char *unusual_actions_name_at(struct source *source, uint64_t person, uint64_t i
     return name != NULL && name[0] == '\0' ? source_person_name(source, person) : name;
 }
 
-/* Hidden names cannot be compared, and an erasure must not clear the register. */
+/* Hidden names cannot be compared, but an erasure must not remove the action from the list. */
 static void check_renaming(
     const struct unusual_search *s, const struct fact *at, const struct fact *said, uint64_t person)
 {

@@ -27,7 +27,7 @@ struct unusual_action {
 struct unusual_search {
     struct source *source;
     uint32_t since_day;
-    uint64_t index; /* Only this entry; 0: any. */
+    uint64_t index; /* If not 0, only the entry at this index is searched. */
     void (*each)(void *arg, const struct unusual_action *action);
     void *arg;
 };
@@ -35,7 +35,7 @@ struct unusual_search {
 /* Finds the actions about the person's account, cards and name, his parents, and his merges. With
  * person 0, finds those about two-factor sign-in. */
 void unusual_actions_find(const struct unusual_search *search, uint64_t person);
-/* Gives the person's merges alone. */
+/* Finds only the person's merges. */
 void unusual_actions_find_merges(const struct unusual_search *search, uint64_t person);
 
 /* Returns the name as of this index, or a placeholder if it is hidden now. A person who was not

@@ -12,7 +12,7 @@
 #include "journal/reads/calls.h"
 #include "proto/short_names.h"
 
-/* Beyond these, reading all anew is cheaper than finding what has changed. */
+/* Above these limits, reading everything again is cheaper than finding what has changed. */
 enum { SUMMED_ENTRIES_MAX = 1000, SUMMED_CHANGES_MAX = 500, SUMMED_BYTES_MAX = 8 << 20 };
 /* An answer of ListChanges ends with the entry, and with the listener, that reaches one of these.
  */
@@ -24,7 +24,7 @@ struct response {
     struct source *source;
     const Zhurnal__V1__WatchChangesRequest *asked;
     Zhurnal__V1__WatchChangesResponse *reply;
-    uint64_t summed_index; /* Of the entry, where the changes of several are summed up. Else 0. */
+    uint64_t summed_index; /* The current entry, if changes of several are summed up, or 0. */
 };
 
 /* ---- one change ---- */
@@ -56,7 +56,7 @@ static bool wants_all(const struct response *r)
     return r->asked->n_pages == 0 && r->asked->n_pupils == 0;
 }
 
-/* A substitution is about a teacher, but a diary shows it. */
+/* Whether a substitution concerns the pupil. It is about a teacher, but diaries show it. */
 static bool is_substituted(struct response *r, const struct fact *fact, uint64_t pupil)
 {
     const struct event_scope page = {.page = fact->substitution.page};
@@ -92,7 +92,7 @@ static bool add_for_pupils(
     return ok;
 }
 
-/* A family's report of an absence is for the family, the class teacher and the heads. */
+/* Only the family, the class teacher and the heads learn of a family's report of an absence. */
 static bool concerns_pupil(const struct read_rights *access, uint64_t pupil)
 {
     bool found = read_rights_to_anything(access, READ_RIGHTS_CLASS) &&
@@ -103,7 +103,7 @@ static bool concerns_pupil(const struct read_rights *access, uint64_t pupil)
     return found;
 }
 
-/* Other families learn of an answer only if the question has places, which they see. */
+/* Other families learn of an answer only if the question has limited places, which they see. */
 static bool concerns_answer(
     const struct message_reader *actor, const struct read_rights *access, const struct fact *answer)
 {
@@ -122,7 +122,7 @@ static bool concerns_answer(
     return concerns;
 }
 
-/* A message is a change for those who read it. That it was read is one for its author. */
+/* A message is a change for its readers. A read receipt is a change for the message's author. */
 static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t pupil)
 {
     struct message_reader actor = addressees_actor(r->reading);
@@ -145,7 +145,7 @@ static bool concerns_actor(struct response *r, const struct fact *fact, uint64_t
     }
 }
 
-/* Of a request about personal data, or of its answer. */
+/* Whether a request about personal data, or its answer, concerns the actor. */
 static bool concerns_head_or_requester(struct response *r, const struct fact *fact)
 {
     const struct read_rights *access = &r->reading->access;
@@ -192,7 +192,7 @@ static bool add_changes(struct response *r, const struct fact *fact, struct even
     if (is_wanted && may) {
         return add_change(r, fact, 0, about.person);
     }
-    /* A guardian's open screen must drop what his link has shown. */
+    /* When a guardian's link ends, his open screen must remove the child's data. */
     if (changes_stored_lists(r, fact) || (!may && guardians_is_link_of(fact, access->person))) {
         return add_change(r, fact, 0, 0);
     }
@@ -244,10 +244,10 @@ int reads_sum_changes(
     return status_of(reading, ok);
 }
 
-/* ---- for many: the entries are read once ---- */
+/* ---- for many actors: the entries are read once ---- */
 
 struct listed_fact {
-    uint64_t index; /* Of the entry that has recorded or voided the fact. */
+    uint64_t index; /* The entry that has recorded or voided the fact. */
     const struct fact *fact;
     struct event_scope about;
 };
@@ -255,10 +255,10 @@ struct listed_fact {
 struct listing {
     struct reading *reading;
     Zhurnal__V1__ListChangesResponse *reply;
-    uint64_t index; /* Of the entry that is being read. */
+    uint64_t index; /* The entry that is being read. */
     struct listed_fact *facts;
     size_t count, room;
-    size_t change_count; /* In the reply. */
+    size_t change_count; /* The number of changes in the reply. */
 };
 
 /* A callback for recorded_each(). */
@@ -277,7 +277,7 @@ static bool list_fact(void *arg, uint32_t k, const struct fact *fact)
     return l->facts != NULL;
 }
 
-/* Up to the reply's index, which it lowers if the entries are too many. */
+/* Reads the entries up to the reply's index, and lowers that index if they are too many. */
 static bool list_entries(struct listing *l, uint64_t after)
 {
     struct source *source = &l->reading->source;

@@ -6,12 +6,12 @@
 #include "journal/model/reading.h"
 #include <zhurnal/v1/watch.pb-c.h>
 
-/* The changes of the entry at index, which has been applied; none for entries of other schools, and
- * for refused ones. Returns as other calls do. */
+/* Adds the changes of the applied entry at `index`. Refused entries and those of other schools have
+ * none. Returns a status, as other read calls do. */
 int reads_watch_changes(struct reading *reading, const Zhurnal__V1__WatchChangesRequest *request,
     uint64_t index, Zhurnal__V1__WatchChangesResponse *reply);
 
-/* The changes of all entries of the school after this index, each once, for GetAccess. */
+/* Adds the changes of all the school's entries after this index, each once, for GetAccess. */
 int reads_sum_changes(
     struct reading *reading, uint64_t after, Zhurnal__V1__GetAccessResponse *reply);
 

@@ -19,7 +19,7 @@ enum { NEXT_LESSON_DAYS = 21 };
 struct search {
     struct source *source;
     const struct fact *opened; /* The page's PageOpened. */
-    uint64_t pupil;            /* Whose diary it is; 0: it is none. */
+    uint64_t pupil;            /* The pupil whose diary is read, or 0. */
     struct bells bells;        /* It is opened when it is first needed. */
 };
 
@@ -98,8 +98,8 @@ static const struct fact *find_homework(const struct search *s, uint64_t work)
     return homework;
 }
 
-/* Whether find_homework() gives this one. The rules allow only one in force for a work, so that one
- * needs no search. */
+/* Whether find_homework() returns this homework. A work has at most one homework in force, so that
+ * case needs no search. */
 static bool holds_for_its_work(const struct search *s, const struct fact *homework)
 {
     return facts_in_force(&s->source->facts, homework)
@@ -274,8 +274,8 @@ static bool is_shown(
     return is;
 }
 
-/* is_in_days false: it is added only if it was returned. A homework that wants photos no more is
- * added only if the pupil has handed in, so that the family still sees what the school holds. */
+/* If is_in_days is false, the homework is added only if the work was returned. One that no longer
+ * wants photos is added only if the pupil handed in, so the family sees what the school stores. */
 static bool add_to_diary(struct search *s, const struct fact *homework, bool is_in_days,
     Zhurnal__V1__GetDiaryResponse *reply)
 {

@@ -9,7 +9,7 @@
 /* A returned work is shown in the diary for this many days after its homework was given. */
 enum { WORKS_TO_HAND_IN_RETURNED_DAYS = 30 };
 
-/* Sets work_to_hand_in. */
+/* Sets reply->work_to_hand_in for this work. */
 bool works_to_hand_in_of_page(struct source *source, const struct fact *opened, uint64_t work,
     Zhurnal__V1__GetPageResponse *reply);
 
@@ -17,7 +17,7 @@ bool works_to_hand_in_of_page(struct source *source, const struct fact *opened, 
 bool works_to_hand_in_of_diary(struct reading *reading, uint64_t pupil, struct day_span days,
     Zhurnal__V1__GetDiaryResponse *reply);
 
-/* Adds to works_to_check those of this page that it lacks. */
+/* Adds the page's unchecked works to works_to_check, unless that list has this page already. */
 bool works_to_hand_in_waiting(
     struct source *source, const struct fact *opened, Zhurnal__V1__GetTimetableResponse *reply);
 
