@@ -233,7 +233,7 @@ int decision_ask(
 const Zhurnal__V1__YearDecided *decision_last(const Zhurnal__V1__PupilYear *pupil);
 /* Writes, for example, «перевести в 8 класс условно». grade: the pupil's current one; 0: any. */
 void decision_write(struct html *html, Zhurnal__V1__YearDecision decision, uint32_t grade);
-/* These cover the open debts, and the settled ones for which the decision `of` was made. */
+/* Both cover the open debts. If `of` is not NULL, they add the settled ones that it was about. */
 bool decision_has_debts(const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);
 void decision_write_debts(
     struct html *html, const Zhurnal__V1__PupilYear *pupil, const Zhurnal__V1__YearDecided *of);

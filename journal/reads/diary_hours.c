@@ -107,7 +107,7 @@ static bool put_resolved(struct hours *h, const struct schedule_resolved *resolv
 
 /* ---- the hours of a page ---- */
 
-/* A teacher who gives no homework records that too. So with no record, homework may still come. */
+/* A teacher who gives no homework records that as homework. So without any, it may still come. */
 static bool may_give_homework(struct hours *h, const struct schedule_lesson *lesson)
 {
     return lesson->held == 0 ||

@@ -257,7 +257,7 @@ struct lessons {
     struct reading_cut cut;
 };
 
-/* Adds the pupils who were on the page that day, but were enrolled after the roll call. */
+/* Adds the pupils of that day whose enrolment was recorded only after the roll call. */
 static bool add_not_called(
     struct response *r, const struct fact *held, Zhurnal__V1__PageLesson *lesson)
 {

@@ -42,7 +42,7 @@ struct timetable {
     struct reading *reading;
     struct source *source;
     struct day_span days;
-    uint64_t teacher; /* Whose timetable it is; 0: not a teacher's. */
+    uint64_t teacher; /* The teacher whose timetable it is, or 0. */
     bool with_gaps;
     bool is_whole_school;       /* No topics then: they need all lessons of the year. */
     struct planned_works works; /* The works of the page that is being read. */

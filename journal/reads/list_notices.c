@@ -53,7 +53,7 @@ struct response {
     uint64_t page;             /* The page of that fact, or 0. */
     uint64_t origin_index;     /* Where the fact was first recorded, before any correction. */
     bool knows_start;          /* The draft says when its pupil comes to school. */
-    struct fact absence; /* The absence that the fact records or turns into a delay; else zeroed. */
+    struct fact absence; /* The absence that the fact records or changes to "late", or zeros. */
     bool is_reported;    /* Somebody of the family has told the school of that absence. */
     bool is_news;        /* False: the fact is an absence that only an SMS may report. */
 };

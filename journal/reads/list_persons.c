@@ -378,7 +378,7 @@ static bool has_guardian_so_called(struct listing *l, uint64_t pupil)
     return false;
 }
 
-/* Without a surname, only persons with a role on the day match. With one, former ones do too. */
+/* A search by surname also finds persons who have left, and so have no role on the day. */
 static bool is_wanted(struct listing *l, const Zhurnal__V1__Person *person)
 {
     bool has_role = false;
