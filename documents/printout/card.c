@@ -6,9 +6,6 @@
 #include "proto/words/name_order.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
-
-#define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
 
 struct work {
     uint64_t pupil;
@@ -63,7 +60,7 @@ static void write_mark(
     struct html *html, struct work *w, const Zhurnal__V1__Mark *mark, struct html_place place)
 {
     html_mark(html, mark, place);
-    if (mark != NULL && (uint32_t)mark->mark_kind <= MARK(EXEMPT)) {
+    if (mark != NULL && (uint32_t)mark->mark_kind <= MARK_KIND(EXEMPT)) {
         w->signs |= 1U << mark->mark_kind;
     }
 }
@@ -174,7 +171,7 @@ static void write_marks(struct printout *printout, struct work *w)
         write_current(printout, w, i);
     }
     html_begin(html, "p", "key");
-    for (uint32_t kind = MARK(PASSED); kind <= MARK(EXEMPT); kind++) {
+    for (uint32_t kind = MARK_KIND(PASSED); kind <= MARK_KIND(EXEMPT); kind++) {
         const Zhurnal__V1__Mark mark = {.mark_kind = (Zhurnal__V1__MarkKind)kind};
         if ((w->signs >> kind & 1) != 0) {
             html_format(html, "%s%s – %s", before, words_mark(&mark, text),

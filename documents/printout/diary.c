@@ -97,12 +97,12 @@ static void write_marks(struct html *html, const Zhurnal__V1__PageLesson *lesson
 {
     char text[WORDS_SIZE];
     html_begin(html, "td", "got");
-    for (size_t i = 0; i < lesson->n_attendance; i++) {
+    for (size_t i = 0; lesson != NULL && i < lesson->n_attendance; i++) {
         snprintf(text, sizeof text, "%s ",
             words_of(WORDS_ATTENDANCE_CODE, lesson->attendance[i]->code)->printout_short);
         html_put(html, "small", NULL, text);
     }
-    for (size_t i = 0; i < lesson->n_marks; i++) {
+    for (size_t i = 0; lesson != NULL && i < lesson->n_marks; i++) {
         html_text(html, i > 0 ? " " : "");
         html_mark(html, lesson->marks[i]->mark,
             (struct html_place){0, lesson->lesson, lesson->marks[i]->work});
@@ -124,11 +124,7 @@ static void write_line(struct html *html, const struct line *line)
         html_put(html, "em", NULL, held->lesson->comments[i]->text);
     }
     html_end(html, "td");
-    if (held != NULL) {
-        write_marks(html, held->lesson);
-    } else {
-        html_put(html, "td", "got", "");
-    }
+    write_marks(html, held != NULL ? held->lesson : NULL);
     html_end(html, "tr");
 }
 
@@ -302,11 +298,7 @@ static void write_hour(struct html *html, const struct work *w, const Zhurnal__V
         html_end(html, "em");
     }
     html_end(html, "td");
-    if (held != NULL) {
-        write_marks(html, held->lesson);
-    } else {
-        html_put(html, "td", "got", "");
-    }
+    write_marks(html, held != NULL ? held->lesson : NULL);
     html_end(html, "tr");
 }
 

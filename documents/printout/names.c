@@ -3,8 +3,6 @@
 #include "documents/printout/job.h"
 #include "proto/words/name_order.h"
 
-#include <stdlib.h>
-
 static const char *shorten(const char *name, enum name_form form, char out[WORDS_NAME_SIZE])
 {
     return form == NAME_SHORT   ? words_first(name, 2, out)

@@ -6,8 +6,6 @@
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
 
-#define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
-
 static bool is_closed(const struct printout *printout, uint64_t year)
 {
     for (size_t i = 0; i < printout->school->n_facts; i++) {
@@ -39,7 +37,7 @@ const Zhurnal__V1__PeriodLock *signature_find(const struct printout *printout,
     const Zhurnal__V1__GetControlResponse *control, const Zhurnal__V1__PeriodDefined *period)
 {
     const bool ends_by_unlock = printout->level < LEVEL_OF_SIGNATURES ||
-        (period->period_kind == WHOLE_YEAR && !is_closed(printout, period->year));
+        (period->period_kind == PERIOD(YEAR) && !is_closed(printout, period->year));
     for (size_t i = 0; control->n_pages > 0 && i < control->pages[0]->n_locks; i++) {
         const Zhurnal__V1__PeriodLock *lock = control->pages[0]->locks[i];
         if (lock->period == period->period && !(ends_by_unlock && lock->open_to_day != 0)) {
@@ -78,8 +76,8 @@ static const Zhurnal__V1__PeriodLock *find_shown(const struct printout *printout
     }
     const Zhurnal__V1__PeriodDefined *period = event->period_defined;
     const bool has_own = signature_find(printout, control, printout->period) != NULL;
-    const bool is_shown = printout->period->period_kind == WHOLE_YEAR ||
-        (has_own ? period == printout->period : period->period_kind == WHOLE_YEAR);
+    const bool is_shown = printout->period->period_kind == PERIOD(YEAR) ||
+        (has_own ? period == printout->period : period->period_kind == PERIOD(YEAR));
     return is_shown ? signature_find(printout, control, period) : NULL;
 }
 
@@ -95,7 +93,8 @@ bool signature_note(struct printout *printout, const Zhurnal__V1__GetControlResp
             ok = signed_state_note(printout, lock);
             /* The year's signature does not cover its exams. */
             const bool covers = period == printout->period ||
-                (period->period_kind == WHOLE_YEAR && printout->period->period_kind < WHOLE_YEAR);
+                (period->period_kind == PERIOD(YEAR) &&
+                    printout->period->period_kind < PERIOD(YEAR));
             covering = covers ? lock : covering;
         }
     }

@@ -7,8 +7,6 @@
 #include "proto/feature_levels.h"
 #include "proto/short_names.h"
 
-#define WHOLE_YEAR ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR
-
 /* ---- the signatures of a section ---- */
 
 bool signed_state_note(struct printout *printout, const Zhurnal__V1__PeriodLock *lock)
@@ -52,7 +50,7 @@ static bool comes_after_year(const Zhurnal__V1__Event *event)
 {
     return event->kind_case == KIND(YEAR_CLOSED) ||
         (event->kind_case == KIND(PERIOD_DEFINED) &&
-            event->period_defined->period_kind > WHOLE_YEAR);
+            event->period_defined->period_kind > PERIOD(YEAR));
 }
 
 static int take_school(struct printout *printout, const ProtobufCMessage *reply, struct error *err)
@@ -126,7 +124,7 @@ bool signed_state_is_later(
 {
     const Zhurnal__V1__PeriodDefined *period =
         printout_school_find_period(printout, result->period);
-    return period != printout->period && (period == NULL || period->period_kind > WHOLE_YEAR);
+    return period != printout->period && (period == NULL || period->period_kind > PERIOD(YEAR));
 }
 
 static bool has_page(const Zhurnal__V1__GetClassResponse *class, uint64_t page)
