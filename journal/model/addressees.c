@@ -107,7 +107,6 @@ static bool needs_reminder(const struct search *s, const struct question *q, uin
         : messages_receipt(s->reader.facts, q->sent, pupil, s->reader.today) != RECEIPT_READ;
 }
 
-/* A callback of the type recorded_cb. */
 static bool try_reminded(void *arg, uint32_t k, const struct fact *fact)
 {
     struct search *s = arg;

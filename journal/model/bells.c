@@ -105,13 +105,14 @@ static bool counts_on(const struct bells_classes *classes, size_t i, uint32_t da
 
 /* ---- days ---- */
 
-static bool has_grade(const Zhurnal__V1__CalendarDaySet *set, uint32_t grade)
+static bool is_among(const uint32_t *numbers, size_t count, uint32_t wanted)
 {
-    bool has = false;
-    for (size_t i = 0; i < set->n_grades && !has; i++) {
-        has = set->grades[i] == grade;
+    for (size_t i = 0; i < count; i++) {
+        if (numbers[i] == wanted) {
+            return true;
+        }
     }
-    return has;
+    return false;
 }
 
 /* A calendar day applies to a group's page if it is set for the classes of all its pupils. */
@@ -126,7 +127,8 @@ static bool is_day_for(struct bells *bells, const struct bells_event *e, const s
     bool is = classes->count > 0;
     for (size_t i = 0; i < classes->count && is; i++) {
         const struct fact *formed = classes->formed[i];
-        is = !counts_on(classes, i, e->fact->day) || has_grade(set, formed->class_formed.grade) ||
+        is = !counts_on(classes, i, e->fact->day) ||
+            is_among(set->grades, set->n_grades, formed->class_formed.grade) ||
             (!ignores_classes &&
                 numbers_have(set->class_ids, set->n_class_ids, formed->class_formed.class_id));
     }
@@ -176,7 +178,8 @@ static bool is_day_of_pupil(struct bells *bells, const struct bells_event *e, ui
     const struct fact *enrolled = people_enrolment(&bells->source->facts, pupil, e->fact->day);
     return enrolled != NULL &&
         (numbers_have(set->class_ids, set->n_class_ids, enrolled->move.to) ||
-            has_grade(set, source_class_grade(bells->source, enrolled->move.to)));
+            is_among(
+                set->grades, set->n_grades, source_class_grade(bells->source, enrolled->move.to)));
 }
 
 const struct bells_event *bells_day_of_pupil(struct bells *bells, uint64_t pupil, uint32_t day)
@@ -285,16 +288,6 @@ static bool rings_for(const struct bells_event *e, const struct classes_on_day *
     return rings;
 }
 
-static bool rings_on(const Zhurnal__V1__BellScheduleSet *set, uint32_t weekday)
-{
-    for (size_t i = 0; i < set->n_weekdays; i++) {
-        if (set->weekdays[i] == weekday) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* The bells of a class override those of its shift, which override the whole school's. */
 static int rank_of(const struct bells_event *e)
 {
@@ -309,7 +302,9 @@ static const struct bells_event *find_schedule(
     for (size_t i = 0; i < bells->n_events; i++) {
         const struct bells_event *e = bells->events[i];
         if (e->event->kind_case != KIND(BELL_SCHEDULE_SET) || e->fact->day > day ||
-            !rings_on(e->event->bell_schedule_set, weekday) || !rings_for(e, classes)) {
+            !is_among(e->event->bell_schedule_set->weekdays,
+                e->event->bell_schedule_set->n_weekdays, weekday) ||
+            !rings_for(e, classes)) {
             continue;
         }
         if (found == NULL || rank_of(e) > rank_of(found) ||

@@ -1,6 +1,5 @@
 #include "journal/model/debts.h"
 
-#include "journal/facts/people.h"
 #include "journal/rules/marks.h"
 #include "proto/short_names.h"
 

@@ -3,7 +3,6 @@
 #include "journal/entry/form.h"
 #include "journal/model/event_scope.h"
 #include "journal/rules/deadlines.h"
-#include "proto/codec/wire.h"
 #include "proto/short_names.h"
 #include "proto/words/school_history.h"
 

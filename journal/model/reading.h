@@ -79,6 +79,11 @@ struct day_span {
     uint32_t from, to;
 };
 int reading_check_days(struct reading *reading, struct day_span *days);
+static inline bool day_span_has(struct day_span days, uint32_t day)
+{
+    return days.from <= day && day <= days.to;
+}
+
 /* Returns the days that both spans have. If there are none, `from` is after `to`. */
 static inline struct day_span day_span_common(struct day_span a, struct day_span b)
 {

@@ -1,5 +1,6 @@
 #include "journal/model/whole_school.h"
 
+#include "base/numbers.h"
 #include "journal/facts/people.h"
 #include "proto/words/collate.h"
 
@@ -9,12 +10,9 @@
 
 static void add_class(Zhurnal__V1__PageSummary *summary, uint64_t class_id)
 {
-    for (size_t i = 0; i < summary->n_class_ids; i++) {
-        if (summary->class_ids[i] == class_id) {
-            return;
-        }
+    if (!numbers_have(summary->class_ids, summary->n_class_ids, class_id)) {
+        summary->class_ids[summary->n_class_ids++] = class_id;
     }
-    summary->class_ids[summary->n_class_ids++] = class_id;
 }
 
 static bool put_classes(const struct whole_school *school, struct whole_school_page *page)

@@ -44,7 +44,6 @@ static enum part part_of(const struct missed_day *day, const struct fact *absenc
                                                       : SINCE_NEWEST_VERSION;
 }
 
-/* A callback of the type facts_each_cb. */
 static bool collect(void *arg, const struct fact *fact)
 {
     struct missed_day *day = arg;
@@ -73,7 +72,7 @@ static bool is_first(const struct absences *all, const struct fact *absence)
 }
 
 /* Returns the absence that has triggered the day's newest SMS, or NULL. */
-static const struct fact *find_told(const struct absences *all)
+static const struct fact *find_trigger(const struct absences *all)
 {
     const struct fact *told = NULL;
     for (size_t i = 0; i < all->n_at; i++) {
@@ -98,7 +97,7 @@ static bool is_last(const struct absences *all, const struct fact *absence)
 
 /* The first absence may be corrected before a front end has read it. Later ones trigger no SMS, so
  * this returns one in force that has followed it without a gap, or NULL. */
-static const struct fact *find_standing(const struct absences *all, const struct fact *absence)
+static const struct fact *find_in_force(const struct absences *all, const struct fact *absence)
 {
     while (absence != NULL && absence->gone_index != 0) {
         const uint64_t index = absence->gone_index;
@@ -127,7 +126,7 @@ bool absence_sms_find(struct source *source, const struct fact *absence, bool is
     const struct absences *own = &all.parts[part];
     if (ok && part != BEFORE_SUBSCRIPTION &&
         (is_gone ? is_last(own, absence) : is_first(own, absence))) {
-        told = is_gone ? find_told(own) : find_standing(own, absence);
+        told = is_gone ? find_trigger(own) : find_in_force(own, absence);
     }
     *page = told != NULL ? told->attendance.page : 0;
     return ok;

@@ -5,7 +5,6 @@
 #include "journal/facts/merges.h"
 #include "journal/reads/unusual_actions.h"
 #include "proto/feature_levels.h"
-#include "proto/short_names.h"
 
 #include <stdlib.h>
 

@@ -96,7 +96,6 @@ static bool is_of_family(const struct asker *asker, uint64_t pupil)
     return asker->person == pupil;
 }
 
-/* A callback of the type value_cb. */
 static bool add_pupil(void *arg, struct answer_value value)
 {
     const struct asker *asker = arg;
@@ -152,7 +151,6 @@ static void add_if_guardian(struct adding *a, uint64_t person)
     }
 }
 
-/* A callback of the type recorded_cb. */
 static bool add_subject_of_letter(void *arg, uint32_t k, const struct fact *fact)
 {
     (void)k;
@@ -202,7 +200,6 @@ struct noting {
     int64_t recorded_at_ms;
 };
 
-/* A callback for unusual_search.each. */
 static void add_other_of_action(void *arg, const struct unusual_action *action)
 {
     const struct noting *noting = arg;
@@ -245,7 +242,6 @@ static bool may_name_guardian(const char *field)
     return may;
 }
 
-/* A callback of the type value_cb. */
 static bool add_adult(void *arg, struct answer_value value)
 {
     if (value.message != NULL) {

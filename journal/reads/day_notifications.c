@@ -38,7 +38,7 @@ struct response {
 
 /* ---- who is notified of what ---- */
 
-static bool is_told(const struct day_differences *all, const struct day_difference *day,
+static bool is_notified(const struct day_differences *all, const struct day_difference *day,
     const struct fact *subscription)
 {
     const bool changes_frame = day->changes_start || day->changes_end;
@@ -59,10 +59,10 @@ static struct day_difference difference_for(
 {
     struct day_difference day = r->found.days[i];
     const struct day_difference *later = &r->found_later.days[i];
-    if (!is_told(&r->claimed, &day, subscription)) {
+    if (!is_notified(&r->claimed, &day, subscription)) {
         return (struct day_difference){0};
     }
-    if (!r->has_later || !is_told(&r->later, later, subscription)) {
+    if (!r->has_later || !is_notified(&r->later, later, subscription)) {
         return day;
     }
     const bool says_more = (day.changes_start && !later->changes_start) ||
@@ -127,7 +127,6 @@ static bool is_asked_for(const struct response *r, const struct fact *subscripti
         (r->only == NULL || subscribers_is_named_by(subscription, r->only));
 }
 
-/* A callback of the type subscribers_cb. */
 static bool add_notification(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;

@@ -202,7 +202,8 @@ static bool note_day(struct hours *h, struct schedule *schedule, uint32_t day,
 }
 
 /* Calls note_day() for the days before this one, from the last lesson that took place on. */
-static bool look_back(struct hours *h, struct schedule *schedule, uint32_t day, struct left *left)
+static bool note_earlier_days(
+    struct hours *h, struct schedule *schedule, uint32_t day, struct left *left)
 {
     struct schedule_day before[BACK_DAYS];
     const struct schedule_lesson *first = NULL;
@@ -263,7 +264,7 @@ static bool add_enrolment(struct hours *h, const struct page_enrolment *enrolmen
     struct schedule schedule = schedule_of(h, enrolment->opened);
     struct left left = {0};
     uint32_t day = first_day_of(enrolment, from);
-    bool ok = look_back(h, &schedule, day, &left);
+    bool ok = note_earlier_days(h, &schedule, day, &left);
     for (; ok && day <= enrolment->days.to; day = civil_day_add(day, 1)) {
         struct schedule_day lessons;
         ok = schedule_read_day(&schedule, day, &lessons);

@@ -93,7 +93,6 @@ static const struct fact *find_next(const struct response *r, const struct fact 
 
 /* ---- versions ---- */
 
-/* A callback of the type recorded_cb. */
 static bool may_read_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct reading *reading = arg;

@@ -12,8 +12,6 @@
 
 #include <assert.h>
 #include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
 
 /* The state of a GetPage call while it reads its page. */
 struct response {

@@ -79,7 +79,7 @@ static int compare_newest_first(const void *left, const void *right)
 }
 
 /* Sets whether the block is in force, erased or lifted. Returns its newest event, or NULL. */
-static const Zhurnal__V1__Recording *tell_end(
+static const Zhurnal__V1__Recording *put_state(
     struct source *source, const struct fact *block, Zhurnal__V1__Erasure *erasure)
 {
     const struct fact *erasure_record = blocks_erasure_of(&source->facts, block);
@@ -127,7 +127,7 @@ static bool add_erasure(const struct found *found, Zhurnal__V1__ListErasuresResp
         : block->recorded_at_ms;
     erasure->erasable_at_ms =
         blocked_ms < INT64_MAX - BLOCKS_WAIT_MS ? blocked_ms + BLOCKS_WAIT_MS : INT64_MAX;
-    const Zhurnal__V1__Recording *newest = tell_end(source, block, erasure);
+    const Zhurnal__V1__Recording *newest = put_state(source, block, erasure);
     if (newest == NULL) {
         return false;
     }

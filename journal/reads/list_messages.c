@@ -36,7 +36,6 @@ static bool is_listed(const struct message_list *list, const struct fact *fact)
             messages_is_closed_by_fact(&list->actor, fact));
 }
 
-/* A callback of the type messages_row_cb. */
 static bool add_row(void *arg, uint64_t of)
 {
     struct message_list *list = arg;

@@ -22,7 +22,6 @@
 #include "journal/reads/subscribers.h"
 #include "journal/rules/event_table.h"
 #include "journal/rules/imports.h"
-#include "journal/rules/lessons.h"
 #include "proto/short_names.h"
 #include "proto/words/words.h"
 
@@ -406,7 +405,6 @@ static bool has_room(struct response *r, uint64_t person)
     return r->left_out == 0;
 }
 
-/* A callback of the type subscribers_cb. */
 static bool add_notification(void *arg, const struct fact *subscription)
 {
     struct response *r = arg;
@@ -514,7 +512,6 @@ static bool add_homework(struct response *r, const struct fact *fact)
     return ok;
 }
 
-/* A callback of the type addressees_cb. */
 static bool add_reader(void *arg, uint64_t person, uint64_t pupil, bool is_of_work)
 {
     struct response *r = arg;
@@ -655,7 +652,6 @@ static bool add_concerned(struct response *r, const struct fact *fact)
     }
 }
 
-/* A callback of the type recorded_cb. */
 static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct response *r = arg;

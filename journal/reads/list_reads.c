@@ -4,6 +4,7 @@
 #include "journal/facts/merges.h"
 #include "journal/facts/people.h"
 #include "journal/model/pages.h"
+#include "journal/model/recording.h"
 #include "journal/reads/calls.h"
 #include "journal/reads/read_objects.h"
 #include "journal/rules/deadlines.h"
@@ -14,11 +15,6 @@
 #include <stdio.h>
 
 typedef Zhurnal__Peer__V1__ScanReadsRequest scan_filter;
-
-static bool is_operator(const struct journal_reader *reader)
-{
-    return reader->caller->kind == ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_OPERATOR;
-}
 
 static struct fact_list stored(struct source *source, enum fact_row_kind kind, uint64_t id)
 {
@@ -150,7 +146,7 @@ int list_reads_filter(const struct journal_reader *reader,
     struct source source;
     uint64_t school = request->school;
     reading_begin(&reading, reader, &request->base, arena, err);
-    if (!is_operator(reader) &&
+    if (!recording_is_for_operator(reader) &&
         !read_rights_to_report(&reading.access, 1U << ZHURNAL__V1__ROLE__ROLE_HEAD, 0)) {
         return error_set(err, STATUS_DENIED, "only the head of the school may see the access log");
     }
@@ -232,7 +228,7 @@ static int name_reads(const struct journal_reader *reader, void *arg, size_t *si
     struct source source;
     source_init(&source, reader, reply->school, 0, arena);
     reply->index = source_index(&source);
-    if (is_operator(reader)) {
+    if (recording_is_for_operator(reader)) {
         return source_status(&source);
     }
     if (naming->pupil != 0) {

@@ -73,7 +73,7 @@ static char *text_of(struct response *r, const struct fact *fact, uint32_t part)
     return text != NULL ? recording_beginning(r->source, bytes_of_text(text)) : NULL;
 }
 
-static bool tell_answer(
+static bool put_answer(
     struct response *r, const struct fact *answer, Zhurnal__V1__DataRequest *request)
 {
     const Zhurnal__V1__Event *event = source_event(r->source, answer);
@@ -113,7 +113,7 @@ static bool add_request(struct response *r, const struct fact *fact, const struc
     request->act_due_day = days.erasure_due;
     return request->asked != NULL && request->person_name != NULL && request->class_name != NULL &&
         request->requester_name != NULL && request->text != NULL &&
-        (answer == NULL || tell_answer(r, answer, request));
+        (answer == NULL || put_answer(r, answer, request));
 }
 
 /* ---- the blocks of the requests ---- */

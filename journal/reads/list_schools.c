@@ -1,4 +1,5 @@
 /* ListSchools: the id and the name of each school, and whether it is closed. */
+#include "base/numbers.h"
 #include "journal/facts/department.h"
 #include "journal/model/quote.h"
 #include "journal/reads/calls.h"
@@ -46,12 +47,8 @@ static bool add_school(struct source *all, uint64_t id, Zhurnal__V1__ListSchools
 /* An auditor whose certificate names some schools is not shown any other school. */
 static bool is_listed_for(const Zhurnal__V1__Principal *caller, uint64_t id)
 {
-    bool is_listed = caller->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR ||
-        caller->n_schools == 0;
-    for (size_t i = 0; i < caller->n_schools; i++) {
-        is_listed |= caller->schools[i] == id;
-    }
-    return is_listed;
+    return caller->kind != ZHURNAL__V1__PRINCIPAL_KIND__PRINCIPAL_KIND_AUDITOR ||
+        caller->n_schools == 0 || numbers_have(caller->schools, caller->n_schools, id);
 }
 
 int reads_list_schools(struct reading *reading, const void *request, void *reply)

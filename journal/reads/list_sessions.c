@@ -149,7 +149,6 @@ static bool is_asked(const struct session_listing *l, uint64_t index)
         (l->asked->to_index == 0 || index <= l->asked->to_index);
 }
 
-/* A callback for authored_each(). */
 static bool count_entry(void *arg, const struct authored_entry *entry)
 {
     struct session_listing *l = arg;
@@ -250,7 +249,6 @@ static void add_sessions(struct session_listing *l)
 
 /* ---- the call ---- */
 
-/* A callback for authored_each(). */
 static bool add_events(void *arg, const struct authored_entry *entry)
 {
     struct session_listing *l = arg;

@@ -153,7 +153,6 @@ static bool add_family(struct making *m, Zhurnal__V1__Receipts *receipts, uint64
     return SOURCE_ADD(m->source, receipts, unread, pupil);
 }
 
-/* A callback of the type recorded_cb. */
 static bool add_addressees(void *arg, uint32_t k, const struct fact *fact)
 {
     struct making *m = arg;

@@ -158,7 +158,6 @@ static bool add_pupil(struct making *m, uint64_t id, bool may_answer)
 
 /* ---- whose answers the actor sees ---- */
 
-/* A callback of the type recorded_cb. */
 static bool add_addressees(void *arg, uint32_t k, const struct fact *fact)
 {
     struct making *m = arg;

@@ -136,7 +136,6 @@ static void note_conversation(struct search *s, const struct fact *fact)
     }
 }
 
-/* A callback of the type recorded_cb. */
 static bool add_by_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct search *s = arg;

@@ -68,7 +68,6 @@ static bool set_value(
     return true;
 }
 
-/* A callback for recorded_each(). */
 static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct described_entry *d = arg;

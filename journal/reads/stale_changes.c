@@ -51,11 +51,6 @@ static int compare_order(const struct fact *a, const struct fact *b)
                                 : (a->event > b->event) - (a->event < b->event);
 }
 
-static bool has_day(struct day_span days, uint32_t day)
-{
-    return days.from <= day && day <= days.to;
-}
-
 static bool is_for_one_lesson(const struct fact *set)
 {
     return set->substitution.page != 0 && set->slot != 0 &&
@@ -108,7 +103,7 @@ static bool has_lost_absence(struct search *s, const struct fact *set, struct da
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {
         if (is_absence(s, fact)) {
             const struct day_span lost = day_span_common(days, days_away(fact));
-            began_in_absence = began_in_absence || has_day(days_away(fact), first);
+            began_in_absence = began_in_absence || day_span_has(days_away(fact), first);
             has_lost = has_lost ||
                 (is_former_absence(s, fact) && fact->gone_index > made && lost.from <= lost.to);
         }
@@ -212,7 +207,7 @@ static bool add_teacher(struct search *s, uint64_t person, uint32_t day)
     bool ok = conflict->teacher != NULL;
     for (size_t i = 0; ok && i < s->school->n_lessons; i++) {
         const struct whole_school_lesson *lesson = s->school->lessons[i];
-        if (has_day(days, lesson->shown->day) && is_substituted(lesson, person)) {
+        if (day_span_has(days, lesson->shown->day) && is_substituted(lesson, person)) {
             ok = SOURCE_ADD(s->source, conflict, lessons, lesson->shown);
         }
     }
@@ -371,7 +366,7 @@ static bool check_page(struct search *s, const struct whole_school_page *page)
         FOR_EACH_FACT_IN (fact, s->facts, list, KIND(LESSON_CANCELLED), KIND(LESSON_MOVED),
             KIND(LESSON_ROOM_SET)) {
             /* A move is stored under both its days. */
-            if (ok && (fact->day == day || !has_day(asked, fact->day))) {
+            if (ok && (fact->day == day || !day_span_has(asked, fact->day))) {
                 ok = check_change(s, page, fact, fact->day);
             }
         }

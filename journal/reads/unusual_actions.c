@@ -45,7 +45,7 @@ static bool find_void(const struct unusual_search *s, const struct fact *fact, s
 }
 
 /* Makes the source read as of this index. Returns the previous index, to be restored later. */
-static uint64_t look_at(struct source *source, uint64_t index)
+static uint64_t switch_to_index(struct source *source, uint64_t index)
 {
     const uint64_t before = source->facts.as_of;
     source->facts.as_of = index;
@@ -73,9 +73,9 @@ static void find_cards(const struct unusual_search *s, uint64_t id)
         if (!is_asked(s, card)) {
             continue;
         }
-        const uint64_t now = look_at(s->source, card->index - 1);
+        const uint64_t now = switch_to_index(s->source, card->index - 1);
         const bool had_one = cards_in_force(&s->source->facts, id, card->day).issued != NULL;
-        (void)look_at(s->source, now);
+        (void)switch_to_index(s->source, now);
         if (had_one) {
             give(s, card, UNUSUAL(CARD_REPLACED), id, 0);
         }
@@ -99,9 +99,9 @@ static void find_switches(const struct unusual_search *s)
         if (set->kind != KIND(PROTECTION_SET) || set->protection.on || !is_asked(s, set)) {
             continue;
         }
-        const uint64_t now = look_at(s->source, set->index - 1);
+        const uint64_t now = switch_to_index(s->source, set->index - 1);
         const struct protection was = protection_find(&s->source->facts, set->protection.from_day);
-        (void)look_at(s->source, now);
+        (void)switch_to_index(s->source, now);
         if (was.on || was.changes_day != 0) {
             give(s, set, UNUSUAL(PROTECTION_ENDED), 0, 0);
         }
@@ -165,9 +165,9 @@ static void check_link(const struct unusual_search *s, const struct fact *link)
 static char *stated_name_at(
     struct source *source, uint64_t person, uint64_t index, Zhurnal__V1__TextState *state)
 {
-    const uint64_t now = look_at(source, index);
+    const uint64_t now = switch_to_index(source, index);
     char *name = source_stated_name(source, person, state);
-    (void)look_at(source, now);
+    (void)switch_to_index(source, now);
     return name;
 }
 

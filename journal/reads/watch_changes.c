@@ -199,7 +199,6 @@ static bool add_changes(struct response *r, const struct fact *fact, struct even
     return fact->kind != KIND(SUBSTITUTION_SET) || add_for_pupils(r, fact, &about);
 }
 
-/* A callback for recorded_each(). */
 static bool add_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct response *r = arg;
@@ -261,7 +260,6 @@ struct listing {
     size_t change_count; /* The number of changes in the reply. */
 };
 
-/* A callback for recorded_each(). */
 static bool list_fact(void *arg, uint32_t k, const struct fact *fact)
 {
     struct listing *l = arg;

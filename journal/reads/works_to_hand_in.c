@@ -257,15 +257,10 @@ bool works_to_hand_in_waiting(
 
 /* ---- a diary ---- */
 
-static bool is_within(uint32_t day, struct day_span days)
-{
-    return days.from <= day && day <= days.to;
-}
-
 static bool is_shown(
     const Zhurnal__V1__GetDiaryResponse *reply, struct day_span days, const struct fact *homework)
 {
-    bool is = is_within(homework->day, days) || is_within(homework->text.due_day, days);
+    bool is = day_span_has(days, homework->day) || day_span_has(days, homework->text.due_day);
     for (size_t i = 0; i < reply->n_hours && !is; i++) {
         for (size_t k = 0; k < reply->hours[i]->n_carried && !is; k++) {
             is = reply->hours[i]->carried[k]->work == homework->text.work;
@@ -317,7 +312,7 @@ bool works_to_hand_in_of_diary(struct reading *reading, uint64_t pupil, struct d
         FOR_EACH_FACT_WITH_HISTORY (homework,
             facts_with_history(&s.source->facts, ROW_PHOTO_WORKS, s.opened->page.page, 0)) {
             const bool is_in_days = is_shown(reply, days, homework);
-            if (ok && (is_in_days || is_within(homework->day, lately))) {
+            if (ok && (is_in_days || day_span_has(lately, homework->day))) {
                 ok = add_to_diary(&s, homework, is_in_days, reply);
             }
         }
