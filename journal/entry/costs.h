@@ -21,13 +21,13 @@ enum {
     COST_FACT = 88,
     COST_ROW = 96,
     COST_BUCKET = 8,
-    /* Room for rows that are written. */
+    /* The buffers for rows that are written. */
     COST_STORED_ROW = 2,
     COST_STORED_FACT = 99,
     COST_STORED_PLACE = 41,
     COST_STORED_VERDICT = 113,
     COST_STORED_EVENT_VERDICT = 31,
-    /* Means, for final marks. */
+    /* The calculation of means for final marks. */
     COST_TALLY = 32,
     COST_MEANS_SUMS = 40,
     COST_MEANS_PUPIL = 48,
@@ -36,7 +36,7 @@ enum {
     /* From level 10 on: an EntryCorrected as a whole event, and each pupil of its attendance. */
     COST_RESTATED = 256,
     COST_RESTATED_PUPIL = 48,
-    COST_HOMEWORK_PUPIL = 8, /* Each pupil whom its homework names. */
+    COST_HOMEWORK_PUPIL = 8, /* For each pupil whom that correction's homework names. */
     /* The copy of a message that names an id which a merge has dropped, and each item of a list. */
     COST_RENAMED = 128,
     COST_RENAMED_ITEM = 8,

@@ -19,7 +19,7 @@ bool day_field_is_impossible(const ProtobufCFieldDescriptor *field, const struct
         !civil_day_exists((uint32_t)wire->value) && is_day(field);
 }
 
-/* Recursive: how deep messages nest is fixed by the schema. */
+/* This function is recursive. The schema limits how deep messages nest. */
 bool day_fields_have_impossible(const ProtobufCMessageDescriptor *type, struct bytes encoded)
 {
     struct wire_reader reader = wire_reader_of(encoded);

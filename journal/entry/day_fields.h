@@ -9,7 +9,7 @@
 
 bool day_field_is_impossible(const ProtobufCFieldDescriptor *field, const struct wire_field *wire);
 
-/* The same for all fields that `type` knows, also those of the messages within it. */
+/* Checks all fields that `type` knows in the same way, also those of nested messages. */
 bool day_fields_have_impossible(const ProtobufCMessageDescriptor *type, struct bytes encoded);
 
 #endif

@@ -41,7 +41,7 @@ static int status_of(const void *decoded, const struct arena *arena)
 
 /* ---- encoding ---- */
 
-/* The first 16 bytes of SHA-256(key ‖ k u32). So one random key gives salts for all parts. */
+/* A salt is the first 16 bytes of SHA-256(key ‖ k u32), so one random key serves all parts. */
 static void choose_salt(const uint8_t key[ENTRY_SALT_KEY_SIZE], uint32_t k, uint8_t salt[SALT_SIZE])
 {
     uint8_t hash[SHA256_SIZE];
@@ -99,8 +99,8 @@ static ProtobufCBinaryData binary(struct bytes bytes)
     return (ProtobufCBinaryData){.data = (uint8_t *)(uintptr_t)bytes.data, .len = bytes.size};
 }
 
-/* Every node must decode what is logged. The draft was decoded from the same bytes already, within
- * SUBMISSION_ARENA_LIMIT. The principal has the rest. */
+/* Every node must be able to decode the entry. The draft was already decoded within
+ * SUBMISSION_ARENA_LIMIT, so the principal must fit into the rest of ENTRY_ARENA_LIMIT. */
 static int check_principal(struct bytes payload)
 {
     struct arena arena;
@@ -186,7 +186,7 @@ bool entry_is_of_level_1(struct bytes payload)
     return wire_scalar(payload, FIELD_LEVEL, 1) <= 1;
 }
 
-/* False: the payload has not exactly one draft and one principal. */
+/* Returns false unless the payload has exactly one draft and one principal. */
 static bool split(struct entry *entry, struct bytes *principal)
 {
     struct wire_reader reader = wire_reader_of(entry->payload);
@@ -294,7 +294,7 @@ struct sealed_part {
     uint64_t basis;
     struct bytes salt;
     struct bytes text;
-    struct bytes hash; /* Only of an erased part. */
+    struct bytes hash; /* Only an erased part has this hash. */
 };
 
 /* The salt and the text of a part; empty if it is encrypted or malformed. */
@@ -314,8 +314,7 @@ static struct bytes salted_text(struct bytes sealed)
     return alg == ALG_CLEAR && data.size >= SALT_SIZE ? data : bytes_of("", 0);
 }
 
-/* The next part; false at the end. salt and text are empty if the part is encrypted or malformed.
- */
+/* Reads the next part, or returns false. An encrypted or malformed part has no salt or text. */
 static bool next_part(struct wire_reader *reader, struct sealed_part *part)
 {
     struct wire_field field;

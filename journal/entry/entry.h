@@ -13,7 +13,7 @@ enum {
 
 struct frozen_type;
 
-/* What the leader adds. */
+/* The fields that the leader adds to a draft. */
 struct entry_stamp {
     int64_t recorded_at_ms;
     const Zhurnal__V1__Principal *principal;
@@ -22,12 +22,12 @@ struct entry_stamp {
     uint32_t level;
     uint32_t clock_epoch;
     bool clock_untrusted;
-    /* Random bytes, fresh for each entry. Salts are made of them for parts that came without. */
+    /* Fresh random bytes for each entry. Parts without a salt get one that is made from them. */
     uint8_t salt_key[ENTRY_SALT_KEY_SIZE];
 };
 
-/* The submission was parsed within SUBMISSION_ARENA_LIMIT. The caller frees *payload. STATUS_OK,
- * STATUS_TOO_LARGE if it would decode to more than ENTRY_ARENA_LIMIT, or STATUS_NO_MEMORY. */
+/* Encodes a submission that was parsed within SUBMISSION_ARENA_LIMIT. The caller frees *payload.
+ * Fails with STATUS_NO_MEMORY, or STATUS_TOO_LARGE if decoding would exceed ENTRY_ARENA_LIMIT. */
 int entry_encode(const struct submission *submission, const struct entry_stamp *stamp,
     uint8_t **payload, size_t *size);
 
@@ -56,8 +56,8 @@ struct entry {
  * STATUS_MALFORMED, STATUS_TOO_LARGE when the arena reaches its limit, or STATUS_NO_MEMORY. */
 int entry_decode(struct bytes payload, struct arena *arena, struct entry *entry);
 
-/* The same for the validator: as one feature level knows the messages, and by their frozen sizes
- * (levels.h). */
+/* entry_decode_as() is entry_decode() for the validator. It decodes only the fields that one
+ * feature level knows, and counts the messages by their frozen sizes (levels.h). */
 struct entry_types {
     const struct frozen_type *draft, *principal;
     uint32_t level;
@@ -69,8 +69,8 @@ struct tree_head;
 
 /* The hash that identifies a repeated draft. It covers the draft's field, with tag and size. */
 void entry_hash_draft(struct bytes draft, uint8_t hash[SHA256_SIZE]);
-/* That hash, and the SHA-256 of the payload. A payload begins with its draft, so these bytes are
- * hashed once for both, and for the leaf of the school's tree, which goes on from *head. */
+/* Computes entry_hash_draft() and the SHA-256 of the payload. A payload begins with its draft, so
+ * the draft is hashed only once. The leaf of the school's tree continues from *head. */
 void entry_hash(const struct entry *entry, uint8_t of_draft[SHA256_SIZE],
     uint8_t of_payload[SHA256_SIZE], struct tree_head *head);
 
@@ -84,10 +84,10 @@ bool entry_same(const struct submission *submission, struct bytes payload);
 bool entry_has_parts(struct bytes payload);
 /* True if the part is not marked as clear text. Nodes write such a part only to erase it. */
 bool entry_lacks_text(struct bytes sealed);
-/* How many such parts the entry has. */
+/* Returns for how many parts of the entry entry_lacks_text() is true. */
 size_t entry_count_lacking(struct bytes payload);
-/* All parts, borrowed from payload. Part number 1 is the first. The list is in the arena; NULL: the
- * arena is full. entry_parts() gives their texts at once. */
+/* Returns all personal parts, borrowed from payload. Part number 1 is the first. The list is in the
+ * arena, or NULL if the arena is full. entry_parts() returns their texts instead. */
 struct bytes *entry_sealed(struct bytes payload, struct arena *arena, size_t *count);
 struct bytes *entry_parts(struct bytes payload, struct arena *arena, size_t *count);
 /* The text of a part; an encrypted one is empty. */

@@ -11,22 +11,22 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-/* The schema fixes how deep messages nest, and guard_check() how deep they may. */
+/* The schema and guard_check() both limit how deep messages nest. */
 enum { PATH_STEPS_MAX = GUARD_DEPTH_MAX + 2 };
 
 struct step {
     const char *name;
-    size_t number; /* Of the element, from 1; 0: the field is no list. */
+    size_t number; /* The position in a list, from 1. 0: the field is not a list. */
 };
 
 struct form {
     struct submission *submission;
     struct error *err;
-    bool *named; /* For each part: an event names it. */
+    bool *named; /* For each part, whether an event names it. */
     /* The path from the draft to the current field. It is turned into text only for a refusal. */
     struct step path[PATH_STEPS_MAX];
     size_t depth;
-    /* Of the event that is checked now. */
+    /* The persons whom the current event names. */
     uint64_t *persons;
     size_t person_count;
     /* The event refers to another event, or is a remark on a page. So a text may be about a person
@@ -37,7 +37,7 @@ struct form {
 
 /* ---- the contract ---- */
 
-/* Fields that may be left out, or 0. All others are needed. */
+/* The fields that may be left out, or be 0. All other fields are required. */
 static const struct {
     const char *message, *field;
 } optional[] = {
@@ -110,7 +110,7 @@ static const void *place_of(const ProtobufCMessage *message, const ProtobufCFiel
     return (const uint8_t *)message + field->offset;
 }
 
-/* The number of elements of a list; the number of the chosen field of a oneof. */
+/* Returns the length of a list, or the number of the field that is set in a oneof. */
 static size_t quantifier_of(const ProtobufCMessage *message, const ProtobufCFieldDescriptor *field)
 {
     const uint8_t *place = (const uint8_t *)message + field->quantifier_offset;
@@ -255,7 +255,7 @@ static int check_mark(struct form *form, const Zhurnal__V1__Mark *mark)
     return STATUS_OK;
 }
 
-/* Recursive: how deep messages nest is fixed by the schema. */
+/* This function is recursive. The schema limits how deep messages nest. */
 static int check_message(struct form *form, const ProtobufCMessage *message)
 {
     const ProtobufCMessageDescriptor *type = message->descriptor;
@@ -273,8 +273,8 @@ static int check_message(struct form *form, const ProtobufCMessage *message)
 
 /* ---- parts ---- */
 
-/* A reason may be about nobody, and a message or a request is often not about those whom it
- * names: the subject is then the actor. */
+/* Whether the subject of this part may be the actor. A reason may be about nobody, and a message or
+ * a request is often not about the persons whom it names. */
 static bool is_from_actor(const struct form *form, const ProtobufCFieldDescriptor *field)
 {
     const ProtobufCMessageDescriptor *asked = &zhurnal__v1__data_requested__descriptor;
@@ -342,7 +342,7 @@ static int check_parts_of_list(
     return status;
 }
 
-/* The parts that the message names, and those in its lists. */
+/* Checks the parts that the message names, and those that the items of its lists name. */
 static int check_parts(struct form *form, const ProtobufCMessage *message)
 {
     const ProtobufCMessageDescriptor *type = message->descriptor;

@@ -23,10 +23,10 @@ int form_check(struct submission *submission, struct arena *arena, struct error 
 bool form_names_a_person(const ProtobufCFieldDescriptor *field);
 /* Whether this field of the type uint32 holds the number of a part. */
 bool form_names_a_part(const ProtobufCFieldDescriptor *field);
-/* Whether that part is a phone number. It is recorded beside names, but counts as a contact. */
+/* Whether the field names a phone number. It is recorded beside names, but counts as a contact. */
 bool form_names_a_phone(const ProtobufCFieldDescriptor *field);
 
-/* Gives each part that the message names, at any depth, with the message and field that name it. */
+/* Calls each() for every part that the message names, at any depth, with the naming field. */
 typedef void (*form_part_cb)(void *arg, const ProtobufCMessage *message,
     const ProtobufCFieldDescriptor *field, uint32_t part);
 void form_each_part(const ProtobufCMessage *message, form_part_cb each, void *arg);

@@ -2,7 +2,7 @@
 
 #include "proto/proof/erased.h"
 
-/* Inner nodes begin with 0x01. So no leaf can pass for an inner node. */
+/* Inner nodes of the tree begin with 0x01, so a leaf cannot be mistaken for an inner node. */
 static const uint8_t leaf_prefix = 0x00;
 
 void leaf_of_hashes(uint32_t group, const struct record *record,

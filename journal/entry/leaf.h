@@ -15,7 +15,7 @@
  */
 void leaf_hash(uint32_t group, const struct record *record, const uint8_t verdict_hash[SHA256_SIZE],
     uint8_t leaf[SHA256_SIZE]);
-/* The same for a caller that has hashed the payload. */
+/* Does what leaf_hash() does, for a caller that has already hashed the payload. */
 void leaf_of_hashes(uint32_t group, const struct record *record,
     const uint8_t payload_hash[SHA256_SIZE], const uint8_t verdict_hash[SHA256_SIZE],
     uint8_t leaf[SHA256_SIZE]);

@@ -8,16 +8,16 @@
 
 #include <stdbool.h>
 
-/* Both point into the event. */
+/* The two fields in which an event may have one text. Both pointers point into the event. */
 struct lesson_text {
     char **in_draft;
     uint32_t *part; /* NULL for an EntryCorrected, which has none. */
 };
 
-/* The event's text number i, from 0. It may be empty. False: the event has no more. */
+/* Finds the event's text number i, from 0, which may be empty. False: the event has no more. */
 bool lesson_texts_at(const Zhurnal__V1__Event *event, size_t i, struct lesson_text *text);
 
-/* Whether an event of this kind may have such texts. */
+/* Whether an event of this kind may have lesson texts. */
 bool lesson_texts_are_in(uint32_t kind);
 
 /* How many texts are in the draft, and how many in parts. */

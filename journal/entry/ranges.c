@@ -68,20 +68,20 @@ struct field_check {
      * empty, a message is missing, or a number is small enough. */
     size_t offset;
     uint64_t limit;
-    bool is_flat; /* A single message that has only number_checks, as a Mark. */
+    bool is_flat; /* The field is one message with only number_checks, such as a Mark. */
     const ProtobufCFieldDescriptor *field;
     const struct field_range *range;
     const struct checks *inner;
 };
 
-/* Of one type of message. */
+/* All checks for one type of message. */
 struct checks {
     struct number_check *numbers, *numbers_end;
     struct field_check *fields, *fields_end;
 };
 
 struct ranges {
-    struct checks of_event; /* Without its kinds. */
+    struct checks of_event; /* The checks of Event's own fields, without its kinds. */
     struct checks of_kind[];
 };
 
@@ -108,7 +108,7 @@ static void add_field(struct checks *checks, struct field_check check)
         check.offset = field->offset;
         check.limit = (uint64_t)check.range->highest;
     } else {
-        check.offset = offsetof(ProtobufCMessage, descriptor); /* It is never NULL. */
+        check.offset = offsetof(ProtobufCMessage, descriptor); /* A descriptor is never NULL. */
     }
     *checks->fields_end++ = check;
 }
@@ -131,8 +131,8 @@ static void add_range(
     }
 }
 
-/* For the first `count` fields of the type. False: no memory. Recursive: how deep messages nest is
- * fixed by the schema. */
+/* Makes the checks for the first `count` fields of the type. Returns false if memory is lacking.
+ * The function is recursive, and the schema limits how deep messages nest. */
 static bool make_checks(struct checks *checks, const ProtobufCMessageDescriptor *type,
     unsigned count, uint32_t level, struct arena *arena)
 {
@@ -229,7 +229,7 @@ static inline uint64_t check_message(const struct checks *checks, const void *me
     return path != 0 ? path : check_numbers(checks, message);
 }
 
-/* Few events get here, and the others are quicker if it is not inlined. */
+/* Few events need this function, and the other events are checked faster if it is not inlined. */
 __attribute__((noinline)) static uint64_t check_field(
     const struct field_check *check, const ProtobufCMessage *message)
 {

@@ -22,9 +22,9 @@ struct field_range {
     const char *fields;
 };
 
-/* Whether the field needs a row. Messages, texts, flags and ids need none. */
+/* Whether the field needs a row in ranges.def. Messages, texts, flags and ids need none. */
 bool ranges_apply_to(const ProtobufCFieldDescriptor *field);
-/* NULL: no row up to this level lists the field. */
+/* Returns the field's range at this level, or NULL if no row up to this level lists the field. */
 const struct field_range *ranges_find(
     const ProtobufCMessageDescriptor *type, const ProtobufCFieldDescriptor *field, uint32_t level);
 
@@ -34,9 +34,8 @@ struct ranges;
 const struct ranges *ranges_make(
     const ProtobufCMessageDescriptor *draft, uint32_t level, struct arena *arena);
 
-/* 0 if all values of the event are in their ranges. Otherwise the path of a field that is not:
- * the numbers of the fields that lead to it from Event, 16 bits each, with the first in the lowest.
- */
+/* Returns 0 if all values of the event are in their ranges. Otherwise returns the path of a bad
+ * field: the field numbers that lead to it from Event, 16 bits each, the first in the lowest. */
 uint64_t ranges_check(const struct ranges *ranges, const Zhurnal__V1__Event *event);
 
 /* Writes a path with names, such as "mark_set.mark.number", and returns the newest range of its

@@ -72,7 +72,7 @@ static int check_value(const ProtobufCMessageDescriptor *type,
     return STATUS_OK;
 }
 
-/* Recursive. The draft has been decoded, and the decoder limits how deep messages nest. */
+/* This function is recursive. The draft was decoded, and the decoder limits the depth. */
 static int check_values(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct error *err)
 {
@@ -82,7 +82,7 @@ static int check_values(
     while (status == STATUS_OK && wire_next(&reader, &wire)) {
         const ProtobufCFieldDescriptor *field = decode_find_field(type, wire.number);
         if (field == NULL) {
-            continue; /* From a newer schema. */
+            continue; /* The field is from a newer schema. */
         }
         if (field->type != PROTOBUF_C_TYPE_MESSAGE) {
             status = check_value(type, field, &wire, err);
@@ -95,7 +95,7 @@ static int check_values(
 
 /* ---- the request's fields ---- */
 
-/* The length of a list that a correction copies; 0 where the event has none. */
+/* Returns the length of the event's list of pupils, which a correction copies, or 0. */
 static size_t pupils_of(const Zhurnal__V1__Event *event)
 {
     switch ((int)event->kind_case) {
@@ -129,7 +129,7 @@ int submission_check_draft(const Zhurnal__V1__Draft *draft, struct error *err)
     return STATUS_OK;
 }
 
-/* Recursive: how deep messages nest is fixed by the schema. Stops above the limit. */
+/* Counts recursively, and stops above SUBMISSION_FIELDS_MAX. The schema limits the depth. */
 static size_t count_fields(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, size_t count)
 {
@@ -227,7 +227,7 @@ static int take_field(const struct wire_field *field, struct arena *arena,
             : error_set(err, STATUS_INVALID,
                   "AppendRequest.session is not an id: send a fixed64 in 1 … 2^53 - 1, or none");
     default:
-        return STATUS_OK; /* The draft, which is taken already, or a field of a newer schema. */
+        return STATUS_OK; /* The draft was already read, and newer fields are skipped. */
     }
 }
 

@@ -16,11 +16,11 @@ enum {
     SUBMISSION_EVENTS_MAX = 1000,
     SUBMISSION_PARTS_MAX = 4000,         /* Enough to register 1,000 persons. */
     SUBMISSION_LESSON_PUPILS_MAX = 1000, /* The largest class has 40. */
-    /* Fields of a request, with those of all messages in it. An event of a busy lesson has 200. A
-     * field of two bytes can take 200 in memory, so without this limit a small request could stop
-     * the event loop for a long time. */
+    /* The most fields in a request, with those of nested messages. An event of a busy lesson has
+     * 200. A field of two bytes can take 200 bytes of memory, so without this limit a small request
+     * could stop the event loop for a long time. */
     SUBMISSION_FIELDS_MAX = 50000,
-    SUBMISSION_ARENA_LIMIT = 24 << 20, /* For submission_parse(). */
+    SUBMISSION_ARENA_LIMIT = 24 << 20, /* The arena's limit for submission_parse(). */
     SUBMISSION_FIELD_SIZE = 128,
     ENTRY_ID_SIZE = 16,
     SALT_SIZE = 16,
@@ -48,7 +48,7 @@ struct submission {
 int submission_parse(
     struct bytes raw, struct arena *arena, struct submission *submission, struct error *err);
 
-/* The same without the checks of form.h. Old entries in the log may fail those checks. */
+/* Does what submission_parse() does, without the checks of form.h, which old entries may fail. */
 int submission_decode(
     struct bytes raw, struct arena *arena, struct submission *submission, struct error *err);
 
