@@ -21,21 +21,21 @@ enum {
 
 /* The entry that is asked about, and the blocks that count for it. */
 struct question {
-    struct facts *schools; /* One; for an entry of school 0, all that have blocks. */
+    struct facts *schools; /* The entry's school; for school 0, all schools with blocks. */
     size_t school_count;
     const struct coverage_trial *trial; /* NULL: none. */
     uint64_t index;
     struct bytes entry_id;
-    bool needs_level_12; /* Older blocks do not count. */
+    bool needs_level_12; /* Blocks from below level 12 do not count. */
     uint64_t seen; /* A block that was voided after this index counts. 0: no voided one does. */
 };
 
 /* What covers a text. Each member is an enum coverage. */
 struct cover {
-    uint8_t recorded;   /* By the recorded blocks and erasure records. */
-    uint8_t with_trial; /* If the trial is erased too. */
+    uint8_t recorded;   /* The result by the recorded blocks and erasure records. */
+    uint8_t with_trial; /* The result if the trial's block is erased too. */
     uint8_t by_trial;   /* Whether the trial covers the text for anybody. */
-    uint8_t missed;     /* Whether it would, if it were of level 12. */
+    uint8_t missed;     /* Whether the trial would cover the text, if it were of level 12. */
 };
 
 static const struct cover no_use = {COVERAGE_ERASED, COVERAGE_ERASED, COVERAGE_OPEN, COVERAGE_OPEN};
@@ -66,8 +66,8 @@ static struct cover both(struct cover a, struct cover b)
 
 /* ---- the rule ---- */
 
-/* A block of all texts before an index leaves passwords alone. It would lock out the whole school,
- * and the head who could void it. */
+/* A block of all texts before an index does not cover passwords. Otherwise it would lock out the
+ * whole school, and also the head, who could void the block. */
 static bool covers(
     const struct question *q, const struct fact *block, const struct text_use *use, uint64_t person)
 {
@@ -132,8 +132,8 @@ static struct cover for_person(
     return cover;
 }
 
-/* A name or a contact belongs to the person of its event, whatever subject a client has given it:
- * no block of one person may take the name of another. */
+/* A name or a contact belongs to the person of its event, whatever subject a client has given it.
+ * So a block for one person can never hide the name of another. */
 static struct cover for_use(const struct question *q, const struct text_use *use, uint64_t subject)
 {
     struct cover cover = no_use;
@@ -156,7 +156,7 @@ static struct cover for_use(const struct question *q, const struct text_use *use
     return cover;
 }
 
-/* A part that no event names. */
+/* The use that is assumed for a part that no event names. */
 static const struct text_use stray = {.category = CATEGORY(NOTE)};
 
 /* ---- entries ---- */
@@ -173,8 +173,8 @@ static bool has_block_after(struct facts *facts, uint64_t index)
     return newest != NULL && newest->index > index;
 }
 
-/* An event that does not decode names no part. It gets an arena of its own, because one answer may
- * ask about thousands of events. */
+/* An event that does not decode names no part. Each event is decoded in a separate arena, because
+ * one answer may ask about thousands of events. */
 static void each_use(struct text_event *of, struct bytes encoded, text_use_cb each, void *arg)
 {
     struct arena arena;
@@ -302,7 +302,7 @@ struct one_record {
     struct journal *journal;
     struct arena *arena;
     struct question question;
-    struct facts own; /* Of the entry's school. */
+    struct facts own; /* The facts of the entry's school. */
     struct bytes payload, draft;
     struct bytes *sealed;
     size_t count;
@@ -346,7 +346,7 @@ static bool is_refused(struct one_record *r)
         verdict.outcome == VERDICT_REFUSED;
 }
 
-/* False: nothing can cover a part of this record. */
+/* Returns false if no block or erasure record can cover a part of this record. */
 static bool open_record(struct one_record *r, const struct record *record)
 {
     struct question *q = &r->question;

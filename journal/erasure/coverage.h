@@ -28,24 +28,24 @@ enum coverage {
 
 /* ---- for readers: `facts` are those of the entry's school, and their arena is used ---- */
 
-/* False if the school has never had a block. Then every text is open. It reads one row, once. */
+/* Returns false if the school has never had a block: then no text is hidden. Reads one row once. */
 bool coverage_has_blocks(struct facts *facts);
 
 /* A part, as one event names it. */
 struct coverage_text {
-    uint64_t index;       /* Of the entry. */
-    struct bytes payload; /* Of the entry. */
-    uint32_t offset;      /* Of the event in the payload: fact.offset. */
-    uint32_t part;        /* Its number, from 1. */
+    uint64_t index;       /* The entry's index. */
+    struct bytes payload; /* The entry's payload. */
+    uint32_t offset;      /* The event's offset in the payload, as in fact.offset. */
+    uint32_t part;        /* The part's number, from 1. */
     struct bytes sealed;  /* The part itself, from entry_sealed(). */
 };
 
-/* Show the text only if this is COVERAGE_OPEN. */
+/* Returns what covers the text. Show the text only if the result is COVERAGE_OPEN. */
 enum coverage coverage_of_text(
     struct journal *journal, struct facts *facts, const struct coverage_text *text);
 
-/* The same for a part that no event names: it counts as a note about
- * this person in the entry at `index`. entry_id has ENTRY_ID_SIZE bytes. */
+/* Returns what covers a part that no event names. Such a part counts as a note about this person in
+ * the entry at `index`. entry_id has ENTRY_ID_SIZE bytes. */
 enum coverage coverage_of_note(
     struct facts *facts, uint64_t person, uint64_t index, struct bytes entry_id);
 
@@ -65,17 +65,17 @@ struct coverage_erasure coverage_erasure_after(
 struct coverage_parts {
     size_t count;       /* 0: all parts are open, or there are none. */
     const uint8_t *at;  /* An enum coverage for each part; part 1 is at[0]. In the arena. */
-    enum coverage most; /* The highest of them. */
+    enum coverage most; /* The highest value in `at`. */
 };
 
-/* What covers each part of the record. It may be of any kind, and need not be applied yet. A record
- * without parts costs one pass over its fields. The arena needs JOURNAL_ARENA_LIMIT; reset it after
- * each record. Returns the status of txn. */
+/* Finds what covers each part of the record. The record may be of any kind, and need not be applied
+ * yet. A record without parts costs one pass over its fields. The arena needs JOURNAL_ARENA_LIMIT;
+ * reset it after each record. Returns the status of txn. */
 int coverage_of_record(struct txn *txn, struct journal *journal, const struct record *record,
     struct arena *arena, struct coverage_parts *parts);
 
-/* The same for a node that has applied the log at least up to `seen`: a block that was voided after
- * that index counts too. */
+/* Does what coverage_of_record() does, for a record from a node that has applied the log at least
+ * up to `seen`. A block that was voided after that index counts too. */
 int coverage_of_record_since(struct txn *txn, struct journal *journal, const struct record *record,
     uint64_t seen, struct arena *arena, struct coverage_parts *parts);
 
@@ -97,14 +97,14 @@ struct coverage_trial {
 struct coverage_tried {
     bool is_covered;  /* The block covers the part for at least one of those whom it serves. */
     bool is_erased;   /* The block's erasure record removes the part. */
-    bool is_missed;   /* The block would cover it, if it were of level 12. */
+    bool is_missed;   /* A block of level 12 would cover the part. */
     uint8_t before;   /* Its enum coverage before that erasure record. */
     uint8_t category; /* A zhurnal.v1.TextCategory. */
-    uint16_t kind;    /* Of an event that names the part; 0: none does. */
+    uint16_t kind;    /* The kind of an event that names the part. 0: no event does. */
 };
 
-/* The record must be of the block's school, or of school 0. Returns the number of its parts, or 0.
- * *parts is in the arena. */
+/* Finds which parts of the record the trial's block covers. The record must be of the block's
+ * school, or of school 0. Returns the number of its parts, or 0. *parts is in the arena. */
 size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
     const struct record *record, struct arena *arena, const struct coverage_tried **parts);
 
@@ -112,20 +112,20 @@ size_t coverage_try(struct txn *txn, const struct coverage_trial *trial,
  *
  * These count as notes about those pupils. A block hides them, but no erasure changes a draft. */
 
-/* The event is one of the entry at `index`, with its ids as they were recorded. */
+/* Returns what covers those texts. Pass an event of the entry at `index`, with its recorded ids. */
 enum coverage coverage_of_draft(struct journal *journal, struct facts *facts, uint64_t index,
     struct bytes payload, const Zhurnal__V1__Event *event);
 
 struct coverage_draft {
     uint32_t event; /* Its number, from 1. */
     uint32_t texts;
-    bool is_covered; /* The trial covers them for at least one of their pupils. */
-    bool is_hidden;  /* Blocks cover them for all. The trial counts as one. */
+    bool is_covered; /* The trial's block covers the texts for at least one of their pupils. */
+    bool is_hidden;  /* Blocks, with the trial's, cover the texts for all their pupils. */
 };
 typedef void (*coverage_draft_cb)(void *arg, const struct coverage_draft *found);
 
-/* Gives each event of the record that has such texts, covered or not. The trial's block may be
- * empty. The arena needs JOURNAL_ARENA_LIMIT. */
+/* Calls each() for every event of the record that has texts for single pupils in its draft, covered
+ * or not. The trial's block may be empty. The arena needs JOURNAL_ARENA_LIMIT. */
 void coverage_each_draft(struct txn *txn, const struct coverage_trial *trial,
     const struct record *record, struct arena *arena, coverage_draft_cb each, void *arg);
 

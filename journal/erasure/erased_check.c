@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* In the file it is followed by the numbers of the parts that lack their text, then by those
- * of the withheld ones, and by the bare payload. */
+/* The header of a saved record. In the file it is followed by the numbers of the parts that lack
+ * their text, then by those of the withheld parts, and by the bare payload. */
 struct set_aside {
     uint64_t index, part_count, withheld_count, payload_size;
 };
@@ -37,7 +37,7 @@ struct lacking {
     size_t count;
 };
 
-/* STATUS_CORRUPT: a part that is called withheld has its text, or is not there. */
+/* Returns STATUS_CORRUPT if a part that is listed as withheld has its text, or does not exist. */
 static int find_lacking(struct bytes payload, const struct erased_withheld *withheld,
     struct arena *arena, struct lacking *lacking)
 {

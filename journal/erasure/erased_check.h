@@ -14,17 +14,17 @@
 
 #include <stdio.h>
 
-/* What a running node has taken out of a record only for sending it, because a block covers it. */
+/* The parts that a running node has left out only when sending a record, as a block covers them. */
 struct erased_withheld {
     const uint32_t *parts; /* In ascending order. */
     size_t count;
-    bool is_stored_whole; /* The node's own record has not the kind "erased". */
+    bool is_stored_whole; /* The node's own record is not of the kind "erased". */
 };
 
 struct erased_findings {
     uint64_t records, parts; /* Records and parts that lack a text. */
     uint64_t uncovered;      /* How many of these parts no erasure record covers. */
-    uint64_t index;          /* The first of those. */
+    uint64_t index;          /* The entry of the first uncovered part. */
     uint32_t part;
     struct {
         uint64_t count, index; /* Withheld parts that no block covers, and the first of them. */
@@ -32,17 +32,17 @@ struct erased_findings {
     } unblocked;
 };
 
-/* Zero it, and set `directory`, which is borrowed. */
+/* Zero this struct before use, and set `directory`, which is borrowed. */
 struct erased_check {
     const char *directory;
     FILE *file;
     struct buffer scratch;
     uint64_t set_aside, last_index; /* How many records are in the file; the last one taken. */
-    struct erased_findings found;   /* Of the records so far. */
+    struct erased_findings found;   /* The findings in the records so far. */
 };
 
-/* Takes any record. STATUS_CORRUPT: it claims to be erased, and is not in the form of an erased
- * record. STATUS_NO_MEMORY or STATUS_IO. */
+/* Takes a record of any kind. Returns STATUS_CORRUPT if the record claims to be erased, but does
+ * not have that form. Other failures are STATUS_NO_MEMORY and STATUS_IO. */
 int erased_check_take(struct erased_check *check, const struct record *record,
     const struct erased_withheld *withheld, struct arena *arena);
 

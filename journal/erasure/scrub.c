@@ -10,7 +10,7 @@
 
 enum { ENTRY_DRAFT = 1, DRAFT_EVENTS = 4, SCAN_RECORDS = 4000, SCAN_BYTES = 1 << 20 };
 
-/* ---- is it due? ---- */
+/* ---- whether a scrub is due ---- */
 
 int scrub_due(const struct log *log, struct journal *journal, uint64_t *erasure_record)
 {
@@ -67,8 +67,8 @@ struct eraser {
     struct scrub *scrub;
     struct txn views;
     struct arena arena;
-    struct coverage_parts parts; /* Of the present record. */
-    struct buffer payload;       /* The same. */
+    struct coverage_parts parts; /* What covers the parts of the current record. */
+    struct buffer payload;       /* The new payload of the current record. */
 };
 
 static bool is_covered(void *context, size_t part)
@@ -136,7 +136,7 @@ int scrub_copy(struct scrub *scrub, struct error *err)
     return status;
 }
 
-/* ---- how far is it done already? ---- */
+/* ---- how far the scrub is already done ---- */
 
 struct tried_parts {
     const struct coverage_tried *at;

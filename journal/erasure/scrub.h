@@ -36,7 +36,7 @@ struct scrub_search {
     uint64_t next;      /* The search ends when this index reaches erasure_record. */
 };
 
-/* Reads one more piece. It changes nothing, so any thread may call it while the node runs. */
+/* Searches one more piece of the log. It only reads, so any thread of a node may call it. */
 int scrub_search_step(struct scrub_search *search, const struct log *log, struct journal *journal);
 
 #endif

@@ -19,8 +19,8 @@ struct search {
     text_use_cb each;
     void *arg;
     enum event_texts texts;
-    bool has_persons; /* They are looked up for the first part: most events have none. */
-    uint64_t person;  /* Where there is only one, `use` points here. */
+    bool has_persons; /* Persons are looked up at the first part: most events have no parts. */
+    uint64_t person;  /* If the event is about one person, `use` points here. */
     struct text_use use;
 };
 
@@ -39,8 +39,8 @@ static uint64_t of_actor(const struct text_event *of, uint32_t field)
     return wire_first(of->draft, DRAFT_ACTOR, &actor) ? wire_scalar(actor, field, 0) : 0;
 }
 
-/* The answer must stay the same for ever. So a later entry under the same id does not count, and
- * neither does a fact that its row may forget. */
+/* Finds the fact that `ref` names. The result must never change, so a later entry with the same id
+ * does not count, and neither does a fact that its row may forget. */
 static const struct fact *find_named(const struct text_event *of, const Zhurnal__V1__EventRef *ref)
 {
     struct facts *facts = of->facts;
@@ -75,7 +75,7 @@ static const struct fact *find_then(
     return found;
 }
 
-/* 0: the page is not one pupil's own. */
+/* Returns the pupil who owns the page, or 0 if it is not the page of a single pupil. */
 static uint64_t pupil_of_page(const struct text_event *of, uint64_t page)
 {
     const struct fact *opened = find_then(of, ROW_PAGE, page, KIND(PAGE_OPENED));
@@ -90,7 +90,7 @@ static uint64_t pupil_of_lesson(const struct text_event *of, uint64_t lesson)
     return held != NULL ? pupil_of_page(of, held->lesson.page) : 0;
 }
 
-/* What a correction or a void names. NULL: the event is neither, or names nothing. */
+/* Returns the fact that a correction or a void names. NULL: it is neither, or names nothing. */
 static const struct fact *find_changed(const struct text_event *of)
 {
     const Zhurnal__V1__Event *event = of->event;
@@ -106,7 +106,7 @@ static uint64_t pupil_of_place(const struct text_event *of, uint64_t page, uint6
     return page != 0 ? pupil_of_page(of, page) : lesson != 0 ? pupil_of_lesson(of, lesson) : 0;
 }
 
-/* The same by all fields of a message that can lead to a page. */
+/* Does what pupil_of_place() does, by all fields of a message that can lead to a page. */
 static uint64_t pupil_of_fields(const struct text_event *of, const ProtobufCMessage *message)
 {
     const struct fact *work =
@@ -141,7 +141,7 @@ static uint64_t person_of_reply(const struct text_event *of)
     return fact != NULL ? fact->author : 0;
 }
 
-/* 0: the event is about nobody, or about several. */
+/* Returns the person whom the event is about, or 0 if it is about nobody or about several. */
 static uint64_t only_person(const struct search *s)
 {
     const Zhurnal__V1__Event *event = s->of->event;
@@ -171,7 +171,7 @@ static void set_person(struct search *s, uint64_t person)
     s->use.persons[0].count = person != 0;
 }
 
-/* The pupils of the homework that the event gives or changes, or else the owner of its page. */
+/* Finds the pupils of the homework that the event sets or changes, or else the page's owner. */
 static void find_pupils(struct search *s)
 {
     const Zhurnal__V1__Event *event = s->of->event;
@@ -215,7 +215,7 @@ static void find_persons(struct search *s)
     }
 }
 
-/* For text_use.since_level_12 of the parts that this message of the event names. */
+/* Returns text_use.since_level_12 for the parts that this message of the event names. */
 static uint64_t find_other_person(const struct search *s, const ProtobufCMessage *holder)
 {
     if (s->texts == TEXTS_OF_RECIPIENTS) {

@@ -1,5 +1,5 @@
-/* Which personal parts an event names, of which category they are, and whom they are about.
- * coverage.h decides by it, so what it says of a released event must never change.
+/* Finds which personal parts an event names, their category, and whom they are about. coverage.h
+ * depends on this, so the results for a released event must never change.
  *
  * Threads: those of the facts' transaction. Failures are the transaction's. */
 #ifndef JOURNAL_ERASURE_TEXT_USES_H
@@ -10,9 +10,9 @@
 /* An event of the log, accepted or not. */
 struct text_event {
     struct journal *journal;
-    struct facts *facts; /* Of the entry's school. */
+    struct facts *facts; /* The facts of the entry's school. */
     uint64_t index;
-    struct bytes payload; /* Of the entry. Only text_uses_each() needs it. */
+    struct bytes payload; /* The entry's payload. Only text_uses_each() needs it. */
     struct bytes draft;
     const Zhurnal__V1__Event *event;
 };
@@ -20,7 +20,7 @@ struct text_event {
 /* One field of an event that names a part. */
 struct text_use {
     uint32_t part;
-    uint32_t kind; /* Of the event. */
+    uint32_t kind; /* The kind of the event. */
     Zhurnal__V1__TextCategory category;
     /* Whom the event is about, under the ids that were recorded: the pupil of a comment or of a
      * corrected mark, the pupils of homework, the families that a message is for. Both lists may be
