@@ -25,7 +25,7 @@ static bool rule_absence_reported(struct validation *j)
     if (!check_guardian(j, e->pupil)) {
         return false;
     }
-    /* A guardian cannot record an EntryVoided, so a correction without days takes a report back. */
+    /* A guardian cannot record an EntryVoided, so a correction without days withdraws a report. */
     if (j->replaced != NULL && e->from_day == 0 && e->to_day == 0) {
         return true;
     }

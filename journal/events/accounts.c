@@ -19,7 +19,7 @@ static bool is_of_office(struct validation *j, uint64_t person)
     return false;
 }
 
-/* An acting head who signs in as the head could prolong his own days. */
+/* An acting head who could sign in as the head could extend his own appointment. */
 static bool may_as_head(struct validation *j, uint64_t person)
 {
     return j->level < LEVEL_OF_LEAVERS || !protection_is_head(j->facts, person, j->today) ||

@@ -9,7 +9,7 @@
 #include "proto/short_names.h"
 #include "proto/words/scales.h"
 
-/* False, with the entry refused: the id is taken. */
+/* Refuses the entry and returns false if the id is 0 or already used. */
 static bool check_free(
     struct validation *j, enum fact_row_kind row, uint64_t id, uint16_t fact_kind)
 {
@@ -76,7 +76,7 @@ const struct event_row event_class_formed = {
     .is_referred_to = is_class_referred_to,
 };
 
-/* Past days keep their shift, because the hours of pay follow from it. */
+/* The shift of past days cannot change, because the teachers' paid hours depend on it. */
 static bool rule_class_shift_set(struct validation *j)
 {
     const Zhurnal__V1__ClassShiftSet *set = j->event->class_shift_set;
@@ -305,7 +305,7 @@ static bool check_owner(
         (year == opened->year || validator_refuse_about(j, RULE_OUTSIDE_YEAR, opened->year));
 }
 
-/* An owner has one page in a subject and year. */
+/* A class, a group or a pupil has only one page for each subject and year. */
 static bool rule_page_opened(struct validation *j)
 {
     const Zhurnal__V1__PageOpened *opened = j->event->page_opened;
@@ -506,7 +506,7 @@ const struct event_row event_plan_set = {
     .may_void = may_void_plan,
 };
 
-/* An hour has both of its own times, or neither. */
+/* An hour of a timetable has either both its own start and end, or neither. */
 static bool are_own_times(const Zhurnal__V1__TimetableHour *hour)
 {
     return hour->from_minute == 0
@@ -514,7 +514,7 @@ static bool are_own_times(const Zhurnal__V1__TimetableHour *hour)
         : hour->from_minute < hour->to_minute && hour->to_minute <= MINUTES_IN_DAY;
 }
 
-/* Without hours the page has no lessons from that day on. */
+/* A timetable without hours means that the page has no lessons from that day on. */
 static bool rule_timetable_set(struct validation *j)
 {
     const Zhurnal__V1__TimetableSet *set = j->event->timetable_set;

@@ -1,5 +1,5 @@
-/* The two events that change another event. They leave no fact of their own kind: evolve.c carries
- * them out. */
+/* EntryCorrected and EntryVoided, which change another event. They store no fact of their own kind:
+ * evolve.c applies them to the facts of that other event. */
 #include "journal/rules/imports.h"
 #include "journal/rules/references.h"
 #include "journal/rules/validator.h"

@@ -1,4 +1,4 @@
-/* The founder names the district's department, or withdraws that. */
+/* The founder marks a school as the district's department, or withdraws that. */
 #include "journal/facts/department.h"
 
 #include "journal/facts/derive.h"

@@ -13,7 +13,7 @@
 
 enum { ACT_NUMBER_MAX = 100 };
 
-/* Everybody learns that texts are hidden, so that screens read them again. */
+/* WatchChanges notifies everybody of a block, so that screens read the hidden texts again. */
 static struct event_scope scope_of_block(const struct fact *fact)
 {
     return (struct event_scope){
@@ -83,8 +83,8 @@ static bool has_values(const Zhurnal__V1__TextsBlocked *blocked)
     return is_valid;
 }
 
-/* The person need not be known: one who was removed, or whose registration was refused, has texts
- * in the log too. */
+/* The person need not be registered: a person who was removed, or whose registration was refused,
+ * has texts in the log too. */
 static bool rule_texts_blocked(struct validation *j)
 {
     const Zhurnal__V1__TextsBlocked *blocked = j->event->texts_blocked;
@@ -149,8 +149,8 @@ const struct event_row event_texts_blocked = {
 
 /* ---- the erasure record ---- */
 
-/* After the void of a merge the block would erase the texts of somebody else, and after a new merge
- * only a part of the person's. */
+/* Whether the person still has the same ids as in the block. After the void of a merge the block
+ * would erase somebody else's texts, and after a new merge only some of the person's. */
 static bool has_same_ids(struct validation *j, const struct fact *block)
 {
     const uint64_t person = block->block.person;

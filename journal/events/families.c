@@ -1,4 +1,4 @@
-/* What passes between school and home: excused absences, and the signature in the diary. */
+/* Events between school and home: excused absences, and a guardian's signature in the diary. */
 #include "journal/facts/derive.h"
 #include "journal/facts/guardians.h"
 #include "journal/rules/known.h"

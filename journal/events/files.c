@@ -11,7 +11,7 @@ static bool rule_file_stored(struct validation *j)
     if (stored->sha256.len != SHA256_SIZE || stored->size == 0 || stored->size > STORED_FILE_MAX) {
         return validator_refuse(j, RULE_VALUE_MISSING);
     }
-    /* The quota would not count the other events of the entry. */
+    /* A FileStored must be alone in its entry, because the quota would not count the others. */
     if (j->entry->draft->n_events != 1) {
         return validator_refuse(j, RULE_STANDS_ALONE);
     }

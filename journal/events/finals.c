@@ -18,7 +18,7 @@
 
 /* ---- existing marks ---- */
 
-/* Another school's sheet may have closed the period in place of a FinalMarkSet. */
+/* A period has one final mark. It may come from another school's sheet, not from a FinalMarkSet. */
 static bool check_key(struct validation *j, uint64_t pupil, uint64_t subject, uint64_t period)
 {
     FOR_EACH_FACT_OF_PAIR (fact, j->facts, ROW_FINALS, pupil, subject, ANY_KIND) {
@@ -66,7 +66,7 @@ static bool open_period(struct validation *j, const struct fact *period, struct 
     return true;
 }
 
-/* A final mark is voided by the same right and the same limit by which it is set. */
+/* Voiding a final mark needs the same right, and has the same time limit, as setting it. */
 static bool may_void_final(struct validation *j)
 {
     struct lesson_place place = {.page = known_page(j, j->replaced->final.page)};
@@ -93,8 +93,8 @@ static void warn(
     }
 }
 
-/* Exams end after the year's last day, and graduates may leave in between. From level 11 on they
- * still get their marks. */
+/* Returns the day on which the pupil must be on the page. Exams end after the year's last day, and
+ * graduates may leave in between. From level 11 on they still get their marks. */
 static uint32_t day_on_page(struct validation *j, uint64_t pupil, const struct lesson_place *place)
 {
     if (j->level < LEVEL_OF_SECOND_YEAR ||
@@ -232,7 +232,7 @@ const struct event_row event_final_mark_set = {
     .may_void = may_void_final,
 };
 
-/* ---- from elsewhere ---- */
+/* ---- marks from another school ---- */
 
 static bool rule_marks_brought(struct validation *j)
 {

@@ -1,4 +1,4 @@
-/* The choice of the subjects that are marked by half-years among quarters. */
+/* The school chooses the subjects that are marked by half-years in a grade that has quarters. */
 #include "journal/rules/half_years.h"
 
 #include "journal/facts/derive.h"
@@ -126,7 +126,7 @@ static void rows_of_half_years(struct fact_rows *rows, const struct fact *fact)
     fact_rows_add(rows, ROW_HALF_YEARS, fact->course.year, 0);
 }
 
-/* It can be neither corrected nor voided, so that each change passes the rule. */
+/* This event can be neither corrected nor voided, so that its rule checks every change. */
 const struct event_row event_half_year_marks_set = {
     .kind = KIND(HALF_YEAR_MARKS_SET),
     .level = LEVEL_OF_FAMILIES,

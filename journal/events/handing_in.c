@@ -18,7 +18,7 @@ static bool check_family(struct validation *j, uint64_t pupil)
     return is_own || validator_refuse_about(j, RULE_NOT_OWN_PUPIL, pupil);
 }
 
-/* All cases get one refusal, so a family learns nothing about the works of other pupils. */
+/* All failures get the same refusal, so a family learns nothing about other pupils' works. */
 static bool check_wanted(struct validation *j, const struct fact *work, uint64_t pupil)
 {
     if (work == NULL) {

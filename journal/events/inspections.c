@@ -17,7 +17,7 @@
 /* Short names for the generated enum values. */
 
 enum {
-    INSPECTED_MAX = 1000, /* Pages, and remarks, of one inspection. */
+    INSPECTED_MAX = 1000, /* The most pages, and the most remarks, in one inspection. */
     UNLOCK_DAYS = 3,
 };
 
@@ -85,7 +85,7 @@ static bool rule_inspection_recorded(struct validation *j)
     return true;
 }
 
-/* Each page has a fact without a remark, also a page on which nothing was found. */
+/* Each inspected page gets one fact without a remark, even if nothing was found on it. */
 static void derive_inspection_recorded(struct derivation *d)
 {
     const Zhurnal__V1__InspectionRecorded *e = d->event->inspection_recorded;
@@ -131,7 +131,7 @@ const struct event_row event_inspection_recorded = {
     .same_key = event_key_is_row,
 };
 
-/* NULL, with the entry refused: there is no such remark, or it is closed. */
+/* Refuses the entry and returns NULL if the remark does not exist, or is closed. */
 static const struct fact *open_remark(struct validation *j, uint64_t remark)
 {
     const struct fact *recorded = find_remark(j, remark);
@@ -238,7 +238,7 @@ const struct event_row event_remark_closed = {
 
 /* ---- pages and periods ---- */
 
-/* NULL, with the entry refused: there is no such page, or its year has no such period. */
+/* Refuses the entry and returns NULL if the page does not exist, or its year lacks the period. */
 static const struct fact *period_of_page(struct validation *j, uint64_t page, uint64_t period)
 {
     const struct fact *opened = known_page(j, page);
@@ -318,8 +318,8 @@ static bool fails(struct validation *j, uint64_t pupil, const struct fact *opene
     return false;
 }
 
-/* From level 11 on a deputy opens a closed year too, but only where a debt waits for its retake. A
- * pupil keeps the marks of an enrolment that was voided. */
+/* From level 11 on, a deputy may unlock a closed year too, but only for the retake of an academic
+ * debt. A pupil keeps the marks of an enrolment that was voided. */
 static bool is_for_retake(struct validation *j, uint64_t page, const struct fact *period)
 {
     const struct fact *opened = j->level >= LEVEL_OF_SECOND_YEAR && marks_period_has_debts(period)
@@ -455,7 +455,7 @@ const struct event_row event_deadline_extended = {
 
 /* ---- the end of a period and of the year ---- */
 
-/* The sheet itself lists pages that are not signed off. */
+/* Pages need not be signed off, because the summary sheet lists those that are not. */
 static bool rule_summary_sheet_issued(struct validation *j)
 {
     const Zhurnal__V1__SummarySheetIssued *issued = j->event->summary_sheet_issued;
@@ -512,7 +512,7 @@ const struct event_row event_summary_sheet_issued = {
     .scope = event_scope_of_school,
 };
 
-/* Signed off for the year, and not unlocked since. */
+/* Whether the page is signed off for the year, and was not unlocked since. */
 static bool is_settled(struct validation *j, uint64_t page)
 {
     bool settled = false;

@@ -248,7 +248,7 @@ static void derive_homework_set(struct derivation *d)
     add_text(d, e->lesson);
 }
 
-/* Only homework has a day on which it is due. */
+/* Only homework has a due day, and so only homework is also stored in the row of that day. */
 static void rows_of_text(struct fact_rows *rows, const struct fact *fact)
 {
     fact_rows_add(rows, ROW_LESSON, fact->text.lesson, 0);

@@ -198,7 +198,7 @@ static bool check_value(struct validation *j, const struct lesson_place *place)
             j, subject, marks_grade_of(j, set->pupil, place->day), set->mark, MARKS_OF_LESSON);
 }
 
-/* ---- what it is for ---- */
+/* ---- the work or lesson that a mark is for ---- */
 
 static bool is_written(const struct fact *work)
 {
@@ -252,7 +252,7 @@ static uint32_t due_day(
     return ends_with_checking(j, place) ? last_checking_day(j, place, work) : j->today;
 }
 
-/* work is NULL for a mark of the lesson. */
+/* `work` is NULL if the mark is for the lesson itself. */
 static bool validate_mark_time(
     struct validation *j, const struct lesson_place *place, const struct fact *work)
 {

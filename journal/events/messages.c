@@ -69,7 +69,7 @@ static bool may_write_about(struct validation *j, uint64_t pupil)
             people_teaches_pupil(j->facts, actor(j), pupil, j->today));
 }
 
-/* A restricted guardian passes here. From level 13 on check_conversations() refuses him. */
+/* A restricted guardian passes this check. From level 13 on check_conversations() refuses him. */
 static bool may_write_to_guardian(struct validation *j, uint64_t guardian)
 {
     FOR_EACH_FACT (fact, j->facts, ROW_PERSON, guardian, KIND(GUARDIAN_LINKED)) {
@@ -155,8 +155,8 @@ static bool stands_with(struct validation *j, uint64_t of)
         !(sent->message.is_of_work && has_left_work(j));
 }
 
-/* A pupil need not be a reader: he answers for his family. Below level 12 that is all that he can
- * write, and front ends rely on it. */
+/* A pupil may answer a message to his family, even if he may not read it. Below level 12 such
+ * answers are all that he can write, and front ends rely on that. */
 static bool has_received_himself(struct validation *j, uint32_t day)
 {
     return stands_with(j, actor(j)) || stands_with(j, class_on(j, actor(j), day));
@@ -182,8 +182,8 @@ static bool is_hidden_from_key(struct validation *j)
             (uint32_t)j->entry->draft->actor->role);
 }
 
-/* Neither test covers the other. Only has_received_himself() lets a pupil answer for his family,
- * and only messages_ways() knows the class teacher's copy of an announcement. */
+/* Both tests below are needed. Only has_received_himself() lets a pupil answer for his family, and
+ * only messages_ways() knows the class teacher's copy of an announcement. */
 static bool check_received(struct validation *j)
 {
     if (j->named == NULL || j->named->kind != KIND(MESSAGE_SENT)) {
@@ -287,8 +287,8 @@ static bool check_conversations(struct validation *j)
         validator_refuse(j, RULE_ABOUT_ANOTHER_CHILD);
 }
 
-/* Naming another child must not open the conversation of the message that is answered, now or after
- * a later restriction. */
+/* An answer that names another child must not reopen the conversation of the message that it
+ * answers, neither now nor after a later restriction. */
 static bool check_answered(struct validation *j)
 {
     const uint64_t about = j->event->message_sent->about;
@@ -385,7 +385,7 @@ static bool check_message(struct validation *j)
     return (!has_conversations || check_conversations(j)) && check_recipients(j, sent);
 }
 
-/* A guardian's file is mostly about a child, and the erasure of that child must find it. */
+/* A guardian's message with files must name a child, so that the child's erasure finds them. */
 static bool rule_message_sent(struct validation *j)
 {
     const Zhurnal__V1__MessageSent *sent = j->event->message_sent;
@@ -408,7 +408,7 @@ static void add_for_each(struct derivation *d, const uint64_t *ids, size_t count
     }
 }
 
-/* role 0: any of the staff. */
+/* Role 0 means any role of the staff. */
 static void add_persons(struct derivation *d, const uint64_t *ids, size_t count, uint8_t role)
 {
     d->fact.message.role = role;
@@ -448,8 +448,8 @@ static void add_families(struct derivation *d, const Zhurnal__V1__MessageSent *e
 }
 
 /* A message has a fact for its author, and one for each recipient. An answer goes to the author of
- * the message that it answers. Level 1 took an answer to any event, and that is no letter of work.
- */
+ * the message that it answers. Level 1 accepted an answer to any event, and such an answer does not
+ * count as a work message. */
 static void derive_message_sent(struct derivation *d)
 {
     const Zhurnal__V1__MessageSent *e = d->event->message_sent;

@@ -83,7 +83,7 @@ static void add_subscription(struct derivation *d, uint32_t channel)
     const struct fact *before = notifications_subscription(
         d->facts, d->fact.author, notifications_place(channel, d->fact.subscription.device));
     d->fact.subscription.person = d->fact.author;
-    d->fact.subscription.channel = (uint8_t)channel; /* The rule has checked it, and the topics. */
+    d->fact.subscription.channel = (uint8_t)channel; /* The rule checked channel and topics. */
     d->fact.subscription.since_index =
         before != NULL ? before->subscription.since_index : d->fact.index;
     d->fact.subscription.digest_index = first_digest_start(d, before);
@@ -532,7 +532,7 @@ const struct event_row event_address_rested = {
 
 /* ---- printed diaries ---- */
 
-/* A guardian asks for his own child, and the secretary for whoever came to the school. */
+/* A guardian may ask for his own child, and the secretary for anybody who came to the school. */
 static bool check_asker(struct validation *j, uint64_t pupil)
 {
     if ((int)j->entry->draft->actor->role != ZHURNAL__V1__ROLE__ROLE_GUARDIAN) {

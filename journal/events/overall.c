@@ -84,7 +84,7 @@ static bool is_teacher(const struct validation *j)
     return j->entry->draft->actor->role == ZHURNAL__V1__ROLE__ROLE_SUBJECT_TEACHER;
 }
 
-/* A teacher copies only what counts for an overall mark that she sets. */
+/* A teacher may copy only the earlier marks that count for an overall mark which she sets. */
 static bool check_page(struct validation *j, uint64_t page, uint64_t pupil, uint64_t subject)
 {
     if (page == 0 && !is_teacher(j)) {

@@ -142,7 +142,7 @@ static bool check_granter(struct validation *j, uint32_t role)
     }
 }
 
-/* The person need not be registered yet: somebody must have the right to register the first. */
+/* The person need not be registered yet, because somebody must have the right to register first. */
 static bool rule_role_granted(struct validation *j)
 {
     const Zhurnal__V1__RoleGranted *granted = j->event->role_granted;
@@ -254,8 +254,8 @@ const struct event_row event_role_revoked = {
     .ends = ends_role,
 };
 
-/* An acting head appoints none: he could prolong his own days for ever. So could a head whom the
- * founder has dismissed from a later day on, by appointing himself. */
+/* An acting head may not appoint one, or he could extend his own term for ever. Neither may a head
+ * whom the founder has dismissed from a later day on: he could appoint himself. */
 static bool prolongs_himself(struct validation *j)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
@@ -393,7 +393,7 @@ static void derive_teaching_ended(struct derivation *d)
     derive_add(d);
 }
 
-/* The same test as in facts/people.c. */
+/* This is the same test as in people_ends_assignment() of facts/people.c. */
 static bool is_end_of_assignment(const struct fact *fact, const struct fact *begun)
 {
     return fact->assignment.person == begun->assignment.person &&

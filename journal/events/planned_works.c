@@ -7,8 +7,8 @@
 #include "journal/rules/rights.h"
 #include "proto/short_names.h"
 
-/* The page's teacher decides about all its works, whoever has planned them. Somebody who has the
- * page only on that day does so until the day is over. */
+/* The page's teacher may change all its planned works, whoever has planned them. A teacher who has
+ * the page only on that day may do so until the day is over. */
 static bool check_right(struct validation *j, uint64_t page, uint32_t day)
 {
     struct rights_grant grant = {0};
@@ -38,7 +38,7 @@ static const struct fact *find_same(struct validation *j, const Zhurnal__V1__Wor
     return NULL;
 }
 
-/* The due day may be over, because the entry may have waited in a browser. */
+/* The due day may be in the past, because an offline browser may have sent the entry late. */
 static bool check_days(struct validation *j, uint64_t year, uint32_t due_day)
 {
     return known_day(j) && (civil_day_exists(due_day) || validator_refuse(j, RULE_DAY_MISSING)) &&

@@ -10,8 +10,8 @@
 
 /* ---- pupils in classes ---- */
 
-/* From level 9 on a pupil may leave before a day for which his move was recorded already: in
- * August, for example, before the school year. */
+/* From level 9 on, a pupil may leave before the day of a move that is already recorded. For
+ * example, he leaves in August, before his move to the class of the new school year. */
 static bool may_forestall(const struct validation *j, const struct fact *move)
 {
     return j->level >= LEVEL_OF_PRESENCE && j->event->kind_case == KIND(PUPIL_LEFT) &&
@@ -106,15 +106,15 @@ static bool check_in_class(struct validation *j, uint64_t pupil, uint64_t class_
         return false;
     }
     if (j->replaced != NULL) {
-        return true; /* It was checked when the movement was first recorded, and ids stay. */
+        return true; /* The class was checked when the move was first recorded, and ids stay. */
     }
     const struct fact *enrolled = people_enrolment(j->facts, pupil, j->event->day);
     return (enrolled != NULL && enrolled->move.to == class_id) ||
         validator_refuse_about(j, RULE_NOT_IN_CLASS, pupil);
 }
 
-/* From level 9 to 11 an order that is dated back before his last move may name the class of today.
- * Cards and reports then say that he left a class which he never attended. */
+/* At levels 9 to 11, a PupilLeft that is dated before the pupil's last move may name his current
+ * class. Cards and reports then say that he left a class which he never attended. */
 static bool has_moved_since(struct validation *j, const Zhurnal__V1__PupilLeft *left)
 {
     const struct fact *now = people_enrolment(j->facts, left->pupil, j->today);
@@ -149,7 +149,7 @@ static bool ends_enrolment_in_class(const struct fact *fact, const struct fact *
         fact->move.pupil == begun->move.pupil && fact->move.from == begun->move.to;
 }
 
-/* Without his leaving, a pupil who has returned would be enrolled twice. */
+/* A PupilLeft cannot be voided if the pupil has returned, because he would be enrolled twice. */
 static bool has_returned(struct validation *j, const struct fact *left)
 {
     const uint64_t pupil = merges_kept(j->facts, left->move.pupil);

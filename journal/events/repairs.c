@@ -7,7 +7,7 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* For both persons of a merge together. The time to join their classes grows fast with it. */
+/* The most moves of both persons of a merge together. More would make joining them slow. */
 enum { MOVES_MAX = 300 };
 
 /* Level 1 granted roles to pupils and guardians too. */
@@ -63,7 +63,7 @@ static bool has_records(struct facts *facts, uint64_t person)
         !records_of_lessons(facts, person, stop, NULL);
 }
 
-/* The searches for records do not see what this entry has recorded so far. */
+/* The searches for a person's records do not see the earlier events of this entry. */
 static bool check_no_records_before(struct validation *j)
 {
     for (size_t i = 0; i + 1 < j->number; i++) {
@@ -154,8 +154,8 @@ static bool refuse_locked(void *arg, const struct fact *opened, const struct fac
     return validator_refuse_about(arg, RULE_PAGE_LOCKED, opened->page.page);
 }
 
-/* The first levels let a person have the id of a class. Its pages and messages would be merged too.
- */
+/* The first levels let a person have the id of a class. A merge would take its pages and
+ * messages. */
 static bool check_own_id(struct validation *j, uint64_t person)
 {
     return j->level < LEVEL_OF_SECOND_YEAR || !known_as_class_or_group(j, person) ||

@@ -39,7 +39,7 @@ static bool has_child(struct validation *j, uint64_t person)
     return false;
 }
 
-/* A link does not end when the child leaves the school, so the guardian can still ask then. */
+/* A guardian's link does not end when the child leaves the school, so he can still ask then. */
 static bool check_guardian(struct validation *j, const Zhurnal__V1__DataRequested *asked)
 {
     uint64_t actor = j->entry->draft->actor->person;
@@ -98,7 +98,7 @@ static bool rule_data_requested(struct validation *j)
         : check_written_request(j, asked) && check_not_open(j, asked->requester);
 }
 
-/* A guardian's own clock must not move the deadline. */
+/* The time limit of a guardian's own request must not depend on the clock of his device. */
 static void derive_data_requested(struct derivation *d)
 {
     const Zhurnal__V1__DataRequested *e = d->event->data_requested;

@@ -15,7 +15,7 @@
 #include <string.h>
 
 enum {
-    OFFSET_MIN = -12 * 60, /* The clocks of the world, from UTC. */
+    OFFSET_MIN = -12 * 60, /* The range of the world's time zones, in minutes from UTC. */
     OFFSET_MAX = 14 * 60,
     OFFSETS_IN_DAY_MAX = 20,
     SCHOOL_NAME_MAX = 510, /* Bytes. */
@@ -173,7 +173,7 @@ const struct event_row event_school_renamed = {
     .scope = event_scope_of_school,
 };
 
-/* Lessons of earlier days keep the limits that their teachers knew. */
+/* A policy cannot begin in the past: earlier lessons keep the limits that their teachers knew. */
 static bool rule_policy_adopted(struct validation *j)
 {
     const Zhurnal__V1__PolicyAdopted *policy = j->event->policy_adopted;
@@ -230,8 +230,8 @@ const struct event_row event_policy_adopted = {
     .may_void = may_void_policy,
 };
 
-/* The day never moves over a lesson that a teacher has recorded: that would hand days of this
- * journal to the office. */
+/* The first day of this journal never moves past a lesson that a teacher has recorded. Otherwise
+ * the office could import records for days that are kept here. */
 static bool rule_journal_started(struct validation *j)
 {
     uint32_t before = imports_kept_from(j->facts);
@@ -348,7 +348,7 @@ const struct event_row event_school_year_opened = {
     .is_referred_to = is_year_referred_to,
 };
 
-/* 0 and 0 are all grades. */
+/* A period whose first and last grade are 0 is for all grades. */
 static bool share_a_grade(const struct fact *a, const Zhurnal__V1__PeriodDefined *b)
 {
     uint32_t last_a = a->period.last_grade != 0 ? a->period.last_grade : UINT8_MAX;
@@ -393,7 +393,7 @@ static bool is_signed_off(struct validation *j, const struct fact *period)
         locks_find_closing(j->facts, period->period.year) != NULL) {
         return true;
     }
-    /* The limit of an entry counts the rows that are read, and so those of voided pages too. */
+    /* Voided pages are read too, because each row that is read counts against the entry's limit. */
     FOR_EACH_FACT_WITH_HISTORY (
         page, facts_with_history(j->facts, ROW_NAMED_BY, period->period.year, 0)) {
         if (page->kind != KIND(PAGE_OPENED)) {
@@ -429,7 +429,7 @@ static bool rule_period_defined(struct validation *j)
     if (j->replaced != NULL && is_signed_off(j, j->replaced)) {
         return validator_refuse_about(j, RULE_SIGNED_OFF, defined->period);
     }
-    /* Exams come after the last lesson. */
+    /* Exams come after the last lesson, so their periods may end after the year. */
     bool has_lessons = defined->period_kind <= ZHURNAL__V1__PERIOD_KIND__PERIOD_KIND_YEAR;
     if (defined->first_day < year->year.first_day ||
         (has_lessons && defined->last_day > year->year.last_day)) {
@@ -573,7 +573,7 @@ static bool rule_bell_schedule_set(struct validation *j)
         check_classes(j, set->class_ids, set->n_class_ids);
 }
 
-/* The fact only leads to the event: readers take the bells from the log. */
+/* The fact only points to the event. Readers take the bell schedule from the log. */
 static void derive_bell_schedule_set(struct derivation *d)
 {
     derive_add(d);

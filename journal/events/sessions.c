@@ -1,4 +1,4 @@
-/* Sessions at front ends: their beginning, their end, and «Это не я». */
+/* Sessions at front ends: their beginning, their end, and disowned entries («Это не я»). */
 #include "journal/facts/accounts.h"
 #include "journal/facts/cards.h"
 #include "journal/facts/derive.h"
@@ -15,7 +15,7 @@ static struct event_scope scope_of_session(const struct fact *fact)
 
 /* ---- the beginning ---- */
 
-/* The numbers that a restore skips do not count here: no verdict depends on the epoch. */
+/* The card's codes that a restore skips do not count here, as no verdict depends on the epoch. */
 static bool check_draw(struct validation *j, uint64_t person)
 {
     const struct fact *issued = cards_in_force(j->facts, person, j->today).issued;
@@ -29,7 +29,7 @@ static bool check_draw(struct validation *j, uint64_t person)
         validator_refuse_about(j, RULE_DRAWS_SPENT, person);
 }
 
-/* The person need not be registered: a new school's head signs in before he is. */
+/* The person need not be registered: a new school's head signs in before his registration. */
 static bool rule_session_begun(struct validation *j)
 {
     const Zhurnal__V1__SessionBegun *begun = j->event->session_begun;
@@ -151,7 +151,7 @@ const struct event_row event_session_ended = {
     .scope = scope_of_session,
 };
 
-/* ---- «Это не я» ---- */
+/* ---- disowned entries («Это не я») ---- */
 
 /* The limit keeps one stolen account from filling the row of the whole school. */
 static bool rule_entries_disowned(struct validation *j)

@@ -25,7 +25,7 @@ static bool arrives(const struct fact *fact, uint32_t day, uint32_t slot)
         fact->change.to_slot == slot;
 }
 
-/* Whether a later change of the same page concerns this bell. The list is of that day. */
+/* Whether a later change of the same page concerns this slot. `list` has the facts of that day. */
 static bool is_followed_at(const struct facts *facts, struct fact_list list,
     const struct fact *change, uint32_t day, uint32_t slot)
 {
@@ -199,7 +199,7 @@ static bool rule_lesson_room_set(struct validation *j)
         known_value(j, known_is_text(set->room) && strlen(set->room) <= KNOWN_LABEL_MAX);
 }
 
-/* Readers take the room from the log. */
+/* The fact does not hold the room. Readers take it from the log. */
 static void derive_lesson_room_set(struct derivation *d)
 {
     const Zhurnal__V1__LessonRoomSet *e = d->event->lesson_room_set;
@@ -208,7 +208,7 @@ static void derive_lesson_room_set(struct derivation *d)
     derive_add(d);
 }
 
-/* A past day keeps its rooms, because they may have been printed. */
+/* The room of a past day cannot be voided, because it may have been printed. */
 static bool may_void_room(struct validation *j)
 {
     return j->replaced->day >= j->today || validator_refuse(j, RULE_IN_PAST);
@@ -294,7 +294,7 @@ static bool check_there(struct validation *j, const Zhurnal__V1__SubstitutionSet
         validator_refuse_about(j, RULE_SUBSTITUTE_AWAY, set->substitute);
 }
 
-/* May be dated back: a substitute is called at 8:25, and recorded when there is time for it. */
+/* A substitution may be backdated: a substitute is called at 8:25, and is recorded later. */
 static bool rule_substitution_set(struct validation *j)
 {
     const Zhurnal__V1__SubstitutionSet *set = j->event->substitution_set;

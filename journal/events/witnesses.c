@@ -1,5 +1,5 @@
 /* The witnesses and the auditors of a school. No event here can be corrected or voided, because a
- * forger can write as the head: what was once recorded stays in every answer. */
+ * forger can write as the head. So every recorded event stays in every answer. */
 #include "base/base64.h"
 #include "base/hex.h"
 #include "base/sha256.h"
