@@ -17,17 +17,17 @@ void accounts_login(struct bytes hmac, uint64_t login[2]);
 const struct fact *accounts_of_person(struct facts *facts, uint64_t person);
 /* Returns the CredentialSet in force for this login, or NULL if nobody has the login now. */
 const struct fact *accounts_of_login(struct facts *facts, const uint64_t login[2]);
-/* Whether this entry was recorded before the person had replaced the newest one-time code by a
- * password. The code's own index is not enough: a portal honours older sessions for a moment. */
+/* Whether this entry was recorded before the person replaced the newest one-time code by a
+ * password. The code's own index is not enough: a portal accepts older sessions for a moment. */
 bool accounts_is_before_code(struct facts *facts, uint64_t person, uint64_t index);
 
-/* Who has given a code, in which zhurnal.v1.Role, and on which day. */
+/* The person who gives a one-time code, his zhurnal.v1.Role, and the day. */
 struct accounts_giver {
     uint64_t person;
     uint32_t role, day;
 };
-/* The giver of a code can sign in with it. So his role must suffice for all roles that the holder
- * has today, or is to get. */
+/* The giver of a code can sign in with it. So his role must be high enough for all roles that the
+ * code's holder has today, or will get later. */
 bool accounts_may_give_code(
     struct facts *facts, const struct accounts_giver *giver, uint64_t holder, uint32_t today);
 

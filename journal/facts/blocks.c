@@ -7,7 +7,7 @@
 /* The second id of a row ROW_BLOCKS says what its first id is. */
 enum { OF_PERSON, OF_ENTRY, OF_ALL };
 
-/* The end of a UUID is its random half. The id of a row is never 0. */
+/* Uses the second half of the UUID, which is random. The id of a row must never be 0. */
 static uint64_t id_of_entry(const uint8_t entry_id[16])
 {
     return get_u64_be(entry_id + 8) | 1;

@@ -8,7 +8,7 @@
 #include <string.h>
 
 enum {
-    /* With fewer, the entries of an evening would drop many parts that they do not change. */
+    /* With fewer hashes, an evening's entries would drop many parts that they do not change. */
     ROWS = 1 << 18,
     SLOTS = 1 << 16,
     TRIES = 1000,
@@ -19,7 +19,7 @@ struct part {
     struct cache_key key;
     uint64_t txn;
     size_t size, row_count;
-    uint32_t rows[]; /* Then the bytes. */
+    uint32_t rows[]; /* The part's bytes follow the rows. */
 };
 
 struct slot {
@@ -54,8 +54,8 @@ void cache_destroy(struct cache *cache)
 
 /* ---- rows ---- */
 
-/* txn is not less than cache->first. UINT32_MAX: it is one of those that are no longer told apart.
- * Then nothing is found until the node starts again. */
+/* txn must not be less than cache->first. Returns UINT32_MAX if the number is too large to be
+ * distinguished from others. Then the cache finds nothing until the node starts again. */
 static uint32_t number_of(const struct cache *cache, uint64_t txn)
 {
     uint64_t number = txn - cache->first;
@@ -189,7 +189,7 @@ bool cache_find(struct cache *cache, const struct cache_key *key, const struct c
     return found;
 }
 
-/* Puts the part, or none, in the slot's place. */
+/* Replaces the slot's part with `part`, which may be NULL. */
 static void replace(struct cache *cache, struct slot *slot, struct part *part)
 {
     struct part *old = part;

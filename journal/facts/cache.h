@@ -21,7 +21,7 @@
 
 enum {
     CACHE_BYTES = 32 << 20,
-    CACHE_ROWS_MAX = 200, /* A part that is made from more is not kept. */
+    CACHE_ROWS_MAX = 200, /* A part that is made from more rows is not cached. */
     /* The size of the last id in a row's key. A search through all rows with the same ids before it
      * is noted as one row; a part that needs a wider search is not kept. */
     CACHE_LAST_ID = 8,
@@ -29,22 +29,22 @@ enum {
 
 struct cache;
 
-/* txn: the last transaction before the first that writes. NULL: no memory. All functions do nothing
- * where there is no cache. */
+/* `txn` is the last transaction before the first one that writes. Returns NULL if memory is
+ * lacking. All functions do nothing if the cache is NULL. */
 struct cache *cache_create(uint64_t txn);
 void cache_destroy(struct cache *cache);
 
-/* The transaction with this number writes the row. */
+/* Notes that the transaction with this number writes the row. */
 void cache_note_change(struct cache *cache, struct bytes key, uint64_t txn);
 
 /* The rows that a cached part depends on. The cache_note_*() functions below accept NULL for
  * `rows`, and then do nothing. */
 struct cache_rows {
-    size_t count; /* More than CACHE_ROWS_MAX: it is not kept. */
+    size_t count; /* Above CACHE_ROWS_MAX, the part is not cached. */
     uint32_t at[CACHE_ROWS_MAX];
 };
 void cache_note_row(struct cache_rows *rows, struct bytes key);
-/* The same for a search through all rows that begin with the key's first prefix_size bytes. */
+/* Notes a search through all rows that begin with the key's first prefix_size bytes. */
 void cache_note_search(struct cache_rows *rows, struct bytes from, size_t prefix_size);
 /* Adds the rows of another part, which this part is made from. */
 void cache_note_rows(struct cache_rows *rows, const struct cache_rows *more);
@@ -59,12 +59,12 @@ enum cache_kind {
     CACHE_TALLIES = 7,  /* (page, first day, last day): what its pupils have there. */
     CACHE_TEXTS = 8,    /* (first position, count): which of these entries have personal parts. */
 };
-/* The ids are in the brackets above; 0 where there is none. */
+/* The comments of enum cache_kind list the ids in parentheses. An unused id is 0. */
 struct cache_key {
     uint64_t kind, school, id, from, to;
 };
 
-/* For whom a part is looked up. */
+/* The reader for whom a part is looked up. */
 struct cache_reader {
     struct arena *arena;     /* Takes a copy of the part. */
     struct cache_rows *rows; /* Of the part that the reader is making, or NULL. */
@@ -72,7 +72,7 @@ struct cache_reader {
 };
 bool cache_find(struct cache *cache, const struct cache_key *key, const struct cache_reader *reader,
     struct bytes *part);
-/* txn: in which the part was made from these rows. */
+/* Caches a part. `txn` is the transaction in which the part was made from these rows. */
 void cache_put(struct cache *cache, const struct cache_key *key, uint64_t txn,
     const struct cache_rows *rows, struct bytes part);
 

@@ -5,7 +5,7 @@
 #include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* A day before all others: the card is over. */
+/* A last day that is before all other days. It means that the card has ended. */
 enum { LONG_AGO = 1 };
 
 static uint32_t earlier_end(uint32_t day, uint32_t other)
@@ -29,7 +29,7 @@ static uint32_t end_by_giver(struct facts *facts, const struct fact *card, uint3
     return dismissals_cut(facts, assignment, assignment->role.to_day);
 }
 
-/* Whoever is hired again, or is made the head by the founder, needs a new card. */
+/* A person who is hired again, or is made the head by the founder, needs a new card. */
 static uint32_t end_by_dismissal(struct facts *facts, const struct fact *card)
 {
     const uint64_t person = card->card.person;

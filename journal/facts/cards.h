@@ -5,11 +5,11 @@
 
 #include "journal/facts/facts.h"
 
-/* Verdicts depend on the first two. */
+/* Verdicts depend on the first two constants. */
 enum {
     CARDS_CODES = 300,
-    CARDS_DRAWS_A_DAY = 20, /* For each password. */
-    CARDS_SKIPPED = 20,     /* By a restore, which may have lost draws. */
+    CARDS_DRAWS_A_DAY = 20, /* The limit applies to each password separately. */
+    CARDS_SKIPPED = 20,     /* A restore skips this many codes, because it may have lost draws. */
 };
 
 struct card {
@@ -18,9 +18,9 @@ struct card {
 };
 
 struct card cards_in_force(struct facts *facts, uint64_t person, uint32_t day);
-/* The SessionBegun that have drawn a number of this card, the oldest first. */
+/* Returns the SessionBegun facts that have drawn a code of this card, the oldest first. */
 struct fact_list cards_draws(struct facts *facts, const struct fact *issued);
-/* How many more the holder's present password may draw on this day, if the card has as many. */
+/* Returns how many more codes the holder's current password may draw on this day, at most. */
 uint32_t cards_draws_left(struct facts *facts, const struct fact *issued, uint32_t day);
 
 #endif

@@ -109,7 +109,7 @@ uint32_t checked_checksum(struct bytes value)
     return get_u32_le(value.data + value.size);
 }
 
-/* After a read that found nothing. */
+/* Call this after a read that found nothing: LMDB may have reported damage. */
 static void check_txn(struct txn *txn, struct checked_table table)
 {
     if (txn->status == STATUS_CORRUPT) {
@@ -136,7 +136,7 @@ bool checked_get(struct txn *txn, struct checked_table table, struct bytes key, 
 {
     struct checked_walk walk;
     struct bytes found;
-    struct bytes its_value; /* It may be that of the next row. */
+    struct bytes its_value; /* This may be the value of the next row. */
     cache_note_row(table.rows, key);
     table.rows = NULL; /* The neighbouring rows are not noted for the cache. */
     checked_walk_open(&walk, txn, table, key, key.size);
@@ -155,9 +155,9 @@ static bool begins_with(struct bytes key, struct bytes prefix)
     return key.size >= prefix.size && memcmp(key.data, prefix.data, prefix.size) == 0;
 }
 
-/* Where the row itself is missing, a row beside the gap may be it, with a damaged key. So both are
- * verified: the one before here, and the one after it by checked_walk_next(). And the key must
- * lie between them: a wrong key in a page above leads to another gap. */
+/* If the row is missing, a neighbour may be that row with a damaged key. So both neighbours are
+ * verified: the one before here, and the one after by checked_walk_next(). The key must also lie
+ * between them, because a wrong key in a branch page leads the search to a wrong place. */
 void checked_walk_seek(struct checked_walk *walk, struct bytes from)
 {
     struct txn *txn = walk->cursor.txn;

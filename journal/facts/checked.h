@@ -23,44 +23,44 @@ struct sums;
 
 struct checked_table {
     struct env_table table;
-    struct sums *sums; /* NULL: none are kept. */
+    struct sums *sums; /* NULL: the table has no sums. */
     atomic_bool *damaged;
     struct cache *cache;     /* Is notified of each write; NULL: none. */
-    struct cache_rows *rows; /* Notes what is read through this copy; NULL: nobody wants to know. */
+    struct cache_rows *rows; /* Collects the rows that are read through this copy. May be NULL. */
 };
 
-/* As env_table(). */
+/* Opens the table as env_table() does. */
 int checked_open(struct checked_table *table, struct env *env, const char *name,
     atomic_bool *damaged, struct error *err);
 
-/* As txn_put(). No row is ever deleted. */
+/* Writes a row as txn_put() does. No row is ever deleted. */
 void checked_put(struct txn *txn, struct checked_table table, struct bytes key, struct bytes value);
 
-/* As txn_append_room(). The caller writes the value, and then calls checked_seal(). */
+/* Reserves room as txn_append_room() does. Write the value, and then call checked_seal(). */
 uint8_t *checked_append_room(
     struct txn *txn, struct checked_table table, struct bytes key, size_t size);
 void checked_seal(
     struct txn *txn, struct checked_table table, struct bytes key, uint8_t *value, size_t size);
 
-/* As txn_get(). */
+/* Reads a row as txn_get() does, and verifies it. */
 bool checked_get(
     struct txn *txn, struct checked_table table, struct bytes key, struct bytes *value);
 
 /* Returns a number made from the checksum that follows the value. A read must have given it. */
 uint32_t checked_checksum(struct bytes value);
 
-/* For a question to every school that needs a row or two of each. Between these two calls txn does
- * not wait for the first scan of a part (sums.h), because that would be a scan of all history. Rows
- * are verified as ever, but one may be stale or missing until the scan finds that. So no verdict
- * and no right may depend on them. Pass the result of the first call to the second. */
+/* Use these two around a search that needs a row or two of every school. Between them txn does not
+ * wait for the first scan of a part (sums.h), because that would scan all history. Rows are
+ * verified as usual, but one may be stale or missing until the scan finds that. So no verdict and
+ * no right may depend on them. Pass the result of the first call to the second. */
 const char *checked_glance_begin(struct txn *txn);
 void checked_glance_end(struct txn *txn, const char *begun);
 
-/* For a reader that misses a row, or cannot decode one. Keeps an earlier failure of txn. */
+/* Reports damage: a row is missing or does not decode. An earlier failure of txn is kept. */
 void checked_fail(struct txn *txn, struct checked_table table);
 
-/* The rows from a key on, as long as they begin with its first prefix_size bytes. `from` is
- * borrowed until checked_walk_close(). */
+/* A walk over the rows from a key on, as long as they begin with its first prefix_size bytes.
+ * `from` is borrowed until checked_walk_close(). */
 struct checked_walk {
     struct checked_table table;
     struct cursor cursor;
@@ -70,11 +70,11 @@ struct checked_walk {
 };
 void checked_walk_open(struct checked_walk *walk, struct txn *txn, struct checked_table table,
     struct bytes from, size_t prefix_size);
-/* The same without the first search: begin with checked_walk_seek(). The prefix is borrowed, and
- * table.rows notes nothing. */
+/* Opens a walk without the first search, so call checked_walk_seek() next. The prefix is borrowed,
+ * and nothing is noted in table.rows. */
 void checked_walk_begin(
     struct checked_walk *walk, struct txn *txn, struct checked_table table, struct bytes prefix);
-/* Goes on at this key. */
+/* Continues the walk at this key. */
 void checked_walk_seek(struct checked_walk *walk, struct bytes from);
 bool checked_walk_next(struct checked_walk *walk, struct bytes *key, struct bytes *value);
 void checked_walk_close(struct checked_walk *walk);

@@ -68,7 +68,7 @@ static unsigned closeness(
     return tie == TIE_CLASS ? TIE_PAGE : tie;
 }
 
-/* index 0: as the links are known now. */
+/* Index 0 means: as the links are known now. */
 static enum link_state state_at(
     struct facts *facts, const struct conversation *c, uint64_t pupil, uint32_t day, uint64_t index)
 {
@@ -123,7 +123,7 @@ bool conversations_fits_teacher(struct facts *facts, const struct conversation *
         tie <= closest_child(facts, c, today, 0, true);
 }
 
-/* The portal sends its letter just after the answer. */
+/* The portal sends the head's letter just after his answer to a request. */
 enum { AFTER_ANSWER_MS = 24 * 60 * 60 * 1000 };
 
 bool conversations_is_about_request(struct facts *facts, const struct conversation *c)

@@ -21,10 +21,10 @@ bool conversations_of(struct facts *facts, const struct fact *fact, struct conve
 
 /* Nobody can answer a message of a closed conversation. */
 bool conversations_is_closed(struct facts *facts, const struct conversation *c, uint32_t today);
-/* Whether it is closed, and this message is not the head's letter about a request. */
+/* Whether the conversation is closed, and this message is not the head's letter about a request. */
 bool conversations_blocks_message(
     struct facts *facts, const struct conversation *c, uint32_t today);
-/* The same at the time when the message was recorded. */
+/* Returns conversations_blocks_message() as of the time when the message was recorded. */
 bool conversations_blocked_message(struct facts *facts, const struct conversation *c);
 /* Whether the head writes to a guardian about his request for his own data: the letter names no
  * child, and the request was open or had just got its answer. */
@@ -33,11 +33,11 @@ bool conversations_is_about_request(struct facts *facts, const struct conversati
 /* Whether the named child is among the children that the message could be about without a name. */
 bool conversations_fits_teacher(struct facts *facts, const struct conversation *c, uint32_t today);
 
-/* The state of the link when the message was recorded. */
+/* Returns the state that the guardian's link had when the message was recorded. */
 enum link_state conversations_link_then(
     struct facts *facts, const struct fact *sent, uint64_t person, uint64_t pupil);
 
-/* What a member of the staff has to do with a pupil on a day; the closest first. */
+/* How a staff member is connected with a pupil on a day. The closest connection comes first. */
 enum pupil_tie { TIE_CLASS, TIE_PAGE, TIE_SCHOOL, TIE_NONE };
 enum pupil_tie conversations_tie(
     struct facts *facts, uint64_t teacher, uint64_t pupil, uint32_t day);

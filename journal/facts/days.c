@@ -67,8 +67,8 @@ void days_open(
     facts_walk_days(&days->walk, facts, page);
 }
 
-/* Reads the page's next row. Where the search ends at another page's, that row says where to go on:
- * with its own ten days, or after them if it has passed this page. */
+/* Reads the page's next row. If the search finds another page's row, it continues in the same ten
+ * days as that row, or in the next ten days if that row comes after this page. */
 static bool read_next_row(struct days *days)
 {
     while (days->next_row <= fact_ten_days(days->last)) {

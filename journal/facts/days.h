@@ -11,17 +11,17 @@
 
 #include "journal/facts/facts.h"
 
-/* Empty too where the transaction has failed. */
+/* Returns the facts of the page's day. The list is also empty if the transaction has failed. */
 struct fact_list days_on(struct facts *facts, uint64_t page, uint32_t day);
 
-/* Days with at least one fact. What was changed in memory is not seen. */
+/* A walk over the days that have a fact. It does not see changes that are only in memory. */
 struct days {
     struct facts_walk walk;
     struct facts *facts; /* Borrowed. */
     uint64_t page;
     uint32_t next, last;
     uint32_t next_row;
-    struct fact_list row; /* Of the ten days that are read now. */
+    struct fact_list row; /* The row of the ten days that are being read. */
 };
 void days_open(
     struct days *days, struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day);
@@ -32,8 +32,8 @@ void days_close(struct days *days);
  * then verdicts use the first one. */
 const struct fact *days_find_year(struct facts *facts, uint64_t year);
 
-/* Where pages of this school year may have lessons: in the calendar years that it touches, because
- * level 1 accepts lessons before and after it. A school year without days has no bounds. */
+/* Finds the days on which pages of this school year may have lessons: all calendar years that it
+ * touches, as level 1 accepts lessons before and after it. A year without days is unbounded. */
 void days_of_year(struct facts *facts, uint64_t year, uint32_t *first_day, uint32_t *last_day);
 
 /* Whether a fact in the row of a day is a mark or an absence. They are stored there too if their

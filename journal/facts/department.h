@@ -9,7 +9,7 @@
 
 /* Returns the DepartmentNamed in force, or NULL for an ordinary school. */
 const struct fact *department_find_naming(struct facts *facts);
-/* Whether an enrolment is in force, also one of a pupil who has left since. */
+/* Whether the school has an enrolment in force, even of a pupil who has left since. */
 bool department_finds_pupils(struct facts *facts);
 
 #endif

@@ -9,13 +9,13 @@
 #include "journal/facts/facts.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* The event that another one refers to, and who acts in that other one. */
+/* The event that the current event refers to, and the actor of the current event. */
 struct derive_target {
     uint64_t index; /* 0: there is none. */
     uint32_t event;
-    uint32_t role; /* The zhurnal.v1.Role of the actor. It is set also where nothing is named. */
+    uint32_t role; /* The actor's zhurnal.v1.Role. It is set even if no event is referred to. */
     uint64_t author;
-    const struct fact *fact; /* Its first one; NULL: it has none. Borrowed until derive_add(). */
+    const struct fact *fact; /* The target's first fact, or NULL. Borrowed until derive_add(). */
 };
 
 /* Called for each fact. */
@@ -32,13 +32,13 @@ struct derivation {
     void *arg;
 };
 
-/* Adds d->fact as it is now. To leave several facts, change it and call this again. */
+/* Adds d->fact as it is now. To store several facts, change d->fact and call this again. */
 static inline void derive_add(struct derivation *d)
 {
     d->add(d->arg, &d->fact);
 }
 
-/* A number for a field of one byte. A larger one becomes 255. */
+/* Converts a number for a field of one byte. A number above 255 becomes 255. */
 static inline uint8_t derive_byte(uint32_t value)
 {
     return value < UINT8_MAX ? (uint8_t)value : UINT8_MAX;
@@ -49,8 +49,8 @@ const struct fact *derive_lesson(struct facts *facts, uint64_t lesson);
 /* The work's WorkSet in force; NULL: there is none. */
 const struct fact *derive_work(struct facts *facts, uint64_t work);
 
-/* In these two, held is a result of derive_lesson(). Only level 1 accepts an event of an unknown
- * lesson, or of another day than its lesson. */
+/* In the next two functions, `held` is a result of derive_lesson(). Only level 1 accepts an event
+ * of an unknown lesson, or with another day than its lesson. */
 static inline uint64_t derive_page_of(const struct fact *held)
 {
     return held != NULL ? held->lesson.page : 0;

@@ -68,7 +68,7 @@ bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day)
     return false;
 }
 
-/* A correction keeps the place of what it corrects, so the row decides, and not the index. */
+/* A correction keeps the position of what it corrects, so this compares positions, not indexes. */
 static bool stands_before(
     struct facts *facts, const struct fact *assignment, const struct fact *dismissal)
 {

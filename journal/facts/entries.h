@@ -13,7 +13,7 @@
 uint64_t entries_find(struct txn *txn, struct checked_table table, uint64_t school,
     const uint8_t entry_id[ENTRY_ID_SIZE]);
 
-/* The id must be free. */
+/* Stores the index of an entry. Its id must not be in the table yet. */
 void entries_add(struct txn *txn, struct checked_table table, uint64_t school,
     const uint8_t entry_id[ENTRY_ID_SIZE], uint64_t index);
 

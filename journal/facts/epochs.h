@@ -9,19 +9,19 @@
 #include "base/arena.h"
 #include "journal/facts/checked.h"
 
-/* The record at `index` begins another epoch. It says that the log is what the epoch `ended` had
- * committed, up to the index `certain`. */
+/* Notes that the record at `index` begins a new epoch, and that up to the index `certain` the log
+ * is the same as the epoch `ended` had committed. */
 void epochs_end(
     struct txn *txn, struct checked_table table, uint64_t ended, uint64_t index, uint64_t certain);
 
-/* Up to which index this log is what a reader has seen in an earlier epoch: the least that any
- * recovery since then has kept for certain. 0 if the log has not been in that epoch. */
+/* Returns up to which index this log equals what a reader saw in an earlier epoch. That is the
+ * lowest certain index of all recoveries since, or 0 if the log was never in that epoch. */
 uint64_t epochs_certain(struct txn *txn, struct checked_table table, uint64_t epoch);
 
 struct epochs_recovery {
-    uint64_t epoch;   /* The one that began. */
-    uint64_t certain; /* An index of the log. */
-    uint64_t index;   /* Of the first record of that epoch. */
+    uint64_t epoch;   /* The epoch that the recovery began. */
+    uint64_t certain; /* Up to this index the log was kept for certain. */
+    uint64_t index;   /* The index of the first record of that epoch. */
 };
 
 /* All restores and recoveries, the oldest first. present is the epoch of the last record that was

@@ -82,11 +82,11 @@ enum fact_row_kind {
 struct fact_row {
     uint64_t school;
     enum fact_row_kind kind;
-    uint64_t a, b; /* The ids in the brackets above; 0 where there is none. */
+    uint64_t a, b; /* The ids that enum fact_row_kind lists in parentheses. An unused id is 0. */
 };
 
 enum { FACT_ROWS_MAX = 4 };
-enum { FACT_EARLIER_MAX = 5 }; /* Four quarters and the year. */
+enum { FACT_EARLIER_MAX = 5 }; /* The marks of four quarters and of the year. */
 
 /* The rows in which one fact is stored. A reference to its event leads to the first of them. */
 struct fact_rows {
@@ -96,21 +96,21 @@ struct fact_rows {
 };
 
 struct fact {
-    uint64_t index;      /* Of the entry. */
-    uint64_t gone_index; /* Of the entry that replaced or voided it; 0: it is in force. */
+    uint64_t index;      /* The index of the entry. */
+    uint64_t gone_index; /* The entry that replaced or voided the fact. 0: it is in force. */
     int64_t recorded_at_ms;
     uint64_t author; /* The person who acted; 0: none. */
-    uint32_t offset; /* Of the event's bytes in the entry's payload. */
+    uint32_t offset; /* The offset of the event's bytes in the entry's payload. */
     uint32_t day;    /* Event.day. */
-    /* The words of 8 bytes begin with what changes most often from fact to fact (packed.h). */
-    uint16_t event; /* Its number in the entry, from 1. */
+    /* Each 8-byte word begins with the field that differs most between facts (packed.h). */
+    uint16_t event; /* The event's number in the entry, from 1. */
     uint16_t kind;  /* The event's field in zhurnal.v1.Event. */
     uint8_t
         slot; /* A bell of the day; of a mark, the first or second for the same work. 0: none. */
     uint8_t timeliness;  /* A zhurnal.v1.Timeliness. */
     uint16_t gone_event; /* The event of gone_index that replaced or voided it. */
     union {
-        uint64_t ids[2]; /* Most facts begin with those of their row: a and b. */
+        uint64_t ids[2]; /* Most facts begin with the ids of their row, a and b. */
         struct {
             uint64_t school;
             int32_t utc_offset_minutes;
@@ -154,15 +154,15 @@ struct fact {
         } subject;
         struct {
             uint64_t group, year;
-            bool is_across; /* It names several classes. */
+            bool is_across; /* The group names several classes. */
         } group;
         /* PupilEnrolled, PupilLeft, PupilMoved, GroupJoined, GroupLeft. */
         struct {
             uint64_t pupil;
             uint64_t from, to; /* Classes or groups; 0: none. */
-            /* PupilLeft from feature level 9 on: he does not come to what was planned for later. */
+            /* Set in a PupilLeft from level 9 on: his later, planned moves do not happen. */
             bool for_good;
-            bool is_from_level_13; /* Of GroupJoined: see classes_of() of bells.c. */
+            bool is_from_level_13; /* Set in a GroupJoined: see classes_of() of bells.c. */
         } move;
         struct {
             uint64_t page, owner, subject, year;
@@ -180,15 +180,14 @@ struct fact {
             uint32_t from_day, to_day;
             uint8_t role;
         } role;
-        /* PersonRegistered, PersonUpdated: numbers of parts, 0 where it says nothing. */
+        /* PersonRegistered, PersonUpdated: the numbers of parts; 0 for an omitted field. */
         struct {
             uint64_t person;
             uint32_t surname, given_name, patronymic, birth_date, phone;
         } person;
         struct {
             uint64_t person, dropped;
-            /* Only in what merges.h shows of a pupil: a class or group that the dropped id was in.
-             */
+            /* A class or group that the dropped id was in. Only the copies of merges.h have it. */
             uint64_t owner;
         } merge;
         /* IndividualPlanSet, ExemptionSet. */
@@ -208,7 +207,7 @@ struct fact {
         struct {
             uint64_t lesson, page;
             uint32_t plan_number;
-            uint32_t number; /* With which level 1 recorded it. 0: the page counts it. */
+            uint32_t number; /* The number that level 1 recorded. 0: the page counts lessons. */
         } lesson;
         /* LessonCancelled, LessonMoved, LessonRoomSet. */
         struct {
@@ -218,7 +217,7 @@ struct fact {
         } change;
         struct {
             uint64_t absent, substitute;
-            uint64_t page, held_page; /* 0: all pages of the absent teacher; the same page. */
+            uint64_t page, held_page; /* 0: all the absent teacher's pages; the same as `page`. */
             uint32_t from_day, to_day;
         } substitution;
         struct {
@@ -246,13 +245,13 @@ struct fact {
         struct {
             uint64_t lesson, page;
             union {
-                uint64_t pupil; /* Of a comment. */
-                uint64_t work;  /* Of homework that wants photos. */
+                uint64_t pupil; /* The pupil of a comment. */
+                uint64_t work;  /* The work of homework that wants photos. */
             };
-            uint32_t due_day; /* Of homework alone. */
+            uint32_t due_day; /* Only homework has a due day. */
             union {
                 struct {
-                    /* Only such homework may announce a work (model/planned_works.h). */
+                    /* Only older homework may announce a work (model/planned_works.h). */
                     bool is_before_level_12 : 1;
                     uint32_t whole_offset : 31;
                 };
@@ -266,13 +265,13 @@ struct fact {
                 /* For homework whose text comes from an EntryCorrected: the HomeworkSet with the
                  * other fields is in this entry, at whole_offset. */
                 uint64_t whole_index;
-                /* Of a comment: the entry of the HomeworkHandedIn that it answers, or 0. */
+                /* For a comment: the entry of the HomeworkHandedIn that it answers, or 0. */
                 uint64_t answered_index;
             };
         } text;
         struct {
             uint64_t lesson, page, pupil, work;
-            uint8_t photos; /* 0: it takes the work back. */
+            uint8_t photos; /* 0: the family withdraws the work. */
             bool by_guardian;
         } handed_in;
         /* WorkSet, WrittenWorkChecked. */
@@ -290,13 +289,13 @@ struct fact {
         struct {
             uint64_t lesson, page, pupil, work; /* The lesson is the work's, where there is one. */
             uint8_t number, mark_kind, weight;
-            bool other_day; /* As above. */
+            bool other_day; /* As in `attendance`. */
         } mark;
         /* FinalMarkSet, MarksBrought. */
         struct {
             uint64_t pupil, subject, period, page;
             uint8_t number, mark_kind; /* 0 where another school's sheet has no final mark. */
-            bool of_lessons;           /* One of the marks that the sheet has beside it. */
+            bool of_lessons;           /* A lesson mark on that sheet, not its final mark. */
         } final;
         /* A CoursesSet or a HalfYearMarksSet has one fact without a subject, and then one for each
          * subject. */
@@ -332,12 +331,12 @@ struct fact {
             uint64_t period;
             uint32_t revision;
         } closing;
-        /* MessageSent, one for each that it is for, and one for its author; MessageRead;
+        /* MessageSent, with a fact for each addressee and one for its author; MessageRead;
          * MessageWithdrawn; ReminderSent; DiaryAcknowledged; ChoiceMade, with the pupil in `of`. */
         struct {
             uint64_t of;            /* The class or person in whose row it is stored. */
-            uint64_t message;       /* The message that it refers to: its index */
-            uint16_t message_event; /* and its event. */
+            uint64_t message;       /* The index of the message that this fact refers to. */
+            uint16_t message_event; /* The number of that message's event. */
             union {
                 struct {
                     uint8_t audience; /* Who reads it through `of`: see messages.h. */
@@ -349,18 +348,18 @@ struct fact {
             bool is_of_work; /* `of` has written or got the message as a member of the staff. */
             bool is_for_families; /* The message names a class or pupils. */
             union {
-                uint8_t choices; /* Of a MessageSent: how many it has. 0: it is no question. */
-                uint8_t choice;  /* Of a ChoiceMade. */
+                uint8_t choices; /* The number of choices in a MessageSent. 0: not a question. */
+                uint8_t choice;  /* The choice of a ChoiceMade. */
             };
             union {
-                uint32_t answer_by_day; /* Of a MessageSent. */
-                uint32_t message_day;   /* Of the others: when and by whom the message was sent. */
+                uint32_t answer_by_day; /* The last day for answers to a MessageSent. */
+                uint32_t message_day;   /* Other kinds: when and by whom that message was sent. */
             };
             union {
                 uint64_t message_author;
-                /* Of a MessageSent: its child (conversations.h), or 0. Read it by merges_kept(). A
-                 * row is not copied to rename it, because released levels have not counted that
-                 * copy. */
+                /* The child that a MessageSent is about (conversations.h), or 0. Pass it through
+                 * merges_kept(): released levels have not counted a copy of the row to rename
+                 * it. */
                 uint64_t about;
             };
         } message;
@@ -377,8 +376,8 @@ struct fact {
         /* SessionBegun, SessionConfirmed, SessionEnded, EntriesDisowned. */
         struct {
             uint64_t person, id;
-            uint64_t from_index, to_index; /* Of the entries that are disowned. 0: no bound. */
-            uint64_t card_index; /* Of the card from which it draws. 0: it draws nothing. */
+            uint64_t from_index, to_index; /* The range of disowned entries. 0: no bound. */
+            uint64_t card_index; /* The card from which the session draws a code. 0: none. */
         } session;
         struct {
             uint64_t person, nonce;
@@ -394,7 +393,7 @@ struct fact {
             uint8_t channel;
             uint8_t topics; /* Bits: 1 << zhurnal.v1.NoticeTopic. */
             uint8_t digest_topics, digest_hour;
-            uint8_t device; /* This, with_day_texts and the session are of a push. */
+            uint8_t device; /* Only a push has this field, with_day_texts and session. */
             bool with_day_texts;
             uint64_t digest_index; /* Its first digest begins after this entry. */
             uint64_t session;
@@ -419,7 +418,7 @@ struct fact {
          * That of a page for the founder has no pupil. */
         struct {
             uint64_t pupil;
-            uint32_t to_day; /* Of PrintoutIssued: the last day that it shows. */
+            uint32_t to_day; /* The last day that a PrintoutIssued shows. */
             bool weekly;
         } printout;
         /* WitnessRecorded, WitnessEnded. */
@@ -435,14 +434,14 @@ struct fact {
             uint8_t categories; /* Bits: 1 << zhurnal.v1.TextCategory. */
             uint8_t fact_count; /* How many facts the event has. 0 in all but its first. */
             bool has_entry_id;
-            bool is_of_level_12; /* Or later: see journal/erasure/text_uses.h. */
+            bool is_of_level_12; /* Level 12 or later: see journal/erasure/text_uses.h. */
         } block;
         /* DataRequested, RequestAnswered. */
         struct {
             uint64_t requester; /* 0: not known. It has the same offset as message.of. */
             uint64_t person;
-            uint64_t index; /* Of an answer: the request's index */
-            uint16_t event; /* and its event. */
+            uint64_t index; /* In an answer: the index of the request. */
+            uint16_t event; /* In an answer: the number of the request's event. */
             uint8_t request_kind, reason;
             uint32_t received_day;
         } request;
@@ -477,7 +476,7 @@ static inline bool fact_stood_at(const struct fact *fact, uint64_t index)
                       : fact->index <= index && (fact->gone_index == 0 || fact->gone_index > index);
 }
 
-/* The same for a reader of the past, to whom blocks and subscriptions are given as they are now. */
+/* Like fact_stood_at(), but a reader of the past gets blocks and subscriptions as they are now. */
 bool fact_counts_as_of(const struct fact *fact, uint64_t index);
 
 /* Undoes what the entries after last_index have done to the facts of a row, and returns how many
@@ -489,7 +488,7 @@ static inline bool fact_row_equals(const struct fact_row *a, const struct fact_r
     return a->a == b->a && a->b == b->b && a->kind == b->kind && a->school == b->school;
 }
 
-/* For tables in memory. Its upper bits are the best. */
+/* Returns a hash for tables in memory. Use its upper bits, which are mixed best. */
 static inline uint64_t fact_row_hash(const struct fact_row *row)
 {
     enum { HALF = 32 };
@@ -499,7 +498,7 @@ static inline uint64_t fact_row_hash(const struct fact_row *row)
     return (hash ^ hash >> HALF ^ row->b) * odd;
 }
 
-/* Whether a row of this kind holds its newest fact alone. */
+/* Whether a row of this kind holds only its newest fact. */
 static inline bool fact_row_is_single(enum fact_row_kind kind)
 {
     return kind == ROW_SUBSCRIPTION || kind == ROW_PRINTOUT || kind == ROW_NOTIFICATIONS ||
@@ -507,7 +506,7 @@ static inline bool fact_row_is_single(enum fact_row_kind kind)
         kind == ROW_DIGESTS || kind == ROW_DAYS_TOLD;
 }
 
-/* Whether rows of this kind are told apart by a and b, and not by a alone. */
+/* Whether rows of this kind are identified by both a and b, and not only by a. */
 static inline bool fact_row_has_two_ids(enum fact_row_kind kind)
 {
     return kind == ROW_DAYS || kind == ROW_FINALS || kind == ROW_MESSAGES || kind == ROW_LOGIN ||

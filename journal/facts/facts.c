@@ -15,20 +15,20 @@ struct loaded_row {
     uint32_t count, capacity;
     bool is_changed;
     uint32_t unpacked;       /* How many facts are in the list while `packed` is not empty. */
-    struct bytes packed;     /* The facts after them. Borrowed from `row_cache`. */
-    uint64_t turn;           /* The last entry that asked for it. */
-    struct loaded_row *next; /* In its bucket. */
-    struct loaded_row *next_changed; /* Latest first. */
-    struct fact_list merged;         /* What merges_show() has made of it, */
-    uint64_t merged_at;              /* and when. 0: it has to be made again. */
+    struct bytes packed;     /* The facts that are still packed. Borrowed from `row_cache`. */
+    uint64_t turn;           /* The last entry that asked for this row. */
+    struct loaded_row *next; /* The next row in the same bucket. */
+    struct loaded_row *next_changed; /* The list of changed rows, latest first. */
+    struct fact_list merged;         /* The result of merges_show() for this row. */
+    uint64_t merged_at;              /* When `merged` was made. 0: it has to be made again. */
 };
 
 enum {
-    /* The limit of an entry depends on these two, so they never change. */
+    /* An entry's memory limit depends on the next two constants, so they never change. */
     ROOM_TO_GROW = 4,
     BUCKET_BITS_FIRST = 6,
 
-    KIND_PREFIX = 8 + 1, /* Of a key: school and kind. */
+    KIND_PREFIX = 8 + 1, /* The bytes of school and kind at the start of a key. */
 };
 
 void facts_init(struct facts *facts, struct txn *txn, struct checked_table table,
@@ -90,7 +90,7 @@ struct checked_table facts_table(const struct facts *facts, enum fact_row_kind k
     return table;
 }
 
-/* Room for the facts of a stored row. NULL: txn has failed. */
+/* Allocates room for the facts of a stored row. Returns NULL if txn has failed. */
 static struct fact *take_list(struct facts *facts, struct arena *arena, struct bytes packed)
 {
     size_t count = packed_count(packed);
@@ -101,7 +101,7 @@ static struct fact *take_list(struct facts *facts, struct arena *arena, struct b
     return list;
 }
 
-/* The facts of a stored row. NULL: txn has failed, and *count is 0. */
+/* Unpacks the facts of a stored row. If txn has failed, it returns NULL, and *count is 0. */
 static struct fact *read_row(struct facts *facts, struct arena *arena, const struct fact_row *row,
     struct bytes packed, size_t *count)
 {
@@ -157,7 +157,7 @@ static void note_read(const struct facts *facts, const struct loaded_row *row)
     }
 }
 
-/* The table, for a write to this row: where it has pages, these are noted instead. */
+/* Returns the table for a write to this row. If the row has pages, the cache notes those. */
 static struct checked_table table_for(const struct facts *facts, const struct loaded_row *row)
 {
     struct checked_table table = facts_table(facts, row->row.kind);
@@ -173,8 +173,8 @@ static struct checked_table table_for(const struct facts *facts, const struct lo
 
 /* ---- rows in memory ---- */
 
-/* Only the shared rows stay unpacked between entries. The others up to ROW_PERSON count as if they
- * did, as in older versions: an entry must reach its limit of memory at the same place. */
+/* Only the shared rows stay unpacked between entries. The others up to ROW_PERSON are counted as if
+ * they did, because an entry must reach its memory limit at the same place as in old versions. */
 static struct facts_rows *rows_of(struct facts *facts, enum fact_row_kind kind)
 {
     if (kind <= ROW_SUBJECT || kind == ROW_PAGES_OF || kind == ROW_MERGES) {
@@ -215,14 +215,14 @@ static bool grow_buckets(struct facts_rows *rows)
     return true;
 }
 
-/* Where rows of this kind may be kept packed for the next entries; NULL: nowhere. A district has
- * too many pupils to keep the facts of all. */
+/* Returns the cache that keeps rows of this kind packed for the next entries, or NULL. A district
+ * has too many pupils to keep the unpacked facts of all. */
 static struct row_cache *kept_of(struct facts *facts, enum fact_row_kind kind)
 {
     return kind == ROW_PUPIL || rows_of(facts, kind) == &facts->brief ? facts->row_cache : NULL;
 }
 
-/* Notes nothing for the cache. */
+/* Reads a stored row, and does not note the read for the cache. */
 static bool get_row(struct facts *facts, const struct fact_row *row, struct bytes *value)
 {
     uint8_t key[FACTS_KEY_SIZE];
@@ -231,7 +231,7 @@ static bool get_row(struct facts *facts, const struct fact_row *row, struct byte
     return checked_get(facts->txn, table, encode_key(row, key), value);
 }
 
-/* Up to this number of facts. False: txn has failed. */
+/* Unpacks the row until `count` facts are unpacked. Returns false if txn has failed. */
 static bool unpack(struct facts *facts, struct loaded_row *loaded, uint32_t count)
 {
     if (!packed_read_some(&loaded->row, &loaded->packed, loaded->list, loaded->unpacked, count) ||
@@ -243,9 +243,9 @@ static bool unpack(struct facts *facts, struct loaded_row *loaded, uint32_t coun
     return true;
 }
 
-/* A row that is found in `row_cache` stays packed. Persons and classes are put there only if their
- * beginning alone is asked for. Most other questions are about a pupil or a guardian, and do not
- * come again soon. */
+/* A row that is found in `row_cache` stays packed. The rows of persons and classes are cached only
+ * if just their beginning is asked for. Most other reads are about a pupil or a guardian, and are
+ * not repeated soon. */
 static void fill_row(
     struct facts *facts, struct loaded_row *loaded, struct arena *arena, bool only_beginning)
 {
@@ -333,8 +333,8 @@ static struct loaded_row *search_row(struct facts *facts, enum fact_row_kind kin
     return loaded;
 }
 
-/* The same. An entry asks a hundred times, and mostly for the same row as before. The row is passed
- * on in registers, so that this case needs no memory. */
+/* The fast path of search_row(). An entry asks a hundred times, mostly for the same row as before.
+ * The row is passed on in registers, so that this case needs no memory. */
 static inline struct loaded_row *reach_row(
     struct facts *facts, const struct fact_row *row, bool only_beginning)
 {
@@ -344,7 +344,7 @@ static inline struct loaded_row *reach_row(
         : search_row(facts, row->kind, row->school, row->a, row->b, only_beginning);
 }
 
-/* The same, with all its facts. */
+/* Finds or reads a row, and unpacks all its facts. */
 static inline struct loaded_row *find_row(struct facts *facts, const struct fact_row *row)
 {
     struct loaded_row *loaded = reach_row(facts, row, false);
@@ -364,8 +364,8 @@ struct fact_list facts_stored(struct facts *facts, const struct fact_row *row)
     return list_of(find_row(facts, row));
 }
 
-/* What is shown depends on the row itself, and on rows whose changes are counted. Later kinds of
- * rows depend on those of the other ids too, so they are not kept. */
+/* The merged list depends on the row itself, and on the rows that facts->changes counts. Kinds
+ * after ROW_LESSON also depend on the rows of the other ids, so their lists are not cached. */
 static struct fact_list show_merged(struct facts *facts, struct loaded_row *loaded)
 {
     uint64_t now = facts->turn + facts->changes + 1;
@@ -497,7 +497,7 @@ static bool grow(struct facts *facts, struct loaded_row *loaded)
     return true;
 }
 
-/* Behind the last fact that the event has retired or added here; otherwise at the end. */
+/* Returns the position after the last fact that the event has retired or added, or else the end. */
 static size_t place_of(const struct loaded_row *loaded, const struct fact *fact)
 {
     size_t at = loaded->count;
@@ -543,7 +543,7 @@ bool facts_add(
     return true;
 }
 
-/* An event may leave several facts in one row: the attendance record and each who was absent. */
+/* An event may store several facts in one row, such as an attendance record and each absence. */
 static bool is_same(const struct fact *a, const struct fact *b)
 {
     return a->index == b->index && a->event == b->event &&
@@ -555,7 +555,7 @@ static bool is_same(const struct fact *a, const struct fact *b)
 void facts_retire(struct facts *facts, const struct fact *fact, const struct fact_rows *rows,
     uint64_t index, uint32_t event)
 {
-    const struct fact gone = *fact; /* It may be the one that is changed below. */
+    const struct fact gone = *fact; /* The loop below may change *fact itself. */
     for (size_t i = 0; i < rows->count; i++) {
         struct loaded_row *loaded = find_row(facts, &rows->at[i]);
         for (size_t k = loaded != NULL ? loaded->count : 0; k > 0; k--) {
@@ -590,7 +590,7 @@ void facts_write(struct facts *facts)
 {
     uint8_t *packed = take_room(facts);
     if (facts->txn->status != STATUS_OK) {
-        return; /* The changes are still to be undone. */
+        return; /* The list of changed rows is kept, because they must still be undone. */
     }
     for (struct loaded_row *loaded = facts->changed; loaded != NULL;
          loaded = loaded->next_changed) {
@@ -616,7 +616,7 @@ void facts_undo(struct facts *facts)
         while (*at != facts->changed) {
             at = &(*at)->next;
         }
-        *at = facts->changed->next; /* It is read again when somebody asks for it. */
+        *at = facts->changed->next; /* The row is read again when somebody asks for it. */
         rows->count--;
     }
 }
@@ -680,7 +680,7 @@ bool facts_walk_next(struct facts_walk *walk, struct fact_row *row, struct fact_
 {
     if (!walk->is_of_merged || walk->as_stored) {
         bool is_read;
-        do { /* A row that was made after last_index is not there. */
+        do { /* Skip the rows that were created after last_index. */
             is_read = step(walk, row) && facts_walk_read(walk, list);
         } while (is_read && list->count == 0 && walk->facts->last_index != 0);
         return is_read;

@@ -21,7 +21,7 @@
 #include "journal/facts/row_cache.h"
 
 enum {
-    FACTS_KEY_SIZE = 8 + 1 + 8 + 8, /* At most. */
+    FACTS_KEY_SIZE = 8 + 1 + 8 + 8, /* The largest size of a key. */
     /* The most facts in one row. The validator refuses what would make it longer, and counts the
      * rows that it reads. So the grouping of facts into rows changes only with a feature level. */
     FACTS_ROW_MAX = 4000,
@@ -54,25 +54,25 @@ struct facts {
     struct checked_table table;
     struct arena *arena; /* Borrowed; of the entry or the answer. */
     uint64_t school;
-    /* For readers of the past: people.h answers as of this index. 0: now. */
+    /* A reader of the past sets this, and people.h then answers as of this index. 0: now. */
     uint64_t as_of;
-    /* For the same readers: rows are given as they were after this index, so no code that reads
-     * them can see a later entry. Blocks are those of now all the same. 0: all is given. */
+    /* A reader of the past also sets this. Rows are then returned as they were after this index, so
+     * no code can see a later entry. Blocks are always the current ones. 0: no limit. */
     uint64_t last_index;
-    /* For an entry before feature level 9: facts are derived and answered as they were then. */
+    /* Set for an entry below feature level 9: facts are derived and answered as they were then. */
     bool until_level_8;
-    bool until_level_9;  /* The same for an entry before feature level 10. */
-    bool until_level_10; /* And before level 11. */
+    bool until_level_9;  /* Set for an entry below feature level 10. */
+    bool until_level_10; /* Set for an entry below feature level 11. */
     bool until_level_11, until_level_12;
-    /* For an entry from feature level 10 on: rows that are read and not kept count against the
+    /* Set for an entry from feature level 10 on: rows that are read and not kept count against the
      * arena's limit too. So no entry can keep the validator busy for long. */
     bool counts_reads;
-    struct facts_rows own;       /* Of this entry alone. */
-    struct facts_rows brief;     /* The same, but counted like `shared`. */
-    struct facts_rows shared;    /* Of all entries: what they ask for again and again. */
-    struct row_cache *row_cache; /* Of all entries: stored rows. NULL: none are kept. */
+    struct facts_rows own;       /* The rows that only this entry uses. */
+    struct facts_rows brief;     /* Rows of this entry too, but counted like `shared`. */
+    struct facts_rows shared;    /* The rows that all entries ask for again and again. */
+    struct row_cache *row_cache; /* Packed rows that all entries share. May be NULL. */
     uint64_t turn;               /* Counts the calls of facts_next(). */
-    uint64_t changes;            /* Counts the changes of rows of the school, up to ROW_PUPIL. */
+    uint64_t changes;            /* Counts the changes of rows whose kind is at most ROW_PUPIL. */
     /* For each kind, the row that this entry asked for last. It is usually asked for next too. */
     struct loaded_row *recent[ROW_KINDS];
     struct loaded_row *changed;
@@ -82,22 +82,22 @@ struct facts {
 void facts_init(struct facts *facts, struct txn *txn, struct checked_table table,
     struct arena *arena, uint64_t school);
 
-/* For the validator of a log: rows of the school stay in these two from one entry to the next.
- * Begin each entry with facts_next(). */
+/* Initializes the facts for the validator of a log. The school's rows stay in `shared` and `kept`
+ * from one entry to the next. Begin each entry with facts_next(). */
 void facts_init_validator(
     struct facts *facts, struct checked_table table, struct arena *shared, struct row_cache *kept);
-/* The rows that are kept must be as txn has them. An entry's arena counts them as if it held
- * them, so that its limit is reached at the same place on every node. */
+/* Begins the next entry. The cached rows must be the same as in txn. The entry's arena counts them
+ * as if it held them, so that its limit is reached at the same place on every node. */
 void facts_next(struct facts *facts, struct txn *txn, struct arena *arena, uint64_t school);
-/* Forgets the changes since facts_next(): the entry is refused. */
+/* Forgets the changes since facts_next(). Call it when the entry is refused. */
 void facts_undo(struct facts *facts);
 
-/* The table, for rows of this kind. Most entries read a lesson, its days and a row of their author,
- * and write them later. So each of these kinds has a cursor that waits there. */
+/* Returns the table for rows of this kind. Most entries read a lesson, its days and a row of their
+ * author, and write them later. So each of these kinds has a cursor that stays at that row. */
 struct checked_table facts_table(const struct facts *facts, enum fact_row_kind kind);
 
-/* Oldest first; within one entry, in the order of its events. A correction directly follows the
- * fact that it corrects (feature level 7). */
+/* A list of facts, oldest first, and within one entry in the order of its events. A correction
+ * directly follows the fact that it corrects (feature level 7). */
 struct fact_list {
     const struct fact *at;
     size_t count;
@@ -107,7 +107,7 @@ struct fact_list {
  * FOR_EACH_FACT instead. Persons who were merged are one (merges.h). The list is borrowed until the
  * row is next changed, or the arena is reset. */
 struct fact_list facts_row_with_history(struct facts *facts, const struct fact_row *row);
-/* The same for a row of the facts' own school. */
+/* Returns facts_row_with_history() for a row of the facts' own school. */
 struct fact_list facts_with_history(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint64_t b);
 /* The whole row as it is stored, with the ids that its events named. Only these facts can be
@@ -122,15 +122,15 @@ struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
  * `facts` is evaluated more than once. ANY_KIND stands for all kinds. */
 #define FOR_EACH_FACT(fact, facts, row, id, ...) \
     FOR_EACH_FACT_OF_PAIR (fact, facts, row, id, 0, __VA_ARGS__)
-/* The same for a row with two ids. */
+/* This is FOR_EACH_FACT for a row with two ids. */
 #define FOR_EACH_FACT_OF_PAIR(fact, facts, row, a, b, ...) \
     FOR_EACH_FACT_IN (fact, facts, facts_with_history(facts, row, a, b), __VA_ARGS__)
-/* The same for a list that the caller has already. */
+/* This is FOR_EACH_FACT for a list that the caller already has. */
 #define FOR_EACH_FACT_IN(name, facts, list, ...)                                 \
     for (const struct fact *name##_end, *name = facts_bounds(list, &name##_end); \
          facts_step(facts, &name, name##_end, FACT_KINDS(__VA_ARGS__)); name++)
 
-/* The same, newest first. */
+/* These two loops give the newest fact first. */
 #define FOR_EACH_FACT_BACKWARDS(fact, facts, row, id, ...) \
     FOR_EACH_FACT_BACKWARDS_IN (fact, facts, facts_with_history(facts, row, id, 0), __VA_ARGS__)
 #define FOR_EACH_FACT_BACKWARDS_IN(name, facts, list, ...)                   \
@@ -145,7 +145,7 @@ struct fact_list facts_stored(struct facts *facts, const struct fact_row *row);
 
 enum { ANY_KIND = 0 };
 
-/* The end of the list, from this fact of it on. */
+/* Returns the rest of the list, beginning with `first`. */
 static inline struct fact_list facts_from(struct fact_list list, const struct fact *first)
 {
     return (struct fact_list){.at = first, .count = list.count - (size_t)(first - list.at)};
@@ -166,7 +166,7 @@ static inline bool facts_is_recorded(const struct facts *facts, const struct fac
 /* The newest fact in force of this kind in a row with one id. NULL: there is none. */
 const struct fact *facts_newest(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
-/* The same in a list that the caller has already. */
+/* Does what facts_newest() does, in a list that the caller already has. */
 const struct fact *facts_newest_in(const struct facts *facts, struct fact_list list, uint16_t kind);
 
 /* The oldest fact in force of a kind, with the ids that its event named. The validator unpacks the
@@ -174,32 +174,32 @@ const struct fact *facts_newest_in(const struct facts *facts, struct fact_list l
 const struct fact *facts_first(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, uint16_t fact_kind);
 
-/* Adds the fact to all its rows, at the end. in_place: right behind what its event has retired
- * there. False where one of them is full: then nothing was added. */
+/* Appends the fact to all its rows. With in_place, it goes directly after the facts that its event
+ * has retired there. Returns false and adds nothing if one of the rows is full. */
 bool facts_add(
     struct facts *facts, const struct fact *fact, const struct fact_rows *rows, bool in_place);
-/* The event of the entry at index replaces or voids the fact, in all its rows. */
+/* Marks the fact in all its rows as replaced or voided by this event of the entry at `index`. */
 void facts_retire(struct facts *facts, const struct fact *fact, const struct fact_rows *rows,
     uint64_t index, uint32_t event);
 
 /* The event's first fact in this list; NULL: there is none. */
 const struct fact *facts_find_in(struct fact_list list, uint64_t index, uint32_t event);
-/* The same in a row as it is stored. */
+/* Does what facts_find_in() does, in a row as it is stored. */
 const struct fact *facts_find(
     struct facts *facts, const struct fact_row *row, uint64_t index, uint32_t event);
 
-/* Puts what has changed. txn must be a write transaction. Does nothing where it has failed. */
+/* Writes the changed rows. txn must be a write transaction. Does nothing if txn has failed. */
 void facts_write(struct facts *facts);
 
-/* Gives each fact of a row of the school as the table has it, and keeps none: what was changed in
- * memory is not seen. It notes nothing for the cache: days.h has noted the page. False: each() said
- * so, or txn has failed. */
+/* Calls each() for every fact of a row as the table has it, so changes in memory are not seen. It
+ * keeps no fact, and notes nothing for the cache, because days.h has noted the page. Returns false
+ * if each() has returned false, or txn has failed. */
 typedef bool (*facts_each_cb)(void *arg, const struct fact *fact);
 bool facts_scan(
     struct facts *facts, enum fact_row_kind kind, uint64_t a, facts_each_cb each, void *arg);
 
-/* All rows of one kind, by their ids: every class, every person; or, with a, every month of a
- * person's messages. What was changed in memory is not seen. */
+/* A walk over all rows of one kind in the order of their ids, such as every class. With `a`, it
+ * covers every month of a person's messages. Changes in memory are not seen. */
 struct facts_walk {
     struct facts *facts; /* Borrowed. */
     struct checked_walk walk;
@@ -207,16 +207,16 @@ struct facts_walk {
     struct fact_row row; /* The current row, and below its stored value. */
     struct bytes value;
     bool as_stored;    /* Set it after opening, to get the rows as facts_stored() gives them. */
-    bool is_of_merged; /* It goes through the rows of several ids. `row` is the next to look for. */
+    bool is_of_merged; /* The walk covers several ids. `row` is then the next one to search. */
 };
 void facts_walk_open(struct facts_walk *walk, struct facts *facts, enum fact_row_kind kind,
     uint64_t a, uint64_t from_b);
-/* For days.h: all days of the school. A part of an answer that is kept (cache.h) then depends on
- * all days of this page, also on those that have no row yet. Begin with facts_walk_seek(). */
+/* Opens a walk over all days of the school, for days.h. A cached part of an answer (cache.h) then
+ * depends on all days of this page, even those without a row. Begin with facts_walk_seek(). */
 void facts_walk_days(struct facts_walk *walk, struct facts *facts, uint64_t page);
 /* The list is borrowed from the facts' arena. */
 bool facts_walk_next(struct facts_walk *walk, struct fact_row *row, struct fact_list *list);
-/* Goes to this row, or to the next one there is, and says which. */
+/* Moves to this row, or else to the next existing one, and sets *row to the row that it found. */
 bool facts_walk_seek(struct facts_walk *walk, struct fact_row *row);
 /* Reads the facts of the current row. */
 bool facts_walk_read(struct facts_walk *walk, struct fact_list *list);
@@ -224,7 +224,7 @@ void facts_walk_close(struct facts_walk *walk);
 
 /* ---- the parts of FOR_EACH_FACT ---- */
 
-/* They are always inlined, so that the compiler turns the kinds into plain comparisons. */
+/* These helpers are always inlined, so that the compiler turns the kinds into plain comparisons. */
 #define FACTS_INLINE static inline __attribute__((always_inline))
 #define FACT_KINDS(...) \
     (const uint16_t[]){__VA_ARGS__}, sizeof((const uint16_t[]){__VA_ARGS__}) / sizeof(uint16_t)

@@ -5,8 +5,7 @@
 
 #include "journal/facts/facts.h"
 
-/* In the order of the log, voided facts too. `takes` may be NULL. The list is in the facts' arena.
- */
+/* Returns the facts in log order, with voided ones, in the facts' arena. `takes` may be NULL. */
 struct fact_list facts_gather(struct facts *facts, enum fact_row_kind rows, uint16_t kind,
     bool (*takes)(const struct fact *fact));
 

@@ -80,9 +80,9 @@ static bool is_merged_after(struct facts *facts, struct merges_ids ids, uint64_t
     return false;
 }
 
-/* A merge joins the links of two cards as they are at its own time, so the joined row does not show
- * their past. Before it, a restriction of either card wins, and the end of one link does not end
- * the other. */
+/* A merge joins the links of two ids as they are at its own time, so the joined row does not show
+ * their past. Before the merge, a restriction under either id wins, and the end of one link does
+ * not end the other. */
 enum link_state guardians_state_then(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index)
 {

@@ -30,10 +30,10 @@ struct guardian_link {
 
 struct guardian_link guardians_link(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day);
-/* The same as it was known after the entry at this index. */
+/* Returns the link as it was known after the entry at this index. */
 struct guardian_link guardians_link_as_of(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index);
-/* Its state then, also if cards of these two persons were merged later. */
+/* Returns the link's state after the entry at this index, even if the persons were merged later. */
 enum link_state guardians_state_then(
     struct facts *facts, uint64_t person, uint64_t pupil, uint32_t day, uint64_t index);
 
@@ -43,13 +43,13 @@ enum link_state guardians_state_of(const struct fact *fact);
 /* Whether the fact begins, changes or ends a link of this guardian. */
 bool guardians_is_link_of(const struct fact *fact, uint64_t guardian);
 
-/* Whether the school lists him as a guardian. That gives him no right: he may be restricted. */
+/* Whether the school lists the person as a guardian. That gives no right: he may be restricted. */
 static inline bool guardians_is_listed(struct guardian_link link)
 {
     return link.state == LINK_OPEN || link.state == LINK_RESTRICTED;
 }
 
-/* Whether he was linked, and may not know about the child any more. */
+/* Whether the person was linked to the child, but may no longer know about the child. */
 static inline bool guardians_is_closed(enum link_state state)
 {
     return state != LINK_OPEN && state != LINK_NONE;
@@ -66,15 +66,15 @@ static inline uint8_t guardians_kind(struct guardian_link link)
     GUARDIANS_WALK (link, facts, guardian, today, WALK_TO_CHILDREN)
 #define FOR_EACH_GUARDIAN(link, facts, pupil, today) \
     GUARDIANS_WALK (link, facts, pupil, today, WALK_TO_GUARDIANS)
-/* The same for each link that was ever recorded, in any state. */
+/* These two loops run for each link that was ever recorded, in any state. */
 #define FOR_EACH_CHILD_EVER(link, facts, guardian, day) \
     GUARDIANS_WALK (link, facts, guardian, day, WALK_TO_CHILDREN | WALK_IN_ANY_STATE)
 #define FOR_EACH_GUARDIAN_EVER(link, facts, pupil, day) \
     GUARDIANS_WALK (link, facts, pupil, day, WALK_TO_GUARDIANS | WALK_IN_ANY_STATE)
 
-/* For rules of released levels, which must read the same rows in the same order as before. The
- * fact is any of the person's ROW_PERSON. If it links somebody to a pupil, this gives the link of
- * the person to that pupil. */
+/* Takes any fact of the person's ROW_PERSON. If the fact links somebody to a pupil, returns the
+ * person's link to that pupil. It is for the rules of released levels, which must read the same
+ * rows in the same order as before. */
 struct guardian_link guardians_link_by_fact(
     struct facts *facts, const struct fact *fact, uint64_t person, uint32_t day);
 

@@ -15,7 +15,7 @@
 #define HANDED_IN_STATE(name) ZHURNAL__V1__HANDED_IN_STATE__HANDED_IN_STATE_##name
 
 enum {
-    HANDED_IN_TIMES_MAX = 10, /* Of one pupil for one work. */
+    HANDED_IN_TIMES_MAX = 10, /* How often one pupil may hand in one work. */
     /* Nothing can be handed in at a lesson with this many facts, so its marks always have room. */
     HANDED_IN_ROW_MAX = FACTS_ROW_MAX / 2,
 };
@@ -23,11 +23,11 @@ enum {
 struct handed_in {
     Zhurnal__V1__HandedInState state; /* UNSPECIFIED: nothing is handed in. */
     const struct fact *fact;          /* The HomeworkHandedIn in force; NULL: there is none. */
-    const struct fact *answer;        /* The newest answer to it; NULL: there is none. */
-    const struct fact *returned;      /* The newest answer that has returned an earlier one. */
+    const struct fact *answer;        /* The newest answer to `fact`; NULL: there is none. */
+    const struct fact *returned;      /* The newest answer that returned an earlier attempt. */
     const struct fact *mark;          /* The newest mark for the work; NULL: there is none. */
     const struct fact *checked;       /* The answer or the mark that gives the state, or NULL. */
-    uint32_t times;                   /* How many HomeworkHandedIn he has for this work. */
+    uint32_t times;                   /* How often the pupil has handed in this work. */
 };
 
 struct handed_in handed_in_find(
@@ -38,7 +38,7 @@ struct handed_in_list {
     size_t count;
 };
 
-/* The same for each pupil who has a work handed in, in two walks of the row. False: no memory. */
+/* Finds the state of each pupil who has handed in the work, in two passes. False: no memory. */
 bool handed_in_find_all(
     struct facts *facts, struct fact_list lesson, uint64_t work, struct handed_in_list *all);
 
@@ -48,7 +48,7 @@ const struct fact *handed_in_homework(
 /* Whether the homework is for all pupils of its page, or names this one. */
 bool handed_in_is_given_to(struct facts *facts, const struct fact *homework, uint64_t pupil);
 
-/* Whether the fact is a CommentAdded that only accepts a work. It is no comment for any reader. */
+/* Whether the fact is a CommentAdded that only accepts a work. Readers see it as no comment. */
 bool handed_in_is_silent_answer(const struct fact *fact);
 
 #endif

@@ -25,8 +25,8 @@ void homework_put_pupils(
     uint8_t key[FACTS_KEY_SIZE];
     uint8_t value[SUBMISSION_LESSON_PUPILS_MAX * PUPIL_SIZE];
     uint8_t *at = value;
-    /* No longer list is accepted, but an export takes its entries from the wire without validating
-     * them. */
+    /* The rules refuse a longer list, but an export does not validate the entries that it
+     * receives. */
     for (size_t i = 0; i < set->n_pupils && i < SUBMISSION_LESSON_PUPILS_MAX; i++) {
         at = row_put_u64(at, set->pupils[i]);
     }

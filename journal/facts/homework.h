@@ -17,8 +17,8 @@
 void homework_put_pupils(
     struct facts *facts, uint64_t index, uint32_t offset, const Zhurnal__V1__HomeworkSet *set);
 
-/* Gives `set` the pupils of the homework that left this fact, in the facts' arena. The HomeworkSet
- * must be in an earlier entry. */
+/* Sets the pupils in `set` to those of this fact's homework. The list is in the facts' arena. The
+ * HomeworkSet must be in an earlier entry. */
 void homework_get_pupils(
     struct facts *facts, const struct fact *fact, Zhurnal__V1__HomeworkSet *set);
 

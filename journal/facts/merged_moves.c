@@ -11,7 +11,7 @@
 struct joining {
     struct facts *facts;
     const struct fact *merge;
-    struct fact_list kept, dropped; /* The moves of each before the merge. */
+    struct fact_list kept, dropped; /* The moves of each id before the merge. */
     struct merges_list *all;
 };
 
@@ -98,7 +98,7 @@ static bool settle_class(struct joining *j, uint32_t day)
     return other != NULL;
 }
 
-/* As people_in_group(), for the moves of one pupil. */
+/* Does what people_in_group() does, in the list of one pupil's moves. */
 static const struct fact *joining_of(
     const struct joining *j, struct fact_list list, uint64_t group, uint32_t day)
 {
@@ -138,8 +138,8 @@ static void settle_day(struct joining *j, uint32_t day)
     }
 }
 
-/* Individual plans come along. Marks count from every class and group that the dropped id was in,
- * also where the pupil is shown in another one: a copy of the merge names each of them. */
+/* Copies the individual plans. Marks count from every class and group that the dropped id was in,
+ * even where the pupil is shown in another one. So each of them gets a copy of the merge. */
 static void add_the_rest(struct joining *j)
 {
     for (size_t i = 0; i < j->dropped.count; i++) {

@@ -115,7 +115,7 @@ static void rename_once(struct fact *fact, const struct fact *merge)
     }
 }
 
-/* One merge after the other, because each settles the links as they were at its time. */
+/* Applies one merge after the other, because each resolves the links as they were at its time. */
 static void merge_links(struct facts *facts, struct merges_list *list)
 {
     for (size_t m = 0; m < facts->merges.count; m++) {
@@ -224,7 +224,7 @@ static bool has_member(const struct merges_list *list, uint64_t owner, uint64_t 
     return false;
 }
 
-/* A class or a group says about a merged pupil what the pupil's own row says. */
+/* The row of a class or a group shows the same moves of a merged pupil as his own row does. */
 static struct fact_list show_members(struct facts *facts, uint64_t owner, struct fact_list stored)
 {
     struct merges_list list = {0};

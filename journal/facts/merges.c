@@ -93,7 +93,7 @@ struct merges_ids merges_ids_of(struct facts *facts, uint64_t person)
 
 /* ---- facts ---- */
 
-/* Whether it has changed the fact. */
+/* Replaces dropped ids by kept ones, and returns whether the fact has changed. */
 static bool rename_fact(struct facts *facts, struct fact *fact)
 {
     uint64_t *fields[EVENT_PERSONS_MAX];
@@ -191,7 +191,7 @@ union value {
 static const ProtobufCMessage *rename_message(
     struct facts *facts, const ProtobufCMessage *message, uint64_t *kept);
 
-/* Whether it has changed the value. */
+/* Returns whether the value has changed. */
 static bool rename_value(
     const struct renaming *r, const ProtobufCFieldDescriptor *field, union value *value)
 {

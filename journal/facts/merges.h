@@ -28,15 +28,15 @@ struct merges_ids {
     size_t count;
     uint64_t at[MERGES_IDS_MAX];
 };
-/* This id first, then all that were merged into it. Whoever needs all that the log says about a
- * person asks for merges_ids_of(merges_kept(id)). */
+/* Returns this id first, and then all ids that were merged into it. To find all that the log says
+ * about a person, use merges_ids_of(merges_kept(id)). */
 struct merges_ids merges_ids_of(struct facts *facts, uint64_t person);
 
 /* ---- facts and events ---- */
 
-/* The stored fact with the kept ids: itself, or a copy. NULL stays NULL. */
+/* Returns the stored fact, or a copy in which dropped ids are replaced by kept ones. Takes NULL. */
 const struct fact *merges_rename_fact(struct facts *facts, const struct fact *fact);
-/* The same for an event. *kept, if not NULL, gets one of the ids that were put in. */
+/* Does the same for an event. *kept, if not NULL, gets one of the kept ids that were put in. */
 const Zhurnal__V1__Event *merges_rename_event(
     struct facts *facts, const Zhurnal__V1__Event *event, uint64_t *kept);
 
@@ -71,16 +71,16 @@ static inline bool merges_concern(struct facts *facts, enum fact_row_kind kind)
     return (kinds >> kind & 1) != 0 && merges_exist(facts);
 }
 
-/* The row as it is shown. */
+/* Returns the row as rules and readers see it, with the merges applied. */
 struct fact_list merges_show(
     struct facts *facts, const struct fact_row *row, struct fact_list stored);
 /* Puts the kept ids into facts of lessons. Returns how many facts are left. */
 size_t merges_rename_all(struct facts *facts, struct fact *list, size_t count);
-/* Sets row->b to the first one from there on that any id of the person row->a has. False: there is
- * none. */
+/* Advances row->b to the first value, from row->b on, for which any id of the person row->a has a
+ * row. Returns false if there is none. */
 bool merges_next_row(struct facts *facts, struct fact_row *row);
 
-/* A list of facts while it is made. If memory ends, the transaction fails and nothing is added. */
+/* A growing list of facts. If memory runs out, the transaction fails and nothing is added. */
 struct merges_list {
     struct fact *at;
     size_t count, room;

@@ -70,7 +70,7 @@ static uint32_t assignments_since(struct facts *facts, uint64_t person, uint32_t
 /* A new message to a staff member names no role, so it may be meant for any of his assignments. */
 static bool key_reads_letter(const struct message_reader *reader, const struct fact *fact)
 {
-    /* The rules of released levels know no certificate, and must not read more rows. */
+    /* The rules of released levels know no limited certificate, and must not read more rows. */
     if (fact->message.role != 0 || reader->key_roles == 0) {
         return messages_key_names_role(reader, fact->message.role);
     }
@@ -103,7 +103,7 @@ struct ways {
     unsigned open, closed;
 };
 
-/* A pupil of full age may be his own guardian. That makes him no second reader beside himself. */
+/* An adult pupil may be his own guardian. He still counts as only one reader. */
 static void add_ways_as_guardian(
     const struct message_reader *reader, const struct fact *fact, struct ways *ways)
 {
@@ -166,7 +166,7 @@ bool messages_is_closed_by_fact(const struct message_reader *reader, const struc
     return ways.open == 0 && ways.closed != 0;
 }
 
-/* The person's own row, and those of the classes in which he has been a pupil. */
+/* Calls each() for the person's own row, and for those of the classes in which he was a pupil. */
 static bool each_row_of(struct facts *facts, uint64_t person, messages_row_cb each, void *arg)
 {
     bool ok = each(arg, person);
@@ -203,7 +203,7 @@ struct search {
     struct ways ways;
 };
 
-/* A messages_row_cb. Whether the message is in force is the caller's question. */
+/* A messages_row_cb. The caller decides whether the message must be in force. */
 static bool search_row(void *arg, uint64_t of)
 {
     struct search *s = arg;
@@ -220,7 +220,7 @@ static bool search_row(void *arg, uint64_t of)
 static struct ways find_ways(const struct message_reader *reader, const struct fact *sent)
 {
     struct search search = {.reader = reader, .sent = sent};
-    (void)messages_each_row(reader, search_row, &search); /* search_row() never ends it. */
+    (void)messages_each_row(reader, search_row, &search); /* search_row() never stops early. */
     return search.ways;
 }
 
@@ -295,7 +295,7 @@ bool messages_key_hides(
     return messages_ways(reader, sent) != 0 && messages_ways(&limited, sent) == 0;
 }
 
-/* No member of the staff can write to a child and then hide it from the parents. */
+/* A staff member must not be able to write to a child and then hide the text from the parents. */
 bool messages_is_withheld(const struct message_reader *reader, const struct fact *sent)
 {
     return !reader->reads_all && messages_withdrawal(reader->facts, sent) != NULL &&

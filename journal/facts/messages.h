@@ -20,15 +20,15 @@ enum { MESSAGES_WITHDRAW_MS = 24 * 60 * 60 * 1000 };
 
 /* The bits of message.audience in a fact. */
 enum message_audience {
-    AUDIENCE_PERSON = 1 << 0,    /* `of` himself. */
-    AUDIENCE_GUARDIANS = 1 << 1, /* His guardians who are not restricted. */
+    AUDIENCE_PERSON = 1 << 0,    /* The person in `of` reads it. */
+    AUDIENCE_GUARDIANS = 1 << 1, /* That person's guardians read it, unless they are restricted. */
     AUDIENCE_OF_CLASS = 1 << 2,  /* `of` is a class, and those two bits apply to each pupil. */
     AUDIENCE_CLASS_TEACHER = 1 << 3,
 };
 
 /* The ways in which a person reads a message, as bits. */
 enum message_way {
-    WAY_IN_PERSON = 1 << 0,   /* He has written it, or it is for him. */
+    WAY_IN_PERSON = 1 << 0,   /* The reader has written the message, or it is for him. */
     WAY_AS_GUARDIAN = 1 << 1, /* It is for the guardians of his child, and not for the child. */
     WAY_WITH_CHILD = 1 << 2,  /* His child has written it, or it is for the child. */
     WAY_AS_CLASS_TEACHER = 1 << 3,
@@ -37,21 +37,21 @@ enum message_way {
 struct message_reader {
     struct facts *facts;
     uint64_t person;
-    uint32_t role;         /* The zhurnal.v1.Role in which he reads; 0: in any. */
-    uint32_t barred_roles; /* As 1 << role: he does not read in these, whatever `role` says. */
-    uint32_t key_roles;    /* Those that a limited certificate names. 0: it is not limited. */
+    uint32_t role;         /* The reader's zhurnal.v1.Role. 0: he reads in any role. */
+    uint32_t barred_roles; /* Bits 1 << role. He does not read in these, whatever `role` says. */
+    uint32_t key_roles;    /* The roles that a limited certificate names. 0: it is not limited. */
     uint32_t today;
     bool reads_all;      /* An auditor asks: neither a dismissal nor a withdrawal hides a text. */
-    bool is_of_level_12; /* For the rules of that level, where no conversation is closed. */
+    bool is_of_level_12; /* Set for the rules of level 12, where no conversation is closed. */
 };
 
-/* The ways in which the reader gets the message. 0: he must not read it. */
+/* Returns the enum message_way bits by which the reader gets the message. 0: he may not read it. */
 unsigned messages_ways(const struct message_reader *reader, const struct fact *sent);
-/* The same through this one fact of it. */
+/* Returns the ways in which the reader gets the message through this one fact of it. */
 unsigned messages_ways_by_fact(const struct message_reader *reader, const struct fact *fact);
 /* Whether this fact would give the reader the message, but a closed link prevents that. */
 bool messages_is_closed_by_fact(const struct message_reader *reader, const struct fact *fact);
-/* The same through all its facts. */
+/* Does what messages_is_closed_by_fact() does, for all facts of the message. */
 bool messages_is_closed(const struct message_reader *reader, const struct fact *sent);
 /* Whether the addressee of this fact never got the text, because the conversation was closed. */
 bool messages_was_written_closed(struct facts *facts, const struct fact *fact);
@@ -66,12 +66,11 @@ bool messages_is_withheld(const struct message_reader *reader, const struct fact
 typedef bool (*messages_row_cb)(void *arg, uint64_t of);
 bool messages_each_row(const struct message_reader *reader, messages_row_cb each, void *arg);
 
-/* Its MessageWithdrawn, and its newest ReminderSent. NULL: there is none. */
+/* These return the message's MessageWithdrawn, and its newest ReminderSent, or NULL. */
 const struct fact *messages_withdrawal(struct facts *facts, const struct fact *sent);
 const struct fact *messages_reminder(struct facts *facts, const struct fact *sent);
-/* The message that one of those two, a MessageRead or a ChoiceMade refers to. NULL: the transaction
- * has failed.
- */
+/* Returns the message that a MessageWithdrawn, ReminderSent, MessageRead or ChoiceMade refers to.
+ * Returns NULL if the transaction has failed. */
 const struct fact *messages_of_action(struct facts *facts, const struct fact *action);
 
 /* False: the reader has a limited certificate that does not name this zhurnal.v1.Role. */
@@ -83,7 +82,7 @@ bool messages_key_knows_action(const struct message_reader *reader, const struct
 bool messages_key_hides(const struct message_reader *reader, const struct fact *sent,
     uint32_t key_roles, uint32_t role);
 
-/* Whether the person has recorded a MessageRead of it. */
+/* Whether the person has recorded a MessageRead for this message. */
 bool messages_is_read_by(struct facts *facts, const struct fact *sent, uint64_t person);
 /* Whether the pupil's family has read the message. The highest value among the guardians counts. */
 enum message_receipt { RECEIPT_NEVER_SIGNED_IN, RECEIPT_UNREAD, RECEIPT_READ };
@@ -92,7 +91,7 @@ enum message_receipt messages_receipt(
 
 /* The pupil's class on the day of the message. 0: he had none. */
 uint64_t messages_class_of(struct facts *facts, const struct fact *sent, uint64_t pupil);
-/* Whether what one writes or gets in this role is a letter of work. */
+/* Whether the role is of the staff, so that its messages count as work messages. */
 bool messages_is_of_staff(uint32_t role);
 /* Whether a reader with these two fields of struct message_reader reads in a role of the staff. */
 bool messages_reads_as_staff(uint32_t role, uint32_t barred_roles);

@@ -6,9 +6,9 @@
 
 #include "journal/facts/facts.h"
 
-enum { NOTIFICATIONS_DEVICES_MAX = 8 }; /* Of one person, that get pushes. */
+enum { NOTIFICATIONS_DEVICES_MAX = 8 }; /* The most devices of one person that get pushes. */
 
-/* Tells the subscriptions of a person apart. The device is 0 for all but a push. */
+/* Returns a key that distinguishes a person's subscriptions. Only a push has a nonzero device. */
 static inline uint64_t notifications_place(uint32_t channel, uint32_t device)
 {
     enum { ABOVE_REST_KEYS = 40 };
@@ -40,16 +40,15 @@ const struct fact *notifications_digests(struct facts *facts, uint32_t hour);
 /* The newest DaysProgress, and its through_index. NULL and 0: there is none. */
 const struct fact *notifications_days(struct facts *facts);
 uint64_t notifications_days_through(struct facts *facts);
-/* The entry after which the subscription's next digest begins, if those of its hour are taken over
- * up to through_index. So a subscriber who changes the hour misses nothing, and gets nothing twice.
- */
+/* Returns the entry after which the subscription's next digest begins, if the digests of its hour
+ * are claimed up to through_index. So a change of the hour loses nothing, and repeats nothing. */
 uint64_t notifications_digest_start(const struct fact *subscription, uint64_t through_index);
 /* Returns the PrintoutRequested in force, or NULL if nobody wants this pupil's diary printed. */
 const struct fact *notifications_printout(struct facts *facts, uint64_t pupil);
-/* Whether a guardian has asked, and has lost the right to the diary since. No rule asks this. */
+/* Whether the guardian who asked for the printout has lost the right since. No rule uses this. */
 bool notifications_printout_has_ended(
     struct facts *facts, const struct fact *asked, uint32_t today);
-/* The last day of the diaries that were printed for whoever asked; 0: there is none. */
+/* Returns the last day in the diaries that were printed on request, or 0 if there are none. */
 uint32_t notifications_printed_to(struct facts *facts, uint64_t pupil);
 /* Whether the family waits for a printed diary, or it was printed less than a week ago: the paper
  * may have jammed. */

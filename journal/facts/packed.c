@@ -10,7 +10,7 @@ enum {
     OFFSET_WORD = offsetof(struct fact, offset) / WORD,
     EVENT_WORD = offsetof(struct fact, event) / WORD,
     HEAD_SIZE = 2,
-    /* The byte before a word. */
+    /* The fields of the byte that precedes each word. */
     NUMBER = 0x0f,
     SIZE_SHIFT = 4,
     SIZE_MASK = 0x07,
@@ -23,7 +23,7 @@ static_assert(offsetof(struct fact, offset) % WORD == 0 && offsetof(struct fact,
 
 typedef uint64_t __attribute__((may_alias)) fact_word;
 
-/* What the first fact of a row is compared with. */
+/* Makes the fact with which the first fact of a row is compared. */
 static void make_first(const struct fact_row *row, struct fact *first)
 {
     fact_clear(first);
@@ -31,8 +31,8 @@ static void make_first(const struct fact_row *row, struct fact *first)
     first->ids[1] = row->b;
 }
 
-/* The word, with other bytes at its beginning. The processor would wait if they were written to
- * memory, and the whole word were read from there. */
+/* Returns the word with its first bytes replaced. The processor would stall if these bytes were
+ * written to memory, and the whole word were then read from there. */
 static inline uint64_t begin_with(uint64_t word, const void *bytes, size_t size)
 {
     memcpy(&word, bytes, size);
@@ -57,7 +57,7 @@ size_t packed_room(size_t count)
     return HEAD_SIZE + count * WORDS * (1 + WORD);
 }
 
-/* Writes all 8 bytes, but those above the size are written again, by what follows. */
+/* Writes all 8 bytes. The bytes beyond `size` are overwritten by whatever is written next. */
 static uint8_t *put_word(uint8_t *at, unsigned number, uint64_t difference)
 {
     unsigned size = WORD - (unsigned)__builtin_clzll(difference | 1) / 8;
@@ -75,7 +75,7 @@ static uint8_t *put_fact(uint8_t *at, const struct fact *fact, uint64_t expected
     for (unsigned i = 0; i < WORDS; i++) {
         differing |= (unsigned)(words[i] != expected[i]) << i;
     }
-    differing |= differing == 0; /* A fact that is as expected has a word too. */
+    differing |= differing == 0; /* Even a fact that is as expected stores one word. */
     uint8_t *last;
     do {
         unsigned i = (unsigned)__builtin_ctz(differing);
@@ -116,7 +116,7 @@ size_t packed_count(struct bytes packed)
     return packed.size >= HEAD_SIZE ? (size_t)(packed.data[0] | packed.data[1] << 8) : 0;
 }
 
-/* The word at this place, where less than 8 bytes are left. */
+/* Reads a word at the end of the row, where fewer than 8 bytes are left. */
 static uint64_t get_last_word(const uint8_t *at, const uint8_t *end)
 {
     uint64_t word = 0;
@@ -126,8 +126,8 @@ static uint64_t get_last_word(const uint8_t *at, const uint8_t *end)
     return word;
 }
 
-/* Changes the fact that was expected. Returns where the next one begins; NULL: the row is
- * malformed. From `near_end` on less than 8 bytes follow. */
+/* Applies the stored differences to the expected fact in `words`. Returns where the next fact
+ * begins, or NULL if the row is malformed. From `near_end` on, fewer than 8 bytes follow. */
 static const uint8_t *read_fact(
     const uint8_t *at, const uint8_t *near_end, const uint8_t *end, uint64_t words[WORDS])
 {

@@ -15,18 +15,18 @@
 #include "base/bytes.h"
 #include "journal/facts/fact.h"
 
-/* What packed_write() needs at most. */
+/* Returns the most bytes that packed_write() needs for `count` facts. */
 size_t packed_room(size_t count);
 /* Returns the size of the row. count: at most 65,535. */
 size_t packed_write(
     const struct fact_row *row, const struct fact *facts, size_t count, uint8_t *out);
 
 size_t packed_count(struct bytes packed);
-/* facts: room for packed_count() of them. False: the row is malformed. */
+/* Unpacks a row. `facts` needs room for packed_count() facts. False: the row is malformed. */
 bool packed_read(const struct fact_row *row, struct bytes packed, struct fact *facts);
 
-/* The same in steps. *rest begins as packed_facts(), and must be empty after the last fact. Reads
- * facts[from] … facts[to - 1]; those before them must have been read. */
+/* These unpack a row in steps. *rest begins as packed_facts(), and must be empty after the last
+ * fact. A step reads facts[from] … facts[to - 1]; those before them must have been read. */
 struct bytes packed_facts(struct bytes packed);
 bool packed_read_some(
     const struct fact_row *row, struct bytes *rest, struct fact *facts, size_t from, size_t to);

@@ -5,7 +5,7 @@
 #include "proto/short_names.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* Both inclusive; 0 is open. */
+/* Both days are included. A to_day of 0 means no end. */
 static bool covers(uint32_t from_day, uint32_t to_day, uint32_t day)
 {
     return from_day <= day && (to_day == 0 || day <= to_day);
@@ -39,7 +39,7 @@ static bool has_ended(
     return false;
 }
 
-/* list: of the page or the class. */
+/* `list` is the row of the page or of the class. */
 static const struct fact *find_assignment(
     struct facts *facts, struct fact_list list, uint16_t assigned, uint64_t person, uint32_t day)
 {
@@ -249,7 +249,7 @@ bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today)
 
 /* ---- pupils ---- */
 
-/* PupilLeft and GroupLeft name the last day; all others the first one. */
+/* PupilLeft and GroupLeft name the pupil's last day there. All other moves name the first day. */
 static bool has_effect(const struct fact *fact, uint32_t day)
 {
     return fact->move.to == 0 ? fact->day < day : fact->day <= day;
@@ -332,8 +332,8 @@ static bool is_forestalled_in_group(struct facts *facts, const struct fact *move
     return false;
 }
 
-/* From feature level 10 on, what was planned for the time after a pupil's leaving does not end a
- * group that he has joined again. */
+/* From feature level 10 on, a move that was planned for after a pupil's leaving does not take him
+ * out of a group that he has joined again. */
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day)
 {

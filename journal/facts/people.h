@@ -12,7 +12,7 @@
 /* Returns the assignment by which the person teaches the page on that day, or NULL. */
 const struct fact *people_teaching(
     struct facts *facts, uint64_t person, uint64_t page, uint32_t day);
-/* The same of a class and its class teacher. */
+/* Returns the assignment by which the person is the class teacher on that day, or NULL. */
 const struct fact *people_class_teacher(
     struct facts *facts, uint64_t person, uint64_t class_id, uint32_t day);
 /* Whether a later fact of the row is a TeachingEnded or ClassTeacherEnded of this assignment. */
@@ -23,7 +23,7 @@ bool people_ends_assignment(
  * assignment. */
 uint32_t people_assignment_end(
     struct facts *facts, struct fact_list list, const struct fact *assigned);
-/* Whether the person is recorded as away on all these days. to_day 0: they have no end. */
+/* Whether the person is recorded as away on all these days. to_day 0: the days have no end. */
 bool people_away(struct facts *facts, uint64_t person, uint32_t from_day, uint32_t to_day);
 /* The substitution that lets the person write to the page's lesson of that day and bell. */
 const struct fact *people_substitution(
@@ -38,10 +38,10 @@ enum people_rank people_rank_of_grant(const struct fact *grant);
 /* The highest rank that the person has on that day, or is to get later. An acting head is of the
  * office. */
 enum people_rank people_rank_from(struct facts *facts, uint64_t person, uint32_t day);
-/* The same as if nobody were dismissed. An acting head whom the founder has appointed is a head. */
+/* Like people_rank_from(), but ignores dismissals. The founder's acting head counts as a head. */
 enum people_rank people_rank_to_dismiss(struct facts *facts, uint64_t person, uint32_t day);
-/* Whether a later RoleRevoked of the same person ends this grant. It leaves those that begin after
- * its last day. */
+/* Whether a later RoleRevoked of the same person ends this grant. It does not end the grants that
+ * begin after its last day. */
 bool people_revokes(const struct fact *revoked, const struct fact *granted);
 
 /* Whether an assignment with these days gives rights today. to_day 0: it has no end. */
@@ -49,9 +49,8 @@ bool people_assignment_is_near(uint32_t from_day, uint32_t to_day, uint32_t toda
 /* Whether the person has an office role today, or an assignment or substitution that is near. */
 bool people_is_at_work(struct facts *facts, uint64_t person, uint32_t today);
 
-/* The PupilLeft by which the pupil has left before the day for which this was recorded: a move to
- * the class of the next school year, for example. NULL: there is none. list: the pupil's row, with
- * the move. */
+/* Returns the PupilLeft by which the pupil left before the day of this move, or NULL. An example is
+ * a move to the class of the next school year. `list` is the pupil's row, which has the move. */
 const struct fact *people_forestalling(
     const struct facts *facts, struct fact_list list, const struct fact *move);
 static inline bool people_is_forestalled(
@@ -62,19 +61,19 @@ static inline bool people_is_forestalled(
 /* The enrolment or move by which the pupil is in a class on that day; NULL: in none. The class is
  * move.to. */
 const struct fact *people_enrolment(struct facts *facts, uint64_t pupil, uint32_t day);
-/* The same, from the pupil's row. */
+/* Does what people_enrolment() does, in the pupil's row that the caller already has. */
 const struct fact *people_enrolment_in(
     const struct facts *facts, struct fact_list list, uint32_t day);
-/* For a fact of a pupil's row: the class or group whose pages may have marks of the pupil because
- * of it. 0: none. */
+/* Takes a fact of a pupil's row. Returns the class or group whose pages may have marks of the pupil
+ * because of this fact, or 0. */
 uint64_t people_entered(const struct fact *fact);
-/* The joining by which the pupil is in the group on that day; NULL: he is not. */
+/* Returns the GroupJoined by which the pupil is in the group on that day, or NULL. */
 const struct fact *people_in_group(
     struct facts *facts, uint64_t group, uint64_t pupil, uint32_t day);
 /* Whether the group is one of this class on this day: all who have joined it came from there. */
 bool people_group_is_of_class(struct facts *facts, uint64_t group, uint64_t class_id, uint32_t day);
-/* The last day of an IndividualPlanSet. One without an end is for its school year: then it is the
- * number before the next year's first day, which need not be in the calendar. 0: open. */
+/* Returns the last day of an IndividualPlanSet, or 0 if it is open. A plan without an end is for
+ * its school year, and ends at the next year's first day minus 1, which may be no real date. */
 uint32_t people_plan_end(struct facts *facts, const struct fact *plan);
 /* Whether the pupil has an individual plan in the subject on one of the days. On such a day he has
  * a page of his own, and is on no other. */

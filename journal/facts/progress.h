@@ -1,4 +1,4 @@
-/* How far the journal is, and what applies from there on. One row, in table `state`:
+/* How far the log is applied, and the state at that index. It is one row, in table `state`:
  *
  *     version u8 ‖ index u64 ‖ digest (32) ‖ level u32 ‖ clock epoch u32 ‖ last stamp i64
  *     ‖ epoch u64 ‖ epoch's index u64 */
@@ -21,7 +21,7 @@ struct journal_progress {
     uint64_t epoch, epoch_index;
 };
 
-/* Of a journal that has applied nothing: zeros, and level 1. */
+/* Returns zeros and level 1 if the journal has applied nothing yet. */
 struct journal_progress progress_get(struct txn *txn, struct checked_table table);
 void progress_put(
     struct txn *txn, struct checked_table table, const struct journal_progress *progress);

@@ -7,7 +7,7 @@
 /* Below feature level 11 it is never on, and no row is read. */
 bool protection_holds(struct facts *facts, uint32_t day);
 
-/* As in zhurnal.v1.Protection. */
+/* The fields are those of zhurnal.v1.Protection. */
 struct protection {
     bool on;
     uint32_t since_day, changes_day;

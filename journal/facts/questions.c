@@ -21,7 +21,7 @@ void questions_put_places(
     uint8_t key[FACTS_KEY_SIZE];
     uint8_t places[QUESTIONS_CHOICES_MAX];
     size_t count = 0;
-    /* No longer list is accepted, but an export takes its entries without validating them. */
+    /* The rules refuse a longer list, but an export does not validate the entries it receives. */
     for (; count < sent->n_choices && count < sizeof places; count++) {
         places[count] = (uint8_t)sent->choices[count]->places;
     }
@@ -93,7 +93,7 @@ bool questions_is_news(const struct question *q, const struct fact *answer)
                           : messages_is_of_staff(answer->message.author_role);
 }
 
-/* Whether no later answer has replaced or ended it. */
+/* Whether no later answer has replaced or ended answer number i. */
 static bool stands(const struct question *q, size_t i)
 {
     for (size_t later = i + 1; later < q->answers.count; later++) {

@@ -18,7 +18,7 @@ enum {
     QUESTIONS_CHOICES_MAX = 40,
     /* All answers to a question are in one row. These two limits keep a family from filling it. */
     QUESTIONS_PUPILS_MAX = 200,
-    QUESTIONS_ANSWERS_MAX = 10, /* Of one guardian for one pupil. */
+    QUESTIONS_ANSWERS_MAX = 10, /* The most answers of one guardian for one pupil. */
 };
 
 struct question {
@@ -27,14 +27,14 @@ struct question {
     struct fact_list answers; /* Each ChoiceMade, the oldest first. */
     uint8_t places[QUESTIONS_CHOICES_MAX];
     uint32_t day; /* Today, or the last day for answers if that is earlier. */
-    bool is_late; /* That last day is over. */
+    bool is_late; /* The last day for answers is over. */
 };
 
 /* Stores the places of an accepted question. It writes at once. */
 void questions_put_places(
     struct facts *facts, uint64_t index, uint32_t event, const Zhurnal__V1__MessageSent *sent);
 
-/* The message must be in an earlier entry. One that asks nothing has no choices or answers. */
+/* The message must be in an earlier entry. If it is no question, it has no choices or answers. */
 struct question questions_open(struct facts *facts, const struct fact *sent, uint32_t today);
 
 /* Whether the message went to this pupil's family, and the pupil is still in the school. */
@@ -45,14 +45,14 @@ bool questions_has_guardian(
 
 /* The newest ChoiceMade for the pupil among the first `count` of them. NULL: there is none. */
 const struct fact *questions_last_answer(const struct question *q, uint64_t pupil, size_t count);
-/* Whether the pupil's other guardians are told of this one of `answers`. A guardian's first answer
- * is no news: a notification for each answer would double the SMS. */
+/* Whether the pupil's other guardians are notified of this item of `answers`. They are not for a
+ * guardian's first answer, because a notification for each answer would double the SMS. */
 bool questions_is_news(const struct question *q, const struct fact *answer);
 /* Returns the pupil's choice in force, from 1, or 0 if there is none. */
 uint32_t questions_choice_of(const struct question *q, uint64_t pupil);
 /* Whether the pupil is asked and has no answer, and some choice still has room. */
 bool questions_awaits_answer(const struct question *q, uint64_t pupil);
-/* Of a choice that has places. */
+/* Returns how many places are still free. Call it only for a choice with limited places. */
 uint32_t questions_places_left(const struct question *q, uint32_t choice);
 /* A new answer may get the place of a pupil who has left. It then ends that pupil's answer for
  * good. Returns the position of that one in `answers`, from 1. 0: the new answer ends none. */

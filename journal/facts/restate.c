@@ -94,7 +94,7 @@ static bool is_exception_of(const struct fact *fact, const struct fact *roll)
         fact->gone_event == roll->gone_event;
 }
 
-/* The other pupils stay as they were. This one comes last, or is left out if he was there. */
+/* The other pupils stay as they were. The corrected pupil comes last, or is left out if present. */
 static bool put_roll(struct facts *facts, Zhurnal__V1__AttendanceTaken *taken,
     const struct fact *roll, Zhurnal__V1__AttendanceException *said)
 {

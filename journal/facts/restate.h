@@ -18,7 +18,7 @@
 Zhurnal__V1__Event *restate(
     struct facts *facts, const Zhurnal__V1__Event *said, const struct fact *fact);
 
-/* The MarkSet that has left this fact, with `mark` for its value. It borrows `mark`. */
+/* Fills `set` with the MarkSet that stored this fact, but with `mark`, which it borrows. */
 void restate_mark(Zhurnal__V1__MarkSet *set, const struct fact *fact, Zhurnal__V1__Mark *mark);
 
 #endif

@@ -17,7 +17,7 @@ enum {
     PROBES = 64,
     PLACE_BITS = 20, /* The lower bits of a slot: an index in row_cache_memory.words. */
     WORD = sizeof(uint64_t),
-    SIZE_USUAL = 160, /* Most rows are not longer, with their keys. */
+    SIZE_USUAL = 160, /* Most rows with their keys are at most this long. */
 };
 
 static_assert(ROW_CACHE_BYTES / WORD <= 1 << PLACE_BITS, "a slot can name every place");
@@ -30,7 +30,7 @@ struct cached_row {
     uint8_t value[];
 };
 
-/* Only the pages of it that are used take memory. */
+/* Only those pages of this struct that are used take memory. */
 struct row_cache_memory {
     uint32_t slots[SLOTS + PROBES]; /* 0: free. */
     uint64_t words[ROW_CACHE_BYTES / WORD];
@@ -49,8 +49,8 @@ void row_cache_deinit(struct row_cache *cache)
     row_cache_init(cache);
 }
 
-/* The block stays. After a free() of this size, glibc would keep more of all memory that is freed.
- */
+/* The block is not freed: after a free() of this size, glibc would keep more of all freed
+ * memory. */
 void row_cache_forget(struct row_cache *cache)
 {
     if (cache->count > 0) {
@@ -76,7 +76,7 @@ static uint32_t tag_of(uint64_t hash)
     return (uint32_t)(hash << SLOT_BITS >> (32 + PLACE_BITS)) | 1;
 }
 
-/* A search looks at these slots. */
+/* The slots that one search checks. */
 struct probe {
     uint64_t hash;
     uint32_t *slot, *end;
@@ -100,7 +100,7 @@ static struct cached_row *next_row(const struct row_cache *cache, struct probe *
     return NULL;
 }
 
-/* Also a row that was dropped. *probe stays where the search has ended. */
+/* Finds a row even if it was dropped. *probe stays where the search has ended. */
 static struct cached_row *find(
     const struct row_cache *cache, const struct fact_row *key, struct probe *probe)
 {
@@ -176,7 +176,7 @@ static void want(
     }
 }
 
-/* Only the events that teachers write all day are worth it. */
+/* Rows are prefetched only for the events that teachers write all day. */
 static void want_rows_of(
     struct row_prefetch *prefetch, uint64_t school, const Zhurnal__V1__Event *event)
 {

@@ -15,23 +15,23 @@
 enum { ROW_CACHE_BYTES = 8 << 20 };
 
 struct row_cache {
-    struct arena unpacked;           /* For the user: rows that the present entry has unpacked. */
+    struct arena unpacked;           /* The caller unpacks the current entry's rows here. */
     struct row_cache_memory *memory; /* NULL: nothing is kept. */
-    size_t used, count;              /* Bytes and keys, with those that were dropped. */
+    size_t used, count;              /* Bytes and keys in use, including dropped rows. */
     bool is_full;
 };
 
 void row_cache_init(struct row_cache *cache);
 void row_cache_deinit(struct row_cache *cache);
 void row_cache_forget(struct row_cache *cache);
-/* Between two entries: empties `unpacked`, and forgets the rows if there is no room for more. */
+/* Call it between two entries. It empties `unpacked`, and forgets all rows if the cache is full. */
 void row_cache_next(struct row_cache *cache);
 
-/* Keys have one id. *value is borrowed until row_cache_next() or row_cache_forget(). */
+/* A key must have only one id. *value is borrowed until row_cache_next() or row_cache_forget(). */
 bool row_cache_find(const struct row_cache *cache, const struct fact_row *key, struct bytes *value);
 /* Copies a row that is not kept yet. Without room it does nothing. */
 void row_cache_put(struct row_cache *cache, const struct fact_row *key, struct bytes value);
-/* For a row that has changed. Does nothing if it is not kept. */
+/* Drops a row that has changed. Does nothing if the row is not cached. */
 void row_cache_drop(struct row_cache *cache, const struct fact_row *key);
 
 #endif

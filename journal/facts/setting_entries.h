@@ -11,7 +11,7 @@
 
 void setting_entries_add(struct txn *txn, struct checked_table table, uint64_t index);
 
-/* The index of the first such entry behind `after`. 0: there is none, or txn has failed. */
+/* Returns the first entry with settings after `after`. 0: there is none, or txn has failed. */
 uint64_t setting_entries_next(struct txn *txn, struct checked_table table, uint64_t after);
 
 #endif

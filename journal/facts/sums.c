@@ -31,7 +31,7 @@ static struct bytes key_of(const struct sums *sums, uint64_t part, uint8_t key[K
     return bytes_of(key, KEY_SIZE);
 }
 
-/* The sum of the part, which is 0 without a row. *next: the next part with a sum; 0: none. */
+/* Returns the part's sum, or 0 if it has no row. *next is the next part with a sum, or 0. */
 static uint64_t read_sum(struct txn *txn, const struct sums *sums, uint64_t part, uint64_t *next)
 {
     uint8_t from[KEY_SIZE];
@@ -114,8 +114,8 @@ static struct bytes first_key(const struct sums *sums, uint64_t part, uint8_t ke
     return bytes_of(key, PART_SIZE);
 }
 
-/* A walk goes from leaf to leaf, and passes one that a search from the root takes for a branch. So
- * the first row of each page is searched too. */
+/* A walk goes from leaf page to leaf page, so it can read a damaged page that a search from the
+ * root takes for a branch. So the first row of each page is also searched from the root. */
 static bool is_found_from_root(struct txn *txn, const struct sums *sums, struct bytes before,
     struct bytes key, struct bytes value)
 {
@@ -148,8 +148,8 @@ static uint64_t add_rows(
     return sum;
 }
 
-/* The pages of a part lie all over the file. Where they are not in memory, the disk is many times
- * faster if it knows of all at once. */
+/* The pages of a part lie all over the file. If they are not in memory, reading them is many times
+ * faster when the disk gets all requests at once. */
 uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part, bool reads_ahead)
 {
     uint8_t first[PART_SIZE];
@@ -204,8 +204,8 @@ void sums_close(struct sums *sums)
     atomic_store(&sums->unchecked, 0);
 }
 
-/* Nothing is written to a part before this. So a write transaction has no change of its sum yet,
- * and no sum has come between it and the next part. Two threads may do the same work. */
+/* Nothing is written to a part before this check. So a write transaction has not changed its sum
+ * yet, and no new sum lies between it and the next part. Two threads may do the same work. */
 static uint64_t check(struct txn *txn, struct sums *sums, struct sums_part *first)
 {
     uint64_t part = first->part;
@@ -219,7 +219,7 @@ static uint64_t check(struct txn *txn, struct sums *sums, struct sums_part *firs
     return bytes;
 }
 
-/* The part of the start whose scan covers this key. */
+/* Returns the part, among those that existed at the start, whose scan covers this key. */
 static struct sums_part *find_part(const struct sums *sums, struct bytes key)
 {
     uint64_t part = part_of(sums, key);

@@ -27,7 +27,7 @@ struct sums_part {
     atomic_bool is_checked;
 };
 
-/* Set the fields up to only_grows, and the others to zeros. Must not move while it is open. */
+/* Set the fields up to only_grows, and zero the others. The struct must not move while open. */
 struct sums {
     const char *name;
     struct checked_table rows;  /* The table, without these sums. */
@@ -35,18 +35,18 @@ struct sums {
     uint8_t number;
     unsigned shift;  /* SUMS_ONE_PART: all rows are one part. */
     bool only_grows; /* No row is ever replaced. */
-    /* The parts that there were at the start, in order. */
+    /* The parts that existed when the process started, in order. */
     struct sums_part *parts;
     size_t count;
     atomic_size_t unchecked;
-    /* What the write transaction adds. A slot counts if its bit in `used` is set. */
+    /* The changes of the current write transaction. A slot counts if its bit in `used` is set. */
     struct {
         uint64_t part, by;
     } changes[SUMS_SLOTS];
     uint64_t used;
 };
 
-/* Notes the parts that there are, as unchecked. Not needed for an empty table. */
+/* Lists the existing parts as unchecked. An empty table does not need this call. */
 void sums_open(struct txn *txn, struct sums *sums);
 void sums_close(struct sums *sums);
 
@@ -63,14 +63,14 @@ void sums_subtract(struct txn *txn, struct sums *sums, struct bytes key, uint32_
 
 /* ---- for the owner of the table ---- */
 
-/* At the beginning of each write transaction, and before its commit. */
+/* Call the first at the beginning of each write transaction, and the second before its commit. */
 void sums_begin(struct sums *sums);
 void sums_write(struct txn *txn, struct sums *sums);
 
 /* Scans from *part on, which is 0 or what the call before has left there. Returns the bytes that it
  * has read. *part is 0 at the end of the table. Damage fails txn, as in checked.h. */
 uint64_t sums_scan(struct txn *txn, struct sums *sums, uint64_t *part, bool reads_ahead);
-/* The same for the first part that nobody has checked since the start, if there is one. */
+/* Does what sums_scan() does, for the first part that is unchecked since the start, if any. */
 uint64_t sums_scan_unchecked(struct txn *txn, struct sums *sums);
 
 #endif

@@ -8,13 +8,13 @@
 
 struct tally {
     uint64_t pupil;
-    uint32_t sum, weight; /* Of the marks that are numbers: number times weight, and the weights. */
-    uint32_t marks;       /* Of all kinds, debts not counted. */
+    uint32_t sum, weight; /* For numeric marks: the sum of number × weight, and of the weights. */
+    uint32_t marks;       /* The number of marks of all kinds, without debts. */
     uint32_t debts;
     uint32_t absences;
 };
 
-/* mark_kind: a zhurnal.v1.MarkKind. weight 0 is 1. */
+/* mark_kind is a zhurnal.v1.MarkKind. A weight of 0 counts as 1. */
 void tally_mark(struct tally *tally, uint32_t mark_kind, uint32_t number, uint32_t weight);
 void tally_add(struct tally *tally, const struct tally *more);
 
@@ -23,14 +23,14 @@ struct tally_list {
     size_t n_at;
 };
 
-/* How much a mark counts now: its work may have got another weight since. */
+/* Returns the current weight of a mark. Its work may have got another weight since. */
 typedef uint32_t (*tally_weight_cb)(void *arg, const struct fact *mark);
 
-/* Of a page and its days from first_day to last_day, both included: each pupil who has a mark or an
- * absence there. As of facts->as_of. In the facts' arena; empty if it fails. */
+/* Returns a tally for each pupil with a mark or an absence on the page from first_day to last_day
+ * inclusive, as of facts->as_of. The list is in the facts' arena, and empty on failure. */
 struct tally_list tally_page(struct facts *facts, uint64_t page, uint32_t first_day,
     uint32_t last_day, tally_weight_cb weight, void *arg);
-/* NULL: the pupil has none. */
+/* Returns NULL if the pupil has no tally in the list. */
 const struct tally *tally_find(const struct tally_list *list, uint64_t pupil);
 
 #endif
