@@ -11,7 +11,7 @@
 #include "journal/files/file_rows.h"
 #include "journal/rules/verdict.h"
 
-enum { FILE_QUOTA_FAMILY_DAY = 30 << 20 }; /* Of one pupil or guardian. */
+enum { FILE_QUOTA_FAMILY_DAY = 30 << 20 }; /* The daily limit of one pupil or guardian. */
 
 /* The rule that refuses this upload; 0: none does. `state` is that of its file. */
 uint32_t file_quota_refusal(struct facts *facts, const Zhurnal__V1__FileStored *upload,

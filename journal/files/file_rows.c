@@ -45,7 +45,7 @@ static struct bytes key_bytes(const struct key *key)
     return bytes_of(key->at, key->size);
 }
 
-/* An empty reader, which gives zeros, if there is no such row. */
+/* Returns an empty reader, which gives zeros, if there is no such row. */
 static struct row_reader get(struct facts *facts, const struct key *key)
 {
     struct bytes value;
@@ -259,7 +259,7 @@ struct file_names file_rows_names_of(const Zhurnal__V1__Event *event)
     }
 }
 
-/* Where read_row() finds the fact of the event. */
+/* Returns the row in which read_row() will find the fact of the event. */
 static struct fact_row row_of_event(const struct file_event *noted)
 {
     const Zhurnal__V1__Event *event = noted->event;
@@ -330,7 +330,7 @@ static uint64_t lesson_of_work(struct facts *facts, uint64_t work, uint64_t inde
     return lesson;
 }
 
-/* index: of the entry that names the file. */
+/* `index` is that of the entry that names the file. */
 static struct fact_list read_row(struct facts *facts, struct bytes value, uint64_t index)
 {
     struct row_reader row = row_reader_of(value);

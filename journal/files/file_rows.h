@@ -24,11 +24,11 @@
 enum { FILE_KEY_SIZE = 8 + 1 + 1 + SHA256_SIZE + 8 + 8 };
 
 struct file_state {
-    struct stored_file file; /* Its generation is that of the next upload, if it is deleted. */
+    struct stored_file file; /* If the file is deleted, the generation is the next upload's. */
     uint64_t stored_index;   /* The nodes have the file since this entry. 0: they do not. */
     uint64_t head_index;     /* The last deletion by a head or an erasure; 0: there was none. */
     uint64_t changed_index;  /* The last entry that uploaded, named or deleted it. */
-    uint64_t uploader;       /* The next two are of the last upload. */
+    uint64_t uploader;       /* This field and the next are of the last upload. */
     int64_t uploaded_at_ms;
     bool of_family;    /* Only pupils and guardians have uploaded it since its last deletion. */
     bool was_of_staff; /* The staff has uploaded it at any time, so a backup may have it. */
@@ -46,13 +46,13 @@ static inline bool file_is_for_backup(const struct file_state *state, uint64_t l
     return state->stored_index != 0 && state->stored_index <= last_index && !state->of_family;
 }
 
-/* All zeros but school and hash, if the file was never uploaded. */
+/* If the file was never uploaded, the state has only its school and hash, and otherwise zeros. */
 struct file_state file_rows_state(struct facts *facts, const uint8_t sha256[SHA256_SIZE]);
 
 /* The index of the person's last upload of the file; 0: there was none. */
 uint64_t file_rows_upload(struct facts *facts, const uint8_t sha256[SHA256_SIZE], uint64_t person);
 
-/* The files that the school has now. */
+/* The size and the number of the files that the school has now. */
 struct file_use {
     uint64_t bytes, count;
     uint64_t family_bytes, family_count; /* These are a part of the two above. */
@@ -65,8 +65,8 @@ static inline uint64_t file_upload_cost(uint64_t size)
 {
     return size > FILE_UPLOAD_COST_MIN ? size : FILE_UPLOAD_COST_MIN;
 }
-/* The same for the daily limit of a family. A repeated upload needs no room, so it costs the least.
- * `state` is that of the file before the upload. */
+/* Returns what an upload counts against a family's daily limit. A repeated upload needs no room, so
+ * it costs the minimum. `state` is that of the file before the upload. */
 uint64_t file_rows_family_cost(
     struct facts *facts, const Zhurnal__V1__FileStored *upload, const struct file_state *state);
 /* The cost of what the person has uploaded on that day as a pupil or guardian. */
@@ -81,10 +81,10 @@ struct file_event {
     bool by_person;
     uint64_t author;
 };
-/* Writes at once what the event changes. Most kinds change nothing. */
+/* Writes the rows that the event changes, at once. Most kinds of events change nothing. */
 void file_rows_note(struct facts *facts, const struct file_event *noted);
 
-/* ---- walks; each function returns false if each() said so ---- */
+/* ---- walks; each function returns false if each() has returned false ---- */
 
 /* The files that a HomeworkSet, a HomeworkHandedIn or a MessageSent names. Others name none. */
 struct file_names {
@@ -102,13 +102,13 @@ typedef bool (*file_naming_cb)(void *arg, struct fact_list row, const struct fac
 bool file_rows_each_naming(
     struct facts *facts, const uint8_t sha256[SHA256_SIZE], file_naming_cb each, void *arg);
 
-/* Gives the files that were ever uploaded, by school and hash, from `from` on. It goes on into the
- * next schools, whatever facts->school is. */
+/* Calls each() for every file that was ever uploaded, by school and hash, from `from` on. It
+ * continues into the next schools, whatever facts->school is. */
 typedef bool (*file_state_cb)(void *arg, const struct file_state *state);
 bool file_rows_each(
     struct facts *facts, const struct stored_file *from, file_state_cb each, void *arg);
 
-/* Gives each file of any school that was stored or deleted after this index, as it was stored. */
+/* Calls each() for every file of any school stored or deleted after this index, as stored. */
 typedef bool (*file_change_cb)(void *arg, uint64_t index, const struct stored_file *file);
 bool file_rows_each_change(struct facts *facts, uint64_t after, file_change_cb each, void *arg);
 
