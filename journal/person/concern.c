@@ -12,7 +12,7 @@
 enum {
     /* The longest accepted chain of references is a void of an answer to a request. */
     TARGETS_MAX = 4,
-    THREAD_MAX = 2000, /* Messages that answer each other. */
+    THREAD_MAX = 2000, /* The longest chain of messages that answer each other. */
     ENTRY_DRAFT = 1,
 };
 
@@ -57,14 +57,14 @@ static void count_part(
     named->has_text |= part != 0 && whom_is_person(whom, said_subject(said, part));
 }
 
-/* Most fields can name nobody, and this spares the search for their rows. */
+/* Most fields cannot name a person, and this test avoids the search for their rows. */
 static bool may_name(const ProtobufCFieldDescriptor *field)
 {
     return field->type == PROTOBUF_C_TYPE_FIXED64 ||
         (field->type == PROTOBUF_C_TYPE_UINT32 && strstr(field->name, "_part") != NULL);
 }
 
-/* Recursive: how deep messages nest is fixed by the schema. */
+/* This function is recursive. The schema limits how deep messages nest. */
 static void count_named(const struct whom *whom, const struct said *said,
     const ProtobufCMessage *message, struct named *named)
 {
@@ -113,7 +113,7 @@ bool concern_has_element(
     struct named named = {0};
     count_named(whom, said, element, &named);
     const bool is_of_own_page = whom_lists(&whom->own_pages, values_named(element, "page"));
-    /* The choices and the files of a message, and the photos of a work, go with their event. */
+    /* The choices and files of a message, and the photos of a work, are shown with their event. */
     const bool is_for_all = said->event->kind_case == KIND(MESSAGE_SENT) ||
         said->event->kind_case == KIND(HOMEWORK_HANDED_IN);
     return named.his > 0 || is_of_own_page || is_for_all ||
@@ -121,8 +121,8 @@ bool concern_has_element(
             (!named.has_parts || named.has_text || whom_is_person(whom, said->author)));
 }
 
-/* Whether another guardian or pupil has recorded it. The role of a refused entry may be untrue, and
- * entries of the first feature level may have none. */
+/* Whether another guardian or pupil has recorded the event. The role of a refused entry may be
+ * untrue, and entries of the first feature level may have no role. */
 static bool is_by_other_family(const struct whom *whom, const struct said *said)
 {
     return !whom_is_either(whom, said->author) &&
@@ -200,13 +200,13 @@ static bool any_is(const struct whom *whom, bool (*is)(const struct whom *, uint
     return found;
 }
 
-/* A message with all those that it answers. */
+/* A message together with all the messages that it answers. */
 struct thread {
     struct said first;
-    uint64_t about; /* The child that one of them names. */
+    uint64_t about; /* The child that one of these messages names. */
     bool is_foreign;
     bool has_guardian; /* The export's recipient wrote in it as a guardian, or was named. */
-    /* The person has written the last message or received it: in any role, and as family. */
+    /* The person wrote or received the last message: in any role, and in a family's role. */
     bool is_his, is_his_as_family;
 };
 
@@ -303,8 +303,8 @@ static enum concern concern_of_message(const struct question *q, const struct sa
     if (is_for_pupils && !reaches_pupil(q, thread.first.event)) {
         return CONCERN_NONE;
     }
-    /* The school has written it about the guardian himself, as it does when it answers a request.
-     */
+    /* The school wrote the text about the guardian himself, as it does when it answers a
+     * request. */
     bool is_guardians_own =
         whom_is_guardian(q->whom, subject) && !whom_is_guardian(q->whom, said->author);
     bool is_his = (is_for_pupils && (is_first || (first->n_pupils == 1 && first->class_id == 0))) ||
@@ -313,7 +313,7 @@ static enum concern concern_of_message(const struct question *q, const struct sa
     return is_his ? CONCERN_HIS : CONCERN_NONE;
 }
 
-/* ---- his own pages ---- */
+/* ---- the pupil's own pages ---- */
 
 struct own_text {
     const struct whom *whom;
@@ -345,7 +345,7 @@ bool concern_has_text_on_own_page(
     return own.is_found;
 }
 
-/* The lessons of his own page are about this pupil, also those that have no personal text. */
+/* The lessons on a pupil's own page are about him, even those that have no personal text. */
 static bool is_of_own_lesson(const struct question *q, struct said *said)
 {
     if (q->whom->own_pages.count == 0 ||
@@ -377,7 +377,7 @@ static enum concern concern_by_target(
         return CONCERN_FOREIGN;
     }
     bool is_author = whom_is_person(q->whom, said->author);
-    if (said->event->kind_case == KIND(MESSAGE_READ)) { /* It is about its reader alone. */
+    if (said->event->kind_case == KIND(MESSAGE_READ)) { /* It concerns only its reader. */
         return is_author && (event_table_is_family(said->role) || of_target == CONCERN_HIS)
             ? CONCERN_HIS
             : CONCERN_NONE;
@@ -396,13 +396,13 @@ static enum concern concern_by_target(
         : CONCERN_NONE;
 }
 
-/* Recursive, at most TARGETS_MAX deep. */
+/* This function is recursive, at most TARGETS_MAX deep. */
 static enum concern concern_of(const struct question *q, struct said *said, unsigned depth)
 {
     if (said_message(said->event) == NULL) {
         return CONCERN_NONE;
     }
-    /* A work is the pupil's, whoever of his family has sent it. */
+    /* A handed-in work belongs to the pupil, whoever of his family has sent it. */
     const bool is_work = said->is_accepted && said->event->kind_case == KIND(HOMEWORK_HANDED_IN);
     if ((is_by_other_family(q->whom, said) && !is_work) ||
         may_be_request_of_another(q->whom, said)) {

@@ -16,7 +16,7 @@
 #include <stdio.h>
 
 enum {
-    BRIEF_RENEWED = 8 << 20, /* The brief source begins again when its arena holds so much. */
+    BRIEF_RENEWED = 8 << 20, /* The source `brief` is reset when its arena holds this many bytes. */
     TALLY_LABELS_MAX = 128,  /* More than there are kinds of events. */
     NUMBER_SIZE = 24,
 };
@@ -39,9 +39,9 @@ struct export
     struct whom whom;
     struct arena entry_arena; /* Holds the entry that is being read. */
     struct arena brief_arena;
-    struct source brief; /* For what is asked about single events. */
+    struct source brief; /* A short-lived source for questions about single events. */
     struct day_tally tally;
-    size_t events, bytes; /* Read, and added to the answer. */
+    size_t events, bytes; /* The events that were read, and the bytes added to the answer. */
 };
 
 /* ---- items ---- */
@@ -77,7 +77,7 @@ static bool end_tally(struct export *e)
     return ok && add_item(e, item);
 }
 
-/* These events are about pupils, so the export only counts them. label is static. */
+/* Only counts a staff member's event, because the event is about pupils. `label` is static. */
 static bool add_to_tally(struct export *e, const struct said *said, const char *label)
 {
     struct day_tally *tally = &e->tally;
@@ -130,8 +130,8 @@ static bool read_event(
         add_to_tally(e, said, corrected);
 }
 
-/* An entry that names no school is refused. Ids are unique within a school only, so it counts here
- * if its front end serves no other one. */
+/* An entry that names no school is refused. Ids are unique only within a school, so such an entry
+ * counts for this school only if its front end serves no other school. */
 static bool is_of_school(const struct entry *entry, const struct verdict *verdict, uint64_t school)
 {
     const Zhurnal__V1__Principal *from = entry->principal;
@@ -203,8 +203,7 @@ static bool read_entries(struct export *e, uint64_t after)
 
 /* ---- who may have it ---- */
 
-/* Whether the head has granted the last request to see this person's data that the actor has made,
- * and that has an answer. */
+/* Whether the head has granted the actor's last answered request to see this person's data. */
 static bool is_granted(struct reading *reading, uint64_t person)
 {
     struct facts *now = reading->access.facts;
@@ -235,7 +234,7 @@ static bool is_own_family(const struct read_rights *access, uint64_t person)
     return found && (access->role == 0 || access->role == ROLE(GUARDIAN));
 }
 
-/* Sets *guardian to the one who gets the export. Rights are those of today. */
+/* Sets *guardian to the guardian who gets the export. It checks the rights of today. */
 static int check_rights(
     struct reading *reading, const Zhurnal__V1__ExportPersonRequest *asked, uint64_t *guardian)
 {
@@ -255,7 +254,7 @@ static int check_rights(
         return error_set(reading->err, STATUS_NOT_FOUND,
             "the school has no person %" PRIu64 ": ListPersons has the ids", asked->person);
     }
-    if (*guardian == person) { /* He has asked about himself. */
+    if (*guardian == person) { /* The guardian has asked about himself. */
         *guardian = 0;
     }
     return *guardian == 0 || guardians_is(access->facts, *guardian, person, access->today)

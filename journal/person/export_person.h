@@ -10,7 +10,7 @@
 #include "journal/reads/calls.h"
 
 enum {
-    /* An answer ends after the entry that reaches one of these. */
+    /* An answer ends after the entry that reaches one of these limits. */
     EXPORT_PERSON_EVENTS = 50000,
     EXPORT_PERSON_BYTES = 1 << 20,
 };

@@ -6,7 +6,7 @@
 #include "journal/person/whom.h"
 #include <zhurnal/v1/report.pb-c.h>
 
-/* In the source's arena. NULL: no memory. */
+/* Returns the heading in the source's arena, or NULL if memory is lacking. */
 Zhurnal__V1__PersonHeading *heading_of(struct source *source, const struct whom *whom);
 
 #endif

@@ -21,7 +21,7 @@
 
 static const int64_t LAST_MS = INT64_C(253370764800000); /* 1 January 9999 */
 
-/* One item while it is made. A text that is NULL means that there is no memory. */
+/* The state of one item while it is made. A NULL text means that memory is lacking. */
 struct making {
     struct source *answer, *brief;
     const struct whom *whom;
@@ -82,7 +82,7 @@ static void add(struct making *m, const char *label, const char *text)
 
 /* ---- names ---- */
 
-/* A guardian of this child may work at the school. */
+/* Another guardian of this child may work at the school, and his name must not be shown. */
 static const char *staff_name(struct making *m, uint64_t person)
 {
     return person == 0 || whom_lists(&m->whom->other_guardians, person)
@@ -110,7 +110,7 @@ static char *author_of(struct making *m)
         wording_of_enum(&zhurnal__v1__role__descriptor, (int)said->role));
 }
 
-/* The newest one of this kind, also if it is in force no more. */
+/* Returns the newest fact of this kind, even if it is no longer in force. */
 static const struct fact *newest(struct fact_list list, uint16_t kind)
 {
     for (size_t i = list.count; i > 0; i--) {
@@ -216,7 +216,7 @@ static const char *birth_date_text(const char *text, char out[WORDS_SIZE])
     return out;
 }
 
-/* The value is not 0. */
+/* `value` must not be 0. */
 static const char *number_text(struct making *m, const struct wording_field *row,
     const ProtobufCFieldDescriptor *field, uint64_t value, char out[WORDS_SIZE])
 {
@@ -259,7 +259,7 @@ static const char *number_text(struct making *m, const struct wording_field *row
     default:
         assert(row->form == WORDING_NUMBER);
         (void)snprintf(out, WORDS_SIZE, "%" PRIu64, value);
-        return value == 1 && strcmp(row->name, "weight") == 0 ? "" : out; /* The usual weight. */
+        return value == 1 && strcmp(row->name, "weight") == 0 ? "" : out; /* 1 is the default. */
     }
 }
 
@@ -294,7 +294,7 @@ static void add_field(
     add(m, row->form == WORDING_FLAG ? "" : row->label, all);
 }
 
-/* Recursive: how deep messages nest is fixed by the schema. */
+/* This function is recursive. The schema limits how deep messages nest. */
 static void add_message(struct making *m, const ProtobufCMessage *message)
 {
     for (unsigned i = 0; i < message->descriptor->n_fields; i++) {
@@ -318,7 +318,7 @@ static const char *reason_of_absence(struct making *m, uint32_t day)
     return reason != 0 ? words_of(WORDS_ABSENCE_REASON, reason)->screen : "не указана";
 }
 
-/* Returns the fact that tells the item's state. */
+/* Returns the fact that decides the item's state. */
 static const struct fact *add_roll_call(struct making *m)
 {
     const struct said *said = m->said;

@@ -1,4 +1,4 @@
-/* Words one event for the export, as far as it is about the person (concern.h).
+/* Describes one event in words for the export, as far as it is about the person (concern.h).
  *
  * Threads: the sources'. */
 #ifndef JOURNAL_PERSON_ITEM_H
@@ -10,7 +10,7 @@
 
 struct item_sources {
     struct source *answer; /* Its arena gets the item, and it keeps the rows with names. */
-    struct source *brief;  /* The one in which `said` was read. */
+    struct source *brief;  /* The source in which `said` was read. */
 };
 
 /* NULL: no memory. verdict is that of the event's entry. */
@@ -21,7 +21,7 @@ Zhurnal__V1__PersonItem *item_of(const struct item_sources *sources, const struc
 bool item_add_detail(struct source *source, Zhurnal__V1__PersonDetail ***details, size_t *count,
     const char *label, const char *text);
 
-/* «17.12.2026 10:43», in the school's time. NULL: no memory. */
+/* Returns a moment in the school's time, such as «17.12.2026 10:43». NULL: no memory. */
 char *item_moment(struct source *source, int64_t ms);
 
 #endif

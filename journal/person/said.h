@@ -10,17 +10,16 @@
 
 struct said {
     uint64_t index;
-    uint32_t number;      /* Of the event in its entry, from 1. */
-    struct bytes payload; /* Of the entry. */
+    uint32_t number;      /* The event's number in its entry, from 1. */
+    struct bytes payload; /* The payload of the entry. */
     uint64_t author;
     uint32_t role;
     bool is_accepted;
     const Zhurnal__V1__Event *recorded;
-    /* The same. But after said_find_fact(), an EntryCorrected is the whole event that it leads to.
-     */
+    /* Equal to `recorded`, but said_find_fact() turns an EntryCorrected into the whole event. */
     const Zhurnal__V1__Event *event;
     /* These two are set by said_find_fact(). */
-    const struct fact *fact; /* The first one that the event has left. NULL: there is none. */
+    const struct fact *fact; /* The first fact that the event has stored, or NULL. */
     struct fact_list row;    /* The stored row of that fact. */
 };
 

@@ -24,8 +24,8 @@ bool whom_lists(const struct whom_ids *ids, uint64_t id)
     return numbers_have(ids->at, ids->count, id);
 }
 
-/* A refused message has no facts that say what it is about. So any link counts that is closed
- * today, or was closed then. */
+/* A refused message has no facts that say which child it is about. So every link counts that is
+ * closed today, or was closed when the message was recorded. */
 static bool has_closed_link(const struct message_reader *receiver, uint64_t index)
 {
     struct facts *now = receiver->facts;

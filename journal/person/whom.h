@@ -15,28 +15,28 @@ struct whom_ids {
 };
 
 struct whom {
-    /* Each with all ids that were merged into it. The first is the kept one. */
+    /* The next two have all ids that were merged into the person. The kept id is the first. */
     struct merges_ids person;
-    struct merges_ids guardian; /* Who gets the export of a pupil. It may be empty. */
+    struct merges_ids guardian; /* The guardian who gets the export of a pupil. May be empty. */
     /* All others who were ever guardians of the person, or of a child of the person. */
     struct whom_ids other_guardians;
     struct whom_ids siblings;  /* The other pupils whose guardian `guardian` ever was. */
     struct whom_ids children;  /* The pupils whose data the person may read today, as a guardian. */
     struct whom_ids own_pages; /* The pages that were opened for this pupil alone. */
-    /* Who asks. The head gets withdrawn texts, as an auditor does. */
+    /* The person who asks. The head gets withdrawn texts, as an auditor does. */
     struct message_reader reader;
 };
 
-/* Both ids are kept ones, and guardian may be 0. False: no memory. */
+/* Both ids must be kept ids (merges.h), and guardian may be 0. False: no memory. */
 bool whom_init(
     struct whom *whom, struct source *source, uint64_t person, uint64_t guardian, uint32_t today);
 
 bool whom_is_person(const struct whom *whom, uint64_t id);
 bool whom_is_guardian(const struct whom *whom, uint64_t id);
-/* Whether it is one of these two. */
+/* Whether the id is that of the person, or of the guardian who gets the export. */
 bool whom_is_either(const struct whom *whom, uint64_t id);
 bool whom_lists(const struct whom_ids *ids, uint64_t id);
-/* What the export has in place of the text of this message. NULL: it has the text. */
+/* Returns the placeholder that replaces this message's text, or NULL if the text is shown. */
 const char *whom_withheld(const struct whom *whom, const struct said *message);
 
 #endif

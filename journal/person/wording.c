@@ -269,7 +269,7 @@ const struct wording_field *wording_of_field(
 
 /* ---- values of enums ---- */
 
-/* Those that proto/words/words.def does not have. */
+/* The words for enum values that proto/words/words.def does not have. */
 static const struct {
     const char *name, *word;
 } VALUES[] = {

@@ -11,10 +11,10 @@
 #include <stdint.h>
 
 enum wording_form {
-    WORDING_LEFT_OUT, /* The row's label says why. */
+    WORDING_LEFT_OUT, /* The field is not shown, and the row's label says why. */
     /* Ids of persons. */
     WORDING_PERSON,   /* A pupil, or anybody else whose affairs are private. */
-    WORDING_GUARDIAN, /* The event is this guardian's own affair, whichever child it names. */
+    WORDING_GUARDIAN, /* The event is private to this guardian, whichever child it names. */
     WORDING_STAFF,
     /* Ids of things, which are shown by their names. */
     WORDING_CLASS,
@@ -54,7 +54,7 @@ const struct wording_field *wording_of_field(
  * listed in the section of its target. */
 Zhurnal__V1__PersonSection wording_section(uint32_t kind);
 
-/* "" for 0, and for a value without a word. */
+/* Returns "" for 0, and for a value that has no Russian word. */
 const char *wording_of_enum(const ProtobufCEnumDescriptor *type, int value);
 
 #endif
