@@ -47,7 +47,7 @@ static int by_heading(const void *left, const void *right)
     return collate(*(const char *const *)left, *(const char *const *)right);
 }
 
-/* Every heading once, sorted, behind the fixed columns. A row without a heading adds none. */
+/* Adds each heading once, sorted, after the fixed columns. A row without a heading adds none. */
 static bool find_headings(struct source *source, struct report_table *table, size_t fixed)
 {
     char **columns = arena_alloc(source->arena, (fixed + table->n_rows) * sizeof *columns);

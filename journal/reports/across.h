@@ -10,15 +10,15 @@ struct report_table {
     char **columns;
     size_t column_count;
     Zhurnal__V1__Row **rows;
-    size_t n_rows; /* As SOURCE_ADD() wants it. */
+    size_t n_rows; /* SOURCE_ADD() needs this name. */
 };
 
 /* Returns a row with `count` empty values. NULL: no memory. */
 Zhurnal__V1__Row *table_row(struct source *source, size_t count);
 
-/* The last two columns hold a heading and a value. Afterwards each heading is a column, in the
- * order of collate(), and rows that are equal before them are one. Such rows must follow each
- * other. False: no memory. */
+/* Turns rows into columns. The last two columns hold a heading and a value. Afterwards each heading
+ * is a column, in the order of collate(), and rows whose other columns are equal are one row. Such
+ * rows must follow each other. False: no memory. */
 bool table_across(struct source *source, struct report_table *table);
 
 #endif

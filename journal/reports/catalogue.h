@@ -40,12 +40,12 @@ struct report_parameter {
 };
 
 struct report {
-    const char *name; /* Part of the program, like sql. */
+    const char *name; /* `name` and `sql` are static strings. */
     const char *sql;
     char title[REPORT_TITLE_SIZE];
     struct report_parameter parameters[REPORT_PARAMETERS_MAX];
     size_t parameter_count;
-    uint32_t roles; /* 1 << role for each that may run it; 0: it is no report, like base.sql. */
+    uint32_t roles; /* Bits 1 << role of those who may run it. 0: not a report, like base.sql. */
     uint32_t totals[REPORT_TOTALS_MAX];
     size_t total_count;
     char columns[REPORT_COLUMNS_MAX][REPORT_WORD_SIZE];
@@ -53,7 +53,7 @@ struct report {
     bool across, has_former;
 };
 
-/* The next file by name. *at begins as NULL. False: there is none left. */
+/* Reads the next file in the order of names. *at begins as NULL. False: no file is left. */
 bool catalogue_next(const char **at, struct report *report);
 bool catalogue_find(const char *name, struct report *report);
 /* The name of the first report whose query reads this table, directly or through views. It is ""

@@ -25,7 +25,7 @@ enum {
 
 /* Stored after the file struct of the system's VFS, which does all other work. */
 struct overlay {
-    sqlite3_io_methods methods; /* First: the file points here. */
+    sqlite3_io_methods methods; /* This field comes first, because the file points here. */
     const sqlite3_io_methods *system;
     bool is_wal;
     sqlite3_int64 room_to;               /* The file may grow up to this size. */
@@ -42,7 +42,7 @@ static const sqlite3_io_methods *system_of(const sqlite3_file *file)
     return ((const struct overlay *)file->pMethods)->system;
 }
 
-/* With the offset, a page that the disk has put in a wrong place is damage too. */
+/* The checksum includes the offset, so a page that the disk has misplaced is damage too. */
 static uint32_t sum_of(const void *page, sqlite3_int64 offset)
 {
     uint8_t place[sizeof(uint64_t)];

@@ -17,7 +17,7 @@
 
 enum { CHECKED_PAGE_SIZE = 4096 };
 
-/* As sqlite3_open_v2(). A statement that meets a damaged page fails with SQLITE_CORRUPT. */
+/* Opens as sqlite3_open_v2() does. A statement fails with SQLITE_CORRUPT at a damaged page. */
 int checked_pages_open(const char *path, int flags, sqlite3 **db);
 
 /* The status for the result of a read. STATUS_CORRUPT: the file is damaged. A fault of the query,

@@ -119,8 +119,8 @@ static void on_open_texts(sqlite3_context *context, int count, sqlite3_value **v
 
 /* ---- last_day_in_school() ---- */
 
-/* presence_in_school() asks about a day and all later ones. So it is true up to some day, and false
- * from then on. */
+/* presence_in_school() asks about a day and all later days. So it is true up to some day, and false
+ * from then on. This function searches for that day. */
 static uint32_t find_last_day(struct facts *facts, uint64_t person, uint32_t day)
 {
     if (presence_in_school(facts, person, day)) {

@@ -73,8 +73,8 @@ static int by_index(const void *key, const void *item)
     return (index > record->index) - (index < record->index);
 }
 
-/* Of struct journal_reader. A record that was not kept fails the export: its tables would be wrong.
- */
+/* The callback of struct journal_reader. A missing record fails the export, to avoid wrong
+ * tables. */
 static bool read_kept(void *arg, uint64_t index, struct record *record)
 {
     struct extract *x = arg;
@@ -121,7 +121,7 @@ static void evolve(struct extract *x, const struct record *record, const struct 
     evolve_begin(&e, &facts, &at, entry, &x->arena);
     for (size_t k = 1; k <= draft->n_events; k++) {
         const Zhurnal__V1__Event *event = draft->events[k - 1];
-        if (event_table_find((uint32_t)event->kind_case) != NULL) { /* Or a later version has it. */
+        if (event_table_find((uint32_t)event->kind_case) != NULL) { /* Newer kinds are skipped. */
             (void)evolve_event(&e, k, as_validated(&e, k),
                 k <= verdict->count ? &verdict->events[k - 1] : &not_validated);
         }

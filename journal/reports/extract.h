@@ -21,8 +21,8 @@ struct extract {
     size_t batch;       /* Entries in the transaction. */
     uint32_t level;     /* The feature level that has validated the last entry. */
     struct arena arena; /* Of one entry. */
-    /* Set it before the first record, if the records come from a file and outlive the extract. They
-     * are checked for their form then, and the reader has them all, with their texts. */
+    /* Set this before the first record, if the records come from a file and outlive the extract.
+     * Their form is then checked, and the reader gets all records, with their texts. */
     bool borrows_all;
     /* The records with a timetable or a calendar, by index: facts do not hold all of these events.
      */
@@ -32,12 +32,12 @@ struct extract {
     struct journal_reader reader;
 };
 
-/* directory is empty, and the caller's to delete afterwards. extract may not move until it is
- * closed. After a failure there is nothing to close. */
+/* `directory` must be empty, and the caller deletes it afterwards. `extract` must not move until it
+ * is closed. After a failure there is nothing to close. */
 int extract_open(struct extract *extract, const char *directory, struct error *err);
 void extract_close(struct extract *extract);
 
-/* verdict is the command's. Indexes must grow. */
+/* `verdict` is the verdict of the record's command. Indexes must increase from call to call. */
 int extract_add(struct extract *extract, const struct record *record, const struct verdict *verdict,
     struct error *err);
 
@@ -49,7 +49,7 @@ bool extract_make_registration(const Zhurnal__V1__Event *event, const uint8_t en
 /* Advances to this index of the log. The school has no record in between. */
 void extract_reach(struct extract *extract, uint64_t index);
 
-/* Ends the adding. *reader is valid until extract_close(). It reads names only with borrows_all. */
+/* Call it after the last record. *reader is valid until extract_close(). Names need borrows_all. */
 int extract_read(struct extract *extract, const struct journal_reader **reader, struct error *err);
 
 #endif

@@ -210,7 +210,7 @@ uint64_t fill_next(const struct fill *fill)
 
 /* ---- entries ---- */
 
-/* 20261123140511 in the school's time; 0 stays 0. */
+/* Returns a moment in the school's time, written as 20261123140511. For 0 it returns 0. */
 static int64_t moment_of(int64_t ms, int64_t offset_minutes)
 {
     enum { FIELD = 100 };
@@ -269,7 +269,7 @@ static void change_other_kinds(
         fill_void(fill, event->entry_voided->ref, head->id);
     } else if (event->kind_case == KIND(ENTRY_CORRECTED)) {
         fill->touches_all = true;
-        fill_unmerge(fill); /* It copies a row, which must have its own ids. */
+        fill_unmerge(fill); /* fill_correct() copies a row, which needs its recorded ids. */
         fill_correct(fill, event->entry_corrected, head);
     } else if (event->kind_case == KIND(PERSON_REMOVED)) {
         fill->touches_all = true;
@@ -283,7 +283,7 @@ static void add_event(struct fill *fill, const Zhurnal__V1__Event *event, struct
 {
     struct schema_table *table = schema_find(&fill->schema, (uint32_t)event->kind_case);
     if (table == NULL) {
-        return; /* A later version knows it, and fills its own tables. */
+        return; /* Only a later version knows this kind, and it fills its own tables. */
     }
     if (!fill->is_of_level_1 && event_table_is_idle(event)) {
         return;

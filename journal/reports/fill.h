@@ -23,10 +23,9 @@ enum { FILL_BUSY_MS = 100 };
 
 struct fill_options {
     uint64_t school;
-    bool is_export;  /* A file for others: it has no companions or checksums, and no other fill uses
-                        it. */
-    bool with_texts; /* Texts about persons too, in the table `text` and the view `person`. */
-    const struct sample *sample; /* NULL: all is filled. */
+    bool is_export;  /* The file is for others: no WAL file, no checksums, and only this fill. */
+    bool with_texts; /* Also fill the table `text` and the view `person` with personal texts. */
+    const struct sample *sample; /* NULL: all entries are filled. */
 };
 
 /* Where the tables of a node come from: see refresh.h. An export has zeros. */
@@ -57,18 +56,18 @@ struct fill {
     struct arena arena; /* Of one entry, pupil or page. */
     int status;         /* The first failure; after it nothing is added. */
     bool is_damaged;    /* That failure shows that the file is unusable. */
-    char reason[128];   /* SQLite's own words for it. */
+    char reason[128];   /* SQLite's message for that failure. */
 };
 
-/* Makes the file where it is missing. fill may not move until it is closed. Call fill_close() in
- * every case. STATUS_BUSY: another fill is at work, and this one may try again. */
+/* Creates the file if it is missing. `fill` must not move until it is closed. Call fill_close() in
+ * every case. STATUS_BUSY: another fill uses the file, and this one may try again. */
 int fill_open(
     struct fill *fill, const char *path, const struct fill_options *options, struct error *err);
 
 /* The first index that the tables do not know yet. */
 uint64_t fill_next(const struct fill *fill);
 
-/* The records between fill_next() and this one are not the school's. verdict is the command's. */
+/* Adds a command and its verdict. No record from fill_next() up to it may be the school's. */
 void fill_add(struct fill *fill, const struct record *record, const struct verdict *verdict);
 
 /* Keeps what was added if nothing has failed, and otherwise leaves the file as it was. upto: the

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-enum { CORRECTIONS_MAX = 1000 }; /* Of one event: a chain that is longer is a fault. */
+enum { CORRECTIONS_MAX = 1000 }; /* The most corrections of one event. More are a fault. */
 
 /* ---- references ---- */
 
@@ -159,7 +159,7 @@ static const char *natural_key(uint32_t kind)
     case KIND(WRITTEN_WORK_CHECKED):
         return "work";
     case KIND(MARK_SET):
-        return "+pupil, +lesson, +work, max(1, ifnull(slot, 1))"; /* +: by no index. */
+        return "+pupil, +lesson, +work, max(1, ifnull(slot, 1))"; /* +: use no index. */
     case KIND(FINAL_MARK_SET):
         return "pupil, page, period";
     default:
@@ -200,8 +200,8 @@ void fill_retire_clashing(struct fill *fill, struct schema_table *table, int64_t
     }
 }
 
-/* The statement that gives the new row its value. NULL: the value is of another kind than the fact.
- * Level 1 accepts that, and it changes nothing. ?1 is the new row, ?2 that of the correction. */
+/* Returns the SQL that gives the new row its value: ?1 is the new row, and ?2 the correction's.
+ * Returns NULL if the value does not fit the fact's kind. Level 1 accepts and ignores that. */
 static const char *sql_for_value(
     const struct schema_table *table, const Zhurnal__V1__EntryCorrected *corrected)
 {

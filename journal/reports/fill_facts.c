@@ -21,8 +21,8 @@ struct filling {
     sqlite3_stmt *insert;
     struct source *school; /* Holds what all pupils or pages need. */
     struct bells bells;
-    struct source one; /* Of one pupil or page. */
-    uint32_t from_day; /* The rows of earlier days stay as they are. 0: none does. */
+    struct source one; /* Holds what one pupil or page needs. */
+    uint32_t from_day; /* The rows of earlier days are kept. 0: all rows are refilled. */
 };
 
 /* Numbers that are 0 become NULL where the statement says nullif(). */
@@ -84,7 +84,7 @@ static bool add_teaching(struct filling *f, uint64_t page)
     return true;
 }
 
-/* A row for each teacher of the page, or one without a teacher. */
+/* Adds a row for each teacher of the page, or one row without a teacher. */
 static bool add_lesson(struct filling *f, struct schedule *schedule, struct schedule_lesson *lesson)
 {
     struct schedule_holders holders;
@@ -192,9 +192,9 @@ struct table_row {
     /* The table is refilled after an event of these kinds, or when one is retired. A correction is
      * an event of the kind that it corrects. */
     const char *kinds;
-    /* The file of sql/ that says from which day on other events change it. NULL: none does. */
+    /* The file in sql/ that finds from which day on other events change the table, or NULL. */
     const char *changed_from;
-    const char *values; /* The rest of its INSERT. */
+    const char *values; /* The rest of the table's INSERT statement. */
     enum fact_row_kind of;
     bool (*add)(struct filling *f, uint64_t id); /* The rows of one pupil or page. */
 };

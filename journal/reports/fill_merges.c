@@ -85,7 +85,7 @@ static bool follow_corrections(struct fill *fill, const struct column *c)
 
 static void rename_column(struct fill *fill, const struct column *c)
 {
-    while (follow_corrections(fill, c)) { /* One version after the other. */
+    while (follow_corrections(fill, c)) { /* Each pass follows one more correction. */
     }
     fill_run_and_free(fill,
         sqlite3_mprintf("INSERT INTO renamed SELECT '%s.%s', t.id, %s, m.dropped "

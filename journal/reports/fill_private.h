@@ -10,7 +10,7 @@ bool fill_check(struct fill *fill, int result);
 bool fill_run(struct fill *fill, const char *sql);
 /* Runs and frees a text that SQLite has allocated. NULL: it had no memory. */
 void fill_run_and_free(struct fill *fill, char *sql);
-/* The first column of the only row; 0: there is none. */
+/* These return the first column of the statement's only row, or 0 if there is no row. */
 int64_t fill_ask(struct fill *fill, sqlite3_stmt *statement);
 int64_t fill_ask_once(struct fill *fill, const char *sql);
 
@@ -19,8 +19,8 @@ static inline int64_t fill_row_id(uint64_t index, uint32_t event)
     return (int64_t)(index << SCHEMA_EVENT_BITS | event);
 }
 
-/* False: no row of this kind has come or changed after fill->derived. A kind gets its statement
- * `insert` with the first row that this fill adds. */
+/* Returns false if no row of this kind was added or changed after fill->derived. A kind gets its
+ * statement `insert` with the first row that this fill adds. */
 static inline bool fill_touches(const struct fill *fill, const struct schema_table *kind)
 {
     return fill->touches_all || kind->insert != NULL;
@@ -36,14 +36,14 @@ void fill_from_facts(struct fill *fill, const struct journal_reader *reader);
 
 /* Puts the kept ids of merged persons into all tables. Call it after derived.sql. */
 void fill_merges(struct fill *fill);
-/* Gives the rows of the touched kinds the ids back that their events named. */
+/* Restores, in the rows of the touched kinds, the ids that their events named. */
 void fill_unmerge(struct fill *fill);
 
 /* ---- fill_changes.c ---- */
 
 /* Retires the rows that say who the person is, and where. */
 void fill_remove(struct fill *fill, uint64_t person, int64_t gone);
-/* Of rows_find_cb: arg is the struct fill, ref an EventRef. */
+/* A rows_find_cb. `arg` is the struct fill, and `ref` is an EventRef. */
 int64_t fill_find_row(void *arg, const void *ref);
 /* Retires the event that ref names, and all that was recorded for it. */
 void fill_void(struct fill *fill, const Zhurnal__V1__EventRef *ref, int64_t gone);

@@ -40,7 +40,7 @@ static void on_name(sqlite3_context *context, int count, sqlite3_value **values)
     size_t slot = person % FUNCTIONS_NAMES;
     (void)count;
     if (person == 0) {
-        return; /* NULL */
+        return; /* The SQL result is NULL. */
     }
     if (functions->names[slot].person != person) {
         functions->names[slot].person = person;
@@ -97,7 +97,7 @@ static void on_date_text(sqlite3_context *context, int count, sqlite3_value **va
     int64_t day = moment >= (int64_t)YEAR * MOMENT ? moment / MOMENT : moment;
     (void)count;
     if (moment == 0) {
-        return; /* NULL */
+        return; /* The SQL result is NULL. */
     }
     int used = snprintf(text, sizeof text, "%02" PRId64 ".%02" PRId64 ".%04" PRId64, day % FIELD,
         day / FIELD % FIELD, day / YEAR);
@@ -347,7 +347,7 @@ static void on_unusual_action(sqlite3_context *context, int count, sqlite3_value
 
 /* ---- planned works and lessons ---- */
 
-/* Ends the list, and frees it. */
+/* Closes the JSON array, makes it the SQL result, and frees it. */
 static void give_list(sqlite3_context *context, sqlite3_str *json, bool ok)
 {
     sqlite3_str_appendall(json, "]");

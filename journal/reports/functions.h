@@ -91,19 +91,19 @@ enum { FUNCTIONS_NAMES = 1024 };
 
 struct functions {
     struct source *source;
-    /* Reports name the same persons again and again. */
+    /* A cache of names, because reports name the same persons again and again. */
     struct {
         uint64_t person;
         const char *name;
     } names[FUNCTIONS_NAMES];
     struct pupil_means means;
     struct time_functions times;
-    struct bells bells; /* They are read when timetable_days() is first called. */
+    struct bells bells; /* The bells are read when timetable_days() is first called. */
 };
 
 /* functions outlives the connection. Returns an SQLite result code. */
 int functions_add(sqlite3 *db, struct functions *functions, struct source *source);
-/* Also for functions that are still zeroed. */
+/* The struct may also be still zeroed. */
 void functions_deinit(struct functions *functions);
 
 #endif

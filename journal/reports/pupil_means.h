@@ -9,13 +9,13 @@ struct pupil_means {
     const struct source *of_query;
     struct arena arena;
     struct source source;   /* It keeps the sums of the pages that it has read. */
-    uint64_t pupil, period; /* Whose results are in the list. 0: nobody's. */
+    uint64_t pupil, period; /* The pupil and the period of `results`. 0: none. */
     struct result_list results;
 };
 
 /* Do not move `means` afterwards. */
 void pupil_means_init(struct pupil_means *means, const struct source *of_query);
-/* Also for a struct that is still zeroed. */
+/* The struct may also be still zeroed. */
 void pupil_means_deinit(struct pupil_means *means);
 
 /* *mean is in hundredths, and 0 where the pupil has no marks. False: no memory. */

@@ -20,7 +20,7 @@ struct run {
     struct error *err;
 };
 
-/* Of sqlite3_progress_handler(). Not 0: the query ends. */
+/* The callback of sqlite3_progress_handler(). A result other than 0 ends the query. */
 static int on_pause(void *arg)
 {
     struct run *run = arg;
@@ -44,7 +44,7 @@ static int fail(struct run *run, int result)
 
 /* ---- opening ---- */
 
-/* Gives the statement those arguments that it names. */
+/* Prepares the statement, and binds those arguments of the report that it names. */
 static int prepare(struct run *run, const char *sql, sqlite3_stmt **statement)
 {
     const struct report *report = run->query->report;

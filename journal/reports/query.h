@@ -10,7 +10,7 @@
 
 enum {
     QUERY_ROWS_MAX = 20000,
-    QUERY_PART_ROWS = 500, /* In one message of the answer. */
+    QUERY_PART_ROWS = 500, /* The most rows in one message of the answer. */
     /* SQLite calls the progress handler after this many steps (0.1 ms). The limit is about 10 s. */
     QUERY_STEPS = 10000,
     QUERY_PAUSES_MAX = 100000,
@@ -19,10 +19,10 @@ enum {
 struct query {
     const struct report *report;
     int64_t arguments[REPORT_PARAMETERS_MAX]; /* In the order of the report's parameters. */
-    /* False: nobody waits for the answer any more. NULL: somebody does. */
+    /* Returns false if nobody waits for the answer any more. If it is NULL, the query goes on. */
     bool (*is_wanted)(void *arg);
     void *arg;
-    /* For reports.h. */
+    /* Only reports.h uses the next fields. */
     uint64_t disk_budget; /* Bytes for the tables of all schools. 0: as the disk allows. */
     bool is_filling;      /* The last call has left the tables incomplete. */
     bool has_discarded;   /* A call rebuilds the tables only once, so it ends on a bad disk too. */

@@ -102,8 +102,8 @@ static int check_origin(const struct journal_reader *reader, struct fill *fill, 
         : STATUS_OK;
 }
 
-/* Whether the views have reached this index only after the reader began. A new transaction takes
- * a lock that diaries need too, so it is the last thing to try. */
+/* Whether the views have reached this index only after the reader began. A new transaction takes a
+ * lock that reads of diaries need too, so this function begins one only as its last step. */
 static bool is_ahead(const struct journal_reader *reader, uint64_t index)
 {
     struct journal *journal = reader->journal;
@@ -123,7 +123,7 @@ static bool is_ahead(const struct journal_reader *reader, uint64_t index)
 
 /* ---- a piece ---- */
 
-/* False: its verdict cannot be read. */
+/* Returns false if the entry's verdict cannot be read. */
 static bool add_entry(
     struct sample_fill *sampling, const struct record *record, struct arena *arena)
 {
@@ -136,7 +136,7 @@ static bool add_entry(
     return true;
 }
 
-/* Moves *upto to the last entry that it adds. *has_all: the reader has no further one. */
+/* Sets *upto to the last entry that it adds, and *has_all if the reader has no further entry. */
 static int add_entries(const struct journal_reader *reader, struct fill *fill, uint64_t *upto,
     bool *has_all, struct error *err)
 {

@@ -21,16 +21,16 @@
  * for another fill of the same school. */
 enum { REFRESH_PIECE_ENTRIES = 4000 };
 
-/* Its kind for storage/crash_note.h. */
+/* The name of this kind of work for storage/crash_note.h. */
 #define REFRESH_WORK "the filling of report tables"
 
 enum refresh_result {
     REFRESH_COMPLETE, /* The tables have all that the reader has. */
     REFRESH_PARTIAL,  /* Call again, with a new reader: the tables may be ahead of this one. */
-    REFRESH_UNUSABLE, /* They are damaged, or of another origin: delete them. */
+    REFRESH_UNUSABLE, /* The tables are damaged, or of another origin: delete them. */
 };
 
-/* Makes the file where it is missing. *result is set also after a failure. `sample` is NULL on a
+/* Creates the file if it is missing. *result is set even after a failure. `sample` is NULL on a
  * node. Otherwise it must be the same for all pieces of a file. */
 int refresh_piece(const struct journal_reader *reader, const char *path, uint64_t school,
     const struct sample *sample, enum refresh_result *result, struct error *err);

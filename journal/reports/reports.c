@@ -43,7 +43,7 @@ static const Zhurnal__V1__Argument *find_argument(
     return NULL;
 }
 
-/* Names all arguments that are missing, so that nobody has to ask for one after the other. */
+/* Names all missing arguments at once, so that the user need not find them one by one. */
 static int say_missing(
     const Zhurnal__V1__RunReportRequest *request, const struct report *report, struct error *err)
 {
@@ -100,7 +100,7 @@ int reports_check_school(struct reading *reading)
               facts->school);
 }
 
-/* Otherwise a wrong id would give an empty report, as if there was nothing to report. */
+/* Without this check, a wrong id would give an empty report, as if there was nothing to report. */
 static int check_ids(struct reading *reading, const struct query *query)
 {
     struct facts *facts = &reading->source.facts;
@@ -286,7 +286,7 @@ static Zhurnal__V1__Report *describe(struct source *source, const struct report 
     return out->name != NULL && out->title != NULL && out->summed_columns != NULL ? out : NULL;
 }
 
-/* With the class of one of the actor's own grants, where the report is of a class. */
+/* Whether the actor may run the report. A report of a class is tried with each of his classes. */
 static bool may_run_any(const struct read_rights *access, const struct report *report)
 {
     struct query query = {.report = report};

@@ -28,8 +28,8 @@ int reports_check_school(struct reading *reading);
 /* Runs queries on the complete tables at `path`, and returns as query_run() does. */
 typedef int (*reports_use_cb)(
     void *arg, const char *path, struct reading *reading, struct query *query);
-/* What reports_run() does after its checks, in the school of reading->source. If it returns
- * STATUS_OK although `use` has not, call again. Ask source_status() afterwards. */
+/* Does what reports_run() does after its checks, in the school of reading->source. If it returns
+ * STATUS_OK although `use` has not, call it again. Check source_status() afterwards. */
 int reports_use_tables(struct reading *reading, struct query *query, reports_use_cb use, void *arg);
 
 /* Reads one more piece after the caller has stopped waiting. Returns true if more is left. */

@@ -24,7 +24,7 @@ static bool next_school(const struct journal_reader *reader, bool has_room, uint
     return is_found;
 }
 
-/* 0: all were begun in this night, or just before. A time far ahead is that of a wrong clock. */
+/* Returns 0 if all tables were begun this night or just before. Times far ahead count as old. */
 static uint64_t find_oldest(const struct journal_reader *reader, bool has_room)
 {
     uint64_t oldest = 0;
@@ -89,7 +89,7 @@ static bool take_next(
     return has_begun;
 }
 
-/* True: more is left. */
+/* Returns true if the school has more to fill. */
 static bool fill_piece(struct report_rounds *rounds, const struct journal_reader *reader)
 {
     struct table_file file;
@@ -107,7 +107,7 @@ static bool fill_piece(struct report_rounds *rounds, const struct journal_reader
         has_more = !table_file_replace(&file);
     } else if (status == STATUS_FULL || result == REFRESH_UNUSABLE ||
         (is_new && status != STATUS_OK)) {
-        /* The disk may lack the room for old and new tables. The old must not stay for ever. */
+        /* The disk may lack room for both old and new tables. The old must not stay for ever. */
         has_more = table_file_discard(&file) && (is_new || status != STATUS_FULL) &&
             !rounds->has_discarded;
         rounds->has_discarded = true;

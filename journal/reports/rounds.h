@@ -18,13 +18,13 @@
 /* The share of a thread's time for this work. The larger is for a first round on flushed views. */
 enum { ROUNDS_NIGHT_PERCENT = 10, ROUNDS_FIRST_PERCENT = 50 };
 
-/* Set disk_budget at first, and the rest to zeros. */
+/* Before the first use, set disk_budget, and zero the other fields. */
 struct report_rounds {
     uint64_t disk_budget;
     bool is_first_done;
-    uint64_t school; /* The last one that was taken. */
+    uint64_t school; /* The school that was started last. */
     bool is_filling, has_discarded, is_flushed;
-    uint64_t failed_school; /* The last one whose fill has failed. The caller may clear it. */
+    uint64_t failed_school; /* The last school whose fill has failed. The caller may clear it. */
 };
 
 /* Does one piece of work. False: there is nothing to do now. A school that fails is left to the

@@ -11,7 +11,7 @@
 
 enum { DAYS_IN_YEAR = 365 };
 
-/* Works are not among them: a voided lesson finds the marks of its works through that table. */
+/* Works are always filled, because a voided lesson finds the marks of its works through them. */
 static const struct {
     uint32_t kind;
     const char *name;

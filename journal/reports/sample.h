@@ -15,11 +15,11 @@
 enum { SAMPLE_MONTHS = 2 };
 
 struct sample {
-    uint32_t months[SAMPLE_MONTHS]; /* 202611. They may be the same. */
+    uint32_t months[SAMPLE_MONTHS]; /* Months such as 202611. Both may be the same. */
 };
 
-/* The month of one entry of the school's last 365 days, and of one entry before them. The seed
- * chooses the entries. The school must have some. */
+/* Chooses two months: that of an entry of the school's last 365 days, and that of an earlier entry.
+ * The seed chooses the entries. The school must have entries. */
 struct sample sample_choose(const struct journal_reader *reader, uint64_t school, uint64_t seed);
 
 /* The day on which the entry was recorded, in UTC, as civil_day_number() counts. */
@@ -27,9 +27,9 @@ int64_t sample_day_number(const struct record *record);
 /* True for every day if sample is NULL. */
 bool sample_has_day(const struct sample *sample, uint32_t day);
 
-/* Whether only months of this kind of event are filled. */
+/* Whether events of this kind are filled only for the months of the sample. */
 bool sample_has_kind(uint32_t kind);
-/* The kind of event that this table belongs to, if only months of it are filled. Otherwise NULL. */
+/* Returns the table's kind of event, if it is filled only for the sample's months, or else NULL. */
 const char *sample_kind_of_table(const char *table);
 
 #endif

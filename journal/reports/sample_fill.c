@@ -97,7 +97,7 @@ struct adding {
     struct facts facts;
 };
 
-/* NULL: it does not decode. */
+/* Returns NULL if the record does not decode. */
 static const Zhurnal__V1__Draft *decode_draft(struct adding *a, const struct record *record)
 {
     struct entry entry;
@@ -172,7 +172,7 @@ static void add_all_referred(struct adding *a, const Zhurnal__V1__Event *event)
     }
 }
 
-/* The register needs the entries that are dated later than this ClockReset. */
+/* The register of corrections needs the entries that are dated later than this ClockReset. */
 static void add_entries_ahead(struct adding *a, int64_t reset_ms)
 {
     struct log_reader *log = a->sampling->reader->log;

@@ -17,7 +17,7 @@ struct sample_fill {
     uint32_t signed_day; /* The last day of the periods that are signed so far. 0: none is. */
 };
 
-/* Both are borrowed. If the fill has no sample, it gets every entry. */
+/* `fill` and `reader` are borrowed. If the fill has no sample, it gets every entry. */
 void sample_fill_open(
     struct sample_fill *sampling, struct fill *fill, const struct journal_reader *reader);
 void sample_fill_close(struct sample_fill *sampling);

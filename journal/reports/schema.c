@@ -160,7 +160,7 @@ static const char *type_of(const ProtobufCFieldDescriptor *field)
                                                                                         : "INTEGER";
 }
 
-/* with_types: as CREATE TABLE has them. */
+/* With with_types, each name is followed by its type, as in CREATE TABLE. */
 static void write_columns(const ProtobufCMessageDescriptor *type, bool with_types, FILE *sql)
 {
     for (unsigned i = 0; i < type->n_fields; i++) {
@@ -192,7 +192,7 @@ char *schema_fields(const struct schema_table *table)
     return fclose(sql) == 0 ? text : NULL;
 }
 
-/* Ids lead from one table to the other, so each has an index. They are the contract's fixed64. */
+/* Tables are joined by ids, so each id gets an index. Every fixed64 of the contract is an id. */
 static void write_indexes(const struct schema_table *table, const char *suffix, FILE *sql)
 {
     for (unsigned i = 0; table->type != NULL && i < table->type->n_fields; i++) {
@@ -216,7 +216,7 @@ static void write_list(const struct schema_table *list, FILE *sql)
     write_indexes(list, "", sql);
 }
 
-/* NULL: the kind cannot change a signed result, or it only changes another event. */
+/* Returns NULL if the kind cannot change a signed result, or only changes another event. */
 static const struct event_row *result_row(const struct schema_table *table)
 {
     const struct event_row *row = event_table_find(table->kind);

@@ -36,14 +36,14 @@ enum {
 enum { SCHEMA_COMMON_COUNT = 11 };
 
 struct schema_table {
-    char name[SCHEMA_NAME_SIZE];            /* Without _all. */
+    char name[SCHEMA_NAME_SIZE];            /* The name without the suffix _all. */
     uint32_t kind;                          /* Field of zhurnal.v1.Event; 0: a list. */
     const ProtobufCMessageDescriptor *type; /* NULL: a list of scalars. */
     const ProtobufCFieldDescriptor *list;   /* The repeated field; NULL: a kind. */
     struct schema_table *lists[SCHEMA_LISTS_MAX];
     unsigned list_count;
-    unsigned columns; /* Without the common ones. */
-    /* Prepared when they are first needed. */
+    unsigned columns; /* The number of columns, without the common ones. */
+    /* These statements are prepared when they are first needed. */
     sqlite3_stmt *insert, *retire, *retire_clashing;
 };
 
@@ -60,8 +60,8 @@ void schema_deinit(struct schema *schema);
 /* The SQL that creates all tables, indexes and views. The caller frees it. NULL: no memory. */
 char *schema_sql(const struct schema *schema);
 
-/* The names of the columns behind the common ones: ", lesson, page". The caller frees it. NULL: no
- * memory. */
+/* Returns the names of the columns after the common ones, such as ", lesson, page". The caller
+ * frees the result. NULL: no memory. */
 char *schema_fields(const struct schema_table *table);
 
 /* NULL: this version does not know the kind. */
@@ -71,8 +71,8 @@ struct schema_table *schema_find_name(const struct schema *schema, const char *n
 /* Whether the message of this kind has such a field itself. */
 bool schema_has(const struct schema_table *table, const char *field);
 
-/* The name of an enum value without the enum's own: ATTENDANCE_CODE_LATE is "LATE". NULL: only a
- * newer version knows it. */
+/* Returns an enum value's name without the prefix: ATTENDANCE_CODE_LATE is "LATE". Returns NULL if
+ * only a newer version knows the value. */
 const char *schema_enum_name(const ProtobufCEnumDescriptor *type, int value);
 
 /* True for a message that becomes one column, the id of a row. */

@@ -41,7 +41,7 @@ static bool path_of(
                suffix) < DIRECTORY_PATH_SIZE;
 }
 
-/* As open(2). */
+/* Opens the school's file with this suffix, and returns what open(2) returns. */
 static int open_beside(const char *directory, uint64_t school, const char *suffix, int flags)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -64,7 +64,7 @@ static bool open_lock(struct table_file *file, const char *directory, uint64_t s
     (void)path_of(file->new_path, directory, school, NEW);
     file->lock = open_beside(directory, school, USE, O_RDWR | O_CREAT | O_EXCL);
     if (file->lock >= 0) {
-        note_use(file, 0); /* Nobody has asked yet. */
+        note_use(file, 0); /* Nobody has asked for these tables yet. */
     } else if (errno == EEXIST) {
         file->lock = open_beside(directory, school, USE, O_RDWR);
     }
@@ -229,7 +229,7 @@ bool table_file_begin_new(
 
 /* ---- all schools ---- */
 
-/* NULL: there is no further file of reports. */
+/* Returns the name of the next file of reports, or NULL if there is none. */
 static const char *next_name(DIR *directory)
 {
     const struct dirent *entry;
@@ -243,12 +243,12 @@ static const char *next_name(DIR *directory)
 }
 
 struct survey {
-    uint64_t bytes;  /* Of all files. */
-    uint64_t school; /* Whose tables are idle for the longest time. 0: none are idle. */
+    uint64_t bytes;  /* The size of all files. */
+    uint64_t school; /* The school whose tables are idle longest. 0: none are idle. */
     int64_t used_ms;
 };
 
-/* 0: it is not known. A time far ahead is that of a wrong clock. */
+/* Returns 0 if the time is unknown, or is so far ahead that it comes from a wrong clock. */
 static int64_t last_use_ms(DIR *directory, const char *name, int64_t now_ms)
 {
     char use[DIRECTORY_PATH_SIZE];

@@ -23,7 +23,7 @@
 enum { TABLE_FILES_IDLE_MS = 60 * 60 * 1000 };
 
 struct table_file {
-    char path[DIRECTORY_PATH_SIZE]; /* Of the tables, which may be missing. */
+    char path[DIRECTORY_PATH_SIZE]; /* The path of the tables, which may not exist. */
     char new_path[DIRECTORY_PATH_SIZE];
     int lock;
 };
@@ -31,7 +31,7 @@ struct table_file {
 /* Locks the tables and notes their use. Call table_file_release() if it returns STATUS_OK. */
 int table_file_hold(struct table_file *file, const char *directory, uint64_t school, int64_t now_ms,
     struct error *err);
-/* The same for background work, which does not count as a use. */
+/* Locks the tables for background work, which does not count as a use. */
 int table_file_hold_unasked(struct table_file *file, const char *directory, uint64_t school,
     int64_t now_ms, struct error *err);
 void table_file_release(struct table_file *file);
@@ -42,7 +42,7 @@ bool table_file_is_busy(const char *directory, uint64_t school);
 bool table_file_exists(const char *directory, uint64_t school);
 /* Returns when the tables were last begun, even if they were deleted since. 0: it is not known. */
 int64_t table_file_made_ms(const char *directory, uint64_t school);
-/* Tables whose age is not known still answer, and are renewed soon (rounds.h). */
+/* Tables whose age is forgotten still answer, and are renewed soon (rounds.h). */
 void table_file_forget_made(const char *directory, uint64_t school);
 void table_files_forget_made(const char *directory);
 
@@ -50,8 +50,8 @@ void table_files_forget_made(const char *directory);
 bool table_file_begin_new(
     const struct table_file *file, const char *directory, uint64_t school, int64_t now_ms);
 bool table_file_has_new(const char *directory, uint64_t school);
-/* As table_file_discard(), but the new tables take the place of the old ones. After a failure of
- * the disk there are none. */
+/* Works like table_file_discard(), but the new tables replace the old ones. After a failure of the
+ * disk, no tables are left. */
 bool table_file_replace(struct table_file *file);
 
 /* Deletes the tables, the new ones too. The caller has closed them, and may only release the file

@@ -10,11 +10,11 @@
 
 #define SIGN_BIT (UINT64_C(1) << 63)
 
-/* Of a row that has these columns: whether it belongs to one of the two months. */
+/* These SQL conditions say whether a row belongs to one of the two months of the sample. */
 #define DAY_IN_SAMPLE      "day / 100 IN (?2, ?3)"
 #define RECORDED_IN_SAMPLE "recorded / 100000000 IN (?2, ?3)"
 #define EVENT_IN_SAMPLE    DAY_IN_SAMPLE " OR " RECORDED_IN_SAMPLE
-/* Whether the register of corrections needs it: see sql/sample_needed.sql. */
+/* These say whether the register of corrections needs a row: see sql/sample_needed.sql. */
 #define EVENT_IS_NEEDED "id IN (SELECT id FROM needed)"
 #define ENTRY_IS_AHEAD  "clock_reset IS NOT NULL AND outcome = 'ACCEPTED'"
 #define ENTRY_IS_NEEDED "entry IN (SELECT entry FROM needed_entry)"
@@ -53,7 +53,7 @@ struct walk {
     bool checks_indexes;
     bool has_needed;     /* sql/sample_needed.sql has run. */
     int result;          /* The first failure of SQLite. */
-    struct buffer value; /* Of the current row. */
+    struct buffer value; /* The value of the current row. */
 };
 
 /* ---- cells ---- */
@@ -100,7 +100,7 @@ static struct table_cell read_cell(sqlite3_stmt *row, int column)
 
 /* ---- statements ---- */
 
-/* Frees sql. NULL: see walk->result. */
+/* Frees `sql`. If it returns NULL, walk->result says why. */
 static sqlite3_stmt *prepare(struct walk *walk, char *sql)
 {
     sqlite3_stmt *statement = NULL;
@@ -252,7 +252,7 @@ static void fill_set(struct walk *walk, const char *script)
     }
 }
 
-/* Finding the sets takes longer than reading a piece, so only a piece that reads them does it. */
+/* Finding the needed rows takes longer than reading a piece, so it is done only when required. */
 static void find_needed(struct walk *walk, const char *table)
 {
     const bool is_entry = strcmp(table, "entry") == 0;

@@ -122,7 +122,7 @@ static void on_level_of_families(sqlite3_context *context, int count, sqlite3_va
     sqlite3_result_int(context, LEVEL_OF_FAMILIES);
 }
 
-/* Lessons that were recorded below feature level 13 were paid by their slots, and lose nothing. */
+/* Lessons from below feature level 13 were paid by their slots, and must lose no paid hour. */
 static bool is_one_hour(struct hour a, struct hour b)
 {
     return (a.time.slot == b.time.slot || (a.is_new && b.is_new)) &&
@@ -139,7 +139,7 @@ static void on_hour_step(sqlite3_context *context, int count, sqlite3_value **va
         return;
     }
     hours->is_last_an_hour = true;
-    if (lesson.time.slot == 0) { /* Nothing says when it was held. */
+    if (lesson.time.slot == 0) { /* Without a slot, the lesson's time is unknown. */
         return;
     }
     for (size_t i = 0; i < hours->count; i++) {

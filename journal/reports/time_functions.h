@@ -9,15 +9,15 @@
 
 struct time_functions {
     struct source *of_query;
-    struct bells bells; /* They are read when the first time is asked for. */
+    struct bells bells; /* The bells are read when the first time is asked for. */
     struct arena arena;
     struct source source;     /* It holds the timetables of a few pages. */
-    struct schedule schedule; /* Of the page that was asked about last. */
+    struct schedule schedule; /* The schedule of the page that was asked about last. */
 };
 
 /* `times` outlives the connection, and must not be moved. Returns an SQLite result code. */
 int time_functions_add(sqlite3 *db, struct time_functions *times, struct source *of_query);
-/* Also for a struct that is still zeroed. */
+/* The struct may also be still zeroed. */
 void time_functions_deinit(struct time_functions *times);
 
 #endif

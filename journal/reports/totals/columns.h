@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Answers have them in this order, and programs find them by name. */
+/* Answers have the columns in this order, and programs find them by name. */
 enum totals_column_id {
     TOTALS_PUPILS,
     TOTALS_AT_START,
@@ -53,10 +53,10 @@ enum totals_column_id {
 };
 
 enum totals_kind {
-    TOTALS_OF_PUPILS, /* A count that is hidden if it rests on few pupils. */
+    TOTALS_OF_PUPILS, /* A count that is hidden if it is based on few pupils. */
     TOTALS_OF_SCHOOL, /* A count that says nothing about any pupil. */
-    TOTALS_PERCENT,   /* Of two counts. No query returns it. */
-    TOTALS_NOTE,      /* Our own words, never people's text. */
+    TOTALS_PERCENT,   /* A ratio of two counts. No query returns it. */
+    TOTALS_NOTE,      /* A text that the program writes, never a text by people. */
 };
 
 struct totals_column {

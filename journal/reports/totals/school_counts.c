@@ -11,7 +11,7 @@ static const char FEW_PUPILS[] = "Меньше 10 учеников: числа �
 struct counting {
     uint32_t day;
     struct school_counts *counts;
-    /* These are set when the tables are complete. */
+    /* The next fields are set when the tables are complete. */
     const char *path;
     struct reading *reading;
     struct query *query;
@@ -45,7 +45,7 @@ static void add_note(struct school_counts *counts, enum totals_column_id column,
     }
 }
 
-/* TOTALS_COLUMNS: the table has no such column. */
+/* Returns TOTALS_COLUMNS if the table has no such column. */
 static enum totals_column_id find_column(const char *prefix, const char *name)
 {
     const size_t size = strlen(prefix);
@@ -77,9 +77,9 @@ static const Zhurnal__V1__RunReportResponse *ask(
     return c->status == STATUS_OK ? &answer.parts[0] : NULL;
 }
 
-/* The answer has one row. Its first value says on how many pupils the others rest. In a small
- * school all is hidden, also what no query can tie to a number of pupils. NULL stays unknown, so a
- * query gives it only where nothing is recorded. */
+/* The answer has one row. Its first value says on how many pupils the others are based. In a small
+ * school all counts are hidden, even those that no query can tie to a number of pupils. NULL stays
+ * unknown, so a query returns it only where nothing is recorded. */
 static void take(
     struct counting *c, const char *prefix, const Zhurnal__V1__RunReportResponse *answer)
 {

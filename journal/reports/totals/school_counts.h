@@ -21,7 +21,7 @@ struct totals_count {
     int64_t number; /* 0 unless it is known. */
 };
 
-/* With zeros, all is unknown. */
+/* In a zeroed struct, all counts are unknown. */
 struct school_counts {
     struct totals_count at[TOTALS_COLUMNS];
     char notes[TOTALS_NOTES][TOTALS_NOTE_SIZE];

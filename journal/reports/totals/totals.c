@@ -22,10 +22,10 @@ struct kept_counts {
     uint64_t school; /* 0: the place is free. */
     uint32_t day;
     uint64_t used;      /* totals.uses when it was last asked for. */
-    uint64_t entries;   /* How many the school had when it was counted. */
+    uint64_t entries;   /* The number of the school's entries when it was counted. */
     int64_t counted_ms; /* 0: never. */
     bool has_failed;
-    bool is_filling, has_discarded; /* Of the counting that is under way. */
+    bool is_filling, has_discarded; /* The state of the counting that is under way. */
     struct school_counts counts;
 };
 
@@ -76,7 +76,7 @@ int totals_check_request(const struct journal_reader *reader, struct totals_call
 {
     const Zhurnal__V1__GetTotalsRequest *request = call->request;
     const uint32_t day = request->day;
-    /* A later day would show a period that still runs, whose counts move with single marks. */
+    /* A later day would show an unfinished period, whose counts change with single marks. */
     const uint32_t last_day = civil_day_of_number(
         (reader->now_ms + (int64_t)EARLIEST_ZONE_HOURS * MS_IN_HOUR) / MS_IN_DAY);
     struct reading reading;

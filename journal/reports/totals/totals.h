@@ -15,7 +15,7 @@ enum {
     TOTALS_KEPT_DAYS = 8, /* For each school. The least recently used are evicted first. */
 };
 
-/* Zero it to begin. */
+/* Zero this struct before its first use. */
 struct totals {
     struct kept_counts *kept;
     size_t count;
@@ -26,17 +26,17 @@ void totals_deinit(struct totals *totals);
 
 struct totals_call {
     const Zhurnal__V1__GetTotalsRequest *request;
-    struct arena *arena; /* With READING_ARENA_LIMIT. It may be reset between two steps. */
+    struct arena *arena; /* It needs READING_ARENA_LIMIT, and may be reset between two steps. */
     struct error *err;
     struct query query; /* The caller sets is_wanted, its argument and disk_budget. */
 
-    int64_t asked_at_ms;    /* By totals_check_request(). */
-    bool has_more;          /* By totals_count_next(): a school may still be waiting. */
-    uint64_t failed_school; /* Likewise: `err` says why it was not counted. 0: none has failed. */
+    int64_t asked_at_ms;    /* totals_check_request() sets this. */
+    bool has_more;          /* totals_count_next() sets this if a school may still be waiting. */
+    uint64_t failed_school; /* The school that could not be counted, or 0. `err` says why. */
 };
 
-/* STATUS_DENIED, STATUS_INVALID or a transaction's. It checks the person, and not the certificate.
- */
+/* Checks the person, not the certificate. Fails with STATUS_DENIED, STATUS_INVALID or txn's
+ * status. */
 int totals_check_request(const struct journal_reader *reader, struct totals_call *call);
 /* Counts one school, or fills one piece of its tables. If the school fails, the call goes on. */
 int totals_count_next(

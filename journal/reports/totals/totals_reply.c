@@ -52,7 +52,7 @@ bool totals_reply_begin(struct totals_reply *reply, struct source *source)
     return true;
 }
 
-/* In hundredths. It is rounded half up to a tenth, like the figures of the schools' reports. */
+/* Returns hundredths of a percent, rounded half up to a tenth, as in the schools' reports. */
 static struct totals_count percent_of(struct totals_count part, struct totals_count whole)
 {
     if (whole.state != TOTALS_KNOWN || whole.number == 0) {
@@ -82,7 +82,7 @@ static void fill_number(
     }
 }
 
-/* instead: the text of all notes; NULL: each has its own. */
+/* If `instead` is not NULL, it replaces the text of every note. */
 static bool add_cells(struct source *source, Zhurnal__V1__TotalsRow *row,
     const struct school_counts *counts, const char *instead)
 {

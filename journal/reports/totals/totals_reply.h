@@ -17,7 +17,7 @@ struct totals_reply {
 
 /* Describes the columns and the sections. */
 bool totals_reply_begin(struct totals_reply *reply, struct source *source);
-/* Copies the row, which has all but its cells. */
+/* Copies the row, which is complete except for its cells, and adds cells from the counts. */
 bool totals_reply_add_row(struct totals_reply *reply, const Zhurnal__V1__TotalsRow *row,
     const struct school_counts *counts);
 /* Adds the sum. */
