@@ -10,7 +10,7 @@ enum { CHANGE_DAY_YEARS_MAX = 5 };
 
 static inline bool change_day_is_near(uint32_t day, uint32_t today)
 {
-    enum { ONE_YEAR = 10000 }; /* In a day such as 20270901. */
+    enum { ONE_YEAR = 10000 }; /* One year in a day that is written as 20270901. */
     return (day > today ? day - today : today - day) <= CHANGE_DAY_YEARS_MAX * ONE_YEAR;
 }
 

@@ -10,7 +10,7 @@
 const struct fact *closing_find(struct facts *facts);
 /* Whether the school has closed before this day. */
 bool closing_is_before(struct facts *facts, uint32_t day);
-/* False, with the entry refused: the school has closed before this day. */
+/* Refuses the entry and returns false if the school has closed before this day. */
 bool closing_check_day(struct validation *j, uint32_t day);
 
 /* Returns when a closing that had excluded this day was last undone or postponed; 0: never. Nobody

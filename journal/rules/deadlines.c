@@ -8,8 +8,8 @@
 
 enum {
     NOON = 12 * 60,
-    ZONES_APART_MS = 26 * MS_IN_HOUR, /* At most: from -12:00 to +14:00. */
-    DAYS_OFF_MAX = 30, /* In a row: a calendar that says more is not followed further. */
+    ZONES_APART_MS = 26 * MS_IN_HOUR, /* The largest difference: from -12:00 to +14:00. */
+    DAYS_OFF_MAX = 30, /* The search for a school day stops after this many days off in a row. */
     /* The regulation's defaults, which apply where a school sets no value. */
     CHECKING_DAYS = 7,
     COMPOSITION_DAYS = 10,
@@ -21,7 +21,7 @@ enum {
 
 struct zone {
     int64_t offset_ms;
-    int64_t until_ms; /* When the next one begins. INT64_MAX: none does. */
+    int64_t until_ms; /* When the next zone begins. INT64_MAX: none does. */
 };
 
 static struct zone zone_at(struct facts *facts, int64_t at_ms)
@@ -63,7 +63,7 @@ static bool goes_by_one_zone(struct facts *facts, int64_t at_ms)
     return true;
 }
 
-/* Rounded down, before 1970 too. */
+/* The result is rounded down, also for times before 1970. */
 static int64_t day_number_at(int64_t local_ms)
 {
     return local_ms / MS_IN_DAY - (local_ms % MS_IN_DAY < 0);
@@ -214,7 +214,7 @@ static uint32_t day_of_limit(struct facts *facts, int64_t limit_ms)
     return deadlines_day_at(facts, limit_ms - 1);
 }
 
-/* Where extensions cover the limit, the end of the latest day to which they move it. */
+/* If extensions cover the limit, returns the end of the latest day to which they move it. */
 static int64_t extend(
     struct facts *facts, const struct deadline_question *question, int64_t limit_ms)
 {
@@ -236,7 +236,7 @@ static int64_t extend(
 }
 
 struct limits {
-    int64_t on_time_ms, late_ms; /* Between them it is GRACE. */
+    int64_t on_time_ms, late_ms; /* Between these two moments the timeliness is GRACE. */
 };
 
 static struct limits limits_of(struct facts *facts, const struct deadline_question *question)

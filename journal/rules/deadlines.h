@@ -20,14 +20,14 @@ struct deadline_question {
     enum event_limit limit;
     uint32_t
         day; /* The day that the limit counts from: the lesson's, or of a period the last one. */
-    uint64_t page, author; /* An extension may be for one of them. */
+    uint64_t page, author; /* An extension of the limit may be for this page or this author. */
     int64_t recorded_at_ms;
     /* When the newest of the writer's right, the page and the pupil's enrolment was recorded; 0:
      * long ago. */
     int64_t possible_since_ms;
 };
 
-/* Timeliness and due_at_ms. */
+/* Sets the timeliness and due_at_ms of the result. */
 void deadlines_validate(
     struct facts *facts, const struct deadline_question *question, struct event_verdict *result);
 
@@ -45,7 +45,7 @@ struct deadlines_policy deadlines_policy_of(struct facts *facts, uint32_t day);
 
 struct deadline_work {
     uint64_t page;
-    uint32_t day; /* Of its lesson. */
+    uint32_t day; /* The day of the work's lesson. */
     bool is_composition;
     bool of_any_grade; /* Before feature level 10 every composition has the longer limit. */
 };

@@ -44,7 +44,7 @@ static uint32_t kind_of(struct bytes event)
     return kinds == 1 ? kind : 0;
 }
 
-/* In plain form the bytes hold nothing but what was decoded. */
+/* A draft in plain form has no bytes that were not decoded, so the decoded kinds are enough. */
 static bool plain_kinds_are_known(struct decision *decision)
 {
     for (size_t i = 0; i < decision->draft->n_events; i++) {
@@ -192,7 +192,7 @@ static bool events_may(struct decision *decision)
     return true;
 }
 
-/* False where the entry id was recorded before. */
+/* Returns false if the entry id was recorded before. */
 static bool is_first(struct decision *decision)
 {
     if (decision->state->first_index == 0) {

@@ -18,7 +18,7 @@ struct decide_state {
     uint64_t first_index; /* The first entry under this id in the school; 0: none. */
     bool is_plain; /* The draft is known to be in plain form (proto/codec/decode.h). It saves time.
                     */
-    bool same_draft; /* That entry has the same bytes of the draft. */
+    bool same_draft; /* The entry at first_index has the same bytes in its draft. */
 };
 
 /* True if this principal may write this draft. Otherwise verdict names the rule that forbids it. */

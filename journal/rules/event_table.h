@@ -59,49 +59,49 @@ enum event_limit {
 };
 
 enum event_flag {
-    EVENT_IS_ACTION = 1 << 0, /* An action: it cannot be corrected. */
-    EVENT_IS_KEPT = 1 << 1,   /* Never voided. */
+    EVENT_IS_ACTION = 1 << 0, /* The event is an action: it cannot be corrected. */
+    EVENT_IS_KEPT = 1 << 1,   /* The event can never be voided. */
     EVENT_ANY_WRITER_CORRECTS =
         1 << 2,                   /* Corrected by whoever may record it, not by its author alone. */
     EVENT_IS_OF_CLUSTER = 1 << 3, /* Recorded in school 0, and all others never there. */
     /* The law keeps final marks and movements of pupils for decades, and lessons for five years.
      * So they never share an entry. */
     EVENT_IS_LASTING = 1 << 4,
-    EVENT_IS_OF_LESSON = 1 << 5, /* Kept as long as lessons, so never beside a lasting event. */
+    EVENT_IS_OF_LESSON = 1 << 5, /* It is kept as long as lessons, so never with a lasting one. */
     /* The event is stored only in the log. Its row has no `derive`, `stored_in` and `scope`. */
     EVENT_LEAVES_NO_FACT = 1 << 6,
-    /* No answer that quotes the event shows its personal parts: the hash of a password, or the
-     * address of a subscription. A block takes them for contacts. */
+    /* No answer that quotes the event shows its personal parts, such as the hash of a password or
+     * the address of a subscription. A block treats them as contacts. */
     EVENT_HAS_SECRET_PARTS = 1 << 7,
     /* The office may record it too, for days before the journal is kept here (rules/imports.h). */
     EVENT_IS_IMPORTED = 1 << 8,
     /* It comes after most marks or each sign-in, and no screen needs it. WatchChanges omits it. */
     EVENT_IS_UNWATCHED = 1 << 9,
-    /* It changes only the answers about its own page and day. So a browser keeps the others. */
+    /* The event changes only the answers about its own page and day, so a browser keeps others. */
     EVENT_IS_AT_LESSON = 1 << 10,
     /* From level 12 on the head and the deputies may void it, although they do not record it. */
     EVENT_HEADS_MAY_VOID = 1 << 11,
     /* The next two mean "none", so that a test can distinguish that from a forgotten field. */
     EVENT_HAS_NO_LIMIT = 1 << 12, /* From level 12 on a row has either this flag or a `limit`. */
     EVENT_HAS_NO_FLAGS = 1 << 13,
-    /* Below level 12 the head and the deputies only copy it from a former journal. */
+    /* Below level 12 the head and the deputies may only import the event from a former journal. */
     EVENT_WAS_NOT_OF_HEADS = 1 << 14,
-    /* Below level 12 only families record it, whatever else `by` has. */
+    /* Below level 12 only families may record the event, whatever else `by` has. */
     EVENT_WAS_OF_FAMILIES = 1 << 15,
-    /* It decides who signs in, or where a person's data is sent: a password, a session, a card, an
-     * address. A limited certificate neither records it nor reads it. */
+    /* The event decides who signs in, or where a person's data is sent: a password, a session, a
+     * card, an address. A limited certificate neither records it nor reads it. */
     EVENT_IS_OF_ACCOUNT = 1 << 16,
 };
 
 /* What becomes of a fact when a person whom it names is merged into another one, or removed. */
 enum event_tie {
     PERSONS_NONE = 1,   /* It names no pupil or guardian, and gives nobody an assignment. */
-    PERSONS_NAMED,      /* A merge gives it to the id that is kept. */
-    PERSONS_ORDER,      /* The same, and a removal voids it: a name, an enrolment. */
-    PERSONS_RECORD,     /* The same, and its person cannot be removed: a mark, a letter. */
+    PERSONS_NAMED,      /* A merge gives the fact to the id that is kept. */
+    PERSONS_ORDER,      /* As PERSONS_NAMED, and a removal voids it: a name, an enrolment. */
+    PERSONS_RECORD,     /* As PERSONS_NAMED, and the person cannot be removed: a mark. */
     PERSONS_UNMERGED,   /* It stays with the id that it names: a password, a block of texts. */
     PERSONS_ASSIGNMENT, /* While it is in force, its person can be neither dropped nor removed. */
-    PERSONS_ROLE,       /* The same for ever, because its person may have written anywhere. */
+    PERSONS_ROLE,       /* As PERSONS_ASSIGNMENT, but for ever: he may have written anywhere. */
 };
 
 enum { EVENT_PERSONS_MAX = 2 };
@@ -118,11 +118,11 @@ struct event_persons {
  * part. */
 enum event_texts {
     TEXTS_OF_NOBODY = 1,
-    TEXTS_OF_PERSON, /* Its field `pupil` or `person`. Without one, as TEXTS_OF_PAGE. */
-    TEXTS_OF_NAME,   /* The same, and they are that person's name. */
+    TEXTS_OF_PERSON, /* The person in its field `pupil` or `person`, or else as TEXTS_OF_PAGE. */
+    TEXTS_OF_NAME,   /* As TEXTS_OF_PERSON, and the texts are that person's name. */
     TEXTS_OF_PAGE,   /* The pupil whose own page has its `page`, `lesson`, `work` or `remark`. */
-    TEXTS_OF_TARGET, /* Whom the event that it `refers_to` is about. */
-    TEXTS_OF_AUTHOR, /* Who records it. */
+    TEXTS_OF_TARGET, /* The person of the event that this one `refers_to`. */
+    TEXTS_OF_AUTHOR, /* The person who records the event. */
     TEXTS_OF_RECIPIENTS, /* The families that a message is for. */
 };
 
@@ -142,12 +142,12 @@ struct event_scope {
     uint64_t page;   /* 0: none. */
     uint64_t lesson; /* In place of `page`: the page on which this lesson was held last. */
     uint64_t person; /* The only person whom the fact concerns. 0: none, or several. */
-    /* A page or a person that it concerns too, but that gives nobody the right to read it. Erasure
-     * and the access log use these. */
+    /* A page or a person that the fact also concerns, but that gives nobody the right to read it.
+     * Erasure and the access log use these. */
     uint64_t also_page, also_person;
     bool is_for_page; /* Every pupil of the page may know it: a topic, but not attendance. */
-    /* It says more about the person than a name, a role or a class. WatchChanges tells only the
-     * office, the class teacher and the family. */
+    /* The fact says more about the person than a name, a role or a class. WatchChanges notifies
+     * only the office, the class teacher and the family. */
     bool is_private;
     bool is_message; /* Only its author and its recipients may know it. */
     /* Only the head and its author may read it. WatchChanges uses the other fields. */
@@ -218,16 +218,16 @@ const struct event_row *event_table_find(uint32_t kind);
 
 /* Whether the level knows the event. */
 bool event_table_known(uint32_t kind, uint32_t level);
-/* Who may record it at that level: enum event_by. */
+/* Returns who may record the event at that level, as bits of enum event_by. */
 uint32_t event_table_by(const struct event_row *row, uint32_t level);
 
-/* The event that gives a role which nobody grants; 0: none does. */
+/* Returns the event that gives this role, for a role that is not granted directly. Otherwise 0. */
 uint16_t event_table_giving(uint32_t role);
 /* Whether the event is a RoleGranted for a role that another event gives. From level 10 on that is
  * accepted, and changes nothing. */
 bool event_table_is_idle(const Zhurnal__V1__Event *event);
 
-/* "MarkSet"; static. */
+/* Returns the name of the kind, such as "MarkSet". The string is static. */
 const char *event_table_name(uint32_t kind);
 
 /* ---- calls through the row of a kind ---- */
@@ -239,7 +239,7 @@ void event_table_derive(struct facts *facts, const struct fact *head,
 
 /* The `persons.tie` of the fact's kind. */
 enum event_tie event_table_tie(const struct fact *fact);
-/* Where the fact names persons whom a merge can drop. Returns how many places there are. */
+/* Points `fields` at the fact's ids of persons whom a merge can drop, and returns their number. */
 size_t event_table_persons(struct fact *fact, uint64_t *fields[EVENT_PERSONS_MAX]);
 
 /* Lists the rows that store the fact. There are none if its ids are 0. */

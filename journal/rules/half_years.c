@@ -12,7 +12,7 @@ static struct fact_list list_of(struct facts *facts, uint64_t year)
     return facts->until_level_12 ? none : facts_with_history(facts, ROW_HALF_YEARS, year, 0);
 }
 
-/* The fact without a subject begins a newer list. */
+/* In the row, a fact without a subject begins a newer list, which replaces the older one. */
 bool half_years_has(struct facts *facts, uint64_t year, uint8_t grade, uint64_t subject)
 {
     bool has = false;

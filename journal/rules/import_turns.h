@@ -14,7 +14,7 @@ void import_turns_last_entry(struct facts *facts, uint8_t id[ENTRY_ID_SIZE]);
 
 /* Refuses an entry of an import that is outdated, or that is not by the office. */
 bool import_turns_check(struct validation *j);
-/* For each accepted entry, before facts_write(). */
+/* Call this for each accepted entry, before facts_write(). */
 void import_turns_note_entry(struct facts *facts, const Zhurnal__V1__Draft *draft, uint64_t index);
 
 #endif

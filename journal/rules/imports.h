@@ -17,16 +17,16 @@ static inline bool imports_made(const struct fact *fact)
     return fact->timeliness == ZHURNAL__V1__TIMELINESS__TIMELINESS_IMPORTED;
 }
 
-/* Whether the actor can record events of this kind as imports, and only so. */
+/* Whether the actor can record events of this kind as imports, and in no other way. */
 bool imports_are_open(struct validation *j, const struct event_row *row);
 /* Checks the day of an import, or of its void, and what it replaces. Sets j->result. */
 bool imports_check(struct validation *j);
 
 /* Whether a teacher has recorded a lesson on the page on one of these days. */
 bool imports_is_taught(struct facts *facts, uint64_t page, uint32_t first_day, uint32_t last_day);
-/* The same for any page of the school. */
+/* Whether a teacher has recorded a lesson on any page of the school on one of these days. */
 bool imports_is_any_taught(struct facts *facts, uint32_t first_day, uint32_t last_day);
-/* The same, but lessons that the office has copied count too. */
+/* Like imports_is_any_taught(), but lessons that the office has imported count too. */
 bool imports_is_any_held(struct facts *facts, uint32_t first_day, uint32_t last_day);
 
 #endif

@@ -6,7 +6,7 @@
 #include "journal/rules/validator.h"
 
 const struct fact *known_person(struct validation *j, uint64_t person);
-/* A person who is or was in a class. */
+/* The person must be in a class, or have been in one. */
 const struct fact *known_pupil(struct validation *j, uint64_t pupil);
 const struct fact *known_year(struct validation *j, uint64_t year);
 const struct fact *known_period(struct validation *j, uint64_t period);
@@ -16,31 +16,31 @@ const struct fact *known_group(struct validation *j, uint64_t group);
 const struct fact *known_subject(struct validation *j, uint64_t subject);
 const struct fact *known_page(struct validation *j, uint64_t page);
 
-/* False, with the entry refused: a person, class or group has this id already. */
+/* Refuses the entry and returns false if a person, a class or a group already has this id. */
 bool known_as_free(struct validation *j, uint64_t id);
-/* This one refuses nothing. */
+/* Whether a class or a group has this id. This function never refuses the entry. */
 bool known_as_class_or_group(struct validation *j, uint64_t id);
 
-/* False, with the entry refused: Event.day is missing. */
+/* Refuses the entry and returns false if Event.day is missing. */
 bool known_day(struct validation *j);
-/* False, with the entry refused: the last day is before the first. 0 is open. */
+/* Refuses the entry and returns false if the last day is before the first. to_day 0 is open. */
 bool known_days(struct validation *j, uint32_t from_day, uint32_t to_day);
 
-/* False, with the entry refused: a new assignment has days for which the person is dismissed. Until
- * the person has left, an assignment may begin, and it ends with the dismissal. */
+/* Refuses the entry and returns false if a new assignment has days on which the person is
+ * dismissed. It may still begin before the person has left, and then ends with the dismissal. */
 bool known_as_employed(struct validation *j, uint64_t person, uint32_t from_day, uint32_t to_day);
 
-/* False, with the entry refused: `holder` has the same key, and this event does not correct it.
- * NULL is no holder. */
+/* `holder` is a fact with the same key, or NULL. Refuses the entry and returns false if there is a
+ * holder, and this event does not correct it. */
 bool known_unheld(struct validation *j, const struct fact *holder);
-/* False, with the entry refused: there is no fact that this event could end. A correction of an end
- * needs none. about is the id that the refusal names. */
+/* Refuses the entry and returns false if there is no fact that this event could end. A correction
+ * of an end needs none. `about` is the id that the refusal names. */
 bool known_to_end(struct validation *j, const struct fact *fact, uint64_t about);
 
 enum {
     KNOWN_GRADE_MAX = 12, /* Evening schools have a twelfth grade. */
     KNOWN_SHIFTS = 3,
-    KNOWN_LABEL_MAX = 80, /* Bytes of a room for one day, or of the name of bells. */
+    KNOWN_LABEL_MAX = 80, /* The most bytes in the room of one day, or in the name of bells. */
 };
 
 /* Refuses the entry with RULE_VALUE_MISSING unless is_valid is true, and returns is_valid. */

@@ -6,7 +6,7 @@
 
 enum { SATURDAY = 6, MONTH_AND_DAY = 10000 };
 
-/* Those of the Labour Code, article 112. */
+/* The holidays are those of the Labour Code, article 112. */
 static bool is_holiday(uint32_t day)
 {
     static const uint32_t holidays[] = {

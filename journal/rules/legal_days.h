@@ -6,8 +6,8 @@
 #include <zhurnal/v1/erasure.pb-c.h>
 
 enum {
-    LEGAL_WORKING_DAYS = 10,  /* To show data, or to erase what was recorded unlawfully. */
-    LEGAL_ERASURE_DAYS = 30,  /* To erase after the consent or the purpose has ended. */
+    LEGAL_WORKING_DAYS = 10, /* The limit to show data, or to erase what was recorded unlawfully. */
+    LEGAL_ERASURE_DAYS = 30, /* The limit to erase after the consent or the purpose has ended. */
     LEGAL_CLEANING_DAYS = 18, /* Days that nodes and backups normally need after an erasure. */
 };
 

@@ -14,7 +14,7 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* ---- where ---- */
+/* ---- the page, the lesson and the pupil ---- */
 
 /* Level 1 opened years without days, and pages without years: those have no bounds. */
 bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day)
@@ -134,7 +134,7 @@ bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_pla
     return true;
 }
 
-/* ---- when ---- */
+/* ---- time limits ---- */
 
 static bool is_too_late(struct validation *j, const struct lesson_place *place)
 {

@@ -13,10 +13,10 @@ struct lesson_place {
     uint8_t slot;
     int64_t possible_since_ms; /* As in struct deadline_question. */
     bool until_limit;          /* The writer's right ends with the time limit. */
-    bool is_opened;            /* Signed off, but unlocked. */
+    bool is_opened;            /* The page is signed off, but unlocked. */
 };
 
-/* What was found for the last event. The next one of the entry is mostly of the same lesson. */
+/* A cache of the checks for the last event. The entry's next event is mostly of the same lesson. */
 struct lessons_found {
     /* Each cached result is valid while facts.changes is this value less 1. 0: there is none. */
     uint64_t place_changes, limit_changes;
@@ -30,7 +30,7 @@ bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day);
 /* The page must exist, accept an entry for this day, and be the writer's. */
 bool lessons_open_page(
     struct validation *j, uint64_t page, uint8_t slot, struct lesson_place *place);
-/* The same through a lesson that was held. */
+/* Does the checks of lessons_open_page() for the page of a lesson that was held. */
 bool lessons_open(struct validation *j, uint64_t lesson, struct lesson_place *place);
 /* The pupil must be on the page on the lesson's day. */
 bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_place *place);
@@ -38,11 +38,11 @@ bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_pla
  * the event corrects what this person may not change. day: the limit counts from it. */
 bool lessons_validate_time(
     struct validation *j, const struct lesson_place *place, enum event_limit limit, uint32_t day);
-/* The same for the answer to a handed-in work, and for its void. It has no time limit, but a
- * substitute answers only for as long as he may mark the work. */
+/* Checks the time of the answer to a handed-in work, or of its void. An answer has no time limit,
+ * but a substitute may answer only for as long as he may mark the work. */
 bool lessons_validate_answer(struct validation *j, const struct lesson_place *place);
 /* Whether the actor may void j->replaced, which was recorded at this lesson. The same right and the
- * same time limit hold as for recording it. */
+ * same time limit apply as for recording it. */
 bool lessons_may_void(struct validation *j, uint64_t lesson);
 
 /* The limits for the days of an AbsenceReported. It is stored in ROW_MESSAGES by the month of its

@@ -39,7 +39,7 @@ const struct fact *locks_find_closing(struct facts *facts, uint64_t year)
     return NULL;
 }
 
-/* The end of the page's year: it locks all periods, also those that nobody signed off. */
+/* Returns the closing of the page's year. It locks all periods, even those not signed off. */
 static const struct fact *find_closing(struct validation *j, uint64_t page)
 {
     const struct fact *opened = j->level >= LEVEL_OF_YEARS
@@ -52,8 +52,8 @@ static const struct fact *find_closing(struct validation *j, uint64_t page)
         : NULL;
 }
 
-/* A sign-off protects what teachers have kept here. It does not stop an import into a period in
- * which the page has no lesson of a teacher. */
+/* A sign-off protects what teachers have recorded in this journal. It does not stop an import into
+ * a period in which no teacher has recorded a lesson on the page. */
 static bool binds(struct validation *j, uint64_t page, const struct fact *sign_off)
 {
     const struct fact *period =
@@ -62,7 +62,7 @@ static bool binds(struct validation *j, uint64_t page, const struct fact *sign_o
         imports_is_taught(j->facts, page, period->period.first_day, period->period.last_day);
 }
 
-/* day 0: the period alone counts. An unlock of its `part` then opens it too. */
+/* If `day` is 0, only `period` counts. An unlock of the period `part` then opens it too. */
 static enum lock find_lock(
     struct validation *j, uint64_t page, uint64_t period, uint64_t part, uint32_t day)
 {
@@ -188,7 +188,7 @@ static bool is_signed_on(const struct result *r, const struct fact *page)
     return false;
 }
 
-/* NULL: the result is signed on no page. */
+/* Returns NULL if the result is not signed on any page. */
 static const struct fact *find_signed_page(const struct result *r)
 {
     /* Moves that were voided count too. The last owner of pages is the pupil himself. */

@@ -11,7 +11,7 @@ enum lock {
     LOCK_SHUT,
 };
 
-/* NULL: there is no such period. */
+/* Returns the PeriodDefined of this period, or NULL if there is none. */
 const struct fact *locks_find_period(struct facts *facts, uint64_t period);
 
 /* Exams and overall marks have no lessons of their own. */
@@ -24,19 +24,19 @@ const struct fact *locks_find_closing(struct facts *facts, uint64_t year);
 const struct fact *locks_find_signing(
     struct facts *facts, const struct fact *page, uint64_t period);
 
-/* For lessons of that day. */
+/* Returns how the page is locked for the lessons of that day. */
 enum lock locks_of_day(struct validation *j, uint64_t page, uint32_t day);
 /* Whether that day is signed off or in a closed year, also if it is unlocked for now. */
 bool locks_is_day_signed(struct facts *facts, uint64_t page, uint32_t day);
 /* Whether an unlock of a period with lessons on that day is in force, signed off or not. */
 bool locks_is_unlocked(struct validation *j, uint64_t page, uint32_t day);
-/* For the period's final marks. */
+/* Returns how the page is locked for the final marks of the period. */
 enum lock locks_of_period(struct validation *j, uint64_t page, uint64_t period);
-/* For a mark of the whole period, wherever it is recorded, and for its correction or void. From
- * level 12 on, it refuses one that would change the pupil's result on a page that is locked. */
+/* Checks a mark of a whole period, wherever it is recorded, or its correction or void. From level
+ * 12 on, it refuses one that would change the pupil's result on a locked page. */
 bool locks_check_result(
     struct validation *j, uint64_t pupil, uint64_t subject, const struct fact *period);
-/* Whether such a mark is refused, or accepted only by an unlock. It works for every level. */
+/* Whether a mark of this period is refused, or accepted only by an unlock, at any level. */
 bool locks_is_result_signed(
     struct facts *facts, uint64_t pupil, uint64_t subject, const struct fact *period);
 

@@ -13,7 +13,7 @@
 
 enum { BUCKETS = 1 << 12, HASH_SHIFT = 64 - 12 };
 
-/* What is asked for. */
+/* The mean that is being computed, and its sum so far. */
 struct question {
     struct means *means;
     struct facts *facts;
@@ -34,7 +34,7 @@ static uint32_t weight_of(void *arg, const struct fact *mark)
     return work != NULL ? work->work.weight : mark->mark.weight;
 }
 
-/* In the entry's arena. NULL: the facts' transaction has failed. */
+/* Allocates in the entry's arena. Returns NULL if the facts' transaction has failed. */
 static void *allocate(struct question *q, size_t count, size_t size, size_t cost)
 {
     void *memory = arena_alloc_as(q->facts->arena, count * size, count * cost);
@@ -44,7 +44,7 @@ static void *allocate(struct question *q, size_t count, size_t size, size_t cost
     return memory;
 }
 
-/* NULL: the transaction has failed. A pupil may have been in thousands of classes with pages. */
+/* A hash table is needed, as a pupil may have had thousands of classes. NULL: txn has failed. */
 static struct means_sums **bucket_of(struct question *q, uint64_t page)
 {
     if (q->means->sums == NULL) {
@@ -106,7 +106,7 @@ static bool add_page(struct question *q, struct means_pupil *pupil, const struct
     return true;
 }
 
-/* owner: a class, a group, or the pupil himself. */
+/* `owner` is a class, a group, or the pupil himself. */
 static bool add_pages_of(struct question *q, struct means_pupil *pupil, uint64_t owner)
 {
     bool ok = true;

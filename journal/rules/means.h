@@ -7,12 +7,12 @@
 #include "journal/rules/validator.h"
 #include "proto/words/scales.h"
 
-/* What a page has in the days of a period, before this entry. */
+/* The tallies of a page in the days of a period, before the current entry. */
 struct means_sums {
     uint64_t page;
     uint32_t first_day, last_day;
     struct tally_list pupils;
-    struct means_sums *next; /* In its bucket. */
+    struct means_sums *next; /* The next item in the same bucket. */
 };
 
 /* The pages on which a pupil may have marks. */
@@ -21,7 +21,7 @@ struct means_page {
 };
 struct means_pupil {
     uint64_t pupil;
-    uint64_t changes; /* facts->changes at that time. */
+    uint64_t changes; /* The value of facts->changes when the pages were listed. */
     struct means_page *pages;
     size_t count, room;
     struct means_pupil *next;
@@ -35,14 +35,14 @@ struct means {
 };
 
 struct mean {
-    uint32_t count;       /* Marks of all kinds, debts not counted. */
-    uint32_t sum, weight; /* Of the numbers among them. */
-    bool of_lessons;      /* Otherwise of the final marks of a year's periods, or of nothing. */
+    uint32_t count;       /* The number of marks of all kinds, without debts. */
+    uint32_t sum, weight; /* The weighted sum and the total weight of the numeric marks. */
+    bool of_lessons;      /* False: the mean is of the final marks of a year's periods, or empty. */
 };
 
-/* Of a quarter, trimester or half-year: the marks of its days, on all pages that the pupil has been
- * on, and those brought from elsewhere. Of a year: its final marks. half_years.h says
- * where two quarters have one mean. */
+/* The mean of a quarter, trimester or half-year uses the marks of its days on all pages that the
+ * pupil has been on, and those from other schools. The mean of a year uses its final marks.
+ * half_years.h says where two quarters have one mean. */
 struct mean means_of(struct validation *validation, uint64_t pupil, uint8_t grade, uint64_t subject,
     const struct fact *period);
 

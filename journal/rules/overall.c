@@ -12,7 +12,7 @@
 /* The first grades of the two stages that end with a certificate. */
 enum { BASIC_BEGINS = 5, SECONDARY_BEGINS = 10, HUNDREDTHS = 100 };
 
-/* 0: there is no such year. */
+/* Returns 0 if there is no such year. */
 static uint32_t last_day_of(struct facts *facts, uint64_t year)
 {
     const struct fact *opened = days_find_year(facts, year);
@@ -58,7 +58,7 @@ uint64_t overall_carrier(struct fact_list courses, uint64_t subject)
     return course != NULL ? course->course.carrier : subject;
 }
 
-/* The carrier comes first, then its other courses. *at begins as 0. 0: there is none left. */
+/* Returns the carrier first, then its other courses, and 0 at the end. *at must begin as 0. */
 static uint64_t next_course(const struct overall_pupil *p, uint64_t carrier, size_t *at)
 {
     if (*at == 0) {
@@ -104,7 +104,7 @@ uint64_t overall_page_of(const struct overall_pupil *p, uint64_t subject, uint8_
     return 0;
 }
 
-/* owner: a class, a group, or the pupil himself. */
+/* `owner` is a class, a group, or the pupil himself. */
 static void add_pages(struct overall_pupil *p, uint64_t owner, uint8_t grade, uint32_t day)
 {
     FOR_EACH_FACT (opened, p->facts, ROW_PAGES_OF, owner, KIND(PAGE_OPENED)) {
@@ -170,7 +170,7 @@ const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject
     return NULL;
 }
 
-/* The periods of a kind in the pupil's year of that grade, by their days. Begin with NULL. */
+/* Returns the next period of a kind in the pupil's year of that grade, by days. Begin with NULL. */
 static const struct fact *next_period(
     const struct overall_pupil *p, uint8_t grade, uint8_t kind, const struct fact *after)
 {
@@ -195,7 +195,7 @@ static struct overall_mark mark_in(
                         : (struct overall_mark){0};
 }
 
-/* A grade may have quarters and half-years at once. The longest that have a mark count. */
+/* A grade may have both quarters and half-years. The longest kind that has a mark counts. */
 static uint8_t kind_of_parts(const struct overall_pupil *p, uint64_t subject, uint8_t grade)
 {
     uint8_t longest = 0;
@@ -296,7 +296,7 @@ static void add_exam(const struct overall_pupil *p, uint64_t carrier, struct ove
     }
 }
 
-/* The year marks of the last grade that had the subject, and the exam. */
+/* For basic school: adds the year marks of the last grade that had the subject, and the exam. */
 static void add_basic(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
 {
     uint64_t course;
@@ -310,8 +310,8 @@ static void add_basic(const struct overall_pupil *p, uint64_t carrier, struct ov
     }
 }
 
-/* All marks of periods and years from grade 10 on. Of a grade that the journal lacks, it awaits
- * those of each course that the pupil has now. */
+/* For secondary school: adds all marks of periods and years from grade 10 on. If the journal lacks
+ * a grade, the marks of each course that the pupil has now count as missing there. */
 static void add_secondary(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
 {
     uint64_t course;
@@ -330,7 +330,7 @@ static void add_secondary(const struct overall_pupil *p, uint64_t carrier, struc
 
 /* ---- the proposal ---- */
 
-/* A 2 for a half-year is no debt, so it counts like any number. */
+/* A mark of 2 for a half-year is not an academic debt, so it counts like any other number. */
 bool overall_awaits(const struct overall_term *term)
 {
     const struct fact final = {
@@ -363,7 +363,7 @@ void overall_propose(const struct overall_pupil *p, uint64_t carrier, struct ove
         sum += mark.kind == MARK(NUMBER) ? mark.number : 0;
         count += mark.kind == MARK(NUMBER);
     }
-    if (count > 0) { /* It is rounded once, and a half goes up. */
+    if (count > 0) { /* The mean is rounded only once, and a half is rounded up. */
         proposal = (struct overall_mark){MARK(NUMBER), (uint8_t)((2 * sum + count) / (2 * count))};
         overall->mean = HUNDREDTHS * sum / count;
     }

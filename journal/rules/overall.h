@@ -15,11 +15,11 @@ enum { OVERALL_TERMS_MAX = 128, OVERALL_PAGES_MAX = 256 };
 struct overall_pupil {
     struct facts *facts;
     uint64_t pupil;
-    uint8_t first_grade, grade; /* These and those between them count for the certificate. */
-    /* The school year of each grade; of a repeated one the later. 0: the journal lacks it. */
+    uint8_t first_grade, grade; /* The range of grades that count for the certificate. */
+    /* The school year of each grade, the later one if it was repeated. 0: the journal lacks it. */
     uint64_t years[KNOWN_GRADE_MAX + 1];
     struct fact_list courses;
-    /* The pupil was on these on the last day of their year. */
+    /* The pages on which the pupil was on the last day of their year. */
     struct overall_page {
         uint64_t page, subject;
         uint8_t grade;
@@ -42,7 +42,7 @@ struct overall {
     struct overall_term terms[OVERALL_TERMS_MAX];
     size_t term_count;
     struct overall_mark proposal;
-    uint32_t sum, count, mean; /* Of the numbers; all are 0 without a proposal. In hundredths. */
+    uint32_t sum, count, mean; /* Of the numeric marks; mean is in hundredths. 0: no proposal. */
 };
 
 /* Returns the facts of the CoursesSet in force for a grade and school year. There may be none. */
@@ -52,7 +52,7 @@ uint64_t overall_carrier(struct fact_list courses, uint64_t subject);
 
 void overall_open(
     struct overall_pupil *p, struct facts *facts, uint64_t pupil, uint64_t year, uint8_t grade);
-/* 0: the pupil had no page of the subject at the end of that grade. */
+/* Returns 0 if the pupil had no page of the subject at the end of that grade. */
 uint64_t overall_page_of(const struct overall_pupil *p, uint64_t subject, uint8_t grade);
 /* The FinalMarkSet, or the MarksBrought that closes the period. NULL: there is none. */
 const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject, uint64_t period);
@@ -61,7 +61,7 @@ const struct fact *overall_final(const struct overall_pupil *p, uint64_t subject
 void overall_add_grade(
     const struct overall_pupil *p, uint64_t subject, uint8_t grade, struct overall *overall);
 
-/* There are no terms if the pupil has never had the subject. */
+/* Computes the proposal. It has no terms if the pupil has never had the subject. */
 void overall_propose(const struct overall_pupil *p, uint64_t carrier, struct overall *overall);
 /* Whether there is no proposal because of this term: it is missing, or must be retaken. */
 bool overall_awaits(const struct overall_term *term);

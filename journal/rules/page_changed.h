@@ -4,8 +4,8 @@
 
 #include "journal/facts/facts.h"
 
-/* In that period: its lessons, all that was recorded at them, and the final marks of its pupils,
- * also where something was corrected or voided. Entries up to seen_index were read. */
+/* Checks the period's lessons, all that was recorded at them, and the final marks of the page's
+ * pupils, including corrections and voids. The reader has seen the entries up to seen_index. */
 bool page_changed(
     struct facts *facts, uint64_t page, const struct fact *period, uint64_t seen_index);
 

@@ -9,7 +9,7 @@ static uint32_t later_of(uint32_t a, uint32_t b)
     return a > b ? a : b;
 }
 
-/* The summer between two years belongs to the first one: its pupils wait to be moved up. */
+/* The summer between two years belongs to the earlier year, whose pupils wait to be promoted. */
 static bool is_past_year(struct facts *facts, uint64_t year, uint32_t today)
 {
     uint32_t own_first_day = UINT32_MAX, newest_first_day = 0;

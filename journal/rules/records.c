@@ -61,8 +61,8 @@ struct search {
     void *arg;
 };
 
-/* Gives all facts of the page's lessons from that day on. Only lessons that were in force at the
- * index count; 0: now. */
+/* Calls each() for all facts of the page's lessons from that day on. Only lessons that were in
+ * force at the index count. Index 0 means now. */
 static bool scan_lessons(struct facts *facts, uint64_t page, uint32_t first_day, uint64_t index,
     facts_each_cb each, void *arg)
 {
@@ -233,7 +233,7 @@ static bool is_by_another(void *arg, const struct fact *fact)
     return fact->author != *(const uint64_t *)arg;
 }
 
-/* What was voided or corrected still names its author. */
+/* A fact that was voided or corrected still names its author, so it counts too. */
 static bool has_author(struct fact_list list, uint64_t person)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, list) {

@@ -5,7 +5,7 @@
 
 #include "journal/rules/validator.h"
 
-/* Each function gives facts in force until each() returns false, and then returns false itself. */
+/* The next three functions call each() for facts in force, and return false as soon as it does. */
 
 /* The pupil's marks, absences and comments, on the pages of every class and group that the pupil
  * was ever in. */
@@ -27,8 +27,8 @@ bool records_keep_person(struct facts *facts, uint64_t person);
  * mark. */
 bool records_has_written(struct facts *facts, uint64_t person, uint64_t page);
 
-/* The pages of both ids that are locked for a period in which `dropped` was a pupil. It does not
- * matter whether the two are merged already. j needs only its facts, level and today. */
+/* Calls each() for the pages of both ids that are locked for a period in which `dropped` was a
+ * pupil, whether or not the two are merged yet. j needs only its facts, level and today. */
 typedef bool (*records_locked_cb)(void *arg, const struct fact *opened, const struct fact *period);
 bool records_locked(
     struct validation *j, uint64_t person, uint64_t dropped, records_locked_cb each, void *arg);

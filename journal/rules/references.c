@@ -12,7 +12,7 @@ static bool is_other_event(const struct fact *fact, const struct fact *than)
 bool references_in_row(
     struct validation *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact)
 {
-    /* A merge may hide an enrolment, and its void shows it again. */
+    /* This reads the stored row: a merge may hide an enrolment that its void shows again. */
     const struct fact_list list = facts_stored(
         j->facts, &(struct fact_row){.school = j->facts->school, .kind = kind, .a = id});
     FOR_EACH_FACT_IN (other, j->facts, list, ANY_KIND) {

@@ -1,4 +1,4 @@
-/* Whether something in force still refers to what somebody wants to void. */
+/* Whether a fact in force still refers to the fact that somebody wants to void. */
 #ifndef JOURNAL_RULES_REFERENCES_H
 #define JOURNAL_RULES_REFERENCES_H
 
@@ -6,11 +6,11 @@
 
 /* Asks `is_referred_to` in the row of the fact's kind, or else looks for a fact that `ends` it. */
 bool references_exist(struct validation *j, const struct fact *fact);
-/* What references_exist() asks of a kind without is_referred_to. The row that it reads counts
- * against the limit of the entry, so a kind that gains that function asks this at older levels. */
+/* The test of references_exist() for a kind without is_referred_to. The row that it reads counts
+ * against the entry's limit, so a kind that gains is_referred_to must call this at older levels. */
 bool references_has_end(struct validation *j, const struct fact *fact);
 
-/* Whether this row has a fact in force that another event than that of `fact` has left. */
+/* Whether this row has a fact in force that comes from another event than `fact` does. */
 bool references_in_row(
     struct validation *j, enum fact_row_kind kind, uint64_t id, const struct fact *fact);
 

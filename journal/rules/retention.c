@@ -12,7 +12,7 @@ enum { YEAR = 10000, FIRST_OF_SEPTEMBER = 901, LAST_YEAR = 9900 };
 static const struct {
     const char *name;
     unsigned years, days;
-    const char *words; /* They follow the number, and must agree with it. */
+    const char *words; /* These words follow the number, and must agree with it in grammar. */
 } TERMS[RETENTION_TERMS] = {
     [RETENTION_NAME] = {"NAME", 25, 0, "лет после последнего учебного года в школе"},
     [RETENTION_GUARDIAN_NAME] = {"GUARDIAN_NAME", 5, 0,

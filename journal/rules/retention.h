@@ -9,17 +9,17 @@
 #include <stdint.h>
 
 enum retention_term {
-    /* These run from the person's last day in the school. */
-    RETENTION_NAME,          /* Of a pupil or a member of the staff. Final marks need it. */
+    /* The next terms run from the person's last day in the school. */
+    RETENTION_NAME,          /* The name of a pupil or a staff member. Final marks need it. */
     RETENTION_GUARDIAN_NAME, /* Only messages and signatures in diaries need it. */
     RETENTION_CONTACT,
-    /* These run from the day on which the text was recorded. */
+    /* The next terms run from the day on which the text was recorded. */
     RETENTION_UNUSED_NAME, /* The person never had a class, a role or a child in the school. */
     RETENTION_NOTE,
     RETENTION_TERMS,
 };
 
-/* By its name without the prefix, such as "NOTE". RETENTION_TERMS: there is none. */
+/* Finds a term by its name without the prefix, such as "NOTE". RETENTION_TERMS: there is none. */
 enum retention_term retention_find(const char *name);
 
 /* The first day after a term that runs from `day`. 0: `day` is no date. */

@@ -53,13 +53,13 @@ static bool holds_role(struct validation *j, uint64_t person, uint32_t role)
     }
 }
 
-/* From level 4 on a front end records some events itself: nobody acts in the role SYSTEM. */
+/* From level 4 on, a front end records some events itself, in the role SYSTEM, without a person. */
 static bool is_system(const struct validation *j, const Zhurnal__V1__Actor *actor)
 {
     return j->level >= LEVEL_OF_SYSTEM && (int)actor->role == ROLE(SYSTEM);
 }
 
-/* The bit of a certificate that writes without a person; 0: a front end's. */
+/* Returns the enum event_by bit of a certificate that writes without a person. 0: a front end. */
 static uint32_t bit_of(const struct validation *j)
 {
     switch ((int)j->entry->principal->kind) {
@@ -145,8 +145,7 @@ static bool check_not_of_office(struct validation *j, uint64_t person, enum rule
         validator_refuse_about(j, rule, person);
 }
 
-/* For an actor who is not the head. He may still end a role or a link, but he may not undo such an
- * end. */
+/* Checks an actor who is not the head. He may end a role or a link, but may not undo an end. */
 static bool check_not_heads_action(struct validation *j, uint32_t kind)
 {
     const struct fact *old = j->replaced;
@@ -180,7 +179,7 @@ static bool check_not_heads_action(struct validation *j, uint32_t kind)
 bool rights_check_protection(struct validation *j)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
-    /* No other role records such events, so a teacher's entry reads nothing here. */
+    /* Only the office records such events, so a teacher's entry reads no row here. */
     if (actor == NULL || (BY_OFFICE & 1U << actor->role) == 0 ||
         !protection_holds(j->facts, j->today) ||
         protection_is_head(j->facts, actor->person, j->today)) {
@@ -190,7 +189,7 @@ bool rights_check_protection(struct validation *j)
         j, j->replaced != NULL ? j->replaced->kind : (uint32_t)j->event->kind_case);
 }
 
-/* ---- since when ---- */
+/* ---- since when a right is recorded ---- */
 
 static bool held_of(const struct fact *fact, uint32_t day)
 {

@@ -16,7 +16,7 @@ bool rights_check_role(struct validation *j);
  * j->replaced is set. */
 bool rights_check_protection(struct validation *j);
 
-/* False, with the entry refused: a class teacher acts, and the pupil is in another class. */
+/* Refuses the entry and returns false if a class teacher acts for a pupil of another class. */
 bool rights_to_pupil(struct validation *j, uint64_t pupil);
 
 /* Returns when it was first recorded that the right, the page or the enrolment applies to that day.
@@ -27,14 +27,14 @@ int64_t rights_since_ms(struct validation *j, const struct fact *fact, uint32_t 
 struct rights_place {
     uint64_t page;
     uint32_t day;
-    uint8_t slot; /* 0: not of one lesson alone. */
+    uint8_t slot; /* 0: the event is not about a single lesson. */
 };
 struct rights_grant {
     int64_t since_ms; /* When the right of that day was recorded; 0: there was none. */
-    bool until_limit; /* It ends when the event's time limit has passed. */
+    bool until_limit; /* The right ends when the event's time limit has passed. */
 };
-/* False, with the entry refused: the actor does not teach the page now, and did not teach it or
- * substitute on that day. */
+/* Refuses the entry and returns false if the actor does not teach the page now, and did not teach
+ * it or substitute on that day. */
 bool rights_to_lesson(
     struct validation *j, const struct rights_place *place, struct rights_grant *grant);
 

@@ -78,7 +78,7 @@ bool validate_entry(struct validation *j)
 /* ---- one event ---- */
 
 /* Gives restated homework the pupils of the HomeworkSet that it corrects, so that its rule checks
- * them again. Those of this entry are not stored yet. */
+ * them again. The pupils of homework in this same entry are not stored yet. */
 static void name_pupils(
     struct validation *j, const struct fact *homework, Zhurnal__V1__HomeworkSet *set)
 {
@@ -111,7 +111,7 @@ static const Zhurnal__V1__Event *make_whole(struct validation *j, const struct f
 }
 
 /* A teacher's entry may have waited in a browser while the pupil was merged, so it may name the
- * dropped id. The office changes the lists themselves, and has to know whom it means. */
+ * dropped id. The office may not, because it edits the lists, and must know whom it means. */
 static bool check_dropped_id(struct validation *j, uint64_t kept)
 {
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;

@@ -25,23 +25,23 @@ enum validator_warning {
 };
 
 struct validation {
-    struct facts *facts; /* Of the school; with the earlier events of this entry. */
+    struct facts *facts; /* The school's facts, with the earlier events of this entry. */
     const struct entry *entry;
-    uint64_t index; /* Of the entry; in a check, the next free one. */
+    uint64_t index; /* The entry's index. In a check, it is the next free index. */
     uint32_t level;
-    const struct ranges *ranges; /* Of that level. NULL: it has none. */
+    const struct ranges *ranges; /* The ranges of that level, or NULL if it has none. */
     uint32_t today;              /* The school's day at recorded_at. */
     struct verdict *verdict;
-    struct means *means;         /* Of rules/means.h. */
-    struct lessons_found *found; /* Of rules/lessons.h. */
-    /* For an event with a second reference: the first fact of what it names, or NULL. */
+    struct means *means;         /* The cache of rules/means.h. */
+    struct lessons_found *found; /* The cache of rules/lessons.h. */
+    /* Returns the first fact of the event that an event's second reference names, or NULL. */
     const struct fact *(*find)(void *find_arg, const Zhurnal__V1__EventRef *ref);
     void *find_arg;
 
-    /* Of the event that is validated now. */
-    size_t number;                   /* From 1. */
+    /* The next fields describe the event that is being validated. */
+    size_t number;                   /* Its number in the entry, from 1. */
     const Zhurnal__V1__Event *event; /* For an EntryCorrected the whole one: facts/restate.h. */
-    /* `event` names the kept ids of persons who were merged. This one names those that the client
+    /* `event` has the kept ids of persons who were merged. `as_sent` has the ids that the client
      * sent, and is stored. */
     const Zhurnal__V1__Event *as_sent;
     const struct event_row *row;
@@ -49,7 +49,7 @@ struct validation {
     /* The first fact of the event that this one names: by Event.replaces, in an EntryCorrected
      * or EntryVoided, or as the message that it answers or has read. NULL: there is none. */
     const struct fact *named;
-    /* The same where this event corrects or voids it, and it is in force. */
+    /* Equal to `named` if this event corrects or voids that fact, and the fact is in force. */
     const struct fact *replaced;
     struct event_verdict *result;
 };
@@ -57,10 +57,10 @@ struct validation {
 /* Checks the entry as a whole: the actor, and the mix of kinds. Call it once, before the first
  * event. */
 bool validate_entry(struct validation *j);
-/* What validate_event() begins with: sets `event`, `as_sent` and `named`, and validates nothing.
- * Returns the id that was kept for a dropped one in the event, or 0. */
+/* Does the first step of validate_event(): sets `event`, `as_sent` and `named`, and validates
+ * nothing. Returns the id that was kept for a dropped one in the event, or 0. */
 uint64_t validator_read_event(struct validation *j, size_t k, const struct fact *named);
-/* Validates event number k, from 1. `named` as above. */
+/* Validates event number k, from 1. `named` becomes j->named. */
 bool validate_event(struct validation *j, size_t k, const struct fact *named);
 
 void validator_note_refusal(struct validation *j, enum rule rule);
@@ -72,7 +72,7 @@ static inline bool validator_refuse(struct validation *j, enum rule rule)
     validator_note_refusal(j, rule);
     return false;
 }
-/* id: what the refusal speaks of, such as the pupil who is not on the page. */
+/* `id` is what the refusal is about, such as the pupil who is not on the page. */
 static inline bool validator_refuse_about(struct validation *j, enum rule rule, uint64_t id)
 {
     j->verdict->about = id;

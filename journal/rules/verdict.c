@@ -157,7 +157,7 @@ static const struct {
 
 enum { RULES = sizeof rules / sizeof *rules };
 
-/* Its place in the table, or RULES if only a newer version knows it. */
+/* Returns the rule's position in the table, or RULES if only a newer version knows it. */
 static size_t find_rule(uint32_t number)
 {
     size_t i = 0;
@@ -275,7 +275,7 @@ static void fill(const struct verdict *verdict, enum verdict_language language, 
     append(out, text, strlen(text));
 }
 
-/* Which event it is about: "event 2, MarkSet: ", «Отметка: ». */
+/* Writes the prefix that names the event, such as "event 2, MarkSet: " or «Отметка: ». */
 static void put_event(
     const struct verdict *verdict, enum verdict_language language, char out[VERDICT_SENTENCE_SIZE])
 {

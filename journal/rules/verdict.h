@@ -10,7 +10,7 @@
 #include "base/sha256.h"
 #include <zhurnal/v1/entry.pb-c.h>
 
-/* By the names of refusals.def; the numbers are the contract's. */
+/* The names come from refusals.def, and the numbers from zhurnal.v1.Rule. */
 enum rule {
 #define RULE(name, grpc, english, russian) RULE_##name = ZHURNAL__V1__RULE__RULE_##name,
 #include "journal/rules/refusals.def"
@@ -35,7 +35,7 @@ struct verdict {
     uint32_t rule;         /* An enum rule, or a number that only a newer version knows. */
     uint32_t event;        /* The event at fault, from 1; 0: none. */
     uint64_t about;        /* The id that the refusal speaks of; 0: none. Not hashed. */
-    uint32_t kind;         /* Of the event at fault; 0: not known. Not hashed. */
+    uint32_t kind;         /* The kind of the event at fault; 0: not known. Not hashed. */
     uint64_t school;       /* 0: the cluster, or the payload does not decode. */
     uint64_t school_index; /* From 1; 0 where the payload does not decode, and in a check. */
     uint8_t school_chain[SHA256_SIZE]; /* The leaf of the school's entry before; zeros at first. */
@@ -49,7 +49,7 @@ struct verdict {
  * warnings u32). */
 void verdict_hash(const struct verdict *verdict, uint8_t out[SHA256_SIZE]);
 
-/* In the arena. NULL: no memory. */
+/* Returns the verdict as a message in the arena, or NULL if memory is lacking. */
 Zhurnal__V1__Verdict *verdict_to_message(const struct verdict *verdict, struct arena *arena);
 
 /* Encodes a zhurnal.v1.Verdict into the arena. STATUS_OK or STATUS_NO_MEMORY. */
@@ -64,7 +64,7 @@ int verdict_grpc_code(const struct verdict *verdict);
 enum verdict_language { VERDICT_ENGLISH, VERDICT_RUSSIAN };
 enum { VERDICT_SENTENCE_SIZE = 512 };
 
-/* What is wrong, with which event and which thing, and what to do. Returns out. */
+/* Writes a sentence that says what is wrong, in which event, and what to do. Returns out. */
 const char *verdict_sentence(
     const struct verdict *verdict, enum verdict_language language, char out[VERDICT_SENTENCE_SIZE]);
 
