@@ -21,7 +21,7 @@ struct authored_entry {
 /* Lists an accepted entry of level 11 or above, unless it is by a family. Writes at once. */
 void authored_note(struct facts *facts, const struct entry *entry, uint64_t index);
 
-/* Gives the person's entries from this time on, the oldest first, until each() returns false. */
+/* Calls each() for the person's entries since this time, oldest first, until it returns false. */
 typedef bool (*authored_cb)(void *arg, const struct authored_entry *entry);
 void authored_each(
     struct facts *facts, uint64_t person, int64_t since_ms, authored_cb each, void *arg);

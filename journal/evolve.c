@@ -111,7 +111,7 @@ static void write_other_rows(struct evolution *e)
 
 void evolve_end(struct evolution *e, struct bytes *places)
 {
-    /* These allocate, so they are first: if they fail, nothing is written. */
+    /* The next two calls allocate, so they come first: if they fail, nothing is written. */
     import_turns_note_entry(e->facts, e->entry->draft, e->index);
     if (!verdicts_encode_places(e->places, e->place_count, e->arena, places)) {
         txn_fail(e->txn, e->arena->status);
@@ -122,11 +122,11 @@ void evolve_end(struct evolution *e, struct bytes *places)
 
 /* ---- references ---- */
 
-/* An event by its reference; index 0: there is none. */
+/* The event that a reference names. Index 0 means that there is no such event. */
 struct target {
     uint64_t index;
     uint32_t event;
-    struct bytes places; /* Of an earlier entry. */
+    struct bytes places; /* These are set only if the event is in an earlier entry. */
 };
 
 static bool is_own_id(const struct evolution *e, const Zhurnal__V1__EventRef *ref)
@@ -150,7 +150,7 @@ static struct target find_target(struct evolution *e, const Zhurnal__V1__EventRe
     return (struct target){.index = index, .event = ref->event, .places = draft.places};
 }
 
-/* The next row with facts of the target; at begins with 0. */
+/* Finds the next row that has facts of the target. *at must be 0 at the first call. */
 static bool next_row(struct evolution *e, struct target *target, size_t *at, struct fact_row *row)
 {
     if (target->index != e->index) {
@@ -224,7 +224,7 @@ static void keep_dropped_ids(struct evolution *e, struct fact *fact)
     }
 }
 
-/* Event number k of this entry replaces or voids the fact, which is a stored one. */
+/* Marks a stored fact as replaced or voided by event number k of this entry. */
 static void retire(struct evolution *e, const struct fact *fact, size_t k)
 {
     struct fact_rows rows;
@@ -374,8 +374,7 @@ static void add_end(void *arg, const struct fact *fact)
     add_fact(arg, &end);
 }
 
-/* False: the value is of another kind than the fact. Level 1 accepts that, and it changes nothing.
- */
+/* Returns false if the value does not fit the fact's kind. Level 1 accepts and ignores that. */
 static bool correct_value(struct fact *fact, const Zhurnal__V1__EntryCorrected *corrected)
 {
     switch ((int)corrected->value_case) {
@@ -406,7 +405,7 @@ static void lead_to_whole(struct fact *fact, const struct fact *old)
     }
 }
 
-/* Level 1: the fact as it was, with the value that the correction gives. */
+/* Applies an EntryCorrected at level 1: copies the old fact, and gives it the new value. */
 static void correct(struct evolution *e, size_t k, const struct event_verdict *verdict)
 {
     const Zhurnal__V1__EntryCorrected *corrected = e->event->entry_corrected;
@@ -449,7 +448,7 @@ static void void_event(struct evolution *e, size_t k)
     retire(e, &fact, k);
 }
 
-/* Level 1 let anybody make a head. Only the founder's grants count, so others leave no fact. */
+/* Level 1 let anybody appoint a head. Only the founder's grants count, so others store no fact. */
 static bool makes_no_head(const struct evolution *e, const Zhurnal__V1__Event *event)
 {
     bool is_head = (event->kind_case == KIND(ROLE_GRANTED) &&
@@ -479,7 +478,7 @@ static void add_lesson(void *arg, const struct fact *fact)
     add_fact(e, &lesson);
 }
 
-/* The same, for homework that an EntryCorrected gave. */
+/* A derive_cb for homework whose text comes from an EntryCorrected. */
 static void add_restated_homework(void *arg, const struct fact *fact)
 {
     struct evolution *e = arg;
@@ -527,7 +526,7 @@ static void leave_groups(
             left[count++].move.from = fact->move.to;
         }
     }
-    for (size_t i = 0; i < count; i++) { /* Each changes the list above. */
+    for (size_t i = 0; i < count; i++) { /* Each add_fact() changes the list above. */
         add_fact(e, &left[i]);
     }
 }

@@ -25,8 +25,8 @@ struct evolution {
     const struct entry *entry;
     uint64_t index;
     uint32_t level;
-    const Zhurnal__V1__Event *event; /* The one that is carried out now. */
-    uint32_t *offsets;               /* Of each event in the payload. */
+    const Zhurnal__V1__Event *event; /* The event that is being applied. */
+    uint32_t *offsets;               /* The offset of each event in the payload. */
     struct verdicts_place *places;
     size_t place_count, place_room;
     /* The dropped ids in the facts that the current event has replaced. */
@@ -51,12 +51,12 @@ void evolve_begin(struct evolution *e, struct facts *facts, const struct evolve_
  * the fact that replaces it now. NULL: there is none. */
 const struct fact *evolve_target(struct evolution *e, const Zhurnal__V1__EventRef *ref);
 
-/* Event number k, from 1, is accepted. event: as it was validated (facts/restate.h). False: a row
- * is full, and the entry is to be refused. */
+/* Applies the accepted event number k, from 1. Pass the event as it was validated
+ * (facts/restate.h). Returns false if a row is full: then the entry must be refused. */
 bool evolve_event(struct evolution *e, size_t k, const Zhurnal__V1__Event *event,
     const struct event_verdict *verdict);
 
-/* Writes all facts. *places: for verdicts_add(), in the arena. */
+/* Writes all facts. *places is in the arena, and is to be passed to verdicts_add(). */
 void evolve_end(struct evolution *e, struct bytes *places);
 
 #endif

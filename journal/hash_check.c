@@ -40,8 +40,8 @@ static bool is_in_tree(struct txn *txn, struct journal *journal, const struct ve
         are_subtrees_right(&tree, position + 1);
 }
 
-/* A row of a school that is stale after a lost write would look like a difference. Its sum shows it
- * as damage, which heals by itself. The other rows that are read here are written only once. */
+/* A school's row that is stale after a lost write would look like a difference. Its sum shows it as
+ * damage, which a rebuild repairs. The other rows that are read here are written only once. */
 static bool differs(struct txn *txn, struct journal *journal)
 {
     uint64_t part = 0;
@@ -49,7 +49,7 @@ static bool differs(struct txn *txn, struct journal *journal)
     return false;
 }
 
-/* The verdict is left without its events. It stays as it is for a record that is no entry. */
+/* *verdict does not keep its events. It is not changed for a record that is not an entry. */
 static void hash_verdict(struct txn *txn, struct journal *journal, const struct record *record,
     struct verdict *verdict, uint8_t hash[SHA256_SIZE])
 {

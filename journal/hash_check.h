@@ -10,10 +10,10 @@
 
 #include "journal/journal.h"
 
-/* What the records from the first one on add up to. It begins as zeros. */
+/* The totals of the records from index 1 on. Zero this struct before use. */
 struct hash_check {
-    uint64_t index;  /* It stops for ever once a record is left out or differs. */
-    uint64_t leaves; /* Of all trees together. */
+    uint64_t index;  /* The last checked record. It stops for ever at a gap or a difference. */
+    uint64_t leaves; /* The number of leaves in all trees together. */
     uint8_t digest[SHA256_SIZE];
 };
 

@@ -32,8 +32,8 @@ static_assert(
 
 /* ---- rows that stay in memory ---- */
 
-/* The caller may have aborted the transaction that the rows come from. Then the table is at another
- * index than they are. */
+/* Drops the cached rows if they are stale. The caller may have aborted the transaction that they
+ * come from, and then the table is at another index than they are. */
 static void check_rows(struct journal *journal, uint64_t index)
 {
     bool are_current = index != 0 && journal->rows_index == index;
@@ -80,7 +80,7 @@ static int open_tables(struct journal *journal, struct error *err)
         unsigned shift;
         bool only_grows;
     } tables[TABLES] = {
-        /* They are scanned in this order. The event loop reads the first ones for each write. */
+        /* Tables are scanned in this order. The event loop reads the first ones for each write. */
         {"state", &journal->state, 0, false},
         {"entries", &journal->entries, 0, true},
         {"verdicts", &journal->verdicts, VERDICTS_PART_BITS, true},
@@ -128,7 +128,7 @@ static int open_views(struct journal *journal, const char *path,
     return status;
 }
 
-/* The views and the journal each say how far they are. What they hold is not checked yet. */
+/* The views and the journal each store their index. The tables' contents are not checked yet. */
 static bool resume_at(struct journal *journal, uint64_t index)
 {
     struct txn txn;
@@ -155,7 +155,7 @@ int journal_open(struct journal *journal, const char *path, uint32_t group,
         journal_close(journal, true);
         status = STATUS_CORRUPT;
     }
-    if (status == STATUS_CORRUPT) { /* They were closed as broken ones. */
+    if (status == STATUS_CORRUPT) { /* The views were closed as broken. */
         status = open_views(journal, path, options, index, err);
         journal->views.why_dropped = "they were damaged";
     }
@@ -383,16 +383,16 @@ static void apply_command(struct application *a, struct verdict *verdict)
     verdicts_add(a->txn, a->journal->verdicts, a->record->index, verdict, &a->draft, a->arena);
 }
 
-/* Index 1 says with which feature level the log begins. Older logs say nothing, and began with the
- * first. */
+/* The record at index 1 has the feature level at which the log begins. Older logs do not have this
+ * field, and began at level 1. */
 static uint32_t first_level(const struct record *record)
 {
     uint64_t level = wire_scalar(record->payload, MEMBERSHIP_LEVEL, 0);
     return level == 0 ? 1 : level < UINT32_MAX ? (uint32_t)level : UINT32_MAX;
 }
 
-/* A cluster that was restored goes on in a new epoch. Older releases copy the certain index into
- * later memberships, so it counts only where the epoch changes. */
+/* A restored cluster continues in a new epoch. Older releases copy the certain index into later
+ * memberships, so that index counts only where the epoch changes. */
 static void follow_epoch(struct application *a)
 {
     const struct record *record = a->record;
@@ -453,7 +453,7 @@ int journal_commit(struct txn *txn, struct journal *journal)
     }
     progress_put(txn, journal->state, &journal->now);
     if (journal_is_damaged(
-            journal)) { /* Another thread has seen it: these verdicts may be wrong. */
+            journal)) { /* Another thread has found damage: these verdicts may be wrong. */
         checked_fail(txn, journal->state);
     }
     if (views_commit(txn, &journal->views, journal->now.index) == STATUS_OK) {

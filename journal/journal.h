@@ -34,14 +34,14 @@
 #include "storage/views.h"
 
 enum {
-    JOURNAL_SCHEMA = 34, /* The version of all rows. Tables of another one are rebuilt. */
+    JOURNAL_SCHEMA = 34, /* The version of all rows. Tables of another version are rebuilt. */
     /* The limit of the arena for journal_apply(). An entry that needs more is refused, with
      * RULE_TOO_MUCH. So the limit is the same on every node, and no verdict depends on how much
      * memory a machine has. Every version counts alike (costs.h). It is several times what 1,000
      * events of a large school need. */
     JOURNAL_ARENA_LIMIT = 256 << 20,
-    /* The same for journal_check(), which runs on the event loop: some milliseconds of work. There
-     * RULE_TOO_MUCH does not say what the entry would get. */
+    /* The arena's limit for journal_check(), which runs on the event loop. It allows some
+     * milliseconds of work. So RULE_TOO_MUCH from a check does not predict the real verdict. */
     JOURNAL_CHECK_LIMIT = 8 << 20,
     JOURNAL_SUMMED = 5, /* How many tables have sums: all but `state`. */
 };
@@ -51,7 +51,7 @@ struct journal_options {
     const char *boot_id; /* NULL: the machine's. */
 };
 
-/* Must not move while it is open. */
+/* This struct must not move while it is open. */
 struct journal {
     struct views views; /* Begin transactions on views.env. */
     uint32_t group;
@@ -60,12 +60,12 @@ struct journal {
     struct levels levels;
     struct sums sums[JOURNAL_SUMMED];
     atomic_bool damaged; /* See journal_is_damaged(). */
-    struct cache *cache; /* Of what is made from facts. */
-    /* For the apply thread: after the last record of the transaction that it has open. */
+    struct cache *cache; /* Caches parts of answers that are made from facts. */
+    /* Only for the apply thread: the progress after the last record of its open transaction. */
     struct journal_progress now;
-    uint8_t entry_id[ENTRY_ID_SIZE]; /* Of the last command; zeros if it does not decode. */
+    uint8_t entry_id[ENTRY_ID_SIZE]; /* The last command's id; zeros if it does not decode. */
     bool has_settings; /* The last record is an accepted entry with an OrderRecorded. */
-    /* The same: rows of `facts` as they were after the record at rows_index, read or packed. */
+    /* Also for the apply thread: rows of `facts` as of rows_index, unpacked or packed. */
     struct facts rows;
     struct arena rows_arena;
     struct row_cache row_cache;
@@ -83,7 +83,7 @@ bool journal_is_damaged(const struct journal *journal);
 /* Makes the next journal_open() rebuild all tables from the log. Open transactions go on. */
 void journal_distrust(struct journal *journal);
 
-/* broken: as journal_distrust(). A damaged journal is closed as a broken one. */
+/* If `broken`, this includes journal_distrust(). A damaged journal is always closed as broken. */
 void journal_close(struct journal *journal, bool broken);
 
 /* Begins and ends a transaction of the apply thread. Any number of records go into it. To undo
@@ -101,7 +101,7 @@ int journal_commit(struct txn *txn, struct journal *journal);
 int journal_apply(struct txn *txn, struct journal *journal, const struct record *record,
     struct arena *arena, struct verdict *verdict);
 
-/* As it was committed last. Any thread. */
+/* Returns the progress as it was last committed. Any thread may call this. */
 struct journal_progress journal_progress(struct txn *txn, struct journal *journal);
 
 /* Finds the index of the first entry with this id, and its entry_hash_draft(). False: no entry. */
@@ -122,7 +122,7 @@ bool journal_next_school(struct txn *txn, struct journal *journal, uint64_t *sch
 /* Whether any school was registered. Refused entries under an id do not create a school. */
 bool journal_has_school(struct txn *txn, struct journal *journal);
 
-/* As whom, and at what time, a submission is checked. */
+/* The principal and the time with which a submission is checked. */
 struct journal_check {
     const Zhurnal__V1__Principal *principal;
     int64_t recorded_at_ms;

@@ -77,8 +77,8 @@ static void clear_field(ProtobufCMessage *message, const ProtobufCFieldDescripto
     }
 }
 
-/* The rows are in the order of their levels. The kind of an event stays: an entry is refused for a
- * kind that is too new, and says so. */
+/* The rows are in the order of their levels. The kind of an event is never cleared, because an
+ * entry with a kind that is too new is refused, and its verdict says so. */
 static void clear_own_fields(ProtobufCMessage *message, uint32_t level)
 {
     for (size_t i = levels_messages.count; rows[i - 1].level > level; i--) {

@@ -10,15 +10,15 @@
 /* The rows of messages.def. */
 extern const struct frozen_list levels_messages;
 
-/* Must not move. */
+/* This struct must not move after levels_init(). */
 struct levels {
     struct arena arena;
     struct entry_types at[JOURNAL_LEVEL_MAX + 1];       /* By level, from 1. */
-    const struct ranges *ranges[JOURNAL_LEVEL_MAX + 1]; /* NULL: the level has none. */
+    const struct ranges *ranges[JOURNAL_LEVEL_MAX + 1]; /* NULL: the level has no ranges. */
 };
 
-/* draft: the descriptor of zhurnal.v1.Draft. STATUS_OK, or STATUS_NO_MEMORY: then there is nothing
- * to deinit. */
+/* `draft` is the descriptor of zhurnal.v1.Draft. Returns STATUS_OK or STATUS_NO_MEMORY. After a
+ * failure, levels_deinit() is not needed. */
 int levels_init(
     struct levels *levels, const ProtobufCMessageDescriptor *draft, struct frozen_list list);
 void levels_deinit(struct levels *levels);

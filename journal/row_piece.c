@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-enum { ROW_FRAME_SIZE = 16 }; /* What a message needs for a row beside its bytes. */
+enum { ROW_FRAME_SIZE = 16 }; /* The bytes that a message needs around each row. */
 
 void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1__RowChoice *choice,
     bool is_list, struct arena *arena)
@@ -105,7 +105,7 @@ struct views_table {
     bool is_by_index; /* Its keys do not begin with a school. All its rows count as school 0's. */
 };
 
-/* A sum decides no answer, and would only repeat each difference of its table. */
+/* Sums are left out: they decide no answer, and would only repeat each difference of a table. */
 static bool is_sum(const struct views_table *table, struct bytes key)
 {
     return strcmp(table->name, "state") == 0 && key.data[0] >= SUMS_KEY_FIRST &&

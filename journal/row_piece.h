@@ -20,7 +20,7 @@ struct row_piece {
     size_t full_size; /* ROW_PIECE_SIZE, unless a test lowers it. */
     /* The result. */
     uint64_t index, next_school;
-    struct sha256 sha; /* Unless it is a list. */
+    struct sha256 sha; /* The hash of the rows, unless the piece is a list. */
     Zhurnal__V1__StoredRow **rows;
     size_t count;
     Zhurnal__V1__StoredRow *next; /* NULL: no row is left. */
@@ -32,8 +32,7 @@ struct row_piece {
 void row_piece_init(struct row_piece *piece, uint64_t school, const Zhurnal__V1__RowChoice *choice,
     bool is_list, struct arena *arena);
 
-/* Fills it from all tables of the views, but for `stamp` and the sums in `state`. Returns a status.
- */
+/* Fills the piece from all tables of the views, except `stamp` and the sums. Returns a status. */
 int row_piece_read_views(struct row_piece *piece, struct txn *views, struct journal *journal);
 
 /* Below 0 if a comes before b in a piece, and 0 if they have the same table and key. NULL comes
@@ -48,10 +47,10 @@ static inline uint64_t row_piece_lower_school(uint64_t a, uint64_t b)
 
 /* ---- for the code that walks tables ---- */
 
-/* False: the table was in an earlier piece. Otherwise *from is its first key that is wanted, or
- * empty. */
+/* Returns false if the table was in an earlier piece. Otherwise it sets *from to the first key that
+ * is wanted, which may be empty. */
 bool row_piece_wants_table(const struct row_piece *piece, const char *table, struct bytes *from);
-/* False: the piece is full, and the next one begins with this key; or there is no memory. */
+/* Returns false if the piece is full, so that the next begins with this key, or without memory. */
 bool row_piece_goes_on_at(struct row_piece *piece, const char *table, struct bytes key);
 void row_piece_add(
     struct row_piece *piece, const char *table, struct bytes key, struct bytes value);

@@ -25,7 +25,7 @@ size_t scan_count_unchecked(const struct journal *journal)
     return count;
 }
 
-/* The keys of such a table begin with the school. */
+/* Whether the keys of the table begin with the school. */
 static bool is_by_school(const struct sums *sums)
 {
     return sums->shift == 0;
@@ -58,7 +58,7 @@ void scan_school(struct journal *journal, uint64_t school)
     views_end_scan(&reading, &journal->views);
 }
 
-/* scan NULL: the first part that is unchecked. */
+/* If `scan` is NULL, this scans the first unchecked part. */
 static uint64_t scan_part(struct journal *journal, unsigned table, struct scan *scan)
 {
     struct views_scan reading;

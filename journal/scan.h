@@ -7,7 +7,7 @@
 
 #include "journal/journal.h"
 
-/* Begins as zeros. */
+/* Zero this struct before its first use. */
 struct scan {
     uint64_t rounds;  /* How many rounds are complete. */
     bool reads_ahead; /* The caller sets it when the pages are not in memory. */
@@ -21,7 +21,7 @@ bool scan_has_checked_all(const struct journal *journal);
 /* Returns how many parts were not checked yet. */
 size_t scan_count_unchecked(const struct journal *journal);
 
-/* The same question for the parts that belong to one school, and their check. */
+/* The first function says whether all parts of one school were checked. The second checks them. */
 bool scan_has_checked_school(const struct journal *journal, uint64_t school);
 void scan_school(struct journal *journal, uint64_t school);
 
@@ -31,7 +31,7 @@ uint64_t scan_unchecked(struct journal *journal);
 /* Checks the next part of the round. Returns the bytes that it has read. */
 uint64_t scan_next(struct scan *scan, struct journal *journal);
 
-/* One whole round. False: the journal is damaged. */
+/* Scans one whole round. Returns false if the journal is damaged. */
 bool scan_all(struct journal *journal);
 
 #endif

@@ -17,16 +17,16 @@ struct school_entries {
     struct school_row row;
     struct tree tree;
     uint64_t position; /* How many entries of the school are before the place. */
-    uint64_t next;     /* The index of the entry behind it, or SCHOOL_ENTRIES_END. */
+    uint64_t next;     /* The index of the entry after the place, or SCHOOL_ENTRIES_END. */
 };
 
-/* The place is behind all entries up to the index `after`. */
+/* Sets the place to just after all entries up to the index `after`. */
 void school_entries_open(struct school_entries *entries, struct txn *txn, struct journal *journal,
     uint64_t school, uint64_t after);
 
 /* The lowest `next` of these schools. */
 uint64_t school_entries_next(const struct school_entries *all, size_t count);
-/* Goes past that entry. */
+/* Moves past the entry that school_entries_next() returns. */
 void school_entries_pass(struct school_entries *all, size_t count);
 
 /* Moves the place to just after the school's first `position` entries. */

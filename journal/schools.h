@@ -22,15 +22,15 @@ struct school_row {
 
 struct schools {
     struct checked_table table;
-    struct school_row rows[SCHOOLS_KEPT]; /* Each in the place that its id gives it. */
+    struct school_row rows[SCHOOLS_KEPT]; /* The school's id decides the position of its row. */
 };
 
 /* Reads the row as it was committed, in any thread. Set school->school, and the rest to zeros. */
 void schools_read(struct txn *txn, struct checked_table table, struct school_row *school);
 
-/* The caller may change it, and sets is_changed then. Borrowed until the next call. */
+/* Returns the row, borrowed until the next call. A caller that changes it must set is_changed. */
 struct school_row *schools_get(struct txn *txn, struct schools *schools, uint64_t school);
-/* To call before txn is committed. */
+/* Writes the changed rows. Call it before txn is committed. */
 void schools_write(struct txn *txn, struct schools *schools);
 /* Drops the rows in memory. Call it if the transaction of the last calls was aborted. */
 void schools_forget(struct schools *schools);

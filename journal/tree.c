@@ -137,7 +137,7 @@ struct merkle_tree tree_merkle(struct tree *tree)
 
 /* ---- adding ---- */
 
-/* The tail has 16 leaves, which the size counts already. */
+/* Stores a full tail of 16 leaves as a row. The tree's size already counts them. */
 static void store_tail(const struct tree *tree)
 {
     uint8_t key[KEY_SIZE];
@@ -224,7 +224,7 @@ static size_t count_up_to(const struct tree *tree, uint64_t number, uint64_t ind
     return count;
 }
 
-/* Searches the first row that does not lie wholly before the index. The tail never does. */
+/* Searches for the first row that does not lie wholly before the index, or else uses the tail. */
 uint64_t tree_size_at(const struct tree *tree, uint64_t index)
 {
     uint64_t low = 0;

@@ -21,17 +21,17 @@
 enum {
     TREE_ROW_LEVEL = 4,
     TREE_ROW_LEAVES = 1 << TREE_ROW_LEVEL,
-    TREE_TAIL_MAX = TREE_ROW_LEAVES * (SHA256_SIZE + ROW_NUMBER_MAX), /* Bytes in a row. */
+    TREE_TAIL_MAX = TREE_ROW_LEAVES * (SHA256_SIZE + ROW_NUMBER_MAX), /* A tail's largest size. */
 };
 
 /* What a school's row says about its tree. A zeroed struct is the empty tree. */
 struct tree_tail {
-    uint64_t size; /* Of the whole tree. The last size % 16 leaves are here. */
+    uint64_t size; /* The size of the whole tree. Its last size % 16 leaves are here. */
     uint8_t leaves[TREE_ROW_LEAVES][SHA256_SIZE];
     uint64_t indexes[TREE_ROW_LEAVES];
 };
 
-/* The tail without its size, as a part of a row. Set tail->size before reading. */
+/* These write and read the tail in a row, without its size. Set tail->size before reading. */
 uint8_t *tree_put_tail(uint8_t *at, const struct tree_tail *tail);
 void tree_get_tail(struct row_reader *row, struct tree_tail *tail);
 
@@ -46,7 +46,7 @@ struct tree {
 /* Adds the leaf of the command at this index of the log. The caller stores the tail. */
 void tree_add(const struct tree *tree, uint64_t index, const uint8_t leaf[SHA256_SIZE]);
 
-/* For the roots and proofs of merkle.h, which return the transaction's status. */
+/* Adapts the tree for the roots and proofs of merkle.h, which return the transaction's status. */
 struct merkle_tree tree_merkle(struct tree *tree);
 
 /* Copies `count` leaves from this position on. They must all be in the tree. */

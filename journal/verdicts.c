@@ -7,12 +7,12 @@
 
 enum {
     KEY_SIZE = 8,
-    /* In the first byte of a place, above the kind of its row. */
+    /* These flags are in the first byte of a place, above the kind of its row. */
     HAS_MORE = 0x80,
     SAME_B = 0x40,
     PLACE_MAX = 1 + 4 * ROW_NUMBER_MAX,
     RUN_MAX = 1 + 3 * ROW_NUMBER_MAX,
-    VERDICT_MAX = 1 + SHA256_SIZE + 8 * ROW_NUMBER_MAX, /* Without its runs. */
+    VERDICT_MAX = 1 + SHA256_SIZE + 8 * ROW_NUMBER_MAX, /* A verdict without its runs. */
 };
 
 /* ---- places ---- */

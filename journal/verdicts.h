@@ -15,7 +15,7 @@
 #include "journal/facts/fact.h"
 #include "journal/rules/verdict.h"
 
-/* A row that holds facts of each of these events. */
+/* A row that holds facts of each event from `first` to `last`. */
 struct verdicts_place {
     uint16_t first, last;
     struct fact_row row;
@@ -25,8 +25,8 @@ struct verdicts_place {
 bool verdicts_encode_places(
     const struct verdicts_place *places, size_t count, struct arena *arena, struct bytes *encoded);
 
-/* The next row with facts of this event; false at the end. `rest` begins as the encoded places.
- * `rest` and `row` must be as the call before has left them. */
+/* Finds the next row with facts of this event, or returns false. `rest` begins as the encoded
+ * places. Do not change `rest` or `row` between calls. */
 bool verdicts_next_place(struct bytes *rest, uint64_t school, uint32_t event, struct fact_row *row);
 
 struct verdicts_draft {
@@ -34,11 +34,11 @@ struct verdicts_draft {
     struct bytes places;       /* Encoded. Borrowed from the transaction, where it was read. */
 };
 
-/* index must be higher than all that are there. */
+/* `index` must be higher than all indexes in the table. */
 void verdicts_add(struct txn *txn, struct checked_table table, uint64_t index,
     const struct verdict *verdict, const struct verdicts_draft *draft, struct arena *arena);
 
-/* Of a command that was applied. Its events are in the arena. False: txn has failed. */
+/* Reads the verdict of an applied command. Its events are in the arena. False: txn has failed. */
 bool verdicts_get(struct txn *txn, struct checked_table table, uint64_t index, struct arena *arena,
     struct verdict *verdict);
 bool verdicts_get_draft(

@@ -77,8 +77,8 @@ static int differ(struct verifier *verifier, uint64_t index, const char *what, s
     return error_set(err, STATUS_CORRUPT, "index %" PRIu64 ": %s", index, what);
 }
 
-/* A verdict names the leaf of its school's entry before. Where nothing else differs, that entry was
- * changed. Returns its index. */
+/* A verdict has the leaf of its school's previous entry. If only that leaf differs, the previous
+ * entry was changed. Returns the index of that entry. */
 static uint64_t find_changed(const struct verifier *verifier, uint64_t index,
     const struct verdict *validated, const struct verdict *said)
 {
@@ -146,7 +146,7 @@ static void count_events(
     struct verifier_counts *counts = &verifier->counts;
     struct entry entry;
     if (entry_decode(record->payload, &verifier->arena, &entry) != STATUS_OK) {
-        return; /* Accepted entries do decode. */
+        return; /* This cannot happen for an accepted entry. */
     }
     for (size_t k = 0; k < entry.draft->n_events; k++) {
         const Zhurnal__V1__Event *event = entry.draft->events[k];
@@ -349,8 +349,8 @@ static bool is_erased_in_first(const struct verifier *verifier, uint64_t index)
             numbers_compare_at) != NULL;
 }
 
-/* The leaf of an erased record does not depend on what is left of it. The leaf in its school's tree
- * does, and is the same whatever each copy has erased. */
+/* The leaf of an erased record does not depend on the bytes that are left. Its leaf in the school's
+ * tree does, and is the same whatever each copy has erased. So this compares that leaf. */
 static bool has_same_tree_leaf(
     struct verifier *verifier, const struct record *record, const struct verdict *verdict)
 {

@@ -32,27 +32,26 @@ struct verifier {
     size_t batch; /* Records in the transaction. */
     struct arena arena;
     uint32_t group;
-    uint8_t (*leaves)[SHA256_SIZE]; /* Of index 1, 2 … */
+    uint8_t (*leaves)[SHA256_SIZE]; /* The leaves of the records, from index 1 on. */
     size_t room;
-    struct buffer erased_indexes; /* Of the first copy, as uint64_t. */
+    struct buffer erased_indexes; /* The first copy's erased records, as uint64_t. */
     struct erased_check erased;
     struct erased_withheld withheld; /* Set it before a record of a running node is passed. */
     struct verifier_counts counts;
-    uint64_t differing_index;    /* Of the record that was found wrong. A digest names none. */
-    uint8_t digest[SHA256_SIZE]; /* After verifier_end(). */
-    /* Set it after verifier_open(): no hashes are kept in memory, 32 bytes for each record. Then
-     * the log cannot be compared with other copies, only its digest, and erased parts are not
-     * checked. */
+    uint64_t differing_index;    /* The record that was found wrong. A digest names none. */
+    uint8_t digest[SHA256_SIZE]; /* verifier_end() sets this. */
+    /* Set this after verifier_open() to keep no hashes in memory, which take 32 bytes a record.
+     * Then only the digest can be compared with other copies, and erased parts are not checked. */
     bool digest_only;
-    /* Set them after verifier_open(): each record of the first copy is passed on with the verdict
-     * that the rules give. It returns a status. May be NULL. */
+    /* Optional, set after verifier_open(). It is called for each record of the first copy, with the
+     * verdict that the rules give, and returns a status. */
     int (*on_validated)(void *arg, const struct record *record, const struct verdict *verdict);
     void *arg;
-    bool keep; /* Set it after verifier_end(): a node can go on with these tables. */
+    bool keep; /* Set this after verifier_end(), so that a node can go on with these tables. */
 };
 
-/* directory is empty, and the caller's to delete afterwards: the tables that validating needs are
- * written there. It is borrowed. verifier may not move until it is closed. */
+/* `directory` must be empty, is borrowed, and the caller deletes it afterwards. The tables for the
+ * validation are written there. `verifier` must not move until it is closed. */
 int verifier_open(
     struct verifier *verifier, const char *directory, uint32_t group, struct error *err);
 void verifier_close(struct verifier *verifier);
@@ -71,15 +70,15 @@ int verifier_list_files(struct verifier *verifier, struct stored_files *files, s
 /* Ends the first copy. Fails as verifier_take() does. */
 int verifier_end(struct verifier *verifier, struct error *err);
 
-/* Lends the views to read calls. Only after verifier_end(). Close them before verifier_take() goes
- * on with newer records. */
+/* Lends the views to read calls. Call it only after verifier_end(). Close the views before
+ * verifier_take() continues with newer records. */
 void verifier_open_views(struct verifier *verifier, struct txn *views);
 void verifier_close_views(struct txn *views);
 
 /* Appends a struct checkpoint for each school, without its cluster. Only after verifier_end(). */
 int verifier_list_checkpoints(struct verifier *verifier, struct buffer *list, struct error *err);
 
-/* Compares a record of another copy, up to the last index that was taken. said as above. */
+/* Compares a record of another copy, up to the last index taken. For `said` see above. */
 int verifier_compare(struct verifier *verifier, const struct record *record,
     const struct verdict *said, struct error *err);
 
