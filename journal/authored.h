@@ -18,7 +18,7 @@ struct authored_entry {
     uint64_t session; /* 0: the entry has no session. */
 };
 
-/* Lists an accepted entry of level 11 or above, unless it is by a family. Writes at once. */
+/* Writes at once. The entry must be accepted, at level 11 or above. A family's is left out. */
 void authored_note(struct facts *facts, const struct entry *entry, uint64_t index);
 
 /* Calls each() for the person's entries since this time, oldest first, until it returns false. */

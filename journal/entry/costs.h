@@ -13,7 +13,7 @@
 #endif
 
 enum {
-    /* What validating an entry allocates. */
+    /* The data of one entry: the verdicts and offsets of its events, and their places. */
     COST_EVENT_VERDICT = 24,
     COST_EVENT_OFFSET = 4,
     COST_PLACE = 40,

@@ -23,7 +23,7 @@
 enum coverage {
     COVERAGE_OPEN,
     COVERAGE_BLOCKED, /* A block in force hides it. */
-    COVERAGE_ERASED,  /* An accepted erasure record covers it. The log may still have it. */
+    COVERAGE_ERASED,  /* An applied, accepted erasure record covers it. The log may have it. */
 };
 
 /* ---- for readers: `facts` are those of the entry's school, and their arena is used ---- */

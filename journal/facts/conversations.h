@@ -30,7 +30,7 @@ bool conversations_blocked_message(struct facts *facts, const struct conversatio
  * child, and the request was open or had just got its answer. */
 bool conversations_is_about_request(struct facts *facts, const struct conversation *c);
 
-/* Whether the named child is among the children that the message could be about without a name. */
+/* Whether the named child is among those that the message could be about if it named none. */
 bool conversations_fits_teacher(struct facts *facts, const struct conversation *c, uint32_t today);
 
 /* Returns the state that the guardian's link had when the message was recorded. */

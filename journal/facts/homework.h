@@ -1,5 +1,5 @@
 /* The pupils for whom homework was set by name. An EntryCorrected gives only the new text, and the
- * validate has no log in which it could look them up.
+ * validator has no log in which it could look them up.
  *
  * Table `facts`, key: school u64 ‖ ROW_HOMEWORK_PUPILS u8 ‖ index u64 ‖ offset u64, of the
  * HomeworkSet; value: the pupils, u64 each.

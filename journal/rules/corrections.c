@@ -68,7 +68,7 @@ static bool has_reason(const Zhurnal__V1__Event *event)
                                                   : event->correction_reason != 0;
 }
 
-/* Few front ends know the author, so from level 8 on, on_behalf_of may be 0 instead. */
+/* on_behalf_of must name the author. Few front ends know him, so from level 8 on it may be 0. */
 static bool speaks_for_author(const struct validation *j)
 {
     uint64_t person = j->entry->draft->actor->on_behalf_of;

@@ -9,8 +9,8 @@ uint32_t imports_kept_from(struct facts *facts)
     return started != NULL ? started->day : 0;
 }
 
-/* What the heads record for the former journal's days still counts as an import, although they may
- * now record such an event anyway. Undoing an import of old marks voids only imported events. */
+/* What the heads record for the former journal's days counts as an import, although they may now
+ * record such an event anyway. The reason is that undoing an import voids only imported events. */
 static bool stays_copy(struct validation *j, const struct event_row *row, uint32_t role)
 {
     return (row->flags & EVENT_WAS_NOT_OF_HEADS) != 0 && (role & BY_HEADS) != 0 &&

@@ -1,5 +1,5 @@
 /* The proposed overall mark (итоговая отметка) of a pupil in a subject. Only this module computes
- * it: the validate warns by it from feature level 11 on, and the read calls show it at every level.
+ * it. The validator warns by it from feature level 11 on, and read calls show it at every level.
  * docs/api/reading.md has the formulas.
  *
  * Nothing is allocated but the rows that are read. Threads: those of the facts' transaction. */
