@@ -1,5 +1,7 @@
 #include "journal/entry/form.h"
 
+#include "base/numbers.h"
+#include "base/text_match.h"
 #include "journal/entry/lesson_texts.h"
 #include "proto/codec/decode.h"
 #include "proto/codec/guard.h"
@@ -76,10 +78,7 @@ bool form_names_a_person(const ProtobufCFieldDescriptor *field)
 /* Every field with the number of a part is named `*_part`. */
 bool form_names_a_part(const ProtobufCFieldDescriptor *field)
 {
-    static const char suffix[] = "_part";
-    size_t length = strlen(field->name);
-    size_t tail = sizeof suffix - 1;
-    return length > tail && strcmp(field->name + length - tail, suffix) == 0;
+    return text_ends_with(field->name, "_part");
 }
 
 bool form_names_a_phone(const ProtobufCFieldDescriptor *field)
@@ -286,12 +285,8 @@ static bool may_be_about(
     const struct form *form, const ProtobufCFieldDescriptor *field, uint64_t subject)
 {
     const Zhurnal__V1__Actor *actor = form->submission->draft->actor;
-    for (size_t i = 0; i < form->person_count; i++) {
-        if (form->persons[i] == subject) {
-            return true;
-        }
-    }
-    return (form->person_count == 0 && form->refers) ||
+    return numbers_have(form->persons, form->person_count, subject) ||
+        (form->person_count == 0 && form->refers) ||
         ((form->person_count != 1 || is_from_actor(form, field)) &&
             (actor == NULL || actor->person == subject));
 }

@@ -20,12 +20,6 @@ static bool rule_school_closed(struct validation *j)
             validator_refuse(j, RULE_LATER_LESSONS));
 }
 
-static void rows_of_closing(struct fact_rows *rows, const struct fact *fact)
-{
-    (void)fact;
-    fact_rows_add_one(rows, ROW_SCHOOL);
-}
-
 const struct event_row event_school_closed = {
     .kind = KIND(SCHOOL_CLOSED),
     .level = LEVEL_OF_SECOND_YEAR,
@@ -41,7 +35,7 @@ const struct event_row event_school_closed = {
     .russian = "Закрытие школы",
     .rule = rule_school_closed,
     .derive = derive_add,
-    .stored_in = rows_of_closing,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };
 
@@ -64,6 +58,6 @@ const struct event_row event_school_reopened = {
     .russian = "Отмена закрытия школы",
     .rule = rule_school_reopened,
     .derive = derive_add,
-    .stored_in = rows_of_closing,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };

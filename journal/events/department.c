@@ -11,12 +11,6 @@ static bool rule_department_named(struct validation *j)
     return !department_finds_pupils(j->facts) || validator_refuse(j, RULE_SCHOOL_HAS_PUPILS);
 }
 
-static void rows_of_naming(struct fact_rows *rows, const struct fact *fact)
-{
-    (void)fact;
-    fact_rows_add_one(rows, ROW_SCHOOL);
-}
-
 const struct event_row event_department_named = {
     .kind = KIND(DEPARTMENT_NAMED),
     .level = LEVEL_OF_SECOND_YEAR,
@@ -32,7 +26,7 @@ const struct event_row event_department_named = {
     .russian = "Назначение управления образования",
     .rule = rule_department_named,
     .derive = derive_add,
-    .stored_in = rows_of_naming,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };
 
@@ -55,6 +49,6 @@ const struct event_row event_department_withdrawn = {
     .russian = "Отмена назначения управления образования",
     .rule = rule_department_withdrawn,
     .derive = derive_add,
-    .stored_in = rows_of_naming,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };

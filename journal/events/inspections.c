@@ -1,6 +1,7 @@
 /* How the office controls the journal: inspections, sign-offs, unlocks, limits that are moved, and
  * the end of the year. */
 #include "base/civil_day.h"
+#include "base/numbers.h"
 #include "base/sha256.h"
 #include "journal/facts/derive.h"
 #include "journal/facts/people.h"
@@ -14,8 +15,6 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Short names for the generated enum values. */
-
 enum {
     INSPECTED_MAX = 1000, /* The most pages, and the most remarks, in one inspection. */
     UNLOCK_DAYS = 3,
@@ -28,16 +27,6 @@ static bool is_head(const struct validation *j)
 
 /* ---- inspections ---- */
 
-static bool is_inspected(const Zhurnal__V1__InspectionRecorded *inspection, uint64_t page)
-{
-    for (size_t i = 0; i < inspection->n_pages; i++) {
-        if (inspection->pages[i] == page) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static const struct fact *find_remark(struct validation *j, uint64_t remark)
 {
     return facts_newest(j->facts, ROW_REMARK, remark, KIND(INSPECTION_RECORDED));
@@ -47,7 +36,8 @@ static bool check_remark(struct validation *j, size_t i)
 {
     const Zhurnal__V1__InspectionRecorded *inspection = j->event->inspection_recorded;
     const Zhurnal__V1__Remark *remark = inspection->remarks[i];
-    if (remark->remark == 0 || remark->text_part == 0 || !is_inspected(inspection, remark->page)) {
+    if (remark->remark == 0 || remark->text_part == 0 ||
+        !numbers_have(inspection->pages, inspection->n_pages, remark->page)) {
         return validator_refuse(j, RULE_VALUE_MISSING);
     }
     if (remark->due_day < j->event->day) {
@@ -418,12 +408,6 @@ static void derive_deadline_extended(struct derivation *d)
     derive_add(d);
 }
 
-static void rows_of_extension(struct fact_rows *rows, const struct fact *fact)
-{
-    (void)fact;
-    fact_rows_add_one(rows, ROW_SCHOOL);
-}
-
 static struct event_scope scope_of_extension(const struct fact *fact)
 {
     return (struct event_scope){.also_page = fact->extension.page};
@@ -448,7 +432,7 @@ const struct event_row event_deadline_extended = {
     .russian = "Продление срока",
     .rule = rule_deadline_extended,
     .derive = derive_deadline_extended,
-    .stored_in = rows_of_extension,
+    .stored_in = event_rows_of_school,
     .scope = scope_of_extension,
     .same_key = is_same_extension,
 };
@@ -551,12 +535,6 @@ static void derive_year_closed(struct derivation *d)
     derive_add(d);
 }
 
-static void rows_of_closing(struct fact_rows *rows, const struct fact *fact)
-{
-    (void)fact;
-    fact_rows_add_one(rows, ROW_YEARS);
-}
-
 const struct event_row event_year_closed = {
     .kind = KIND(YEAR_CLOSED),
     .level = 2,
@@ -572,6 +550,6 @@ const struct event_row event_year_closed = {
     .russian = "Закрытие года",
     .rule = rule_year_closed,
     .derive = derive_year_closed,
-    .stored_in = rows_of_closing,
+    .stored_in = event_rows_of_years,
     .scope = event_scope_of_school,
 };

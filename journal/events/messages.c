@@ -13,8 +13,6 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Short names for the generated role constants. */
-
 enum { RECIPIENTS_MAX = 1000, QUESTION_DAYS_MAX = 366 };
 enum { REMINDER_PAUSE_MS = 24 * 60 * 60 * 1000 }; /* A reminder may cost an SMS for each family. */
 

@@ -6,8 +6,6 @@
 #include "journal/rules/validator.h"
 #include "proto/short_names.h"
 
-/* Short names for the generated role constants. */
-
 static bool check_end(struct validation *j, uint32_t last_day)
 {
     return last_day != 0 || validator_refuse(j, RULE_DAY_MISSING);

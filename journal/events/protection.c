@@ -35,12 +35,6 @@ static void derive_protection_set(struct derivation *d)
     derive_add(d);
 }
 
-static void rows_of_protection(struct fact_rows *rows, const struct fact *fact)
-{
-    (void)fact;
-    fact_rows_add_one(rows, ROW_SCHOOL);
-}
-
 const struct event_row event_protection_set = {
     .kind = KIND(PROTECTION_SET),
     .level = LEVEL_OF_SECOND_YEAR,
@@ -56,7 +50,7 @@ const struct event_row event_protection_set = {
     .russian = "Защита входа",
     .rule = rule_protection_set,
     .derive = derive_protection_set,
-    .stored_in = rows_of_protection,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };
 

@@ -112,12 +112,6 @@ static void derive_utc_offset_set(struct derivation *d)
     derive_add(d);
 }
 
-static void rows_of_school(struct fact_rows *rows, const struct fact *fact)
-{
-    (void)fact;
-    fact_rows_add_one(rows, ROW_SCHOOL);
-}
-
 const struct event_row event_utc_offset_set = {
     .kind = KIND(UTC_OFFSET_SET),
     .level = 1,
@@ -132,7 +126,7 @@ const struct event_row event_utc_offset_set = {
     .russian = "Часовой пояс",
     .rule = rule_utc_offset_set,
     .derive = derive_utc_offset_set,
-    .stored_in = rows_of_school,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };
 
@@ -169,7 +163,7 @@ const struct event_row event_school_renamed = {
     .russian = "Переименование школы",
     .rule = rule_school_renamed,
     .derive = derive_add,
-    .stored_in = rows_of_school,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };
 
@@ -224,7 +218,7 @@ const struct event_row event_policy_adopted = {
     .russian = "Локальный акт",
     .rule = rule_policy_adopted,
     .derive = derive_policy_adopted,
-    .stored_in = rows_of_school,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
     .same_key = event_key_is_row,
     .may_void = may_void_policy,
@@ -256,7 +250,7 @@ const struct event_row event_journal_started = {
     .russian = "Начало ведения журнала",
     .rule = rule_journal_started,
     .derive = derive_add,
-    .stored_in = rows_of_school,
+    .stored_in = event_rows_of_school,
     .scope = event_scope_of_school,
 };
 
@@ -301,12 +295,6 @@ static void derive_school_year_opened(struct derivation *d)
     derive_add(d);
 }
 
-static void rows_of_years(struct fact_rows *rows, const struct fact *fact)
-{
-    (void)fact;
-    fact_rows_add_one(rows, ROW_YEARS);
-}
-
 static bool is_same_year(const struct fact *a, const struct fact *b)
 {
     return a->year.year == b->year.year;
@@ -342,7 +330,7 @@ const struct event_row event_school_year_opened = {
     .russian = "Учебный год",
     .rule = rule_school_year_opened,
     .derive = derive_school_year_opened,
-    .stored_in = rows_of_years,
+    .stored_in = event_rows_of_years,
     .scope = event_scope_of_school,
     .same_key = is_same_year,
     .is_referred_to = is_year_referred_to,
@@ -471,7 +459,7 @@ const struct event_row event_period_defined = {
     .russian = "Учебный период",
     .rule = rule_period_defined,
     .derive = derive_period_defined,
-    .stored_in = rows_of_years,
+    .stored_in = event_rows_of_years,
     .scope = event_scope_of_school,
     .same_key = is_same_period,
 };

@@ -6,8 +6,6 @@
 #include "journal/rules/deadlines.h"
 #include "proto/short_names.h"
 
-/* Short names for the generated role constants. */
-
 bool conversations_of(struct facts *facts, const struct fact *fact, struct conversation *found)
 {
     const bool is_to_guardian = fact->message.role == ROLE(GUARDIAN);

@@ -6,8 +6,6 @@
 #include "journal/facts/people.h"
 #include "proto/short_names.h"
 
-/* Short names for the generated role constants. */
-
 bool messages_is_of_staff(uint32_t role)
 {
     return role != ROLE(GUARDIAN) && role != ROLE(PUPIL);

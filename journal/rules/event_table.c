@@ -80,6 +80,18 @@ const char *event_table_name(uint32_t kind)
 
 /* ---- functions that many rows name ---- */
 
+void event_rows_of_school(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_SCHOOL);
+}
+
+void event_rows_of_years(struct fact_rows *rows, const struct fact *fact)
+{
+    (void)fact;
+    fact_rows_add_one(rows, ROW_YEARS);
+}
+
 struct event_scope event_scope_of_school(const struct fact *fact)
 {
     (void)fact;

@@ -204,6 +204,9 @@ struct event_row {
     bool (*ends)(const struct fact *fact, const struct fact *begun);
 };
 
+/* Two `stored_in` functions, for facts that are only in ROW_SCHOOL, or only in ROW_YEARS. */
+void event_rows_of_school(struct fact_rows *rows, const struct fact *fact);
+void event_rows_of_years(struct fact_rows *rows, const struct fact *fact);
 /* A `scope` for what everybody in the school may read. */
 struct event_scope event_scope_of_school(const struct fact *fact);
 /* A `same_key` for an event whose key is only its day, its slot and its first row. */

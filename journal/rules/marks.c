@@ -5,9 +5,6 @@
 #include "proto/short_names.h"
 #include "proto/words/scales.h"
 
-/* Short names for the generated enum values. */
-#define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
-
 uint8_t marks_grade_of(struct validation *j, uint64_t pupil, uint32_t day)
 {
     const struct fact *enrolled = people_enrolment(j->facts, pupil, day);
@@ -21,15 +18,15 @@ static bool is_on_scale(
     const Zhurnal__V1__Mark *mark, const struct scale *scale, enum marks_use use)
 {
     switch ((int)mark->mark_kind) {
-    case MARK(NUMBER):
+    case MARK_KIND(NUMBER):
         return scale != NULL && scales_has_number(scale, mark->number);
-    case MARK(PASSED):
-    case MARK(FAILED):
+    case MARK_KIND(PASSED):
+    case MARK_KIND(FAILED):
         return scale != NULL && scale->has_pass;
-    case MARK(DEBT):
+    case MARK_KIND(DEBT):
         return use == MARKS_OF_LESSON;
-    case MARK(NOT_ASSESSED):
-    case MARK(EXEMPT):
+    case MARK_KIND(NOT_ASSESSED):
+    case MARK_KIND(EXEMPT):
         return use == MARKS_FINAL;
     default:
         return false; /* A kind of mark from a later level. */
@@ -62,6 +59,6 @@ bool marks_period_has_debts(const struct fact *period)
 bool marks_is_failing(const struct fact *final)
 {
     const uint8_t kind = final->final.mark_kind;
-    return kind == MARK(FAILED) || kind == MARK(NOT_ASSESSED) ||
-        (kind == MARK(NUMBER) && final->final.number <= scales[SCALES_ROW_FIVE].lowest);
+    return kind == MARK_KIND(FAILED) || kind == MARK_KIND(NOT_ASSESSED) ||
+        (kind == MARK_KIND(NUMBER) && final->final.number <= scales[SCALES_ROW_FIVE].lowest);
 }

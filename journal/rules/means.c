@@ -9,8 +9,6 @@
 
 #include <stdlib.h>
 
-/* Short names for the generated enum values. */
-
 enum { BUCKETS = 1 << 12, HASH_SHIFT = 64 - 12 };
 
 /* The mean that is being computed, and its sum so far. */

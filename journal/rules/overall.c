@@ -6,9 +6,6 @@
 #include "journal/rules/marks.h"
 #include "proto/short_names.h"
 
-/* Short names for the generated enum values. */
-#define MARK(name) ZHURNAL__V1__MARK_KIND__MARK_KIND_##name
-
 /* The first grades of the two stages that end with a certificate. */
 enum { BASIC_BEGINS = 5, SECONDARY_BEGINS = 10, HUNDREDTHS = 100 };
 
@@ -335,13 +332,13 @@ bool overall_awaits(const struct overall_term *term)
 {
     const struct fact final = {
         .final = {.mark_kind = term->mark.kind, .number = term->mark.number}};
-    return term->mark.kind == 0 || term->mark.kind == MARK(NOT_ASSESSED) ||
+    return term->mark.kind == 0 || term->mark.kind == MARK_KIND(NOT_ASSESSED) ||
         (term->period_kind >= PERIOD(YEAR) && marks_is_failing(&final));
 }
 
 void overall_propose(const struct overall_pupil *p, uint64_t carrier, struct overall *overall)
 {
-    struct overall_mark proposal = {.kind = MARK(EXEMPT)};
+    struct overall_mark proposal = {.kind = MARK_KIND(EXEMPT)};
     uint32_t sum = 0;
     uint32_t count = 0;
     *overall = (struct overall){0};
@@ -359,12 +356,13 @@ void overall_propose(const struct overall_pupil *p, uint64_t carrier, struct ove
         if (overall_awaits(&overall->terms[i])) {
             return;
         }
-        proposal.kind = mark.kind == MARK(PASSED) ? mark.kind : proposal.kind;
-        sum += mark.kind == MARK(NUMBER) ? mark.number : 0;
-        count += mark.kind == MARK(NUMBER);
+        proposal.kind = mark.kind == MARK_KIND(PASSED) ? mark.kind : proposal.kind;
+        sum += mark.kind == MARK_KIND(NUMBER) ? mark.number : 0;
+        count += mark.kind == MARK_KIND(NUMBER);
     }
     if (count > 0) { /* The mean is rounded only once, and a half is rounded up. */
-        proposal = (struct overall_mark){MARK(NUMBER), (uint8_t)((2 * sum + count) / (2 * count))};
+        proposal =
+            (struct overall_mark){MARK_KIND(NUMBER), (uint8_t)((2 * sum + count) / (2 * count))};
         overall->mean = HUNDREDTHS * sum / count;
     }
     overall->proposal = proposal;

@@ -5,8 +5,6 @@
 #include "journal/rules/records.h"
 #include "proto/short_names.h"
 
-/* Short names for the generated role constants. */
-
 /* ---- roles ---- */
 
 /* Whether the person has or had an assignment of this kind. Its page is checked for each event. */
