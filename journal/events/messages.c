@@ -142,7 +142,7 @@ static bool has_left_work(struct validation *j)
     return j->level >= LEVEL_OF_SECOND_YEAR && !people_is_at_work(j->facts, actor(j), j->today);
 }
 
-static bool stands_with(struct validation *j, uint64_t of)
+static bool is_stored_for(struct validation *j, uint64_t of)
 {
     const struct fact_row row = {
         .school = j->facts->school, .kind = ROW_MESSAGES, .a = of, .b = fact_month(j->named->day)};
@@ -157,14 +157,14 @@ static bool stands_with(struct validation *j, uint64_t of)
  * answers are all that he can write, and front ends rely on that. */
 static bool has_received_himself(struct validation *j, uint32_t day)
 {
-    return stands_with(j, actor(j)) || stands_with(j, class_on(j, actor(j), day));
+    return is_stored_for(j, actor(j)) || is_stored_for(j, class_on(j, actor(j), day));
 }
 
 static bool has_received_for_child(struct validation *j, uint32_t day)
 {
     FOR_EACH_FACT_WITH_HISTORY (fact, facts_with_history(j->facts, ROW_PERSON, actor(j), 0)) {
         uint64_t pupil = own_child(j, fact);
-        if (pupil != 0 && (stands_with(j, pupil) || stands_with(j, class_on(j, pupil, day)))) {
+        if (pupil != 0 && (is_stored_for(j, pupil) || is_stored_for(j, class_on(j, pupil, day)))) {
             return true;
         }
     }
@@ -298,8 +298,8 @@ static bool check_answered(struct validation *j)
     if (is_of_guardian && conversations_is_closed(j->facts, &c, j->today)) {
         return validator_refuse(j, RULE_CONVERSATION_CLOSED);
     }
-    if (about == 0 || c.about != 0 || stands_with(j, about) ||
-        stands_with(j, class_on(j, about, j->named->day))) {
+    if (about == 0 || c.about != 0 || is_stored_for(j, about) ||
+        is_stored_for(j, class_on(j, about, j->named->day))) {
         return true;
     }
     c.about = about;

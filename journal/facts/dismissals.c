@@ -69,7 +69,7 @@ bool dismissals_is_gone(struct facts *facts, uint64_t person, uint32_t day)
 }
 
 /* A correction keeps the position of what it corrects, so this compares positions, not indexes. */
-static bool stands_before(
+static bool is_stored_before(
     struct facts *facts, const struct fact *assignment, const struct fact *dismissal)
 {
     const struct fact_list list =
@@ -85,7 +85,7 @@ uint32_t dismissals_cut(struct facts *facts, const struct fact *assignment, uint
     for (const struct fact *at = dismissals_next(facts, of.person, NULL);
          at != NULL && !of.is_of_founder; at = dismissals_next(facts, of.person, at)) {
         if ((to_day == 0 || at->dismissal.last_day < to_day) &&
-            (!is_back(at, of.from_day) || stands_before(facts, assignment, at))) {
+            (!is_back(at, of.from_day) || is_stored_before(facts, assignment, at))) {
             to_day = at->dismissal.last_day;
         }
     }

@@ -94,7 +94,7 @@ bool questions_is_news(const struct question *q, const struct fact *answer)
 }
 
 /* Whether no later answer has replaced or ended answer number i. */
-static bool stands(const struct question *q, size_t i)
+static bool is_in_force(const struct question *q, size_t i)
 {
     for (size_t later = i + 1; later < q->answers.count; later++) {
         if (q->answers.at[later].message.of == q->answers.at[i].message.of ||
@@ -108,7 +108,8 @@ static bool stands(const struct question *q, size_t i)
 uint32_t questions_choice_of(const struct question *q, uint64_t pupil)
 {
     const struct fact *last = questions_last_answer(q, pupil, q->answers.count);
-    return last != NULL && stands(q, (size_t)(last - q->answers.at)) && questions_asks(q, pupil)
+    return last != NULL && is_in_force(q, (size_t)(last - q->answers.at)) &&
+            questions_asks(q, pupil)
         ? last->message.choice
         : 0;
 }
@@ -118,7 +119,7 @@ uint32_t questions_places_left(const struct question *q, uint32_t choice)
     uint32_t left = q->places[choice - 1];
     for (size_t i = 0; i < q->answers.count && left > 0; i++) {
         const struct fact *answer = &q->answers.at[i];
-        left -= answer->message.choice == choice && stands(q, i) &&
+        left -= answer->message.choice == choice && is_in_force(q, i) &&
             questions_asks(q, answer->message.of);
     }
     return left;
@@ -145,7 +146,7 @@ uint16_t questions_answer_to_end(const struct question *q, uint64_t pupil, uint3
     size_t gone = 0;
     for (size_t i = 0; places != 0 && i < q->answers.count; i++) {
         const struct fact *answer = &q->answers.at[i];
-        if (answer->message.choice == choice && answer->message.of != pupil && stands(q, i)) {
+        if (answer->message.choice == choice && answer->message.of != pupil && is_in_force(q, i)) {
             others++;
             gone = questions_asks(q, answer->message.of) ? gone : i + 1;
         }

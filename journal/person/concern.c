@@ -264,12 +264,12 @@ static bool is_not_about_sibling(const struct question *q, const struct said *fi
             : sent->n_staff == 1            ? sent->staff[0]
                                             : 0);
     uint32_t day = first->event->day;
-    bool is_sure = siblings->count == 0 ||
+    bool is_certain = siblings->count == 0 ||
         (teacher != 0 && is_his_teacher(facts, teacher, q->whom->person.at[0], day));
-    for (size_t i = 0; is_sure && i < siblings->count; i++) {
-        is_sure = !is_his_teacher(facts, teacher, siblings->at[i], day);
+    for (size_t i = 0; is_certain && i < siblings->count; i++) {
+        is_certain = !is_his_teacher(facts, teacher, siblings->at[i], day);
     }
-    return is_sure;
+    return is_certain;
 }
 
 static bool reaches_pupil(const struct question *q, const Zhurnal__V1__Event *event)

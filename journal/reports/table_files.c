@@ -258,7 +258,7 @@ static int64_t last_use_ms(DIR *directory, const char *name, int64_t now_ms)
     return is_known ? about.st_mtim.tv_sec * MS_IN_S : 0;
 }
 
-static struct survey look_at(DIR *directory, int64_t now_ms)
+static struct survey survey_files(DIR *directory, int64_t now_ms)
 {
     struct survey survey = {.used_ms = now_ms - TABLE_FILES_IDLE_MS};
     rewinddir(directory);
@@ -295,7 +295,7 @@ void table_files_evict(const char *directory, uint64_t budget, int64_t now_ms)
     /* The loop ends when nothing more was freed. The next report tries again. */
     for (uint64_t before = UINT64_MAX;;) {
         struct table_file file;
-        const struct survey survey = look_at(files, now_ms);
+        const struct survey survey = survey_files(files, now_ms);
         if (survey.school == 0 || survey.bytes >= before || fits(files, survey.bytes, budget) ||
             !open_lock(&file, directory, survey.school)) {
             break;
@@ -313,7 +313,7 @@ bool table_files_have_room(const char *directory, uint64_t budget)
     if (files == NULL) {
         return false;
     }
-    const uint64_t bytes = look_at(files, 0).bytes;
+    const uint64_t bytes = survey_files(files, 0).bytes;
     const bool has_room = fits(files, bytes + bytes / 4, budget);
     (void)closedir(files);
     return has_room;

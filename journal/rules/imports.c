@@ -11,7 +11,7 @@ uint32_t imports_kept_from(struct facts *facts)
 
 /* What the heads record for the former journal's days counts as an import, although they may now
  * record such an event anyway. The reason is that undoing an import voids only imported events. */
-static bool stays_copy(struct validation *j, const struct event_row *row, uint32_t role)
+static bool still_is_import(struct validation *j, const struct event_row *row, uint32_t role)
 {
     return (row->flags & EVENT_WAS_NOT_OF_HEADS) != 0 && (role & BY_HEADS) != 0 &&
         j->event->kind_case == row->kind && j->event->replaces == NULL &&
@@ -24,7 +24,7 @@ bool imports_are_open(struct validation *j, const struct event_row *row)
     const Zhurnal__V1__Actor *actor = j->entry->draft->actor;
     uint32_t role = actor != NULL ? 1U << actor->role : 0;
     return (role & BY_OFFICE) != 0 &&
-        ((role & event_table_by(row, j->level)) == 0 || stays_copy(j, row, role)) &&
+        ((role & event_table_by(row, j->level)) == 0 || still_is_import(j, row, role)) &&
         (row->flags & EVENT_IS_IMPORTED) != 0 && imports_kept_from(j->facts) != 0;
 }
 

@@ -106,7 +106,7 @@ bool lessons_open(struct validation *j, uint64_t lesson, struct lesson_place *pl
 }
 
 /* Marks and comments are corrected for the same pupil. No fact has the pupils of homework. */
-static bool stood_there(struct validation *j, uint64_t pupil)
+static bool was_in_replaced(struct validation *j, uint64_t pupil)
 {
     if (j->replaced == NULL || j->replaced->kind != KIND(ATTENDANCE_TAKEN)) {
         return j->replaced != NULL && j->replaced->kind != KIND(HOMEWORK_SET);
@@ -126,7 +126,7 @@ bool lessons_check_pupil(struct validation *j, uint64_t pupil, struct lesson_pla
 {
     const struct fact *enrolled = people_on_page(j->facts, place->page, pupil, place->day);
     if (enrolled == NULL) {
-        return (j->level >= LEVEL_OF_LEAVERS && stood_there(j, pupil)) ||
+        return (j->level >= LEVEL_OF_LEAVERS && was_in_replaced(j, pupil)) ||
             validator_refuse_about(j, RULE_PUPIL_NOT_ON_PAGE, pupil);
     }
     place->possible_since_ms =
