@@ -18,7 +18,6 @@ struct derive_target {
     const struct fact *fact; /* The target's first fact, or NULL. Borrowed until derive_add(). */
 };
 
-/* Called for each fact. */
 typedef void (*derive_cb)(void *arg, const struct fact *fact);
 
 /* The state of one event while its facts are derived. */

@@ -95,7 +95,6 @@ static inline uint64_t row_get_number(struct row_reader *reader)
     return value;
 }
 
-/* Copies the next size bytes. */
 static inline void row_get_bytes(struct row_reader *reader, void *out, size_t size)
 {
     if (reader->rest.size < size) {

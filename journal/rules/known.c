@@ -5,7 +5,6 @@
 #include "journal/rules/locks.h"
 #include "proto/short_names.h"
 
-/* The newest fact of this kind in the row of this id. */
 static const struct fact *find(struct validation *j, enum fact_row_kind row, uint64_t id,
     uint16_t fact_kind, enum rule missing)
 {

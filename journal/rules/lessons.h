@@ -25,7 +25,6 @@ struct lessons_found {
     struct event_verdict limit;
 };
 
-/* Whether the school year has this day. */
 bool lessons_is_in_year(struct validation *j, uint64_t year, uint32_t day);
 /* The page must exist, accept an entry for this day, and be the writer's. */
 bool lessons_open_page(
