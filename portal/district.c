@@ -24,7 +24,7 @@ struct visited {
     enum nodes_reach reach;
     char why[NODES_WHY_SIZE];
     uint64_t node;                /* 0: it has never answered. */
-    struct buffer refuses;        /* Texts, each with its NUL. */
+    struct buffer refuses;        /* Refused callers, each with its NUL. */
     struct buffer sent_by_others; /* The schools of has_other_sender, each a uint64_t. */
     bool needs_attention;
     struct alert_heard alerts;
@@ -32,8 +32,8 @@ struct visited {
     struct settings_exchange exchange;
     Zhurnal__V1__PortalReport report;
     struct mailbox_report mailbox;
-    uint64_t mailbox_number; /* Of the last such report that it has answered. 0: none. */
-    struct error err;        /* Of the exchange's last answer. */
+    uint64_t mailbox_number; /* The last mailbox report that the node answered. 0: none. */
+    struct error err;        /* The error of the exchange's last answer. */
 };
 
 /* The newest membership that a node has named. */
@@ -58,7 +58,7 @@ struct district {
     struct visited visited[CONTACTS_NODES_MAX];
     struct membership members;
     struct node_addresses further; /* Members that no address of the configuration leads to. */
-    char path[CONFIG_TEXT_SIZE + sizeof ".members"]; /* Of their file. Empty: there is none. */
+    char path[CONFIG_TEXT_SIZE + sizeof ".members"]; /* The file of `further`, or "". */
     struct district_said said;
 };
 
@@ -196,7 +196,7 @@ static void sum_up(struct district *district)
     list_addresses(district);
 }
 
-/* A node that refuses each exchange must not hold up the e-mails. */
+/* A node whose exchanges fail is not waited for, because it must not delay the e-mails. */
 static void confirm_mailbox(const struct district *district)
 {
     uint64_t lowest = UINT64_MAX;

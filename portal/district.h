@@ -36,7 +36,7 @@ struct district *district_create(const struct portal_config *config, struct trus
 /* Begins to connect and to ask. Call district_renew() before. */
 int district_start(struct district *district, uv_loop_t *loop, const struct district_events *events,
     struct error *err);
-/* Run the loop until it is empty, then free it. Both take NULL. */
+/* After district_close(), run the loop until it is empty, then free. Both functions accept NULL. */
 void district_close(struct district *district);
 void district_free(struct district *district);
 
@@ -49,9 +49,9 @@ void district_hurry(struct district *district);
 const struct district_said *district_said(const struct district *district);
 /* Whether a node has just heard from another portal that can send this school's notifications. */
 bool district_has_other_sender(const struct district *district, uint64_t school);
-/* As nodes_reach(), by the last answers to Status. Never NODES_OLD. */
+/* Like nodes_reach(), but based on the last answers to Status. Never returns NODES_OLD. */
 enum nodes_reach district_reach(const struct district *district, char why[NODES_WHY_SIZE]);
-/* For calls that name no school. */
+/* Returns the connections for calls that name no school. */
 struct nodes *district_nodes(const struct district *district);
 
 #endif

@@ -128,7 +128,7 @@ enum portal_fault health_poll(
     if (health->is_registered == HEALTH_NO || health->has_key == HEALTH_NO) {
         return health->is_registered == HEALTH_NO ? FAULT_UNKNOWN_SCHOOL : FAULT_WRONG_KEY;
     }
-    if (of_cluster == FAULT_STARTING) { /* Also while the connections are made anew. */
+    if (of_cluster == FAULT_STARTING) { /* This is also the state during a reconnection. */
         return health->fault;
     }
     bool is_known = health->is_registered == HEALTH_YES && health->has_key == HEALTH_YES;

@@ -1,5 +1,5 @@
-/* Whether people can use a school, and why not. /health, the metrics, the log and the report for
- * `zhurnalctl check` all say what is found here. Threads: the loop's. */
+/* Finds out whether people can use a school, and if not, why. /health, the metrics, the log and the
+ * report for `zhurnalctl check` all show this result. Threads: the loop's. */
 #ifndef PORTAL_HEALTH_H
 #define PORTAL_HEALTH_H
 
@@ -37,7 +37,7 @@ enum portal_fault health_poll(
     struct school_health *health, struct portal *portal, char why[NODES_WHY_SIZE]);
 
 /* A portal opens hundreds of connections at its start, and some may time out behind the others. So
- * for this long after it, a node that has not answered yet is no fault. */
+ * for this time after the start, a node that has not answered yet is no fault. */
 enum { HEALTH_START_MS = 15000 };
 enum portal_fault health_after_start(
     enum portal_fault before, enum portal_fault found, uint64_t running_ms);

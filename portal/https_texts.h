@@ -8,7 +8,7 @@ struct https_texts {
     char *certificate, *key;
 };
 
-/* Both stay NULL if the configuration has no [https]. Release them in every case. */
+/* Both texts stay NULL if the configuration has no [https]. Release them also after a failure. */
 int https_texts_read(
     const struct portal_config *config, struct https_texts *texts, struct error *err);
 void https_texts_release(struct https_texts *texts);

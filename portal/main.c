@@ -108,7 +108,7 @@ static bool issue_card(struct issue *issue, uint64_t head, struct card_entry *en
     return issue->err.status == STATUS_OK;
 }
 
-/* Nobody sees the code of a bound login. */
+/* Records a one-time code for the login. The code of a bound login is shown to nobody. */
 static int set_code(const struct invocation *asked, const char *login)
 {
     static struct site site;
@@ -281,8 +281,8 @@ static const struct portal_command *find(const char *name)
     return NULL;
 }
 
-/* A login or the address of an app may begin with a dash. In `COMMAND --config FILE OPERAND…` it
- * is no option, so this returns how many of the last arguments are not searched for options. */
+/* A login or the address of an app may begin with a dash, and is then no option. For `COMMAND
+ * --config FILE OPERAND…`, returns how many last arguments are not searched for options. */
 static int literal_operands(int argc, char **argv)
 {
     enum { BEFORE = 4 };

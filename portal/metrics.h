@@ -5,7 +5,7 @@
 
 #include "portal/http/http.h"
 
-/* handle and admit_large of struct http_options. */
+/* These two functions are the callbacks handle and admit_large of struct http_options. */
 void portal_metrics_take(void *arg, struct http_request *request);
 unsigned portal_metrics_refuse_large(void *arg, struct http_request *request);
 

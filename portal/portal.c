@@ -32,8 +32,8 @@ int portal_read_keys(
 
 /* ---- the school's copy of the configuration ---- */
 
-/* What the thread of notifications reads. In a portal of all schools, each has a part of the spool
- * and of the address. */
+/* Copies the settings that the thread of notifications reads. In a portal of all schools, each
+ * school gets its own part of the spool and of the address. */
 static void copy_for_notifications(
     struct portal_config *to, const struct portal_config *from, uint64_t school)
 {

@@ -10,11 +10,11 @@
  * Call portal_close() and portal_free() also after a failure. */
 int portal_open(struct portal *portal, const struct portal_config *config, uint64_t school,
     const struct node_addresses *addresses, struct error *err);
-/* Begins what only a portal that serves browsers does: it records ended sessions, checks the
- * journal, and sends notifications. */
+/* Starts the work that is needed only when browsers are served: recording ended sessions, witness
+ * checks of the journal, and sending notifications. */
 int portal_start(struct portal *portal, struct error *err);
-/* Cancels its calls, so each open request gets an answer. Run the loop until it is empty, then call
- * portal_free(), which leaves the struct itself to the caller. */
+/* Cancels the school's calls, so each open request gets an answer. Run the loop until it is empty,
+ * then call portal_free(), which does not free the struct itself. */
 void portal_close(struct portal *portal);
 void portal_free(struct portal *portal);
 

@@ -13,7 +13,7 @@
 
 enum {
     EVERY_MS = 30000,
-    AGAIN_MS = 5000,  /* After a failure that does not count yet. */
+    AGAIN_MS = 5000,  /* The pause after a failure that does not count yet. */
     FAILURES_MIN = 3, /* Failures in a row. So a restart of a portal or proxy raises no alarm. */
     FILE_MAX = 16 << 10,
 };
@@ -31,7 +31,7 @@ struct target {
     uint64_t probed_epoch, browser_epoch; /* As in PortalProbe. */
     unsigned failures;
     char ip[PROBE_IP_SIZE], failure[PROBE_FAILURE_SIZE];
-    int64_t begins_ms, ends_ms; /* Of its certificate, while it works. */
+    int64_t begins_ms, ends_ms; /* The validity of its certificate, while the target works. */
 };
 
 struct targets {
@@ -77,7 +77,7 @@ static bool is_own(const struct probe *probe, const struct target *target)
 
 /* ---- the report, which is also the form of the file ---- */
 
-/* A node would refuse the whole report for a text that is no UTF-8. */
+/* An address that is not UTF-8 is left out, because a node would refuse the whole report. */
 void probe_report(struct probe *probe, Zhurnal__V1__PortalReport *report)
 {
     struct targets *targets = &probe->targets;
@@ -181,7 +181,7 @@ static void load(struct probe *probe)
 
 /* ---- proofs ---- */
 
-/* A restore begins an epoch, and the name may then lead to machines that are gone. */
+/* A proof is valid for one epoch: after a restore, the name may lead to machines that are gone. */
 static void prove(struct probe *probe, uint64_t *proven_epoch, uint64_t epoch)
 {
     if (epoch != 0 && *proven_epoch != epoch) {

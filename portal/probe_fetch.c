@@ -64,8 +64,8 @@ bool probe_is_example(const char *host)
     return false;
 }
 
-/* The DNS cannot list its names, so this reads only the machine's own file. No other thread of the
- * portal walks through that list. */
+/* Reads only the machine's own hosts file, because the DNS cannot list its names. No other thread
+ * of the portal iterates over that file. */
 static bool is_in_hosts_file(const char *host)
 {
     enum { ROOM = 8192 };

@@ -22,7 +22,7 @@ enum {
     PROBE_PROOF_SIZE = IDENTITY_NAME_SIZE + CONFIG_NAME_SIZE + 72,
 };
 
-/* Who answers. */
+/* The portal that answers a probe. */
 struct probe_witness {
     char name[IDENTITY_NAME_SIZE];
     char sub_name[CONFIG_NAME_SIZE];
@@ -48,7 +48,7 @@ struct probe_round {
 /* Makes all attempts at once, and takes at most ten seconds. */
 void probe_fetch(struct probe_round *round);
 
-/* The header of the answer. Returns proof. */
+/* Writes the value of the answer's header PROBE_HEADER, and returns `proof`. */
 const char *probe_prove(const uint8_t key[KEYS_KEY_SIZE], const char *challenge,
     const struct probe_witness *witness, char proof[PROBE_PROOF_SIZE]);
 /* `proof` may be any text. *witness is valid only if the result is true. */

@@ -16,7 +16,7 @@ enum {
 const uint32_t request_times_limits_ms[REQUEST_TIMES_BUCKETS - 1] = {
     50, 100, 250, 500, 1000, SLOW_SCREENS_MS, 4000, 8000};
 
-/* A stranger can cause an error whenever he likes, so his errors prove nothing. */
+/* Only errors of signed-in people count, because a stranger can cause errors at will. */
 static bool has_failed(const struct answered_request *request)
 {
     return request->is_signed_in &&
@@ -55,7 +55,7 @@ static void add_request(struct request_sums *sums, const struct answered_request
 void request_times_note(
     struct request_times *times, const struct answered_request *request, uint64_t now_ms)
 {
-    /* A person who is over a limit of her own says nothing about the screens of others. */
+    /* Ignore a refusal by the person's own limit: it says nothing about the screens of others. */
     if (request->status == HTTP_TOO_MANY && !request->is_overload) {
         return;
     }

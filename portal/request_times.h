@@ -10,7 +10,7 @@
 enum {
     REQUEST_TIMES_MINUTES = 10,
     REQUEST_TIMES_BUCKETS = 9,
-    /* Bad answers that are closer together belong to one moment, such as an election. */
+    /* Slow or failed answers that are closer together count as one incident, like an election. */
     REQUEST_TIMES_MOMENT_MS = 4000,
 };
 
@@ -40,14 +40,14 @@ struct request_times {
 
 struct answered_request {
     uint64_t took_ms;
-    unsigned status; /* Of HTTP. */
+    unsigned status; /* The HTTP status. */
     bool is_signed_in;
     bool is_overload; /* It is refused because of the load from other people. */
 };
 
 void request_times_note(
     struct request_times *times, const struct answered_request *request, uint64_t now_ms);
-/* The last minutes no longer count. The totals stay. */
+/* Forgets the requests of the last minutes, but keeps the totals. */
 void request_times_forget(struct request_times *times);
 /* Returns out, or NULL if no request came in the last minutes. */
 Zhurnal__V1__PortalRequests *request_times_report(

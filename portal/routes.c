@@ -55,12 +55,12 @@ static const struct route {
     const char *path;   /* A final slash matches all paths with this prefix. */
     const char *method; /* NULL: any. */
     void (*take)(struct portal *portal, struct http_request *request);
-    /* The Content-Type that a POST must have. A page of another site can send a form, but no other
-     * type without being allowed to. NULL: JSON. "": any, so the function checks the site. */
+    /* The Content-Type that a POST must have. Another site's page can send a form, but needs our
+     * consent for other types. NULL: JSON. "": any type, so the function must check the site. */
     const char *type;
     enum route_users users;
-    /* ADMIT_READ takes its turn with the other reads (admit.h). So does any request in the
-     * background, unless it is always finished. */
+    /* A request of ADMIT_READ waits in the queue of reads (admit.h). So does any background
+     * request, unless its route has is_always_finished. */
     enum admit_work work;
     bool is_always_finished;
     /* A person waits for the request, and it is normally quick. So its time shows the portal's
@@ -221,8 +221,8 @@ void routes_take(struct portal *portal, struct http_request *request)
     }
 }
 
-/* Strangers send a name and a password, and nothing large. The session is checked later, when
- * the whole request is here. */
+/* Only a session may send a large body: strangers send just a login and a password. The session is
+ * checked later, when the whole request has arrived. */
 unsigned routes_admit_large(struct portal *portal, struct http_request *request)
 {
     enum grpc_code why = GRPC_UNAUTHENTICATED;

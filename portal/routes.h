@@ -6,9 +6,9 @@
 
 /* request->path is the part after the school's prefix. */
 void routes_take(struct portal *portal, struct http_request *request);
-/* As admit_large of struct http_options. */
+/* Like the callback admit_large of struct http_options. */
 unsigned routes_admit_large(struct portal *portal, struct http_request *request);
-/* As refuse of struct http_options. */
+/* Like the callback refuse of struct http_options. */
 void routes_refuse_body(struct http_request *request, unsigned status);
 
 #endif

@@ -62,7 +62,7 @@ static int open_school(
     return status;
 }
 
-/* Unless memory is short, the school is in the list afterwards, also if it could not be opened. */
+/* Adds the school to the list, even if it cannot be opened, unless there is no memory. */
 static int add_school(struct site *site, uint64_t id, struct error *err)
 {
     struct site_school *school = calloc(1, sizeof *school);
@@ -517,7 +517,7 @@ int site_open(struct site *site, const struct portal_config *config, struct erro
     TAILQ_INIT(&site->shared.unsent);
     heavy_work_init(&site->shared.heavy, &site->loop, uv_available_parallelism());
     tls_library_init();
-    int status = keys_open(&keys, config->key, err); /* Also while there is no school. */
+    int status = keys_open(&keys, config->key, err); /* Check the key even without schools. */
     explicit_bzero(&keys, sizeof keys);
     if (status == STATUS_OK) {
         status = trust_open(&site->shared.trust, config, err);

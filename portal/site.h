@@ -41,11 +41,11 @@ struct site {
     uv_signal_t signals[SITE_SIGNALS];
     uv_timer_t timer;
     uint64_t started_ms, listed_ms, fault_since_ms;
-    /* What the schools' contacts were last made from. */
+    /* The inputs from which the schools' contacts were last made. */
     size_t signed_settings_version;
     struct node_addresses addresses;
     uint64_t renewed_ms;
-    /* What the mail of the configuration was last made from, and whether that has failed. */
+    /* The inputs from which the mail settings were last made, and whether that has failed. */
     const struct signed_setting *mail;
     uint64_t mail_epoch;
     bool is_mail_confirmed, is_mail_unusable;
@@ -59,7 +59,7 @@ struct site {
 int site_open(struct site *site, const struct portal_config *config, struct error *err);
 void site_close(struct site *site);
 
-/* For a command that needs one school, and serves no browser. *portal lives as long as the site. */
+/* Opens one school for a command that serves no browser. *portal lives as long as the site. */
 int site_open_school(struct site *site, uint64_t school, struct portal **portal, struct error *err);
 
 /* Serves browsers until SIGTERM or SIGINT. At SIGHUP it reads config_path again. */

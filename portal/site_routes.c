@@ -19,8 +19,8 @@
 
 /* ---- sub-names ---- */
 
-/* Who gets what at a sub-name. The app lives at the main name alone, because a browser keeps its
- * waiting entries by origin. It may call the sub-names (CORS), and no other page may. */
+/* The app is served only at the main name, because a browser stores its unsent entries by origin.
+ * The app may call the sub-names (CORS), and no other page may. */
 
 enum { HTTP_NO_CONTENT = 204, HTTP_SEE_OTHER = 303 };
 
@@ -49,8 +49,8 @@ static bool is_served_at_sub_name(const char *path)
         strcmp(path, "/print.js") == 0 || strcmp(path, "/health") == 0;
 }
 
-/* Answers a preflight, a request of another site, and one for the app. False: the request goes on
- * to its route. */
+/* At a sub-name, answers a preflight, a request of another site, and a request for the app. Returns
+ * false if the request continues to its route. */
 static bool cross_origin_take(const struct portal_config *config, struct http_request *request)
 {
     if (!is_at_sub_name(config, request)) {
@@ -146,7 +146,7 @@ void site_routes_sum_notifications(const struct site *site, Zhurnal__V1__PortalS
     }
 }
 
-/* These lines leave the status as it is: a proxy must go on sending people here. */
+/* Stuck channels do not change the HTTP status, because a proxy must keep sending people here. */
 static void write_stuck_channels(FILE *out, const struct site *site)
 {
     Zhurnal__V1__PortalSchool sum;

@@ -5,7 +5,7 @@
 
 #include "portal/site.h"
 
-/* handle, answered, add_headers and admit_large of struct http_options. */
+/* These four are the callbacks handle, answered, add_headers and admit_large of http_options. */
 void site_routes_take(void *arg, struct http_request *request);
 void site_routes_note_answer(void *arg, const struct http_request *request, unsigned status);
 void site_routes_add_headers(
@@ -14,7 +14,7 @@ unsigned site_routes_admit_large(void *arg, struct http_request *request);
 
 /* Whether /health answers 200. */
 bool site_routes_is_healthy(const struct site *site);
-/* The channels, those that are stuck, and the notifications that wait, of all schools together. */
+/* Sums the channels, the stuck channels and the waiting notifications of all schools. */
 void site_routes_sum_notifications(const struct site *site, Zhurnal__V1__PortalSchool *sum);
 void site_routes_take_health(const struct site *site, struct http_request *request);
 

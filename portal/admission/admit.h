@@ -27,8 +27,8 @@ enum admit_work {
     ADMIT_REPORT, /* A report frees its place when it begins: the node queues reports itself. */
 };
 
-/* Calls `then` when it is the request's turn, perhaps at once. Or it refuses the request. The
- * session need not be checked yet, and may end meanwhile. */
+/* Calls `then` when it is the request's turn, perhaps at once, or refuses the request. The session
+ * need not be checked yet, and may end while the request waits. */
 void admit_request(struct portal *portal, struct http_request *request,
     struct portal_session *session, enum admit_work work,
     void (*then)(struct portal *, struct http_request *));

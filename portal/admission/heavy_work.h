@@ -25,15 +25,15 @@ enum heavy_kind {
 };
 
 enum {
-    HEAVY_THREADS_MAX = 4, /* For each kind, on a machine of any size: a job takes much memory. */
+    HEAVY_THREADS_MAX = 4, /* The limit for each kind on any machine: a job takes much memory. */
     /* Threads of the pool for work that mostly waits: sending codes and alerts, witness checks, and
      * lookups of host names. */
     HEAVY_OTHER_THREADS = 6,
 };
 
 struct heavy_job {
-    void (*run)(void *arg);  /* On a thread of the pool. */
-    void (*done)(void *arg); /* On the loop. It may free the job, or add it again. */
+    void (*run)(void *arg);  /* Runs on a thread of the pool. */
+    void (*done)(void *arg); /* Runs on the loop. It may free the job, or add it again. */
     void *arg;
     struct bytes origin; /* Where the request comes from, for heavy_work_has_room(). Borrowed. */
     /* Private. */
@@ -64,7 +64,7 @@ bool heavy_work_has_room(
 /* Whether a further job would have to wait. */
 bool heavy_work_is_busy(const struct heavy_work *heavy, enum heavy_kind kind);
 
-/* The job is never cancelled. */
+/* Queues the job. A job is never cancelled. */
 void heavy_work_add(struct heavy_work *heavy, enum heavy_kind kind, struct heavy_job *job);
 
 #endif

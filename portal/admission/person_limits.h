@@ -1,6 +1,6 @@
-/* What each person uses of the portal. All people's calls reach the nodes with the same
- * certificate, so the nodes cannot tell who is greedy. The portal can, and keeps one person from
- * delaying the others, or from filling the disks of the nodes.
+/* Limits what each person uses of the portal. All people's calls reach the nodes with the same
+ * certificate, so the nodes cannot tell who sends too much. The portal can, and keeps one person
+ * from delaying the others, or from filling the disks of the nodes.
  *
  * Memory: one share for each person who uses something now or has written lately. Threads: one. */
 #ifndef PORTAL_ADMISSION_PERSON_LIMITS_H
@@ -23,8 +23,8 @@ enum {
     SHARE_OF_PRINT = 25,  /* A printout needs much memory. */
     SHARE_OF_LARGE = 10,  /* A large body waits in memory until it is complete. */
     SHARE_OF_SECRET = 10, /* A password or a code is hashed, which takes the pool a while. */
-    /* Bytes that a person may send at once, and regains in a second. A full year's plan of a page
-     * has some 10 KB. */
+    /* A person may send SHARE_BYTES at once, and this allowance grows back by SHARE_BYTES_PER_S
+     * each second. A full year's plan of a page has some 10 KB. */
     SHARE_BYTES = 32 << 20,
     SHARE_BYTES_PER_S = 1 << 10,
 };
@@ -33,7 +33,7 @@ struct share {
     uint64_t school, person;
     bool lacks_code; /* Sessions without the card's code may be a thief's, and count separately. */
     unsigned places; /* The number of places in use. */
-    uint64_t bytes;  /* Sent and not regained yet, at sent_ms. */
+    uint64_t bytes;  /* The part of the allowance of bytes that was used up at sent_ms. */
     uint64_t sent_ms;
     LIST_ENTRY(share) link;
 };

@@ -1,9 +1,9 @@
-/* Which reads of a session go first under overload.
+/* Decides which reads of a session go first under overload.
  *
  * A person needs a whole screen, and a teacher needs to see what she has saved. So a save, and the
  * first read of a screen, let the session's next few reads pass the new screens of others. The
- * portal concludes that from what it has seen, and asks no browser. A read that has passed others
- * earns nothing, so whoever reads without end has to queue again. */
+ * portal concludes that from what it has seen, and asks no browser. A read that had priority gives
+ * none to later reads, so a client that reads without end has to queue again. */
 #ifndef PORTAL_ADMISSION_READ_PRIORITY_H
 #define PORTAL_ADMISSION_READ_PRIORITY_H
 
@@ -26,7 +26,7 @@ struct read_priority {
 void read_priority_note_save(struct read_priority *priority, uint64_t now_ms);
 /* Call this when a read of the kind READ_OF_SCREEN gets its turn, or the person signs in. */
 void read_priority_note_screen(struct read_priority *priority, uint64_t now_ms);
-/* The kind of the next read that the person waits for. */
+/* Returns the kind of the next read that the person waits for. */
 enum read_kind read_priority_take(struct read_priority *priority, uint64_t now_ms);
 
 #endif

@@ -134,7 +134,7 @@ static void release_slow(struct read_queue *queue, uint64_t now_ms)
     }
 }
 
-/* The first turn that may run now, of this kind or of one that goes before it. */
+/* Returns the first turn that may run now, of the kind `last` or of a more urgent kind. */
 static struct read_turn *find_startable(const struct read_queue *queue, enum read_kind last)
 {
     for (enum read_kind kind = 0;

@@ -1,4 +1,4 @@
-/* What browsers get: JSON, and errors with a sentence in Russian. Threads: the loop's. */
+/* Sends answers to browsers: JSON, and errors with a sentence in Russian. Threads: the loop's. */
 #ifndef PORTAL_API_ANSWER_H
 #define PORTAL_API_ANSWER_H
 
@@ -15,7 +15,8 @@ void answer_json(struct http_request *request, struct json_t *object);
 /* text is a JSON object. */
 void answer_text(struct http_request *request, const char *text);
 
-/* {"code": 5, "message": …, "ru": …}. code is gRPC's. message is for programmers, ru for people. */
+/* An error is sent as {"code": 5, "message": …, "ru": …}. `code` is a gRPC code. `message` is for
+ * programmers, and `ru` is for users. */
 struct answer_error {
     enum grpc_code code;
     const char *message; /* NULL: none. */
@@ -28,7 +29,7 @@ void answer_code(struct http_request *request, enum grpc_code code, const char *
 /* Answers that the portal is overloaded and has done nothing. A browser retries the request. */
 enum { ANSWER_OVERLOAD_S = 2 };
 void answer_overload(struct http_request *request, unsigned retry_after_s);
-/* The body was not read. too_large is the Russian sentence for the status 413. */
+/* Answers a request whose body was refused. too_large is the Russian sentence for status 413. */
 void answer_refused_body(struct http_request *request, unsigned status, const char *too_large);
 /* Answers that the header Range selects no byte of a file of this size. */
 void answer_refused_range(struct http_request *request, uint64_t size);
@@ -36,7 +37,7 @@ void answer_refused_range(struct http_request *request, uint64_t size);
 void answer_refusal(struct http_request *request, const struct nodes_answer *refusal);
 /* Like answer_refusal(), but sends only the Russian sentence: a person has opened a document. */
 void answer_sentence(struct http_request *request, const struct nodes_answer *refusal);
-/* `policy` is the document's Content-Security-Policy. */
+/* Sends an HTML document. `policy` is its Content-Security-Policy. */
 void answer_document(struct http_request *request, const char *html, const char *policy);
 /* text is iCalendar. */
 void answer_calendar(struct http_request *request, const char *text);

@@ -117,7 +117,7 @@ unsigned attachments_admit_large(
     if (size > size_max || strcmp(request->method, "POST") != 0) {
         return HTTP_TOO_LARGE;
     }
-    /* After 401 a browser keeps the file for the next sign-in. */
+    /* The status 401 makes a browser keep the file, and send it after the next sign-in. */
     if (session->family_role != 0 && !is_of_family) {
         return answer_status(session->lacks_code ? GRPC_UNAUTHENTICATED : GRPC_PERMISSION_DENIED);
     }
@@ -142,7 +142,7 @@ static void refuse_busy(struct http_request *request)
             .retry_after_s = RETRY_S});
 }
 
-/* ---- who asks ---- */
+/* ---- the person who sends the request ---- */
 
 /* Returns the session, or NULL after it has answered the request. role is the end of the path. */
 static const struct portal_session *find_actor(struct portal *portal, struct http_request *request,

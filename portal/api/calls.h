@@ -11,7 +11,7 @@
 #include "portal/api/context.h"
 #include "proto/codec/api_method.h"
 
-/* name: "JournalService/GetPage". False: there is no such call, or not for browsers. */
+/* Finds a call by a name such as "JournalService/GetPage". False: browsers have no such call. */
 bool calls_find(const char *name, struct api_method *method);
 
 /* Builds the request for the cluster from the JSON, in the arena. STATUS_INVALID: err says what is
@@ -25,7 +25,7 @@ int calls_translate(const struct api_method *method, struct bytes json,
 bool calls_admit(struct portal *portal, struct http_request *request,
     const struct portal_session *session, unsigned count);
 
-/* After an Append the session's next reads go first (read_priority.h). */
+/* Makes the call and answers it. After an Append, the session's next reads get priority. */
 void calls_take(struct portal *portal, struct http_request *request);
 
 /* For routes that accept the request of a call, but answer in their own way. Unless the request is

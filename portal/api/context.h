@@ -32,7 +32,7 @@ struct portal_shared {
     /* There is one pool, so these limits hold for all schools together. */
     struct heavy_work heavy;
     uint64_t hash_refusals;
-    unsigned sendings;            /* Codes that are on their way to an address. */
+    unsigned sendings;            /* The number of codes that are being sent. */
     unsigned school_checks;       /* Schools that are being checked (genuine.h). */
     struct archiving *archiving;  /* The archive that is being made. NULL: none is. */
     TAILQ_HEAD(, sending) unsent; /* Codes that wait for their turn. */

@@ -18,8 +18,8 @@ struct document_job {
     bool records; /* One call is a save, so the job finishes even if the browser has left. */
     /* Runs once on the pool, after the last answer. It may be NULL. */
     int (*write_file)(void *arg, struct error *err);
-    /* Runs once, maybe inside document_job_run(), and may free the job. refusal NULL: no call has
-     * failed, and `status` says whether the document is made. */
+    /* Runs once, maybe inside document_job_run(), and may free the job. If `refusal` is NULL, no
+     * call has failed, and `status` says whether the document was made. */
     void (*done)(void *arg, const struct nodes_answer *refusal);
     void *arg;
 

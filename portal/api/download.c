@@ -227,7 +227,7 @@ void download_take_person(struct portal *portal, struct http_request *request)
     if (download != NULL &&
         read_call(download, session, "ReportService/ExportPerson", take_person)) {
         Zhurnal__V1__ExportPersonRequest *asked = (void *)download->asked;
-        asked->after_index = asked->as_of_index = 0; /* A file is always whole. */
+        asked->after_index = asked->as_of_index = 0; /* The file always has all the data. */
         document_job_run(&download->job);
     }
 }

@@ -7,10 +7,10 @@
 
 enum {
     TURN_MS = 100,        /* Entries within this time share one call. */
-    CALL_LISTENERS = 500, /* This many, with all their ids, fit into one read request. */
+    CALL_LISTENERS = 500, /* This many listeners, with all their ids, fit into one request. */
     CATCH_UPS_MAX = 16,   /* The most calls for new listeners at one time. */
     FAILURES_MAX = 3,     /* New listeners end after this many watch failures in a row. */
-    LOST_MS = 10000,      /* The others wait this long after the first, to outlast an election. */
+    LOST_MS = 10000,      /* Others wait this long after the first, to outlast an election. */
     STEADY_MS = 10000,    /* A watch that lasts this long resets the count of failures. */
     OLD_NODES_MS = 60000, /* After this time the portal checks whether old nodes were upgraded. */
 };
@@ -18,14 +18,14 @@ enum {
 struct listeners {
     struct nodes *cluster;
     uint64_t school;
-    TAILQ_HEAD(listener_list, listener) all; /* Those that are not admitted yet are the last. */
+    TAILQ_HEAD(listener_list, listener) all; /* Listeners not admitted yet are at the end. */
     struct nodes_watch *watch;               /* NULL: there is none. */
     bool is_live;                            /* The watch has sent its first message. */
     bool is_dropped;                         /* The watch is cancelled: nobody listened. */
     bool is_closed;
     bool may_be_due; /* False: no listener is due, so a newcomer causes no walk over the idle ones.
                       */
-    uint64_t newest, epoch; /* Of the school's newest entry. */
+    uint64_t newest, epoch; /* The index and the epoch of the school's newest entry. */
     unsigned failures, catch_ups;
     uint64_t watched_ms, failed_ms, turned_ms, old_until_ms; /* By uv_now(). */
     uv_timer_t turn;
@@ -134,7 +134,7 @@ static void end_some(struct listeners *school, bool are_admitted, enum listener_
     }
 }
 
-/* What the failure of a call means for its listeners. */
+/* Notes that a call has failed, and returns the reason with which its listeners end. */
 static enum listener_end note_failure(struct listeners *school, enum grpc_code code)
 {
     if (code == GRPC_UNIMPLEMENTED) {
@@ -328,7 +328,7 @@ static void on_newest(void *arg, const ProtobufCMessage *message)
         school->epoch = news->epoch;
         school->newest = 0;
     }
-    /* Another node may be behind the last one. */
+    /* The index never goes back, although a new node may lag behind the previous one. */
     school->newest = news->index > school->newest ? news->index : school->newest;
     school->is_live = school->may_be_due = true;
     plan_turn(school);

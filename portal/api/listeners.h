@@ -1,6 +1,6 @@
-/* All open pages of a school share one WatchSchool, which is open while somebody listens. After new
- * entries, ListChanges tells what each listener's own WatchChanges would have sent. The nodes keep
- * nothing about listeners, so these go on at another node when one fails.
+/* All open pages of a school share one WatchSchool, which is open while there is a listener. After
+ * new entries, ListChanges returns what each listener's own WatchChanges would have sent. The nodes
+ * keep nothing about listeners, so listeners continue at another node when one fails.
  *
  * Threads: the loop's. */
 #ifndef PORTAL_API_LISTENERS_H
@@ -44,7 +44,7 @@ struct listener {
     struct listener_wish wish;
     uint64_t after; /* The listener has all changes up to this index. 0: it begins now. */
     /* Private. */
-    struct listeners *school; /* NULL: it does not listen. */
+    struct listeners *school; /* NULL: the listener has not joined, or has left. */
     uint64_t position;        /* At most `after`. Listeners at one position share a call. */
     struct listener **asked;  /* Its place in the call that is under way. NULL: there is none. */
     bool is_admitted, is_caught_up;
@@ -53,8 +53,8 @@ struct listener {
 
 /* NULL: out of memory. */
 struct listeners *listeners_open(uv_loop_t *loop, struct nodes *cluster, uint64_t school_id);
-/* Ends all listeners. Close the cluster, run the loop until it is empty, and then free them. Both
- * take NULL. */
+/* Ends all listeners. Then close the cluster, run the loop until it is empty, and call
+ * listeners_free(). Both functions accept NULL. */
 void listeners_close(struct listeners *school);
 void listeners_free(struct listeners *school);
 

@@ -1,4 +1,4 @@
-/* A family with children in two schools installs two apps, and must tell them apart. */
+/* Puts the school's name into the app's manifest, so a family can tell two schools' apps apart. */
 #include "portal/api/school_list.h"
 #include "portal/http/files.h"
 
@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A phone shows a dozen letters below the icon, and many names begin with «МБОУ СОШ». */
+/* Returns the name below the icon. A phone shows a dozen letters, and many begin «МБОУ СОШ». */
 static json_t *short_name(const char *name)
 {
     const char *sign = strstr(name, "№");

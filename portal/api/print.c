@@ -82,7 +82,7 @@ static bool read_order(struct print *print, const char *rest)
 
 /* ---- the answer ---- */
 
-/* The only style is the one in the document, named by its hash. */
+/* Writes a Content-Security-Policy that allows only the document's own style, by its hash. */
 static void write_policy(const char *style, char policy[POLICY_SIZE])
 {
     uint8_t hash[SHA256_SIZE];
@@ -140,7 +140,7 @@ static void refuse(struct print *print, const struct nodes_answer *refusal)
     end(print);
 }
 
-/* On the pool. */
+/* Runs on the pool. */
 static int write_html(void *arg, struct error *err)
 {
     struct print *print = arg;

@@ -142,8 +142,8 @@ static void redrawing_answer(struct portal *portal, struct http_request *request
 
 enum { PASTED_MAX = 8000 };
 
-/* NULL: there is no answer of a node that is in contact with a majority. Old data would look like a
- * journal that has lost its last entries. */
+/* Returns NULL unless the answer is from a node that is in contact with a majority. Stale data
+ * would look like a journal that has lost its last entries. */
 static const Zhurnal__V1__GetProofResponse *fresh_proof(const struct nodes_answer *answer)
 {
     return answer->as_of_ms == 0 ? answer->message : NULL;
@@ -241,7 +241,7 @@ void proofs_take_printout(struct portal *portal, struct http_request *request)
         free(check);
         return;
     }
-    /* Without a role all the person's roles count. */
+    /* If the session has no family_role, all the person's roles count. */
     check->options = (struct printout_options){.now_ms = signin_now_ms(),
         .school = session->school,
         .person = session->person,

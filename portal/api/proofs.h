@@ -1,4 +1,4 @@
-/* What everybody who has signed in may check. Threads: the loop's. */
+/* The checks of the journal that every signed-in person may make. Threads: the loop's. */
 #ifndef PORTAL_API_PROOFS_H
 #define PORTAL_API_PROOFS_H
 

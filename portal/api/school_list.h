@@ -14,7 +14,7 @@ enum school_list_form {
 void school_list_answer(struct http_request *request, enum school_list_form form,
     const struct portal *const *schools, size_t count);
 
-/* Another page in the same frame, which needs no script. heading is text, and may be empty. */
+/* Sends another page in the list's layout, without scripts. `heading` is plain text, or "". */
 void school_list_answer_page(
     struct http_request *request, enum grpc_code code, const char *heading, const char *html);
 

@@ -35,7 +35,7 @@ static void end(struct sending *sending)
     free(sending);
 }
 
-/* On the pool. */
+/* Runs on the pool. */
 static void on_send(uv_work_t *work)
 {
     struct sending *sending = work->data;

@@ -10,8 +10,8 @@ enum { SEND_CODE_MAX = 2 };
 
 typedef void (*send_code_cb)(void *arg, const struct courier_answer *answer);
 
-/* Copies the message and gives it an id. Its subject must be static. It waits while SEND_CODE_MAX
- * are under way. done is called once, perhaps at once. */
+/* Copies the message, gives it an id, and sends it. Its subject must be static. The message waits
+ * while SEND_CODE_MAX others are under way. done is called once, perhaps at once. */
 void send_code_begin(
     struct portal *portal, const struct courier_message *message, send_code_cb done, void *arg);
 /* Cancels the waiting sendings. Call this when the portal stops. */

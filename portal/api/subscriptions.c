@@ -21,7 +21,7 @@
 enum {
     CHANNEL_SIZE = 40,
     TEXT_SIZE = 400,
-    DEVICES_MAX = 8, /* As SubscriptionSet.device says. */
+    DEVICES_MAX = 8, /* The limit of SubscriptionSet.device. */
 };
 
 /* ---- the list ---- */
@@ -88,7 +88,7 @@ static bool has_pushes(const struct portal *portal)
         portal->shared->level >= LEVEL_OF_SECOND_YEAR;
 }
 
-/* A new device takes a free number, or that of the oldest subscription. NULL: pushes are off. */
+/* A new device gets a free number, or that of the oldest subscription. NULL: pushes are off. */
 static json_t *describe_pushes(
     const struct listing *listing, const Zhurnal__V1__ListSubscriptionsResponse *reply)
 {
@@ -123,7 +123,7 @@ static const char *unless_empty(const char *text)
     return text[0] != '\0' ? text : NULL;
 }
 
-/* NULL: the district has not named the channel, so only its own app subscribes to it. */
+/* Returns NULL if the app's channel has no name. Then only the district's app subscribes to it. */
 static json_t *describe_app(const struct portal_config *config)
 {
     const struct app_setting *app = &config->of_app;

@@ -70,7 +70,7 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     } else if (answer->code == GRPC_PERMISSION_DENIED && ending->role == 0) {
         end(ending, PAGE_NOTHING_TO_END); /* A person without a role gets no notifications. */
     } else if (!answer->is_unknown && !ending->has_tried) {
-        ending->has_tried = true; /* A second click may have been faster. */
+        ending->has_tried = true; /* A second click may have ended it first. */
         nodes_newest(ending->portal->cluster, on_newest, ending);
     } else {
         end(ending, PAGE_FAILED);
@@ -125,7 +125,7 @@ static void on_subscriptions(void *arg, const struct nodes_answer *answer)
     }
 }
 
-/* A node that lags would not know of a newer subscription to another address. */
+/* Reads at the newest index: a lagging node would miss a newer subscription to another address. */
 static void on_newest(void *arg, uint64_t index)
 {
     struct ending *ending = arg;

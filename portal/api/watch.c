@@ -22,7 +22,7 @@ static const struct answer_error too_many = {
 struct watch {
     struct listener listener; /* Must be the first field. */
     struct portal *portal;
-    struct http_request *request; /* Waits for the node, which may refuse. NULL: answered. */
+    struct http_request *request; /* It waits for the node's consent. NULL: it was answered. */
     struct portal_session of;     /* A copy: the session may end, and is found again by its id. */
     struct http_feed *feed;       /* NULL: not begun, or the browser has gone. */
     struct nodes_watch *stream;   /* NULL: it has none, or the cluster has ended it. */
@@ -75,7 +75,7 @@ static bool begin_feed(struct watch *watch)
     return watch->feed != NULL;
 }
 
-/* No later line may follow one that was left out. */
+/* Ends the feed for good, because no later line may follow a line that was left out. */
 static void end_feed(struct watch *watch)
 {
     watch->is_ended = true;
@@ -130,12 +130,12 @@ static void on_checked(void *arg, enum grpc_code code)
     end_if_both_have(watch);
 }
 
-/* The session is checked if its last check would be too old at the next turn. */
+/* Checks the session if its last check would be too old at the next tick of this timer. */
 static void on_silence(uv_timer_t *timer)
 {
     struct watch *watch = timer->data;
     const struct portal_session *session = session_of(watch);
-    if (watch->request != NULL) { /* The node hangs. */
+    if (watch->request != NULL) { /* The node has not answered the request in all this time. */
         listener_leave(&watch->listener);
         if (watch->stream != NULL) {
             nodes_watch_cancel(watch->stream);

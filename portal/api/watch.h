@@ -11,7 +11,7 @@
 /* The answer ends within half a minute after the session has ended. */
 void watch_take(struct portal *portal, struct http_request *request);
 
-/* Each watch holds a connection, and most connections must stay for other requests. */
+/* Whether another watch is allowed. Each uses a connection, and other requests need most. */
 bool watch_has_room(const struct portal *portal);
 
 #endif

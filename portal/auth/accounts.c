@@ -79,7 +79,7 @@ size_t accounts_origin(const char *address, uint8_t bytes[SESSION_ADDRESS_SIZE])
 {
     struct in6_addr ipv6;
     bool is_ipv6 = inet_pton(AF_INET6, address, &ipv6) == 1;
-    /* A listener on [::] sees IPv4 in this form. Its first half is the same for everybody. */
+    /* A listener on [::] sees IPv4 as mapped addresses, whose first half is always the same. */
     size_t size = !is_ipv6            ? strnlen(address, SESSION_ADDRESS_SIZE)
         : IN6_IS_ADDR_V4MAPPED(&ipv6) ? sizeof ipv6
                                       : sizeof ipv6 / 2;
@@ -155,7 +155,7 @@ static void end_attempt(const struct check *check, enum grpc_code code)
     if (code == GRPC_OK) {
         login_limits_note_success(login_limits, from, login, now_ms);
         login_limits_forget(login_limits, &check->place, counted_size(check));
-        /* From now on the address is known. */
+        /* Add the address to the table without a failure, so that it is known from now on. */
         login_limits_begin(login_limits, &address, sizeof address, LOGIN_LIMITS_OF_LOGIN, now_ms);
         login_limits_undo(login_limits, &address, sizeof address, LOGIN_LIMITS_OF_LOGIN);
     } else if (code != GRPC_UNAUTHENTICATED) {
@@ -183,8 +183,8 @@ static void end_check(struct check *check, enum grpc_code code)
 
 static void ask_again(void *arg, uint64_t index);
 
-/* The password may have been changed a moment ago. A node of an older version may lag behind
- * without saying so. */
+/* Refuses the sign-in, unless another node may know a password that was changed a moment ago. A
+ * node of an older version may lag behind without saying so. */
 static void end_unless_newer(struct check *check)
 {
     if (check->is_newest || check->has_age) {
@@ -194,7 +194,7 @@ static void end_unless_newer(struct check *check)
     }
 }
 
-/* On the pool. */
+/* Runs on the pool. */
 static void on_verify(void *arg)
 {
     struct check *check = arg;
@@ -251,7 +251,7 @@ static bool take_credential(
     return true;
 }
 
-/* The credential of the one account that has confirmed the address. NULL: none has, or several. */
+/* Returns the credential of the account that has confirmed the address. NULL: none, or several. */
 static const Zhurnal__V1__GetCredentialResponse *of_sole_holder(
     const struct portal *portal, const Zhurnal__V1__GetCredentialResponse *reply)
 {
@@ -288,7 +288,7 @@ static void on_credential(void *arg, const struct nodes_answer *answer)
         credential = of_sole_holder(check->portal, credential);
     }
     if (credential == NULL || !take_credential(check, credential)) {
-        /* An unknown login takes as long as a known one. */
+        /* Verify against a dummy hash, so an unknown login takes as long as a known one. */
         memcpy(check->hash, check->portal->keys.nobodys_hash, KEYS_HASH_SIZE);
     }
     if ((!check->has_secret || check->found.by_mail) && check->found.person != 0) {
@@ -408,7 +408,7 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     end_change(arg, answer);
 }
 
-/* On the pool. */
+/* Runs on the pool. */
 static void on_hash(void *arg)
 {
     struct change *change = arg;
@@ -431,7 +431,7 @@ static void on_hashed(void *arg)
     }
 }
 
-/* The role that may set most accounts; 0: the person has none in this school. */
+/* Returns the person's role that may manage the most accounts, or 0 if there is no role. */
 static Zhurnal__V1__Role choose_role(const Zhurnal__V1__GetAccessResponse *access)
 {
     Zhurnal__V1__Role chosen = ZHURNAL__V1__ROLE__ROLE_UNSPECIFIED;

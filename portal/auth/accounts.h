@@ -22,7 +22,7 @@ struct accounts_card {
 
 struct accounts_found {
     enum grpc_code
-        code; /* GRPC_UNAUTHENTICATED: wrong login or wrong secret; nobody learns which. */
+        code; /* GRPC_UNAUTHENTICATED: the login or the secret is wrong. It is not said which. */
     uint64_t person;
     bool one_time;
     uint8_t credential[SHA256_SIZE]; /* Changes whenever the password or code changes. */
@@ -41,14 +41,14 @@ typedef void (*accounts_found_cb)(void *arg, const struct accounts_found *found)
 
 struct accounts_attempt {
     const char *login;
-    /* NULL: only finds the person and the present credential. For sessions, and for people whom a
-     * proxy has signed in. */
+    /* If the secret is NULL, the check only finds the person and the present credential. That is
+     * used for sessions, and for people whom a proxy has signed in. */
     const char *secret;
     const char *address; /* Where the attempt comes from; may be NULL without a secret. */
-    const char *mark;    /* Of keys_mark(), as the browser has it; may be NULL. */
+    const char *mark;    /* The browser's cookie from keys_mark(). May be NULL. */
     uint64_t session;    /* The id of the session that is checked; 0: none. */
-    uint64_t device;     /* The id of an own device that needs no code; 0: none. */
-    uint64_t min_index;  /* 0: that of the last change at this portal. */
+    uint64_t device;     /* The id of a personal device that needs no code; 0: none. */
+    uint64_t min_index;  /* 0: the index of the last password change at this portal is used. */
     bool takes_mail_code;
     /* The login may be an e-mail address that exactly one account has confirmed. In that case, only
      * the code sent by e-mail is accepted as the secret. */
@@ -65,8 +65,8 @@ size_t accounts_origin(const char *address, uint8_t bytes[SESSION_ADDRESS_SIZE])
 
 /* ---- a new password or code ---- */
 
-/* From now on accounts_check() waits for a node that has this entry. Returns its index, or 0 if the
- * Append has failed. */
+/* Makes later calls of accounts_check() wait for a node that has the appended entry. Returns the
+ * entry's index, or 0 if the Append has failed. */
 uint64_t accounts_note_change(struct portal *portal, const struct nodes_answer *appended);
 
 struct accounts_change {

@@ -1,4 +1,4 @@
-/* What a session has shown of its person's printed card, and what it may do therefore.
+/* Which code of its person's printed card a session has given, and what it may therefore do.
  * docs/operating/security.md#the-card has the rules. Times are milliseconds since 1970 UTC. Pure;
  * any thread. */
 #ifndef PORTAL_AUTH_CARD_PROOF_H

@@ -7,7 +7,7 @@
 
 struct json_t; /* jansson's. */
 
-/* For accounts_attempt.device: the id that the request's cookie claims. 0: it has none. */
+/* Returns the unverified id in the request's device cookie, or 0, for accounts_attempt.device. */
 uint64_t card_signin_device(const struct portal *portal, const struct http_request *request);
 /* Accepts a valid device cookie in place of a code. `found` answers an attempt with its id. */
 void card_signin_take_device(const struct portal *portal, const struct http_request *request,

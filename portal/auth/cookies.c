@@ -192,7 +192,7 @@ bool cookies_issue(struct portal *portal, struct http_request *request,
     return sign(portal, request, session, &said, text);
 }
 
-/* Puts the issuer among the former ones, and takes this portal out of them. False: no room. */
+/* Adds the ticket's issuer to the former issuers, and removes this portal. False: no room. */
 static bool list_issuer(struct portal_session *session, const uint8_t own[SESSION_ISSUER_SIZE])
 {
     size_t at = 0;
@@ -217,14 +217,14 @@ void cookies_renew(
     char text[TICKET_TEXT_SIZE];
     const uint8_t *own = trust_own_issuer(portal->shared->trust);
     struct portal_session said = *session;
-    /* Below that level a portal of 0.2.0 may run, which reads no ticket with former issuers. */
+    /* Below this feature level, a portal of 0.2.0 may run, which cannot read former issuers. */
     if (session->ends_ms == 0 || memcmp(session->issuer, own, SESSION_ISSUER_SIZE) == 0 ||
         (portal->shared->level >= LEVEL_OF_SECOND_YEAR && list_issuer(&said, own))) {
         (void)sign(portal, request, session, &said, text);
     }
 }
 
-/* The certificate of the portal that has signed last. Empty: one of the issuers has none. */
+/* Returns the certificate of the ticket's last signer. Empty: one of its issuers has none. */
 static struct bytes issuer_of(const struct portal *portal, const struct portal_session *session)
 {
     const struct trust *trust = portal->shared->trust;

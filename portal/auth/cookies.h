@@ -23,8 +23,8 @@ const char *cookies_get(
 void cookies_set(const struct portal *portal, struct http_request *request, enum cookie_kind kind,
     const char *value, int64_t age_s);
 
-/* For a person who has just shown a password or a code. Gives the session a new end, signs its
- * ticket into text, and lets the answer set it. False: out of memory, and nothing has changed. */
+/* Call this after a person has given a password or a code. Gives the session a new expiry, signs
+ * its ticket into text, and sets the cookie. False: out of memory, and nothing has changed. */
 bool cookies_issue(struct portal *portal, struct http_request *request,
     struct portal_session *session, char text[TICKET_TEXT_SIZE]);
 /* Like cookies_issue(), but justified only by the old ticket. The new ticket lists the old one's
@@ -35,7 +35,7 @@ void cookies_renew(
 /* Whether COOKIE_OWN names this session. */
 bool cookies_say_own(const struct portal *portal, const struct http_request *request,
     const struct portal_session *session);
-/* Lets the answer set the request's ticket again, with the age that COOKIE_OWN asks for. */
+/* Makes the answer set the request's ticket again, with the lifetime that COOKIE_OWN asks for. */
 void cookies_repeat(const struct portal *portal, struct http_request *request,
     const struct portal_session *session);
 
@@ -47,9 +47,9 @@ void cookies_move(const struct portal *portal, struct http_request *request,
 /* Whether all portals that the session's ticket names may still sign people in at this school. */
 bool cookies_trust_issuers(const struct portal *portal, const struct portal_session *session);
 
-/* The session of the request's cookie. If only the ticket knows it, it is put into memory, and is
- * not confirmed yet. Without a session, *why is GRPC_UNAUTHENTICATED, or another code if the portal
- * cannot tell yet. why may be NULL. */
+/* Returns the session of the request's cookie. A session that is known only from its ticket is put
+ * into memory, and is not confirmed yet. Without a session, *why is GRPC_UNAUTHENTICATED, or
+ * another code if the portal cannot tell yet. why may be NULL. */
 struct portal_session *cookies_session(
     struct portal *portal, const struct http_request *request, enum grpc_code *why);
 
@@ -58,7 +58,7 @@ bool cookies_read_device(const struct portal *portal, const struct http_request 
     const struct portal_session *session, struct card_device *device);
 void cookies_set_device(const struct portal *portal, struct http_request *request,
     const struct portal_session *session, const struct card_device *device);
-/* The device on which the password is changed keeps its cookie. session has the old credential. */
+/* Renews the device cookie after a password change. `session` still has the old credential. */
 void cookies_keep_device(const struct portal *portal, struct http_request *request,
     const struct portal_session *session, const uint8_t credential[SHA256_SIZE]);
 /* Makes the answer delete COOKIE_DEVICE, if that cookie belongs to the session's person. */

@@ -41,7 +41,7 @@ struct entrance {
     struct portal_session session; /* The session that will be opened. */
 };
 
-/* Below the level of SessionEnded nothing could end a ticket, so the session stays in memory. */
+/* Below the feature level of SessionEnded, nothing could end a ticket, so none is issued. */
 static const struct portal_session *open_session(struct entrance *entrance)
 {
     struct portal *portal = entrance->portal;
@@ -178,7 +178,7 @@ static void on_checked(void *arg, const struct accounts_found *found)
     }
 }
 
-/* secret NULL: a proxy has signed the person in. */
+/* `secret` is NULL if a proxy has signed the person in. */
 static void sign_in(struct portal *portal, struct http_request *request, const char *login,
     const char *secret, struct entrance_wish wish)
 {

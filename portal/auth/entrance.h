@@ -5,7 +5,7 @@
 
 #include "portal/api/context.h"
 
-/* /api/session, by GET or any method without a function of its own, by POST and by DELETE. */
+/* These serve /api/session: GET and other methods, POST, and DELETE, in this order. */
 void entrance_take(struct portal *portal, struct http_request *request);
 void entrance_take_password(struct portal *portal, struct http_request *request);
 void entrance_take_end(struct portal *portal, struct http_request *request);

@@ -1,5 +1,5 @@
-/* What the journal says about a person who wants to stay signed in, or a code by e-mail. Both are
- * for families alone, and so is a session without a code of the card. Threads: the loop's. */
+/* Asks the journal about a person who wants a long session, or a code by e-mail. Both are only for
+ * families, and so is a session without a code of the card. Threads: the loop's. */
 #ifndef PORTAL_AUTH_FAMILY_H
 #define PORTAL_AUTH_FAMILY_H
 
@@ -30,7 +30,7 @@ bool family_is_staff(const struct family_found *family, const struct accounts_ca
 void family_limit_session(struct portal_session *session, const struct accounts_card *card,
     const struct family_found *family);
 
-/* role: a zhurnal.v1.Role. */
+/* Whether this zhurnal.v1.Role is that of a parent or a pupil. */
 bool family_has_role(int role);
 
 #endif

@@ -1,9 +1,9 @@
 /* Limits how fast passwords can be guessed: for each login, and for each address, since one machine
  * may try many logins.
  *
- * After a few failures each further one doubles the wait, up to a quarter of an hour. Each hour
- * forgives as many as are free of a wait. Memory is limited: where the table is full, what was
- * quiet for longest is forgotten. Threads: one. */
+ * The first few failures cause no wait. Each further one doubles the wait, up to a quarter of an
+ * hour. Each hour forgives as many failures as cause no wait. Memory is limited: if the table is
+ * full, the key that was unused for longest is forgotten. Threads: one. */
 #ifndef PORTAL_AUTH_LOGIN_LIMITS_H
 #define PORTAL_AUTH_LOGIN_LIMITS_H
 
@@ -15,7 +15,7 @@
 
 enum {
     LOGIN_LIMITS_MAX = 16384,
-    LOGIN_LIMITS_WAYS = 8, /* Places that one key can take. */
+    LOGIN_LIMITS_WAYS = 8, /* The number of table slots in which one key can be stored. */
     LOGIN_LIMITS_OF_LOGIN = 5,
     LOGIN_LIMITS_OF_ADDRESS = 200, /* A whole school may come from one address. */
     LOGIN_LIMITS_WAIT_MAX_S = 900,
@@ -40,7 +40,7 @@ void login_limits_init(struct login_limits *login_limits);
 /* free_tries: LOGIN_LIMITS_OF_LOGIN or LOGIN_LIMITS_OF_ADDRESS, the same for all calls with a key.
  */
 
-/* How many seconds this key must wait; 0: it may try. */
+/* Returns how many seconds this key must wait, or 0 if it may try now. */
 unsigned login_limits_wait_s(struct login_limits *login_limits, const void *key, size_t size,
     unsigned free_tries, uint64_t now_ms);
 /* Notes that an attempt begins. It counts as failed until it is undone or forgotten, so parallel
@@ -55,8 +55,8 @@ bool login_limits_remember(struct login_limits *login_limits, const void *key, s
 /* Forgives all earlier failures of this key. */
 void login_limits_forget(struct login_limits *login_limits, const void *key, size_t size);
 
-/* A whole school may sign in from one address, and mistype. So a success takes the failures of its
- * login off the address's count, and no others. Note each failure that has counted there. */
+/* A whole school may sign in from one address, and mistype. So a success subtracts the failures of
+ * its own login from the address's count. Note each failure that was added to that count. */
 void login_limits_note_failure(
     struct login_limits *login_limits, struct bytes address, struct bytes login, uint64_t now_ms);
 void login_limits_note_success(

@@ -20,7 +20,7 @@ enum { TEXT_SIZE = 4096, BUSY_S = 60 };
 static const char OF_ADDRESS[] = "\n\nВместо имени для входа введите адрес этой почты. С новым "
                                  "паролем он станет вашим именем для входа.";
 
-/* ---- limits. They count logins that exist and others alike. ---- */
+/* ---- limits, which are the same whether or not the login exists ---- */
 
 struct turn {
     char what[sizeof "mail"];

@@ -1,9 +1,9 @@
-/* POST /api/session/code: a parent who has forgotten the password asks for a code by e-mail. One
- * who has forgotten the login too gives the e-mail address instead.
+/* POST /api/session/code: a parent who has forgotten the password asks for a code by e-mail. A
+ * parent who has forgotten the login too gives the e-mail address instead.
  *
- * The code follows from the school's key, the person's credential and the time (keys_mail_code()).
- * So asking records nothing, every portal of the school takes the code, and a new password ends it.
- * Threads: the loop's. */
+ * The code is derived from the school's key, the person's credential and the time
+ * (keys_mail_code()). So the request records nothing, every portal of the school accepts the code,
+ * and a new password makes it invalid. Threads: the loop's. */
 #ifndef PORTAL_AUTH_MAIL_CODE_H
 #define PORTAL_AUTH_MAIL_CODE_H
 

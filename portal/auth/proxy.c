@@ -111,8 +111,8 @@ static void on_recorded(void *arg, const struct nodes_answer *answer)
     }
 }
 
-/* login NULL: unbinds. The journal has no event that only ends an account, so the person gets a
- * code that has expired, under a random login. */
+/* Records a binding, or removes it if `login` is NULL. The journal has no event that only ends an
+ * account, so the person then gets a code that has expired, under a random login. */
 static void record(struct portal *portal, struct http_request *request,
     const struct portal_session *session, uint64_t person, const char *login)
 {

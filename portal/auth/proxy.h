@@ -2,7 +2,7 @@
  *
  * With bound_logins, that name opens only an account that the school has bound to it. A binding is
  * a one-time code that nobody has seen, under a login that nobody can type (KEYS_BOUND). So the
- * journal's rules for codes hold for it: who may give it, and what ends it. Threads: the loop's. */
+ * journal's rules for codes say who may make a binding, and what ends it. Threads: the loop's. */
 #ifndef PORTAL_AUTH_PROXY_H
 #define PORTAL_AUTH_PROXY_H
 
@@ -23,7 +23,7 @@ bool proxy_bound_login(const char *name, char login[SESSION_LOGIN_SIZE]);
 /* Adds what a browser must know of the proxy to a session, or to the answer about the school. */
 void proxy_describe(const struct portal *portal, bool by_proxy, struct json_t *object);
 
-/* Says that the school has nobody under the login of proxy_login(). */
+/* Answers that nobody at the school has this login, which comes from proxy_login(). */
 void proxy_refuse_unknown(struct http_request *request, const char *login);
 
 /* GET /api/session/proxy: redirects to the app. The service worker does not answer for this

@@ -116,7 +116,7 @@ static void end_check(void *arg, const struct family_found *family)
     free(check);
 }
 
-/* Without a code, what the session may do depends on the person's roles. */
+/* If the session has given no numbered code, its rights depend on the person's roles. */
 static void on_checked(void *arg, const struct accounts_found *found)
 {
     struct session_check *check = arg;

@@ -13,7 +13,7 @@ enum {
     SESSION_RESTORE_MS = 60000,
 };
 
-/* Whether the session needs a check, if the last one may be age_ms old. */
+/* Whether the session needs a check. age_ms is the greatest allowed age of its last check. */
 bool session_check_is_due(
     const struct portal *portal, const struct portal_session *session, uint64_t age_ms);
 

@@ -39,7 +39,7 @@ enum card_proof {
     CARD_PROOF_CODE, /* A numbered code, or the cookie of a personal device that has given one. */
 };
 
-/* What a session has to do with its person's printed card: see card_proof.h. All zeros: nothing. */
+/* The session's use of its person's printed card (card_proof.h). All zeros: no card was used. */
 struct session_card {
     uint64_t nonce;  /* Identifies the card. */
     uint64_t device; /* The id of the personal device that needs no code. 0: not such a device. */
@@ -55,7 +55,7 @@ struct portal_session {
     char address[SESSION_ADDRESS_SIZE];
     uint64_t browser;   /* The number in the browser's mark (keys_mark()). Known after sign-in. */
     bool is_unrecorded; /* A staff session whose SessionBegun may not be in the journal yet. */
-    /* Signed in by a one-time code: may only set a password. */
+    /* The person has signed in by a one-time code, and may only set a password. */
     bool needs_password;
     bool by_proxy; /* A proxy has signed the person in, and says so with each request. */
     bool by_mail;  /* The code came by e-mail, so the credential may be one that has expired. */
@@ -64,7 +64,7 @@ struct portal_session {
      * card. The value is the zhurnal.v1.Role for requests that name none. 0: it has all roles. */
     uint8_t family_role;
     struct session_card card;
-    /* By the last check: a member of the staff has given no code, or only a reserve code. */
+    /* At the last check, this member of the staff had given no code, or only a reserve code. */
     bool lacks_code, only_reads;
     /* From its newest ticket: the expiry since 1970 UTC, the cluster's epoch, and the portal that
      * signed it. If ends_ms is 0, the session has no ticket and ends with this table. */
@@ -106,7 +106,7 @@ void sessions_deinit(struct sessions *sessions);
 
 uint64_t sessions_new_id(void);
 
-/* Copies what describes the session, and gives it an id and a token. NULL: out of memory. */
+/* Adds a copy of `from`, with a new id and a new token. NULL: out of memory. */
 struct portal_session *sessions_begin(struct sessions *sessions, const struct portal_session *from,
     uint64_t now_ms, char token[SESSION_TOKEN_SIZE]);
 /* Like sessions_begin(), for a session that already has its id and its token. */
@@ -119,7 +119,7 @@ void sessions_end_copies(struct sessions *sessions, const struct portal_session 
 /* Forgets all tokens of this session. */
 void sessions_end_all_of(struct sessions *sessions, struct portal_session *session);
 
-/* The session of this token; NULL: there is none, or it has ended. token may be NULL. */
+/* Returns the session of this token, or NULL if there is none or it has ended. Accepts NULL. */
 struct portal_session *sessions_find(struct sessions *sessions, const char *token, uint64_t now_ms);
 
 /* Like sessions_find(), but does not count as a use of the session. */
@@ -128,12 +128,12 @@ struct portal_session *sessions_peek(struct sessions *sessions, const char *toke
 struct portal_session *sessions_of_token(
     struct sessions *sessions, const uint8_t token_sha256[SHA256_SIZE]);
 
-/* Another session of the same person, by its id, if it is confirmed; NULL: there is none. */
+/* Returns the confirmed session of the same person that has this id, or NULL. */
 struct portal_session *sessions_of_same(
     struct sessions *sessions, const struct portal_session *session, uint64_t id);
 /* Ends all other sessions of the same person. Used after a password change. */
 void sessions_end_others(struct sessions *sessions, const struct portal_session *session);
-/* The next session of the same person; begin with NULL. */
+/* Iterates over the sessions of the same person as `of`. Pass last = NULL for the first one. */
 struct portal_session *sessions_next(
     struct sessions *sessions, const struct portal_session *of, struct portal_session *last);
 

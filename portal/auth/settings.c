@@ -28,7 +28,7 @@ enum {
     CODE_DAYS = 30,
 };
 
-/* ---- the own password ---- */
+/* ---- the person's own password ---- */
 
 /* The session may end while the password is recorded, so it is found again by its id. */
 struct renewal {
@@ -38,7 +38,7 @@ struct renewal {
     char login[SESSION_LOGIN_SIZE];
     char secret[KEYS_SECRET_MAX + 1];
     bool is_weak;
-    bool must_be_strong; /* The person is of the staff, and the school protects sign-ins. */
+    bool must_be_strong; /* The person is of the staff, and two-factor sign-in is on. */
 };
 
 static void on_renewed(void *arg, const struct nodes_answer *answer)

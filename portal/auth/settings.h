@@ -1,4 +1,4 @@
-/* What people set themselves: their password, their sessions, one-time codes for others.
+/* The routes by which people manage their password, their sessions, and one-time codes for others.
  * docs/api/portal-http.md has the contract. Threads: the loop's. */
 #ifndef PORTAL_AUTH_SETTINGS_H
 #define PORTAL_AUTH_SETTINGS_H

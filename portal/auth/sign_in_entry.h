@@ -8,8 +8,8 @@
 
 enum { SIGN_IN_DEVICE_SIZE = 64 };
 
-/* If the session is_unrecorded, records its SessionBegun. Nobody waits for that.
- * While the cluster takes no entry the session stays unrecorded, and a later call tries again. */
+/* If session->is_unrecorded, records its SessionBegun in the background. While the cluster accepts
+ * no entry, the session stays unrecorded, and a later call tries again. */
 void sign_in_entry_begin(
     struct nodes *cluster, struct sessions *sessions, const struct portal_session *session);
 

@@ -138,7 +138,7 @@ static void on_recorded(void *arg, const struct nodes_answer *result)
             sign_outs->portal->config.school, result->sentence);
     }
     answer(at(sign_outs, sign_outs->recorded++));
-    if (sign_outs->recorded == sign_outs->saved) { /* All that the file has is recorded. */
+    if (sign_outs->recorded == sign_outs->saved) { /* All endings in the file are recorded. */
         if (sign_outs->recorded < sign_outs->count) {
             save_late(sign_outs, UINT64_MAX);
         } else {

@@ -139,7 +139,7 @@ void signin_refuse_family(struct http_request *request)
             .russian = "Этот вход открывает только дневник. Для работы войдите заново."});
 }
 
-/* While no number can be drawn, signing in again would not help. */
+/* The status is not 401 while no card number can be drawn: signing in again would not help. */
 void signin_refuse_sending(const struct portal *portal, struct http_request *request)
 {
     char why[NODES_WHY_SIZE];

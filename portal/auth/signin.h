@@ -1,4 +1,4 @@
-/* Who has signed in, and what a browser is told of that. The routes for signing in are in
+/* Finds the session of a request, and describes it to the browser. The routes for signing in are in
  * entrance.h. Threads: the loop's. */
 #ifndef PORTAL_AUTH_SIGNIN_H
 #define PORTAL_AUTH_SIGNIN_H
@@ -9,8 +9,8 @@
 struct json_t; /* jansson's. */
 struct accounts_found;
 
-/* The browser's session; NULL: it has none. portal/routes.c has checked it before a route's
- * function is called. */
+/* Returns the browser's session, or NULL if it has none. portal/routes.c has checked the session
+ * before a route's function is called. */
 struct portal_session *signin_session(struct portal *portal, const struct http_request *request);
 
 /* GET /api/school: what the sign-in page and the frame need to know. */
@@ -18,12 +18,12 @@ void signin_take_school(struct portal *portal, struct http_request *request);
 
 /* Answers with the reason why a password was not accepted. */
 void signin_keep_out(struct http_request *request, const struct accounts_found *found);
-/* Says that a session with the roles of a family alone may not do this. */
+/* Answers that a session with only the roles of a family may not do this. */
 void signin_refuse_family(struct http_request *request);
-/* Answers a session that only reads, so that its browser keeps what it wanted to send. */
+/* Refuses a save by a read-only session, in a way that makes the browser keep its changes. */
 void signin_refuse_sending(const struct portal *portal, struct http_request *request);
 
-/* What a person may know of one of his sessions. The caller releases it. */
+/* Returns what a person may see of one of his sessions, as JSON. The caller releases it. */
 struct json_t *signin_describe(const struct portal_session *session);
 /* Like signin_describe(), for the session itself. Adds the key and token for stored pages. */
 struct json_t *signin_describe_own(

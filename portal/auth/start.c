@@ -109,7 +109,7 @@ static void begin_reads(
     arena_reset(&arena);
 }
 
-/* While no node is fresh, the session must not wait for reads that would be left out. */
+/* While no node is fresh, the answer does not wait for reads, whose stale data would be dropped. */
 static bool is_worth_reading(const struct portal *portal, const struct http_request *request,
     const struct portal_session *session)
 {

@@ -9,8 +9,8 @@
 
 struct json_t; /* jansson's. */
 
-/* Answers now or later, and releases the object. The session may end meanwhile.
- * object: of signin_describe_own(). */
+/* Answers now or later, and releases `object`, which comes from signin_describe_own(). The session
+ * may end meanwhile. */
 void start_answer(struct portal *portal, struct http_request *request,
     const struct portal_session *session, struct json_t *object);
 

@@ -1,6 +1,6 @@
-/* What the cookie of a lasting session says. A portal signs it, so every portal of the school can
- * take the session up again, also after a restart. This module only encodes: it neither signs nor
- * checks. docs/internals/formats.md has the format. Pure; any thread. */
+/* A ticket is the content of a session's cookie. A portal signs it, so every portal of the school
+ * can resume the session, also after a restart. This module only encodes: it neither signs nor
+ * verifies. docs/internals/formats.md has the format. Pure; any thread. */
 #ifndef PORTAL_AUTH_TICKET_H
 #define PORTAL_AUTH_TICKET_H
 

@@ -19,8 +19,8 @@ static const char SCHOOL_WORDS[] =
     "литература история физика химия биология география информатика английский физкультура "
     "мама папа привет люблю любовь солнышко россия";
 
-/* The library knows Latin words and the Latin keyboard. It would take «йцукенгшщз» for random
- * bytes. So a letter becomes its key, or the Latin letters that people write for it. */
+/* The library knows only Latin words and the Latin keyboard, so «йцукенгшщз» would look random. So
+ * each Russian letter is replaced by the Latin letter on its key, or by its transliteration. */
 enum spelling { BY_KEYS, BY_SOUND };
 static const char KEYS[LETTERS + 1] = "f,dult;pbqrkvyjghcnea[wxio]sm'.z";
 static const char *const SOUNDS[LETTERS] = {"a", "b", "v", "g", "d", "e", "zh", "z", "i", "y", "k",

@@ -23,7 +23,7 @@ enum {
     DAYS_AHEAD = 42,
     NUMBER_DIGITS = 20,
     DECIMAL = 10,
-    /* Person, pupil and time, then their HMAC. */
+    /* A secret has the person, the pupil and the time, and then their HMAC. */
     AT_PUPIL = 8,
     AT_TIME = 16,
     AT_MAC = 24,
@@ -197,7 +197,7 @@ static void on_address(void *arg, const struct nodes_answer *answer)
     free(feed);
 }
 
-/* 0: the text is missing, or no such number. */
+/* Returns 0 if the text is NULL, or is not a decimal number that fits. */
 static uint64_t number_of(const char *text)
 {
     char *end = NULL;

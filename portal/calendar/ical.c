@@ -23,7 +23,7 @@ struct ical {
 
 /* ---- content lines ---- */
 
-/* A line is folded before the piece, never inside it: some programs cannot join a letter again. */
+/* A long line is folded before the piece: some programs cannot read a letter that was split. */
 static void put_piece(struct ical *ical, const char *piece, size_t size)
 {
     if (ical->column + size > LINE_OCTETS) {
@@ -56,7 +56,7 @@ static size_t letter_size(const char *text, size_t left)
     return size;
 }
 
-/* A value of the type TEXT. It can hold no control character but the tab. */
+/* Writes a value of iCalendar's type TEXT, which allows no control character except the tab. */
 static void put_text(struct ical *ical, const char *text)
 {
     for (size_t size, left = strlen(text); left > 0; text += size, left -= size) {
@@ -191,7 +191,7 @@ static void put_summary(struct ical *ical, const Zhurnal__V1__DiaryHour *hour)
     end(ical);
 }
 
-/* Without bells a lesson is an event of the whole day, which does not make the day busy. */
+/* A lesson without bell times is an all-day event, which does not mark the day as busy. */
 static void put_time(struct ical *ical, const Zhurnal__V1__DiaryHour *hour)
 {
     if (hour->begins_at_ms != 0 && hour->to_minute > hour->from_minute) {
@@ -220,7 +220,7 @@ static void put_event(struct ical *ical, const Zhurnal__V1__GetDiaryResponse *di
     put_time(ical, hour);
     put_summary(ical, hour);
     if (hour->room[0] != '\0' && !is_remote(hour)) {
-        /* A calendar shows the place without a caption, and a bare number would say nothing. */
+        /* A calendar shows the location without a caption, so a bare number needs a word. */
         begin(ical, "LOCATION");
         put_text(ical, words_before_room(hour->room));
         put_text(ical, hour->room);
@@ -260,7 +260,7 @@ static void put_name(struct ical *ical, const char *property, const char *class_
     end(ical);
 }
 
-/* RFC 5545 wants at least one component, also in the holidays. A time zone shows nothing. */
+/* RFC 5545 requires at least one component, also in the holidays. A time zone is not displayed. */
 static void put_utc(struct ical *ical)
 {
     (void)fputs("BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\nDTSTART:19700101T000000\r\n"

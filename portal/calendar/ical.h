@@ -11,7 +11,7 @@ struct ical_of {
     int64_t now_ms; /* Since 1970 UTC. */
 };
 
-/* diary: an answer with hours. The caller frees the text. NULL: out of memory. */
+/* `diary` must have the field `hours`. The caller frees the text. NULL: out of memory. */
 char *ical_write(const Zhurnal__V1__GetDiaryResponse *diary, const struct ical_of *of);
 
 #endif

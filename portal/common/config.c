@@ -194,7 +194,7 @@ static void check_safety(struct portal_config *config, struct config_file *file)
 
 static void check_schools(struct portal_config *config, struct config_file *file)
 {
-    /* systemd names the directory of the unit, so a configuration without the key works too. */
+    /* systemd names the unit's state directory, so the key `orders` need not be configured. */
     const char *state = secure_getenv("STATE_DIRECTORY");
     if (config->settings[0] == '\0' && state != NULL && state[0] == '/' && config->school != 0) {
         (void)snprintf(config->settings, sizeof config->settings, "%.*s/orders",

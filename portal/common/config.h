@@ -10,7 +10,7 @@
 
 enum {
     CONFIG_NAME_SIZE = 264,    /* For a host with its port, a header or an e-mail address. */
-    CONFIG_TEXT_SIZE = 4096,   /* Of a path or a URL. */
+    CONFIG_TEXT_SIZE = 4096,   /* For a path or a URL. */
     CONFIG_WATCHES_MAX = 2500, /* The other connections remain for waiting reads and for saves. */
     CONFIG_NODES_MAX = 9,
     CONFIG_SCHOOLS_MAX = 200, /* The most schools that one portal serves. */
@@ -22,7 +22,7 @@ struct portal_address {
     int port;
 };
 
-/* [school N] */
+/* One section [school N] of the file. */
 struct school_key {
     uint64_t school;
     char path[CONFIG_KEY_PATH_SIZE];
@@ -36,8 +36,8 @@ struct portal_config {
     uint64_t school;              /* 0: the portal serves all schools, each under its prefix. */
     struct contacts *contacts;    /* Not read from the file: see contacts.h. */
     struct portal_address listen; /* The address to which browsers connect. */
-    /* Where people find the portal: "https://journal.example/". In the copy that a school has, it
-     * is that school's address, with a slash at its end. Empty: it is not known. */
+    /* The portal's public address, such as "https://journal.example/". In a school's copy it is
+     * that school's address, with a slash at its end. Empty: it is not known. */
     char address[CONFIG_TEXT_SIZE];
     /* If several machines serve that name, each has a name of its own below it, perhaps with a
      * port: "a.journal.example". None: only one address serves the name. */
@@ -49,8 +49,8 @@ struct portal_config {
     struct school_key school_keys[CONFIG_SCHOOLS_MAX];
     unsigned school_key_count;
     struct portal_address metrics; /* Port 0: no metrics are served. */
-    /* Behind a proxy: the header in which it names the browser's address, and the one that names
-     * the person whom it has signed in. Empty: there is none. */
+    /* The headers in which a proxy names the browser's address, and the person whom it has signed
+     * in. Empty: there is no such header. */
     char address_header[CONFIG_NAME_SIZE];
     char login_header[CONFIG_NAME_SIZE];
     bool bound_logins; /* login_header opens only accounts bound to its name: auth/proxy.h. */
@@ -91,7 +91,7 @@ struct portal_config {
 
 extern const struct config_key portal_config_keys[];
 
-/* config may be used only if file->faults stays 0. */
+/* Reads the file into config. The result may be used only if file->faults stays 0. */
 void portal_config_read(struct portal_config *config, struct config_file *file);
 
 /* The file with the key that the configuration names for this school. NULL: its key is derived from

@@ -1,6 +1,6 @@
 /* How a school reaches the cluster at this moment: the addresses of the nodes, the certificate, and
- * the nodes that are revoked. All of it changes while the portal runs. The loop sets it, and each
- * struct nodes follows it, on whichever thread it lives.
+ * the nodes that are revoked. All of these change while the portal runs. The loop sets them, and
+ * each struct nodes picks the changes up, on its own thread.
  *
  * Threads: any. */
 #ifndef PORTAL_COMMON_CONTACTS_H
@@ -9,7 +9,7 @@
 #include "portal/common/config.h"
 #include "rpc/tls/tls.h"
 
-enum { CONTACTS_NODES_MAX = 2 * CONFIG_NODES_MAX }; /* Those configured, and those learnt. */
+enum { CONTACTS_NODES_MAX = 2 * CONFIG_NODES_MAX }; /* Configured and learnt nodes. */
 
 struct node_addresses {
     char at[CONTACTS_NODES_MAX][CONFIG_NAME_SIZE]; /* HOST:PORT */
@@ -17,7 +17,7 @@ struct node_addresses {
 };
 
 bool node_addresses_have(const struct node_addresses *addresses, const char *address);
-/* Does nothing if the list has it already, is full, or if it is no HOST:PORT. */
+/* Does nothing if the list is full or has the address already, or if that is not HOST:PORT. */
 void node_addresses_add(struct node_addresses *addresses, const char *address);
 
 struct contacts;
@@ -32,12 +32,12 @@ void contacts_destroy(struct contacts *contacts);
 bool contacts_set(struct contacts *contacts, const struct node_addresses *addresses,
     const struct tls_credentials *credentials, struct bytes revoked);
 
-/* Counts the changes. It takes no lock. */
+/* Returns a number that grows with each change. Takes no lock. */
 uint64_t contacts_version(const struct contacts *contacts);
 void contacts_addresses(struct contacts *contacts, struct node_addresses *addresses);
 bool contacts_is_revoked(struct contacts *contacts, uint64_t node);
-/* Makes a context, unless the credentials are still those of *version: then *tls is NULL. Begin
- * with the version 0. */
+/* Creates a TLS context. If the credentials have not changed since *version, sets *tls to NULL
+ * instead. Pass the version 0 at the first call. */
 int contacts_new_tls(
     struct contacts *contacts, uint64_t *version, struct tls_context **tls, struct error *err);
 

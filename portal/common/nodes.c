@@ -1,4 +1,4 @@
-/* One call: to which nodes it goes, and in which order. */
+/* Makes one call to the cluster, and chooses the nodes that it tries and their order. */
 #include "base/buffer.h"
 #include "portal/common/nodes_private.h"
 #include "portal/common/request_limits.h"
@@ -18,8 +18,8 @@
 #include <string.h>
 
 enum {
-    /* A leader whose process has died is replaced within the first pauses. Each is twice as long as
-     * the one before. */
+    /* The pause between rounds of attempts doubles each time. A leader whose process has died is
+     * replaced within the first pauses. */
     PAUSE_FIRST_MS = 60,
     PAUSE_DOUBLINGS = 3,
 };
@@ -38,8 +38,8 @@ struct call {
     bool is_too_large;
     bool is_leaving; /* The attempt is cancelled, because its node no longer answers. */
     uint64_t min_index;
-    unsigned node;  /* The one that is asked. */
-    unsigned tried; /* A bit for each node. */
+    unsigned node;  /* The node that is being asked. */
+    unsigned tried; /* Has a bit for each node that was asked. */
     bool has_old;
     struct old_node old;     /* The best node among those that refused as too old. */
     int64_t as_of_ms;        /* Not 0: that node is asked again, without a limit of age. */
@@ -81,7 +81,7 @@ static void end(struct call *call, const struct nodes_answer *answer)
 
 static void end_decoded(struct call *call, struct nodes_answer *answer)
 {
-    struct arena_start start; /* So the short answer to a write needs no malloc(). */
+    struct arena_start start; /* A write's short answer fits here, and needs no malloc(). */
     struct arena arena;
     arena_init_in(&arena, guard_arena_limit(NODES_REPLY_MAX), &start);
     answer->message = guard_decode(call->method.response, answer->reply, &arena, NULL);
@@ -189,7 +189,7 @@ static bool try_next(struct call *call, bool also_silent)
     return false;
 }
 
-/* Reads the old data of the node that knows most. False: there is none that may be read. */
+/* Reads stale data from the node that has the most. False: no node's data may be read. */
 static bool try_old(struct call *call)
 {
     if (!call->has_old || call->old.index < call->min_index ||
@@ -422,7 +422,7 @@ static void on_node_status(
     (void)encoded;
     for (size_t i = 0; i < status->n_groups; i++) {
         const Zhurnal__V1__GroupStatus *group = status->groups[i];
-        /* A node that has stopped at an entry serves what it has, as old data. */
+        /* A node that has crashed at an entry serves only what it has applied, as stale data. */
         uint64_t index = group->crashed_index != 0 ? group->applied_index : group->committed_index;
         survey->index = index > survey->index ? index : survey->index;
     }

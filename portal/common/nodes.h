@@ -1,4 +1,4 @@
-/* Calls to the cluster. A call that one node cannot take is made at the next one: all calls of a
+/* Calls to the cluster. If one node cannot serve a call, the next node is tried. All calls of a
  * portal may be repeated, since an entry is recorded once however often it is sent.
  *
  * A read asks for data that is at most NODES_MAX_AGE_MS old, and a read of a password for the
@@ -17,12 +17,11 @@
 
 enum {
     NODES_REPLY_MAX = 32 << 20,
-    /* For a whole call. Each node gets an equal part, as one may hang. For a report, each gets
-     * all. */
+    /* A call's time-out. Each node gets an equal part, as one may hang, but all for a report. */
     NODES_TIMEOUT_MS = 30000,
     NODES_APPEND_MS = 20000,
     NODES_SLOW_APPEND_MS = 40000, /* Replaces NODES_APPEND_MS if a node reports slow links. */
-    NODES_FILE_MS = 120000, /* In place of NODES_TIMEOUT_MS: a file may have to be copied first. */
+    NODES_FILE_MS = 120000,       /* The time-out for files, which a node may have to copy first. */
     NODES_MAX_AGE_MS = 2000,
     NODES_WHY_SIZE = 600,
 };
@@ -36,8 +35,8 @@ struct nodes_answer {
     const char *sentence;
     const char *russian;  /* Only if the portal itself refuses the request: request_limits.h. */
     struct bytes details; /* A google.rpc.Status, or empty. */
-    /* If code is GRPC_OK. The messages of a stream follow each other: protobuf reads them as one,
-     * with all their repeated fields. */
+    /* The encoded reply, if code is GRPC_OK. The messages of a stream are concatenated: protobuf
+     * reads them as one, with all their repeated fields. */
     struct bytes reply;
     const void *message; /* The decoded reply. NULL unless code is GRPC_OK. */
     /* A write may have been recorded, by this attempt or an earlier one. The code is then that of
@@ -81,7 +80,7 @@ enum nodes_reach nodes_reach(const struct nodes *cluster, char why[NODES_WHY_SIZ
 /* Returns the round trip to the farthest connected node, without the time in queues. */
 uint64_t nodes_round_trip_ms(const struct nodes *cluster);
 
-/* For calls that go to each node. place < CONTACTS_NODES_MAX. NULL: no node has this place. */
+/* Returns one node's channel, or NULL if this place is unused. place < CONTACTS_NODES_MAX. */
 struct rpc_channel *nodes_channel(
     const struct nodes *cluster, unsigned place, const char **address);
 
@@ -92,8 +91,8 @@ void nodes_free(struct nodes *cluster);
 /* Nodes answer reports with a low priority, so a report must not take the place of other calls. */
 bool nodes_is_report(const ProtobufCMessageDescriptor *request);
 
-/* The request names its method. done is called once: later, or at once where there is no memory or
- * the cluster was closed. */
+/* Calls the method to which the request's type belongs. done is called once: later, or at once if
+ * there is no memory or the cluster was closed. */
 void nodes_call(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
 /* Like nodes_call(), for a caller that decodes the reply itself. The answer has no `message`. */
 void nodes_call_encoded(
@@ -102,9 +101,9 @@ void nodes_call_encoded(
  * was recorded, as after a leader's failure, this resends it for up to NODES_APPEND_MS. */
 void nodes_append(struct nodes *cluster, const ProtobufCMessage *request, nodes_cb done, void *arg);
 
-/* The newest index that was committed when this was asked, so that a read with it as min_index
- * shows all that was acknowledged before. 0: no node has answered. One that hangs is waited for an
- * election time-out. done is called once: later, or at once where there is no memory or the cluster
+/* Finds the newest committed index. A read with it as min_index shows all that was acknowledged
+ * before this call. The index is 0 if no node has answered. A node that hangs delays the result by
+ * an election time-out. done is called once: later, or at once if there is no memory or the cluster
  * was closed. */
 typedef void (*nodes_newest_cb)(void *arg, uint64_t index);
 void nodes_newest(struct nodes *cluster, nodes_newest_cb done, void *arg);

@@ -27,11 +27,10 @@ void nodes_blocking_close(struct nodes_blocking *caller);
 
 /* Any thread may call this. From then on, all blocking functions return at once. */
 void nodes_blocking_stop(struct nodes_blocking *caller);
-/* False: the caller was stopped meanwhile. */
+/* Sleeps for this time. Returns false if nodes_blocking_stop() was called. */
 bool nodes_blocking_wait(struct nodes_blocking *caller, uint64_t ms);
 
-/* The answer's code. *reply lives in the arena. GRPC_CANCELLED: the caller was
- * stopped. */
+/* Returns the answer's code, or GRPC_CANCELLED after a stop. *reply is allocated in the arena. */
 enum grpc_code nodes_blocking_call(struct nodes_blocking *caller, const ProtobufCMessage *request,
     struct arena *arena, const void **reply);
 
@@ -44,7 +43,7 @@ struct nodes_question {
     bool (*take)(void *arg, struct bytes message);
     void *arg;
 };
-/* place < CONTACTS_NODES_MAX. GRPC_UNAVAILABLE: also where no node has this place. */
+/* Calls the node at `place` (below CONTACTS_NODES_MAX). An unused place gives GRPC_UNAVAILABLE. */
 enum grpc_code nodes_blocking_ask(
     struct nodes_blocking *caller, unsigned place, const struct nodes_question *question);
 

@@ -10,7 +10,7 @@
 
 /* What the last probe has found. */
 enum standing {
-    STANDING_FRESH,   /* Also before the first probe. */
+    STANDING_FRESH,   /* A node also has this state before its first probe. */
     STANDING_REFUSES, /* The node's data is too old or unreadable. It says so at once. */
     STANDING_SILENT,  /* The node does not answer, so a call would wait. */
 };
@@ -42,7 +42,7 @@ struct nodes {
     uv_timer_t follower;
     struct tls_context *tls;
     struct nodes_link nodes[CONTACTS_NODES_MAX];
-    unsigned count;   /* The places from here on were never used. */
+    unsigned count;   /* Places with this index or higher were never used. */
     unsigned current; /* The node that is asked first. If it fails, the next becomes current. */
     bool is_closed;
     bool slow_links; /* Some node reports slow links. Then all nodes get more time. */
@@ -72,14 +72,13 @@ void nodes_end_waiting_reads(struct nodes *cluster);
 void nodes_leave(const struct nodes_link *node);
 
 /* nodes_links.c */
-/* A node has said which timers it has. */
+/* Notes whether the node has reported that it uses the timers for slow links. */
 void nodes_note_links(struct nodes_link *node, bool slow_links);
-/* A node may wait for fresh data for a little less before it refuses. */
+/* The time-out for a node's refusal. A node waits for fresh data a little less than this. */
 uint64_t nodes_refusal_ms(const struct nodes *cluster);
 
 /* nodes_epoch.c */
-/* Call it when the state of the node's channel changes, and now and then in case that has failed.
- */
+/* Asks the node for its epoch if needed. Call it when its channel changes state, and regularly. */
 void nodes_follow_epoch(struct nodes_link *node);
 
 /* nodes_probe.c */
@@ -89,7 +88,7 @@ void nodes_note_read(struct nodes_link *node, const struct rpc_result *result);
 bool nodes_is_too_old(const struct rpc_result *result, struct old_node *old);
 /* Returns a time (since 1970 UTC, never 0) before which the node has all acknowledged entries. */
 int64_t nodes_as_of_ms(const struct old_node *old);
-/* Whether the setting old_data still allows to read there. */
+/* Whether the setting old_data still allows reading this node's stale data. */
 bool nodes_may_read(const struct nodes *cluster, const struct old_node *old);
 
 /* nodes_watch.c */

@@ -1,6 +1,5 @@
-/* What is known of each node. Probes keep that up to date also while
- * nobody reads: a watch does not notice by itself that its node is cut off, and nobody should wait
- * for a machine that is off. */
+/* Probes keep the state of each node up to date, also while nobody reads. A watch does not notice
+ * by itself that its node is cut off, and no call should wait for a machine that is off. */
 #include "base/sha256.h"
 #include "base/steady_clock.h"
 #include "base/wall_clock.h"
@@ -103,7 +102,7 @@ static void on_probed(struct rpc_stream *stream, const struct rpc_result *result
     }
 }
 
-/* The cheapest read that a portal may make: the password of a login that nobody has. */
+/* A probe is the cheapest read that a portal may make: the password of a login that nobody has. */
 static void probe(struct nodes_link *node)
 {
     uint8_t nobody[SHA256_SIZE] = {0};
@@ -134,7 +133,7 @@ void nodes_take_old_data(struct nodes *cluster, const struct portal_config *conf
 {
     cluster->school = config->school;
     cluster->old_data_ms = (uint64_t)config->old_data_ms;
-    cluster->version = 0; /* A school has channels for watches too. */
+    cluster->version = 0; /* Apply the contacts again, to open the channels for watches. */
     (void)nodes_follow(cluster, NULL);
     (void)uv_timer_start(&cluster->probes, on_probe_time, 0, 0);
 }

@@ -43,7 +43,7 @@ static void on_watch_end(struct rpc_stream *stream, const struct rpc_result *res
     free(watch);
 }
 
-/* 0: not connected; 1: not fresh; 2: watches have failed there; 3: works. */
+/* Ranks a node. 0: not connected; 1: not fresh; 2: watches have failed there; 3: it works. */
 static unsigned state_of(const struct nodes_link *node)
 {
     if (rpc_channel_state(node->watch_channel) != RPC_CHANNEL_READY) {

@@ -1,6 +1,6 @@
-/* What the portal refuses to send to a node: what is too large, and a text that an answer has
- * shortened. A node refuses a request that is too large with the code of an overload, and then a
- * browser would repeat it for ever.
+/* The portal refuses to send a node a request that is too large, or a text that an answer has
+ * shortened. A node would refuse a request that is too large with the code of an overload, and then
+ * a browser would repeat it for ever.
  *
  * Threads: any. */
 #ifndef PORTAL_COMMON_REQUEST_LIMITS_H

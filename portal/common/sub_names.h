@@ -1,5 +1,5 @@
-/* The name that several machines serve, and the name that each of them has below it.
- * Pure; any thread. */
+/* Several machines may serve the portal's main host name, and each then has its own sub-name below
+ * that name. Pure; any thread. */
 #ifndef PORTAL_COMMON_SUB_NAMES_H
 #define PORTAL_COMMON_SUB_NAMES_H
 
@@ -8,22 +8,22 @@
 enum { SUB_NAMES_ORIGINS_SIZE = CONFIG_NODES_MAX * (CONFIG_NAME_SIZE + sizeof "https:// ") };
 
 enum name_kind {
-    NAME_OTHER, /* Also every name of a portal without sub-names. */
+    NAME_OTHER, /* Any other host, and every host if there are no sub-names. */
     NAME_MAIN,  /* The host of `address`. */
     NAME_BELOW, /* Any host below it, listed or not: browsers send the cookies to all of them. */
 };
 
-/* host: as in the header Host. NULL: the request has none. Its port does not count. */
+/* Classifies the value of a header Host, and ignores its port. `host` may be NULL. */
 enum name_kind sub_names_kind(const struct portal_config *config, const char *host);
 
 /* The host of `address` in lower case, without a port. Returns out. */
 const char *sub_names_main_host(const struct portal_config *config, char out[CONFIG_NAME_SIZE]);
 
-/* Whether this header Origin names a page of `address`. NULL does not, and without sub-names none
- * does. */
+/* Whether this header Origin names the origin of `address`. Returns false for NULL, and if the
+ * portal has no sub-names. */
 bool sub_names_is_main_origin(const struct portal_config *config, const char *origin);
 
-/* "https://a.journal.example https://b.journal.example", or "". Returns out. */
+/* Writes the sub-names as "https://a.journal.example https://b.journal.example". Returns out. */
 const char *sub_names_origins(const struct portal_config *config, char out[SUB_NAMES_ORIGINS_SIZE]);
 
 /* Reports what is wrong with `sub_name` and `own_sub_name`. */

@@ -49,7 +49,7 @@ static int read_own(struct own *own, const struct portal_config *config, struct 
     const struct tls_files files = {.authority = config->authority,
         .certificate = config->certificate,
         .key = config->certificate_key};
-    struct tls_context *context; /* Only to learn whether the three belong together. */
+    struct tls_context *context; /* Loaded only to check that the three files match. */
     int status = tls_context_load(&context, TLS_CLIENT, &files, err);
     tls_context_destroy(context);
     if (status == STATUS_OK) {
@@ -157,7 +157,7 @@ int trust_save(struct trust *trust, struct error *err)
     return status;
 }
 
-/* ---- who is shut out ---- */
+/* ---- refused and revoked portals ---- */
 
 static bool is_refused(const struct trust *trust, const char *name)
 {
@@ -194,14 +194,14 @@ static bool is_of_key(const struct trust *trust, const struct signed_setting *it
         !signed_settings_revoked(trust->settings, &certificate->identity);
 }
 
-/* ---- the own certificates ---- */
+/* ---- the portal's own certificates ---- */
 
 static bool is_own(const struct trust *trust, const struct signed_setting *item)
 {
     return is_of_key(trust, item, trust->own.described.key_sha256, SHA256_SIZE);
 }
 
-/* The least school above `after`. 0: there is none. */
+/* Returns the lowest school number above `after` that this portal may serve, or 0. */
 static uint64_t next_school(const struct trust *trust, uint64_t after)
 {
     uint64_t least = 0;

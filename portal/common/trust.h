@@ -24,12 +24,12 @@ void trust_close(struct trust *trust);
 struct signed_settings *trust_settings(struct trust *trust);
 /* Writes the file of signed settings, if one is configured and the set has grown. */
 int trust_save(struct trust *trust, struct error *err);
-/* The callers that a node's configuration refuses, as Status names them: "frontend school77". Each
- * call adds to the list that trust_forget_refused() has emptied. */
+/* trust_refuse() adds a caller that a node's configuration refuses, as Status names it: "frontend
+ * school77". trust_forget_refused() empties that list. */
 void trust_refuse(struct trust *trust, const char *caller);
 void trust_forget_refused(struct trust *trust);
 
-/* ---- the own certificates ---- */
+/* ---- the portal's own certificates ---- */
 
 /* The schools for which there is a certificate of the portal's key, in ascending order. Returns how
  * many there are, which may be more than `most`. */
@@ -46,8 +46,8 @@ const uint8_t *trust_own_issuer(const struct trust *trust);
 /* As signer_sign(), with the portal's key. */
 size_t trust_sign(
     struct trust *trust, const uint8_t hash[SHA256_SIZE], uint8_t out[SIGNER_SIGNATURE_MAX]);
-/* The certificate, in DER, by which this issuer serves the school today. Empty: it has none, or is
- * revoked or refused. Valid until trust_close(). */
+/* Returns the certificate, in DER, with which this issuer serves the school today. Empty: the
+ * issuer has none, or is revoked or refused. Valid until trust_close(). */
 struct bytes trust_issuer(
     const struct trust *trust, const uint8_t issuer[TRUST_ISSUER_SIZE], uint64_t school);
 

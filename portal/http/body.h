@@ -6,7 +6,7 @@
 
 struct json_t; /* jansson's. */
 
-/* The caller releases it by json_decref(). NULL: it is no JSON. */
+/* Parses the body. The caller releases the result by json_decref(). NULL: it is not JSON. */
 struct json_t *body_read(const struct http_request *request);
 
 /* Returns the string member `name`, of at most `most` bytes. NULL: it is missing, empty or too

@@ -1,4 +1,4 @@
-/* The header Range (RFC 9110, 14), by which a broken download goes on. Threads: any. */
+/* Parses the header Range (RFC 9110, 14), which resumes a broken download. Threads: any. */
 #ifndef PORTAL_HTTP_BYTE_RANGE_H
 #define PORTAL_HTTP_BYTE_RANGE_H
 

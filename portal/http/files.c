@@ -20,7 +20,7 @@ enum {
     HTTP_UNAVAILABLE = 503
 };
 
-/* Nothing from other hosts, no inline script or style, and no page of others around ours. */
+/* The policy forbids other hosts, inline scripts and styles, and framing by other pages. */
 #define POLICY(MORE)                                                                        \
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; "       \
     "font-src 'self'; connect-src 'self'" MORE "; manifest-src 'self'; worker-src 'self'; " \
@@ -95,7 +95,7 @@ static void answer_missing(struct http_request *request)
     answer(request, ".txt", &file);
 }
 
-/* The place after the tag, or the end of the page. */
+/* Returns the offset just after the tag, or the page's size if the tag is missing. */
 static int place_after(struct bytes page, const char *tag)
 {
     const uint8_t *at = page.size > 0 ? memmem(page.data, page.size, tag, strlen(tag)) : NULL;

@@ -12,8 +12,8 @@ struct files_additions {
     const char *notification; /* HTML for the start of the page's body. */
 };
 
-/* directory "": from the program. A path that ends with / is answered by its index.html. That names
- * the others as "/@VERSION/app.js": a browser keeps them, and asks again only after an upgrade. */
+/* Serves a file from `directory`, or from the program if that is "". A final / means index.html.
+ * That page names other files as "/@VERSION/app.js", so a browser caches them until an upgrade. */
 void files_take(
     struct http_request *request, const char *directory, const struct files_additions *additions);
 /* The first function returns the embedded file of this path, which must exist. The second answers a

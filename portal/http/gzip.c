@@ -7,7 +7,7 @@
  */
 enum { LEVEL = 1 };
 
-/* The weight 0, as in "gzip;q=0.0", refuses it (RFC 9110, 12.4.2). */
+/* The weight 0, as in "gzip;q=0.0", means that gzip is refused (RFC 9110, 12.4.2). */
 bool gzip_is_accepted(const char *accepted)
 {
     const char *gzip = accepted != NULL ? strcasestr(accepted, "gzip") : NULL;

@@ -6,7 +6,7 @@
 
 enum { GZIP_WORTHWHILE = 2000 }; /* A smaller text fits into two network packets anyway. */
 
-/* accepted: the header Accept-Encoding, or NULL. */
+/* Whether the browser accepts gzip. `accepted` is the header Accept-Encoding, or NULL. */
 bool gzip_is_accepted(const char *accepted);
 
 /* Appends the packed text to out. False: there is no memory, and out is not usable. */

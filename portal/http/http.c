@@ -41,7 +41,7 @@ struct chain {
     gnutls_pcert_st certificates[CHAIN_MAX];
     unsigned count;
     gnutls_privkey_t key;
-    uint8_t sha256[SHA256_SIZE]; /* Of the certificates' text. */
+    uint8_t sha256[SHA256_SIZE]; /* The hash of the certificates' PEM text. */
     int64_t begins_ms, ends_ms;
     /* The chain that this one has replaced. It is kept: open connections may still point to it. */
     struct chain *before;
@@ -144,7 +144,7 @@ enum {
     STATUSES_IN_CLASS = 100,
     FEED_BLOCK = 4 << 10,
     FEED_UNREAD_MAX = 1 << 20,
-    SPARE_CONNECTIONS = 64, /* Above the limit, while others are being closed. */
+    SPARE_CONNECTIONS = 64, /* Allowed above the limit, while others are being closed. */
 };
 
 struct connection {
@@ -248,7 +248,7 @@ static void on_connection(void *arg, struct MHD_Connection *connection, void **o
     struct connection *new = calloc(1, sizeof *new);
     *own = new;
     http->connections++;
-    if (new != NULL) { /* Without memory it is never closed to make room. */
+    if (new != NULL) { /* Without memory, the connection is never closed to make room. */
         new->fd =
             MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
         begin_to_wait(http, new);
@@ -605,7 +605,7 @@ static void on_departure_closed(uv_handle_t *poll)
     free(poll->data);
 }
 
-/* If this fails, the next text that is sent finds the browser gone. */
+/* Watches for the browser to leave. If this fails, the next send detects that it has left. */
 static void watch_departure(struct http_feed *feed)
 {
     const struct connection *connection = connection_of(feed->exchange->connection);

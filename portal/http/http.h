@@ -41,20 +41,20 @@ struct http_request {
     bool is_signed_in, is_overload;
 };
 
-/* Valid as long as the request; NULL: there is none. */
+/* Returns the header's value, which is valid as long as the request, or NULL if it is missing. */
 const char *http_header(const struct http_request *request, const char *name);
-/* Of several lines with this name, the last: a proxy adds its own behind those of the browser. */
+/* Returns the last header of this name: a proxy adds its own after those of the browser. */
 const char *http_last_header(const struct http_request *request, const char *name);
 const char *http_cookie(const struct http_request *request, const char *name);
 /* Whether the query has this name, with a value or without. */
 bool http_query_has(const struct http_request *request, const char *name);
-/* The answer gets this line as Set-Cookie, in the place of an earlier one of the same number.
- * They are sent by ascending number, which is below HTTP_COOKIES. The line is copied. */
+/* Adds a copy of this Set-Cookie line to the answer, replacing an earlier one of the same number.
+ * The lines are sent by ascending number, which must be below HTTP_COOKIES. */
 void http_set_cookie(struct http_request *request, unsigned number, const char *line);
-/* Calls over once, when the answer was sent or the browser has gone. For at most HTTP_OVERS_MAX. */
+/* Calls over once the answer is sent or the browser has left. Use at most HTTP_OVERS_MAX times. */
 void http_on_over(struct http_request *request, void (*over)(void *arg), void *arg);
-/* When the request's last byte reached this machine, by the steady clock. A portal that is stalled
- * reads it much later. Ask before the request begins to wait for anything. */
+/* Returns when the request's last byte reached this machine, by the steady clock. A stalled portal
+ * reads it much later. Call this before the request begins to wait for anything. */
 uint64_t http_came_ms(const struct http_request *request);
 /* Whether the browser has closed its connection, or only the half on which it sends. */
 bool http_has_left(const struct http_request *request);
@@ -81,9 +81,9 @@ void http_answer_range(struct http_request *request, const struct http_answer *a
 
 struct http_feed;
 
-/* Answers the request by text that comes piece by piece. gone is called once, when the browser has
- * left or everything was sent; the feed is not valid afterwards. NULL: out of memory, and the
- * request was answered so. */
+/* Answers the request with text that is sent piece by piece. gone is called once, when the browser
+ * has left or everything was sent; the feed is not valid afterwards. Without memory, it answers the
+ * request with an error and returns NULL. */
 struct http_feed *http_feed_begin(
     struct http_request *request, const char *type, void (*gone)(void *arg), void *arg);
 /* Copies the text. False: the browser reads too slowly, or there is no memory. Then end the feed.
@@ -102,12 +102,12 @@ struct http_options {
     /* PEM text, read by http_open(). NULL: plain HTTP. Only one server of a process may set it. */
     const char *certificate, *key;
     void (*handle)(void *arg, struct http_request *request);
-    /* Asked once, when a body grows larger than HTTP_BODY_SMALL, because all bodies wait in memory
-     * until they are complete. 0: go on; otherwise the status that refuses the request. */
+    /* Called once when a body exceeds HTTP_BODY_SMALL, because all bodies wait in memory until they
+     * are complete. Returns 0 to continue, or the status that refuses the request. */
     unsigned (*admit_large)(void *arg, struct http_request *request);
     /* Answers a request whose body was refused with this status. NULL: only the status is sent. */
     void (*refuse)(struct http_request *request, unsigned status);
-    /* Asked for each answer: it may put further headers into out, which is zeroed. NULL: none. */
+    /* Called for each answer. It may put further headers into out, which is zeroed. May be NULL. */
     void (*add_headers)(
         void *arg, const struct http_request *request, struct http_field out[HTTP_HEADERS_MAX]);
     /* Called for each answer, before it is sent. It may be NULL. */
@@ -120,8 +120,8 @@ bool http_takes_certificate(const char *certificate, const char *key);
 
 int http_open(
     struct http **out, uv_loop_t *loop, const struct http_options *options, struct error *err);
-/* For a server that was opened with a certificate: new connections get this one. False: it cannot
- * be used, and the old one stays. */
+/* Replaces the certificate for new connections. The server must have been opened with one. Returns
+ * false, and keeps the old certificate, if the new one cannot be used. */
 bool http_set_certificate(struct http *http, const char *certificate, const char *key);
 /* When the certificate begins and expires, since 1970 UTC. 0: the server has none. */
 int64_t http_certificate_begins_ms(const struct http *http);

@@ -24,7 +24,7 @@ struct http_daemon {
 static void on_timer(uv_timer_t *timer);
 static void on_listener_ready(uv_poll_t *poll, int status, int events);
 
-/* Lets libmicrohttpd do what it can, and asks when it wants to go on. */
+/* Lets libmicrohttpd do its pending work, and asks when it must run again. */
 static void run_daemon(struct http_daemon *daemon)
 {
     struct http_daemons *daemons = daemon->daemons;

@@ -1,8 +1,8 @@
 /* Accepts connections, spreads them over daemons of libmicrohttpd, and runs these on a libuv loop.
  *
- * Whenever a connection goes on, libmicrohttpd walks all suspended connections of its daemon, and
- * each open page has one. So a daemon gets only a few connections, and the cost of a request does
- * not grow with the number of open pages. Only http.c uses this. Threads: the loop's. */
+ * Whenever a connection is resumed, libmicrohttpd walks all suspended connections of its daemon,
+ * and each open page has one. So a daemon gets only a few connections, and the cost of a request
+ * does not grow with the number of open pages. Only http.c uses this. Threads: the loop's. */
 #ifndef PORTAL_HTTP_HTTP_DAEMONS_H
 #define PORTAL_HTTP_HTTP_DAEMONS_H
 
@@ -21,7 +21,7 @@ struct http_daemons {
     unsigned connections_max; /* Further connections wait in the kernel. */
     /* Makes a daemon that uses epoll, and has no socket to listen at. NULL: it has failed. */
     struct MHD_Daemon *(*start)(void *arg);
-    /* Whether a request waits for its answer, or an answer goes on. */
+    /* Whether a request waits for its answer, or a feed is still open. */
     bool (*is_in_use)(void *arg);
     void *arg;
 

@@ -1,4 +1,4 @@
-/* The headers by which a browser gets a file that a person has uploaded, so that it never runs it.
+/* Makes the headers with which an uploaded file is sent, so that a browser never runs the file.
  * Pure; any thread. */
 #ifndef PORTAL_HTTP_SERVED_FILE_H
 #define PORTAL_HTTP_SERVED_FILE_H
@@ -14,7 +14,7 @@ enum {
 };
 
 struct served_file {
-    const char *type; /* Of a JPEG, PNG, GIF or WebP picture; otherwise application/octet-stream. */
+    const char *type; /* The type of a JPEG, PNG, GIF or WebP, or else application/octet-stream. */
     char disposition[SERVED_FILE_DISPOSITION_SIZE]; /* Printable ASCII. */
 };
 

@@ -1,4 +1,4 @@
-/* What the nodes have answered to a portal's AlertReport, and whose verdict counts. Pure. */
+/* Combines the nodes' answers to a portal's AlertReport, and chooses whose result counts. Pure. */
 #ifndef PORTAL_NOTIFICATIONS_ALERT_HEARD_H
 #define PORTAL_NOTIFICATIONS_ALERT_HEARD_H
 
@@ -13,7 +13,7 @@ struct alert_heard {
     unsigned rank, senders;
 };
 
-/* response NULL: the node answers, but the exchange has failed. */
+/* `response` is NULL if the node answers, but the exchange has failed. */
 void alert_heard_take(struct alert_heard *heard, uint64_t node,
     const Zhurnal__V1__ExchangeOrdersResponse *response, int64_t now_ms);
 

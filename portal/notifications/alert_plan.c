@@ -47,7 +47,7 @@ static void take_record(struct alert_plan *plan, const struct alert_record *reco
         plan->unnamed_since_ms = NEVER;
     }
     plan->record = *record;
-    /* Otherwise all portals would send at once what is overdue by the new record. */
+    /* Wait from now on, or all portals would send at once what the new record makes overdue. */
     plan->not_before_ms = max_i64(plan->not_before_ms, now_ms);
 }
 
@@ -91,7 +91,7 @@ void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, in
     }
     alert_record_repair_ages(&plan->record, &heard->record);
     if (heard->senders > 0) {
-        if (heard->rank < plan->rank) { /* Otherwise two that move up could be due at once. */
+        if (heard->rank < plan->rank) { /* Or two portals that gain rank could be due together. */
             plan->not_before_ms = max_i64(plan->not_before_ms, now_ms);
         }
         plan->rank = heard->rank;
@@ -245,7 +245,7 @@ void alert_plan_done(
         plan->refusals = 0;
         note_sent(plan, step, now_ms);
     } else {
-        /* A server may deliver what it fails to confirm, so the pauses grow. */
+        /* A server may deliver an e-mail although it reports a failure, so the pauses grow. */
         plan->try_ms = now_ms + (plan->wait_ms << plan->refusals);
         plan->refusals += plan->refusals < DOUBLINGS_MAX;
     }

@@ -7,8 +7,7 @@
 
 #include "portal/notifications/alert_heard.h"
 
-/* In multiples of [alerts] wait. With its default, they are 30 minutes, 1 and 6 hours, and a week.
- */
+/* These times are multiples of [alerts] wait. By default: 30 minutes, 1 hour, 6 hours, a week. */
 enum {
     ALERT_SETTLED_WAITS = 15,
     ALERT_TRY_WAITS = 30,
@@ -23,10 +22,10 @@ enum {
 
 enum alert_step {
     ALERT_NONE,
-    ALERT_TRY_SERVER, /* Only connect. */
-    ALERT_FIRST,      /* The address is new. */
-    ALERT_CHANGE,     /* The verdict has changed. */
-    ALERT_SIGN,       /* The sign of life. */
+    ALERT_TRY_SERVER, /* Only connect to the mail server. */
+    ALERT_FIRST,      /* The first e-mail to a new address. */
+    ALERT_CHANGE,     /* An e-mail about a changed result of the check. */
+    ALERT_SIGN,       /* The regular e-mail that shows that alerts work. */
 };
 
 struct alert_plan {
@@ -39,8 +38,8 @@ struct alert_plan {
     /* The caller may read these. */
     struct alert_record record;
     struct check_result result;
-    /* An e-mail or two tries in a row have failed. It ends when an e-mail is accepted, or when the
-     * server can be reached and none is due. */
+    /* An e-mail, or two test connections in a row, have failed. This ends when an e-mail is
+     * accepted, or when the server can be reached and no e-mail is due. */
     bool is_failing;
     char
         untold[ALERT_UNTOLD_SIZE]; /* Lines that have lasted for the wait, and were in no e-mail. */

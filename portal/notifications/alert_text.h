@@ -13,7 +13,7 @@ struct alert_text {
     char body[EMAIL_TEXT_MAX];
 };
 
-/* Who sends it. */
+/* The portal that sends the e-mail. */
 struct alert_origin {
     const char *address;     /* Where people find the portal. May be empty. */
     const char *certificate; /* The name in the portal's certificate. */
@@ -21,7 +21,7 @@ struct alert_origin {
     enum language language;
 };
 
-/* For a step that alert_plan_next() has just returned. */
+/* Writes the e-mail for a step that alert_plan_next() has just returned. */
 void alert_text_write(struct alert_text *text, const struct alert_plan *plan, enum alert_step step,
     const struct alert_origin *origin);
 

@@ -25,7 +25,7 @@ struct handing {
     struct alert_text text;
     struct courier_answer answer; /* The first answer that is a failure, if there is one. */
     char whose[WHOSE_SIZE];       /* The address that got this answer. Empty: any would have. */
-    bool is_accepted;             /* For at least one address. */
+    bool is_accepted;             /* The server accepted it for at least one address. */
 };
 
 struct alerts {
@@ -39,7 +39,7 @@ struct alerts {
 
     const struct signed_setting *setting;  /* The setting that was last decrypted, */
     int64_t opened_ms;                     /* and when. */
-    char address[MAIL_SETTING_VALUE_SIZE]; /* All, with spaces between. Empty: there is none. */
+    char address[MAIL_SETTING_VALUE_SIZE]; /* All addresses, separated by spaces, or "". */
 
     char path[CONFIG_TEXT_SIZE + sizeof ".alerts"];
     struct alert_record saved;
@@ -70,8 +70,8 @@ static void save(struct alerts *alerts, int64_t now_ms)
     }
 }
 
-/* The time since the saving does not count, because the calendar may have jumped. The nodes know
- * the true ages. A file that is lost or damaged costs one e-mail at most. */
+/* The time since the file was saved is not counted, because the clock may have jumped. The nodes
+ * know the true ages. A file that is lost or damaged causes at most one more e-mail. */
 static void load(struct alerts *alerts, int64_t now_ms)
 {
     struct buffer file = {0};

@@ -16,7 +16,7 @@ struct alerts;
  * out of memory. */
 struct alerts *alerts_create(uv_loop_t *loop, const struct portal_config *config,
     struct trust *trust, const struct certificate *own);
-/* Run the loop until it is empty, then free it. Both take NULL. */
+/* After alerts_close(), run the loop until it is empty, then free. Both functions accept NULL. */
 void alerts_close(struct alerts *alerts);
 void alerts_free(struct alerts *alerts);
 
@@ -26,7 +26,7 @@ bool alerts_turn(struct alerts *alerts, const struct alert_heard *heard);
 /* Why the portal cannot send although `admin` is set, or "". It quotes no whole address. */
 const char *alerts_failure(const struct alerts *alerts);
 
-/* Valid until the next call. NULL: this portal sends no alerts. */
+/* Returns the report for the nodes, valid until the next call. NULL: the portal sends no alerts. */
 Zhurnal__V1__AlertReport *alerts_report(struct alerts *alerts);
 
 #endif

@@ -17,7 +17,7 @@ enum {
     /* Pushes wait in the same way, but this many are sent together. */
     ATTEMPTS_PUSHES_MAX = 8,
     /* A server that hangs for everybody must not use up the portal's threads and connections. While
-     * all schools together have so many messages under way to it, each has only one place. */
+     * this many messages of all schools are under way to it, each school has only one place. */
     ATTEMPTS_OF_ALL_MAX = 400,
 };
 
@@ -31,7 +31,7 @@ void attempts_close(struct attempts *attempts);
 
 /* Two attempts at one address never overlap. is_again: the address's last attempt has failed. */
 bool attempts_have_room(const struct attempts *attempts, struct pacing_key key, bool is_again);
-/* There must be room. The message is copied. False: out of memory. */
+/* Begins to send a copy of the message. attempts_have_room() must be true. False: no memory. */
 bool attempts_begin(
     struct attempts *attempts, struct pacing_key key, const struct courier_message *message);
 /* Waits for the end of an attempt. False: none has ended within this time. */
@@ -39,7 +39,7 @@ bool attempts_wait(
     struct attempts *attempts, unsigned ms, struct pacing_key *key, struct courier_answer *answer);
 
 bool attempts_are_under_way(const struct attempts *attempts, bool with_pushes);
-/* How much of ATTEMPTS_PATIENCE_MS is left. Nothing waits here for a server that hangs already. */
+/* Returns how much of ATTEMPTS_PATIENCE_MS is left. A server that already hangs is not awaited. */
 unsigned attempts_patience_ms(const struct attempts *attempts);
 
 #endif

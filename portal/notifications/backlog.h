@@ -16,7 +16,7 @@ enum {
     BACKLOG_NOTIFICATIONS_MAX = 10000,
 };
 
-/* What was found since the newest NoticeProgress. It begins with zeros. */
+/* The notifications that were found since the newest NoticeProgress. Zero it at first. */
 struct backlog {
     size_t found;
     uint64_t progress_index;

@@ -37,7 +37,7 @@ struct courier {
     uint64_t stopped_ms; /* When `stop` was first seen to be true. 0: not yet. */
     CURL *curl;          /* Keeps its connections for the next message. */
     /* The state of the conversation with a mail server. */
-    char command[WORD_SIZE]; /* The last one: "RCPT". */
+    char command[WORD_SIZE]; /* The last command, such as "RCPT". */
     char reply[REPLY_SIZE];  /* The server's last line. */
     /* What an HTTP server has answered. */
     char answer[ANSWER_SIZE];
@@ -129,7 +129,7 @@ static struct url read_url(const char *text)
     return url;
 }
 
-/* The cluster's setting is taken as a whole, so a key without its server would have no effect. */
+/* The cluster's setting is used whole or not at all, so a key without its server has no effect. */
 static void check_further_keys(const struct portal_config *config, struct config_file *file)
 {
     const char *key;
@@ -285,8 +285,8 @@ static void classify_email(
         answer->code != 0 ? courier->reply : curl_easy_strerror(code));
 }
 
-/* libcurl greets with the path of the URL, and without one with the bare name of the machine. Many
- * servers refuse a name without a domain, so it gets that of the sender. NULL: out of memory. */
+/* libcurl's SMTP greeting is the URL's path, or else the machine's bare name. Many servers refuse a
+ * name without a domain, so the sender's domain is added. NULL: out of memory. */
 static CURLU *server_url(const char *text, const char *sender)
 {
     char machine[HOST_NAME_MAX + 1] = "";
@@ -327,7 +327,7 @@ static CURLcode send_email(struct courier *courier, const struct courier_message
     struct curl_slist *to = curl_slist_append(NULL, address);
     CURLU *server = server_url(config->smtp, sender);
     curl_easy_setopt(courier->curl, CURLOPT_CURLU, server);
-    /* A server of another machine must encrypt. */
+    /* TLS is required unless the server is on this machine. */
     curl_easy_setopt(
         courier->curl, CURLOPT_USE_SSL, (long)(url.is_local ? CURLUSESSL_NONE : CURLUSESSL_ALL));
     if (config->login[0] != '\0') {
@@ -475,7 +475,7 @@ static void classify_request(const struct courier *courier, const struct sms_set
     }
 }
 
-/* The request for a program of the school's own. Returns as sms_setting_write_request(). */
+/* Writes the request for the school's own program. Returns like sms_setting_write_request(). */
 static enum sms_format write_own_request(const struct courier_message *message, struct buffer *out)
 {
     json_t *object = json_pack("{s:s, s:s, s:s, s:s}", "id", message->id, "channel",
@@ -539,7 +539,7 @@ static void hand_over_request(
     classify_request(courier, of_sms, code, answer);
 }
 
-/* ---- both ---- */
+/* ---- code for all channels ---- */
 
 /* Call this before a connection is closed. Otherwise libcurl sends QUIT to a mail server, and may
  * wait minutes for the answer. */

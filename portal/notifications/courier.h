@@ -25,7 +25,7 @@ enum {
     COURIER_AT_ONCE_MAX = 64,
 };
 
-/* As in zhurnal.v1.NoticeChannel. */
+/* The values are those of zhurnal.v1.NoticeChannel. */
 enum courier_channel {
     COURIER_EMAIL = 1,
     COURIER_SMS = 2,
@@ -37,14 +37,14 @@ enum courier_channel {
 struct courier_message {
     enum courier_channel channel;
     const char *address;
-    const char *subject; /* Of e-mails alone. It is cut after 300 bytes. */
+    const char *subject; /* Only for e-mails. It is cut after 300 bytes. */
     const char *text;
-    /* Of e-mails alone: the name in From, and the link that ends the subscription. NULL or "":
-     * there is none. */
+    /* These two are only for e-mails: the name in From, and the link that ends the subscription.
+     * NULL or "": there is none. */
     const char *sender_name, *unsubscribe;
     enum mailbox_use use;
     char id[COURIER_ID_SIZE]; /* The same each time that this message is sent. */
-    bool only_connects;       /* Of e-mails alone: it tries the server, and sends nothing. */
+    bool only_connects;       /* For e-mails: test the server, and send nothing. */
 };
 
 /* The cause of a server's answer, on any channel. Only pacing.c decides what to do about it. */
@@ -67,11 +67,11 @@ struct courier_answer {
     uint64_t wait_ms; /* The pause that the server asks for. */
     unsigned code;    /* The server's last answer: 550. 0: there was none. */
     char provider_id[COURIER_PROVIDER_ID_SIZE]; /* "": it gave none. */
-    /* What went wrong, for whoever tests. May quote the address, so it is never logged. */
+    /* What went wrong, for a person who tests. It may quote the address, so it is not logged. */
     char sentence[COURIER_SENTENCE_SIZE];
     const char *reason; /* The cause of a failure, for the log. It quotes nothing. Or NULL. */
     const char *russian;
-    /* Of a push that failed: "web.push.apple.com (answer 403: BadJwtToken)". It names no device. */
+    /* A failed push's service, never its device: "web.push.apple.com (answer 403: BadJwtToken)". */
     char service[COURIER_SERVICE_SIZE];
 };
 
@@ -87,20 +87,20 @@ void courier_check(const struct portal_config *config, struct config_file *file)
 struct courier *courier_open(const struct portal_config *config, const atomic_bool *stop);
 void courier_close(struct courier *courier);
 
-/* "e-mail", for the log and /health. */
+/* Returns the channel's name for the log and /health, such as "e-mail". */
 const char *courier_channel_name(enum courier_channel channel);
 /* Returns text, which is then " (answer 550)", or "" if the server has not answered. */
 const char *courier_code_text(const struct courier_answer *answer, char text[COURIER_CODE_SIZE]);
-/* Whether this portal can send there. */
+/* Whether this portal has a server for the channel. */
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
 /* Whether the district has switched the channel off, so that its notifications need not wait. */
 bool courier_is_off(const struct portal_config *config, enum courier_channel channel);
-/* As quiet_hours.h reads them. "": the channel has none. */
+/* Returns the channel's quiet hours in the form of quiet_hours.h, or "" if it has none. */
 const char *courier_quiet_hours(const struct portal_config *config, enum courier_channel channel);
-/* Whether it looks like an address of the channel: parent@example.org, +79281234567. */
+/* Whether the address has the channel's form, such as parent@example.org or +79281234567. */
 bool courier_address_is_valid(enum courier_channel channel, const char *address);
 
-/* The header Retry-After of the answer that this handle of libcurl has got, but at most a day. */
+/* Returns the wait that the header Retry-After of libcurl's last answer asks for, up to a day. */
 uint64_t courier_asked_wait_ms(void *curl);
 
 void courier_send(

@@ -32,7 +32,7 @@ static bool begin(
     char line[2 * COURIER_HEADER_SIZE];
     (void)snprintf(line, sizeof line, "%s: %s", header, get->sent);
     transfer->headers = curl_slist_append(NULL, line);
-    /* An empty host or port stays that of the URL. */
+    /* With an empty host or port in this line, libcurl uses that of the URL. */
     (void)snprintf(line, sizeof line, "::%s%s", get->via, strchr(get->via, ':') != NULL ? "" : ":");
     transfer->connect_to = curl_slist_append(NULL, line);
     CURL *curl = transfer->curl = curl_easy_init();
@@ -46,7 +46,7 @@ static bool begin(
     curl_easy_setopt(curl, CURLOPT_PROXY, "");
     curl_easy_setopt(curl, CURLOPT_FRESH_CONNECT, 1L);
     curl_easy_setopt(curl, CURLOPT_CERTINFO, 1L);
-    /* A session that is resumed shows no certificate. */
+    /* Do not resume TLS sessions, because a resumed session shows no certificate. */
     curl_easy_setopt(curl, CURLOPT_SSL_SESSIONID_CACHE, 0L);
     curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L); /* Do not wait for a DNS server that hangs. */

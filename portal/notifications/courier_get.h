@@ -1,5 +1,5 @@
-/* GET requests, of whose answers only one header matters. It is a part of the courier because that
- * alone uses libcurl. Threads: any, after courier_library_init(). */
+/* Makes GET requests, and reads one header of each answer. This is a part of the courier because
+ * only the courier uses libcurl. Threads: any, after courier_library_init(). */
 #ifndef PORTAL_NOTIFICATIONS_COURIER_GET_H
 #define PORTAL_NOTIFICATIONS_COURIER_GET_H
 
@@ -17,7 +17,7 @@ struct courier_get {
     const char *failure; /* A static text. NULL: a server has answered. */
     long status;
     char received[COURIER_HEADER_SIZE], ip[COURIER_IP_SIZE]; /* Empty: there is none. */
-    int64_t begins_ms, ends_ms; /* Of the server's certificate. 0: none is known. */
+    int64_t begins_ms, ends_ms; /* The validity of the server's certificate. 0: not known. */
 };
 
 /* Makes all requests at once, without a proxy, and follows no redirection. Blocks for at most ten

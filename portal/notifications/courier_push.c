@@ -17,7 +17,7 @@ enum {
     ANSWER_MAX = 16 << 10,
     ANSWER_KEPT = 511,
     REASON_SIZE = 100,
-    /* RFC 8292 allows a day. Apple asks for no more than one new token in an hour. */
+    /* RFC 8292 lets a token last a day. Apple asks for no more than one new token in an hour. */
     TOKEN_LIFE_S = 12 * 60 * 60,
     TOKEN_USE_S = 2 * 60 * 60,
     TOKENS_MAX = 16,
@@ -191,9 +191,8 @@ bool courier_push_begin(struct courier_push *courier, size_t place,
 static const char TRY_LATER[] =
     "Служба уведомлений этого браузера сейчас не принимает сообщения. Попробуйте позже.";
 
-/* Apple gives a "reason", Mozilla a "message", and Google plain text. That may quote the endpoint,
- * which names a device. So the reason ends before the first word that has other signs than letters.
- */
+/* Apple gives a "reason", Mozilla a "message", and Google plain text. The text may quote the
+ * endpoint, which names a device. So it is cut before the first word with unusual characters. */
 static void read_reason(const char *body, char reason[REASON_SIZE])
 {
     static const char signs[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ ,.'";

@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-enum { SUNDAY = 7, LESSON_CHANGES_MAX = 3 }; /* More changes are a new timetable. */
+enum { SUNDAY = 7, LESSON_CHANGES_MAX = 3 }; /* More count as a new timetable. */
 
 #define STATE(name) ZHURNAL__V1__DAY_STATE__DAY_STATE_##name
 
@@ -19,9 +19,9 @@ typedef Zhurnal__V1__PupilDay Day;
 
 /* ---- days that have changed alike ---- */
 
-/* Days in a row. */
+/* Consecutive days that have changed in the same way. */
 struct run {
-    Change change; /* The first. */
+    Change change; /* The change of the first day. */
     uint32_t from, to;
     size_t end; /* The index of the first change after this run. */
 };
@@ -59,7 +59,7 @@ static struct run run_from(const Notice *notification, size_t first)
 
 enum date_form { SHORT, DATE, WITH_WEEKDAY };
 
-/* «ср 16.12», «16 декабря», «в среду, 16 декабря,» or «с 16.12 по 18.12» */
+/* Adds the dates: «ср 16.12», «16 декабря», «в среду, 16 декабря,» or «с 16.12 по 18.12». */
 static void add_dates(struct run run, enum date_form form, char out[NOTIFICATION_TEXT_SIZE])
 {
     char from[NOTIFICATION_DATE_SIZE];
@@ -80,7 +80,7 @@ static void add_dates(struct run run, enum date_form form, char out[NOTIFICATION
     }
 }
 
-/* «с 26 ноября новое расписание» */
+/* Adds the start of a new timetable, such as «с 26 ноября новое расписание». */
 static void add_lasting(const Notice *notification, bool is_short, char out[NOTIFICATION_TEXT_SIZE])
 {
     char date[NOTIFICATION_DATE_SIZE];

@@ -8,15 +8,15 @@
 
 #include "portal/notifications/summary.h"
 
-/* «Тимур. 16 декабря уроков нет» */
+/* Writes a subject such as «Тимур. 16 декабря уроков нет». */
 const char *day_text_subject(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
 const char *day_text_email(const struct summary *summary, char out[SUMMARY_TEXT_SIZE]);
-/* «Тимур: ср 16.12 уроков нет, в школу не идти. Мороз» It gives the reason only if `kept` letters
- * of the SMS stay free. */
+/* Writes an SMS such as «Тимур: ср 16.12 уроков нет, в школу не идти. Мороз». The reason is added
+ * only if `kept` letters of the SMS stay free. */
 const char *day_text_sms(
     const struct summary *summary, size_t kept, char out[NOTIFICATION_TEXT_SIZE]);
-/* Three lines: the title, the text, and the tag by which a later push replaces this one. It passes
- * a foreign server, so it has no child's name and no reason that somebody has typed. */
+/* Writes three lines: the title, the text, and the tag by which a later push replaces this one. A
+ * push passes a foreign server, so it has no child's name and no reason that somebody typed. */
 const char *day_text_push(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
 
 #endif

@@ -127,7 +127,7 @@ static const Lesson *find_lesson(const Day *day, uint32_t slot, uint64_t subject
     return NULL;
 }
 
-/* «геометрия, а не история» */
+/* Adds the replacement of a subject, such as «геометрия, а не история». */
 static void add_other_subject(
     const Lesson *before, const Lesson *after, char out[NOTIFICATION_TEXT_SIZE])
 {
@@ -174,7 +174,7 @@ static void add_gone(const Day *after, const Lesson *gone, char out[NOTIFICATION
     }
 }
 
-/* What is new about a lesson that takes place. It is nothing if only the bells have changed. */
+/* Adds what is new about a lesson that takes place, or nothing if only the bells have changed. */
 static void add_new(const Day *before, const Lesson *lesson, char out[NOTIFICATION_TEXT_SIZE])
 {
     const Lesson *same = find_lesson(before, lesson->slot, lesson->subject);
@@ -194,7 +194,7 @@ static void add_new(const Day *before, const Lesson *lesson, char out[NOTIFICATI
     }
 }
 
-/* The i-th of the lessons before and after. It adds nothing if that one has not changed. */
+/* Adds the change of lesson i, if any. i counts the old lessons first, and then the new ones. */
 static void add_lesson_change(const Change *change, size_t i, char out[NOTIFICATION_TEXT_SIZE])
 {
     const Day *before = change->before, *after = change->after;

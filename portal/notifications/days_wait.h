@@ -22,7 +22,7 @@ enum {
     DAYS_WAIT_UNCHANGED = 360,
 };
 
-/* What was found since the newest DaysProgress. It begins with zeros. */
+/* The changes of days that were found since the newest DaysProgress. Zero it at first. */
 struct days_wait {
     uint64_t progress_index;
     uint64_t seen_index;       /* The journal is read up to here. */
@@ -36,10 +36,10 @@ struct days_wait {
     } today, later, closing;
 };
 
-/* False: another DaysProgress has come, so the wait has begun anew. Ask again. */
+/* Returns false if another DaysProgress has restarted the wait. Then ask the journal again. */
 bool days_wait_note_entries(
     struct days_wait *wait, const Zhurnal__V1__ListNoticesResponse *reply, int64_t now_ms);
-/* The hashes of the difference up to wait->index. */
+/* Notes the hashes of the difference up to wait->index. */
 void days_wait_note_hashes(
     struct days_wait *wait, const Zhurnal__V1__PendingDays *pending, uint32_t day);
 bool days_wait_has_difference(const struct days_wait *wait);

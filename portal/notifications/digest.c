@@ -20,7 +20,7 @@ struct child {
     uint64_t pupil; /* 0: the subscriber himself, with his substitutions. */
     const char *name;
     Zhurnal__V1__Outlook outlook; /* The newest one, without the days that are over. */
-    uint32_t day;                 /* Of the outlook. 0: there is none. */
+    uint32_t day;                 /* The outlook's day. 0: there is no outlook. */
 };
 
 /* False: notification i is not the first one about its child. */
@@ -55,7 +55,7 @@ static int64_t days_until(const struct summary *summary, uint32_t day)
         : INT64_MAX;
 }
 
-/* «завтра», «21 декабря» */
+/* Returns the day as a word if it is near, such as «завтра», or else as «21 декабря». */
 static const char *day_name(
     const struct summary *summary, uint32_t day, char out[NOTIFICATION_DATE_SIZE])
 {
@@ -126,7 +126,7 @@ static const char *full_stop(const char *text)
     return text[0] != '\0' ? ". " : "";
 }
 
-/* What a parent must not overlook: missed lessons, and the next work. */
+/* Adds what a parent must not overlook: missed lessons, and the next work. */
 static void add_headlines(const struct child *child, char out[NOTIFICATION_TEXT_SIZE])
 {
     char date[NOTIFICATION_DATE_SIZE];
@@ -228,7 +228,7 @@ static bool begins_line(const struct child *child, size_t i)
     return begins;
 }
 
-/* «пропущены уроки (алгебра, физика), причина неизвестна» */
+/* Adds the absences, such as «пропущены уроки (алгебра, физика), причина неизвестна». */
 static void add_missed(const struct child *child, char out[NOTIFICATION_TEXT_SIZE])
 {
     const char *before = count_missed(child) == 1 ? "пропущен урок (" : "пропущены уроки (";
@@ -250,7 +250,7 @@ static void add_missed(const struct child *child, char out[NOTIFICATION_TEXT_SIZ
     }
 }
 
-/* «Русский язык, диктант: 2/4» */
+/* Adds the marks that share a line, such as «Русский язык, диктант: 2/4». */
 static void add_marks(
     const struct child *child, const Notice *notification, char out[NOTIFICATION_TEXT_SIZE])
 {
@@ -323,7 +323,7 @@ static uint32_t day_after(const struct child *child, uint32_t after)
 
 /* ---- what is due ---- */
 
-/* «Завтра, в среду: школа с 9:15, 1-й урок отменён.» */
+/* Adds how the day begins, such as «Завтра, в среду: школа с 9:15, 1-й урок отменён.» */
 static void add_start(
     const struct summary *summary, const Day *day, char out[NOTIFICATION_TEXT_SIZE])
 {
@@ -363,7 +363,7 @@ static void add_start(
     notification_add(out, ".%s", is_free ? " Ничего не задано." : "");
 }
 
-/* «2-й урок: Русский язык вместо урока «Алгебра», каб. 42» */
+/* Adds a line for each change, such as «2-й урок: Русский язык вместо урока «Алгебра», каб. 42». */
 static void add_changes(const Day *day, struct summary_body *body)
 {
     for (size_t i = 0; i < day->n_changes; i++) {

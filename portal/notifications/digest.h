@@ -8,11 +8,11 @@
 /* False: nothing has happened, and nothing is due by tomorrow. So holidays bring no e-mails. */
 bool digest_has_news(const struct summary *summary);
 
-/* «Саид пропустил день. Завтра у него контрольная» Returns out. */
+/* Writes a subject such as «Саид пропустил день. Завтра у него контрольная». Returns out. */
 const char *digest_subject(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
-/* What does not fit is left to the diary. Returns out. */
+/* Writes the e-mail's text. If it is too long, it refers to the diary for the rest. Returns out. */
 const char *digest_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE]);
-/* A line for each homework and work. */
+/* Adds a line for each homework and each planned work. */
 void digest_add_tasks(
     Zhurnal__V1__OutlookLine *const *lines, size_t count, struct summary_body *body);
 

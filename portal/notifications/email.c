@@ -21,14 +21,14 @@ __attribute__((format(printf, 2, 3))) static void add(struct email *email, const
     email->size += size > 0 ? (size_t)size : 0;
 }
 
-/* At most LINE_BYTES, in base64 with its padding, which mail programs want. */
+/* Encodes at most LINE_BYTES in base64, with the padding that mail programs need. */
 static const char *encode(const char *text, size_t size, char line[LINE_SIZE])
 {
     return sodium_bin2base64(
         line, LINE_SIZE, (const uint8_t *)text, size, sodium_base64_VARIANT_ORIGINAL);
 }
 
-/* Lines of 76 letters, because mail servers may cut longer ones. */
+/* Adds the text in lines of 76 characters, because mail servers may cut longer lines. */
 static void add_text(struct email *email, const char *text)
 {
     char line[LINE_SIZE];
@@ -41,7 +41,7 @@ static void add_text(struct email *email, const char *text)
 
 static void add_date(struct email *email)
 {
-    /* By hand: strftime() would use the words of the machine's language. */
+    /* The names are listed here, because strftime() would use the machine's language. */
     static const char *const days[] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
     static const char *const months[] = {
         "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
@@ -53,7 +53,7 @@ static void add_date(struct email *email)
         months[t.tm_mon], t.tm_year + CENTURY, t.tm_hour, t.tm_min, t.tm_sec);
 }
 
-/* Encoded words (RFC 2047), each on a line of at most 76 signs, and with whole letters. */
+/* Adds encoded words (RFC 2047), in lines of at most 76 characters. No letter is split. */
 static void add_words(struct email *email, const char *text)
 {
     enum { WORD_BYTES = 39, CONTINUES = 0x80, KIND = 0xc0 };
@@ -161,7 +161,7 @@ bool email_blames_address(const char *reply)
 
 int64_t email_block_ms(const char *reply)
 {
-    /* Each text has a space, so the address that a reply quotes cannot hold one of them. */
+    /* Each text has a space, so it cannot match inside an address that the reply quotes. */
     static const struct {
         const char *start, *text;
         int64_t ms;

@@ -34,7 +34,7 @@ struct tally {
 };
 
 struct usage {
-    uint64_t id; /* Of the mailbox. 0: there is none. */
+    uint64_t id; /* Identifies the mailbox. 0: there is none. */
     struct tally own, others[OTHERS_MAX];
     int64_t blocked_until_ms;
     int64_t blocked_at_ms; /* When this portal learned of the block. */
@@ -166,7 +166,7 @@ static enum mailbox_state ask(struct mailbox *m, enum mailbox_use use, int64_t n
         u->full_ms = now_ms;
         return MAILBOX_FULL;
     }
-    /* Half of what is left, because other portals may ask at the same time. */
+    /* Reserve at most half of what is left, because other portals may ask at the same time. */
     u->reserved = min_u64(min_u64(m->limit / RESERVED_PART + 1, RESERVED_MAX), (room + 1) / 2);
     u->is_confirmed = false;
     u->reserved_number = u->own.number + 1;
@@ -334,7 +334,7 @@ void mailbox_hear(struct mailbox *m, const Zhurnal__V1__MailboxReport *other, in
     uv_mutex_unlock(&m->mutex);
 }
 
-/* Of two portals that reserve at the same time, at least one hears of the other, and steps back. */
+/* If two portals reserve at the same time, at least one hears of the other, and yields. */
 void mailbox_confirm(struct mailbox *m, uint64_t number, int64_t now_ms)
 {
     struct usage *u = &m->usage;

@@ -1,6 +1,6 @@
-/* What the mailbox from which all e-mails go may still send: its daily limit, and a provider's
- * block. All schools of a portal share one, and so do the portals, which hear of each other through
- * the nodes. README.md says how.
+/* Tracks how many e-mails the sender's mailbox may still send, by its daily limit and a provider's
+ * block. All schools of a portal share one mailbox, and so do the portals, which exchange their
+ * counts through the nodes. README.md says how.
  *
  * now_ms is since 1970 UTC. Threads: any. Those functions that write the file wait for the disk. */
 #ifndef PORTAL_NOTIFICATIONS_MAILBOX_H
@@ -13,7 +13,7 @@ enum {
     MAILBOX_PERIOD_MS = 10 * 60 * 1000,
     MAILBOX_PERIODS = 145, /* Any 24 hours lie within this many periods. */
     MAILBOX_BLOCK_MAX_MS = 25 * 60 * 60 * 1000,
-    /* The part of the limit that notifications may use, and that they and codes may use. */
+    /* The share of the limit that notifications may use, and that notifications and codes may. */
     MAILBOX_NOTIFICATIONS_PERCENT = 90,
     MAILBOX_CODES_PERCENT = 98,
 };
@@ -35,33 +35,33 @@ struct mailbox_report {
 
 /* NULL: out of memory. */
 struct mailbox *mailbox_create(void);
-/* Follows the mail server, the sender and the limit, and reads what an earlier run has saved. Sets
- * config->mailbox. */
+/* Applies the configured mail server, sender and limit, and reads what an earlier run has saved.
+ * Sets config->mailbox. */
 void mailbox_configure(struct mailbox *mailbox, struct portal_config *config, int64_t now_ms);
-/* Saves what was really sent. Call it when nothing is sent any more. Takes NULL. */
+/* Saves the count of the e-mails that were really sent. Call it after the last. Accepts NULL. */
 void mailbox_close(struct mailbox *mailbox, int64_t now_ms);
 void mailbox_destroy(struct mailbox *mailbox);
 
 /* Counts one e-mail if it returns MAILBOX_OPEN. Otherwise the server must not be tried. */
 enum mailbox_state mailbox_take(struct mailbox *mailbox, enum mailbox_use use, int64_t now_ms);
-/* The server has certainly not taken the e-mail that was counted at taken_ms. */
+/* Stops counting the e-mail of taken_ms. Call this only if the server certainly did not take it. */
 void mailbox_give_back(struct mailbox *mailbox, int64_t taken_ms);
 /* Returns what mailbox_take() would for a notification. It may begin to reserve room. */
 enum mailbox_state mailbox_ask(struct mailbox *mailbox, int64_t now_ms);
 
 void mailbox_block(struct mailbox *mailbox, int64_t for_ms, int64_t now_ms);
-/* 0: it is not blocked. */
+/* Returns when the provider's block ends, or 0 if the mailbox is not blocked. */
 int64_t mailbox_blocked_until_ms(struct mailbox *mailbox, int64_t now_ms);
 
 /* Whether the nodes should get a report soon. */
 bool mailbox_has_news(struct mailbox *mailbox, int64_t now_ms);
-/* Saves the file first. NULL: there is nothing to count or to tell. */
+/* Saves the file, and returns the report for the nodes. NULL: there is nothing to report. */
 Zhurnal__V1__MailboxReport *mailbox_report(
     struct mailbox *mailbox, struct mailbox_report *room, int64_t now_ms);
 /* Takes the report of another portal. */
 void mailbox_hear(struct mailbox *mailbox, const Zhurnal__V1__MailboxReport *other, int64_t now_ms);
-/* Each node that can be reached has answered the report with this number or a later one, and
- * mailbox_hear() has got what they know. */
+/* Call this when each reachable node has answered the report with this number or a later one, and
+ * their answers were passed to mailbox_hear(). */
 void mailbox_confirm(struct mailbox *mailbox, uint64_t number, int64_t now_ms);
 
 #endif

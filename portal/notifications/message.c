@@ -132,8 +132,8 @@ bool message_note_unclear(struct message *message)
     return spent > 0;
 }
 
-/* After a restore another fact may have the same index, but its batch has another entry id. The
- * epoch would not do: a message that was cut off by the restore would come again under a new id. */
+/* The id has the batch's entry id, as after a restore another fact may have the same index. With
+ * the epoch instead, a message that the restore interrupted would come again under a new id. */
 void message_id(const struct message *message, char id[COURIER_ID_SIZE])
 {
     uint8_t hash[SHA256_SIZE];

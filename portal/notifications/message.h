@@ -25,12 +25,12 @@ struct message {
     struct arena renewed;   /* Has the notifications that were reread. Reset it at the end. */
 };
 
-/* The message that goes to the address of the item that is due. If batches is NULL, it has only
+/* Gathers the message for the address of the item `due`. If batches is NULL, the message has only
  * notifications of the item's own batch. now_ms is since 1970 UTC. */
 void message_gather(
     struct message *message, struct batch_list *batches, struct item *due, int64_t now_ms);
 
-/* The message that is under way to this address. */
+/* Finds the message that is being sent to this address. */
 void message_find(struct message *message, struct batch_list *batches, struct pacing_key key);
 
 /* Counts an attempt in which the message may have gone out. True: that was the last one for some of

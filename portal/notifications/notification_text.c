@@ -51,7 +51,7 @@ void notification_add_as(
     notification_add(out, "%s", (const char *)at);
 }
 
-/* What this byte of UTF-8 adds to the letters of an SMS. */
+/* Returns how many letters of an SMS this byte of UTF-8 counts for. */
 static size_t letters_of_byte(char byte)
 {
     enum { FIRST_OF_FOUR = 0xF0 };
@@ -142,7 +142,7 @@ void notification_add_work(
     }
 }
 
-/* These verbs fit a work of any gender. */
+/* The Russian verbs here agree with a kind of work of any grammatical gender. */
 static void add_plan(
     const Zhurnal__V1__Notice *notification, bool is_short, char out[NOTIFICATION_TEXT_SIZE])
 {

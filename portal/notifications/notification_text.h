@@ -12,20 +12,20 @@ enum { NOTIFICATION_MONTH = 100 }; /* Splits a day such as 20261123 into month a
 #define NOTIFICATION_REMINDER   "Школа напоминает о своём сообщении. Оно в дневнике."
 #define NOTIFICATION_NEW_ANSWER "Записан новый ответ вашей семьи. Он в дневнике."
 
-/* «Марьям. Алгебра, 23 ноября: отметка 4» Returns out. */
+/* Writes a text such as «Марьям. Алгебра, 23 ноября: отметка 4». Returns out. */
 const char *notification_text(
     const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE]);
 /* The subject of an e-mail: «Марьям. Алгебра: отметка 4» Returns out. */
 const char *notification_subject(
     const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE]);
-/* What ends an e-mail: the link to the portal, who sends it, and the link that ends the
+/* Writes the footer of an e-mail: the link to the portal, the sender, and the link that ends the
  * subscription. Each may be "". Returns out. */
 const char *notification_footer(const char *portal, bool is_for_staff, const char *school,
     const char *link, char out[NOTIFICATION_TEXT_SIZE]);
 
 /* ---- pieces, for summaries and SMS. Each adds to the text in out. ---- */
 
-/* What does not fit is left out, by whole letters. */
+/* Appends formatted text. Text that does not fit is cut between two letters. */
 __attribute__((format(printf, 2, 3))) void notification_add(
     char out[NOTIFICATION_TEXT_SIZE], const char *format, ...);
 /* The first two change only the first letter. «ОБЖ» does not become small. */
@@ -34,29 +34,29 @@ void notification_add_as(
     const char *text, enum notification_case letters, char out[NOTIFICATION_TEXT_SIZE]);
 /* Adds at most `room` letters. A text that is cut ends with «…». */
 void notification_add_cut(const char *text, size_t room, char out[NOTIFICATION_TEXT_SIZE]);
-/* «4» or «зачёт», behind `before`. */
+/* Adds `before` and the mark, such as «4» or «зачёт». */
 void notification_add_mark(
     const char *before, const Zhurnal__V1__Mark *mark, char out[NOTIFICATION_TEXT_SIZE]);
-/* «контрольная работа (Дроби)» The title may be "". */
+/* Adds a work, such as «контрольная работа (Дроби)». The title may be "". */
 void notification_add_work(
     Zhurnal__V1__WorkKind kind, const char *title, char out[NOTIFICATION_TEXT_SIZE]);
-/* «Алгебра, 23 ноября: отметка 4», with the text of homework. It leaves out the day `known_day`. */
+/* Adds a line like «Алгебра, 23 ноября: отметка 4», with homework's text. Omits `known_day`. */
 void notification_add_line(
     const Zhurnal__V1__Notice *notification, uint32_t known_day, char out[NOTIFICATION_TEXT_SIZE]);
-/* «отметка 4», without the text of homework. */
+/* Adds only the fact, such as «отметка 4», without the text of homework. */
 void notification_add_fact(
     const Zhurnal__V1__Notice *notification, bool is_short, char out[NOTIFICATION_TEXT_SIZE]);
-/* «, приходить к 8:50», if the notification changes when the pupil comes. */
+/* Adds a text such as «, приходить к 8:50», if the notification changes when the pupil comes. */
 void notification_add_start(
     const Zhurnal__V1__Notice *notification, char out[NOTIFICATION_TEXT_SIZE]);
 
 /* Returns the number of letters, counted as for an SMS. */
 size_t notification_letters(const char *text);
-/* «с» or «со», before this number as an ordinal. */
+/* Returns the preposition «с» or «со», whichever fits before this number as an ordinal. */
 const char *notification_with(uint32_t number);
-/* «23 ноября», or if it is short «23.11». Returns out. */
+/* Writes a date such as «23 ноября», or «23.11» if is_short. Returns out. */
 const char *notification_date(uint32_t day, bool is_short, char out[NOTIFICATION_DATE_SIZE]);
-/* The name of its subject. A substitution may be for all subjects of a colleague. */
+/* Returns the name of the school subject. A substitution may cover all subjects of a colleague. */
 const char *notification_lesson(const Zhurnal__V1__Notice *notification);
 /* Whether it is about a message. A comment has that topic too, but is about a pupil's lesson. */
 bool notification_is_letter(const Zhurnal__V1__Notice *notification);

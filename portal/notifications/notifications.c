@@ -23,19 +23,19 @@
 
 /* ---- what the thread holds ---- */
 
-static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* JavaScript holds it exactly. */
+static const uint64_t ID_MAX = (UINT64_C(1) << 53) - 1; /* It is exact in JavaScript. */
 
 enum {
     POLL_MS = 1000,   /* The time between two polls of the journal. */
     STUCK_MS = 30000, /* `zhurnalctl check` does not warn of a shorter pause: a server restarts. */
-    COUNT_MS = 250,   /* Between two counts of all that waits. */
+    COUNT_MS = 250,   /* The time between two counts of the waiting notifications. */
     /* The most claimed notifications that wait for their turn. The rest stay in the journal. */
     OPEN_OF_ALL_MAX = 10000,
     QUIET_ENTRIES = 20000, /* Record progress after this many entries with nothing to send. */
     DAYS_POLLS_IN_MINUTE = 4,
 };
 
-/* What waits, as it was last counted. */
+/* The numbers of waiting notifications, at the last count. */
 struct waiting {
     size_t all, at_server[PACING_SERVERS];
     size_t in_line; /* Excludes refused addresses, which must not keep others out. */
@@ -51,11 +51,11 @@ struct notifications {
     struct spool spool;
     int weekly; /* The file from weekly_open(). */
     struct batch_list batches;
-    struct message message; /* The one that is being begun or ended. */
+    struct message message; /* The message whose attempt is being begun or ended. */
     uint64_t deliverer;
     uint64_t seen_index;    /* The journal is read up to here. */
     struct backlog backlog; /* What was found there, and is not claimed yet. */
-    uint64_t looked_ms;     /* When the journal last had nothing more. */
+    uint64_t looked_ms;     /* When a poll last found nothing more. */
     struct days_wait days;
     uint64_t days_looked_ms;
     struct pacing pacing;
@@ -140,7 +140,7 @@ static uint64_t age_of(const struct spool_batch *spool)
     return age_ms > 0 ? (uint64_t)age_ms : 0;
 }
 
-/* Changed days go first, so they get what is left of a daily limit. */
+/* Batches of changed days are sent first, so they get what is left of a daily limit. */
 static void insert_batch(struct notifications *n, struct batch *batch)
 {
     struct batch *other = TAILQ_FIRST(&n->batches);
@@ -279,7 +279,7 @@ void notifications_report(const struct notifications *n, Zhurnal__V1__PortalScho
     for (int i = COURIER_EMAIL; i < COURIER_CHANNELS; i++) {
         report->channels |= courier_has(n->config, (enum courier_channel)i) ? 1U << i : 0;
     }
-    /* A school that the journal lacks is reported as that, and has nobody to notify. */
+    /* If the journal lacks the school, that is reported separately, and nobody needs notifying. */
     const bool cannot_take = atomic_load(&n->cannot_take) && !atomic_load(&n->is_school_missing);
     report->waiting_notices = atomic_load(&n->waiting);
     report->paused_channels = cannot_take ? report->channels : atomic_load(&n->paused_channels);
@@ -466,8 +466,8 @@ static bool are_quiet_hours(const struct notifications *n, enum courier_channel 
             courier_quiet_hours(n->config, channel), unsent_school_time_ms(&n->unsent));
 }
 
-/* When the quiet hours end, a child may have left for a school that is closed. From noon on, the
- * coming morning is tomorrow's. */
+/* Such a change ignores quiet hours: when they end, a child may have left for a school that is
+ * closed. From noon on, the coming morning is tomorrow's. */
 static bool changes_coming_morning(
     const struct notifications *n, const Zhurnal__V1__Notice *notification)
 {
@@ -487,8 +487,8 @@ static bool keeps_quiet_hours(const struct notifications *n, const struct item *
     return item->batch->spool.digest_hour != 0 || !changes_coming_morning(n, item->notification);
 }
 
-/* Addresses that work come first. Of the others, what was tried last comes last: a server may fail
- * at one message again and again. */
+/* Returns the next item to send. Addresses that work come first. Of the others, the item that was
+ * tried last comes last, because a server may fail at one message again and again. */
 static struct item *find_due(struct notifications *n)
 {
     const uint64_t now = steady_clock_ms();
@@ -558,8 +558,8 @@ static void finish_message(struct notifications *n, const struct courier_answer 
     finish(n, n->message.items, n->message.summary.count);
 }
 
-/* The answer may quote an address, so the log has only its number and our own words. A server that
- * takes nothing may fail for thousands of addresses, and is named once. */
+/* The answer may quote an address, so the log has only its code and our own words. A server that
+ * accepts nothing may fail for thousands of addresses, and is logged only once. */
 static void log_failure(const struct notifications *n, const struct courier_answer *answer,
     enum pacing_verdict verdict, bool was_failing, unsigned last_code)
 {

@@ -11,7 +11,7 @@
 
 enum { DOUBLINGS_MAX = 6 };
 
-/* What follows when a server has heard an address, and has not taken its message. */
+/* The rules for the case that a server has received an address, and has refused its message. */
 static const struct rule {
     enum pacing_verdict verdict;
     bool blames_address, blames_server; /* With both, the server's other answers decide. */
@@ -34,7 +34,7 @@ struct pacing_address {
 
 /* ---- the addresses ---- */
 
-/* The configuration may have changed since the person has subscribed. */
+/* Returns PACING_NO_SERVER if the address has no server now: the configuration may have changed. */
 static unsigned server_of(
     const struct portal_config *config, enum courier_channel channel, const char *address)
 {
@@ -288,8 +288,8 @@ static enum pacing_verdict note_refusal(struct pacing *pacing, struct pacing_add
 {
     struct pacing_server *server = &pacing->servers[address->key.server];
     const struct rule *rule = &RULES[answer->outcome], *before = address->refusal;
-    /* The words of a refusal may blame the address although the sender is the cause. Only devices
-     * that are gone are too common to count. */
+    /* A refusal counts against the server even if it blames the address, because the sender may be
+     * the cause. Only devices that are gone do not count, because they are so common. */
     const bool is_gone = address->key.channel == COURIER_PUSH && rule->verdict == PACING_REST;
     if (!is_gone && (before == NULL || (rule->blames_server && !before->blames_server))) {
         count_against(server, answer->outcome, now_ms);

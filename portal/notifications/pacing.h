@@ -26,7 +26,7 @@ enum {
 /* A server has the number of its channel. The push services have those from COURIER_PUSH on. */
 enum { PACING_NO_SERVER = 0, PACING_SERVERS = COURIER_PUSH + PUSH_SERVICES_MAX };
 
-/* An address, without anything personal. */
+/* Identifies an address by a hash, so it has no personal data. */
 struct pacing_key {
     enum courier_channel channel;
     unsigned server;
@@ -83,7 +83,7 @@ bool pacing_rests(const struct pacing *pacing, struct pacing_key key, uint64_t n
 /* Call this when the journal has recorded the suspension. It then decides when that ends. */
 void pacing_forget(struct pacing *pacing, struct pacing_key key);
 
-/* Nothing is due at this server before that time, although it works. */
+/* Makes all messages for this server wait until that time, without counting it as failing. */
 void pacing_hold(struct pacing *pacing, unsigned server, uint64_t until_ms);
 
 /* Whether the server seems to accept nothing. Only an accepted message ends this state. */

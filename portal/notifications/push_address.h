@@ -1,6 +1,6 @@
-/* Where the pushes for one browser go, and where none may go. The address of a subscription is
- * "ENDPOINT P256DH AUTH", as the browser has them. It comes from a user, and the portal would call
- * it from inside the school's network. Pure; any thread. */
+/* Parses the address of a browser's pushes, and checks that it is allowed. The address is "ENDPOINT
+ * P256DH AUTH", as the browser has them. It comes from a user, and the portal would call it from
+ * inside the school's network. Pure; any thread. */
 #ifndef PORTAL_NOTIFICATIONS_PUSH_ADDRESS_H
 #define PORTAL_NOTIFICATIONS_PUSH_ADDRESS_H
 
@@ -23,10 +23,10 @@ struct push_address {
 };
 
 /* `hosts` is the value of push_hosts: words such as "fcm.googleapis.com" and "*.push.apple.com",
- * which get HTTPS on port 443, or "127.0.0.1:8090", which gets HTTP. An empty one stands for the
+ * which get HTTPS on port 443, or "127.0.0.1:8090", which gets HTTP. An empty value means the
  * services of Chrome, Safari, Firefox and Edge. */
 bool push_hosts_are_valid(const char *hosts);
-/* False: it is malformed, or not of one of these hosts. */
+/* Parses `text`. Returns false if it is malformed, or its host is not among `hosts`. */
 bool push_address_read(struct push_address *address, const char *text, const char *hosts);
 
 /* False for all that is not reached through the Internet: loopback, private, link-local and their

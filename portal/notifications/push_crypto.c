@@ -45,8 +45,8 @@ static int put_random(void *arg, unsigned char *out, size_t size)
     return 0;
 }
 
-/* Close it also after a failure. One secret of four billion is above the order of the curve, so it
- * is reduced. */
+/* Close the pair also after a failure. One secret in four billion is above the order of the curve,
+ * so the secret is reduced modulo that order. */
 static bool open_pair(struct pair *pair, const uint8_t secret[PUSH_SECRET_SIZE])
 {
     mbedtls_ecp_point point;
@@ -193,7 +193,7 @@ bool push_crypto_encrypt(const struct push_browser *browser, const struct push_o
 
 /* ---- RFC 8292 ---- */
 
-/* JWS wants r and s side by side, and not in DER. */
+/* JWS requires the signature as r followed by s, and not in DER. */
 static bool sign(struct pair *pair, const char *text, uint8_t signature[2 * PUSH_SECRET_SIZE])
 {
     uint8_t hash[SHA256_SIZE];

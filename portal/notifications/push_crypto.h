@@ -36,7 +36,7 @@ struct push_body {
     size_t size;
 };
 
-/* Whether it is a point of the curve. */
+/* Whether the key is a point of the curve. */
 bool push_crypto_is_key(const uint8_t key[PUSH_PUBLIC_SIZE]);
 
 /* The text has at most PUSH_TEXT_MAX bytes. */
@@ -53,7 +53,7 @@ struct push_claims {
     int64_t expires_s; /* Since 1970 UTC. */
 };
 
-/* The value of the header Authorization: "vapid t=…, k=…". */
+/* Writes the value of the header Authorization: "vapid t=…, k=…". */
 bool push_crypto_token(const uint8_t secret[PUSH_SECRET_SIZE], const struct push_claims *claims,
     char token[PUSH_TOKEN_SIZE]);
 

@@ -26,7 +26,7 @@ static bool has_good_status(const struct sms_answer *answer)
     return answer->status >= SUCCESS && answer->status < MOVED;
 }
 
-/* Providers tell most refusals in the body, with the status 200. */
+/* Providers report most refusals in the body, with the HTTP status 200. */
 static struct sms_meaning read_failure(
     const struct sms_setting *sms, const struct sms_answer *answer)
 {
@@ -34,7 +34,7 @@ static struct sms_meaning read_failure(
     const bool is_refused =
         answer->status == BAD_REQUEST || answer->status == GONE || answer->status == UNPROCESSABLE;
     if (is_own && is_refused) {
-        /* The status alone may be about this one message. */
+        /* The status may be about this one message, so only the body can blame the address. */
         return sms_setting_answer_has(answer->body, "error:unknown_address")
             ? (struct sms_meaning){COURIER_WRONG_ADDRESS, "the provider does not know the address"}
             : (struct sms_meaning){COURIER_REFUSED, "the provider refused the message"};

@@ -1,5 +1,4 @@
-/* What the answer of a provider of SMS, or of the district's own gateway, means. Pure; any thread.
- */
+/* Interprets the answer of an SMS provider, or of the district's own gateway. Pure; any thread. */
 #ifndef PORTAL_NOTIFICATIONS_SMS_ANSWER_H
 #define PORTAL_NOTIFICATIONS_SMS_ANSWER_H
 
@@ -17,7 +16,7 @@ struct sms_meaning {
     const char *reason; /* Static. NULL with COURIER_SENT. */
 };
 
-/* A setting without a request is that of the district's own gateway, or of its app. */
+/* If `sms` has no request template, the answer is from the district's own gateway or app. */
 struct sms_meaning sms_answer_read(const struct sms_setting *sms, const struct sms_answer *answer);
 
 #endif

@@ -108,7 +108,7 @@ void spool_remove(const struct spool_batch *batch)
 
 /* ---- after a start ---- */
 
-/* The next number of a file's name, and the hyphen after it. */
+/* Reads the next number of a file's name, and skips the hyphen after it. */
 static bool read_number(const char **at, uint64_t *number)
 {
     enum { DECIMAL = 10 };
@@ -154,7 +154,7 @@ void spool_each(
     free(entries);
 }
 
-/* «ID d 250 PROVIDER'S ID» */
+/* Parses a line of a batch's file, such as "ID d 250 PROVIDER_ID". */
 static bool read_line(char *text, struct spool_line *line)
 {
     enum { RESULT = COURIER_ID_SIZE, CODE = RESULT + 2, DECIMAL = 10 };

@@ -49,7 +49,7 @@ bool spool_add(
 /* Call this if the batch is finished or was never claimed. Otherwise the next start finds it. */
 void spool_remove(const struct spool_batch *batch);
 
-/* After a start: calls each() for all that is unfinished. */
+/* Calls each() for every unfinished batch. Call this after a start. */
 void spool_each(
     struct spool *spool, void (*each)(void *arg, const struct spool_batch *batch), void *arg);
 /* Calls each() for the lines of a batch. */

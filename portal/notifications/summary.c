@@ -12,7 +12,7 @@ typedef Zhurnal__V1__Notice Notice;
 
 /* ---- what the notifications have in common ---- */
 
-/* In the order in which they are told. */
+/* A summary lists its headings in this order. */
 enum heading {
     SUBSTITUTIONS,
     CHANGES,
@@ -104,7 +104,7 @@ bool summary_begins_pupil(const struct summary *summary, size_t i)
     return first == i;
 }
 
-/* «Майя, Лев и Ян» */
+/* Returns the children's names, such as «Майя, Лев и Ян». */
 static const char *names_of(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE])
 {
     const char *last = "";
@@ -121,7 +121,7 @@ static const char *names_of(const struct summary *summary, char out[NOTIFICATION
     return out;
 }
 
-/* «1-12 октября»; of a digest, its own day. */
+/* Adds the range of days, such as «1-12 октября». For a digest, adds the digest's own day. */
 static void add_days(const struct summary *summary, bool is_short, char out[NOTIFICATION_TEXT_SIZE])
 {
     enum { MONTH = 100 };

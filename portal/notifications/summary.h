@@ -21,16 +21,16 @@ struct summary {
     bool is_of_days;     /* All are about changed days. Some may have lost all their days. */
 };
 
-/* Each returns out. */
+/* Each of the next four functions writes a text into out, and returns out. */
 
-/* «Записи за 1–12 октября. Майя и Лев: 3 отметки, 4 задания» */
+/* An example of a subject: «Записи за 1–12 октября. Майя и Лев: 3 отметки, 4 задания». */
 const char *summary_subject(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
 const char *summary_text(const struct summary *summary, char out[SUMMARY_TEXT_SIZE]);
-/* «Школа 38. Майя: за 1-12.10 отметок 14, пропусков 2. См. дневник» The school's name may be "". */
+/* Example: «Школа 38. Майя: за 1-12.10 отметок 14, пропусков 2. См. дневник». school may be "". */
 const char *summary_sms(
     const struct summary *summary, const char *school, char out[NOTIFICATION_TEXT_SIZE]);
 const char *summary_push(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
-/* Whether it is worth sending. */
+/* Whether the summary has anything that is worth sending. */
 bool summary_has_news(const struct summary *summary);
 
 /* ---- pieces, for digest.h and day_text.h ---- */
@@ -41,17 +41,17 @@ struct summary_body {
     size_t size;
     bool is_full;
 };
-/* The first line gets no `before`. A text that is full ends with a pointer to the diary. */
+/* Appends `before` (except at the start) and the line. A full text ends by naming the diary. */
 void summary_add_to_body(struct summary_body *body, const char *before, const char *line);
 /* How many letters an SMS has left beside this text and `kept` more. */
 size_t summary_sms_room(const char *text, size_t kept);
 
 /* Whether notification i is the first one about its pupil, or the first one about none. */
 bool summary_begins_pupil(const struct summary *summary, size_t i);
-/* «Майя и Лев: 3 отметки, 4 задания» */
+/* Adds the names and the counts, such as «Майя и Лев: 3 отметки, 4 задания». */
 void summary_add_counts(
     const struct summary *summary, bool with_homework, char out[NOTIFICATION_TEXT_SIZE]);
-/* «Вам 2 сообщения.», if there are any. */
+/* Adds the number of messages for the reader, if there are any, such as «Вам 2 сообщения.» */
 void summary_add_letters(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
 
 #endif

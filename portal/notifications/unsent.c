@@ -152,7 +152,7 @@ static bool has_outcome(const struct item *item)
     return item->result.has_failed || item->result.provider_id[0] != '\0';
 }
 
-/* The event and its message. */
+/* Room for the message of either kind of event. */
 union fate {
     Zhurnal__V1__NoticeFailed failed;
     Zhurnal__V1__NoticeDelivered delivered;
@@ -178,8 +178,8 @@ static void fill_outcome(const struct item *item, Zhurnal__V1__Event *event, uni
     }
 }
 
-/* Failures, and ids that providers gave, in entries of some hundred events. Their ids follow from
- * that of the batch, so after a restart they are not recorded twice. */
+/* Records failures, and ids that providers gave, in entries of some hundred events. The entries'
+ * ids are derived from the batch's id, so a restart does not record them twice. */
 bool unsent_report(struct unsent *unsent, const struct batch *batch)
 {
     enum { EVENTS_MAX = 500 };
@@ -284,8 +284,8 @@ static bool add_families(struct batch *batch, const Zhurnal__V1__ListNoticesResp
     return true;
 }
 
-/* The spool of an earlier release has no lines for outlooks. They must not follow a digest that has
- * gone out as a second one. */
+/* An earlier release's spool has no lines for outlooks. So mark the outlooks of a digest that was
+ * sent as done, or they would go out as a second digest. */
 static void end_outlooks(struct batch *batch, const Zhurnal__V1__NoticeRef *sent)
 {
     for (size_t i = 0; i < batch->count; i++) {
@@ -427,8 +427,8 @@ static bool read_digests(struct unsent *unsent, struct batch *batch)
     return ok;
 }
 
-/* A daily limit may not have room for all e-mails. Those go first whose subscriber hears of the day
- * in no other way. The journal lists his other channels right behind his e-mail. */
+/* A daily limit may not have room for all e-mails. So e-mails go first if their subscriber has no
+ * other channel for this news. The journal lists his other channels right after his e-mail. */
 static void put_only_emails_first(struct batch *batch)
 {
     size_t first = 0;

@@ -58,14 +58,14 @@ struct batch {
     struct family *families;
     size_t n_families, room_of_families;
     uint32_t changed_day;
-    uint32_t reported_unreached; /* UINT32_MAX: an earlier start of the portal may have said any. */
+    uint32_t reported_unreached; /* UINT32_MAX: unknown, as an earlier run may have reported. */
     uint64_t reported_ms;
 };
 TAILQ_HEAD(batch_list, batch);
 
 enum {
     UNSENT_ARENA_LIMIT = 64 << 20,
-    UNSENT_BATCH_LIMIT = 512 << 20, /* The digests of a large school, after a week without any. */
+    UNSENT_BATCH_LIMIT = 512 << 20, /* Enough for a large school's digests, after a week of none. */
     UNSENT_PAUSE_MS = 1000,
 };
 
@@ -92,15 +92,15 @@ bool unsent_read(struct unsent *unsent, struct batch *batch);
  * suspended, and the subscriber may read about the pupil, or the message. GRPC_NOT_FOUND: no. */
 enum grpc_code unsent_check(struct unsent *unsent, const struct item *item);
 
-/* Records an AddressRested, or a PushEnded for a device. False: the journal has not taken it, as it
- * does below level 11. */
+/* Records an AddressRested, or a PushEnded for a device. Returns false if the journal has not
+ * accepted the entry, which is the case below feature level 11. */
 bool unsent_rest_address(
     struct unsent *unsent, const Zhurnal__V1__Notice *notification, unsigned code);
 
 /* Records failures, and ids that providers gave. False: the caller was stopped. */
 bool unsent_report(struct unsent *unsent, const struct batch *batch);
 
-/* For unsent_days.h: the calls that both files make. */
+/* These functions are shared with unsent_days.c. */
 enum grpc_code unsent_list_notifications(struct unsent *unsent,
     Zhurnal__V1__ListNoticesRequest *request, struct arena *arena, const void **reply);
 enum grpc_code unsent_record_now(struct unsent *unsent, Zhurnal__V1__Event *event);

@@ -15,7 +15,7 @@ int64_t unsent_days_minute_ms(const struct unsent *unsent)
 
 /* ---- what is pending ---- */
 
-/* *is_done: the wait has all that the journal can tell. */
+/* Polls the journal once. Sets *is_done if `wait` now has all that the journal knows. */
 static enum grpc_code look_once(struct unsent *unsent, struct days_wait *wait, bool *is_done)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
@@ -113,7 +113,7 @@ static enum grpc_code renew_days(struct unsent *unsent, struct message *message,
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     Zhurnal__V1__ChangedDaysQuery query = unsent_query_of(&item->batch->spool);
     const Notice *found;
-    /* Meanwhile its first day may have begun or ended. */
+    /* While the notification has waited, its first day may have begun or ended. */
     const bool has_aged = item->notification->day <= unsent_school_day(unsent) &&
         (int64_t)(steady_clock_ms() - item->batch->taken_ms) >= unsent_days_minute_ms(unsent);
     if (unsent->days_index <= query.through_index && !has_aged) {

@@ -9,7 +9,7 @@
 /* The minutes after a claim, and after each report, until the next report of who is unreached. */
 enum { UNSENT_DAYS_REPORT_MINUTES = 5 };
 
-/* A minute, or `retry` of [notices] if that is less. */
+/* Returns the unit of the waits for changed days: a minute, or `retry` of [notices] if less. */
 int64_t unsent_days_minute_ms(const struct unsent *unsent);
 
 /* Reads the journal to its end, and hashes what differs. wait->seen_index stays 0 if the nodes know
@@ -20,8 +20,8 @@ bool unsent_days_poll(struct unsent *unsent, struct days_wait *wait);
  * lose all its days. Call it after unsent_check(). */
 enum grpc_code unsent_days_renew(struct unsent *unsent, struct message *message);
 
-/* Records a FamiliesUnreached if the batch is of changed days, and the number is news. False: the
- * caller was stopped. */
+/* Records a FamiliesUnreached if the batch is of changed days, and the number has changed. False:
+ * the caller was stopped. */
 bool unsent_days_report(struct unsent *unsent, struct batch *batch, bool is_mailbox_closed);
 
 #endif

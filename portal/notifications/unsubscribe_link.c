@@ -8,7 +8,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* The person, the hash of the address, and their HMAC. */
+/* A secret has the person, the hash of the address, and their HMAC. */
 enum { AT_ADDRESS = 8, AT_MAC = 16, MAC_SIZE = 16, SECRET_BYTES = AT_MAC + MAC_SIZE };
 static_assert(UNSUBSCRIBE_SECRET_SIZE == 2 * SECRET_BYTES + 1, "a secret is written in hex");
 

@@ -13,7 +13,7 @@ enum { UNSUBSCRIBE_SECRET_SIZE = 65 }; /* What follows the path, with its NUL. *
 void unsubscribe_link_secret(const struct keys *keys, const struct keys_owner *owner,
     const char *address, char secret[UNSUBSCRIBE_SECRET_SIZE]);
 
-/* The person whom the secret names. 0: no portal of this school has made it. */
+/* Returns the person whom the secret names, or 0 if no portal of this school has made it. */
 uint64_t unsubscribe_link_person(const struct keys *keys, uint64_t school, const char *secret);
 
 #endif

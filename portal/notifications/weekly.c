@@ -50,7 +50,7 @@ static bool is_due(int file, uint64_t person)
 {
     int64_t at_ms = 0, now_ms = wall_clock_ms();
     (void)find(file, person, &at_ms);
-    return at_ms <= now_ms - WEEK_MS || at_ms > now_ms; /* Or the clock was set back. */
+    return at_ms <= now_ms - WEEK_MS || at_ms > now_ms; /* Later: the clock was set back. */
 }
 
 bool weekly_text(int file, struct unsent *unsent, const Zhurnal__V1__NoticeRef *notification,

@@ -1,5 +1,5 @@
 /* An alarm names an entry by its number in the school. Replay knows only the indexes of the whole
- * log, so the entry is found by halving: some twenty calls, and only during an alarm. */
+ * log, so the entry is found by binary search: some twenty calls, and only during an alarm. */
 #include "base/time_units.h"
 #include "portal/witness/school_check_job.h"
 #include "proto/codec/decode.h"

@@ -5,7 +5,7 @@
 #include "proto/proof/checkpoint.h"
 #include <zhurnal/v1/proof.pb-c.h>
 
-/* The checkpoint that the node serves. It checks no signature. False: there is none. */
+/* Reads the checkpoint that the node serves, without checking signatures. False: there is none. */
 bool proof_reply_checkpoint(const Zhurnal__V1__GetProofResponse *reply, struct checkpoint *served);
 /* Whether the reply proves that `old` is the beginning of the tree that the node serves. */
 bool proof_reply_continues(

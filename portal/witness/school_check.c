@@ -136,7 +136,7 @@ static void compare_node(struct school_check *check, unsigned place)
     check->place = place;
     if (witness_check(&one, &check->kept, &finding, &err) != STATUS_OK) {
         note_failure(check, &err);
-        check->has_files = err.status == STATUS_UNAVAILABLE; /* Else `kept` may be out of date. */
+        check->has_files = err.status == STATUS_UNAVAILABLE; /* Otherwise `kept` may be outdated. */
     } else if (witness_school_alarm(&check->kept) == NULL) {
         school_check_set(check->memory, "sameAt", options->now);
         check->has_closed |= finding.accepted;
@@ -177,7 +177,7 @@ static void ask_nodes(struct school_check *check)
             is_listed = statements_list_witnesses(check, place);
         }
     }
-    /* Only now all keys are known that the statements are verified with. */
+    /* Statements are verified in a second pass, because only now all their keys are known. */
     for (unsigned place = 0; place < CONTACTS_NODES_MAX; place++) {
         const Zhurnal__V1__GetProofResponse *reply =
             gives_proofs[place] ? ask_at_any_age(check, place) : NULL;
@@ -191,8 +191,8 @@ static void ask_nodes(struct school_check *check)
     }
 }
 
-/* What the nodes say of their own comparison of entries and hashes. Nothing proves it. Two places
- * may lead to one node. */
+/* Asks the nodes for the result of their own comparison of entries and hashes. Nothing proves that
+ * result. Two places may lead to the same node. */
 static json_t *ask_self_checks(struct school_check *check)
 {
     Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
@@ -311,7 +311,7 @@ static const char *word_of_cases(const json_t *cases)
     return NULL;
 }
 
-/* One witness that is silent is enough: the others may be a forger's own. */
+/* One silent witness is enough for a warning, because the others may belong to a forger. */
 static const char *word_of_witnesses(const struct school_check *check)
 {
     const char *word = "unwitnessed";
@@ -363,8 +363,8 @@ static json_t *report_of(struct school_check *check)
         "selfCheck", self_check);
 }
 
-/* Two portals on one machine may share the directory. Returns what to close; -1: it has no lock,
- * and then reading or writing the directory says why. */
+/* Locks the directory, which two portals on one machine may share. Returns the descriptor to close,
+ * or -1 without a lock. Reading or writing the directory then reports the reason. */
 static int lock(const char *directory)
 {
     struct error err;

@@ -23,8 +23,8 @@ struct school_check {
     bool may_save;   /* `memory` is what the disk holds. */
     bool has_closed; /* The head's outcome has ended a case. */
 
-    struct arena reply;                /* Of the last call. */
-    enum grpc_code code;               /* Of the last call. */
+    struct arena reply;                /* Holds the reply of the last call. */
+    enum grpc_code code;               /* The result of the last call. */
     bool answers[CONTACTS_NODES_MAX];  /* The nodes that are not down. */
     bool is_fresh[CONTACTS_NODES_MAX]; /* The nodes that have all that is committed. */
     unsigned place;                    /* The node that is being compared. */
@@ -42,7 +42,7 @@ const void *school_check_ask(
 const Zhurnal__V1__GetProofResponse *school_check_ask_proof(
     struct school_check *check, unsigned place, uint64_t old_size, uint64_t leaves_from);
 
-/* 0 and "" where the member is missing. */
+/* These return a member of the object, or 0 and "" if the member is missing. */
 static inline json_int_t school_check_number(const json_t *object, const char *name)
 {
     return json_integer_value(json_object_get(object, name));
@@ -65,12 +65,12 @@ bool statements_list_witnesses(struct school_check *check, unsigned place);
 void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResponse *reply);
 /* Asks for the proof of each witness's newest cosignature, and ends the cases that are over. */
 void statements_check(struct school_check *check);
-/* An alarm as a case of the report. NULL: out of memory. */
+/* Returns the alarm as an element of the report's `cases`. NULL: out of memory. */
 json_t *statements_case(const char *source, const struct witness_alarm *alarm);
 
 /* ---- named_entry.c ---- */
 
-/* What the entry with this school_index says today, without texts. NULL: it cannot be read. */
+/* Describes the entry with this school_index as it is today, without texts. NULL: unreadable. */
 json_t *named_entry_find(struct school_check *check, uint64_t school_index);
 
 #endif

@@ -1,5 +1,5 @@
-/* What outside witnesses have signed. The nodes only carry it, and a forger can drop or replace it.
- * So each statement is verified with a recorded key, and the portal keeps what it has once seen. */
+/* Verifies the cosignatures and alarms of outside witnesses. A forger can drop or replace them at
+ * the nodes. So each is verified with a recorded key, and the portal keeps what it has seen. */
 #include "base/bytes.h"
 #include "base/time_units.h"
 #include "portal/witness/school_check_job.h"
@@ -34,7 +34,7 @@ static json_t *find_witness(const struct school_check *check, const char *key)
     return NULL;
 }
 
-/* The first title stays beside a later one, so that no witness can be hidden under a new name. */
+/* The first title is kept beside a later one, so no witness can be hidden under a new name. */
 static void note_witness(struct school_check *check, const Zhurnal__V1__RecordedWitness *recorded)
 {
     json_t *witness = find_witness(check, recorded->key);
@@ -131,7 +131,7 @@ static bool is_of_school(const struct school_check *check, const struct checkpoi
         memcmp(checkpoint->cluster, check->options->cluster, UUID_SIZE) == 0;
 }
 
-/* A cosignature from the future would hide a silence and end later alarms, so it has to wait. */
+/* A cosignature dated in the future is ignored for now: it would hide a silence and end alarms. */
 static void take_cosignature(
     const struct school_check *check, json_t *witness, const struct note_key *key, const char *note)
 {
@@ -182,7 +182,7 @@ static void note_stranger(struct school_check *check, const char *line)
     (void)json_array_append_new(check->strangers, json_string(key.name));
 }
 
-/* The key that a statement names is not believed: each one is tried with each recorded key. */
+/* The key that a statement names is not trusted: each statement is tried with each recorded key. */
 void statements_take(struct school_check *check, const Zhurnal__V1__GetProofResponse *reply)
 {
     for (size_t i = 0; i < json_array_size(check->witnesses); i++) {
@@ -262,8 +262,8 @@ static void check_witness(struct school_check *check, json_t *witness)
     if (alarm.word == WITNESS_SAME) {
         count_cosignature(check, witness, cosigned.size);
     } else if (alarm.word != WITNESS_BEHIND || check->options->now - time >= BEHIND_S) {
-        /* The witness has signed a history that is not served. That is as good as its alarm, which
-         * a forger may keep from the nodes. */
+        /* The witness has cosigned a history that the nodes do not serve. That counts as its alarm,
+         * because a forger may keep the real alarm from the nodes. */
         alarm.held = cosigned.size;
         alarm.seen = time;
         json_t *kept = keep_case(check, witness, statements_case("cosignature", &alarm), time);
