@@ -39,7 +39,7 @@ uint64_t nodes_refusal_ms(const struct nodes *cluster)
     return (uint64_t)links_timers(cluster->slow_links)->fresh_ms + ANSWER_MS;
 }
 
-/* A node that has reconnected is used at once, and not only after the next probe. */
+/* A node that has reconnected gets calls at once, and not only after the next probe. */
 static void on_state(struct rpc_channel *channel, enum rpc_channel_state state, const char *why)
 {
     struct nodes_link *node = rpc_channel_user(channel);

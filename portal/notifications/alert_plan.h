@@ -16,7 +16,7 @@ enum {
 };
 enum {
     ALERT_RELAPSES_MAX = 6,  /* After this many, OK needs ALERT_QUIET_WAITS without a fault. */
-    ALERT_ADDITIONS_MAX = 6, /* After this many, a new fault waits ALERT_QUIET_WAITS. */
+    ALERT_ADDITIONS_MAX = 6, /* Then a new fault needs ALERT_QUIET_WAITS without an e-mail. */
     ALERT_UNTOLD_SIZE = 4000,
 };
 

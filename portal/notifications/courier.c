@@ -236,7 +236,7 @@ static int on_dialogue(CURL *curl, curl_infotype type, char *data, size_t size, 
     return 0;
 }
 
-/* Classifies a refusal after the server got the address. It may concern only that address. */
+/* Classifies a refusal after the server got the address. It may be about that address alone. */
 static enum courier_outcome classify_refusal(const struct courier *courier, unsigned code)
 {
     enum { CLOSING = 421, PERMANENT = 500 };

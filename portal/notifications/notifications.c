@@ -105,7 +105,7 @@ static void end_if_finished(struct notifications *n, struct batch *batch)
 }
 
 /* Pauses while this portal cannot claim, so no other portal may count on it. The first pauses are
- * short: notifications_set_registered() ends the wait, but misses an absence of a few seconds. */
+ * short: notifications_set_registered() may end the wait, but misses an absence of seconds. */
 static void wait_unable(struct notifications *n)
 {
     const unsigned pause_ms = n->unable_ms == 0 ? PACING_FAILED_PAUSE_MS : 2 * n->unable_ms;
@@ -228,7 +228,7 @@ static void count_waiting(struct notifications *n)
 }
 
 /* Only a sent notification ends a pause. So a pause counts only while some wait, or the portal
- * would never claim again. The exception is a server that refuses all of them for good. */
+ * would never claim again. But at a server that refuses all for good, none waits, and it counts. */
 static bool is_paused(const struct notifications *n, unsigned server)
 {
     return pacing_drops_all(&n->pacing, server, n->counted_ms) ||

@@ -1,6 +1,6 @@
 /* The retry rule for e-mail, SMS and push. A message is given up only when the answer blames its
- * address, or when its time limit is over. Otherwise it is tried again. A server's answer about one
- * address makes no other address wait, unless it blames the sender's account.
+ * address, or when its time limit is over. Otherwise it is tried again. A server's answer after it
+ * got an address makes no other address wait, unless it blames the sender's account.
  *
  * It does no I/O. now_ms is of a steady clock. Threads: one. */
 #ifndef PORTAL_NOTIFICATIONS_PACING_H

@@ -6,7 +6,7 @@
 #include "portal/notifications/days_wait.h"
 #include "portal/notifications/message.h"
 
-/* The minutes after a claim, and after each report, until the next report of who is unreached. */
+/* The deputy is told who is unreached this many minutes after a claim, and after each report. */
 enum { UNSENT_DAYS_REPORT_MINUTES = 5 };
 
 /* Returns the unit of the waits for changed days: a minute, or `retry` of [notices] if less. */
