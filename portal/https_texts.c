@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* NULL, with err set: the file cannot be read. */
 static char *read_pem(const char *path, struct error *err)
 {
     enum { PEM_MAX = 64 << 10 };

@@ -58,7 +58,6 @@ static int fail(const struct error *err)
     return err->status == STATUS_INVALID ? EXIT_USE : EXIT_FAILURE;
 }
 
-/* What the command line says. */
 struct invocation {
     const struct portal_config *config;
     const char *config_path;

@@ -65,7 +65,6 @@ int site_open_school(struct site *site, uint64_t school, struct portal **portal,
 /* Serves browsers until SIGTERM or SIGINT. At SIGHUP it reads config_path again. */
 int site_serve(struct site *site, const char *config_path, struct error *err);
 
-/* NULL: the site does not serve it. */
 struct site_school *site_find(const struct site *site, uint64_t school);
 
 #endif

@@ -42,7 +42,6 @@ struct person_limits {
     LIST_HEAD(shares, share) lists[PERSON_LISTS];
 };
 
-/* Places that one request has taken. */
 struct places {
     struct share *share;
     unsigned count;

@@ -21,7 +21,6 @@ void read_queue_init(struct read_queue *queue)
 
 /* ---- the counts of each school and person ---- */
 
-/* Finds or adds the user. Returns NULL if there is no memory. */
 static struct read_user *find_user(struct read_users *users, uint64_t id)
 {
     struct read_user *user = LIST_FIRST(users);

@@ -228,7 +228,6 @@ static void add_verdict(json_t *object, struct bytes details, struct arena *aren
     }
 }
 
-/* Returns "" for a text that is not UTF-8. */
 static json_t *text_of(const char *text)
 {
     json_t *string = json_string(text);

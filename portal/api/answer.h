@@ -39,14 +39,12 @@ void answer_refusal(struct http_request *request, const struct nodes_answer *ref
 void answer_sentence(struct http_request *request, const struct nodes_answer *refusal);
 /* Sends an HTML document. `policy` is its Content-Security-Policy. */
 void answer_document(struct http_request *request, const char *html, const char *policy);
-/* text is iCalendar. */
 void answer_calendar(struct http_request *request, const char *text);
 /* Sends a file for the browser to save, and closes the FILE. */
 void answer_file(struct http_request *request, FILE *file, const char *type);
 /* Returns the refusal as JSON. The caller releases the object. */
 struct json_t *answer_describe(const struct nodes_answer *refusal);
 
-/* The HTTP status for a gRPC code. */
 unsigned answer_status(enum grpc_code code);
 
 #endif

@@ -307,7 +307,6 @@ void genuine_close(struct genuine *genuine)
     }
 }
 
-/* The callback for nftw(). */
 static int remove_file(const char *path, const struct stat *about, int kind, struct FTW *place)
 {
     (void)about;

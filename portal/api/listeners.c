@@ -219,7 +219,6 @@ static bool is_due(const struct listener *listener)
         (listener->after == 0 || listener->position < listener->school->newest);
 }
 
-/* The messages of one request. */
 struct asked_listeners {
     Zhurnal__V1__Listener *list[CALL_LISTENERS], listeners[CALL_LISTENERS];
     Zhurnal__V1__Actor actors[CALL_LISTENERS];

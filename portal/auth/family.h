@@ -30,7 +30,6 @@ bool family_is_staff(const struct family_found *family, const struct accounts_ca
 void family_limit_session(struct portal_session *session, const struct accounts_card *card,
     const struct family_found *family);
 
-/* Whether this zhurnal.v1.Role is that of a parent or a pupil. */
 bool family_has_role(int role);
 
 #endif

@@ -41,7 +41,6 @@ static struct ending *at(struct sign_outs *sign_outs, uint64_t number)
     return &sign_outs->ring[number % SIGN_OUT_MAX];
 }
 
-/* Returns NULL if the ring is full of endings that are not recorded yet. */
 static struct ending *add(struct sign_outs *sign_outs, uint64_t person, uint64_t session)
 {
     if (sign_outs->count - sign_outs->recorded == SIGN_OUT_MAX) {

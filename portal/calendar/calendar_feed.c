@@ -197,7 +197,6 @@ static void on_address(void *arg, const struct nodes_answer *answer)
     free(feed);
 }
 
-/* Returns 0 if the text is NULL, or is not a decimal number that fits. */
 static uint64_t number_of(const char *text)
 {
     char *end = NULL;

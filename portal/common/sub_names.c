@@ -14,7 +14,6 @@ static const char *scheme_of(const char *address)
     return strncmp(address, HTTPS, strlen(HTTPS)) == 0 ? HTTPS : HTTP;
 }
 
-/* The rest of the address, from its host on. */
 static const char *behind_scheme(const char *address)
 {
     return address[0] != '\0' ? address + strlen(scheme_of(address)) : "";
@@ -91,7 +90,6 @@ static bool is_well_formed(const char *name)
             (endpoint_split(name, host, sizeof host, &port) && port != 0));
 }
 
-/* Whether the name is among the first `count` sub-names. */
 static bool is_listed(const struct portal_config *config, unsigned count, const char *name)
 {
     for (unsigned i = 0; i < count; i++) {

@@ -12,7 +12,6 @@
 
 enum { REFUSED_MAX = 64 };
 
-/* What the files of [cluster] hold. */
 struct own {
     struct buffer authority, certificate, key;
     struct certificate described;
@@ -184,7 +183,6 @@ void trust_forget_refused(struct trust *trust)
     trust->refused_count = 0;
 }
 
-/* Whether the item is the certificate of a front end with this key, and is not revoked. */
 static bool is_of_key(const struct trust *trust, const struct signed_setting *item,
     const uint8_t *key, size_t key_size)
 {

@@ -51,7 +51,6 @@ static const char *type_of(const char *path)
     return "application/octet-stream";
 }
 
-/* Returns the path without its prefix "/@VERSION", if it has one. */
 static const char *name_of(const char *path)
 {
     const char *rest = strncmp(path, "/@", 2) == 0 ? strchr(path + 2, '/') : NULL;
@@ -95,7 +94,6 @@ static void answer_missing(struct http_request *request)
     answer(request, ".txt", &file);
 }
 
-/* Returns the offset just after the tag, or the page's size if the tag is missing. */
 static int place_after(struct bytes page, const char *tag)
 {
     const uint8_t *at = page.size > 0 ? memmem(page.data, page.size, tag, strlen(tag)) : NULL;

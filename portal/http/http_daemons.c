@@ -97,7 +97,6 @@ void http_daemons_wake(struct http_daemons *daemons, const struct MHD_Daemon *wo
 
 /* ---- accepting ---- */
 
-/* NULL: it does not start. */
 static struct http_daemon *add_daemon(struct http_daemons *daemons, uv_loop_t *loop)
 {
     struct http_daemon *daemon = calloc(1, sizeof *daemon);
@@ -115,7 +114,6 @@ static struct http_daemon *add_daemon(struct http_daemons *daemons, uv_loop_t *l
     return daemon;
 }
 
-/* NULL: there is no room for another connection. */
 static struct http_daemon *find_daemon_with_room(struct http_daemons *daemons)
 {
     if (daemons->connections >= daemons->connections_max) {

@@ -16,7 +16,6 @@ static bool fits_on_disk(const struct sent_files *files, size_t size)
         free_space_at_path(P_tmpdir) >= size + SENT_FILES_LEAVE;
 }
 
-/* Writes the contents to fd and returns fd. On failure, closes fd and returns -1. */
 static int fill(int fd, struct bytes contents)
 {
     if (fd >= 0 && !file_write_all(fd, contents)) {

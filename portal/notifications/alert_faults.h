@@ -7,7 +7,6 @@
 
 struct alert_faults alert_faults_of(const char *lines);
 
-/* Whether `known` contains all of `faults`. */
 bool alert_faults_are_in(const struct alert_faults *faults, const struct alert_faults *known);
 
 /* Returns the faults of `first`, and as many other faults of `second` as fit. */

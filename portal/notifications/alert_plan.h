@@ -62,7 +62,6 @@ void alert_plan_start(struct alert_plan *plan, const struct alert_record *saved,
 
 void alert_plan_see(struct alert_plan *plan, const struct alert_heard *heard, int64_t now_ms);
 enum alert_step alert_plan_next(struct alert_plan *plan, int64_t now_ms);
-/* is_accepted says whether the mail server has accepted the step. */
 void alert_plan_done(
     struct alert_plan *plan, enum alert_step step, bool is_accepted, int64_t now_ms);
 

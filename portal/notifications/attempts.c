@@ -139,7 +139,6 @@ static void free_place(struct place *place)
     place->is_taken = false;
 }
 
-/* NULL: none has ended. */
 static struct place *find_ended(struct attempts *a, struct courier_answer *answer)
 {
     size_t at;

@@ -91,7 +91,6 @@ void courier_close(struct courier *courier);
 const char *courier_channel_name(enum courier_channel channel);
 /* Returns text, which is then " (answer 550)", or "" if the server has not answered. */
 const char *courier_code_text(const struct courier_answer *answer, char text[COURIER_CODE_SIZE]);
-/* Whether this portal has a server for the channel. */
 bool courier_has(const struct portal_config *config, enum courier_channel channel);
 /* Whether the district has switched the channel off, so that its notifications need not wait. */
 bool courier_is_off(const struct portal_config *config, enum courier_channel channel);

@@ -306,7 +306,6 @@ void day_words_add_headline(const Change *change, char out[NOTIFICATION_TEXT_SIZ
     }
 }
 
-/* Returns the club's name for a change of the kind ONLY_CLUB. */
 static const char *club_name(const Day *day)
 {
     const Lesson *club = find_lesson(day, day->come_slot, 0);

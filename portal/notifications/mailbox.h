@@ -58,7 +58,6 @@ bool mailbox_has_news(struct mailbox *mailbox, int64_t now_ms);
 /* Saves the file, and returns the report for the nodes. NULL: there is nothing to report. */
 Zhurnal__V1__MailboxReport *mailbox_report(
     struct mailbox *mailbox, struct mailbox_report *room, int64_t now_ms);
-/* Takes the report of another portal. */
 void mailbox_hear(struct mailbox *mailbox, const Zhurnal__V1__MailboxReport *other, int64_t now_ms);
 /* Call this when each reachable node has answered the report with this number or a later one, and
  * their answers were passed to mailbox_hear(). */

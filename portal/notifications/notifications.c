@@ -191,7 +191,6 @@ static void begin_batch(struct notifications *n, const struct spool_batch *spool
     }
 }
 
-/* The callback for spool_each(). */
 static void resume(void *arg, const struct spool_batch *spool)
 {
     begin_batch(arg, spool, true);
@@ -729,7 +728,6 @@ static void hand_over(struct notifications *n, struct item *item)
     }
 }
 
-/* Waits for at most this time, or until an attempt has ended. */
 static void wait_for_answer(struct notifications *n, unsigned ms)
 {
     struct pacing_key key;

@@ -91,7 +91,6 @@ static void forget_old(struct pacing *pacing, uint64_t now_ms)
     pacing->count = kept;
 }
 
-/* NULL: out of memory. */
 static struct pacing_address *find_or_add(struct pacing *pacing, struct pacing_key key)
 {
     struct pacing_address *all = find(pacing, key);

@@ -66,7 +66,6 @@ struct pacing_key pacing_key_of(
 
 /* Whether the time limit of a notification that was claimed at taken_ms is over. */
 bool pacing_is_late(uint64_t taken_ms, uint64_t now_ms);
-/* Whether a message for this address may be tried now. */
 bool pacing_is_due(const struct pacing *pacing, struct pacing_key key, uint64_t now_ms);
 /* Whether the address's last attempt has failed. Such an address comes after all others. */
 bool pacing_has_failed(const struct pacing *pacing, struct pacing_key key);

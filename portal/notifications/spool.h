@@ -52,7 +52,6 @@ void spool_remove(const struct spool_batch *batch);
 /* Calls each() for every unfinished batch. Call this after a start. */
 void spool_each(
     struct spool *spool, void (*each)(void *arg, const struct spool_batch *batch), void *arg);
-/* Calls each() for the lines of a batch. */
 void spool_read(const struct spool_batch *batch,
     void (*each)(void *arg, const struct spool_line *line), void *arg);
 

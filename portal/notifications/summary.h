@@ -30,7 +30,6 @@ const char *summary_text(const struct summary *summary, char out[SUMMARY_TEXT_SI
 const char *summary_sms(
     const struct summary *summary, const char *school, char out[NOTIFICATION_TEXT_SIZE]);
 const char *summary_push(const struct summary *summary, char out[NOTIFICATION_TEXT_SIZE]);
-/* Whether the summary has anything that is worth sending. */
 bool summary_has_news(const struct summary *summary);
 
 /* ---- pieces, for digest.h and day_text.h ---- */

@@ -299,7 +299,6 @@ static void end_outlooks(struct batch *batch, const Zhurnal__V1__NoticeRef *sent
     }
 }
 
-/* The callback for spool_read(). */
 static void note_done(void *arg, const struct spool_line *line)
 {
     enum { CODES_OF_CLASS = 100, ACCEPTED = 2 }; /* In SMTP and in HTTP. */

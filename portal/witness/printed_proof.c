@@ -15,7 +15,6 @@ static bool is_of_word(uint8_t c)
     return c > ' ' && c < '~' && strchr(">\"'-,.;:()?", c) == NULL;
 }
 
-/* Takes the next word from the text. Empty: there is none. */
 static struct bytes next_word(struct bytes *text)
 {
     size_t begin = 0;

@@ -11,7 +11,6 @@ bool proof_reply_checkpoint(const Zhurnal__V1__GetProofResponse *reply, struct c
 bool proof_reply_continues(
     const Zhurnal__V1__GetProofResponse *reply, const struct checkpoint *old);
 
-/* Adds the keys that the node knows. */
 void proof_reply_add_keys(const Zhurnal__V1__GetProofResponse *reply, struct note_keys *keys);
 /* Starts `keys` with those of the log.pub beside this certificate of the CA, or empty. A forger can
  * make a node forget a key, and an old printout would then look false. Waits for the disk. */

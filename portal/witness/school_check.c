@@ -73,7 +73,6 @@ static void note_failure(struct school_check *check, const struct error *err)
 
 /* ---- the portal as a witness ---- */
 
-/* The callback for witness_check(). */
 static int ask_leaves(
     void *context, uint64_t leaves_from, struct witness_answer *answer, struct error *err)
 {
