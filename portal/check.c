@@ -1,8 +1,9 @@
 /* A path is empty if its key is missing or has a fault. The reader has reported that already. */
 #include "portal/check.h"
 
+#include "portal/common/contacts.h"
+#include "portal/common/trust.h"
 #include "portal/https_texts.h"
-#include "portal/site.h"
 #include "proto/credentials/keys.h"
 #include "rpc/certs/certificate.h"
 #include "rpc/tls/tls.h"

@@ -7,7 +7,6 @@
 #include "rpc/client.h"
 #include "rpc/cluster/health/health_result.h"
 #include "rpc/cluster/signed_settings/exchange.h"
-#include "rpc/cluster/signed_settings/settings_file.h"
 #include <zhurnal/v1/cluster.pb-c.h>
 
 #include <stdio.h>

@@ -68,8 +68,9 @@ struct places *person_limits_take(struct person_limits *person_limits,
     return places;
 }
 
-void places_give_back(struct places *places)
+void places_give_back(void *taken)
 {
+    struct places *places = taken;
     assert(places->share->places >= places->count);
     places->share->places -= places->count;
     free(places);

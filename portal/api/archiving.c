@@ -10,7 +10,6 @@
 #include <jansson.h>
 
 #include <stdlib.h>
-#include <string.h>
 
 enum { YEAR_SIZE = 64, RETRY_S = 30, CALL_MS = 60000 };
 

@@ -124,18 +124,13 @@ int calls_translate(const struct api_method *method, struct bytes json,
 
 /* ---- calls ---- */
 
-static void on_over(void *places)
-{
-    places_give_back(places);
-}
-
 static bool take_places(struct portal *portal, struct person_limits *limits,
     struct http_request *request, const struct portal_session *session, unsigned count)
 {
     struct places *places =
         person_limits_take(limits, session, count, request->body.size, uv_now(portal->loop));
     if (places != NULL) {
-        http_on_over(request, on_over, places);
+        http_on_over(request, places_give_back, places);
     }
     return places != NULL;
 }

@@ -270,11 +270,6 @@ static void on_newest(void *arg, uint64_t index)
 
 /* ---- the request ---- */
 
-static void on_over(void *places)
-{
-    places_give_back(places);
-}
-
 /* The browser resends the file with each answer, so its bytes count only when it is recorded. */
 static bool admit(struct import_request *import, const struct portal_session *session)
 {
@@ -283,7 +278,7 @@ static bool admit(struct import_request *import, const struct portal_session *se
     struct places *places = person_limits_take(
         &portal->person_limits, session, SHARE_OF_LARGE, written, uv_now(portal->loop));
     if (places != NULL) {
-        http_on_over(import->request, on_over, places);
+        http_on_over(import->request, places_give_back, places);
     }
     return places != NULL;
 }

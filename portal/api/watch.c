@@ -10,7 +10,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 enum { SILENCE_MS = 25000, RETRY_S = 30, LINE_SIZE = 128 };
 

@@ -6,7 +6,6 @@
 #include "portal/auth/card_code.h"
 #include "portal/auth/card_proof.h"
 #include "portal/auth/cookies.h"
-#include "portal/auth/family.h"
 #include "portal/auth/sign_out.h"
 #include "portal/auth/signin.h"
 #include "portal/auth/start.h"

@@ -14,7 +14,6 @@
 #include <sodium.h>
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -7,12 +7,7 @@
 
 #include <stdio.h>
 
-/* Only wakes the loop. */
-static void on_wake(uv_async_t *wake)
-{
-    (void)wake;
-}
-
+/* The timer only wakes the loop. */
 static void on_timer(uv_timer_t *timer)
 {
     (void)timer;
@@ -25,7 +20,7 @@ int nodes_blocking_open(
     if (uv_loop_init(&caller->loop) != 0) {
         return error_set(err, STATUS_NO_MEMORY, "out of memory");
     }
-    (void)uv_async_init(&caller->loop, &caller->wake, on_wake);
+    (void)uv_async_init(&caller->loop, &caller->wake, NULL);
     (void)uv_timer_init(&caller->loop, &caller->timer);
     return nodes_open(&caller->cluster, &caller->loop, config->contacts, err);
 }

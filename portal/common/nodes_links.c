@@ -6,7 +6,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 enum { CONNECT_TIMEOUT_MS = 3000, FOLLOW_EVERY_MS = 500, ANSWER_MS = 1000 };
 

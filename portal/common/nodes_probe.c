@@ -8,7 +8,6 @@
 #include <zhurnal/v1/account.pb-c.h>
 
 #include <stdio.h>
-#include <stdlib.h>
 
 /* ---- old data ---- */
 

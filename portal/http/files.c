@@ -4,7 +4,6 @@
 #include "portal/http/gzip.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

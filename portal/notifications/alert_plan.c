@@ -4,8 +4,6 @@
 #include "portal/notifications/alert_faults.h"
 #include "rpc/cluster/health/health_result.h"
 
-#include <string.h>
-
 enum { DOUBLINGS_MAX = 5 };
 
 static const int64_t NEVER = INT64_MAX / 2;

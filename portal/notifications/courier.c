@@ -13,7 +13,6 @@
 
 #include <jansson.h>
 
-#include <ctype.h>
 #include <curl/curl.h>
 #include <limits.h>
 #include <stdio.h>

@@ -4,7 +4,6 @@
 #include "base/time_units.h"
 #include "proto/words/words.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #define TOPIC(name) ZHURNAL__V1__NOTICE_TOPIC__NOTICE_TOPIC_##name

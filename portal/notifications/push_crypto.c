@@ -3,7 +3,7 @@
 #include "base/base64.h"
 #include "base/integer.h"
 #include "base/sha256.h"
-#include "base/uuid.h"
+#include "rpc/certs/mbed.h"
 
 #include <mbedtls/ecdh.h>
 #include <mbedtls/ecdsa.h>
@@ -38,13 +38,6 @@ struct pair {
     uint8_t key[PUSH_PUBLIC_SIZE];
 };
 
-static int put_random(void *arg, unsigned char *out, size_t size)
-{
-    (void)arg;
-    random_bytes(out, size);
-    return 0;
-}
-
 /* Close the pair also after a failure. One secret in four billion is above the order of the curve,
  * so the secret is reduced modulo that order. */
 static bool open_pair(struct pair *pair, const uint8_t secret[PUSH_SECRET_SIZE])
@@ -57,7 +50,7 @@ static bool open_pair(struct pair *pair, const uint8_t secret[PUSH_SECRET_SIZE])
     const bool ok = mbedtls_ecp_group_load(&pair->curve, MBEDTLS_ECP_DP_SECP256R1) == 0 &&
         mbedtls_mpi_read_binary(&pair->secret, secret, PUSH_SECRET_SIZE) == 0 &&
         mbedtls_mpi_mod_mpi(&pair->secret, &pair->secret, &pair->curve.N) == 0 &&
-        mbedtls_ecp_mul(&pair->curve, &point, &pair->secret, &pair->curve.G, put_random, NULL) ==
+        mbedtls_ecp_mul(&pair->curve, &point, &pair->secret, &pair->curve.G, mbed_random, NULL) ==
             0 &&
         mbedtls_ecp_point_write_binary(&pair->curve, &point, MBEDTLS_ECP_PF_UNCOMPRESSED, &size,
             pair->key, sizeof pair->key) == 0;
@@ -139,7 +132,7 @@ static bool agree(
     mbedtls_mpi_init(&shared);
     const bool ok = read_point(&ours->curve, browser->key, &theirs) &&
         mbedtls_ecdh_compute_shared(
-            &ours->curve, &shared, &theirs, &ours->secret, put_random, NULL) == 0 &&
+            &ours->curve, &shared, &theirs, &ours->secret, mbed_random, NULL) == 0 &&
         mbedtls_mpi_write_binary(&shared, x, sizeof x) == 0 &&
         derive(browser->auth, x, bytes_of(info, sizeof info), secret, SHA256_SIZE);
     explicit_bzero(x, sizeof x);
@@ -205,7 +198,7 @@ static bool sign(struct pair *pair, const char *text, uint8_t signature[2 * PUSH
     mbedtls_mpi_init(&r);
     mbedtls_mpi_init(&s);
     const bool ok = mbedtls_ecdsa_sign(&pair->curve, &r, &s, &pair->secret, hash, sizeof hash,
-                        put_random, NULL) == 0 &&
+                        mbed_random, NULL) == 0 &&
         mbedtls_mpi_write_binary(&r, signature, PUSH_SECRET_SIZE) == 0 &&
         mbedtls_mpi_write_binary(&s, signature + PUSH_SECRET_SIZE, PUSH_SECRET_SIZE) == 0;
     mbedtls_mpi_free(&r);
