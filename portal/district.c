@@ -331,7 +331,7 @@ static void take_members(
     }
 }
 
-static void on_standing(
+static void on_status_reply(
     struct rpc_stream *stream, const ProtobufCMessage *message, struct bytes raw)
 {
     struct visited *visited = rpc_stream_user(stream);
@@ -347,7 +347,7 @@ static void on_standing(
     }
 }
 
-static void on_standing_end(struct rpc_stream *stream, const struct rpc_result *result)
+static void on_status_end(struct rpc_stream *stream, const struct rpc_result *result)
 {
     struct visited *visited = rpc_stream_user(stream);
     const struct rpc_channel *channel = channel_of(visited->district, visited->address);
@@ -410,7 +410,7 @@ static uint64_t round_ms(const struct district *district)
 static void on_time(uv_timer_t *timer)
 {
     static const struct rpc_stream_options options = {
-        .on_message = on_standing, .on_status = on_standing_end};
+        .on_message = on_status_reply, .on_status = on_status_end};
     const Zhurnal__V1__StatusRequest request = ZHURNAL__V1__STATUS_REQUEST__INIT;
     struct district *district = timer->data;
     char why[NODES_WHY_SIZE];

@@ -167,12 +167,12 @@ static void take_confirmed(struct portal *portal, struct http_request *request)
 /* The sub-names take calls only from a page of the main name. */
 static void take_file(const struct portal *portal, struct http_request *request)
 {
-    char origins[SUB_NAMES_ORIGINS_SIZE], notification[CLOSED_BANNER_SIZE];
+    char origins[SUB_NAMES_ORIGINS_SIZE], banner[CLOSED_BANNER_SIZE];
     const struct portal_config *config = &portal->config;
     const bool is_main = sub_names_kind(config, http_header(request, "Host")) == NAME_MAIN;
     const struct files_additions additions = {
         .origins = is_main ? sub_names_origins(config, origins) : "",
-        .notification = closed_banner_for(portal, request, notification)};
+        .banner = closed_banner_for(portal, request, banner)};
     files_take(request, config->web, &additions);
 }
 

@@ -15,15 +15,15 @@ static bool opens_page(const struct http_request *request)
 }
 
 const char *closed_banner_for(const struct portal *portal, const struct http_request *request,
-    char notification[CLOSED_BANNER_SIZE])
+    char banner[CLOSED_BANNER_SIZE])
 {
     char date[WORDS_SIZE];
     if (portal->closed_day == 0 || !opens_page(request)) {
         return "";
     }
-    (void)snprintf(notification, CLOSED_BANNER_SIZE,
+    (void)snprintf(banner, CLOSED_BANNER_SIZE,
         "<aside class=\"due\" aria-label=\"Школа закрыта\"><b>Школа закрыта %s.</b> "
         "После этого дня уроков нет. Прежние записи можно читать и печатать.</aside>\n",
         words_date(portal->closed_day, date));
-    return notification;
+    return banner;
 }

@@ -9,6 +9,6 @@ enum { CLOSED_BANNER_SIZE = 512 };
 
 /* Returns the banner as HTML in the buffer, or "" if the requested file gets no banner. */
 const char *closed_banner_for(const struct portal *portal, const struct http_request *request,
-    char notification[CLOSED_BANNER_SIZE]);
+    char banner[CLOSED_BANNER_SIZE]);
 
 #endif

@@ -49,7 +49,7 @@ struct genuine {
     STAILQ_HEAD(readers, reader) waiting;
 
     /* These fields belong to the running check. The pool owns them until the check ends. */
-    bool is_looking;
+    bool is_checking;
     struct readers served;
     uv_work_t work;
     struct nodes_blocking caller;
@@ -125,13 +125,13 @@ static void take_report(struct genuine *genuine, json_t *report)
     }
 }
 
-static void on_looked(uv_work_t *work, int status)
+static void on_checked(uv_work_t *work, int status)
 {
     struct genuine *genuine = work->data;
     json_t *report = genuine->report;
     assert(status == 0); /* Nobody cancels the work. */
     nodes_blocking_close(&genuine->caller);
-    genuine->is_looking = false;
+    genuine->is_checking = false;
     genuine->portal->shared->school_checks--;
     if (report != NULL && !genuine->is_closed) {
         take_report(genuine, report);
@@ -169,18 +169,18 @@ static void begin_check(struct genuine *genuine)
     choose_readers(genuine);
     genuine->work.data = genuine;
     if (nodes_blocking_open(&genuine->caller, &portal->config, &err) != STATUS_OK ||
-        uv_queue_work(portal->loop, &genuine->work, check_on_pool, on_looked) != 0) {
+        uv_queue_work(portal->loop, &genuine->work, check_on_pool, on_checked) != 0) {
         nodes_blocking_close(&genuine->caller);
         answer_all(&genuine->served, NULL);
         return;
     }
-    genuine->is_looking = true;
+    genuine->is_checking = true;
     portal->shared->school_checks++;
 }
 
 void genuine_tick(struct genuine *genuine)
 {
-    if (genuine == NULL || genuine->is_closed || genuine->is_looking) {
+    if (genuine == NULL || genuine->is_closed || genuine->is_checking) {
         return;
     }
     unsigned school_checks = genuine->portal->shared->school_checks;
@@ -302,7 +302,7 @@ void genuine_close(struct genuine *genuine)
     }
     genuine->is_closed = true;
     answer_all(&genuine->waiting, NULL);
-    if (genuine->is_looking) {
+    if (genuine->is_checking) {
         nodes_blocking_stop(&genuine->caller);
     }
 }

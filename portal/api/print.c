@@ -51,7 +51,7 @@ static bool read_number(const char *text, uint64_t *number)
 }
 
 /* Parses the path: KIND/ID/WHEN/ROLE, and for a POST the entry's id. */
-static bool read_order(struct print *print, const char *rest)
+static bool read_path(struct print *print, const char *rest)
 {
     char text[PATH_SIZE];
     const char *segments[SEGMENTS];
@@ -197,7 +197,7 @@ void print_take(struct portal *portal, struct http_request *request)
         refusal.code = GRPC_RESOURCE_EXHAUSTED;
     } else if (is_of_other_site(portal, request)) {
         refusal.code = GRPC_PERMISSION_DENIED;
-    } else if (!read_order(print, request->path + strlen(PREFIX))) {
+    } else if (!read_path(print, request->path + strlen(PREFIX))) {
         refusal.code = GRPC_NOT_FOUND;
     } else if ((session->family_role != 0 ||
                    (session->only_reads && strcmp(request->method, "POST") == 0)) &&

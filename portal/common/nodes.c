@@ -181,7 +181,7 @@ static bool try_next(struct call *call, bool also_silent)
     for (unsigned i = 0; i < cluster->count; i++) {
         unsigned node = (cluster->current + i) % cluster->count;
         if ((call->tried & 1U << node) == 0 && cluster->nodes[node].channel != NULL &&
-            (also_silent || cluster->nodes[node].standing != STANDING_SILENT)) {
+            (also_silent || cluster->nodes[node].probed_state != PROBED_SILENT)) {
             try_node(call, node);
             return true;
         }
@@ -375,7 +375,7 @@ static bool has_fresh_node_left(const struct call *call)
     for (unsigned i = 0; i < call->cluster->count; i++) {
         const struct nodes_link *node = &call->cluster->nodes[i];
         if ((call->tried & 1U << i) == 0 && node->channel != NULL &&
-            node->standing == STANDING_FRESH) {
+            node->probed_state == PROBED_FRESH) {
             return true;
         }
     }

@@ -50,8 +50,8 @@ static void on_state(struct rpc_channel *channel, enum rpc_channel_state state, 
         (void)snprintf(node->why, sizeof node->why, "%s", why);
     }
     nodes_follow_epoch(node);
-    if (state == RPC_CHANNEL_READY && node->standing == STANDING_SILENT) {
-        node->standing = STANDING_REFUSES;
+    if (state == RPC_CHANNEL_READY && node->probed_state == PROBED_SILENT) {
+        node->probed_state = PROBED_REFUSES;
     }
 }
 

@@ -9,10 +9,10 @@
 #include <sys/queue.h>
 
 /* What the last probe has found. */
-enum standing {
-    STANDING_FRESH,   /* A node also has this state before its first probe. */
-    STANDING_REFUSES, /* The node's data is too old or unreadable. It says so at once. */
-    STANDING_SILENT,  /* The node does not answer, so a call would wait. */
+enum probed_state {
+    PROBED_FRESH,   /* A node also has this state before its first probe. */
+    PROBED_REFUSES, /* The node's data is too old or unreadable. It says so at once. */
+    PROBED_SILENT,  /* The node does not answer, so a call would wait. */
 };
 
 struct nodes_link {
@@ -22,7 +22,7 @@ struct nodes_link {
     struct rpc_channel *watch_channel; /* For watches and reports, to block no call. May be NULL. */
     unsigned closing;                  /* Channels that were closed, and may still call back. */
     char why[NODES_WHY_SIZE];          /* The last failure of the connection. */
-    enum standing standing;
+    enum probed_state probed_state;
     bool is_probed; /* A probe is under way. */
     bool was_probed;
     bool has_answered; /* The node answered the last probe, perhaps with a refusal. */

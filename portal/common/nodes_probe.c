@@ -22,7 +22,7 @@ void nodes_note_read(struct nodes_link *node, const struct rpc_result *result)
     if (is_fresh(result)) {
         nodes_follow_epoch(node);
         node->cluster->fresh_ms = steady_clock_boot_ms();
-        node->standing = STANDING_FRESH;
+        node->probed_state = PROBED_FRESH;
         if (node->cluster->is_cut_off) {
             (void)fputs("zhurnal-portal: a node has contact with a majority again\n", stderr);
         }
@@ -72,7 +72,7 @@ uint64_t nodes_old_reads(const struct nodes *cluster)
 
 static bool is_fresh_link(const struct nodes_link *node)
 {
-    return node->channel != NULL && node->standing == STANDING_FRESH;
+    return node->channel != NULL && node->probed_state == PROBED_FRESH;
 }
 
 static void on_probed(struct rpc_stream *stream, const struct rpc_result *result)
@@ -89,7 +89,7 @@ static void on_probed(struct rpc_stream *stream, const struct rpc_result *result
     nodes_note_read(node, result);
     if (grpc_code_is_of_node(result->code)) {
         bool is_silent = !result->answered || result->code == GRPC_DEADLINE_EXCEEDED;
-        node->standing = is_silent ? STANDING_SILENT : STANDING_REFUSES;
+        node->probed_state = is_silent ? PROBED_SILENT : PROBED_REFUSES;
         nodes_end_watches(node);
         if (is_silent &&
             uv_now(cluster->loop) - rpc_channel_heard_ms(node->channel) >=
@@ -147,7 +147,7 @@ static enum nodes_reach reach_of(const struct nodes_link *node)
     if (node->is_untrusted) {
         return NODES_UNTRUSTED;
     }
-    if (node->standing == STANDING_FRESH) {
+    if (node->probed_state == PROBED_FRESH) {
         return NODES_FRESH;
     }
     return node->has_answered ? NODES_OLD : NODES_SILENT;

@@ -49,7 +49,7 @@ static unsigned state_of(const struct nodes_link *node)
     if (rpc_channel_state(node->watch_channel) != RPC_CHANNEL_READY) {
         return 0;
     }
-    if (node->standing != STANDING_FRESH) {
+    if (node->probed_state != PROBED_FRESH) {
         return 1;
     }
     return uv_now(node->cluster->loop) < node->shunned_until_ms ? 2 : 3;

@@ -115,7 +115,7 @@ static void answer_app(
     }
     if (asprintf(&whole, "%.*s%s%s%s%.*s%s%.*s", head, text,
             has_origins ? "\n<meta name=\"sub-names\" content=\"" : "", origins,
-            has_origins ? "\">" : "", body - head, text + head, additions->notification,
+            has_origins ? "\">" : "", body - head, text + head, additions->banner,
             (int)page.size - body, text + body) < 0) {
         whole = NULL;
     }
@@ -192,7 +192,7 @@ void files_take(
     const struct files_embedded *file = find_embedded(path);
     if (!is_read && file == NULL) {
         answer_missing(request);
-    } else if ((additions->origins[0] != '\0' || additions->notification[0] != '\0') &&
+    } else if ((additions->origins[0] != '\0' || additions->banner[0] != '\0') &&
         strcmp(path, "/index.html") == 0) {
         answer_app(request,
             is_read ? buffer_bytes(&body)

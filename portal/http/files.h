@@ -9,7 +9,7 @@
 /* Texts for the app's page. Each is inserted unescaped, and may be "". */
 struct files_additions {
     const char *origins; /* Those that the app may call beside its own, with spaces between them. */
-    const char *notification; /* HTML for the start of the page's body. */
+    const char *banner;  /* HTML for the start of the page's body. */
 };
 
 /* Serves a file from `directory`, or from the program if that is "". A final / means index.html.

@@ -55,9 +55,9 @@ struct notifications {
     uint64_t deliverer;
     uint64_t seen_index;    /* The journal is read up to here. */
     struct backlog backlog; /* What was found there, and is not claimed yet. */
-    uint64_t looked_ms;     /* When a poll last found nothing more. */
+    uint64_t polled_ms;     /* When a poll last found nothing more. */
     struct days_wait days;
-    uint64_t days_looked_ms;
+    uint64_t days_polled_ms;
     struct pacing pacing;
     enum mailbox_state mailbox; /* The mailbox's last answer for a notification. */
     struct {
@@ -377,24 +377,24 @@ static void report_unreached(struct notifications *n)
     }
 }
 
-static bool must_look_at_days(const struct notifications *n)
+static bool must_poll_days(const struct notifications *n)
 {
-    return n->days_looked_ms == 0 ||
-        (int64_t)(steady_clock_ms() - n->days_looked_ms) >=
+    return n->days_polled_ms == 0 ||
+        (int64_t)(steady_clock_ms() - n->days_polled_ms) >=
         unsent_days_minute_ms(&n->unsent) / DAYS_POLLS_IN_MINUTE;
 }
 
-static void look_at_days(struct notifications *n)
+static void poll_days(struct notifications *n)
 {
     report_unreached(n);
     if (!leaves_to_other(n)) {
         (void)take_days(n, false);
     }
-    n->days_looked_ms = steady_clock_ms();
+    n->days_polled_ms = steady_clock_ms();
 }
 
 /* Resets the poll, so that the next answer begins after the newest NoticeProgress. */
-static void look_anew(struct notifications *n)
+static void reset_poll(struct notifications *n)
 {
     n->seen_index = 0;
     n->backlog = (struct backlog){0};
@@ -408,7 +408,7 @@ static bool take_found(struct notifications *n, const Zhurnal__V1__ListNoticesRe
     const bool is_more = reply->through_index < reply->index;
     const uint64_t now = steady_clock_ms();
     if (n->seen_index != 0 && progress != n->backlog.progress_index) {
-        look_anew(n); /* Another portal has claimed some notifications. */
+        reset_poll(n); /* Another portal has claimed some notifications. */
         return true;
     }
     backlog_note(&n->backlog, reply, unsent_school_day(&n->unsent), now);
@@ -417,7 +417,7 @@ static bool take_found(struct notifications *n, const Zhurnal__V1__ListNoticesRe
         take(n,
             (struct spool_batch){
                 .from_index = progress, .through_index = through, .day = unsent_today()});
-        look_anew(n);
+        reset_poll(n);
         return true;
     }
     n->seen_index = through;
@@ -425,7 +425,7 @@ static bool take_found(struct notifications *n, const Zhurnal__V1__ListNoticesRe
 }
 
 /* False: there is nothing more for now. */
-static bool look_for_more(struct notifications *n)
+static bool poll_journal(struct notifications *n)
 {
     struct arena arena;
     const void *message;
@@ -446,7 +446,7 @@ static bool look_for_more(struct notifications *n)
         is_more = take_found(n, reply);
     }
     arena_reset(&arena);
-    n->looked_ms = is_more ? n->looked_ms : steady_clock_ms();
+    n->polled_ms = is_more ? n->polled_ms : steady_clock_ms();
     return is_more;
 }
 
@@ -749,7 +749,7 @@ static void begin_anew(struct notifications *n)
     }
     drop_all(n);
     unsent_renew(&n->unsent);
-    look_anew(n);
+    reset_poll(n);
     n->days = (struct days_wait){0};
     spool_each(&n->spool, resume, n);
 }
@@ -762,9 +762,9 @@ static bool is_held_back(const struct notifications *n)
 }
 
 /* Attempts at failing addresses may be slow. Poll between them, so new notifications get out. */
-static bool must_look_first(const struct notifications *n, const struct item *item)
+static bool must_poll_first(const struct notifications *n, const struct item *item)
 {
-    return pacing_has_failed(&n->pacing, item->key) && steady_clock_ms() - n->looked_ms >= POLL_MS;
+    return pacing_has_failed(&n->pacing, item->key) && steady_clock_ms() - n->polled_ms >= POLL_MS;
 }
 
 static void idle(struct notifications *n)
@@ -791,13 +791,13 @@ static void run(void *arg)
         publish(n);
         if (unsent_is_outdated(&n->unsent)) {
             begin_anew(n);
-        } else if (!is_held_back(n) && must_look_at_days(n)) {
-            look_at_days(n);
-        } else if (item != NULL && !is_held_back(n) && must_look_first(n, item)) {
-            (void)look_for_more(n);
+        } else if (!is_held_back(n) && must_poll_days(n)) {
+            poll_days(n);
+        } else if (item != NULL && !is_held_back(n) && must_poll_first(n, item)) {
+            (void)poll_journal(n);
         } else if (item != NULL && !is_held_back(n)) {
             hand_over(n, item);
-        } else if (is_held_back(n) || !look_for_more(n)) {
+        } else if (is_held_back(n) || !poll_journal(n)) {
             idle(n);
         }
     }

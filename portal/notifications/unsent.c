@@ -53,7 +53,7 @@ uint32_t unsent_school_day(const struct unsent *unsent)
 
 bool unsent_is_past(const struct unsent *unsent, const Zhurnal__V1__Notice *notification)
 {
-    const int64_t trusted_ms = unsent_school_time_ms(unsent) - unsent->unsure_ms;
+    const int64_t trusted_ms = unsent_school_time_ms(unsent) - unsent->uncertain_ms;
     return notification->last_day != 0 && trusted_ms > 0 &&
         notification->last_day < civil_day_of_number(trusted_ms / MS_IN_DAY);
 }
@@ -331,7 +331,7 @@ enum grpc_code unsent_list_notifications(struct unsent *unsent,
     const Zhurnal__V1__ListNoticesResponse *answer = code == GRPC_OK ? *reply : NULL;
     if (answer != NULL && answer->school_time_ms > 0) {
         unsent->school_ahead_ms = answer->school_time_ms - (int64_t)steady_clock_ms();
-        unsent->unsure_ms = answer->unsure_ms;
+        unsent->uncertain_ms = answer->unsure_ms;
         unsent->knows_time = true;
     }
     return code;

@@ -21,7 +21,7 @@ struct unsent {
     uint64_t min_index;      /* The index of our last NoticeProgress, which a node may lack. */
     uint64_t epoch;          /* The epoch of all indexes that are kept in memory. 0: unknown. */
     int64_t school_ahead_ms; /* How far the school's clocks are ahead of the steady clock. */
-    int64_t unsure_ms;       /* This much of it may be a wrong jump (ListNoticesResponse). */
+    int64_t uncertain_ms;    /* This much of it may be a wrong jump (ListNoticesResponse). */
     bool knows_time;         /* An older node does not report the school's time. */
     int64_t digests_hour;    /* In this hour of the school's clocks no more digests are due. */
     uint64_t days_index; /* The through_index of the newest DaysProgress that a node has named. */

@@ -16,7 +16,7 @@ int64_t unsent_days_minute_ms(const struct unsent *unsent)
 /* ---- what is pending ---- */
 
 /* Polls the journal once. Sets *is_done if `wait` now has all that the journal knows. */
-static enum grpc_code look_once(struct unsent *unsent, struct days_wait *wait, bool *is_done)
+static enum grpc_code poll_once(struct unsent *unsent, struct days_wait *wait, bool *is_done)
 {
     Zhurnal__V1__ListNoticesRequest request = ZHURNAL__V1__LIST_NOTICES_REQUEST__INIT;
     struct arena arena;
@@ -58,7 +58,7 @@ bool unsent_days_poll(struct unsent *unsent, struct days_wait *wait)
 {
     enum grpc_code code = GRPC_OK;
     for (bool is_done = false; !is_done;) {
-        code = look_once(unsent, wait, &is_done);
+        code = poll_once(unsent, wait, &is_done);
     }
     const uint32_t day = unsent_school_day(unsent);
     if (code == GRPC_OK && wait->index != 0 &&
