@@ -21,7 +21,7 @@ static void *allocator_alloc(void *data, size_t size)
 
 static void allocator_free(void *data, void *pointer)
 {
-    /* arena_reset() frees everything at once. */
+    /* Single allocations are not freed: arena_reset() frees everything at once. */
     (void)data;
     (void)pointer;
 }

@@ -14,7 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Each allocation is rounded up to this, on every machine: verdicts depend on the sum. */
+/* Each allocation is rounded up to this size on every machine. Verdicts depend on the total. */
 enum { ARENA_ALIGNMENT = 16 };
 
 struct arena_block;
@@ -29,12 +29,12 @@ struct arena {
     uint8_t *next; /* The newest block has `room` free bytes here. */
     size_t room;
     struct arena_block *blocks;
-    struct arena_block *spare; /* Kept by arena_reuse(). */
+    struct arena_block *spare; /* Blocks that arena_reuse() has kept for the next use. */
     ProtobufCAllocator
         allocator; /* For protobuf-c. It points to the arena, so do not move the arena. */
 };
 
-/* limit is in bytes. No memory is allocated yet. */
+/* Makes an empty arena with a limit in bytes. No memory is allocated yet. */
 void arena_init(struct arena *arena, size_t limit);
 
 /* Like arena_init(), but the first allocations use the caller's memory, usually on its stack. So a
@@ -47,8 +47,8 @@ void arena_init_in(struct arena *arena, size_t limit, struct arena_start *start)
 /* Frees everything. The arena can be used again. */
 void arena_reset(struct arena *arena);
 
-/* As arena_reset(), but keeps up to 256 KiB of the system's memory for the next use: for a loop in
- * which every turn needs about as much. arena_reset() frees that too. */
+/* Like arena_reset(), but keeps up to 256 KiB of allocated memory for the next use, until
+ * arena_reset(). This suits a loop in which every iteration needs about the same amount. */
 void arena_reuse(struct arena *arena);
 
 /* Returns zeroed memory that is aligned for any type and valid until arena_reset(). Returns NULL if

@@ -8,8 +8,8 @@
 
 #define BASE64_SIZE(size) (((size) + 2) / 3 * 4)
 
-/* Without padding. out must hold BASE64_SIZE(data.size) characters. Returns how many were written.
- */
+/* Encodes data as base64 without padding. out must hold BASE64_SIZE(data.size) characters. Returns
+ * how many were written. */
 size_t base64_encode(struct bytes data, char *out);
 /* Decodes base64, with or without padding, in the usual or the URL-safe alphabet. out must hold
  * text.size bytes. Returns false if the text is not base64. */

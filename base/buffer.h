@@ -26,7 +26,7 @@ void buffer_deinit(struct buffer *buffer);
 /* Like buffer_deinit(), but erases the memory first. Use it for secret keys. */
 void buffer_wipe(struct buffer *buffer);
 
-/* The contents, borrowed until the buffer next changes. */
+/* Returns the contents. They are valid until the buffer next changes. */
 struct bytes buffer_bytes(const struct buffer *buffer);
 
 /* Returns room for size bytes after the contents. Write there and call buffer_commit() with the

@@ -37,8 +37,8 @@ enum {
     ERA_YEARS = 400,
     ERA_DAYS = 146097,
     YEAR_DAYS = 365,
-    EPOCH = 719468,    /* From 1 March of year 0 to 1 January 1970. */
-    EPOCH_WEEKDAY = 3, /* A Thursday, from Monday as 0. */
+    EPOCH = 719468,    /* Days from 1 March of year 0 to 1 January 1970. */
+    EPOCH_WEEKDAY = 3, /* 1 January 1970 was a Thursday. Monday is 0 here. */
 };
 
 static int64_t month_begins(int64_t month_from_march)

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* False for numbers that are no date, such as 0 and 20261332. */
+/* Returns false for numbers that are not a date, such as 0 and 20261332. */
 bool civil_day_exists(uint32_t day);
 
 /* Convert a day to the days since 1 January 1970, and back. The day must exist; the number must be
@@ -16,10 +16,10 @@ uint32_t civil_day_of_number(int64_t number);
 /* Returns the day that is `days` later, or earlier if `days` is negative. `day` must exist. */
 uint32_t civil_day_add(uint32_t day, int64_t days);
 
-/* 1 is Monday, 7 is Sunday. The day must exist. */
+/* Returns the day of the week: 1 is Monday, 7 is Sunday. The day must exist. */
 unsigned civil_day_weekday(uint32_t day);
 
-/* "2026-11-23". The day need not exist. Returns text. */
+/* Formats a day as "2026-11-23", and returns text. The day need not exist. */
 enum { CIVIL_DAY_TEXT_SIZE = 16 };
 const char *civil_day_text(uint32_t day, char text[CIVIL_DAY_TEXT_SIZE]);
 

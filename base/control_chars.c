@@ -2,7 +2,7 @@
 
 enum { DEL = 0x7F, DIRECTION_SIZE = 3 };
 
-/* U+2028 … U+202E: line ends, embeddings, overrides. U+2066 … U+2069: isolates. */
+/* U+2028 … U+202E are line ends, embeddings and overrides. U+2066 … U+2069 are isolates. */
 static int changes_direction(uint32_t character)
 {
     return (character >= 0x2028 && character <= 0x202E) ||

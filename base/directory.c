@@ -79,7 +79,7 @@ static int make_in(const char *parent, const char *path, mode_t mode, struct err
 int directory_make_one(const char *path, struct error *err)
 {
     char parent[DIRECTORY_PATH_SIZE];
-    /* Not directory_parent(): path may be ".". */
+    /* directory_parent() would give the wrong result if path is ".". */
     return directory_join(parent, path, "..") == STATUS_OK
         ? make_in(parent, path, S_IRWXU, err)
         : error_set(err, STATUS_TOO_LARGE, "the path is too long: %s", path);

@@ -29,7 +29,7 @@ int directory_make_one(const char *path, struct error *err);
 /* Makes and flushes only the directories that are missing. The umask decides who may read them. */
 int directory_make_by_umask(const char *path, struct error *err);
 
-/* Flushes the names in the directory. After a failure errno says why. */
+/* Both flush the names in the directory to the disk. After a failure errno has the reason. */
 int directory_sync(const char *path);
 int directory_sync_fd(int fd);
 
@@ -39,7 +39,7 @@ int directory_sync_parent(const char *path);
 /* Writes the parent directory of path to out, and returns out. out is empty if it is too small. */
 const char *directory_parent(const char *path, char out[DIRECTORY_PATH_SIZE]);
 
-/* Writes path/name to out. STATUS_TOO_LARGE if it does not fit. */
+/* Writes path/name to out. Returns STATUS_TOO_LARGE if it does not fit. */
 int directory_join(char out[DIRECTORY_PATH_SIZE], const char *path, const char *name);
 
 #endif

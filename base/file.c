@@ -102,7 +102,7 @@ int file_read(const char *path, size_t size_max, struct buffer *out, struct erro
 bool file_write_all(int fd, struct bytes data)
 {
     for (size_t done = 0; done < data.size;) {
-        errno = EIO; /* For the case that write() writes nothing and sets no error. */
+        errno = EIO; /* This error is reported if write() writes nothing and sets no errno. */
         const ssize_t put = write(fd, data.data + done, data.size - done);
         if (put <= 0 && errno != EINTR) {
             return false;
@@ -119,7 +119,7 @@ bool file_write_and_flush(int fd, struct bytes data)
 
 bool file_flush_with_name(int fd, const char *path)
 {
-    /* A directory that we may write but not read is flushed only with its whole file system. */
+    /* If we may write but not read the directory, it can be flushed only by syncfs(). */
     return fsync(fd) == 0 &&
         (directory_sync_parent(path) == STATUS_OK || (errno == EACCES && syncfs(fd) == 0));
 }
@@ -139,7 +139,7 @@ static bool set_access(int fd, const char *path, enum file_access access)
     if (access == FILE_OF_DIRECTORY_OWNER && geteuid() == 0 &&
         stat(directory_parent(path, parent), &owner) == 0 &&
         fchown(fd, owner.st_uid, owner.st_gid) != 0) {
-        errno = 0; /* A memory stick's file system may have no owners. */
+        errno = 0; /* Ignore a failure: a memory stick's file system may have no owners. */
     }
     return access != FILE_PUBLIC || fchmod(fd, MODE_PUBLIC) == 0;
 }

@@ -12,10 +12,10 @@
 
 /* Who may read a new file. */
 enum file_access {
-    FILE_PRIVATE, /* 0600. */
+    FILE_PRIVATE, /* The mode is 0600. */
     /* 0600 too, but root gives the file to the owner of the directory, such as a service. */
     FILE_OF_DIRECTORY_OWNER,
-    FILE_PUBLIC, /* 0644, whatever the umask is. */
+    FILE_PUBLIC, /* The mode is 0644, whatever the umask is. */
     FILE_BY_UMASK,
 };
 
@@ -25,12 +25,12 @@ enum { FILE_READ_PIECE = 128 << 10 };
 /* Appends the file, which may be a pipe, to out. STATUS_NOT_FOUND: there is no such file.
  * STATUS_TOO_LARGE: it has more than size_max bytes. After a failure out may hold a part of it. */
 int file_read(const char *path, size_t size_max, struct buffer *out, struct error *err);
-/* Appends at most `most` bytes, from offset on. After a failure errno says why, too. */
+/* Appends at most `most` bytes of the file to out, from offset on. A failure also sets errno. */
 int file_read_part(
     const char *path, size_t offset, size_t most, struct buffer *out, struct error *err);
 
-/* STATUS_EXISTS: the name is taken. Any other failure leaves no file, so the call can be repeated.
- */
+/* Creates a new file. STATUS_EXISTS: the name is in use. Any other failure leaves no file, so the
+ * call can be repeated. */
 int file_create(
     const char *path, struct bytes contents, enum file_access access, struct error *err);
 
@@ -44,15 +44,15 @@ int file_replace_through(const char *path, const char *draft, struct bytes conte
 int file_replace_if_changed(
     const char *path, struct bytes contents, enum file_access access, struct error *err);
 
-/* These two write in place, so a crash may leave a part. A missing file is made as FILE_BY_UMASK.
- * The first keeps `offset` bytes, and puts tail after them. The second also takes a pipe. */
+/* These two write in place, so a crash may leave a partial file. A new file is FILE_BY_UMASK. The
+ * first keeps `offset` bytes and appends tail. The second also accepts a pipe. */
 int file_replace_tail(const char *path, size_t offset, struct bytes tail, struct error *err);
 int file_write_unflushed(const char *path, struct bytes contents, struct error *err);
 
 /* Removes a file. A missing file is no error. */
 int file_remove(const char *path, struct error *err);
 
-/* ---- for a file that the caller has opened. False: errno says why ---- */
+/* ---- for a file that the caller has opened. If they return false, errno has the reason ---- */
 
 bool file_write_all(int fd, struct bytes data);
 /* Writes the data and flushes the file's contents, but not its directory. */

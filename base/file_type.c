@@ -5,7 +5,7 @@
 #define JPEG_START "\xff\xd8\xff"
 #define PNG_START  "\x89PNG\r\n\x1a\n"
 
-/* A '?' stands for any byte. */
+/* The first bytes of each type of picture. A '?' matches any byte. */
 static const struct {
     const char *start, *type;
 } PICTURES[] = {

@@ -2,7 +2,7 @@
 
 #include <sys/statvfs.h>
 
-/* Some filesystems of the network or of FUSE answer with zeros. */
+/* Some network and FUSE filesystems report zeros. Their free space is then unknown. */
 static uint64_t bytes_left(const struct statvfs *disk)
 {
     return disk->f_blocks > 0 ? (uint64_t)disk->f_bavail * disk->f_frsize : FREE_SPACE_UNKNOWN;

@@ -25,7 +25,7 @@ enum grpc_code {
     GRPC_UNAUTHENTICATED = 16,
 };
 
-/* "INVALID_ARGUMENT"; static text. "UNKNOWN" for numbers that are no code. */
+/* Returns a static name such as "INVALID_ARGUMENT", or "UNKNOWN" if the number is not a code. */
 const char *grpc_code_name(int code);
 
 /* Returns true if the failure may be limited to one node, so that another node may answer. The

@@ -6,7 +6,7 @@
 
 enum { HEX_ID_SIZE = 17 }; /* 16 digits of a 64-bit id, and the NUL. */
 
-/* out must hold 2 * size + 1 bytes. Returns out. */
+/* Writes the bytes as hexadecimal text. out must hold 2 * size + 1 bytes. Returns out. */
 char *hex_encode(const void *data, size_t size, char *out);
 
 /* Returns false unless text has exactly 2 * size digits. Accepts upper case. */

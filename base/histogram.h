@@ -7,7 +7,7 @@
 
 enum { HISTOGRAM_BOUNDS = 16 };
 
-/* Microseconds, ascending. */
+/* The upper bounds of the ranges, in microseconds and in ascending order. */
 extern const uint64_t histogram_bounds_us[HISTOGRAM_BOUNDS];
 
 struct histogram {

@@ -7,20 +7,20 @@
 #include <stdbool.h>
 
 struct links_timers {
-    const char *name; /* The value of the key. */
+    const char *name; /* The value of the key `links` that selects this set. */
     /* A follower starts an election after a silence of one to two times this. */
     unsigned election_ms;
     unsigned heartbeat_ms;
-    unsigned rest_ms; /* Between heartbeats while nothing is written and nobody is behind. */
+    unsigned rest_ms; /* The heartbeat interval while nothing is written and no member lags. */
     /* The silence after which a ping is sent, and the time that its answer may take. */
     unsigned keepalive_ms, keepalive_timeout_ms;
     unsigned connect_ms;
     unsigned pull_silence_ms; /* After this silence, entries are fetched from another member. */
-    unsigned call_ms;         /* For a short call to a member, which may have to connect first. */
-    unsigned patrol_ms;       /* Between two rounds in which members compare signed settings. */
-    unsigned fresh_ms;        /* How long a read waits for fresh data. An election takes less. */
-    unsigned silent_ms;       /* A member that is silent for longer is reported. */
-    unsigned probe_ms; /* A portal checks this often that each node's data is younger than this. */
+    unsigned call_ms; /* The timeout of a short call to a member, including the time to connect. */
+    unsigned patrol_ms; /* The interval at which members compare their signed settings. */
+    unsigned fresh_ms;  /* How long a read waits for fresh data. An election takes less. */
+    unsigned silent_ms; /* A member that is silent for longer is reported. */
+    unsigned probe_ms;  /* A portal checks this often that each node's data is younger than this. */
     /* Limits for the bytes of entries in one message, and in flight to one member. A member hears
      * nothing from the sender until a message is complete. 0: as many as the protocol allows. */
     unsigned message_bytes, flight_bytes;

@@ -13,8 +13,8 @@ enum { MAIL_ADDRESS_SIZE = 255, MAIL_LINK_SIZE = 900 };
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789" \
     ".-_+%=&'*!#$/?^`{|}~:"
 
-/* parent@почта.рф becomes parent@xn--80a1acny.xn--p1ai. Returns false if it is no address. The part
- * before the @ must be ASCII already: few servers take anything else. */
+/* Converts an address to ASCII: parent@почта.рф becomes parent@xn--80a1acny.xn--p1ai. Returns false
+ * if it is invalid. The part before the @ must be ASCII: few servers accept anything else. */
 bool mail_address_to_ascii(const char *address, char out[MAIL_ADDRESS_SIZE]);
 
 /* Normalises an address, so that two spellings of it are equal: ASCII, lower case, and without the

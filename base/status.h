@@ -43,17 +43,17 @@ enum status {
 #undef X
 };
 
-/* A status with a sentence for people. It is a function's last parameter if somebody will read the
- * reason. */
+/* A status with a message for people. A function whose failures are shown to a person takes it as
+ * its last parameter. */
 struct error {
     int status;
     char text[512];
 };
 
-/* Static text; never NULL. */
+/* Returns the static text of a status, and never NULL. */
 const char *status_text(int status);
 
-/* The gRPC code that clients get. */
+/* Returns the gRPC code that clients get for this status. */
 int status_to_grpc(int status);
 
 /* Sets the status and the sentence, and returns status. err may be NULL. */

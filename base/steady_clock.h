@@ -5,7 +5,7 @@
 
 #include <stdint.h>
 
-/* The clock of libuv's timers. It stands still while the machine sleeps. */
+/* These read the clock of libuv's timers. It does not advance while the machine sleeps. */
 uint64_t steady_clock_ns(void);
 uint64_t steady_clock_us(void);
 uint64_t steady_clock_ms(void);

@@ -33,7 +33,7 @@ static size_t put_time(const struct tm *utc, enum time_format format, char text[
 
 const char *time_text(int64_t unix_ms, enum time_format format, char text[TIME_TEXT_SIZE])
 {
-    const int rest_ms = (int)(unix_ms % MS_IN_S); /* Negative before 1970. */
+    const int rest_ms = (int)(unix_ms % MS_IN_S); /* The remainder is negative before 1970. */
     const time_t unix_s = unix_ms / MS_IN_S - (rest_ms < 0);
     struct tm utc;
     const size_t size = gmtime_r(&unix_s, &utc) != NULL ? put_time(&utc, format, text) : 0;

@@ -121,7 +121,7 @@ void trusted_time_encode(const struct trusted_time *time, uint8_t out[TRUSTED_TI
     }
 }
 
-/* No real time or index is so large that a sum of a few could overflow. */
+/* Refuses numbers so large that a sum of a few could overflow. Real values are far smaller. */
 static bool are_in_range(const uint8_t in[TRUSTED_TIME_SIZE])
 {
     const int64_t limit = INT64_MAX / 16;

@@ -17,16 +17,16 @@
 
 enum {
     TRUSTED_TIME_WAIT_MS = 7 * 24 * 3600 * 1000,
-    TRUSTED_TIME_JUMP_MS = 60000, /* A smaller change of the offset is no jump. */
+    TRUSTED_TIME_JUMP_MS = 60000, /* A smaller change of the offset does not count as a jump. */
     /* A delayed message looks like a jump back for a moment. So a jump back must last this long. */
     TRUSTED_TIME_BACK_MS = 15000,
-    TRUSTED_TIME_LONGER_MS = 10000, /* Another member's list must cover this much more time. */
+    TRUSTED_TIME_LONGER_MS = 10000, /* Another member's list is used only if this much longer. */
     TRUSTED_TIME_JUMPS_MAX = 16,
     TRUSTED_TIME_SIZE = 8 * (6 + 3 * TRUSTED_TIME_JUMPS_MAX),
 };
 
 struct trusted_time_reading {
-    int64_t shown_ms; /* By the wall clock, since 1970 UTC. */
+    int64_t shown_ms; /* The wall clock, since 1970 UTC. */
     int64_t boot_ms;  /* CLOCK_BOOTTIME. */
 };
 
@@ -40,7 +40,7 @@ struct trusted_time_jump {
  * which the machine was off. An offset is a time of the wall clock minus the run time. */
 struct trusted_time {
     int64_t began_boot_ms; /* CLOCK_BOOTTIME minus the run time. */
-    int64_t offset_ms;     /* Since the last jump. */
+    int64_t offset_ms;     /* The offset since the last jump. */
     int64_t trusted_offset_ms;
     int64_t uncertain_run_ms; /* Since this run time the offset has been above the trusted one. */
     int64_t least_offset_ms;  /* The lowest offset since uncertain_run_ms. */
@@ -52,17 +52,17 @@ struct trusted_time {
 void trusted_time_note(struct trusted_time *time, struct trusted_time_reading now, uint64_t index);
 /* Call it if the clocks went back but give no reading. The week's wait after a jump restarts. */
 void trusted_time_note_back(struct trusted_time *time);
-/* CLOCK_BOOTTIME has begun anew, or is that of another machine. The old one was last seen at
- * last_boot_ms. */
+/* Call it when CLOCK_BOOTTIME has restarted, or is now that of another machine. last_boot_ms is the
+ * last reading of the old clock. */
 void trusted_time_reboot(struct trusted_time *time, int64_t last_boot_ms, int64_t boot_ms);
 
 /* Returns the trusted time. It is never later than now.shown_ms. The first reading is trusted. */
 int64_t trusted_time_ms(const struct trusted_time *time, struct trusted_time_reading now);
-/* True after the first week. From then on a wrong first reading has no effect. */
+/* Returns true after the first week of run time. A wrong first reading then has no effect. */
 bool trusted_time_is_proven(const struct trusted_time *time, int64_t boot_ms);
 
-/* How much time has really passed since the entry at `index` was recorded at recorded_ms. It may be
- * off by TRUSTED_TIME_JUMP_MS. INT64_MAX before the first reading. */
+/* Returns how much time has really passed since the entry at `index` was recorded at recorded_ms.
+ * The error is at most TRUSTED_TIME_JUMP_MS. Returns INT64_MAX before the first reading. */
 int64_t trusted_time_age_ms(
     const struct trusted_time *time, uint64_t index, int64_t recorded_ms, int64_t boot_ms);
 

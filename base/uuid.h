@@ -10,10 +10,10 @@ enum { UUID_SIZE = 16 };
 
 void random_bytes(void *out, size_t size);
 
-/* Never returns 0. */
+/* Returns a random number that is never 0. */
 uint64_t random_id(void);
 
-/* A UUIDv7 (RFC 9562 §5.7) of this time. Ids of the same millisecond have no order. */
+/* Makes a UUIDv7 (RFC 9562 §5.7) for this time. Ids of the same millisecond are not ordered. */
 void uuid7(int64_t unix_ms, uint8_t out[UUID_SIZE]);
 
 #endif

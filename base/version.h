@@ -2,8 +2,8 @@
 #ifndef BASE_VERSION_H
 #define BASE_VERSION_H
 
-/* "0.5.0", and in a release that was built from a git repository also the commit: "0.5.0-g1a2b3c4"
- */
+/* The version, such as "0.5.0". A release that was built from a git repository adds the commit:
+ * "0.5.0-g1a2b3c4". */
 extern const char zhurnal_version[];
 
 #endif

@@ -3,6 +3,6 @@
 #ifndef BASE_VOTERS_H
 #define BASE_VOTERS_H
 
-enum { MEMBERS_VOTERS_MIN = 3 }; /* With fewer voters no voter is removed. */
+enum { MEMBERS_VOTERS_MIN = 3 }; /* A removal must leave at least this many voters. */
 
 #endif

@@ -5,7 +5,7 @@
 
 #include <stdint.h>
 
-/* Milliseconds since 1970 UTC. */
+/* Returns the milliseconds since 1970 UTC. */
 int64_t wall_clock_ms(void);
 
 #endif

@@ -9,7 +9,7 @@
 
 enum { ZONE_TEXT_SIZE = 16 };
 
-/* "+03:00". Returns text. */
+/* Formats the offset as "+03:00", and returns text. */
 static inline const char *zone_text(int minutes, char text[ZONE_TEXT_SIZE])
 {
     (void)snprintf(text, ZONE_TEXT_SIZE, "%c%02d:%02d", minutes < 0 ? '-' : '+',

@@ -224,7 +224,7 @@ void config_set_defaults(const struct config_key *keys, void *config)
 
 /* ---- lines ---- */
 
-/* A Cyrillic letter may look exactly like a Latin one. */
+/* Returns advice if the name is not ASCII: a Cyrillic letter may look exactly like a Latin one. */
 static const char *letter_advice(const char *name)
 {
     for (; *name != '\0'; name++) {
@@ -359,7 +359,7 @@ static bool take_section(
 
 static void take_lines(struct config_file *file, const struct ini *ini, void *config)
 {
-    bool is_known = true; /* A wrong section is named once, and not at each of its keys. */
+    bool is_known = true; /* An unknown section is reported once, not for each of its keys. */
     const struct config_key *above = NULL; /* The last key of this section. */
     for (size_t i = 0; i < ini->count; i++) {
         const struct ini_line *line = &ini->lines[i];

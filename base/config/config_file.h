@@ -47,7 +47,7 @@ struct config_key {
     .count_offset = offsetof(type, count),                               \
     .most = sizeof((type *)0)->array / sizeof *((type *)0)->array
 
-/* A file and what was found in it. The caller sets the first three fields and zeroes the others. */
+/* The state of reading one file. The caller sets the first three fields and zeroes the others. */
 struct config_file {
     const char *program; /* Each message begins with this name. */
     const char *path;
@@ -73,7 +73,7 @@ void config_file_read(struct config_file *file, const struct config_key *keys, v
 /* Returns the number of a section such as [school 77], or 0 if the section has none. */
 uint64_t config_section_number(const char *section);
 
-/* The last line that names the key, or 0 if the file does not name it. */
+/* Returns the number of the last line that names the key, or 0 if no line does. */
 int config_line(const struct config_file *file, const char *section, const char *name);
 
 /* Both print and count a message. A fault prevents the program from starting. line may be 0. */
@@ -87,7 +87,7 @@ void config_warn(struct config_file *file, int line, const char *format, ...)
 /* Reports a fault and returns false unless this user can read the file at path. */
 bool config_check_readable(struct config_file *file, int line, const char *path);
 
-/* For a directory in which the program writes. If it is missing, that is only a warning, because
+/* Checks a directory in which the program writes. If it is missing, that is only a warning, because
  * the program or systemd makes it. */
 void config_check_directory(struct config_file *file, int line, const char *path);
 

@@ -1,4 +1,4 @@
-/* What a configuration file sets, as a text that a program tells the cluster. It has a line for
+/* The keys that a configuration file sets, as a text that is sent to the cluster. It has a line for
  * each key, and no secret:
  *
  *     [node] links = slow
@@ -13,8 +13,8 @@
 
 enum { CONFIG_KEYS_SIZE = 4096 };
 
-/* Adds a line, as far as there is room. The value is left out if it is NULL or not printable ASCII,
- * or if it could take the room of later keys. */
+/* Adds the line of a key, if there is space. The value is left out if it is NULL or not printable
+ * ASCII, or if it could use the space that later keys need. */
 void config_keys_add(
     char text[CONFIG_KEYS_SIZE], const char *section, const char *name, const char *value);
 

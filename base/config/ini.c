@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Enough for a file of INI_FILE_MAX bytes in lines of one letter. */
+/* This limit is enough for a file of INI_FILE_MAX bytes in which each line has one letter. */
 enum { ARENA_LIMIT = 256 << 20 };
 
 /* ---- the encoding ---- */
@@ -68,7 +68,7 @@ static char *decode(struct bytes content, struct arena *arena, size_t *size)
 
 static const char BYTE_ORDER_MARK[] = "\xef\xbb\xbf";
 
-/* The size of the space at text, or 0. Text that was copied from a web page has no-break spaces. */
+/* Returns the size of the space at text, or 0. Text from a web page has no-break spaces. */
 static size_t space_at(const char *text)
 {
     if (text[0] == '\xc2' && text[1] == '\xa0') {
@@ -144,8 +144,8 @@ static void read_section(char *text, struct ini_line *line)
     line->value = rest[0] == '#' || rest[0] == ';' ? "" : rest;
 }
 
-/* text begins with neither a space nor a comment. above is the setting that the line could
- * continue, or NULL. Returns false without memory. */
+/* Parses one line, whose text begins with neither a space nor a comment. above is the setting that
+ * the line could continue, or NULL. Returns false without memory. */
 static bool read_line(
     char *text, const struct ini_line *above, struct ini_line *line, struct arena *arena)
 {
@@ -201,7 +201,7 @@ static bool add_line(struct ini *ini, char *text, char *stop, int number, size_t
 {
     bool has_nul = end_line(text, stop);
     if (strncmp(text, BYTE_ORDER_MARK, strlen(BYTE_ORDER_MARK)) == 0) {
-        text += strlen(BYTE_ORDER_MARK); /* Not only in line 1: files may have been joined. */
+        text += strlen(BYTE_ORDER_MARK); /* Joined files have a mark in later lines too. */
     }
     char *start = skip_spaces(text);
     if (*start == '\0' || *start == '#' || *start == ';') {

@@ -26,13 +26,13 @@ enum ini_kind {
 struct ini_line {
     enum ini_kind kind;
     int number;          /* The first line of the file is 1. */
-    const char *section; /* In lower case. It is "" before the first section. */
-    const char *name;    /* In lower case. Only settings have one. */
+    const char *section; /* The section's name in lower case. "" before the first section. */
+    const char *name;    /* The key's name in lower case. Only settings have one. */
     const char *value;   /* For a section: the text after its bracket, unless that is a comment. */
     /* The value together with its # comment, or NULL if it has none. A path may contain " #". */
     const char *with_remark;
     bool continues;    /* The line is indented and has no name of its own. */
-    bool lacks_indent; /* With an indent it would continue the line above. */
+    bool lacks_indent; /* If this line were indented, it would continue the line above. */
 };
 
 /* The lines of a file, without empty lines and comments. */

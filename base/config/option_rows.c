@@ -60,7 +60,7 @@ static int take(const struct option_row *row, const char *text, struct error *er
 
 /* ---- the command line ---- */
 
-/* The rows in the form of getopt_long(3). */
+/* The rows, converted to the tables that getopt_long(3) takes. */
 struct parser {
     const struct option_row *rows[ROWS_MAX];
     struct option longs[ROWS_MAX + 1];
@@ -108,7 +108,7 @@ int option_rows_read(
     int option;
     add_rows(&parser, rows->own);
     add_rows(&parser, rows->common);
-    optind = 0; /* getopt_long() begins anew. */
+    optind = 0; /* This resets getopt_long(). */
     while (status == STATUS_OK && !ends &&
         /* One thread. NOLINTNEXTLINE(concurrency-mt-unsafe) */
         (option = getopt_long(argc, argv, parser.shorts, parser.longs, NULL)) != -1) {
