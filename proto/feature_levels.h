@@ -6,8 +6,8 @@ enum {
 #define FEATURE_LEVEL(name, number, news) name = (number),
 #include "proto/feature_levels.def"
 #undef FEATURE_LEVEL
-    LEVEL_UNKNOWN,                         /* The first one that this software does not know. */
-    JOURNAL_LEVEL_MAX = LEVEL_UNKNOWN - 1, /* The highest one that it knows. */
+    LEVEL_UNKNOWN,                         /* The first level that this software does not know. */
+    JOURNAL_LEVEL_MAX = LEVEL_UNKNOWN - 1, /* The highest level that this software knows. */
 };
 
 #endif

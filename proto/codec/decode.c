@@ -10,25 +10,25 @@
 #include <string.h>
 
 enum {
-    TAG_MAX = 2, /* The longest tag of the plain form. */
+    TAG_MAX = 2, /* The maximum size of a tag in the plain form, in bytes. */
     /* protobuf-c notes the position of each member of a message: the first 16 on its stack, then 32
      * in allocated memory, then 64, and so on. */
     NOTES_FIRST = 16,
     NOTE_SIZE = 32,
     LOW_NUMBERS = 64,
-    FIELDS_MAX = 128, /* With more, protobuf-c allocates a bitmap. */
+    FIELDS_MAX = 128, /* For a message with more fields, protobuf-c allocates a bitmap. */
 };
 
 struct decoder {
     struct arena *arena;
     unsigned messages, depth;
-    bool is_frozen; /* Each descriptor is that of a struct frozen_type. */
+    bool is_frozen; /* Each descriptor is a part of a struct frozen_type. */
 };
 
 static ProtobufCMessage *take_message(
     struct decoder *d, const ProtobufCMessageDescriptor *type, struct bytes encoded);
 
-/* ---- values: of the types that the contract uses ---- */
+/* ---- values: only the types that the API uses ---- */
 
 static bool put_text(struct decoder *d, struct bytes text, char **member)
 {

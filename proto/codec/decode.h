@@ -11,11 +11,11 @@
 
 struct frozen_type;
 
-/* NULL: the message has another form, is damaged, or breaks a limit of guard.h or of the arena.
- * Ask guard_decode(), which calls this function first. The arena is then as it was before.
+/* Returns NULL if the message has another form, is damaged, or exceeds a limit of guard.h or of the
+ * arena. The arena is then unchanged. Use guard_decode(), which tries this function first.
  *
- * Otherwise the message is the one that guard_decode() would get from protobuf-c, and takes as much
- * of the arena's limit. */
+ * Otherwise it returns the same message that guard_decode() would get from protobuf-c, and counts
+ * the same number of bytes against the arena's limit. */
 ProtobufCMessage *decode_plain(
     const ProtobufCMessageDescriptor *type, struct bytes encoded, struct arena *arena);
 
@@ -26,8 +26,8 @@ ProtobufCMessage *decode_plain_frozen(
 size_t decode_item_size(ProtobufCType type);
 size_t decode_notes_size(size_t members);
 
-/* As protobuf_c_message_descriptor_get_field(). Most messages number their fields from 1 without
- * gaps, and then this is one comparison. */
+/* Like protobuf_c_message_descriptor_get_field(), but faster. Most messages number their fields
+ * from 1 without gaps, and then it takes one comparison. */
 static inline const ProtobufCFieldDescriptor *decode_find_field(
     const ProtobufCMessageDescriptor *type, uint32_t number)
 {

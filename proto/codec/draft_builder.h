@@ -1,4 +1,4 @@
-/* The request that appends a draft, with room for its parts. It allocates nothing. Threads: any. */
+/* Builds an AppendRequest in one struct with all its parts, without allocating. Threads: any. */
 #ifndef PROTO_CODEC_DRAFT_BUILDER_H
 #define PROTO_CODEC_DRAFT_BUILDER_H
 
@@ -14,8 +14,8 @@ struct draft_builder {
     uint8_t id[UUID_SIZE];
 };
 
-/* A draft with one event and no actor. The caller fills `id` and `event`. For more events it sets
- * draft.events and draft.n_events. school 0: an entry of the cluster. */
+/* Prepares a draft with one event and no actor. The caller fills `id` and `event`. For more events
+ * it sets draft.events and draft.n_events. Pass school 0 for an entry of the cluster. */
 void draft_builder_init(struct draft_builder *builder, uint64_t school);
 void draft_builder_set_actor(
     struct draft_builder *builder, uint64_t person, Zhurnal__V1__Role role);

@@ -12,8 +12,8 @@ enum { ROOM_FIRST = 4 << 10 };
 struct output {
     struct arena *arena;
     uint8_t *room; /* NULL: there is no memory. */
-    size_t size;   /* Of the room. */
-    size_t left;   /* Free bytes before what is written. */
+    size_t size;   /* The size of `room`. */
+    size_t left;   /* The number of free bytes at the start of `room`. */
 };
 
 /* ---- bytes ---- */
@@ -74,7 +74,7 @@ static void put_tag(struct output *out, uint32_t number, enum wire_type type)
     put_varint(out, (uint64_t)number << 3 | type);
 }
 
-/* ---- values: of the types that the contract uses ---- */
+/* ---- values: only the types that the API uses ---- */
 
 static void put_message(struct output *out, const ProtobufCMessage *message);
 
@@ -86,14 +86,14 @@ static uint64_t varint_at(ProtobufCType type, const void *at)
         return *(const uint64_t *)at;
     case PROTOBUF_C_TYPE_INT32:
     case PROTOBUF_C_TYPE_ENUM:
-        return (uint64_t) * (const int32_t *)at; /* Negative ones take ten bytes. */
+        return (uint64_t) * (const int32_t *)at; /* A negative number takes ten bytes. */
     default:
         assert(type == PROTOBUF_C_TYPE_UINT32 || type == PROTOBUF_C_TYPE_BOOL);
         return *(const uint32_t *)at;
     }
 }
 
-/* Returns the value's type on the wire. */
+/* Writes one value, and returns its wire type. */
 static enum wire_type put_value(struct output *out, ProtobufCType type, const void *at)
 {
     size_t before = out->size - out->left;
@@ -142,7 +142,7 @@ static void put_repeated(struct output *out, const ProtobufCFieldDescriptor *fie
     }
 }
 
-/* proto3 leaves out what is zero or empty. */
+/* Whether the field is written. proto3 leaves out values that are zero or empty. */
 static bool is_set(const ProtobufCFieldDescriptor *field, const void *at)
 {
     switch ((int)field->type) {
@@ -188,7 +188,7 @@ static void put_field(
     }
 }
 
-/* Fields that the descriptor does not know come last, as they are. */
+/* Writes a message. Its unknown fields come last in the result, unchanged. */
 static void put_message(struct output *out, const ProtobufCMessage *message)
 {
     for (unsigned i = message->n_unknown_fields; i > 0; i--) {

@@ -8,7 +8,7 @@
 #include "base/arena.h"
 #include "base/bytes.h"
 
-/* The result is in the arena. False: arena->status says why. */
+/* Encodes the message into the arena. If it returns false, arena->status has the reason. */
 bool encode_message(const ProtobufCMessage *message, struct arena *arena, struct bytes *encoded);
 
 #endif

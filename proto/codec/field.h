@@ -6,7 +6,7 @@
 
 enum { FIELD_JSON_NAME_SIZE = 64 };
 
-/* "entry_id" is "entryId". Returns its length, and writes no NUL. */
+/* Converts a name such as "entry_id" to "entryId". Returns the length, and writes no NUL. */
 static inline unsigned field_write_json_name(const char *name, char out[FIELD_JSON_NAME_SIZE])
 {
     unsigned size = 0;
@@ -27,7 +27,7 @@ static inline const char *field_json_name(const char *name, char out[FIELD_JSON_
     return out;
 }
 
-/* Bytes of one value in a message, or in a list of them. */
+/* Returns the size in bytes of one value of this type, in a message's struct or in a list. */
 static inline size_t field_value_size(ProtobufCType type)
 {
     switch ((int)type) {

@@ -15,7 +15,7 @@ struct making {
     struct frozen_list list;
     uint32_t level;
     struct arena *arena;
-    struct frozen_type *made; /* A message may occur in several others, and in itself. */
+    struct frozen_type *made; /* The types so far. A message may occur in others, and in itself. */
 };
 
 static bool holds(
@@ -131,7 +131,7 @@ static size_t items_in(const ProtobufCFieldDescriptor *field, const struct wire_
         }
         return count;
     default:
-        return 1; /* It is not packed. */
+        return 1; /* The field is not packed, so it has one item. */
     }
 }
 
@@ -166,7 +166,7 @@ static size_t count_value(const ProtobufCFieldDescriptor *field, const struct wi
     }
 }
 
-/* A value that a later one overwrites counts too. */
+/* Returns the bytes that a message counts in the arena, including values that are overwritten. */
 static size_t count_message(const struct frozen_type *type, struct bytes encoded)
 {
     const ProtobufCMessageDescriptor *descriptor = &type->descriptor;

@@ -22,10 +22,10 @@
 
 /* From this feature level on, the message has these fields and counts `size` more bytes. */
 struct frozen_row {
-    const char *message; /* Its short name. */
+    const char *message; /* The message's name, without its package. */
     uint32_t level;
     uint32_t size;
-    const uint32_t *fields; /* Their numbers. 0 ends them. */
+    const uint32_t *fields; /* The numbers of the fields. The list ends with 0. */
 };
 
 struct frozen_list {
@@ -34,7 +34,7 @@ struct frozen_list {
 };
 
 struct frozen_type {
-    /* For decoding only. Its fields lead to frozen types again. */
+    /* Use this descriptor only for decoding. Its message fields point to frozen types too. */
     ProtobufCMessageDescriptor descriptor;
     size_t size;
     struct frozen_type *next; /* Private. */

@@ -8,8 +8,8 @@ struct walk {
     struct error *err;
 };
 
-/* Unicode 15, table 3-7: no overlong forms, no surrogates, nothing above U+10FFFF. Returns 0 for an
- * invalid sequence. */
+/* Returns the size of the UTF-8 character at s, or 0 if it is invalid by Unicode 15, table 3-7: an
+ * overlong form, a surrogate, or a value above U+10FFFF. */
 static size_t utf8_length(const uint8_t *s, size_t left)
 {
     size_t n;

@@ -22,22 +22,22 @@ enum {
     GUARD_ARENA_BASE = 64 << 10,
 };
 
-/* The arena's limit for messages of up to `encoded` bytes. Pass the largest size that the caller
- * accepts, not the size of one message: a small message with many submessages grows by more than
- * the factor. */
+/* Returns the arena's limit for messages of up to `encoded` bytes. Pass the largest size that the
+ * caller accepts, not the size of one message: a small message with many submessages grows by more
+ * than the factor. */
 static inline size_t guard_arena_limit(size_t encoded)
 {
     return encoded * GUARD_ARENA_FACTOR + GUARD_ARENA_BASE;
 }
 
-/* Whether it is UTF-8 without NUL characters. */
+/* Whether the text is valid UTF-8 without NUL characters. */
 bool guard_is_text(struct bytes text);
 
 /* The wire type of a field in the schema. Repeated numbers may also be packed into one WIRE_BYTES.
  */
 enum wire_type guard_wire_type(const ProtobufCFieldDescriptor *field);
 
-/* Returns STATUS_OK, or STATUS_MALFORMED with a sentence. err may be NULL. */
+/* Checks an encoded message. Returns STATUS_OK, or STATUS_MALFORMED and sets err (may be NULL). */
 int guard_check(const ProtobufCMessageDescriptor *type, struct bytes encoded, struct error *err);
 
 /* Checks and unpacks a message. It is valid as long as the arena and needs no free. Returns NULL

@@ -14,7 +14,7 @@
 
 enum { JSON_NESTING_MAX = 16 };
 
-struct json_t; /* jansson's. */
+struct json_t; /* This is the type of the library jansson. */
 
 /* Returns the message as JSON, or NULL without memory. The caller calls json_decref(). */
 struct json_t *json_of(const ProtobufCMessage *message);
@@ -23,7 +23,7 @@ struct json_t *json_of(const ProtobufCMessage *message);
  * frees it. NULL: json is NULL, or out of memory. */
 char *json_line(const struct json_t *json);
 
-/* json_line() of the message. err may be NULL. */
+/* Sets *text to the message as one line of JSON, like json_line(). err may be NULL. */
 int json_encode(const ProtobufCMessage *message, char **text, struct error *err);
 
 /* Decodes text into *message, in the arena. STATUS_INVALID (with the path) or STATUS_NO_MEMORY. */
@@ -33,7 +33,7 @@ int json_decode(const ProtobufCMessageDescriptor *type, const char *text, size_t
 /* A file with a sequence of JSON objects. */
 struct json_source {
     FILE *file;
-    int line, column; /* Of what was read last; 0 before the first. */
+    int line, column; /* The position that was read last; 0 at first. */
 };
 
 /* Decodes the next object. STATUS_NOT_FOUND: there is none, or the file cannot be read. For invalid

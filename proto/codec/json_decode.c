@@ -74,7 +74,7 @@ static bool is_signed(ProtobufCType type)
 
 struct whole {
     bool is_negative;
-    uint64_t size; /* Without the sign. */
+    uint64_t size; /* The absolute value. */
 };
 
 static size_t count_digits(const char *text)
@@ -442,7 +442,7 @@ int json_decode(const ProtobufCMessageDescriptor *type, const char *text, size_t
 static int take(struct json_source *source)
 {
     int c = getc(source->file);
-    source->column += c != EOF && (c & 0xC0) != 0x80; /* Letters, not bytes. */
+    source->column += c != EOF && (c & 0xC0) != 0x80; /* Count characters, not bytes. */
     if (c == '\n') {
         source->line++;
         source->column = 0;

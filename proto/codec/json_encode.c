@@ -83,7 +83,7 @@ static void put_control(struct text *text, uint32_t character)
     put_words(text, escaped);
 }
 
-/* is_json: quotes and backslashes are escaped already. */
+/* Writes a string with escapes. is_json: its quotes and backslashes are escaped already. */
 static void put_escaped(struct text *text, const char *string, size_t size, bool is_json)
 {
     size_t begin = 0; /* The start of the part that is not written yet. */
@@ -135,7 +135,7 @@ static void put_bytes(struct text *text, const ProtobufCBinaryData *data)
     put_char(text, '"');
 }
 
-/* A diary has thousands of numbers, and snprintf() would take longer than all the rest. */
+/* Does not use snprintf(): for a diary's thousands of numbers it would take most of the time. */
 static void put_unsigned(struct text *text, uint64_t number)
 {
     enum { DECIMAL = 10 };
@@ -328,7 +328,7 @@ json_t *json_of(const ProtobufCMessage *message)
 /* jansson escapes only the C0 control characters, so the others are escaped here. */
 char *json_line(const json_t *json)
 {
-    enum { DIGITS = 15 }; /* With more, 9.8 would be written 9.8000000000000007. */
+    enum { DIGITS = 15 }; /* With more digits, 9.8 would be written 9.8000000000000007. */
     char *dumped =
         json != NULL ? json_dumps(json, JSON_COMPACT | JSON_REAL_PRECISION(DIGITS)) : NULL;
     struct text text = {.failed = dumped == NULL};

@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-/* Copies as much as fits. If that is no UTF-8, each byte outside ASCII becomes a question mark. */
+/* Copies as much of text as fits. If the copy is not UTF-8, each non-ASCII byte becomes a '?'. */
 void name_text(char *out, size_t size, const char *text);
 
 #endif

@@ -1,4 +1,4 @@
-/* The values of a field of a decoded message, for code that goes by descriptors. Pure. */
+/* Reads the values of a field of a decoded message by the field's descriptor. Pure. */
 #ifndef PROTO_CODEC_VALUES_H
 #define PROTO_CODEC_VALUES_H
 
@@ -16,12 +16,12 @@ uint64_t values_number(struct values values, size_t i);
 /* Returns value i of a field with messages or strings. */
 const void *values_pointer(struct values values, size_t i);
 
-/* The number in the field of this name. 0: there is no such field, or it has not exactly one value.
- */
+/* Returns the number in the field of this name. Returns 0 if there is no such field, or if it does
+ * not have exactly one value. */
 uint64_t values_named(const ProtobufCMessage *message, const char *name);
-/* Where the field of this name lies, to be read or set. NULL: the message has no such field. */
+/* Returns the address of the field of this name, or NULL if the message has no such field. */
 void *values_place(const ProtobufCMessage *message, const char *name);
-/* The message in the field of this name. NULL: there is no such field, or it is not set. */
+/* Returns the message in the field of this name, or NULL if the field is missing or not set. */
 const void *values_message(const ProtobufCMessage *message, const char *name);
 
 #endif

@@ -16,7 +16,7 @@ static struct wire_number read_bytewise(struct bytes bytes)
     return (struct wire_number){0};
 }
 
-/* Up to eight bytes are read at once, because the processor cannot guess where a loop would end. */
+/* Reads up to eight bytes at once, because the processor cannot predict where a loop would end. */
 struct wire_number wire_number_of(struct bytes bytes)
 {
     uint64_t word = bytes.size >= sizeof word ? get_u64_le(bytes.data) : UINT64_MAX;

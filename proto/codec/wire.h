@@ -22,8 +22,8 @@ enum wire_type { WIRE_VARINT = 0, WIRE_FIXED64 = 1, WIRE_BYTES = 2, WIRE_FIXED32
 struct wire_field {
     uint32_t number;
     enum wire_type type;
-    uint64_t value;     /* Of WIRE_VARINT, WIRE_FIXED64, WIRE_FIXED32. */
-    struct bytes bytes; /* Of WIRE_BYTES: borrowed from the message. */
+    uint64_t value;     /* The value for WIRE_VARINT, WIRE_FIXED64 and WIRE_FIXED32. */
+    struct bytes bytes; /* The value for WIRE_BYTES. It points into the message. */
     struct bytes whole; /* The tag and the value, as in the message. */
 };
 
@@ -32,11 +32,11 @@ static inline struct wire_reader wire_reader_of(struct bytes message)
     return (struct wire_reader){.rest = message};
 }
 
-/* ---- steps: for code that reads a message in an order of its own. False: invalid bytes ---- */
+/* ---- single steps, for code with its own loop. They return false for invalid bytes ---- */
 
 enum {
     WIRE_VARINT_MAX = 10, /* The longest encoding of a 64-bit number. */
-    WIRE_TAG_MAX = 5,     /* Of a tag or a length, which have 32 bits. */
+    WIRE_TAG_MAX = 5,     /* The longest encoding of a tag or a length, which have 32 bits. */
     WIRE_NUMBER_MAX = (1 << 29) - 1,
 };
 
@@ -44,7 +44,7 @@ enum {
  * memory, not in registers, and each step would wait for the one before. */
 #define WIRE_INLINE static inline __attribute__((always_inline))
 
-/* The number that the bytes begin with. size 0: it is cut off, or exceeds 64 bits. */
+/* The varint at the start of some bytes. size is 0 if it is incomplete, or exceeds 64 bits. */
 struct wire_number {
     uint64_t value;
     size_t size;
@@ -102,14 +102,14 @@ WIRE_INLINE bool wire_value(struct wire_reader *r, struct wire_field *field)
         wire_skip(r, size);
         return true;
     default:
-        return false; /* Groups (3 and 4), and two types that do not exist. */
+        return false; /* The wire type is a group (3 or 4), or does not exist. */
     }
 }
 
 /* ---- fields ---- */
 
-/* Returns false at the end and at the first invalid byte; r->malformed is then true. Groups (wire
- * types 3 and 4) are invalid, because proto3 has none. */
+/* Reads the next field. Returns false at the end, and at an invalid byte, which also sets
+ * r->malformed. Groups (wire types 3 and 4) are invalid, because proto3 has none. */
 WIRE_INLINE bool wire_next(struct wire_reader *r, struct wire_field *field)
 {
     if (r->malformed || r->rest.size == 0) {

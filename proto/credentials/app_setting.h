@@ -9,9 +9,9 @@ enum { APP_SETTING_VALUE_SIZE = 256 };
 
 /* A value that is not given is empty. */
 struct app_setting {
-    char name[APP_SETTING_VALUE_SIZE];  /* Without it the portal's pages do not show the channel. */
-    char hint[APP_SETTING_VALUE_SIZE];  /* It tells a person how to learn the number of her chat. */
-    char quiet[APP_SETTING_VALUE_SIZE]; /* "21:00-08:00" */
+    char name[APP_SETTING_VALUE_SIZE];  /* Without a name the portal's pages hide the channel. */
+    char hint[APP_SETTING_VALUE_SIZE];  /* Explains how a person finds the number of her chat. */
+    char quiet[APP_SETTING_VALUE_SIZE]; /* The quiet hours, such as "21:00-08:00". */
 };
 
 /* Returns a static error text and sets *key to the wrong key's name, or returns NULL if valid. */

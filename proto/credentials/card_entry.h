@@ -1,5 +1,5 @@
-/* A new card as the administrator gives it to a head: its entry, and its codes as text. Threads:
- * any. */
+/* Makes a new card of sign-in codes that the administrator gives to a head: the entry that issues
+ * the card, and the codes as text. Threads: any. */
 #ifndef PROTO_CREDENTIALS_CARD_ENTRY_H
 #define PROTO_CREDENTIALS_CARD_ENTRY_H
 
@@ -10,14 +10,14 @@
 
 /* The fields point to each other, so the struct must not be moved. */
 struct card_entry {
-    struct draft_builder builder; /* A front end of the school sends its request. */
+    struct draft_builder builder; /* A front end of the school sends builder.request. */
     struct keys_card card;
     Zhurnal__V1__CardIssued issued;
 };
 
 /* Makes the entry that issues a card. The head is its actor. */
 void card_entry_make(struct card_entry *entry, const struct keys_owner *head);
-/* Makes the event a CardIssued with a new nonce. The event borrows issued. */
+/* Fills the event as a CardIssued with a new nonce. The event points to `issued`. */
 void card_entry_fill_event(
     Zhurnal__V1__Event *event, Zhurnal__V1__CardIssued *issued, uint64_t person);
 

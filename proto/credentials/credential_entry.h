@@ -9,18 +9,18 @@
 
 struct new_credential {
     uint64_t school;
-    uint64_t actor; /* The person who sets it, in this role. */
+    uint64_t actor; /* The person who sets the secret. `role` is that person's role. */
     Zhurnal__V1__Role role;
-    uint64_t person; /* The person who signs in by it. */
+    uint64_t person; /* The person who signs in with the secret. */
     const char *login, *secret;
     bool one_time;      /* The secret is a code of keys_make_code(). */
-    int64_t expires_ms; /* 0: never. */
+    int64_t expires_ms; /* When the secret expires. 0: never. */
 };
 
 /* The fields point to each other, so the struct must not be moved. */
 struct credential_entry {
-    struct draft_builder builder;  /* A front end of the school sends its request. */
-    char sealed[KEYS_SEALED_SIZE]; /* What GetCredential returns as the secret. */
+    struct draft_builder builder;  /* A front end of the school sends builder.request. */
+    char sealed[KEYS_SEALED_SIZE]; /* The encrypted hash, which GetCredential returns. */
 
     Zhurnal__V1__CredentialSet set;
     Zhurnal__V1__Personal part, *parts[1];

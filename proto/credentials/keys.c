@@ -120,7 +120,7 @@ void keys_derive(struct keys *keys, const uint8_t key[KEYS_KEY_SIZE])
     (void)crypto_kdf_derive_from_key(keys->unsubscribe_key, KEYS_KEY_SIZE, 1, "zhunsubs", key);
     (void)crypto_kdf_derive_from_key(keys->card_key, KEYS_KEY_SIZE, 1, "zhcardcd", key);
     (void)crypto_kdf_derive_from_key(keys->push_key, KEYS_KEY_SIZE, 1, "zhpushes", key);
-    /* Salt and hash are zeros. No password gives that, and trying one takes the usual time. */
+    /* Salt and hash are zeros. No password matches this hash, but a check takes the usual time. */
     (void)snprintf(keys->nobodys_hash, KEYS_HASH_SIZE, "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s",
         MEMORY / KIB, PASSES, "AAAAAAAAAAAAAAAAAAAAAA",
         "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA");
@@ -139,7 +139,7 @@ int keys_open(struct keys *keys, const char *path, struct error *err)
 
 /* ---- logins ---- */
 
-/* One letter in UTF-8, in lower case: Latin and Russian. Returns how many bytes it has. */
+/* Converts one Latin or Russian letter in UTF-8 to lower case. Returns its size in bytes. */
 static size_t fold(const uint8_t *text, uint8_t out[2])
 {
     out[0] = text[0];
@@ -154,7 +154,7 @@ static size_t fold(const uint8_t *text, uint8_t out[2])
         out[0] = 0xd1;
         out[1] = (uint8_t)(text[1] - 0x20);
     } else if ((text[0] == 0xd0 && text[1] == 0x81) || (text[0] == 0xd1 && text[1] == 0x91)) {
-        out[0] = 0xd0; /* Ё and ё are е. */
+        out[0] = 0xd0; /* Ё and ё become е. */
         out[1] = 0xb5;
     }
     return text[1] != 0 ? 2 : 1;

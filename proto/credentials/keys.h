@@ -1,9 +1,8 @@
-/* The key that only the portals of a school hold, and what it protects: logins and the hashes of
- * passwords. The journal keeps both, and neither an auditor nor a thief of the log can guess at
- * them.
+/* The key that only the portals of a school have. It protects logins and the hashes of passwords.
+ * The journal stores both, but an auditor or a thief of the log cannot test guesses against them.
  *
- * Threads: any. keys_hash() and keys_verify() take a tenth of a second and 32 MiB, so call them
- * on the pool. */
+ * Threads: any. keys_hash() and keys_verify() take a tenth of a second and 32 MiB, so call them on
+ * the thread pool. */
 #ifndef PROTO_CREDENTIALS_KEYS_H
 #define PROTO_CREDENTIALS_KEYS_H
 
@@ -15,19 +14,19 @@
 
 enum {
     KEYS_KEY_SIZE = 32,
-    KEYS_LOGIN_SIZE = 32,   /* Of an HMAC. */
-    KEYS_HASH_SIZE = 128,   /* Of an argon2id string, with its NUL. */
-    KEYS_SEALED_SIZE = 256, /* In base64, with its NUL. */
-    KEYS_CODE_SIZE = 15,    /* "4821-9930-1754" */
+    KEYS_LOGIN_SIZE = 32,   /* The HMAC of a login. */
+    KEYS_HASH_SIZE = 128,   /* An argon2id string, with its NUL. */
+    KEYS_SEALED_SIZE = 256, /* An encrypted hash in base64, with its NUL. */
+    KEYS_CODE_SIZE = 15,    /* A code such as "4821-9930-1754". */
     KEYS_SECRET_MAX = 200,
     KEYS_MAIL_PERIOD_MS = 30 * 60 * 1000,
-    KEYS_ADDRESS_CODE_SIZE = 7, /* "482193" */
+    KEYS_ADDRESS_CODE_SIZE = 7, /* A code such as "482193". */
     KEYS_BROWSER_KEY_SIZE = 45, /* 32 bytes in base64, with the NUL. */
     KEYS_CALENDAR_SIZE = 16,
     KEYS_CARD_CODES = 300,
     /* One reserve code for each day of a month. They are numbered after the other codes. */
     KEYS_CARD_RESERVE_CODES = 31,
-    KEYS_CARD_CODE_SIZE = 9, /* "48219930" */
+    KEYS_CARD_CODE_SIZE = 9, /* A code such as "48219930". */
     KEYS_MARK_SIZE = 60,     /* 16 digits, 32 bytes in base64, and the NUL. */
 };
 
@@ -46,12 +45,12 @@ struct keys {
 
 /* Writes a new key to a new file that only its owner can read. STATUS_EXISTS: the file is there. */
 int keys_create(const char *path, struct error *err);
-/* keys_read() and keys_derive() together. */
+/* Reads the key file by keys_read(), and derives all keys by keys_derive(). */
 int keys_open(struct keys *keys, const char *path, struct error *err);
 
-/* Writes this key as keys_create() does. */
+/* Writes the given key to a new file, as keys_create() does. */
 int keys_write(const char *path, const uint8_t key[KEYS_KEY_SIZE], struct error *err);
-/* STATUS_INVALID: the file is missing, holds no key, or others may read it. */
+/* Reads a key file. STATUS_INVALID: it is missing, holds no key, or others may read it. */
 int keys_read(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err);
 /* Like keys_read(), but accepts any file mode: for a caller that only warns about the mode. */
 int keys_read_any_mode(const char *path, uint8_t key[KEYS_KEY_SIZE], struct error *err);
@@ -67,11 +66,11 @@ struct keys_owner {
     uint64_t school, person;
 };
 
-/* A login that begins with this byte is a name at another provider, which the school has bound to
- * an account. UTF-8 has no such byte, so it is never a login that somebody has typed. */
+/* A login that begins with this byte is a name at an external sign-in provider, which the school
+ * has bound to an account. UTF-8 never has this byte, so nobody can type such a login. */
 #define KEYS_BOUND "\xff"
 bool keys_is_bound(const char *login);
-/* The login as people see it, without that byte. */
+/* Returns the login as people see it, without the byte KEYS_BOUND. */
 const char *keys_login_name(const char *login);
 
 /* Hashes a login. Case, ё and repeated spaces are ignored: «Иванова  Анна» is «иванова анна». In a
@@ -99,15 +98,15 @@ bool keys_unseal(const struct keys *keys, const struct keys_owner *owner, const 
 void keys_address_code(const struct keys *keys, const struct keys_owner *owner, unsigned channel,
     const char *address, char code[KEYS_ADDRESS_CODE_SIZE]);
 
-/* The code by which a parent who has forgotten the password signs in, in the form of
- * keys_make_code(). credential: the hash that changes with each password. now_ms is since 1970 UTC.
- * A code is taken until the end of the period after its own. */
+/* Derives the code with which a parent signs in after forgetting the password, in the form of
+ * keys_make_code(). `credential` is a hash that changes with each password. now_ms is since 1970
+ * UTC. A code is accepted during the period in which it was made, and during the next one. */
 void keys_mail_code(const struct keys *keys, const struct keys_owner *owner,
     const uint8_t credential[KEYS_KEY_SIZE], int64_t now_ms, char code[KEYS_CODE_SIZE]);
 bool keys_is_mail_code(const struct keys *keys, const struct keys_owner *owner,
     const uint8_t credential[KEYS_KEY_SIZE], int64_t now_ms, const char *typed);
 
-/* A printed card of codes, as its CardIssued names it. */
+/* Identifies a printed card of codes, by the values of its CardIssued event. */
 struct keys_card {
     struct keys_owner owner;
     uint64_t nonce;
@@ -115,10 +114,10 @@ struct keys_card {
 /* Derives the code with this number on the card. number counts from 1. */
 void keys_card_code(const struct keys *keys, const struct keys_card *card, unsigned number,
     char code[KEYS_CARD_CODE_SIZE]);
-/* Spaces and hyphens in what was typed do not count. */
+/* Whether `typed` is the card's code with this number. Spaces and hyphens are ignored. */
 bool keys_is_card_code(
     const struct keys *keys, const struct keys_card *card, unsigned number, const char *typed);
-/* Signs what belongs to a card, such as the hash of the cookie that replaces its codes. */
+/* Signs a hash that belongs to a card, such as that of the cookie that replaces its codes. */
 void keys_card_sign(
     const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE]);
 
@@ -131,7 +130,7 @@ void keys_browser_key(
 void keys_device_token(
     const struct keys *keys, const uint8_t hash[KEYS_KEY_SIZE], uint8_t mac[KEYS_KEY_SIZE]);
 
-/* The secret in the address of a calendar, which the owner has made for this pupil at that time. */
+/* Derives the secret in the URL of a calendar that the owner made for this pupil at made_at_ms. */
 void keys_calendar(const struct keys *keys, const struct keys_owner *owner, uint64_t pupil,
     int64_t made_at_ms, uint8_t secret[KEYS_CALENDAR_SIZE]);
 

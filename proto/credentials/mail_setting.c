@@ -106,7 +106,7 @@ static bool has_wrong_port(const char *url)
     return colon + 1 + strspn(colon + 1, "0123456789") != end || port == 0 || port > UINT16_MAX;
 }
 
-/* Whether the URL has this beginning, more behind it, and no space. */
+/* Whether the URL starts with `beginning`, is longer than that, and has no space. */
 static bool is_url(const char *url, const char *beginning)
 {
     return strncmp(url, beginning, strlen(beginning)) == 0 && url[strlen(beginning)] != '\0' &&
@@ -176,7 +176,7 @@ static const char *fault_of(const struct mail_setting *mail)
 
 int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct error *err)
 {
-    static const char MARK[] = "\xef\xbb\xbf"; /* Windows editors may begin a file with it. */
+    static const char MARK[] = "\xef\xbb\xbf"; /* Windows editors may write this byte order mark. */
     *mail = (struct mail_setting){0};
     if (!guard_is_text(text)) {
         return error_set(err, STATUS_INVALID, "this is not UTF-8 text: save it as such");
@@ -198,7 +198,7 @@ int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct erro
 
 /* ---- encryption ---- */
 
-/* Each setting has a key of its own, so that none can pass for another. */
+/* Each setting is encrypted with its own key, so that one cannot be used in place of the other. */
 enum subkey { OF_MAIL = 1, OF_ADMIN = 2 };
 
 static void derive(

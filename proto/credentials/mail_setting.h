@@ -23,7 +23,7 @@ enum {
 /* A value that is not given is empty. */
 struct mail_setting {
     char smtp[MAIL_SETTING_VALUE_SIZE], sender[MAIL_SETTING_VALUE_SIZE];
-    char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* For smtp alone. */
+    char login[MAIL_SETTING_VALUE_SIZE], password[MAIL_SETTING_VALUE_SIZE]; /* Only for smtp. */
     char sms[MAIL_SETTING_VALUE_SIZE], app[MAIL_SETTING_VALUE_SIZE];
     char push[MAIL_SETTING_VALUE_SIZE];
     char daily_limit[MAIL_SETTING_VALUE_SIZE];
@@ -38,17 +38,17 @@ uint64_t mail_setting_daily_limit(const struct mail_setting *mail);
  * because a password may have any character. Returns STATUS_INVALID with a message. */
 int mail_setting_parse(struct mail_setting *mail, struct bytes text, struct error *err);
 
-/* district: the key of a portal for all schools. Returns STATUS_INVALID if the values are too long
- * together. */
+/* Encrypts the setting. `district` is the key of a portal for all schools. Returns STATUS_INVALID
+ * if the values together are too long. */
 int mail_setting_seal(const struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
     uint8_t sealed[MAIL_SETTING_SEALED_SIZE], struct error *err);
-/* STATUS_DENIED: it was sealed under another key. STATUS_INVALID: it is of a later version. */
+/* Decrypts the setting. STATUS_DENIED: wrong key. STATUS_INVALID: a later version wrote it. */
 int mail_setting_open(struct mail_setting *mail, const uint8_t district[KEYS_KEY_SIZE],
     struct bytes sealed, struct error *err);
 
-/* The setting `admin` has the addresses that get the alerts, in ASCII and with one space between
- * them. This makes that form from a list with spaces or commas. Returns STATUS_INVALID with a
- * sentence. */
+/* Converts a list of addresses with spaces or commas to the form of the setting `admin`: ASCII,
+ * with one space between the addresses. These addresses get the alerts. Returns STATUS_INVALID with
+ * a message. */
 int mail_setting_parse_admin(
     char addresses[MAIL_SETTING_VALUE_SIZE], const char *list, struct error *err);
 /* These two fail as mail_setting_seal() and mail_setting_open() do. */

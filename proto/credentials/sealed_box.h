@@ -7,7 +7,7 @@
 
 enum { SEALED_BOX_KEY_SIZE = 32 };
 
-/* Wipe it after use. */
+/* A key pair. Wipe it after use. */
 struct sealed_box_keys {
     uint8_t public_key[SEALED_BOX_KEY_SIZE], private_key[SEALED_BOX_KEY_SIZE];
 };

@@ -58,7 +58,7 @@ static size_t measure_field(const char *at)
     return letters > 0 && at[letters + 1] == '}' ? letters + 2 : 0;
 }
 
-/* Returns count if the text is none of the words. */
+/* Returns the index of the text in `words`, or count if it is not there. */
 static size_t find_word(const char *text, size_t size, const char *const *words, size_t count)
 {
     size_t i = 0;
@@ -94,7 +94,7 @@ static size_t put_own(struct writing *w, const char *at, bool *is_in_string)
     return size;
 }
 
-/* Returns what is wrong with the template. NULL: nothing. */
+/* Writes the request by the template. Returns what is wrong with the template, or NULL. */
 static const char *follow_template(struct writing *w, const char *at)
 {
     static const char *const formats[SMS_FORMATS] = {"query", "form", "json"};
@@ -150,7 +150,7 @@ enum sms_format sms_setting_write_request(
 
 static const char IGNORED[] = " \t\r\n\"";
 
-/* text ends at a | or at its NUL. */
+/* Whether the answer begins with `text`, which ends at a | or at its NUL. */
 static bool begins_with(const char *answer, const char *text)
 {
     char last = '\0';

@@ -23,16 +23,16 @@
 enum { ALARM_TEXT_SIZE = 192 + CHECKPOINT_TEXT_SIZE };
 
 struct witness_alarm {
-    enum witness_word word;  /* Never WITNESS_SAME. */
+    enum witness_word word;  /* The result of the comparison. It is never WITNESS_SAME. */
     uint64_t entry;          /* The school_index of the first entry that differs or is missing. */
-    uint64_t differing;      /* How many of the held entries differ or are missing. */
-    uint64_t held;           /* How many entries the witness held. */
+    uint64_t differing;      /* How many of the stored entries differ or are missing. */
+    uint64_t held;           /* How many entries the witness had stored. */
     int64_t seen;            /* When the witness first saw that entry. */
-    int64_t raised;          /* When it raised the alarm. */
-    struct checkpoint shown; /* It names the cluster and the school. */
+    int64_t raised;          /* When the witness raised the alarm. */
+    struct checkpoint shown; /* The node's checkpoint. It names the cluster and the school. */
 };
 
-/* Returns out. */
+/* Writes the text of the alarm, in the form shown above. Returns out. */
 char *alarm_text(const struct witness_alarm *alarm, char out[ALARM_TEXT_SIZE]);
 /* The reverse of alarm_text(). It accepts only what that function writes. */
 bool alarm_parse_text(struct bytes text, struct witness_alarm *alarm);

@@ -23,7 +23,7 @@ struct checkpoint {
     uint8_t root[SHA256_SIZE];
 };
 
-/* "zhurnal/<cluster>", the name of the keys that sign a cluster's checkpoints. Returns out. */
+/* Writes "zhurnal/<cluster>", the name of the keys that sign its checkpoints. Returns out. */
 char *checkpoint_key_name(const uint8_t cluster[UUID_SIZE], char out[CHECKPOINT_KEY_NAME_SIZE]);
 
 /* Writes the three lines of the checkpoint. Returns out. */
@@ -35,11 +35,11 @@ bool checkpoint_parse_text(struct bytes text, struct checkpoint *checkpoint);
 int checkpoint_sign(
     const struct checkpoint *checkpoint, const struct note_signer *signer, struct buffer *note);
 
-/* Reads a signed note, and checks no signature. STATUS_INVALID: it is no checkpoint. */
+/* Parses a signed note without checking any signature. STATUS_INVALID: it is not a checkpoint. */
 int checkpoint_parse(struct bytes note, struct checkpoint *checkpoint, struct error *err);
-/* The same, but one of the keys must have signed it, and that key must be a log key of the cluster
- * that the checkpoint names. STATUS_NOT_FOUND: none has. STATUS_CORRUPT: a signature is wrong. The
- * caller checks that the cluster and the school are the ones that it asked for. */
+/* Like checkpoint_parse(), but one of the keys must have signed the note, and must be a log key of
+ * the cluster that the checkpoint names. STATUS_NOT_FOUND: no key has signed it. STATUS_CORRUPT: a
+ * signature is wrong. The caller checks that the cluster and the school are the expected ones. */
 int checkpoint_open(struct bytes note, const struct note_keys *log_keys,
     struct checkpoint *checkpoint, struct error *err);
 /* Like checkpoint_open(), for a witness's cosignature. *time gets its time, in Unix seconds. */

@@ -5,14 +5,14 @@
 
 #include "base/bytes.h"
 
-/* A recovery or a restore began this epoch, and declared the school's first `kept` entries certain.
- */
+/* A recovery or a restore began this epoch, and declared that the school's first `kept` entries are
+ * certain. */
 struct proof_recovery {
     uint64_t epoch;
     uint64_t kept;
 };
 
-/* All of it is borrowed. */
+/* A school's history. The struct only points to the data, and does not own it. */
 struct proof_history {
     struct bytes leaves; /* 32 bytes each, from the school's first entry on. */
     const struct proof_recovery *recoveries;
@@ -21,9 +21,9 @@ struct proof_history {
 
 /* The results of a comparison, from the least to the most serious. */
 enum witness_word {
-    WITNESS_SAME,    /* Every entry that is held is shown. */
-    WITNESS_BEHIND,  /* The last ones are not shown, and no recovery explains that. */
-    WITNESS_LOST,    /* The first difference is in the part that a recovery gave up. */
+    WITNESS_SAME,    /* The node shows every entry that the witness has stored. */
+    WITNESS_BEHIND,  /* The node lacks the last entries, and no recovery explains that. */
+    WITNESS_LOST,    /* The first difference is among the entries that a recovery may lose. */
     WITNESS_CHANGED, /* An entry differs, and no recovery explains that. */
 };
 
@@ -43,7 +43,7 @@ uint64_t comparison_limit(const struct proof_history *held, const struct proof_h
 struct proof_comparison comparison_of(
     const struct proof_history *held, const struct proof_history *shown);
 
-/* "same", "behind", "lost" or "changed"; static text. */
+/* Returns the static text "same", "behind", "lost" or "changed". */
 const char *witness_word_text(enum witness_word word);
 
 #endif

@@ -14,8 +14,8 @@
 
 enum { ERASED_TRAILER_SIZE = 2 + SHA256_SIZE };
 
-/* The 32 bytes of field 12, borrowed from the payload. NULL: the payload does not end with that
- * field, so no node has erased it. */
+/* Returns a pointer to the 32 bytes of field 12 in the payload. Returns NULL if the payload does
+ * not end with that field, which means that no node has erased it. */
 const uint8_t *erased_first_hash(struct bytes payload);
 
 /* True if the payloads of two records are the same entry, whichever of its parts are erased in

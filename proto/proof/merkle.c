@@ -88,7 +88,7 @@ struct span {
     uint64_t begin, end;
 };
 
-/* Where the right child begins: after the largest power of two that is less than the size. */
+/* Returns where the right child begins: after the largest power of two below the span's size. */
 static uint64_t middle_of(struct span span)
 {
     assert(span.end - span.begin >= 2);
@@ -121,7 +121,7 @@ int merkle_root(const struct merkle_tree *tree, uint8_t out[SHA256_SIZE])
     return hash_span(tree, (struct span){0, tree->size}, out);
 }
 
-/* The way from the root down to a node. A proof has the hashes of the siblings, from below. */
+/* The path from the root down to a node. A proof has the hashes of the siblings, lowest first. */
 struct descent {
     struct span node;
     size_t count;
@@ -179,7 +179,7 @@ int merkle_prove_consistency(
     }
     struct descent way;
     descend(&way, tree->size, old_size - 1, false);
-    /* A node that begins at 0 is the old tree itself, whose root the checker has. */
+    /* A node that begins at 0 is the old tree itself. The verifier already has its root. */
     int status =
         way.node.begin == 0 ? STATUS_OK : hash_span(tree, way.node, proof->hashes[proof->count++]);
     return status != STATUS_OK ? status : add_siblings(tree, &way, proof);

@@ -16,9 +16,9 @@ struct merkle_proof {
     uint8_t hashes[MERKLE_PROOF_MAX][SHA256_SIZE];
 };
 
-/* SHA-256(0x00 ‖ data). */
+/* Computes the hash of a leaf: SHA-256(0x00 ‖ data). */
 void merkle_leaf(struct bytes data, uint8_t out[SHA256_SIZE]);
-/* SHA-256(0x01 ‖ left ‖ right). out may be one of the two. */
+/* Computes the hash of a parent: SHA-256(0x01 ‖ left ‖ right). out may be left or right. */
 void merkle_parent(
     const uint8_t left[SHA256_SIZE], const uint8_t right[SHA256_SIZE], uint8_t out[SHA256_SIZE]);
 
@@ -27,13 +27,13 @@ void merkle_parent(
 /* Computes a root leaf by leaf, without allocating. A zeroed struct is the empty tree. */
 struct merkle_stream {
     uint64_t size;
-    uint8_t peaks[MERKLE_LEVELS][SHA256_SIZE]; /* By level, for each bit that is set in size. */
+    uint8_t peaks[MERKLE_LEVELS][SHA256_SIZE]; /* A subtree's root for each set bit of size. */
 };
 
 void merkle_stream_add(struct merkle_stream *stream, const uint8_t leaf[SHA256_SIZE]);
-/* The root of the leaves so far. More may be added afterwards. */
+/* Computes the root of the leaves so far. More leaves may be added afterwards. */
 void merkle_stream_root(const struct merkle_stream *stream, uint8_t out[SHA256_SIZE]);
-/* The root of a list of leaves. */
+/* Computes the root of a list of leaves. */
 void merkle_root_of(struct bytes leaves, uint8_t out[SHA256_SIZE]);
 
 /* ---- a tree that is stored ---- */
@@ -41,16 +41,16 @@ void merkle_root_of(struct bytes leaves, uint8_t out[SHA256_SIZE]);
 struct merkle_tree {
     uint64_t size;
     /* Writes the root of the 2^level leaves from position n * 2^level on. They are all in the tree.
-     * Returns a status, which the functions below hand on. */
+     * The functions below return this callback's status if it fails. */
     int (*subtree)(void *context, unsigned level, uint64_t n, uint8_t out[SHA256_SIZE]);
     void *context;
 };
 
-/* The tree of a list of leaves, which it borrows. Each root or proof hashes the whole list. */
+/* Returns a tree that points to a list of leaves. Each root or proof hashes the whole list. */
 struct merkle_tree merkle_tree_of(struct bytes *leaves);
 
 int merkle_root(const struct merkle_tree *tree, uint8_t out[SHA256_SIZE]);
-/* STATUS_OUT_OF_RANGE unless position < tree->size. */
+/* Makes a proof of inclusion. Returns STATUS_OUT_OF_RANGE unless position < tree->size. */
 int merkle_prove_inclusion(
     const struct merkle_tree *tree, uint64_t position, struct merkle_proof *proof);
 /* STATUS_OUT_OF_RANGE if old_size > tree->size. The proof is empty for 0 and for tree->size. */

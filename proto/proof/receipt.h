@@ -24,7 +24,7 @@ struct receipt {
     uint64_t school_index;
     struct merkle_proof proof;
     struct bytes note;            /* The signed checkpoint. It is borrowed. */
-    struct checkpoint checkpoint; /* What the note says. receipt_write() does not read it. */
+    struct checkpoint checkpoint; /* The parsed note. receipt_write() does not read it. */
 };
 
 /* Appends the text. Returns STATUS_OK or STATUS_NO_MEMORY. */
@@ -35,7 +35,7 @@ int receipt_write(const struct receipt *receipt, struct buffer *text);
  * STATUS_CORRUPT: the proof is wrong. */
 int receipt_parse(struct bytes text, struct receipt *receipt, struct error *err);
 
-/* The entry's index in the log. */
+/* Returns the index in the log of the entry that has this leaf. */
 uint64_t receipt_index(const uint8_t leaf_data[TREE_LEAF_DATA_SIZE]);
 
 /* True if both leaves are of the same bytes at the same index, whatever their verdicts are. */

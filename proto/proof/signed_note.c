@@ -16,7 +16,7 @@
 #define PRIVATE "PRIVATE+KEY+"
 
 enum {
-    KEY_SIZE = 32, /* Of a public key, and of the seed of a private one. */
+    KEY_SIZE = 32, /* The size of a public key, and of the seed of a private one. */
     ID_SIZE = 4,
     TIME_SIZE = 8,
     SIGNATURE_MAX = ID_SIZE + TIME_SIZE + crypto_sign_BYTES,
@@ -70,7 +70,7 @@ static bool is_space(uint8_t c)
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
-/* Also removes the byte order mark that an editor may have put first. */
+/* Removes white space around the text, and a byte order mark that an editor may have written. */
 static struct bytes trimmed(struct bytes text)
 {
     (void)proof_take_word(&text, "\xEF\xBB\xBF");
@@ -239,7 +239,7 @@ static bool is_plain_text(struct bytes text)
 }
 
 struct signature_line {
-    struct bytes whole; /* With its newline. */
+    struct bytes whole; /* The whole line, with its newline. */
     struct bytes name;
     uint32_t id;
     struct bytes encoded;
@@ -294,7 +294,7 @@ int signed_note_parse(struct bytes whole, struct signed_note *note, struct error
     return STATUS_OK;
 }
 
-/* The bytes that a key signs. A witness signs the time too. */
+/* Builds the bytes that a key signs. A witness signs the time too. */
 static int message_of(
     struct buffer *message, struct bytes text, enum note_key_type type, int64_t time)
 {
@@ -402,7 +402,7 @@ int signed_note_keep(
     return status;
 }
 
-/* The text may lie in `note`: it is copied before the buffer grows. */
+/* `text` may point into `note`, so it is copied before that buffer grows. */
 static int add_signature(struct buffer *note, struct bytes text, const char *before,
     const struct note_signer *signer, int64_t time)
 {
@@ -413,7 +413,7 @@ static int add_signature(struct buffer *note, struct bytes text, const char *bef
     int status = message_of(&message, text, signer->key.type, time);
     if (status == STATUS_OK) {
         put_u32_be(raw, signer->key.id);
-        put_u64_be(raw + ID_SIZE, (uint64_t)time); /* A log's signature overwrites it. */
+        put_u64_be(raw + ID_SIZE, (uint64_t)time); /* A log key's signature overwrites the time. */
         crypto_sign_detached(raw + size - crypto_sign_BYTES, NULL, buffer_bytes(&message).data,
             message.size, signer->secret);
         char encoded[BASE64_SIZE(SIGNATURE_MAX) + 1];

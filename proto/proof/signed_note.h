@@ -15,8 +15,8 @@
 #include "base/status.h"
 
 enum {
-    NOTE_NAME_SIZE = 128,     /* Of a key's name, with the NUL. */
-    NOTE_KEY_TEXT_SIZE = 200, /* Of a public or private key as text, with the NUL. */
+    NOTE_NAME_SIZE = 128,     /* The size of a key's name, with the NUL. */
+    NOTE_KEY_TEXT_SIZE = 200, /* The size of a public or private key as text, with the NUL. */
     NOTE_KEYS_MAX = 32,
     NOTE_SIGNATURES_MAX = 100,
     NOTE_SIZE_MAX = 128 << 10,
@@ -45,18 +45,18 @@ struct note_signer {
 
 /* ---- keys. The parsers ignore white space around a key, and return STATUS_INVALID. ---- */
 
-/* "<name>+<id>+<base64>". Returns out. */
+/* Writes the public key as "<name>+<id>+<base64>". Returns out. */
 char *note_key_text(const struct note_key *key, char out[NOTE_KEY_TEXT_SIZE]);
 int note_key_parse(struct bytes text, struct note_key *key, struct error *err);
 bool note_key_equal(const struct note_key *a, const struct note_key *b);
-/* A file such as log.pub: one key a line, and at least one. Empty lines, lines that begin with #
- * and keys that are repeated are skipped. */
+/* Parses a file such as log.pub, which has one key on each line, and at least one. Empty lines,
+ * lines that begin with # and repeated keys are skipped. */
 int note_keys_parse(struct bytes text, struct note_keys *keys, struct error *err);
 
 /* Makes a new key. STATUS_INVALID: the name is not printable ASCII without spaces and pluses. */
 int note_signer_make(
     struct note_signer *signer, const char *name, enum note_key_type type, struct error *err);
-/* "PRIVATE+KEY+<name>+<id>+<base64>", as Go's sumdb/note writes it. Returns out. */
+/* Writes "PRIVATE+KEY+<name>+<id>+<base64>", as Go's sumdb/note does. Returns out. */
 char *note_signer_text(const struct note_signer *signer, char out[NOTE_KEY_TEXT_SIZE]);
 int note_signer_parse(struct bytes text, struct note_signer *signer, struct error *err);
 void note_signer_wipe(struct note_signer *signer);
@@ -65,11 +65,11 @@ void note_signer_wipe(struct note_signer *signer);
 
 /* Both parts point into the bytes that were parsed. */
 struct signed_note {
-    struct bytes text;       /* With its last newline, and without the empty line. */
-    struct bytes signatures; /* Their lines. */
+    struct bytes text;       /* The text with its last newline, without the empty line. */
+    struct bytes signatures; /* The lines of the signatures. */
 };
 
-/* Checks the form, and no signature. STATUS_INVALID: this is no signed note. */
+/* Parses a note without checking any signature. STATUS_INVALID: this is not a signed note. */
 int signed_note_parse(struct bytes whole, struct signed_note *note, struct error *err);
 
 /* STATUS_OK: the key has signed the note. STATUS_NOT_FOUND: no line names the key. STATUS_CORRUPT:
@@ -80,7 +80,7 @@ int signed_note_verify(const struct signed_note *note, const struct note_key *ke
 int signed_note_verify_any(
     const struct signed_note *note, const struct note_keys *keys, struct error *err);
 
-/* The earliest time that a witness's line states. It checks no signature. 0: there is none. */
+/* Returns the earliest time in a witness's signature, or 0 if none. It verifies no signature. */
 int64_t signed_note_cosigned_at(const struct signed_note *note);
 
 /* Appends the note to `out` with the signatures of these keys only, one for each. */
@@ -90,7 +90,7 @@ int signed_note_keep(
 /* `note` holds a text that ends with a newline. This appends the empty line and a signature. time
  * is for a witness's key only. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int signed_note_sign(struct buffer *note, const struct note_signer *signer, int64_t time);
-/* `note` holds a signed note. This appends one more signature. STATUS_INVALID: it holds none. */
+/* Appends one more signature to the signed note in `note`. STATUS_INVALID: it holds no note. */
 int signed_note_cosign(struct buffer *note, const struct note_signer *signer, int64_t time);
 
 #endif

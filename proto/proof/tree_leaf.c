@@ -96,7 +96,7 @@ struct eraser {
     uint8_t erased[ERASED_MAX];
 };
 
-/* The piece is borrowed until the next call. What does not parse is the last piece. */
+/* Returns the next piece, valid until the next call. Bytes that do not parse are the last piece. */
 static struct bytes next_piece(struct eraser *eraser)
 {
     struct wire_reader reader = wire_reader_of(eraser->rest);

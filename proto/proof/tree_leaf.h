@@ -18,7 +18,7 @@
 
 enum { TREE_LEAF_DATA_SIZE = 4 + 8 + 1 + 2 * SHA256_SIZE };
 
-/* A command of the log. */
+/* An entry of the log, with all that its leaf is computed from. */
 struct tree_entry {
     uint32_t group;
     uint64_t index;
@@ -30,22 +30,22 @@ struct tree_entry {
 bool tree_leaf_is_bare(struct bytes payload);
 
 enum tree_part {
-    TREE_PART_CLEAR,  /* It has its text, and erasing takes that away. */
-    TREE_PART_ERASED, /* It has only the hash of its text. */
+    TREE_PART_CLEAR,  /* The part has its text, and erasing removes the text. */
+    TREE_PART_ERASED, /* The part has only the hash of its text. */
     TREE_PART_ODD,    /* No node writes this form. Erasing leaves it as it is. */
 };
 
-/* The form of a part. `field` is its whole field of the entry, with tag and length. */
+/* Returns the form of a part. `field` is the part's whole protobuf field, with tag and length. */
 enum tree_part tree_leaf_part(struct bytes field);
 
-/* Appends the payload to out, without field 12, and with its parts erased. Parts count from 1.
- * Those stay for which `keeps` returns true; NULL keeps none, which gives the bare payload. The
- * tree leaf of the result is that of the payload. Returns STATUS_OK or STATUS_NO_MEMORY. */
+/* Appends the payload to out, without field 12, and with its parts erased. A part is not erased if
+ * `keeps` returns true for its number, counted from 1. If `keeps` is NULL, the result is the bare
+ * payload. The tree leaf does not change. Returns STATUS_OK or STATUS_NO_MEMORY. */
 int tree_leaf_erase(struct bytes payload, bool (*keeps)(void *context, size_t part), void *context,
     struct buffer *out);
 
-/* What the leaf hashes after its first byte, 0x00: group u32 ‖ index u64 ‖ 0x01 ‖ SHA-256(bare) ‖
- * verdict hash. It is the `extra` of a receipt. */
+/* Writes the bytes that the leaf hashes after its first byte, 0x00: group u32 ‖ index u64 ‖ 0x01 ‖
+ * SHA-256(bare) ‖ verdict hash. A receipt has these bytes in its line `extra`. */
 void tree_leaf_data(const struct tree_entry *entry, uint8_t data[TREE_LEAF_DATA_SIZE]);
 void tree_leaf_of(const struct tree_entry *entry, uint8_t leaf[SHA256_SIZE]);
 

@@ -6,7 +6,7 @@
 
 /* ---- fetching ---- */
 
-/* Takes the checkpoint and the recoveries of an answer. */
+/* Verifies the checkpoint of an answer, and copies it and the recoveries to `shown`. */
 static int take_head(const struct witness_check *check, const struct witness_answer *answer,
     struct witness_copy *shown, struct error *err)
 {
@@ -26,7 +26,7 @@ static int take_head(const struct witness_check *check, const struct witness_ans
             "the school has more than %d entries or %d recoveries, which is too many for a witness",
             WITNESS_ENTRIES_MAX, WITNESS_RECOVERIES_MAX);
     }
-    /* Other lines are dropped, because a node could add one that spoils the cosignature. */
+    /* Keep only the log keys' signatures: a node could add a line that spoils the cosignature. */
     if (signed_note_keep(&note, check->log_keys, &shown->note) != STATUS_OK ||
         buffer_append(&shown->recoveries, answer->history.recoveries,
             answer->history.recovery_count * sizeof(struct proof_recovery)) != STATUS_OK) {
@@ -35,9 +35,9 @@ static int take_head(const struct witness_check *check, const struct witness_ans
     return STATUS_OK;
 }
 
-/* Fetches a checkpoint, and its leaves after those that are `known`. *fits says whether they give
- * its root together. The tree may grow meanwhile: the first answer's checkpoint counts. A history
- * that is shorter than a known one with blocks never fits. */
+/* Fetches a checkpoint, and the leaves after those of `known`. *fits says whether all these leaves
+ * give the checkpoint's root. If the tree grows meanwhile, the first answer's checkpoint is used.
+ * If `known` has blocks, a history that is shorter than `known` never fits. */
 static int fetch_after(const struct witness_check *check, const struct witness_copy *known,
     struct witness_copy *shown, bool *fits, struct error *err)
 {
@@ -80,7 +80,7 @@ static int fetch_after(const struct witness_check *check, const struct witness_c
     return status;
 }
 
-/* Both histories keep their blocks only if the shown one continues the held one. */
+/* Fetches the shown history. Unless it continues the held one, all leaves of both are loaded. */
 static int fetch(const struct witness_check *check, struct witness_school *kept,
     struct witness_copy *shown, struct error *err)
 {
@@ -120,7 +120,7 @@ static int is_reported(const struct witness_check *check, const struct witness_s
         if (status == STATUS_OK) {
             struct proof_history then = witness_copy_history(&earlier);
             uint64_t differs = comparison_of(&then, &now).entry;
-            /* A lagging node is no news. But a person may only accept a cut that was reported. */
+            /* A shorter history may be a lagging node. But `accept` needs its own alarm for it. */
             *reported = differs == 0 || (differs > shown->checkpoint.size && !check->accept);
             if (differs == 0 && now.leaves.size > then.leaves.size) {
                 status =

@@ -15,7 +15,7 @@ enum { WITNESS_BEHIND_SECONDS = 3600 }; /* After this time, "behind" raises an a
 struct witness_answer {
     struct bytes checkpoint;
     struct proof_history
-        history; /* Only the leaves from `leaves_from` on, or the first of those. */
+        history; /* Its leaves begin at `leaves_from`, and may end before the last one. */
 };
 
 struct witness_check {
@@ -34,18 +34,18 @@ struct witness_check {
 };
 
 struct witness_finding {
-    struct proof_comparison comparison; /* Of the history stored before with the one shown. */
+    struct proof_comparison comparison; /* Compares the stored history with the shown one. */
     struct checkpoint shown;
     uint64_t added;       /* The number of entries that this check has newly stored. */
-    int64_t behind_since; /* For WITNESS_BEHIND. */
+    int64_t behind_since; /* For WITNESS_BEHIND: the time since which the node lacks entries. */
     bool raised;          /* This check has raised an alarm. */
     bool accepted;        /* This check has ended the open alarms. */
 };
 
-/* `kept` comes from witness_school_read_end(), and is up to date afterwards: ask
- * witness_school_alarm() whether an alarm is in force. An error means that the witness has learnt
- * nothing: `ask` or the disk failed, no log key has signed the checkpoint, or the leaves do not
- * give its root. After an error of the disk, read the school anew. */
+/* Runs the check. `kept` comes from witness_school_read_end(), and is updated:
+ * witness_school_alarm() then says whether an alarm is in force. An error means that the check has
+ * no result: `ask` or the disk failed, no log key has signed the checkpoint, or the leaves do not
+ * give its root. After an error of the disk, read the school again. */
 int witness_check(const struct witness_check *check, struct witness_school *kept,
     struct witness_finding *finding, struct error *err);
 

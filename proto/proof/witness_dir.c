@@ -17,7 +17,7 @@
 #include <time.h>
 
 enum {
-    LINE_SIZE = 48, /* Two numbers. */
+    LINE_SIZE = 48, /* Enough for a line of two numbers. */
     BLOCK_LEVEL = 12,
     BLOCK_SIZE = WITNESS_BLOCK * SHA256_SIZE,
 };
@@ -123,11 +123,11 @@ static bool is_block_whole(const char *folder, const struct witness_copy *copy, 
     return is_whole;
 }
 
-/* The checkpoint's root vouches for the roots of the blocks. False: they are missing or do not fit,
- * or the leaves are damaged. Only reading all leaves tells which. */
+/* Reads the roots of the blocks, and verifies them by the checkpoint's root. Returns false if they
+ * are missing or wrong, or the leaves are damaged. Only reading all leaves shows which it is. */
 static bool read_end(const char *folder, struct witness_copy *copy, uint64_t *turn)
 {
-    /* The last leaf is always read, so that a file that is too short shows at once. */
+    /* The last leaf is always read, so that a truncated file is detected at once. */
     size_t count = copy->checkpoint.size > 0 ? (copy->checkpoint.size - 1) / WITNESS_BLOCK : 0;
     struct buffer file = {0};
     (void)witness_file_read(folder, "blocks", sizeof *turn + count * SHA256_SIZE, &file, NULL);
@@ -147,7 +147,7 @@ static bool read_end(const char *folder, struct witness_copy *copy, uint64_t *tu
     return is_read;
 }
 
-/* turn NULL: reads all leaves. STATUS_NOT_FOUND: the folder has no checkpoint. */
+/* Reads a stored history, with all leaves if turn is NULL. STATUS_NOT_FOUND: no checkpoint. */
 static int read_copy(
     const char *folder, struct witness_copy *copy, uint64_t *turn, struct error *err)
 {
@@ -186,8 +186,8 @@ static int write_blocks(
     return status;
 }
 
-/* Writes leaves and recoveries. The folder has the leaves of the copy's blocks, and `stored` bytes
- * of the others. */
+/* Writes the leaves and the recoveries. The folder already has the leaves of the copy's blocks, and
+ * `stored` bytes of the other leaves. */
 static int write_history(
     const char *folder, const struct witness_copy *copy, size_t stored, struct error *err)
 {
@@ -252,7 +252,7 @@ int witness_school_behind(
     const struct witness_school *kept, int64_t now, int64_t *since, struct error *err)
 {
     int status = read_time(kept->path, "behind", since, err);
-    /* A time in the future comes from a clock that was wrong, and would put off the alarm. */
+    /* A time in the future comes from a clock that was wrong, and would delay the alarm. */
     if (status != STATUS_OK || (*since != 0 && *since <= now)) {
         return status;
     }

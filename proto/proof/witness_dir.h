@@ -30,7 +30,7 @@ enum {
     /* Limits for one school. They bound the memory and disk that a node can make a witness use. */
     WITNESS_ENTRIES_MAX = 1 << 24,
     WITNESS_RECOVERIES_MAX = 4096,
-    WITNESS_BLOCK = 4096, /* Leaves. */
+    WITNESS_BLOCK = 4096, /* The number of leaves in a block. */
 };
 
 /* A history with its checkpoint. A zeroed struct is the history of a school that was never seen. */
@@ -40,7 +40,7 @@ struct witness_copy {
     /* The roots of the first blocks, which replace their leaves. Empty, except after
      * witness_school_read_end(). */
     struct buffer blocks;
-    struct buffer leaves;     /* Those after the blocks. Together they give checkpoint.root. */
+    struct buffer leaves;     /* The leaves after the blocks. Both give checkpoint.root. */
     struct buffer recoveries; /* An array of struct proof_recovery. */
 };
 
@@ -59,15 +59,15 @@ struct witness_case {
 };
 
 struct witness_school {
-    char path[WITNESS_PATH_SIZE]; /* Its folder. */
+    char path[WITNESS_PATH_SIZE]; /* The school's folder. */
     struct witness_copy held;
     struct witness_case *cases; /* The oldest comes first. */
     size_t case_count;
     size_t case_room;
-    uint64_t turn; /* Chooses the block whose leaves are checked. Each new checkpoint moves it. */
+    uint64_t turn; /* Selects the block whose leaves are checked. A new checkpoint advances it. */
 };
 
-/* The schools that have a folder, in ascending order. The caller frees *schools. */
+/* Lists the schools that have a folder, in ascending order. The caller frees *schools. */
 int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, struct error *err);
 
 /* Reads a school's folder, and checks no signature. A folder that is not there gives an empty copy.

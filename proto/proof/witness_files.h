@@ -8,7 +8,7 @@
 
 enum { WITNESS_PATH_SIZE = 4096 };
 
-/* STATUS_INVALID: the path is too long. */
+/* Writes folder/name to out. STATUS_INVALID: the path is too long. */
 int witness_file_path(
     char out[WITNESS_PATH_SIZE], const char *folder, const char *name, struct error *err);
 bool witness_file_exists(const char *folder, const char *name);
@@ -29,7 +29,7 @@ int witness_file_replace(
 int witness_file_extend(
     const char *folder, const char *name, size_t offset, struct bytes tail, struct error *err);
 
-/* A file that is not there is no error. */
+/* Removes the file. A missing file is not an error. */
 int witness_file_remove(const char *folder, const char *name, struct error *err);
 
 #endif

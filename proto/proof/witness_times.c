@@ -9,7 +9,7 @@
 #define CURRENT "current"
 
 enum {
-    LINE_SIZE = 72, /* Three numbers. */
+    LINE_SIZE = 72, /* Enough for a line of three numbers. */
     FILE_MAX = 256 << 20,
     END_SIZE = 4096, /* Most witness checks need only this many bytes at the end of a file. */
 };
@@ -21,7 +21,7 @@ static size_t end_of(const struct witness_school *kept, const char *name)
     return all > END_SIZE ? all - END_SIZE : 0;
 }
 
-/* Reads the lines after this offset. True: the lines before it cannot change *first. */
+/* Searches the lines after offset `from`. Returns true if earlier lines cannot change *first. */
 static bool find_seen(
     const struct witness_school *kept, size_t from, uint64_t entry, uint64_t *first)
 {
@@ -99,7 +99,7 @@ static int read_lines(
     int status = witness_file_read(kept->path, is_confirmed ? CURRENT : SEEN, FILE_MAX, &text, err);
     int64_t previous = -1;
     for (struct bytes rest = buffer_bytes(&text); status == STATUS_OK && take_line(&rest, &line);) {
-        /* Of two lines with one time, the first only says how many entries an alarm has left. */
+        /* Drop the first of two lines with the same time: it only has the size after an alarm. */
         times->size -= line.time == previous ? sizeof line : 0;
         previous = line.time;
         if (buffer_append(times, &line, sizeof line) != STATUS_OK) {

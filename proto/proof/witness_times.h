@@ -9,16 +9,16 @@
 struct witness_time {
     int64_t time;
     uint64_t size;
-    uint64_t epoch; /* 0: it is not known. */
+    uint64_t epoch; /* The cluster's epoch, or 0 if it is not known. */
     /* A majority of the nodes has confirmed that there were no more entries, and the cluster's
      * clock was not behind `time`. */
     bool is_confirmed;
 };
 
-/* When the witness first held the entry with this school_index. 0: it does not know. */
+/* Returns when the witness first stored the entry with this school_index, or 0 if unknown. */
 int64_t witness_times_seen(const struct witness_school *kept, uint64_t entry);
 
-/* Adds a line to `current` if it is confirmed, and otherwise to `seen`. */
+/* Adds a line to the file `current` if seen.is_confirmed is set, and otherwise to `seen`. */
 int witness_times_add(
     const struct witness_school *kept, struct witness_time seen, struct error *err);
 

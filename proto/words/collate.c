@@ -12,7 +12,7 @@ enum {
     WEIGHT_OTHER = 1000,
 };
 
-/* The next character, or 0 at the end. A byte that is not valid UTF-8 is a character by itself. */
+/* Returns the next character, or 0 at the end. A byte of invalid UTF-8 is a character by itself. */
 static uint32_t next_character(const uint8_t **at)
 {
     const uint8_t *s = *at;
@@ -57,7 +57,7 @@ static uint32_t weight(uint32_t character)
         return WEIGHT_SIGN + c;
     }
     if (c >= 0x430 && c <= 0x44F) {
-        return WEIGHT_CYRILLIC + (c - 0x430) + (c > 0x435); /* Room for ё. */
+        return WEIGHT_CYRILLIC + (c - 0x430) + (c > 0x435); /* Leave a gap for ё after е. */
     }
     if (c == 0x451) {
         return WEIGHT_CYRILLIC + (0x435 - 0x430) + 1;
@@ -95,8 +95,8 @@ static bool is_digit(uint32_t c)
     return c >= '0' && c <= '9';
 }
 
-/* The next letter or digit in lower case, or 0 at the end. A gap between two digits is a space, so
- * «1-2» is not like «12». */
+/* Returns the next letter or digit in lower case, or 0 at the end. Other characters between two
+ * digits give a space, so «1-2» does not match «12». */
 static uint32_t next_letter(const uint8_t **at, uint32_t before)
 {
     for (bool has_gap = false;; has_gap = true) {
@@ -106,7 +106,7 @@ static uint32_t next_letter(const uint8_t **at, uint32_t before)
             *at = begin;
             return ' ';
         }
-        /* From U+2000 on come dashes, quotes and №. */
+        /* The characters U+2000 … U+21FF are skipped: they include dashes, quotes and №. */
         if (c == 0 || is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 0xC0 && c < 0x2000) ||
             c >= 0x2200) {
             return c == 0x451 ? 0x435 : c;

@@ -1,4 +1,4 @@
-/* People's text as a field of a CSV file that a spreadsheet opens. Any thread. */
+/* Writes a text that a user has typed as a field of a CSV file for a spreadsheet. Any thread. */
 #ifndef PROTO_WORDS_CSV_TEXT_H
 #define PROTO_WORDS_CSV_TEXT_H
 

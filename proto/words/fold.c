@@ -19,7 +19,7 @@ int32_t fold_twin(int32_t character)
     return found != NULL ? (int32_t)cyrillic[found - latin] : character;
 }
 
-/* Returns 0 for a character that does not count. */
+/* Maps each kind of space, hyphen or apostrophe to one form. Returns 0 for an ignored character. */
 static int32_t plain_sign(int32_t c)
 {
     utf8proc_category_t category = utf8proc_category(c);

@@ -1,5 +1,5 @@
-/* Folds a name, so that the ways in which people type it become one text. The import matches people
- * by it, and the search for people uses it. Pure; any thread. */
+/* Normalises ("folds") a name, so that its different spellings become one text. The import matches
+ * people by the result, and so does the search for people. Pure; any thread. */
 #ifndef PROTO_WORDS_FOLD_H
 #define PROTO_WORDS_FOLD_H
 
@@ -9,19 +9,19 @@
 /* A longer result is cut between two characters. */
 enum { FOLD_SIZE = 512 };
 
-/* Two names are the same if these are equal. Letter case, accents of stress, the form of Unicode,
- * and the kinds of spaces, hyphens and apostrophes do not count, and ё is е. In a word with
- * Cyrillic letters, a Latin twin is its Cyrillic letter, and 1, I and l are Ӏ. Returns `out`. */
+/* Folds a name into `out`, and returns `out`. Equal results mean the same name. It ignores case,
+ * stress accents, the Unicode form, and the kinds of spaces, hyphens and apostrophes; ё is е. In a
+ * word with Cyrillic letters, a Latin look-alike becomes Cyrillic, and 1, I and l become Ӏ. */
 const char *fold_name(const char *text, char out[FOLD_SIZE]);
 
-/* Two names are nearly the same if these are equal. This is fold_name() without Ӏ and apostrophes,
- * and with a space for a hyphen: «Газиев» is near «ГӀазиев». */
+/* Like fold_name(), but also drops Ӏ and apostrophes, and turns a hyphen into a space. Two names
+ * are similar if the results are equal, as for «Газиев» and «ГӀазиев». */
 const char *fold_loosely(const char *text, char out[FOLD_SIZE]);
 
-/* Whether a search for `typed` finds the name: it begins so, by fold_loosely(). */
+/* Whether the name begins with `typed`, when both are folded by fold_loosely(). */
 bool fold_begins(const char *name, const char *typed);
 
-/* The Cyrillic letter that looks like this Latin one, in the same case, or the character itself. */
+/* Returns the Cyrillic look-alike of a Latin letter, in the same case, or else the character. */
 int32_t fold_twin(int32_t character);
 bool fold_is_cyrillic(int32_t character);
 

@@ -1,5 +1,5 @@
-/* The order of pupils and subjects in an answer: by their names, and then by their ids. A printout
- * that puts in other names sorts them again in the same way. Pure. */
+/* Sorts the pupils and subjects of an answer by their names, and then by their ids. A printout that
+ * replaces the names sorts them again in the same way. Pure. */
 #ifndef PROTO_WORDS_NAME_ORDER_H
 #define PROTO_WORDS_NAME_ORDER_H
 

@@ -1,5 +1,5 @@
-/* What the end of a school year means for each grade. GetYearResults and the import ask here. No
- * verdict depends on it. Pure; any thread. */
+/* What the end of a school year means for each grade. GetYearResults and the import use these
+ * functions. No verdict depends on them. Pure; any thread. */
 #ifndef PROTO_WORDS_PROMOTION_H
 #define PROTO_WORDS_PROMOTION_H
 
@@ -12,7 +12,7 @@
 /* The last grades of the three stages. */
 enum { PROMOTION_PRIMARY = 4, PROMOTION_BASIC = 9, PROMOTION_SECONDARY = 11 };
 
-/* top_grade is the school's highest in that year: an evening school has a twelfth. */
+/* top_grade is the school's highest grade in that year. An evening school has a twelfth grade. */
 static inline bool promotion_ends_school(uint32_t grade, uint32_t top_grade)
 {
     return grade >= PROMOTION_SECONDARY && grade >= top_grade;

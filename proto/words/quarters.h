@@ -1,5 +1,5 @@
-/* Which quarters make a half-year: I with II, and III with IV. The rules and the printouts ask
- * here. kind is a zhurnal.v1.PeriodKind. Pure; any thread. */
+/* Which quarters make a half-year: I with II, and III with IV. The rules and the printouts use
+ * these functions. kind is a zhurnal.v1.PeriodKind. Pure; any thread. */
 #ifndef PROTO_WORDS_QUARTERS_H
 #define PROTO_WORDS_QUARTERS_H
 
@@ -7,7 +7,7 @@
 
 #include <stdbool.h>
 
-enum { QUARTERS_HALF_YEAR_SUBJECTS_MAX = 60 }; /* Of a HalfYearMarksSet. */
+enum { QUARTERS_HALF_YEAR_SUBJECTS_MAX = 60 }; /* The limit for one HalfYearMarksSet. */
 
 static inline bool quarters_begins_half(uint32_t kind, uint32_t number)
 {

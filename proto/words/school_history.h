@@ -5,8 +5,8 @@
 
 #include <zhurnal/v1/journal.pb-c.h>
 
-/* SchoolRegistered, and then SchoolRenamed and UtcOffsetSet in the order of the log. Facts of other
- * kinds may be between them. */
+/* The facts are SchoolRegistered, and then SchoolRenamed and UtcOffsetSet in the order of the log.
+ * Facts of other kinds may be between them. */
 struct school_history {
     Zhurnal__V1__Fact *const *facts;
     size_t count;

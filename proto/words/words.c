@@ -122,7 +122,7 @@ const char *words_mean(uint32_t mean, char out[WORDS_SIZE])
 
 /* ---- names ---- */
 
-/* How many bytes the first character has. */
+/* Returns the size of the first character in bytes. */
 static size_t first_size(const char *text)
 {
     size_t size = text[0] != '\0';
@@ -150,7 +150,7 @@ const char *words_initials(const char *name, char out[WORDS_NAME_SIZE])
     size_t used = (size_t)snprintf(out, WORDS_NAME_SIZE, "%.*s", (int)surname, name);
     const char *word = name + surname;
     while (*(word += strspn(word, " ")) != '\0' && used < WORDS_NAME_SIZE) {
-        /* A space that does not break. */
+        /* A no-break space keeps the initial on the line of the surname. */
         used += (size_t)snprintf(
             out + used, WORDS_NAME_SIZE - used, "\u00a0%.*s.", (int)first_size(word), word);
         word += strcspn(word, " ");
