@@ -19,8 +19,8 @@ enum {
     AT_CRC = 20,
     BLOCK_HEAD_SIZE = 24,
     BOUND_SIZE = SHA256_SIZE + AT_CONTENT_CRC - AT_RECORDS,
-    RECORDS_MAX = 4096,   /* In one block. */
-    RECORD_AT_LENGTH = 4, /* In storage/record.h. */
+    RECORDS_MAX = 4096,   /* The maximum number of records in one block. */
+    RECORD_AT_LENGTH = 4, /* The offset of the length in a record (storage/record.h). */
 };
 
 static const char NAME[] = "zhurnal backup 1";
@@ -187,7 +187,7 @@ static int make_head(struct backup_writer *writer, uint8_t **data, size_t *size,
     return STATUS_OK;
 }
 
-/* Puts the records one after the other. Returns where the last one ends. */
+/* Writes the records to out, one after the other. Returns the position after the last one. */
 static uint8_t *put_records(
     const struct backup_writer *writer, const struct record *records, size_t count, uint8_t *out)
 {
@@ -409,7 +409,7 @@ static int read_head(struct backup *backup, struct error *err)
     size_t size = get_u32_le(block + AT_SIZE);
     Zhurnal__V1__BackupHead *message =
         zhurnal__v1__backup_head__unpack(NULL, size, backup->content);
-    /* A restored cluster goes on after the last term, so enough terms must be left. */
+    /* A restored cluster continues after the last term, so that term must be far from overflow. */
     bool good = get_u64_le(block + AT_FIRST) == 0 && message != NULL &&
         take_head(backup, message) && backup->head.last_term <= INT64_MAX / 2 &&
         memcmp(name, name_of(&backup->head), NAME_SIZE) == 0;
@@ -423,7 +423,7 @@ static int read_head(struct backup *backup, struct error *err)
     return good ? STATUS_OK : damaged(backup, "its header does not decode", err);
 }
 
-/* Closes the file if it fails. */
+/* Allocates the buffers and reads the head. Closes the file if that fails. */
 static int begin_reading(struct backup *backup, struct error *err)
 {
     backup->content = malloc(BACKUP_BLOCK_MAX);

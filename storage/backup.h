@@ -39,12 +39,12 @@ enum {
 /* Describes the backups before an increment. All zero in a full backup. */
 struct backup_previous {
     uint32_t links; /* The number of earlier backups in the chain, including the full one. */
-    /* From the head of the previous backup. */
+    /* The next four fields are from the head of the previous backup. */
     uint8_t id[SHA256_SIZE];
     int64_t made_at_ms;
     uint64_t last_index;
     uint8_t digest[SHA256_SIZE];
-    /* From the head of the full backup. */
+    /* The next two fields are from the head of the full backup. */
     uint8_t full_id[SHA256_SIZE];
     int64_t full_made_at_ms;
 };
@@ -57,11 +57,11 @@ struct backup_head {
     uint64_t node; /* The node that made the backup. */
     char version[BACKUP_VERSION_SIZE];
     int64_t made_at_ms;
-    uint64_t last_index, last_term; /* The last record. It is committed. */
-    uint8_t digest[SHA256_SIZE];    /* The running digest there. */
+    uint64_t last_index, last_term; /* The backup's last record, which is committed. */
+    uint8_t digest[SHA256_SIZE];    /* The running digest at last_index. */
     int64_t newest_ms;              /* When the newest entry was recorded. */
     uint64_t scrubbed_index; /* The scrubbed index of the log, as of the beginning of the backup. */
-    bool sealed;             /* Encrypted for this recipient. */
+    bool sealed;             /* The backup is encrypted for the key `recipient`. */
     uint8_t recipient[BACKUP_CIPHER_KEY_SIZE];
     struct backup_previous previous;
     bool has_list; /* A list of homework files must be beside the backup, even an empty one. */
@@ -82,13 +82,13 @@ static inline bool backup_is_increment(const struct backup_head *head)
     return head->previous.links > 0;
 }
 
-/* The id of the full backup. It is the same for all backups of a chain. */
+/* Returns the id of the full backup. It is the same for all backups of a chain. */
 static inline const uint8_t *backup_full_id(const struct backup_head *head)
 {
     return backup_is_increment(head) ? head->previous.full_id : head->id;
 }
 
-/* When the chain was begun. */
+/* Returns the time at which the chain's full backup was made. */
 static inline int64_t backup_full_made_at_ms(const struct backup_head *head)
 {
     return backup_is_increment(head) ? head->previous.full_made_at_ms : head->made_at_ms;
@@ -99,14 +99,14 @@ static inline int64_t backup_full_made_at_ms(const struct backup_head *head)
 struct backup_writer {
     struct backup_head head;
     const struct log *log;
-    uint64_t next; /* The next record. 0: the head. */
+    uint64_t next; /* The index of the next record to write. 0: the head comes next. */
     bool ended;
     struct backup_cipher seal;
 };
 
-/* Turns the head of a full backup of this log into that of an increment to `last`, which needs no
- * private key. The increment may have no records. STATUS_PRECONDITION: none can follow `last`, err
- * says why, and the head stays as it was. */
+/* Turns the head of a full backup of this log into the head of an increment after `last`. No
+ * private key is needed, and the increment may have no records. STATUS_PRECONDITION: no increment
+ * can follow `last`. Then err has the reason, and the head is unchanged. */
 int backup_follow(struct backup_head *head, const struct backup_head *last, const struct log *log,
     struct error *err);
 
@@ -115,16 +115,16 @@ void backup_begin(
     struct backup_writer *writer, const struct backup_head *head, const struct log *log);
 /* Makes the next bytes of the file. The caller frees *data. *size 0: there are no more. */
 int backup_make(struct backup_writer *writer, uint8_t **data, size_t *size, struct error *err);
-/* The index of the last record up to the end of this block, to show how far the backup is. */
+/* Returns the index of the last record up to the end of this block, for showing progress. */
 uint64_t backup_block_end(struct bytes block);
 
 /* ---- reading ---- */
 
 struct backup {
     struct backup_head head;
-    uint64_t first, count; /* The records of the present block. */
-    uint64_t size;         /* Of the file. */
-    uint64_t at;           /* Where the next block begins. */
+    uint64_t first, count; /* The first index and the number of records of the current block. */
+    uint64_t size;         /* The size of the file. */
+    uint64_t at;           /* The offset of the next block. */
     const char *path;
     /* Private. */
     FILE *file;
@@ -133,12 +133,12 @@ struct backup {
     struct backup_cipher seal;
     uint8_t sealed_key[BACKUP_CIPHER_SEALED_KEY_SIZE], stream_header[BACKUP_CIPHER_HEADER_SIZE];
     uint8_t *content, *plain; /* BACKUP_BLOCK_MAX bytes each. */
-    struct bytes rest;        /* Of the block's records. */
+    struct bytes rest;        /* The block's records that are not read yet. */
     uint64_t next;
 };
 
-/* Opens one file, which may be an increment, and reads its head. path is borrowed. Every function
- * below names the place of what is damaged, with STATUS_CORRUPT. */
+/* Opens one file, which may be an increment, and reads its head. path is borrowed. For damage,
+ * every function below returns STATUS_CORRUPT, with the position in the message. */
 int backup_open(struct backup *backup, const char *path, struct error *err);
 void backup_close(struct backup *backup);
 /* Reads the head from the beginning of a file that is in memory. */
@@ -150,7 +150,7 @@ bool backup_has_end(const struct backup *backup);
  * the backup is for another key. */
 int backup_unseal(
     struct backup *backup, const uint8_t private_key[BACKUP_CIPHER_KEY_SIZE], struct error *err);
-/* False: the backup is encrypted, and backup_unseal() was not called. */
+/* Returns false if the backup is encrypted, and backup_unseal() was not called. */
 bool backup_is_readable(const struct backup *backup);
 
 /* Reads the next block and verifies it. count 0: the backup ends here, and is whole. */
@@ -158,8 +158,8 @@ int backup_next(struct backup *backup, struct error *err);
 /* Continues at a block that was reached before, given its offset and its first record. Do not call
  * it after backup_unseal(): an encrypted block can only be decrypted after the one before it. */
 int backup_seek(struct backup *backup, uint64_t at, uint64_t first, struct error *err);
-/* The next record of the block. False: there is none, and err->status is STATUS_OK, or err says why
- * it cannot be read. The record is valid until backup_next(). */
+/* Gets the next record of the block, which is valid until backup_next(). Returns false at the end
+ * of the block (err->status is STATUS_OK), or if the record cannot be read (err says why). */
 bool backup_record(struct backup *backup, struct record *record, struct error *err);
 
 #endif

@@ -15,7 +15,7 @@
 #include <sodium.h>
 
 enum {
-    BACKUP_CIPHER_KEY_SIZE = crypto_box_PUBLICKEYBYTES, /* Of a public and of a private key. */
+    BACKUP_CIPHER_KEY_SIZE = crypto_box_PUBLICKEYBYTES, /* The size of a public or private key. */
     BACKUP_CIPHER_SEALED_KEY_SIZE =
         crypto_secretstream_xchacha20poly1305_KEYBYTES + crypto_box_SEALBYTES,
     BACKUP_CIPHER_HEADER_SIZE = crypto_secretstream_xchacha20poly1305_HEADERBYTES,
@@ -23,17 +23,17 @@ enum {
         crypto_secretstream_xchacha20poly1305_ABYTES, /* The bytes that a block grows by. */
 };
 
-/* Makes a key pair and writes the private key to path, for its owner alone. STATUS_EXISTS: a file
- * is there. */
+/* Makes a key pair, and writes the private key to a file that only its owner can read.
+ * STATUS_EXISTS: the file exists. */
 int backup_cipher_key_create(
     const char *path, uint8_t public_key[BACKUP_CIPHER_KEY_SIZE], struct error *err);
 /* Reads the private key. The caller wipes it with sodium_memzero(). */
 int backup_cipher_key_read(
     const char *path, uint8_t private_key[BACKUP_CIPHER_KEY_SIZE], struct error *err);
-/* The public key that belongs to the private key in this file. */
+/* Computes the public key that belongs to the private key in this file. */
 int backup_cipher_key_public(
     const char *path, uint8_t public_key[BACKUP_CIPHER_KEY_SIZE], struct error *err);
-/* The key of an older example configuration. Nobody has its private key. */
+/* Whether this is the key of an older example configuration. Nobody has its private key. */
 bool backup_cipher_is_example(const uint8_t key[BACKUP_CIPHER_KEY_SIZE]);
 /* Returns false for the example key, and for a key for which nothing can be encrypted. */
 bool backup_cipher_is_recipient(const uint8_t key[BACKUP_CIPHER_KEY_SIZE]);
@@ -56,8 +56,8 @@ int backup_cipher_open(struct backup_cipher *seal,
  * is not encrypted, but decryption needs the same bytes. */
 void backup_cipher_push(
     struct backup_cipher *seal, struct bytes block, struct bytes with, bool last, uint8_t *out);
-/* Decrypts a block into out, which has BACKUP_CIPHER_MORE bytes less. False: it is not the block
- * that was pushed at this place. */
+/* Decrypts a block into out, which has BACKUP_CIPHER_MORE bytes less. Returns false if this is not
+ * the block that was encrypted at this position. */
 bool backup_cipher_pull(
     struct backup_cipher *seal, struct bytes block, struct bytes with, bool last, uint8_t *out);
 

@@ -17,7 +17,7 @@ static int fail(const struct backup_file *file, const char *what, struct error *
 
 enum { FLUSH_BYTES = 16 << 20 };
 
-/* Locks the file. False: another process writes it, or has just given it its name. Network
+/* Locks the file. Returns false if another process writes it, or has just renamed it. Network
  * filesystems may have no locks. */
 static bool is_ours(const struct backup_file *file)
 {
@@ -52,7 +52,7 @@ int backup_file_create(struct backup_file *file, const char *path, struct error 
     return file->fd >= 0 && ftruncate(file->fd, 0) == 0 ? STATUS_OK : fail(file, "make", err);
 }
 
-/* Also drops the file from the page cache, which the log and the views need. */
+/* Flushes the file, and drops it from the page cache, which the log and the views need. */
 static bool flush(int fd)
 {
     bool flushed = fdatasync(fd) == 0;
@@ -96,7 +96,7 @@ static void unlock(struct backup_file *file)
 int backup_file_install(struct backup_file *file, struct error *err)
 {
     if (renameat2(AT_FDCWD, file->fresh, AT_FDCWD, file->path, RENAME_NOREPLACE) != 0) {
-        /* Some network filesystems do not know the flag. */
+        /* Some network filesystems do not support RENAME_NOREPLACE. */
         struct stat st;
         bool free_name = errno == EINVAL && lstat(file->path, &st) != 0;
         if (!free_name || rename(file->fresh, file->path) != 0) {

@@ -15,13 +15,13 @@ struct backup_file {
     char path[DIRECTORY_PATH_SIZE];
     char fresh[DIRECTORY_PATH_SIZE]; /* PATH.new */
     int fd;
-    size_t unflushed; /* Bytes. Private. */
+    size_t unflushed; /* Private: bytes written since the last flush. */
 };
 
-/* Replaces what an earlier attempt may have left. STATUS_EXISTS: there is a file under this name.
- * STATUS_LOCKED: another process writes it. */
+/* Creates PATH.new, and replaces what an earlier attempt may have left. STATUS_EXISTS: PATH exists.
+ * STATUS_LOCKED: another process writes the file. */
 int backup_file_create(struct backup_file *file, const char *path, struct error *err);
-/* Flushes now and then. Otherwise the last flush of a large file would delay those of the log. */
+/* Appends data, and flushes now and then: one large flush would delay the flushes of the log. */
 int backup_file_add(struct backup_file *file, struct bytes data, struct error *err);
 /* Flushes the file. Later reads of it come from the disk, not from the page cache. */
 int backup_file_flush(struct backup_file *file, struct error *err);

@@ -52,7 +52,7 @@ struct maps {
     ssize_t size, at;
 };
 
-/* The next character; 0 at the end. */
+/* Returns the next character of the file, or 0 at its end. */
 static int next(struct maps *maps)
 {
     if (maps->at == maps->size) {
@@ -72,8 +72,8 @@ static uintptr_t read_address(struct maps *maps)
     return address;
 }
 
-/* Reads the rest of the line. Its path, if it has one, begins with a slash. Returns false at the
- * end of the file. */
+/* Reads the rest of the line, and copies its path, which begins with a slash, if it has one.
+ * Returns false at the end of the file. */
 static bool read_path(struct maps *maps, char path[PATH_MAX])
 {
     size_t size = 0;
@@ -108,7 +108,7 @@ static void find_file(uintptr_t address, char path[PATH_MAX])
 static void say(const char *text)
 {
     ssize_t written = write(STDERR_FILENO, text, strlen(text));
-    (void)written; /* The process ends in any case. */
+    (void)written; /* A failed write is ignored: the process ends in any case. */
 }
 
 static bool ends_with(const char *path, const char *end)
@@ -118,7 +118,7 @@ static bool ends_with(const char *path, const char *end)
     return size >= end_size && strcmp(path + size - end_size, end) == 0;
 }
 
-/* Puts BAD_PAGE_FILE beside the log. */
+/* Creates BAD_PAGE_FILE in the directory of the log. */
 static void mark_log(char path[PATH_MAX])
 {
     size_t at = strlen(path) - strlen("data.mdb");
@@ -129,8 +129,8 @@ static void mark_log(char path[PATH_MAX])
     }
 }
 
-/* LMDB writes its lock file through a map. btrfs and ZFS need new room for each such write. The
- * file holds no data, so nothing is damaged, and a node tries again. */
+/* LMDB writes its lock file through a memory map. On btrfs and ZFS each such write needs free
+ * space. The file holds no data, so nothing is damaged, and a node tries again. */
 static _Noreturn void end_in_lock_file(const char *path)
 {
     say(program_name);
@@ -141,7 +141,7 @@ static _Noreturn void end_in_lock_file(const char *path)
     _exit(heals ? BAD_PAGE_AGAIN : BAD_PAGE_REFUSED);
 }
 
-/* The message is: before, the path, after, and what happens next. Returns the exit code. */
+/* Prints `before`, the path, `after`, and what happens next. Returns the exit code. */
 static int prepare_end(const char *before, char path[PATH_MAX], const char *after)
 {
     bool is_log = ends_with(path, "/log/data.mdb");
@@ -186,12 +186,11 @@ _Noreturn void bad_page_found(const char *path)
 enum { FRAMES_MAX = 32 };
 
 static const int caught[] = {SIGBUS, SIGSEGV, SIGABRT, SIGFPE, SIGILL};
-static struct sigaction earlier[NSIG]; /* The default, or the handler of a sanitizer. */
+static struct sigaction earlier[NSIG]; /* The handlers that were installed before ours. */
 
 static _Thread_local bool is_first; /* This thread is ending the process. */
 
-/* Two threads may meet the same page. The first one ends the process, and owns the static memory.
- */
+/* Two threads may fault at once. Only the first returns from here, and may use static memory. */
 static void be_the_first(void)
 {
     static atomic_flag taken = ATOMIC_FLAG_INIT;
@@ -236,7 +235,7 @@ static void note_crash(void)
     }
 }
 
-/* A transaction of LMDB is stored whole or not at all, so the views are as good as before. */
+/* LMDB stores a transaction whole or not at all, so a crash at an entry leaves the views intact. */
 static _Noreturn void end_at_entry(void)
 {
     note_crash();
@@ -263,10 +262,10 @@ static _Noreturn void end_blaming(int number, const char *directory)
 static void on_signal(int number, siginfo_t *info, void *context)
 {
     const ucontext_t *interrupted = context;
-    bool is_fault = info->si_code > 0; /* Otherwise some process has sent it. */
+    bool is_fault = info->si_code > 0; /* If false, a process has sent the signal. */
     bool is_own = is_fault || (info->si_code == SI_TKILL && info->si_pid == getpid());
     if (is_fault && way_out != NULL) {
-        /* The thread sanitizer blocks all signals in a handler, and a jump would leave them so. */
+        /* The thread sanitizer blocks all signals in a handler. A jump would not undo that. */
         (void)pthread_sigmask(SIG_SETMASK, &interrupted->uc_sigmask, NULL);
         siglongjmp(*way_out, 1);
     }
@@ -305,7 +304,7 @@ void bad_page_use_stack(void)
     is_given = true;
 }
 
-/* The handler may be left by a jump, so the signal is not blocked meanwhile. */
+/* The handler may end by siglongjmp(), so the signal is not blocked while it runs. */
 void bad_page_catch(const char *program, bool is_node)
 {
     const struct sigaction action = {

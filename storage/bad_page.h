@@ -3,15 +3,15 @@
  * and would abort the process.
  *
  * Readers of the log go on: for them the record is damaged. Anywhere else the process ends, and
- * says which file does not read. A node prepares its next start:
+ * says which file cannot be read. A node prepares its next start:
  *  - it deletes views, which are then rebuilt;
  *  - beside a log it makes the file BAD_PAGE_FILE. The next start reads the whole file to see if it
  *    can be used. It gives the log up at the second such end (node/common/store.c).
  *
  * Other damage makes LMDB crash, by SIGSEGV, SIGABRT or SIGFPE. So a node that crashes inside a
  * write transaction or a scan ends in the same way. Any other crash, and a signal that another
- * process has sent, goes to the handler from before: the default, or that of a sanitizer.
- * A node notes each crash. One at an entry may be no damage: see crash_note.h.
+ * process has sent, goes to the previous handler: the default, or that of a sanitizer.
+ * A node notes each crash. A crash at an entry need not mean damage: see crash_note.h.
  *
  * SIGBUS in LMDB's lock file is no damage: the disk is full. A node ends to be started again. */
 #ifndef STORAGE_BAD_PAGE_H
@@ -32,16 +32,16 @@ enum bad_page_end {
  * stay valid. */
 void bad_page_catch(const char *program, bool is_node);
 
-/* Lets the handler run on this thread also when its own stack has overflowed. Further calls cost
- * nothing. */
+/* Gives this thread a signal stack, so that the handler can run after a stack overflow. Further
+ * calls cost nothing. */
 void bad_page_use_stack(void);
 
 /* Calls work(arg). Returns false if work met an unreadable page and was abandoned there. So work
  * must hold no resource that the caller cannot release through arg. Calls must not be nested. */
 bool bad_page_try(void (*work)(void *arg), void *arg);
 
-/* From here on, a crash of this thread counts as damage of the database in that directory. NULL: of
- * none. The text is borrowed until the next call. Returns the one from before. */
+/* From now on, a crash of this thread counts as damage of the database in that directory, or of no
+ * database if it is NULL. The text is borrowed until the next call. Returns the previous one. */
 const char *bad_page_blame(const char *directory);
 
 /* Call it when LMDB has found a damaged page in this file. It is handled like an unreadable one. */

@@ -34,7 +34,7 @@ enum {
 
 static char path[DIRECTORY_PATH_SIZE];
 static uint32_t build;
-/* Only crash_note_open() writes the notes, so nobody needs a lock. What changes later is atomic. */
+/* Only crash_note_open() writes the notes, so they need no lock. Later changes are atomic. */
 static struct crash_note notes[CRASH_NOTES_MAX];
 static _Atomic size_t count;
 static _Atomic enum crash_fate entry_fate;
@@ -142,8 +142,8 @@ static void keep(const struct crash_note *note)
     entry_fate = note->index != 0 ? note->fate : entry_fate;
 }
 
-/* A full disk may have cut a note short, so the next one may begin at any byte. Returns the number
- * of notes of other builds. */
+/* Parses the file, and returns the number of notes of other builds. A full disk may have cut a note
+ * short, so the next one may begin at any byte. */
 static size_t parse(struct bytes file)
 {
     size_t others = 0;
@@ -291,7 +291,7 @@ bool crash_note_stops_at(uint64_t index, uint64_t term)
     return entry != NULL && index == crash_note_stop() && entry->term == term;
 }
 
-/* It does not create the file, because `retry` may just have deleted it. */
+/* Changes the entry's fate. It does not create the file, which `retry` may just have deleted. */
 static void change_fate(enum crash_fate from, enum crash_fate to)
 {
     const struct crash_note *entry = find(APPLYING, 0);

@@ -31,31 +31,31 @@
 #include <stdint.h>
 
 #define CRASH_NOTE_FILE "log/crashed"
-/* Not STATUS_UNAVAILABLE: the caller would crash the next node, and avoid this one for all work. */
+/* With STATUS_UNAVAILABLE a client would crash the next node, and avoid this one for all work. */
 #define CRASH_NOTE_REFUSAL STATUS_INTERNAL
 
 enum {
     CRASH_NOTES_MAX = 1024, /* If the list is full, a new note replaces the oldest. */
     CRASH_KIND_SIZE = 64,
-    /* For this time a crash is reported, and the next counts as the second. It covers a weekend. */
+    /* For this long a crash is reported, and another counts as the second. It covers a weekend. */
     CRASH_NOTE_KEPT_MS = 3 * MS_IN_DAY,
 };
 
-/* The numbers are stored. */
+/* The numbers of these values are stored in the file. */
 enum crash_fate { CRASH_NOTED, CRASH_REFUSED, CRASH_AWAITS_OTHERS, CRASH_REBUILDS, CRASH_FATES };
 
 struct crash_note {
     char kind[CRASH_KIND_SIZE]; /* Empty: the thread had named no work. */
     uint64_t school;
-    uint64_t index, term; /* Of the entry. 0: it was other work. */
+    uint64_t index, term; /* They identify the entry. 0: the work was not an entry. */
     uint64_t first;       /* Any record from here to index may be the cause. */
-    int64_t last_ms;      /* By the machine's clock. */
+    int64_t last_ms;      /* The time of the last crash, by the machine's clock. */
     uint32_t crashes;
     enum crash_fate fate;
 };
 
-/* data is the data directory. Call it before other threads run. Returns how many notes of other
- * builds it has forgotten. */
+/* Reads the notes from the data directory `data`. Call it before other threads run. Returns how
+ * many notes of other builds it has dropped. */
 size_t crash_note_open(const char *data);
 
 /* Iterates over the notes that are in force. *at begins at 0. Returns false at the end. */
@@ -73,8 +73,8 @@ struct crash_work { /* Private. */
     const struct crash_work *outer;
 };
 
-/* Names work of this thread until crash_note_end(), which must follow in any case. A crash counts
- * for the innermost work. CRASH_NOTE_REFUSAL: do not do it. err may be NULL. */
+/* Names this thread's work until crash_note_end(), which must follow in any case. A crash counts
+ * for the innermost work. CRASH_NOTE_REFUSAL: the caller must not do the work. err may be NULL. */
 int crash_note_begin(struct crash_work *work, const char *kind, uint64_t school, struct error *err);
 void crash_note_end(const struct crash_work *work);
 
@@ -87,30 +87,31 @@ void crash_note_applying(uint64_t index, uint64_t term);
 /* The thread now commits the records from `first` to that record. Any of them may cause a crash. */
 void crash_note_committing(uint64_t first);
 
-/* The index of the last crash. 0: there was none, or that entry has been applied since. */
+/* Returns the index of the entry that crashed, or 0 if none did or it has been applied since. */
 uint64_t crash_note_index(void);
 /* Like crash_note_index(), but returns the first record that may have caused the crash. */
 uint64_t crash_note_first(void);
-/* crash_note_index() if the node must stop before it, and 0 otherwise. */
+/* Returns crash_note_index() if the node must stop before that entry, and 0 otherwise. */
 uint64_t crash_note_stop(void);
-/* A leader may have crashed at a record that was never committed, so the term counts too. */
+/* Whether the node must stop before this record. The term is compared too, because a leader may
+ * have crashed at a record that was never committed. */
 bool crash_note_stops_at(uint64_t index, uint64_t term);
 
 /* Lets the node apply again if the entry of the crash is applied now, or the file was deleted. */
 void crash_note_review(uint64_t applied);
 
 bool crash_note_awaits_others(void);
-/* Does nothing unless crash_note_awaits_others(). */
+/* Sets the fate of the entry that crashed. Does nothing unless crash_note_awaits_others(). */
 void crash_note_decide(enum crash_fate fate);
 
-/* The only voter has nobody to ask, so a first crash drops its views at once. */
+/* A cluster's only voter has no other member to ask, so its first crash drops its views at once. */
 void crash_note_set_alone(bool is_alone);
 
 /* ---- for the signal handler ---- */
 
 /* True if this thread applies an entry, and its crash must not drop the views. */
 bool crash_note_keeps_views(void);
-/* Another process has sent the signal, so the work of this thread is not its cause. */
+/* Call it if another process has sent the signal, so that this thread's work is not blamed. */
 void crash_note_blame_sender(void);
 /* Notes a crash of this thread. False: crash_note_open() was not called. */
 bool crash_note_write(void);

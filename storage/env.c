@@ -48,7 +48,7 @@ static int status_from_mdb(int rc)
     case MDB_INVALID:
     case MDB_VERSION_MISMATCH:
     case MDB_INCOMPATIBLE:
-    /* No call here can cause these in a sound file. */
+    /* Our calls cannot cause these errors unless the file is damaged. */
     case MDB_BAD_TXN:
     case MDB_BAD_VALSIZE:
     case MDB_PAGE_FULL:
@@ -92,9 +92,9 @@ static int check_room(const char *path, struct error *err)
         err, STATUS_FULL, "cannot open the database %s: %s", path, status_text(STATUS_FULL));
 }
 
-/* A write through the map to a page without disk space ends the process with SIGBUS. So the file is
- * written in this way only where a page keeps the space that was allocated for it: other
- * filesystems copy data on each write, or cannot allocate. */
+/* Whether the file may be written through the map. Such a write to a page without disk space causes
+ * SIGBUS. So it is safe only where a page keeps the space that was allocated for it. Other
+ * filesystems copy data on each write, or cannot allocate ahead. */
 static bool keeps_space(int fd)
 {
     struct statfs fs;
@@ -177,7 +177,7 @@ static int open_mdb(struct env *env, const char *path)
 
 static int check_free_list(struct env *env, uint64_t present, uint64_t *missing)
 {
-    MDB_txn *txn; /* Another process may be writing. */
+    MDB_txn *txn; /* Another process may be writing, so keep a snapshot open. */
     int status = status_from_mdb(mdb_txn_begin(env->mdb, NULL, MDB_RDONLY, &txn));
     if (status == STATUS_OK) {
         status = free_list_check(&env->free_list, mdb_txn_id(txn), present, missing);
@@ -187,13 +187,13 @@ static int check_free_list(struct env *env, uint64_t present, uint64_t *missing)
     return env->is_free_list_damaged ? STATUS_OK : status;
 }
 
-/* Reading a page behind the end of the file ends the process with SIGBUS, and LMDB does not check
- * the length. A file may be shorter than LMDB's meta page says and still be whole: LMDB never
- * writes a page that was taken and freed in one transaction. So a short file is damaged only if
- * pages that are in use are missing.
+/* Reading a page after the end of the file causes SIGBUS, and LMDB does not check the length. A
+ * file may be shorter than LMDB's meta page says and still be whole: LMDB never writes a page that
+ * was taken and freed in one transaction. So a short file is damaged only if pages that are in use
+ * are missing.
  *
- * length: what the file had before it was opened; 0: it is new. It gets that back, with the reserve
- * that it ends with. It may be longer: an earlier start may have failed before this. */
+ * `length` is the file's size before it was opened, or 0 if it is new. The file is cut back to that
+ * size, with at most one reserve: an earlier start may have failed and left it longer. */
 static int check_file(struct env *env, uint64_t length)
 {
     uint64_t used = env_used(env);
@@ -298,7 +298,7 @@ static int compare_keys(const MDB_val *left, const MDB_val *right)
     return (left->mv_size > size) - (right->mv_size > size);
 }
 
-/* flags: MDB_CREATE or 0. */
+/* Opens a table. flags is MDB_CREATE or 0. */
 static int open_table(struct env *env, const char *name, unsigned flags, struct env_table *table)
 {
     struct txn txn;
@@ -318,7 +318,7 @@ static int open_table(struct env *env, const char *name, unsigned flags, struct 
     return txn_commit(&txn);
 }
 
-/* A full disk does not keep a table that exists from being opened. */
+/* An existing table is opened without a write, so that this also works on a full disk. */
 int env_table(struct env *env, const char *name, struct env_table *table, struct error *err)
 {
     int status = open_table(env, name, 0, table);
@@ -342,7 +342,7 @@ int env_write_back(struct env *env, uint64_t offset, uint64_t size)
 {
     const unsigned how =
         SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
-    /* Any other error says that the system does not offer the call. */
+    /* Any other error means that the system does not support sync_file_range(). */
     bool has_failed = sync_file_range(env->reserve.fd, (off_t)offset, (off_t)size, how) != 0 &&
         (errno == EIO || errno == ENOSPC || errno == EDQUOT);
     return has_failed ? status_from_mdb(errno) : STATUS_OK;
@@ -418,7 +418,7 @@ static bool may_write(struct txn *txn, size_t size)
     return txn->status == STATUS_OK;
 }
 
-/* NULL: this table keeps no cursors. */
+/* Returns the place of the kept cursor for this table and region, or NULL if it keeps none. */
 static MDB_cursor **kept_for(struct txn *txn, struct env_table table)
 {
     assert(table.region < ENV_REGIONS);

@@ -36,9 +36,9 @@ struct env_options {
     size_t map_size;
     unsigned tables_max; /* The largest number of tables. */
     bool sync;           /* Flush each commit. Without it a power cut may lose everything. */
-    bool tables_exist;   /* env_table() makes none: a missing one is STATUS_NOT_FOUND. */
-    /* Disk space that txn_begin_write() keeps allocated ahead of the file. 0: the caller does. With
-     * it the file is written through the map where the filesystem allows, which takes less time. */
+    bool tables_exist;   /* env_table() makes no table, and returns STATUS_NOT_FOUND instead. */
+    /* Disk space that txn_begin_write() keeps allocated ahead of the file. 0: the caller does. If
+     * set, the file is written through the map where the filesystem allows, which is faster. */
     uint64_t ahead;
     /* For tests: called before each operation, which fails with the status that it returns. */
     int (*fault)(void *arg, enum env_op op);
@@ -52,9 +52,9 @@ struct env {
     struct env_options options;
     struct reserve reserve; /* Used if options.ahead is not 0. */
     size_t page_size;
-    struct free_list free_list; /* It also has the path of the directory. */
+    struct free_list free_list; /* It also holds the path of the database's directory. */
     bool is_free_list_damaged;  /* txn_begin_write() fails with STATUS_CORRUPT. */
-    uint64_t last_commit;       /* Of this process; 0: none. */
+    uint64_t last_commit;       /* The number of this process's last commit. 0: none. */
     /* Is called for each new transaction before its caller gets it, and may make it fail. May be
      * NULL. `progress` is what the guard's owner had stored here before the transaction began. */
     void (*guard)(void *arg, struct txn *txn, uint64_t progress);
@@ -79,10 +79,10 @@ struct txn {
     bool writes;
     int status;     /* The first failure, or STATUS_OK. */
     bool glances;   /* False at first. journal/facts/checked.c sets it to skip checksums. */
-    uint64_t used;  /* env_used() when it began to write. */
+    uint64_t used;  /* The value of env_used() when the write transaction began. */
     uint64_t takes; /* The most bytes by which its changes may extend the file. */
-    /* For each table and region the cursor that was used last. The next search is mostly near it,
-     * and then need not begin at the root. NULL: none. */
+    /* The cursor that was used last in each table and region, or NULL. The next search is usually
+     * near it, and then need not begin at the root. */
     MDB_cursor *kept[ENV_TABLES_KEPT][ENV_REGIONS];
 };
 
@@ -102,37 +102,37 @@ int env_table(struct env *env, const char *name, struct env_table *table, struct
 /* Flushes the commits of an environment that does not flush each one. */
 int env_sync(struct env *env);
 
-/* Writes what has changed in this range of the file, and waits for it, so that the next env_sync()
- * has less to do. A failure counts as one of env_sync(), which will not report it again. */
+/* Writes the changes in this range of the file to the disk and waits, so that the next env_sync()
+ * has less to do. Treat a failure as a failure of env_sync(), which will not report it again. */
 int env_write_back(struct env *env, uint64_t offset, uint64_t size);
 
-/* Whether commits are flushed from now on, in spite of options.sync. No commit may be under way. */
+/* Sets whether commits are flushed, overriding options.sync. No commit may be running. */
 void env_flush_commits(struct env *env, bool flushes);
 
-/* The size of the part of the file that LMDB uses. */
+/* Returns the size of the part of the file that LMDB uses. */
 uint64_t env_used(struct env *env);
 
 void txn_begin_read(struct txn *txn, struct env *env);
-/* STATUS_FULL: the disk has no room for options.ahead. */
+/* txn fails with STATUS_FULL if the disk has no space for options.ahead. */
 void txn_begin_write(struct txn *txn, struct env *env);
 
-/* The key must be greater than all others in the table, or txn fails with STATUS_EXISTS. Leaves no
- * free space in pages (MDB_APPEND). */
+/* Appends a row, and leaves no free space in pages (MDB_APPEND). The key must be greater than all
+ * others in the table, or txn fails with STATUS_EXISTS. */
 void txn_append(struct txn *txn, struct env_table table, struct bytes key, struct bytes value);
 /* Like txn_append(), for a value of `size` bytes. The caller writes them to the returned address,
  * before its next call on txn. Returns NULL if txn failed. */
 uint8_t *txn_append_room(struct txn *txn, struct env_table table, struct bytes key, size_t size);
-/* Replaces any earlier value. */
+/* Stores a row, and replaces any earlier value of the key. */
 void txn_put(struct txn *txn, struct env_table table, struct bytes key, struct bytes value);
 /* Like txn_put(), with a value that the caller writes in place, as for txn_append_room(). */
 uint8_t *txn_put_room(struct txn *txn, struct env_table table, struct bytes key, size_t size);
-/* Does nothing if there is no such key. */
+/* Deletes the row with this key. Does nothing if there is no such key. */
 void txn_delete(struct txn *txn, struct env_table table, struct bytes key);
 /* Deletes all rows of the table. */
 void txn_clear(struct txn *txn, struct env_table table);
 
-/* False if there is no such key, or txn failed. *value points into the map: it is valid until
- * the transaction ends or writes. */
+/* Finds the value of a key. Returns false if there is no such key, or txn failed. *value points
+ * into the map: it is valid until the transaction ends or writes. */
 bool txn_get(struct txn *txn, struct env_table table, struct bytes key, struct bytes *value);
 
 /* Asks the kernel to read the pages with the keys from `from` up to `to` in the table of this name,
@@ -149,7 +149,7 @@ uint64_t txn_count(struct txn *txn, struct env_table table);
 /* Makes txn fail with status. Does nothing if txn failed before. */
 void txn_fail(struct txn *txn, int status);
 
-/* Each ends the transaction, also if the commit fails. */
+/* Both end the transaction. It is ended even if the commit fails. */
 int txn_commit(struct txn *txn);
 void txn_abort(struct txn *txn);
 

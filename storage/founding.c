@@ -18,7 +18,7 @@
 
 /* ---- members ---- */
 
-/* A host name, an IPv4 address, or an IPv6 address in brackets. */
+/* The host may be a name, an IPv4 address, or an IPv6 address in brackets. */
 bool founding_address_is_valid(const char *address)
 {
     static const char name_characters[] =
@@ -268,7 +268,7 @@ static int open_site_log(
     return status;
 }
 
-/* The order matters: see founding.h. */
+/* Writes state.new, and then makes the log. founding.h explains why this order matters. */
 static int prepare(struct founding_site *site, const struct state_identity *identity, uint64_t term,
     size_t map_size, struct error *err)
 {

@@ -44,8 +44,8 @@ struct founding_member {
 struct founding {
     uint8_t cluster[UUID_SIZE];
     uint64_t epoch;
-    uint32_t level; /* The feature level that the log begins with. 0 is 1. */
-    struct founding_member members[FOUNDING_MEMBERS_MAX]; /* By node id, ascending. */
+    uint32_t level; /* The feature level that the log begins with. 0 means 1. */
+    struct founding_member members[FOUNDING_MEMBERS_MAX]; /* Sorted by node id, ascending. */
     unsigned count;
 };
 
@@ -53,8 +53,8 @@ struct founding {
  * already, the address is not valid, or there are too many members. */
 int founding_add(struct founding *founding, uint64_t node, const char *address, struct error *err);
 
-/* STATUS_NOT_FOUND: there is no such file. STATUS_INVALID: err names the file and the line that is
- * wrong. */
+/* Reads a founding file. STATUS_NOT_FOUND: there is no such file. STATUS_INVALID: err names the
+ * file and the line that is wrong. */
 int founding_read(struct founding *founding, const char *path, struct error *err);
 
 /* Writes a founding file. It never replaces a file, but fails with STATUS_EXISTS. */
@@ -88,7 +88,7 @@ int founding_membership(const struct founding *founding, uint8_t **payload, size
 
 /* ---- a directory with a log of its own, such as that of a backup ---- */
 
-/* Founding in steps: founding_begin(), log_write() to site.log, founding_end(). */
+/* The state of a founding in steps: founding_begin(), log_write() to site.log, founding_end(). */
 struct founding_site {
     const char *dir;
     char log_path[DIRECTORY_PATH_SIZE], state_path[DIRECTORY_PATH_SIZE];
@@ -96,13 +96,13 @@ struct founding_site {
     struct log log;
 };
 
-/* Fails as founding_install() does, and then leaves nothing. identity is that of founding_join().
- * dir is borrowed. site may not move. */
+/* Begins a founding in steps. Fails as founding_install() does, and then leaves nothing. identity
+ * is as for founding_join(). dir is borrowed. site must not move. */
 int founding_begin(struct founding_site *site, const char *dir,
     const struct state_identity *identity, uint64_t term, size_t map_size, struct error *err);
 /* Installs the file `state`, after which a node may run here. After a failure nothing is left. */
 int founding_end(struct founding_site *site, struct error *err);
-/* Removes all that was made. */
+/* Removes all that founding_begin() and later writes have made. */
 void founding_abandon(struct founding_site *site);
 
 #endif

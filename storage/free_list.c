@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 enum {
-    NUMBER_SIZE = 8, /* Of a key, which is a transaction, and of a page's number. */
+    NUMBER_SIZE = 8, /* The size of a key (a transaction's number), and of a page number. */
     TREE_FLAGS = MDB_REVERSEKEY | MDB_DUPSORT | MDB_INTEGERKEY | MDB_DUPFIXED | MDB_INTEGERDUP |
         MDB_REVERSEDUP,
     AT_TABLES = 8,
@@ -27,7 +27,7 @@ struct walk {
     struct pages_meta meta;
     uint8_t *named;  /* A bit for each page. NULL: only the checksum is wanted. */
     uint64_t newest; /* The last key. */
-    uint64_t floor;  /* A branch says that the next key is at least this. */
+    uint64_t floor;  /* The least value that a branch page allows for the next key. */
     uint32_t sum;
     uint64_t from, beyond;
     bool lacks_memory;
@@ -46,7 +46,7 @@ static bool name_page(struct walk *walk, uint64_t page)
     return true;
 }
 
-/* Room for pages that hold the list itself. NULL: the walk fails. */
+/* Returns memory for pages that hold the list itself, or NULL if the walk must fail. */
 static uint8_t *take_pages(struct walk *walk, uint64_t first, uint64_t count)
 {
     bool fits = count > 0;
@@ -209,8 +209,8 @@ static bool fits_note(const struct free_list *list, const struct walk *walk)
 
 /* ---- checking ---- */
 
-/* Each transaction but the first frees pages under its own number. So a list that ends earlier is
- * stale, unless the number in the meta page has a flipped bit. The log survives that. */
+/* Each transaction but the first frees pages under its own number. So a list whose last key is
+ * lower is stale, unless the number in the meta page has a flipped bit, which the log survives. */
 static bool is_current(const struct walk *walk, uint64_t txn)
 {
     struct pages_meta other;

@@ -24,11 +24,11 @@
 struct free_list {
     struct pages_file file;
     const char *directory;
-    int note_fd; /* -1: it is not open yet. */
+    int note_fd; /* The descriptor of free.sum, or -1 if it is not open yet. */
 };
 
-/* Checks the list as transaction `txn` has left it. The file has `from` pages, and *beyond free
- * ones lie behind them. STATUS_CORRUPT, STATUS_NO_MEMORY. */
+/* Checks the list as transaction `txn` has left it. The file has `from` pages, and *beyond gets the
+ * number of free pages after them. Fails with STATUS_CORRUPT or STATUS_NO_MEMORY. */
 int free_list_check(const struct free_list *list, uint64_t txn, uint64_t from, uint64_t *beyond);
 
 /* Writes free.sum after the commit of `txn`, unless the list takes more than pages_max pages. A

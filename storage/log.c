@@ -102,7 +102,7 @@ const char *log_directory(const struct log_files *files)
 void log_file_path(const struct log_files *files, const char *name, char path[DIRECTORY_PATH_SIZE])
 {
     int status = directory_join(path, log_directory(files), name);
-    assert(status == STATUS_OK); /* log_files_open() has joined a name that is as long. */
+    assert(status == STATUS_OK); /* log_files_open() has checked that a name this long fits. */
     (void)status;
 }
 

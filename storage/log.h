@@ -30,12 +30,12 @@
 
 /* ---- opening ---- */
 
-/* What a file says of a log: the database as a whole, or a change in a frame of the write-ahead
- * file. */
+/* Describes a part of a log that was found on disk: the whole database, or one change in a frame of
+ * the write-ahead file. */
 struct log_found {
     uint32_t group;
-    uint64_t frame;         /* The number of its first block. 0: the database. */
-    uint64_t truncate_from; /* 0: none. */
+    uint64_t frame;         /* The number of the frame's first block. 0: the database. */
+    uint64_t truncate_from; /* The change removes the records from this index on. 0: none. */
     uint64_t first, last;   /* Indexes of the records. last < first: none. */
     uint64_t committed;
 };
@@ -73,8 +73,8 @@ struct log_files {
 
 struct log_options {
     size_t map_size; /* The largest size of the database. 0: 256 GiB. */
-    /* Refuse a missing log (STATUS_CORRUPT) instead of making an empty one. A node starts with
-     * this: it writes nothing before everything is checked. */
+    /* Refuse a missing log (STATUS_CORRUPT) instead of making an empty one. A node sets this at its
+     * start, because it must write nothing before everything is checked. */
     bool must_exist;
     /* Disk space to keep allocated ahead, so that a full disk is noticed before a write. A node
      * uses RESERVE_AHEAD. 0: none. */
@@ -84,12 +84,12 @@ struct log_options {
     /* Make no write-ahead file, and write each batch to the database itself. For a new directory:
      * the first node that writes there makes the file. */
     bool no_ahead;
-    /* Called with all that is found while a log is opened, in order. For `zhurnalctl inspect`. */
+    /* While a log is opened, this is called with each part, in order. For `zhurnalctl inspect`. */
     void (*found)(void *arg, const struct log_found *found);
     void *found_arg;
     bool no_flush; /* For a temporary log: a power cut may lose everything. */
     /* For tests. */
-    const struct file_io *ahead_io;          /* In place of the write-ahead file. */
+    const struct file_io *ahead_io;          /* Replaces the write-ahead file. */
     int (*fault)(void *arg, enum env_op op); /* As in struct env_options. */
     void *fault_arg;
 };
@@ -97,19 +97,19 @@ struct log_options {
 struct log {
     struct log_files *files;
     uint32_t group;
-    struct env_table records; /* Private, like the next. */
+    struct env_table records; /* This field and the next are private. */
     struct log_group *state;  /* The state of the writer, and what readers see. */
 };
 
-/* Makes the directory and an empty database if there is none. STATUS_CORRUPT: the database is
- * damaged. files may not move until it is closed. */
+/* Opens the files, and makes the directory and an empty database if there is none. STATUS_CORRUPT:
+ * the database is damaged. `files` must not move until it is closed. */
 int log_files_open(struct log_files *files, const char *path, const struct log_options *options,
     struct error *err);
-/* Does nothing if it is closed. No reader may be open. */
+/* Closes the files, if they are open. No reader may be open. */
 void log_files_close(struct log_files *files);
 
-/* STATUS_CORRUPT: LMDB's list of free pages is damaged. The logs can still be read, but each write
- * of LMDB fails. */
+/* Returns STATUS_CORRUPT if LMDB's list of free pages is damaged. The logs can then still be read,
+ * but each write to LMDB fails. */
 int log_files_check_writable(const struct log_files *files, struct error *err);
 
 /* Makes an empty log if there is none, unless options.must_exist. STATUS_CORRUPT: the log does
@@ -124,8 +124,8 @@ bool log_is_uncertain(const struct log *log);
 /* For a tool that checks a log. STATUS_CORRUPT: its end is uncertain, and err explains that. */
 int log_check_end(const struct log *log, struct error *err);
 
-/* How many blocks of the write-ahead file were found with one bad copy, although they had been
- * flushed. Nothing is lost, but the disk has failed. */
+/* Returns how many flushed blocks of the write-ahead file were found with one bad copy. Nothing is
+ * lost, but the disk has failed. */
 uint64_t log_bad_copies(const struct log *log);
 
 /* Writes to the database what only the write-ahead file holds. After a failed flush, that data may
@@ -142,8 +142,8 @@ int log_resume(struct log *log, struct state *state);
  * Flushed when it returns. */
 int log_set_aside(const char *path, struct error *err);
 
-/* Sets err to what is wrong with the log at index (0: at no particular one) and what to do. status
- * is what reading it returned. Returns status. */
+/* Sets err to a message with advice about the damage at `index` (0: at no particular index).
+ * `status` is the result of the failed read. Returns status. */
 int log_explain(const struct log *log, uint64_t index, int status, struct error *err);
 
 /* Calls fatal with the message of log_explain(), for a record that the process must have. */
@@ -153,7 +153,7 @@ void log_fail(const struct log *log, uint64_t index, int status,
 /* ---- writing ---- */
 
 struct log_bounds {
-    uint64_t last_index; /* 0: empty. */
+    uint64_t last_index; /* 0 if the log is empty. */
     uint64_t last_term;
     uint64_t committed;
     uint64_t membership_index; /* Index of the newest committed membership. 0: none. */
@@ -163,20 +163,20 @@ struct log_bounds {
     uint64_t write_term;
 };
 
-/* One change of the log: first the truncation, then the new records, then the bounds. The records
- * continue what is left without a gap, and their terms never fall. Their kinds are known: the
- * caller checks records from other nodes. */
+/* One change of the log: first the truncation, then the new records, then the bounds. The new
+ * records follow the remaining ones without a gap, and their terms never decrease. Their kinds must
+ * be known ones: the caller checks records from other nodes. */
 struct log_write {
     uint64_t truncate_from; /* Remove this index and all above it. 0: none. Must be > committed. */
     const struct record *records;
     size_t count;
     uint64_t committed;        /* Ignored if it is less than the present value. */
-    uint64_t membership_index; /* As `committed`. */
-    int64_t last_stamp_ms;     /* As `committed`. */
-    uint64_t write_term;       /* As `committed`. */
+    uint64_t membership_index; /* Ignored if less than the present value. */
+    int64_t last_stamp_ms;     /* Ignored if less than the present value. */
+    uint64_t write_term;       /* Ignored if less than the present value. */
 };
 
-/* The most that the records of one batch may take on disk. This is half of what the reserve
+/* The maximum size on disk of the records of one batch. This is half of what the reserve
  * guarantees: pages are not full, and the tree above them takes space too. */
 enum { LOG_BATCH_BYTES = RESERVE_AHEAD / 4 };
 
@@ -187,15 +187,15 @@ struct log_batch {
     int status;              /* Private. */
 };
 
-/* STATUS_FULL, STATUS_MAP_FULL: the disk or the database has no space for a batch. Nothing was
- * begun; try again later. After any other failure the process must end. */
+/* Begins a batch. STATUS_FULL, STATUS_MAP_FULL: the disk or the database has no space for one.
+ * Nothing was begun; try again later. After any other failure the process must end. */
 int log_batch_begin(struct log_batch *batch, struct log_files *files);
-/* False: the batch is full and did not take the change. An empty batch takes any change, up to a
- * quarter of the write-ahead file. */
+/* Adds a change. Returns false if the batch is full and did not take it. An empty batch takes any
+ * change, up to a quarter of the write-ahead file. */
 bool log_batch_add(struct log_batch *batch, const struct log *log, const struct log_write *write);
 /* Writes and flushes the batch. STATUS_MAP_FULL: nothing was written; try again later. After any
- * other failure nobody knows what is in the file: the process must end, and start from what is
- * there. */
+ * other failure the contents of the file are unknown: the process must end, and read them at its
+ * next start. */
 int log_batch_commit(struct log_batch *batch);
 
 /* Writes one change as a batch of its own. */
@@ -214,38 +214,37 @@ uint64_t log_repaired(const struct log *log);
 /* A log at one moment. LMDB has the records before `first`, and memory has the others. */
 struct log_view {
     uint64_t first;
-    struct log_tail *tail; /* NULL: memory has none. */
+    struct log_tail *tail; /* The records in memory. NULL: there are none. */
     struct log_bounds bounds;
 };
 
-/* Sees the log as it was flushed last before log_reader_open(), and nothing newer. Close it before
- * waiting or sending anything (storage/env.h).
+/* A reader sees the log as of its last flush before log_reader_open(), and nothing newer. Close it
+ * before waiting or sending anything (storage/env.h).
  *
  * A reader remembers its first failure. After it every read finds nothing. */
 struct log_reader {
-    const struct log *log; /* Private, like the others. */
+    const struct log *log; /* All fields are private. */
     struct log_view view;
     struct txn txn;
 };
 
 void log_reader_open(struct log_reader *reader, const struct log *log);
-/* Returns the first failure, or STATUS_OK. Does nothing else if the reader is closed or all
- * zeros. */
+/* Closes the reader, and returns its first failure or STATUS_OK. It may be closed or all zeros. */
 int log_reader_close(struct log_reader *reader);
 int log_reader_status(const struct log_reader *reader);
 
 struct log_bounds log_bounds(struct log_reader *reader);
 
-/* False if there is no record at index, or the reader failed. A record that does not verify, or
- * that only a newer version knows, makes the reader fail with the status of record_decode().
- * record->payload is valid until the reader is closed. */
+/* Reads a record. Returns false if there is none at index, or the reader failed. A record that does
+ * not verify, or that only a newer version knows, makes the reader fail with the status of
+ * record_decode(). record->payload is valid until the reader is closed. */
 bool log_read(struct log_reader *reader, uint64_t index, struct record *record);
 
-/* The newest membership of the log, committed or not. False: there is none, or the reader failed.
- */
+/* Finds the log's newest membership, committed or not. False: there is none, or the reader
+ * failed. */
 bool log_find_membership(struct log_reader *reader, struct record *newest);
 
-/* The term of the record at index. 0 if there is none. */
+/* Returns the term of the record at index, or 0 if there is none. */
 uint64_t log_term(struct log_reader *reader, uint64_t index);
 
 /* True if this log is certain to hold the committed entries up to `to`: either it knows `to` as
@@ -259,9 +258,9 @@ bool log_holds(struct log_reader *reader, uint64_t to, uint64_t to_term);
 size_t log_read_range(struct log_reader *reader, uint64_t first, size_t count, size_t bytes_max,
     struct record **records);
 
-/* The same with a reader of its own, for a caller that must name a damaged index. If any record of
- * the range cannot be read, it returns only the record at first, and fails only if that is the
- * damaged one. *found 0 with STATUS_OK: there is no record at first. */
+/* Like log_read_range(), with its own reader, for a caller that must report a damaged index. If any
+ * record of the range cannot be read, it returns only the record at `first`, and fails only if that
+ * is the damaged one. *found is 0 with STATUS_OK if there is no record at `first`. */
 int log_read_from(const struct log *log, uint64_t first, size_t count, size_t bytes_max,
     struct record **records, size_t *found);
 
@@ -273,7 +272,7 @@ uint64_t log_find_damaged(const struct log *log);
  * repaired record. */
 uint64_t log_scrubbed(const struct log *log);
 
-/* What the database of the log takes on the disk, in bytes. */
+/* Returns the size of the log's database on the disk, in bytes. */
 uint64_t log_size(const struct log *log);
 
 /* Sets *bounds to what is on stable storage: what the node would find after a power cut. */

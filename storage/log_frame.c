@@ -32,7 +32,7 @@ enum {
     AT_STAMP = 40,
     AT_WRITE_TERM = 48,
     HEAD_SIZE = 56,
-    /* In a record. */
+    /* The offset of the payload's length in a record. */
     AT_LENGTH = 4,
 };
 
@@ -318,7 +318,7 @@ int log_recover(struct log_files *files, uint32_t group, struct error *err)
             "the log does not say where its write-ahead file begins: %s. %s",
             status_text(txn.status), DAMAGED_LOG_ADVICE);
     }
-    /* Loaded first, so that damage can be named by its index. */
+    /* The group is loaded first, so that a message about damage can name the index. */
     struct log_group *first;
     int status = log_group_get(files, group, false, &first, err);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND) {

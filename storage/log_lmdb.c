@@ -65,7 +65,7 @@ static struct bytes bounds_key(const struct log *log, struct bounds_key *key)
     return bytes_of(key->data, sizeof key->data);
 }
 
-/* Over the group and the whole value, without the checksum at its end. */
+/* The checksum covers the group and the whole value, except the checksum at its end. */
 static uint32_t checksum(uint32_t group, struct bytes value)
 {
     uint8_t place[sizeof group];
@@ -122,14 +122,14 @@ static int decode(const struct log *log, struct bytes value, struct log_bounds *
         .last_stamp_ms = (int64_t)get_u64_le(at + AT_STAMP),
         .write_term = format == FORMAT ? get_u64_le(at + AT_WRITE_TERM) : 0,
     };
-    /* Only a start that has found the next frame may trust the new format. */
+    /* The new format is valid only if the start has found the row of the next frame. */
     if (format == FORMAT && log->files->filled == 0) {
         return STATUS_CORRUPT;
     }
     return are_sound(bounds) ? STATUS_OK : STATUS_CORRUPT;
 }
 
-/* False if the group has no bounds, or txn failed. */
+/* Reads the group's bounds. Returns false if it has none, or txn failed. */
 static bool find_bounds(struct txn *txn, const struct log *log, struct log_bounds *bounds)
 {
     struct bounds_key key;
@@ -273,8 +273,8 @@ static uint64_t last_record(struct txn *txn, const struct log *log, struct recor
     return index;
 }
 
-/* Damaged pages can make the table look shorter than it is. Then it does not end where the bounds
- * say. */
+/* Checks that the table ends where the bounds say. Damaged pages can make it look shorter than it
+ * is. */
 static int check_end(
     struct txn *txn, const struct log *log, struct log_bounds *bounds, struct error *err)
 {
@@ -348,7 +348,7 @@ static void store(struct txn *txn, const struct log_group *group)
     for (uint64_t i = view->first; i <= view->bounds.last_index; i++) {
         const struct log_item *item = log_item_at(view, i);
         struct log_key key;
-        bytes_prefetch((uintptr_t)(item->data + item->size), 2 * item->size); /* The next ones. */
+        bytes_prefetch((uintptr_t)(item->data + item->size), 2 * item->size); /* The next items. */
         txn_append(txn, log->records, log_key_of(i, &key), bytes_of(item->data, item->size));
     }
     put_bounds(txn, log, &view->bounds);
@@ -367,10 +367,10 @@ int log_fill(struct log_files *files, uint64_t next)
     }
     int status = txn_commit(&txn);
     if (status == STATUS_EXISTS || status == STATUS_NOT_FOUND) {
-        return STATUS_CORRUPT; /* The table does not end where it did: a page was used twice. */
+        return STATUS_CORRUPT; /* The table's last key has changed: a page was used twice. */
     }
     if (status != STATUS_OK) {
-        /* A disk that fills up during a commit: nobody knows what was written. */
+        /* If the disk becomes full during a commit, it is unknown what was written. */
         return status == STATUS_FULL ? STATUS_IO : status;
     }
     for (size_t i = 0; i < files->group_count; i++) {

@@ -37,7 +37,7 @@ struct log_bounds log_bounds(struct log_reader *reader)
     return reader->view.bounds;
 }
 
-/* False if there is no record at index, or the reader failed. */
+/* Finds the stored bytes of a record. False: there is none at index, or the reader failed. */
 static bool find(struct log_reader *reader, uint64_t index, struct bytes *value)
 {
     const struct log_view *view = &reader->view;
@@ -154,7 +154,7 @@ static void walk_close(struct walk *walk)
     cursor_close(&walk->cursor);
 }
 
-/* The same as find(), for the next record. */
+/* Like find(), for the next record of the walk. */
 static bool walk_next(struct walk *walk, struct bytes *value)
 {
     struct log_reader *reader = walk->reader;
@@ -183,7 +183,7 @@ struct range {
     uint64_t first;
     size_t count, bytes_max;
     struct walk walk;
-    size_t found, bytes; /* Of payload. */
+    size_t found, bytes; /* `bytes` counts only the payloads. */
     struct record *records;
 };
 
@@ -202,15 +202,15 @@ static void measure(void *arg)
             (range->bytes > range->bytes_max || size > range->bytes_max - range->bytes)) {
             break;
         }
-        /* Records lie one behind the other, and so do most pages of LMDB. */
+        /* Prefetch, because records are consecutive in memory, and so are most pages of LMDB. */
         bytes_prefetch((uintptr_t)value.data + PREFETCH_DISTANCE, value.size + PREFETCH_GAP);
         range->bytes += size;
         range->found++;
     }
 }
 
-/* Verifies and copies the records that were found. Their payloads go behind them: the block has
- * room for all. */
+/* Verifies and copies the records that measure() has found. Their payloads follow the array of
+ * records, in the same block of memory. */
 static void copy(void *arg)
 {
     struct range *range = arg;

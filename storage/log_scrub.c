@@ -115,7 +115,7 @@ struct copy {
     const struct log *old;
     const struct log_scrub *scrub;
     char path[DIRECTORY_PATH_SIZE];
-    struct log_bounds bounds; /* Of the old log. */
+    struct log_bounds bounds; /* The bounds of the old log. */
     struct log_files files;
     struct log log;
 };
@@ -145,7 +145,7 @@ static int open_copy(struct copy *copy, bool is_new, struct error *err)
     if (status == STATUS_OK) {
         status = log_open(&copy->log, &copy->files, copy->old->group, &why);
     }
-    /* The advice in `why` is for a damaged log, and here the log is whole. */
+    /* `why` is not passed on: its advice is for a damaged log, and here the log is whole. */
     return status == STATUS_OK ? STATUS_OK : refuse_write(copy, status, err);
 }
 
@@ -236,7 +236,7 @@ static bool are_equal(const struct log_bounds *a, const struct log_bounds *b)
         a->last_stamp_ms == b->last_stamp_ms && a->write_term == b->write_term;
 }
 
-/* The old log is given up only for a copy that opens as a node would open it, and reads whole. */
+/* Checks that a node could open the copy and read all of it, before it replaces the old log. */
 static int check_copy(struct copy *copy, struct error *err)
 {
     struct log_bounds bounds;

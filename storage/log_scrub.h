@@ -23,8 +23,8 @@ struct log_scrub {
      * STATUS_PRECONDITION: a leader could otherwise send the records before it again, with their
      * texts. */
     uint64_t scrubbed;
-    /* Sees each record, in order, and may give it another kind and payload. That payload is
-     * borrowed until the next call. A failure ends the copy. */
+    /* Is called for each record, in order, and may give it another kind and payload. That payload
+     * is borrowed until the next call. A failure ends the copy. */
     int (*change)(void *arg, struct record *record, struct error *err);
     /* Is called every few megabytes with the number of copied records. May be NULL. */
     void (*progress)(void *arg, uint64_t done, uint64_t total);

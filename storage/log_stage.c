@@ -49,7 +49,7 @@ bool log_fits(const struct log_group *group, const struct log_write *write)
 
 /* ---- staging ---- */
 
-/* The term of a record that is staged or in LMDB. */
+/* Gets the term of a record that is staged or in LMDB. */
 static int find_term(const struct log_group *group, uint64_t index, uint64_t *term)
 {
     struct log_reader reader = {.log = &group->log, .view = group->staged};

@@ -57,7 +57,7 @@ struct log_item *log_tail_push(struct log_tail *tail, size_t size)
 void log_tail_cut(struct log_tail *tail, size_t count)
 {
     if (tail->count > count) {
-        const struct arena_mark before = tail->items[count]->before; /* The item is freed. */
+        const struct arena_mark before = tail->items[count]->before; /* The item is freed below. */
         arena_return(&tail->arena, &before);
         tail->count = count;
     }

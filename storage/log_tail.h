@@ -13,7 +13,7 @@
 
 /* A stored record: header and payload. */
 struct log_item {
-    struct arena_mark before; /* Where the tail's memory ends without this item. */
+    struct arena_mark before; /* The arena's position before this item was allocated. */
     size_t size;
     uint8_t data[];
 };
@@ -25,8 +25,8 @@ struct log_tail {
     struct log_item *items[];
 };
 
-/* A tail with copies of the first `count` items of another one, which may be NULL, and room for
- * more. NULL: out of memory. */
+/* Returns a new tail with copies of the first `count` items of `tail`, which may be NULL, and space
+ * for `more` items. Returns NULL if there is no memory. */
 struct log_tail *log_tail_copy(const struct log_tail *tail, size_t count, size_t more);
 void log_tail_ref(struct log_tail *tail);   /* Both functions accept NULL. */
 void log_tail_unref(struct log_tail *tail); /* Frees the tail with its last reference. */

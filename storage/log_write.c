@@ -4,7 +4,7 @@
 #include <assert.h>
 
 enum {
-    /* LMDB is filled when it lacks this many bytes: rarely, and fast enough for a write to wait. */
+    /* LMDB is filled when it lacks this many bytes. That is rare, and delays a write little. */
     FILL_BYTES = 1 << 20,
     /* LMDB also writes the pages above those with records, and the list of free pages. */
     FILL_MORE = 256 << 10,
@@ -16,8 +16,8 @@ enum {
 
 enum { PAGE = 4096, NODE_MAX = PAGE / 2 - 16, NODE_OVERHEAD = 32 };
 
-/* The space that a record takes on disk. LMDB stores small records together on a page, and gives a
- * large one pages of its own. */
+/* Returns the space that a record takes on disk. LMDB stores small records together on a page, and
+ * gives a large one pages of its own. */
 static size_t room_of(const struct record *record)
 {
     size_t size = RECORD_HEADER_SIZE + record->payload.size + NODE_OVERHEAD;
@@ -90,7 +90,7 @@ int log_settle(struct log_files *files)
         status = write_ahead_blank(&files->ahead);
     }
     if (status != STATUS_OK) {
-        files->fills_due = LOG_FILLS_AT_START; /* The next attempt skips again. */
+        files->fills_due = LOG_FILLS_AT_START; /* The next attempt skips frame numbers again. */
     }
     return status;
 }
@@ -116,7 +116,7 @@ int log_renew(struct log *log)
 int log_resume(struct log *log, struct state *state)
 {
     if (log_is_uncertain(log) && state_begin_uncertainty(state) != STATUS_OK) {
-        return STATUS_IO; /* Also on a full disk, because nothing is known of the state. */
+        return STATUS_IO; /* Never STATUS_FULL: the contents of `state` are now unknown. */
     }
     log->files->ahead.is_uncertain = false;
     return log_renew(log);
@@ -124,9 +124,9 @@ int log_resume(struct log *log, struct state *state)
 
 /* ---- batches ---- */
 
-/* The frames that LMDB lacks take at most half of the ring. So those of the other half are still
- * there if LMDB goes back by one transaction. LMDB is filled when they take a quarter, and a frame
- * takes at most another one. A single change may take half, after LMDB was filled for it. */
+/* The frames that LMDB lacks take at most half of the ring. So the frames in the other half are
+ * still there if LMDB goes back by one transaction. LMDB is filled when it lacks a quarter, and a
+ * new frame takes at most another quarter. A single change may take half, after LMDB was filled. */
 static uint64_t quarter(const struct log_files *files)
 {
     return files->ahead.blocks / WRITE_AHEAD_COPIES / 4;
@@ -183,7 +183,7 @@ bool log_batch_add(struct log_batch *batch, const struct log *log, const struct 
     return true;
 }
 
-/* A frame is written only if LMDB will have room for all that waits. */
+/* Whether LMDB will have space for all frames that it lacks. Only then may a frame be written. */
 static bool has_room(struct log_files *files, size_t more)
 {
     uint64_t room = 2 * (uint64_t)(files->waiting + more) + FILL_MORE;

@@ -9,13 +9,13 @@
 #define VOTER   ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_VOTER
 #define STANDBY ZHURNAL__PEER__V1__MEMBER_ROLE__MEMBER_ROLE_STANDBY
 
-/* A membership that is being changed. The decoded message stays as it is: this is a copy, whose
- * texts are still those of the message. */
+/* A membership that is being changed. It is a copy of the decoded message, which is not changed.
+ * Its strings still point into that message. */
 struct draft {
     Zhurnal__Peer__V1__Membership next;
     Zhurnal__Peer__V1__Member *members[MEMBERS_MAX];
     Zhurnal__Peer__V1__Member copies[MEMBERS_MAX];
-    uint64_t *removed; /* With room for one more. */
+    uint64_t *removed; /* The array has space for one more id. */
 };
 
 /* ---- queries ---- */
@@ -58,8 +58,8 @@ bool members_was_removed(const Zhurnal__Peer__V1__Membership *membership, uint64
     return false;
 }
 
-/* Only the node that is replaced may have the same address: its machine gets the new node, or it
- * has moved too. */
+/* Checks the address. Only the replaced node may have the same one: the new node runs on its
+ * machine, or the replaced node has moved too. */
 static int check_address(
     const Zhurnal__Peer__V1__Membership *m, const struct members_change *change, struct error *err)
 {
@@ -190,7 +190,7 @@ static bool may_drop(
     return member->role != VOTER || count_voters(m) > MEMBERS_VOTERS_MIN;
 }
 
-/* A standby that never voted has promised nothing, so its id may come back. */
+/* Removes a member. A standby that never voted has promised nothing, so its id may be reused. */
 static int drop(struct draft *draft, size_t i, struct error *err)
 {
     Zhurnal__Peer__V1__Membership *m = &draft->next;

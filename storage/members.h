@@ -26,24 +26,24 @@
 #include "base/voters.h"
 #include <zhurnal/peer/v1/peer.pb-c.h>
 
-enum { MEMBERS_MAX = 9 }; /* As many as a cluster may begin with. */
+enum { MEMBERS_MAX = 9 }; /* This is also the limit for a new cluster. */
 
 enum members_change_kind {
     MEMBERS_ADD,     /* The node becomes a standby, copies the log, and then votes. */
-    MEMBERS_PROMOTE, /* The standby votes. The leader does this by itself. */
+    MEMBERS_PROMOTE, /* The standby becomes a voter. The leader does this by itself. */
     MEMBERS_REMOVE,
-    MEMBERS_MOVE, /* The member has another address. It may be off meanwhile. */
+    MEMBERS_MOVE, /* The member gets another address. It may be switched off meanwhile. */
 };
 
 struct members_change {
     enum members_change_kind kind;
     uint64_t node;
     const char *address; /* host:port. For MEMBERS_ADD and MEMBERS_MOVE. */
-    /* This member may have the address too. After MEMBERS_ADD it is removed when the node votes.
-     * 0: none. */
+    /* The member that the node replaces, or 0. It may have the same address. After MEMBERS_ADD it
+     * is removed when the node becomes a voter. */
     uint64_t replaces;
-    const char *who; /* Who asked for it. Not NULL. */
-    const char *why; /* The reason, for people. Not NULL. */
+    const char *who; /* Who asked for the change. It must not be NULL. */
+    const char *why; /* The reason, for people. It must not be NULL. */
 };
 
 /* Makes the payload that follows on the present one. Cluster, epoch and all fields that this
@@ -61,12 +61,12 @@ int members_next(struct bytes present, const struct members_change *change, uint
  * random bits. Release 0.1.0 drew all bits at random. */
 enum { MEMBERS_FIRST_EPOCH = 1, MEMBERS_EPOCH_RANDOM_BITS = 16 };
 
-/* One node that goes on alone: after a restore, or when most of the others are lost. */
+/* Describes a node that continues alone: after a restore, or when most other members are lost. */
 struct members_alone {
     uint64_t node;
     const char *address;    /* host:port */
-    uint64_t epoch;         /* Another one than before, so that the other nodes are refused. */
-    uint64_t certain_index; /* Up to here the log is what the epoch before had committed. */
+    uint64_t epoch;         /* A new epoch, so that the other nodes are refused. */
+    uint64_t certain_index; /* Up to here the log has the previous epoch's committed records. */
     const char *who, *why;
 };
 
@@ -77,9 +77,9 @@ struct members_alone {
 int members_alone(struct bytes present, const struct members_alone *alone, uint8_t **payload,
     size_t *size, struct error *err);
 
-/* Finds the next step that the leader does by itself. keeps_up() says whether a member answers and
- * holds nearly all entries. False: there is none now. change->who and change->why are for the
- * caller to set. */
+/* Finds the next step that the leader takes by itself, or returns false if there is none now.
+ * keeps_up() says whether a member answers and has nearly all entries. The caller sets change->who
+ * and change->why. */
 bool members_due(const Zhurnal__Peer__V1__Membership *membership,
     bool (*keeps_up)(void *arg, uint64_t node), void *arg, struct members_change *change);
 

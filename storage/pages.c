@@ -5,25 +5,25 @@
 #include <unistd.h>
 
 enum {
-    /* A page begins with its number. */
+    /* Offsets in the head of a page, which begins with the page's number. */
     AT_KIND = 10,
     AT_LOWER = 12,
     AT_UPPER = 14,
     AT_RUN = 12,
-    /* A meta page. */
+    /* Offsets in a meta page. */
     AT_FREE = 40,
     AT_TABLES = AT_FREE + PAGES_TREE_SIZE,
     AT_LAST_PAGE = AT_TABLES + PAGES_TREE_SIZE,
     AT_TXN = AT_LAST_PAGE + 8,
     META_SIZE = AT_TXN + 8,
-    /* A tree's record. */
+    /* Offsets in a tree's record. */
     AT_FLAGS = 4,
     AT_DEPTH = 6,
     AT_BRANCHES = 8,
     AT_LEAVES = 16,
     AT_LARGE = 24,
     AT_ROOT = 40,
-    /* A node begins with the size of its value. In a branch, that and the flags are the child. */
+    /* A node begins with its value's size. In a branch, size and flags hold the child's page. */
     AT_NODE_FLAGS = 4,
     AT_KEY_SIZE = 6,
     NODE_HEAD = 8,
@@ -135,7 +135,7 @@ uint64_t page_run(const uint8_t head[PAGES_HEAD], uint64_t number)
 struct ahead {
     struct pages_file file;
     struct bytes from, to;
-    uint64_t first, count; /* Leaves that follow each other are asked for at once. */
+    uint64_t first, count; /* A run of adjacent leaves, which is requested at once. */
 };
 
 static void ask(struct ahead *ahead)
@@ -157,7 +157,7 @@ static void want(struct ahead *ahead, uint64_t leaf)
     ahead->count++;
 }
 
-/* room has a page for each level of branches. */
+/* `room` is a buffer with one page for each level of branches. */
 // NOLINTNEXTLINE(misc-no-recursion): as deep as the tree, at most PAGES_DEPTH_MAX
 static void descend(struct ahead *ahead, uint64_t number, unsigned depth, uint8_t *room)
 {

@@ -10,9 +10,9 @@
 #include "base/bytes.h"
 
 enum {
-    PAGES_META = 2, /* The first two pages. Transaction N writes page N % 2. */
+    PAGES_META = 2, /* The first two pages are meta pages. Transaction N writes page N % 2. */
     PAGES_HEAD = 16,
-    PAGES_TREE_SIZE = 48, /* Of a tree's record, in a meta page or in the table of tables. */
+    PAGES_TREE_SIZE = 48, /* The size of a tree's record in a meta page or the table of tables. */
     PAGES_DEPTH_MAX = 32,
 };
 
@@ -25,9 +25,9 @@ struct pages_file {
 
 struct pages_tree {
     uint16_t flags;
-    uint16_t depth; /* 0: it is empty. 1: the root is a leaf. */
-    uint64_t pages; /* Of all kinds. */
-    uint64_t root;  /* UINT64_MAX: it is empty. */
+    uint16_t depth; /* 0: the tree is empty. 1: the root is a leaf. */
+    uint64_t pages; /* The number of its pages, of all kinds. */
+    uint64_t root;  /* The root's page, or UINT64_MAX if the tree is empty. */
 };
 
 struct pages_meta {
@@ -41,11 +41,11 @@ bool pages_read_meta(struct pages_file file, uint64_t txn, struct pages_meta *me
 struct pages_tree pages_tree_of(const uint8_t record[PAGES_TREE_SIZE]);
 uint64_t pages_u64(const uint8_t *at);
 
-/* A branch or a leaf. Its bytes from `lower` to `upper` are not in use. */
+/* A branch page or a leaf page. Its bytes from `lower` to `upper` are not in use. */
 struct page {
     struct bytes all;
     size_t lower, upper;
-    size_t count; /* Of nodes. */
+    size_t count; /* The number of nodes. */
 };
 
 /* Reads a page into `room`, a page-sized buffer. False: it has not this number and kind. */
@@ -53,9 +53,9 @@ bool page_read(struct page *page, struct pages_file file, uint64_t number, enum 
     uint8_t *room);
 
 struct page_node {
-    struct bytes key;   /* That of a branch's first node means nothing. */
+    struct bytes key;   /* The key of a branch's first node has no meaning. */
     uint64_t below;     /* The child of a branch; the first page of a large value; otherwise 0. */
-    struct bytes value; /* In a leaf. Of a large value only the size. */
+    struct bytes value; /* Only in a leaf. For a large value only the size is set. */
 };
 
 /* Gets a node of the page. Returns false if the node does not fit into the page. */
@@ -69,7 +69,7 @@ uint64_t page_run(const uint8_t head[PAGES_HEAD], uint64_t number);
 void pages_read_ahead(
     struct pages_file file, struct pages_tree tree, struct bytes from, struct bytes to);
 
-/* The order of keys in tables. */
+/* Compares keys in the order that they have in LMDB's tables. */
 static inline bool key_is_less(struct bytes a, struct bytes b)
 {
     size_t size = a.size < b.size ? a.size : b.size;

@@ -28,11 +28,11 @@ enum record_kind {
 
 enum { RECORD_HEADER_SIZE = 20, RECORD_FORMAT = 1 };
 
-/* False for a number that is no kind, or one that only a newer version knows. */
+/* Returns false if the number is not a kind, or is a kind that only a newer version knows. */
 bool record_kind_is_known(unsigned kind);
 
-/* True if the payload is an Entry. Some texts of an erased record are gone, and in all else it is
- * the command that it was (proto/proof/erased.h). */
+/* True if the payload is an Entry. An erased record is a command from which some texts were removed
+ * (proto/proof/erased.h). */
 static inline bool record_is_entry(enum record_kind kind)
 {
     return kind == RECORD_COMMAND || kind == RECORD_ERASED;

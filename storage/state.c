@@ -123,7 +123,7 @@ int state_format(struct state *state, const struct file_io *io,
     *state = (struct state){.io = *io,
         .fd = -1,
         .identity = *identity,
-        .term = term > 0 ? term : 1, /* No node has an older one. */
+        .term = term > 0 ? term : 1, /* Term 1 is the lowest that a node can have. */
         .loss = term > 0 ? STATE_WHOLE : STATE_PROMISES_LOST};
     return write_slots(state);
 }
@@ -140,7 +140,7 @@ int state_load(struct state *state, const struct file_io *io)
         }
         status = decode_slot(slot, i, state);
         if (status == STATUS_UNIMPLEMENTED) {
-            return status; /* The other slot may hold an older promise. */
+            return status; /* Do not use the other slot: it may hold an older promise. */
         }
         if (status == STATUS_OK && state->sequence > newest.sequence) {
             newest = *state;

@@ -49,7 +49,7 @@ enum { STATE_SLOT_SIZE = 4096, STATE_SLOTS = 2 };
 struct state_identity {
     uint8_t cluster[UUID_SIZE];
     uint64_t epoch;
-    uint8_t directory[UUID_SIZE]; /* Random, of this data directory: a wiped node is another one. */
+    uint8_t directory[UUID_SIZE]; /* A random id of the data directory. It reveals a wiped node. */
     uint64_t node;
     uint32_t group;
 };
@@ -64,23 +64,23 @@ enum state_loss {
 
 struct state {
     struct file_io io;
-    int fd; /* Of state_open(); -1 over another io. */
+    int fd; /* The file that state_open() has opened, or -1 with another io. */
     struct state_identity identity;
     uint64_t term;
-    uint64_t vote;     /* 0: none. */
-    unsigned loss;     /* enum state_loss, combined. */
+    uint64_t vote;     /* The node that got the vote in this term. 0: none. */
+    unsigned loss;     /* A combination of the bits of enum state_loss. */
     bool is_uncertain; /* The log may have lost its last frame. Only state_end_uncertainty() clears
                           it. */
     uint64_t sequence;
 };
 
-/* Makes <path>.new, over what may have been left there. Flushed, with its directory, when it
- * returns; what a failure leaves is the caller's to remove. */
+/* Writes and flushes <path>.new and its directory, replacing any old file. After a failure the
+ * caller removes what is left. */
 int state_prepare(
     const char *path, const struct state_identity *identity, uint64_t term, struct error *err);
 
-/* Puts what was prepared in its place, in one step. STATUS_EXISTS if there is a state. Flushed
- * when it returns; after a failure it is prepared as before. */
+/* Renames <path>.new to path in one step, and flushes that. STATUS_EXISTS: there is a state
+ * already. After a failure <path>.new is still there. */
 int state_install(const char *path, struct error *err);
 
 /* Reads the file, and writes nothing: a start that is refused leaves it as it was.
@@ -90,7 +90,7 @@ int state_install(const char *path, struct error *err);
 int state_open(struct state *state, const char *path, struct error *err);
 void state_close(struct state *state);
 
-/* Reads only whose file it is; a node may be running on it. Fails as state_open() does. */
+/* Reads only the identity from the file, even while a node runs. Fails as state_open() does. */
 int state_identify(const char *path, struct state_identity *identity);
 
 /* Like state_prepare() and state_open(), over any io. state_format() writes both slots. term 0: the
@@ -99,7 +99,7 @@ int state_format(struct state *state, const struct file_io *io,
     const struct state_identity *identity, uint64_t term);
 int state_load(struct state *state, const struct file_io *io);
 
-/* Writes the file `identity`, unless it says the same already. */
+/* Writes the file `identity`, unless it has this identity already. */
 int state_note_identity(const char *path, const struct state_identity *identity);
 /* Puts the file `identity` in the place of a state that is missing or does not verify. The old one
  * is kept as <path>.damaged. Fails as state_identify() does. */
@@ -121,8 +121,8 @@ int state_mark(struct state *state, unsigned loss);
 int state_begin_uncertainty(struct state *state);
 int state_end_uncertainty(struct state *state);
 
-/* The node goes on in another epoch of its cluster, in a newer term. Its vote there is free. Fails
- * as state_save() does. */
+/* Moves the node to another epoch of its cluster, with a newer term in which it has not voted yet.
+ * Fails as state_save() does. */
 int state_begin_epoch(struct state *state, uint64_t epoch, uint64_t term);
 
 #endif

@@ -47,7 +47,7 @@ struct stamp {
 
 /* ---- the stamp ---- */
 
-/* What the stamp of the present database file must be. False if there is no such file. */
+/* Computes the stamp that the present database file must have. False: there is no such file. */
 static bool identify(const struct views *views, struct stamp *stamp)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -119,7 +119,7 @@ static int write_file(const char *path, const uint8_t *data, size_t size)
     return status;
 }
 
-/* Replaces the stamp in one step, flushed. */
+/* Replaces the stamp in one step, and flushes it. */
 static int write_stamp(struct views *views, bool clean)
 {
     char path[DIRECTORY_PATH_SIZE];
@@ -177,7 +177,7 @@ bool views_dropped_harmlessly(const struct views *views)
     return views->why_dropped == OTHER_VERSION || views->why_dropped == WENT_DOWN;
 }
 
-/* The machine's boot id. Empty if it has none. */
+/* Reads the machine's boot id. out is empty if the machine has none. */
 static void read_boot_id(char out[VIEWS_BOOT_ID_SIZE])
 {
     memset(out, 0, VIEWS_BOOT_ID_SIZE);
@@ -259,7 +259,7 @@ static int open_env(struct views *views, const struct views_options *options, bo
     if (status != STATUS_OK) {
         env_close(&views->env);
     }
-    /* Once something is applied, a table that is missing is damage. */
+    /* Once an entry is applied, all tables exist. So a missing table means damage. */
     views->env.options.tables_exist = status == STATUS_OK && *index > 0;
     return status;
 }
@@ -357,7 +357,7 @@ int views_open(struct views *views, const char *path, const struct views_options
     if (identify(views, &now) && (views->why_dropped = why_untrusted(views, &now)) == NULL) {
         status = open_trusted(views, options, index, err);
         views->why_dropped = status == STATUS_CORRUPT ? DAMAGED : NULL;
-        if (status == STATUS_OK && *index == 0) { /* A stale page may make them look empty. */
+        if (status == STATUS_OK && *index == 0) { /* A stale page may make views look empty. */
             env_close(&views->env);
             status = STATUS_CORRUPT;
         }
@@ -388,7 +388,7 @@ static void distrust(struct views *views)
     char path[DIRECTORY_PATH_SIZE];
     views->is_distrusted = true;
     atomic_store(&views->is_flushed, false);
-    /* On a full disk the new name may find no room. Then only the reason is lost. */
+    /* If the rename fails on a full disk, the stamp is deleted, and only the reason is lost. */
     if (rename_stamp(views, "stamp", "stamp.damaged", NULL) == STATUS_OK ||
         (directory_join(path, views->path, "stamp") == STATUS_OK && unlink(path) == 0)) {
         (void)directory_sync(views->path);
@@ -402,10 +402,10 @@ static int become_flushed(struct views *views, int flushed)
         distrust(views);
         return STATUS_VIEWS_DAMAGED;
     }
-    /* A clean flag that was found at the start is certain, and needs no room on the disk. */
+    /* A clean flag that was found at the start is on the disk. It need not be written again. */
     bool has_clean_flag = views->may_be_clean && !views->flushes && !views->is_distrusted;
     int status = has_clean_flag ? STATUS_OK : write_stamp(views, true);
-    /* The lock keeps commits away, so it is soon enough to let LMDB flush here. */
+    /* The lock prevents commits meanwhile, so LMDB's flushes can be turned on as late as this. */
     views->flushes = views->may_be_clean;
     env_flush_commits(&views->env, views->flushes);
     atomic_store(&views->is_flushed, status == STATUS_OK);
@@ -448,7 +448,7 @@ int views_make_flushed(struct views *views)
 {
     int status = STATUS_OK;
     atomic_store(&views->hurries, false);
-    pthread_mutex_lock(&views->lock); /* A commit changes the size. */
+    pthread_mutex_lock(&views->lock); /* A commit would change the size meanwhile. */
     const uint64_t size = views->may_be_clean ? 0 : env_used(&views->env);
     pthread_mutex_unlock(&views->lock);
     for (uint64_t at = 0; at < size && status == STATUS_OK; at += WRITE_BACK_STEP) {
@@ -491,7 +491,7 @@ void views_close(struct views *views, bool broken)
     if (broken) {
         distrust(views);
     } else if (!views_are_flushed(views)) {
-        /* Without room for the stamp, the views are rebuilt after the next boot. */
+        /* If the disk has no space for the stamp, the views are rebuilt after the next boot. */
         (void)become_flushed(views, STATUS_OK);
     }
     pthread_mutex_unlock(&views->lock);
@@ -506,7 +506,7 @@ void views_begin_scan(struct views_scan *scan, struct views *views)
     scan->taken = atomic_load(&views->taken);
     TAILQ_INSERT_TAIL(&views->scans, scan, link);
     pthread_mutex_unlock(&views->scans_lock);
-    scan->blamed = bad_page_blame(views->path); /* A transaction reads a page when it begins. */
+    scan->blamed = bad_page_blame(views->path); /* Even beginning a transaction reads a page. */
     txn_begin_read(&scan->txn, &views->env);
 }
 

@@ -44,7 +44,7 @@
 
 enum {
     VIEWS_BOOT_ID_SIZE = 40,
-    VIEWS_AHEAD = 32 << 20, /* Disk space kept ahead of the database. */
+    VIEWS_AHEAD = 32 << 20, /* Disk space that is kept allocated after the database's end. */
     VIEWS_LITTLE_ROOM = 1 << 30,
     VIEWS_SCAN_ROOM = 4 << 20, /* In txn.takes: about forty usual entries. */
 };
@@ -52,7 +52,7 @@ enum {
 /* The read transaction of a background scan. */
 struct views_scan {
     struct txn txn;
-    uint64_t taken; /* Private, like the next fields: views.taken when it began. */
+    uint64_t taken; /* All but txn are private. This is views.taken when the scan began. */
     const char *blamed;
     TAILQ_ENTRY(views_scan) link;
 };
@@ -68,7 +68,7 @@ struct views {
     bool may_be_clean;       /* The stamp has the clean flag, or may have it after a power cut. */
     bool flushes;            /* LMDB flushes each commit. */
     bool is_distrusted;      /* No stamp is written any more. */
-    atomic_bool is_flushed;  /* The clean flag is certain. */
+    atomic_bool is_flushed;  /* The stamp on the disk certainly has the clean flag. */
     atomic_bool hurries;     /* views_hurry() came after the last views_make_flushed() began. */
     const char *why_dropped; /* Why views_open() dropped the views (static text), or NULL. */
     _Atomic uint64_t taken;  /* The sum of txn.takes of all commits. */
@@ -77,15 +77,15 @@ struct views {
     atomic_bool is_under_load;
     pthread_mutex_t scans_lock;
     pthread_cond_t scan_ended;
-    TAILQ_HEAD(, views_scan) scans; /* The oldest first. */
+    TAILQ_HEAD(, views_scan) scans; /* The open scans, oldest first. */
 };
 
 struct views_options {
-    size_t map_size; /* 0: 64 GiB. */
-    /* Views with another schema are dropped. Change it with the tables or their rows. */
+    size_t map_size; /* The maximum size of the database. 0 means 64 GiB. */
+    /* Views with another schema number are dropped. Change it when tables or rows change. */
     uint32_t schema;
     unsigned tables_max; /* The number of the caller's tables. */
-    const char *boot_id; /* NULL: the machine's. For tests. */
+    const char *boot_id; /* Replaces the machine's boot id in tests. Otherwise NULL. */
 };
 
 /* Opens the views if they can be trusted, and otherwise drops them and makes an empty database.
@@ -97,9 +97,9 @@ int views_open(struct views *views, const char *path, const struct views_options
  * Every other cause may be damage, or somebody who has deleted or copied files. */
 bool views_dropped_harmlessly(const struct views *views);
 
-/* While a scan is open, LMDB uses no page again: the file grows with each write, and never shrinks.
- * So if the disk or the map has less than VIEWS_LITTLE_ROOM left, a write waits for each scan
- * during which VIEWS_SCAN_ROOM was written. A crash inside a scan counts as damage (bad_page.h). */
+/* While a scan is open, LMDB reuses no page: the file grows with each write, and never shrinks. So
+ * if the disk or the map has less than VIEWS_LITTLE_ROOM left, a write waits for each scan during
+ * which VIEWS_SCAN_ROOM was written. A crash inside a scan counts as damage (bad_page.h). */
 void views_begin_scan(struct views_scan *scan, struct views *views);
 void views_end_scan(struct views_scan *scan, struct views *views);
 void views_begin_write(struct txn *txn, struct views *views);
@@ -119,7 +119,7 @@ void views_hurry(struct views *views);
 
 bool views_are_flushed(const struct views *views);
 
-/* Less than VIEWS_LITTLE_ROOM is left on the disk or in the map. For the thread that writes. */
+/* Whether the disk or the map has less than VIEWS_LITTLE_ROOM left. For the writing thread. */
 bool views_have_little_room(struct views *views);
 
 /* Makes the next views_open() drop the views as damaged. Until then they can still be read. */

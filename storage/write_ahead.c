@@ -93,7 +93,7 @@ static int open_file(
     return open_any(ahead, size);
 }
 
-/* A full disk must not become fuller by an attempt that fails. */
+/* Allocates the file. After a failure it frees the space again, so a full disk gets no fuller. */
 static int allocate(int fd, uint64_t size)
 {
     int rc = posix_fallocate(fd, 0, (off_t)size);
@@ -167,7 +167,7 @@ int write_ahead_format(struct write_ahead *ahead)
  * O_DIRECT with pages of 4 KiB, so this tries it by reading one page. */
 static void write_directly(struct write_ahead *ahead)
 {
-    /* Each direct write would have to drop the pages that the start has read. */
+    /* Drop the pages that the start has read. Otherwise each direct write would have to do that. */
     (void)posix_fadvise(ahead->fd, 0, 0, POSIX_FADV_DONTNEED);
     bool can = fcntl(ahead->fd, F_SETFL, O_DIRECT) == 0 &&
         pread(ahead->fd, ahead->buffer, PAGE_SIZE, 0) == PAGE_SIZE;

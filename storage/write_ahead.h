@@ -46,19 +46,19 @@ struct write_ahead {
     struct file_io io;
     int fd;
     struct write_twice twice;
-    uint64_t blocks; /* In the file. */
-    unsigned copies; /* Of each block. The caller sets it to 1 to read the older layout. */
+    uint64_t blocks; /* The number of blocks in the file. */
+    unsigned copies; /* The copies of each block. The caller sets 1 to read the older layout. */
     uint64_t next;   /* The number of the next frame's first block. */
     /* The blocks that are being filled. The first one gets the number `next`. */
     uint8_t *buffer;
     uint64_t first; /* The number of this frame's first block. */
     size_t used;    /* Bytes of content in the buffer. */
     int status;     /* The first failure of this frame. */
-    /* What write_ahead_read() has found. */
+    /* The next fields are the results of write_ahead_read(). */
     bool is_uncertain;
-    uint64_t bad_copies;      /* In the frames before the last one, which were flushed. */
-    uint64_t bad_copies_last; /* In the last one, where a power cut may be the cause. */
-    bool *spoiled;            /* For each page of the file: it has garbage. */
+    uint64_t bad_copies;      /* Bad copies in the frames before the last, which were flushed. */
+    uint64_t bad_copies_last; /* Bad copies in the last frame. A power cut may be their cause. */
+    bool *spoiled;            /* For each page of the file: whether it has garbage. */
 };
 
 /* The number of blocks in the ring. */
@@ -67,13 +67,13 @@ static inline uint64_t write_ahead_ring(const struct write_ahead *ahead)
     return ahead->blocks / ahead->copies;
 }
 
-/* Opens an existing file, flushes it, and forgets what the page cache has of it: a process that was
- * killed may have left a frame that is not on the disk yet. size must be the size that it was made
- * with. STATUS_NOT_FOUND, STATUS_CORRUPT: it has another size. */
+/* Opens an existing file, flushes it, and drops it from the page cache: a killed process may have
+ * left a frame that is not on the disk yet. `size` must be the size that the file was made with.
+ * Fails with STATUS_NOT_FOUND, or with STATUS_CORRUPT if the file has another size. */
 int write_ahead_open(struct write_ahead *ahead, const char *path, uint64_t size, bool no_flush);
 /* Like write_ahead_open(), over any io. */
 int write_ahead_open_io(struct write_ahead *ahead, const struct file_io *io, uint64_t size);
-/* Does nothing if it is closed or all zeros. */
+/* Closes the file. Does nothing if `ahead` is closed or all zeros. */
 void write_ahead_close(struct write_ahead *ahead);
 bool write_ahead_is_open(const struct write_ahead *ahead);
 
@@ -82,8 +82,8 @@ int write_ahead_create(struct write_ahead *ahead, const char *path, uint64_t siz
 /* Fills the file with blocks numbered 0 and flushes it. The next frame begins a round later. */
 int write_ahead_format(struct write_ahead *ahead);
 
-/* Moves on by the size of the file. No frame may be needed any more. To be called before the first
- * frame of a process: it may not use the numbers of a torn frame again. */
+/* Advances the block number by the size of the file. No frame may be needed any more. Call it
+ * before a process writes its first frame, so that the numbers of a torn frame are not reused. */
 void write_ahead_skip(struct write_ahead *ahead);
 
 /* Overwrites the garbage that write_ahead_read() has found, so that it makes no later start
@@ -94,9 +94,9 @@ int write_ahead_blank(struct write_ahead *ahead);
 /* Returns the number of blocks for a frame with `size` bytes of data. */
 uint64_t write_ahead_blocks(size_t size);
 
-/* Write one frame. `size` is the size of all data that write_ahead_put() will get. After
- * write_ahead_end() with STATUS_OK the frame is on stable storage. After any other status nobody
- * knows: the process must end. */
+/* These three write one frame. `size` is the size of all data that write_ahead_put() will get. If
+ * write_ahead_end() returns STATUS_OK, the frame is on stable storage. Otherwise the contents of
+ * the file are unknown, and the process must end. */
 void write_ahead_begin(struct write_ahead *ahead, size_t size);
 void write_ahead_put(struct write_ahead *ahead, const void *data, size_t size);
 int write_ahead_end(struct write_ahead *ahead);

@@ -1,4 +1,4 @@
-/* What write_ahead.c, which writes, and write_ahead_read.c share. */
+/* Declarations that write_ahead.c and write_ahead_read.c share. */
 #ifndef STORAGE_WRITE_AHEAD_PRIVATE_H
 #define STORAGE_WRITE_AHEAD_PRIVATE_H
 
@@ -10,15 +10,15 @@ enum {
     AT_NUMBER = 4,
     AT_CONTENT = 12,
     CONTENT_SIZE = WRITE_AHEAD_BLOCK_SIZE - AT_CONTENT,
-    /* Before the data of a frame. */
+    /* The sizes of the two fields before the data of a frame. */
     SIZE_SIZE = 4,
     FORMAT_SIZE = 4,
-    /* The blocks that are written at once. */
+    /* The number of blocks that are written at once. */
     BUFFER_BLOCKS = 256,
     PAGE_SIZE = WRITE_AHEAD_PAGE_BLOCKS * WRITE_AHEAD_BLOCK_SIZE,
 };
 
-/* In the number of a frame's first block. */
+/* This bit is set in the number of a frame's first block. */
 #define WRITE_AHEAD_FIRST_MARK (UINT64_C(1) << 63)
 
 /* Returns how many of `count` blocks fit before the end of the ring. The rest are at its start. */

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The blocks that are read at once. The buffer holds all copies of them. */
+/* The number of blocks that are read at once. The buffer holds all copies of them. */
 enum { PIECE_BLOCKS = BUFFER_BLOCKS / WRITE_AHEAD_COPIES };
 
-/* What was found in place of a block, or of a frame. */
+/* The result of checking a block or a frame. */
 enum finding {
     RIGHT,
     GARBAGE, /* No copy verifies. */
@@ -30,7 +30,7 @@ static uint64_t number_of(const uint8_t *block)
     return get_u64_le(block + AT_NUMBER) & ~WRITE_AHEAD_FIRST_MARK;
 }
 
-/* The block at this position of the piece that was read last. */
+/* Returns the block at this position of the piece that was read last. */
 static uint8_t *block_at(const struct write_ahead *ahead, unsigned copy, uint64_t position)
 {
     return ahead->buffer + ((uint64_t)copy * PIECE_BLOCKS + position) * WRITE_AHEAD_BLOCK_SIZE;
@@ -41,8 +41,8 @@ static void note_garbage(struct write_ahead *ahead, uint64_t number, unsigned co
     ahead->spoiled[write_ahead_offset(ahead, number, copy) / PAGE_SIZE] = true;
 }
 
-/* A page that the disk cannot read is filled with zeros, which do not verify. Returns false if it
- * could read none. */
+/* Reads pages, and fills each unreadable one with zeros, which do not verify. Returns false if it
+ * could read no page. */
 static bool read_pages(const struct file_io *io, uint64_t offset, uint8_t *data, size_t size)
 {
     if (io->read(io->arg, offset, data, size) == STATUS_OK) {
@@ -59,8 +59,8 @@ static bool read_pages(const struct file_io *io, uint64_t offset, uint8_t *data,
     return some;
 }
 
-/* Reads all copies of the blocks from `number` on into the buffer: whole pages, and at most *count
- * blocks, which it sets to how many there are. */
+/* Reads all copies of the blocks from `number` on into the buffer, in whole pages. It reads at most
+ * *count blocks, and sets *count to the number that it has read. */
 static int read_piece(const struct write_ahead *ahead, uint64_t number, uint64_t *count)
 {
     const struct file_io *io = &ahead->io;
@@ -82,8 +82,8 @@ static int read_piece(const struct write_ahead *ahead, uint64_t number, uint64_t
 
 struct frame {
     uint8_t *content;
-    uint64_t count;       /* Of its blocks, without the zeros at its end. */
-    enum finding finding; /* One stale block makes it stale, whatever the others look like. */
+    uint64_t count;       /* The number of its blocks, without the padding at its end. */
+    enum finding finding; /* One stale block makes the whole frame stale. */
     uint64_t bad_copies;
 };
 
@@ -157,7 +157,8 @@ static bool begins_later_frame(const struct write_ahead *ahead, const uint8_t *b
         number_of(block) > ahead->next && is_sound(block);
 }
 
-/* Also notes garbage where a frame may begin: a later start could find the end of the log there. */
+/* Whether a later frame begins in this piece. It also notes garbage where a frame may begin,
+ * because a later start could find the end of the log there. */
 static bool search_piece(struct write_ahead *ahead, uint64_t first, uint64_t count)
 {
     for (unsigned copy = 0; copy < ahead->copies; copy++) {
@@ -174,7 +175,7 @@ static bool search_piece(struct write_ahead *ahead, uint64_t first, uint64_t cou
     return false;
 }
 
-/* STATUS_CORRUPT: a later frame was begun. So the one at ahead->next had been flushed. */
+/* Returns STATUS_CORRUPT if a later frame was begun, so the one at ahead->next had been flushed. */
 static int search_later_frame(struct write_ahead *ahead)
 {
     for (uint64_t first = 0, count = 0; first < write_ahead_ring(ahead); first += count) {

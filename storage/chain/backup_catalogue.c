@@ -46,7 +46,7 @@ int backup_catalogue_add_file(
     return status;
 }
 
-/* True: the directory was read before. Without memory to note it, it is only read again. */
+/* Notes the directory, and returns true if it was noted before. Without memory it is read again. */
 static bool note_directory(struct backup_catalogue *catalogue, const char *path)
 {
     struct stat st;
@@ -68,7 +68,7 @@ static bool note_directory(struct backup_catalogue *catalogue, const char *path)
     return false;
 }
 
-/* The path is printed, so it stays as somebody would type it. */
+/* Joins a path without a needless "./" or "/", because the path is shown to the user. */
 static bool join(char out[DIRECTORY_PATH_SIZE], const char *directory, const char *name)
 {
     const size_t size = strlen(directory);
@@ -101,7 +101,7 @@ int backup_catalogue_add_directory(
         char file[DIRECTORY_PATH_SIZE];
         struct stat st;
         struct error failure;
-        /* To open a pipe would wait for ever. */
+        /* Only regular files are opened, because opening a pipe would block for ever. */
         if (join(file, path, entries[i]->d_name) && stat(file, &st) == 0 && S_ISREG(st.st_mode) &&
             backup_catalogue_add_file(catalogue, file, &failure) == STATUS_NO_MEMORY) {
             status = no_memory(err);

@@ -1,5 +1,5 @@
-/* The files of backups that are at hand, and which one follows which. Only their heads decide that.
- * So no private key is needed, files may be renamed, and chains of several nodes may lie together.
+/* Lists the available backup files, and finds which one follows which, by their heads alone. So no
+ * private key is needed, files may be renamed, and chains of several nodes may share a directory.
  *
  * Threads: one at a time for each catalogue, but not an event loop. */
 #ifndef STORAGE_CHAIN_BACKUP_CATALOGUE_H
@@ -14,7 +14,7 @@ struct backup_link {
     char *path;
     struct backup_head head;
     uint64_t size;
-    bool is_cut; /* Its end is not there. Other damage is found only by reading all of it. */
+    bool is_cut; /* The file lacks its end. Other damage is found only by reading all of it. */
 };
 
 /* Zeroed at first. Adding a backup may move the array `links`. */
@@ -30,7 +30,7 @@ struct backup_catalogue {
 
 int backup_catalogue_add(
     struct backup_catalogue *catalogue, const struct backup *opened, struct error *err);
-/* Fails as backup_open() does. */
+/* Opens a backup file and adds it. Fails as backup_open() does. */
 int backup_catalogue_add_file(
     struct backup_catalogue *catalogue, const char *path, struct error *err);
 /* Adds the backups in this directory by the order of their names, but not those below it. It skips
@@ -38,8 +38,8 @@ int backup_catalogue_add_file(
  * directory twice. */
 int backup_catalogue_add_directory(
     struct backup_catalogue *catalogue, const char *path, struct error *err);
-/* The same for the directory of this file, and for that of its target if it is a symbolic link. It
- * is no failure if they cannot be read. */
+/* Adds the backups in the directory of this file, and in that of its target if it is a symbolic
+ * link. A directory that cannot be read is skipped. */
 int backup_catalogue_add_beside(
     struct backup_catalogue *catalogue, const char *path, struct error *err);
 void backup_catalogue_free(struct backup_catalogue *catalogue);

@@ -10,17 +10,17 @@
 
 #include "storage/chain/backup_catalogue.h"
 
-/* Zeroed at first. Close it also after a failure. */
+/* Zero this struct before use. Close it after a failure too. */
 struct backup_chain {
     struct backup_catalogue catalogue; /* The backups in which the chain was found. */
-    size_t chosen_from; /* For the caller: how many first catalogue items `last` is chosen from. */
+    size_t chosen_from; /* For the caller: `last` was chosen among this many first backups. */
     size_t unreadable;  /* For the caller: this many more files were named, but have no head. */
     const struct backup_link **links; /* The full backup comes first. */
     size_t count;
     const struct backup_link *last;   /* Its head describes the whole journal. */
     const struct backup_link *broken; /* After a failure: the backup that caused it, or NULL. */
     size_t at;                        /* The position in `links` that is being read. */
-    struct backup file;               /* That backup, open at the present block. */
+    struct backup file;               /* The backup at `at`, open at its current block. */
     bool has_key;
     uint8_t private_key[BACKUP_CIPHER_KEY_SIZE];
     bool is_open; /* Private. */
@@ -44,7 +44,7 @@ bool backup_chain_is_readable(const struct backup_chain *chain);
 /* Reads the next block of records and verifies it. file.count 0: the chain ends here, and is whole.
  */
 int backup_chain_next(struct backup_chain *chain, struct error *err);
-/* The next block will be the first one. */
+/* Goes back to the start, so that backup_chain_next() reads the first block. */
 void backup_chain_rewind(struct backup_chain *chain);
 
 #endif

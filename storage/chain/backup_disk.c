@@ -17,7 +17,7 @@ static bool is_mounted(const char *path)
     struct stat here;
     struct stat there;
     if (stat(path, &here) != 0) {
-        return errno != ENOENT; /* Saving reports the other failures. */
+        return errno != ENOENT; /* Other errors are reported when the backup is saved. */
     }
     return directory_join(above, path, "..") != STATUS_OK || stat(above, &there) != 0 ||
         here.st_dev != there.st_dev;

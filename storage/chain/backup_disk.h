@@ -11,7 +11,7 @@
 #include "base/status.h"
 
 struct backup_disk {
-    const char *directory; /* Of the backups. It need not exist. */
+    const char *directory; /* The directory of the backups. It need not exist. */
     const char *data;      /* The node's data directory. */
     const char *fstab;
 };

@@ -12,13 +12,13 @@
 
 enum { BACKUP_NAME_SIZE = 64 };
 
-/* False: the time is out of range. */
+/* Both write the name of a backup. They return false if the time is out of range. */
 bool backup_name_make(uint64_t node, int64_t at_ms, char name[BACKUP_NAME_SIZE]);
 bool backup_name_make_increment(uint64_t node, int64_t at_ms, char name[BACKUP_NAME_SIZE]);
 /* Returns the time in the name of a full or incremental backup. Returns 0 if it is not a name of
  * this node, or the backup is unfinished. */
 int64_t backup_name_time(uint64_t node, const char *name);
-/* The node that a name claims. 0: none. */
+/* Returns the id of the node in a backup's name, or 0 if the name has none. */
 uint64_t backup_name_node(const char *name);
 /* Whether a node has made this backup by itself, and it still has a name of that node. */
 bool backup_name_is_automatic(const char *name, const struct backup_head *head);

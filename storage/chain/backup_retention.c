@@ -29,7 +29,7 @@ static bool follows_jump(const struct backup_retention *retention, const struct 
             llabs(chain->ahead_ms - before->ahead_ms) > TRUSTED_TIME_JUMP_MS);
 }
 
-/* With `if_whole`, the newer chains that were not read yet count too. */
+/* Whether `keep` newer chains displace this one. With `if_whole`, unread chains count too. */
 static bool is_pushed_out(
     const struct backup_retention *retention, const struct own_chain *chain, bool if_whole)
 {

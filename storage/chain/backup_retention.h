@@ -28,10 +28,10 @@ struct own_chain {
     enum chain_history history;
     bool is_damaged;
     bool has_former_key; /* Its key is of a replaced CA. The caller sets it from signed settings. */
-    bool is_read;        /* It was just read back whole. */
+    bool is_read;        /* The chain was just read back whole. */
     int64_t agreed_ms;   /* The earliest agreed_ms of its heads. 0: none has one. */
     int64_t ahead_ms;    /* How far its maker's clock was ahead of agreed_ms. */
-    uint64_t scrubbed;   /* How far it is scrubbed. 0 also if it is of another epoch. */
+    uint64_t scrubbed;   /* Its scrubbed index, or 0 if the chain is of another epoch. */
 };
 
 struct backup_retention {
@@ -40,7 +40,7 @@ struct backup_retention {
     int64_t every_ms;         /* The usual time from one chain to the next. */
     struct own_chain *chains; /* The newest first. */
     size_t count;
-    struct own_chain *present; /* The one that the owner has just added to. */
+    struct own_chain *present; /* The chain to which the owner has just added a backup. */
     int64_t agreed_ms;         /* The time on which the members agree. */
 };
 

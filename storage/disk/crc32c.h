@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* crc is 0 for the first piece, and the last result for each further one. */
+/* Returns the checksum. Pass crc 0 for the first piece, and the last result for each later one. */
 uint32_t crc32c(uint32_t crc, const void *data, size_t size);
 
 /* CRC-32C in plain C. crc32c() uses it if the processor has no instruction for it. */

@@ -1,5 +1,5 @@
-/* How the files `state` and `log/ahead` are reached. The simulation puts its own disk here, which
- * loses, tears and reorders what was not flushed.
+/* The interface for reading and writing the files `state` and `log/ahead`. The simulation supplies
+ * its own disk, which loses, tears and reorders the writes that were not flushed.
  *
  * Threads: one at a time. */
 #ifndef STORAGE_DISK_FILE_IO_H
@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* All return a STATUS_*, and read or write all that is asked for. */
+/* Each function returns a STATUS_*. On success it has read or written all `size` bytes. */
 struct file_io {
     int (*read)(void *arg, uint64_t offset, void *data, size_t size);
     int (*write)(void *arg, uint64_t offset, const void *data, size_t size);

@@ -14,7 +14,7 @@ struct file_lock {
     int fd;
 };
 
-/* dir must exist. STATUS_LOCKED: err names the process that holds the lock. */
+/* Locks dir, which must exist. STATUS_LOCKED: err names the process that holds the lock. */
 int lock_take(struct file_lock *lock, const char *dir, struct error *err);
 
 /* Does nothing if the lock is not held. */

@@ -24,7 +24,7 @@ void reserve_close(struct reserve *reserve)
     }
 }
 
-/* For filesystems that cannot allocate ahead. */
+/* Checks that the reserve is free on the disk, for filesystems that cannot allocate ahead. */
 static int check_free(const struct reserve *reserve)
 {
     struct statvfs fs;

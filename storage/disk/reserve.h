@@ -24,18 +24,18 @@ struct reserve {
     uint64_t warm; /* The offset up to which reserve_warm() has loaded pages. */
 };
 
-/* The file must exist. ahead 0: RESERVE_AHEAD. Allocates nothing yet. */
+/* Opens the file, which must exist, and allocates nothing yet. ahead 0 means RESERVE_AHEAD. */
 int reserve_open(struct reserve *reserve, const char *path, uint64_t ahead, struct error *err);
 void reserve_close(struct reserve *reserve);
 
-/* To call before each write; used is where the used part of the file ends. STATUS_OK: at least half
- * of the reserve is allocated behind it. STATUS_FULL: there is no space now; call again later.
- * STATUS_IO. */
+/* Call it before each write. `used` is the end of the used part of the file. After STATUS_OK at
+ * least half of the reserve is allocated after `used`. STATUS_FULL: there is no space now, so call
+ * again later. It may also return STATUS_IO. */
 int reserve_extend(struct reserve *reserve, uint64_t used);
 
-/* For a mapped file: brings the next pages behind `used` into memory, by writing zeros to them. The
- * kernel then makes many pages at once, with half of the work that a fault for each takes. Nothing
- * behind `used` may be needed, so no transaction may have written yet. It can only save time. */
+/* Loads the next pages after `used` of a mapped file into memory, by writing zeros to them. This
+ * only saves time: the kernel makes many pages at once, with half the work of one fault for each.
+ * It overwrites what is after `used`, so no transaction may have written there yet. */
 void reserve_warm(struct reserve *reserve, uint64_t used);
 
 #endif

@@ -30,7 +30,7 @@ void write_twice_close(struct write_twice *twice)
     *twice = (struct write_twice){0};
 }
 
-/* Returns how many of the writes the kernel has taken. */
+/* Submits both writes, and returns how many of them the kernel has accepted. */
 static long submit(
     struct write_twice *twice, const uint64_t offsets[PLACES], const void *data, size_t size)
 {

@@ -15,10 +15,10 @@ struct write_twice {
     int fd;
 };
 
-/* fd has O_DIRECT: without it the kernel writes in turn anyway. If the system refuses the calls,
- * for example by a filter or by fs.aio-max-nr, then the two places are written in turn. */
+/* fd must have O_DIRECT, or the kernel writes the places one after the other anyway. That also
+ * happens if the system refuses the calls, for example by a filter or by fs.aio-max-nr. */
 void write_twice_open(struct write_twice *twice, int fd);
-/* Takes some milliseconds if it was open. */
+/* Closing takes some milliseconds if `twice` was open. */
 void write_twice_close(struct write_twice *twice);
 
 /* Writes the data at both offsets. io is the same file, and is used for whatever the kernel has not

@@ -20,7 +20,7 @@ enum {
     CRC_SIZE = 4,
     HEADER_AT = MAGIC_SIZE + BACKUP_CIPHER_SEALED_KEY_SIZE,
     CONTENT_AT = HEADER_AT + BACKUP_CIPHER_HEADER_SIZE,
-    NAME_SIZE = 8 + SHA256_SIZE, /* Of a file: its school and its hash. */
+    NAME_SIZE = 8 + SHA256_SIZE, /* A file's name is its school and its hash. */
     ROW_SIZE = NAME_SIZE + 8,
     LIST_MAX = 1 << 30,
     RECIPIENT_DIGITS = 16,
@@ -54,7 +54,7 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
     return directory_join(copies->list, copies->root, name);
 }
 
-/* The same bytes have one copy, however often they were deleted and uploaded again. */
+/* The path has no generation: a file has one copy, even if it was deleted and uploaded again. */
 static bool path_of(const char *root, struct stored_file file, char path[DIRECTORY_PATH_SIZE])
 {
     file.generation = 0;
@@ -177,9 +177,9 @@ int backup_copies_write(const struct backup_copies *copies, const struct stored_
 
 /* ---- lists ---- */
 
-/* Several nodes may share a directory. A cleaning that has begun before a list was written would
- * remove that list and its copies, so the two exclude each other. A filesystem may have no locks:
- * then the work goes on without one. False: LOCK_NB was given, and another process has the lock. */
+/* Locks the directory, which several nodes may share. A cleaning that began before a list was
+ * written would remove that list and its copies. If the filesystem has no locks, the work goes on
+ * without one. Returns false if LOCK_NB was given, and another process has the lock. */
 static bool lock_directory(const struct backup_copies *copies, int how, int *fd)
 {
     *fd = open(copies->directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -251,9 +251,9 @@ struct roots {
     char root[DIRECTORY_PATH_SIZE];
     void (*visit)(struct roots *roots);
     const struct stored_file *purged;
-    bool has_failed; /* A copy of that file is left. */
+    bool has_failed; /* A copy of the file `purged` is left. */
     const struct backup_copies *newest;
-    /* For cleaning one root: what the backups need, and the names of their lists. */
+    /* For cleaning one root: the files that the backups need, and the names of their lists. */
     struct stored_files needed;
     char (*lists)[NAMES_SIZE];
     size_t list_count, removed;
@@ -284,7 +284,7 @@ static void purge_in(struct roots *roots)
     struct stat st;
     if (path_of(roots->root, *roots->purged, path) && lstat(path, &st) == 0 && st.st_size > 0 &&
         blob_write(path, bytes_of(NULL, 0), 0, NULL) != STATUS_OK) {
-        /* A full disk may have no room even for an empty file. */
+        /* A full disk may have no space even for an empty file, so remove the copy instead. */
         roots->has_failed = unlink(path) != 0 || roots->has_failed;
     }
 }
@@ -332,7 +332,7 @@ static bool add_needs(void *arg, const char *name)
         !S_ISREG(st.st_mode) || backup_open(&backup, path, &err) != STATUS_OK) {
         return !text_ends_with(name, ".backup");
     }
-    backup.head.has_list &= !text_ends_with(name, ".new"); /* Its list is not written yet. */
+    backup.head.has_list &= !text_ends_with(name, ".new"); /* It has no list yet. */
     int status = backup_copies_init(&copies, path, &backup.head, NULL);
     backup_close(&backup);
     return status == STATUS_OK && add_list(roots, &copies);

@@ -15,12 +15,12 @@
 
 #define BACKUP_COPIES_NAME "zhurnal-files"
 
-/* Where the files of one backup lie. */
+/* The paths of the homework files of one backup. */
 struct backup_copies {
-    char directory[DIRECTORY_PATH_SIZE]; /* Of the backup. */
-    char root[DIRECTORY_PATH_SIZE];      /* Of the recipient. */
+    char directory[DIRECTORY_PATH_SIZE]; /* The directory that holds the backup. */
+    char root[DIRECTORY_PATH_SIZE];      /* The folder zhurnal-files/RECIPIENT. */
     char list[DIRECTORY_PATH_SIZE];
-    bool sealed, has_list; /* As in its head. */
+    bool sealed, has_list; /* Both are copied from the backup's head. */
 };
 
 /* Computes the paths, without access to the disk. STATUS_TOO_LARGE: the path is too long. */
@@ -31,7 +31,7 @@ int backup_copies_init(struct backup_copies *copies, const char *backup_path,
 
 /* Returns the size of the copy of a file that has `size` bytes. */
 size_t backup_copy_size(bool sealed, uint64_t size);
-/* Writes backup_copy_size(true, …) bytes to `out`. A copy that is not encrypted is the file. */
+/* Encrypts a file into backup_copy_size(true, …) bytes at `out`. A plain copy is just the file. */
 int backup_copy_seal(const struct stored_file *file, struct bytes data,
     const uint8_t recipient[BACKUP_CIPHER_KEY_SIZE], uint8_t *out, struct error *err);
 /* Whether the copy is whole, as far as one can see without the private key. */
@@ -54,18 +54,18 @@ int backup_copies_write(const struct backup_copies *copies, const struct stored_
 
 int backup_copies_write_list(
     const struct backup_copies *copies, const struct stored_files *files, struct error *err);
-/* Adds the files of the list. STATUS_NOT_FOUND: there is none, and the head declares none.
- * STATUS_CORRUPT: it is lost or damaged. Or STATUS_IO or STATUS_NO_MEMORY. */
+/* Adds the files of the backup's list. STATUS_NOT_FOUND: there is no list, and the head declares
+ * none. STATUS_CORRUPT: it is lost or damaged. It may also return STATUS_IO or STATUS_NO_MEMORY. */
 int backup_copies_read_list(const struct backup_copies *copies, struct stored_files *files);
 
 /* Empties the file's copies in this directory of backups, for all recipients, after a head has
  * deleted it or an erasure covers it. False: a copy could be neither emptied nor removed. */
 bool backup_copies_purge(const char *directory, const struct stored_file *file);
 
-/* Removes the lists of backups that are not in the directory any more, and the copies that no other
- * list names. The list of `newest` stays in any case: a later backup may have pushed that one out,
- * and have no list yet. It removes nothing if it cannot read a backup or its list. Returns how many
- * copies it has removed. */
+/* Removes the lists of backups that are no longer in the directory, and the copies that no other
+ * list names. Returns how many copies it has removed. The list of `newest` is always kept: a later
+ * backup may have displaced that backup, and have no list yet. It removes nothing if it cannot read
+ * a backup or its list. */
 size_t backup_copies_clean(const struct backup_copies *newest);
 
 #endif

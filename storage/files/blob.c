@@ -79,7 +79,7 @@ static bool stamp(int fd)
     return futimens(fd, (struct timespec[]){now, now}) == 0 || errno == EPERM;
 }
 
-/* Each piece goes to the disk before the next one, so a flush of the log waits for one at most. */
+/* Flushes each piece before it writes the next, so a flush of the log waits for one at most. */
 static bool fill(int fd, struct bytes data)
 {
     for (size_t at = 0; at < data.size;) {
@@ -244,7 +244,7 @@ bool blob_path(
     return n > 0 && n < DIRECTORY_PATH_SIZE;
 }
 
-/* 0: the text is not what blob_path() writes for a number. */
+/* Parses a number in a name. Returns 0 if blob_path() would not write the number in this way. */
 static uint64_t number_in(const char *text)
 {
     char again[NUMBER_SIZE];

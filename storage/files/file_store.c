@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { NAMES_SIZE = 128 }; /* Of a school, a hash and a generation. */
+enum { NAMES_SIZE = 128 }; /* Enough for a school, a hash and a generation in a path. */
 
 int file_store_init(struct file_store *store, const char *data, struct error *err)
 {

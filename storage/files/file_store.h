@@ -27,17 +27,17 @@ int file_store_read(
 /* Like file_store_read(), but does not return the bytes. */
 int file_store_check(
     const struct file_store *store, const struct stored_file *file, bool from_disk);
-/* Reads a piece, unchecked. False: the copy does not have it. */
+/* Reads a piece of a copy without checking the hash. False: the copy does not have that piece. */
 bool file_store_read_piece(const struct file_store *store, const struct stored_file *file,
     uint64_t offset, uint8_t *piece, size_t size);
 
 /* Whether there is a copy of the right size. */
 bool file_store_has(const struct file_store *store, const struct stored_file *file);
-/* For a new upload: whether there is a good copy. It then counts as written and flushed now. */
+/* Whether a new upload already has a good copy. That then counts as written and flushed now. */
 bool file_store_renew(const struct file_store *store, const struct stored_file *file);
 
-/* Removes a copy that was written before this time. INT64_MAX: at any time. False: nothing was
- * removed. */
+/* Removes a copy that was written before before_ms, or at any time if that is INT64_MAX. Returns
+ * false if nothing was removed. */
 bool file_store_remove(
     const struct file_store *store, const struct stored_file *file, int64_t before_ms);
 

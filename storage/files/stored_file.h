@@ -8,7 +8,7 @@
 
 enum {
     STORED_FILE_MAX = 10 << 20,
-    STORED_FILE_FAMILY_MAX = 2 << 20, /* Of a file that a pupil or a guardian sends. */
+    STORED_FILE_FAMILY_MAX = 2 << 20, /* The limit for a file that a pupil or a guardian sends. */
     STORED_FILE_HEX_SIZE = 2 * SHA256_SIZE + 1,
 };
 
@@ -24,18 +24,18 @@ struct stored_file {
 /* Compares two struct stored_file by school and hash, for qsort() and similar functions. */
 int stored_file_compare(const void *left, const void *right);
 
-/* Whether these are the bytes of the file. */
+/* Whether `data` has the size and the hash of the file. */
 bool stored_file_is(const struct stored_file *file, struct bytes data);
 
-/* Zeroed at first. The owner frees `at`. */
+/* A list of files. It is zeroed at first, and its owner frees `at`. */
 struct stored_files {
     struct stored_file *at;
     size_t count, room;
 };
 
-/* False: there is no memory. */
+/* Appends the file to the list. Returns false if there is no memory. */
 bool stored_files_add(struct stored_files *files, const struct stored_file *file);
-/* Sorts them by stored_file_compare(), and keeps one of each. */
+/* Sorts the files by stored_file_compare(), and removes duplicates. */
 void stored_files_sort_once(struct stored_files *files);
 
 #endif
