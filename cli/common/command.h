@@ -1,4 +1,4 @@
-/* The commands of zhurnalctl, and what the command line tells them. */
+/* The commands of zhurnalctl, and the options that they all get from the command line. */
 #ifndef CLI_COMMON_COMMAND_H
 #define CLI_COMMON_COMMAND_H
 
@@ -18,7 +18,7 @@ enum {
     CLI_PATH_SIZE = 4096,
 };
 
-/* In the directory of --tls: the addresses of the nodes, one in each line. */
+/* This file in the directory of --tls has the addresses of the nodes, one on each line. */
 #define ENDPOINTS_FILE "endpoints"
 
 /* The options that all commands take, from the command line and the environment. */
@@ -37,15 +37,15 @@ struct context {
 
 struct command {
     const char *name;
-    const char *summary;              /* One line. */
-    const char *help;                 /* Usage and options. */
-    const struct option_row *options; /* The last row is {0}. NULL: it has none of its own. */
+    const char *summary;              /* One line that describes the command in --help. */
+    const char *help;                 /* The command's usage and options. */
+    const struct option_row *options; /* The last row is {0}. NULL: no options of its own. */
     const struct option_row *shared;  /* Options of another command, which this one takes too. */
-    bool has_home;    /* Its first operand is a directory, which may hold its certificate. */
-    int operands_max; /* Arguments that are no options. */
-    int wrong_use;    /* The exit code for wrong options. 0: EXIT_WRONG_USE. */
-    const char *usual_caller; /* For context.usual. */
-    /* argv holds the operands alone. Returns the exit code. */
+    bool has_home;            /* The first operand is a directory that may hold the certificate. */
+    int operands_max;         /* The maximum number of arguments that are not options. */
+    int wrong_use;            /* The exit code for wrong options. 0: EXIT_WRONG_USE. */
+    const char *usual_caller; /* The value for context.usual. */
+    /* Runs the command, and returns the exit code. argv holds only the operands. */
     int (*run)(const struct context *context, int argc, char **argv);
 };
 

@@ -1,5 +1,5 @@
-/* The fingerprint by which root on a machine names a new authority: the start of the SHA-256 of its
- * public key. Pure. */
+/* The fingerprint by which a machine's root user identifies a new certificate authority (CA): the
+ * start of the SHA-256 of the CA's public key. Pure. */
 #ifndef CLI_COMMON_FINGERPRINT_H
 #define CLI_COMMON_FINGERPRINT_H
 

@@ -1,5 +1,5 @@
-/* The output of -o json, and the values that json_pack() cannot make. Give those to it as "o". They
- * are NULL only where there is no memory. */
+/* Writes the output of -o json, and makes the values that json_pack() cannot make. Pass those to
+ * json_pack() with the format "o". They are NULL only if there is no memory. */
 #ifndef CLI_COMMON_JSON_OUT_H
 #define CLI_COMMON_JSON_OUT_H
 
@@ -18,9 +18,9 @@ int json_out_print(json_t *object);
 /* Makes a JSON string of a path, an argument, or a message that may have been cut. JSON holds only
  * UTF-8, so each other byte becomes '?'. NULL gives null. */
 json_t *json_out_text(const char *text);
-/* A decimal string. jansson's numbers have 63 bits, and those of many readers only 53. */
+/* Returns the number as a decimal string: jansson's numbers have 63 bits, and many readers' 53. */
 json_t *json_out_decimal(uint64_t number);
-/* A hexadecimal string, as the commands take the id of a node. */
+/* Returns a node's id as a hexadecimal string, the form in which the commands take it. */
 json_t *json_out_node(uint64_t node);
 
 #endif

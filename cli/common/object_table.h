@@ -6,10 +6,10 @@
 
 #include <stdio.h>
 
-struct json_t; /* jansson's. */
+struct json_t; /* This is the type of the library jansson. */
 
-/* A list that is wider than width gets a table for each of its objects, with a line for each value:
- * lesson.marks.1.mark.number. STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
+/* Writes the object. If a list is wider than `width`, each of its objects gets a table with one
+ * value per line, such as lesson.marks.1.mark.number. Fails with STATUS_NO_MEMORY or STATUS_IO. */
 int object_table_write(const struct json_t *object, size_t width, FILE *out);
 
 #endif

@@ -91,7 +91,7 @@ static bool has_certificate(const char *dir, const char *name)
     return access(path, F_OK) == 0;
 }
 
-/* The command line wins over the directory, and the directory over the environment. */
+/* Takes the certificates from dir. The command line overrides dir, and dir the environment. */
 static void take_home(struct context *context, const char *dir)
 {
     /* Nothing sets the environment here. NOLINTBEGIN(concurrency-mt-unsafe) */

@@ -28,7 +28,7 @@ enum options_result options_read_first(
 /* Parses the value of the option `name` as a number from low to high. high 0: no upper limit. */
 bool options_number(const char *name, const char *text, uint64_t low, uint64_t high, uint64_t *out);
 
-/* For rows of struct option_row: "head" is ROLE_HEAD. arg is the Zhurnal__V1__Role. */
+/* A `take` function for struct option_row: "head" gives ROLE_HEAD. arg is a Zhurnal__V1__Role *. */
 bool options_take_role(void *arg, const char *text);
 
 /* The options --person and --role: the person on whose behalf a command reads. */

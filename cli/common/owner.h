@@ -1,5 +1,5 @@
-/* A timer runs as the owner of its directory, and could not write to files that root has made by
- * hand. Threads: one. */
+/* Switches to the owner of a directory. A systemd timer runs as that owner, and could not write to
+ * files that root has made by running the command by hand. Threads: one. */
 #ifndef CLI_COMMON_OWNER_H
 #define CLI_COMMON_OWNER_H
 

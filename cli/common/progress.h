@@ -1,5 +1,5 @@
-/* Shows how far a long work is: on standard error, if that is a terminal. It is one line, which is
- * written anew several times a second and disappears at the end.
+/* Shows the progress of long work on standard error, if that is a terminal. It is one line, which
+ * is rewritten several times a second and disappears at the end.
  *
  * Threads: one. */
 #ifndef CLI_COMMON_PROGRESS_H
@@ -9,10 +9,10 @@
 #include <stdint.h>
 
 struct progress {
-    const char *what; /* "saving" */
+    const char *what; /* The name of the work, such as "saving". */
     const char *unit; /* "records", unless the caller sets another one. */
     uint64_t total;
-    int64_t next_ms; /* When to show it again. */
+    int64_t next_ms; /* When the line is next rewritten. */
     bool shown;
 };
 

@@ -11,10 +11,10 @@
 /* Prints "zhurnalctl: …" and a line end, without control characters. */
 void say(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* From now on say() also writes each line to `copy`. NULL ends that. */
+/* From now on say() also writes each line to `copy`. Pass NULL to stop that. */
 void say_also_to(FILE *copy);
 
-/* The beginning of what say() has printed last. */
+/* Returns the beginning of the last message that say() has printed. */
 const char *say_last(void);
 
 /* Prints why a call failed, and returns the exit code. For a write, `code` must come from

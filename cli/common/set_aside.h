@@ -1,4 +1,4 @@
-/* Takes a key out of use without losing it. */
+/* Renames the file of a key, so that the key is no longer used but is not lost. */
 #ifndef CLI_COMMON_SET_ASIDE_H
 #define CLI_COMMON_SET_ASIDE_H
 

@@ -15,12 +15,12 @@ size_t text_columns(FILE *out);
 /* Writes a space instead of each control character, so that no text can control the terminal. */
 void text_write(const char *text, size_t size, FILE *out);
 
-/* Writes a line and breaks it between words where it exceeds width. hang: the indent of the lines
- * that follow. */
+/* Writes a line, and breaks it between words where it exceeds `width`. The continuation lines are
+ * indented by `hang`. */
 void text_wrap(const char *line, size_t size, size_t hang, size_t width, FILE *out);
 
 enum { TEXT_SCHOOLS_SIZE = 48 };
-/* "77, 78", cut with "…" if there are many. Returns text. */
+/* Lists the schools as "77, 78", cut with "…" if there are many. Returns text. */
 const char *text_schools(const uint64_t *schools, size_t count, char text[TEXT_SCHOOLS_SIZE]);
 
 #endif

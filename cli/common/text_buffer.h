@@ -1,4 +1,4 @@
-/* Puts a text together, such as that of a file. */
+/* Builds a text piece by piece, such as the contents of a file. */
 #ifndef CLI_COMMON_TEXT_BUFFER_H
 #define CLI_COMMON_TEXT_BUFFER_H
 

@@ -1,4 +1,4 @@
-/* zhurnalctl call: any method of the API. */
+/* zhurnalctl call: calls any method of the API. */
 #include "base/arena.h"
 #include "cli/client/method.h"
 #include "proto/codec/api_method.h"
@@ -9,7 +9,7 @@
 
 enum { ARENA_LIMIT = 64 << 20 };
 
-/* text is the request, or "-" for standard input. */
+/* Decodes the request from the JSON in `text`, or from standard input if text is "-". */
 static int read_request(const ProtobufCMessageDescriptor *type, const char *text,
     struct arena *arena, ProtobufCMessage **request, struct error *err)
 {

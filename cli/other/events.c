@@ -1,4 +1,4 @@
-/* zhurnalctl events: who may record which event. It calls no node. */
+/* zhurnalctl events: shows who may record which event. It calls no node. */
 #include "cli/common/command.h"
 #include "cli/other/events_table.h"
 

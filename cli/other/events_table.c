@@ -74,7 +74,7 @@ static const char *or_dash(const char *text)
     return text[0] != '\0' ? text : "–";
 }
 
-/* "2", or "1, 10+" for an event that the levels between do not know. */
+/* Lists the feature levels of an event: "2", or "1, 10+" if the levels between do not know it. */
 static const char *list_levels(const struct event_row *row, char out[TEXT_SIZE])
 {
     if (row->gap_until != 0) {

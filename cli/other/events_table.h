@@ -8,9 +8,9 @@
 
 /* Each returns STATUS_OK, STATUS_NO_MEMORY or STATUS_IO. */
 
-/* For a terminal: who may record which event. */
+/* Writes a table for a terminal, which shows who may record which event. */
 int events_table_write(FILE *out);
-/* One object a line. */
+/* Writes one JSON object on each line. */
 int events_table_write_json(FILE *out);
 /* Writes the exact contents of docs/api/events.md. */
 int events_table_write_markdown(FILE *out);
