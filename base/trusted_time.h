@@ -50,7 +50,8 @@ struct trusted_time {
 
 /* Records a reading of the clocks. Call it often. `index` is that of the newest entry. */
 void trusted_time_note(struct trusted_time *time, struct trusted_time_reading now, uint64_t index);
-/* Call it if the clocks went back but give no reading. The week's wait after a jump restarts. */
+/* Call it if the clocks went back but give no reading. It restarts the week for which a jump ahead
+ * is not trusted. */
 void trusted_time_note_back(struct trusted_time *time);
 /* Call it when CLOCK_BOOTTIME has restarted, or is now that of another machine. last_boot_ms is the
  * last reading of the old clock. */

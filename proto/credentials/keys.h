@@ -93,8 +93,8 @@ void keys_seal(const struct keys *keys, const struct keys_owner *owner,
 bool keys_unseal(const struct keys *keys, const struct keys_owner *owner, const char *sealed,
     char hash[KEYS_HASH_SIZE]);
 
-/* Derives the code by which a person proves that she reads this address. It is always the same.
- * channel is a zhurnal.v1.NoticeChannel. */
+/* Derives the code by which a person proves that she receives the messages sent to this address. It
+ * is always the same. channel is a zhurnal.v1.NoticeChannel. */
 void keys_address_code(const struct keys *keys, const struct keys_owner *owner, unsigned channel,
     const char *address, char code[KEYS_ADDRESS_CODE_SIZE]);
 

@@ -2,7 +2,8 @@
  * log continues its history, and the present chain is newer and was just read back whole. Then it
  * is deleted
  * - when `keep` newer ones of that kind were just read back whole, or
- * - if it may hold erased texts and its owner makes chains: 7 days after the first without them.
+ * - if it may hold erased texts and its owner makes chains: 7 days after the first chain that does
+ *   not hold them.
  *
  * All times are trusted times (base/trusted_time.h). A jump of a clock may still begin a chain
  * early. Such a chain displaces only those that are old enough for `keep` chains at the usual pace.
