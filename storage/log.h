@@ -48,8 +48,8 @@ enum { LOG_GROUPS_MAX = 64 };
     LOG_SCRUBBED_FILE, "data.mdb", "lock.mdb", "ahead", FREE_LIST_NOTE, BAD_PAGE_FILE, \
         BAD_PAGE_TRIED, "checked", "differs", "crashed"
 
-/* The files with the logs of all groups of a node. Its members are private to storage/: `make
- * layers` looks for the name log_env elsewhere. */
+/* The files with the logs of all groups of a node. Its fields are private to storage/: .ci/check
+ * refuses the name log_env elsewhere. */
 struct log_files {
     struct env log_env;
     struct reserve reserve;
