@@ -8,7 +8,6 @@
 /* Returns the media type of a raster picture, such as "image/jpeg" (static), or else NULL. */
 const char *file_type_of_picture(struct bytes file);
 
-/* Whether it is a JPEG, PNG or PDF file. */
 bool file_type_is_photo_or_pdf(struct bytes file);
 
 #endif

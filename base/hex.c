@@ -13,7 +13,6 @@ char *hex_encode(const void *data, size_t size, char *out)
     return out;
 }
 
-/* Returns the value of a hexadecimal digit, or -1 for any other character, including the NUL. */
 static int digit_value(char c)
 {
     if (c >= '0' && c <= '9') {

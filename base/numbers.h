@@ -26,7 +26,6 @@ static inline int64_t max_i64(int64_t a, int64_t b)
     return a > b ? a : b;
 }
 
-/* Returns -1 if a is less than b, 0 if they are equal, and 1 if a is greater. */
 static inline int numbers_compare(uint64_t a, uint64_t b)
 {
     return (a > b) - (a < b);

@@ -86,7 +86,6 @@ static void print_help(void)
     (void)fputs(TAIL, stdout);
 }
 
-/* Returns the command with this name. If there is none, prints an error and returns NULL. */
 static const struct command *find(const char *name)
 {
     for (size_t i = 0; i < COMMAND_COUNT; i++) {

@@ -298,7 +298,6 @@ static int damaged(const struct backup *backup, const char *what, struct error *
         backup->at, what);
 }
 
-/* Reads exactly `size` bytes. */
 static int read_bytes(
     const struct backup *backup, uint8_t *out, size_t size, const char *what, struct error *err)
 {
@@ -311,7 +310,6 @@ static int read_bytes(
               backup->path, backup->size, what);
 }
 
-/* Reads a block into backup->content. */
 static int read_block(struct backup *backup, uint8_t block[BLOCK_HEAD_SIZE], struct error *err)
 {
     int status = read_bytes(backup, block, BLOCK_HEAD_SIZE, "the header of a block", err);

@@ -118,7 +118,6 @@ static bool ends_with(const char *path, const char *end)
     return size >= end_size && strcmp(path + size - end_size, end) == 0;
 }
 
-/* Creates BAD_PAGE_FILE in the directory of the log. */
 static void mark_log(char path[PATH_MAX])
 {
     size_t at = strlen(path) - strlen("data.mdb");

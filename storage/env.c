@@ -298,7 +298,6 @@ static int compare_keys(const MDB_val *left, const MDB_val *right)
     return (left->mv_size > size) - (right->mv_size > size);
 }
 
-/* Opens a table. flags is MDB_CREATE or 0. */
 static int open_table(struct env *env, const char *name, unsigned flags, struct env_table *table)
 {
     struct txn txn;

@@ -143,7 +143,6 @@ void txn_read_ahead(struct txn *txn, const char *name, struct bytes from, struct
  * sees. Returns 0 if the transaction failed to begin. */
 uint64_t txn_number(const struct txn *txn);
 
-/* The number of rows in the table. */
 uint64_t txn_count(struct txn *txn, struct env_table table);
 
 /* Makes txn fail with status. Does nothing if txn failed before. */

@@ -18,7 +18,6 @@
 
 /* ---- members ---- */
 
-/* The host may be a name, an IPv4 address, or an IPv6 address in brackets. */
 bool founding_address_is_valid(const char *address)
 {
     static const char name_characters[] =

@@ -65,7 +65,6 @@ static struct bytes bounds_key(const struct log *log, struct bounds_key *key)
     return bytes_of(key->data, sizeof key->data);
 }
 
-/* The checksum covers the group and the whole value, except the checksum at its end. */
 static uint32_t checksum(uint32_t group, struct bytes value)
 {
     uint8_t place[sizeof group];

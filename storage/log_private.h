@@ -53,7 +53,6 @@ int log_fill(struct log_files *files, uint64_t next);
 bool log_fits(const struct log_group *group, const struct log_write *write);
 /* Stages a change. log_fits() must be true for it. */
 int log_stage(struct log_group *group, const struct log_write *write);
-/* Drops the staged changes. */
 void log_unstage(struct log_files *files);
 /* Makes the staged changes visible to readers. */
 void log_publish(struct log_files *files);

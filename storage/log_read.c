@@ -37,7 +37,6 @@ struct log_bounds log_bounds(struct log_reader *reader)
     return reader->view.bounds;
 }
 
-/* Finds the stored bytes of a record. False: there is none at index, or the reader failed. */
 static bool find(struct log_reader *reader, uint64_t index, struct bytes *value)
 {
     const struct log_view *view = &reader->view;

@@ -195,7 +195,6 @@ static int copy_piece(struct copy *copy, uint64_t *next, struct error *err)
     return status == STATUS_OK ? STATUS_OK : refuse_write(copy, status, err);
 }
 
-/* Writes the bounds, the write-ahead file and the scrubbed index. */
 static int finish(struct copy *copy, struct error *err)
 {
     const struct log_write write = {.committed = copy->bounds.committed,

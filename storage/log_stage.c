@@ -49,7 +49,6 @@ bool log_fits(const struct log_group *group, const struct log_write *write)
 
 /* ---- staging ---- */
 
-/* Gets the term of a record that is staged or in LMDB. */
 static int find_term(const struct log_group *group, uint64_t index, uint64_t *term)
 {
     struct log_reader reader = {.log = &group->log, .view = group->staged};

@@ -83,7 +83,6 @@ int members_alone(struct bytes present, const struct members_alone *alone, uint8
 bool members_due(const Zhurnal__Peer__V1__Membership *membership,
     bool (*keeps_up)(void *arg, uint64_t node), void *arg, struct members_change *change);
 
-/* True if the node is a member. */
 bool members_have(const Zhurnal__Peer__V1__Membership *membership, uint64_t node);
 
 /* True if the node was a voter, and was removed. */

@@ -177,7 +177,6 @@ bool views_dropped_harmlessly(const struct views *views)
     return views->why_dropped == OTHER_VERSION || views->why_dropped == WENT_DOWN;
 }
 
-/* Reads the machine's boot id. out is empty if the machine has none. */
 static void read_boot_id(char out[VIEWS_BOOT_ID_SIZE])
 {
     memset(out, 0, VIEWS_BOOT_ID_SIZE);

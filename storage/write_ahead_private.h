@@ -29,7 +29,6 @@ static inline uint64_t write_ahead_before_end(
     return count < left ? count : left;
 }
 
-/* Returns the offset in the file of one copy of a block, in bytes. */
 static inline uint64_t write_ahead_offset(
     const struct write_ahead *ahead, uint64_t number, unsigned copy)
 {

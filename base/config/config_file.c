@@ -63,7 +63,6 @@ uint64_t config_section_number(const char *section)
     return digits[0] >= '1' && digits[0] <= '9' && *end == '\0' && errno == 0 ? number : 0;
 }
 
-/* "school N" in the table matches [school 77] in a file. */
 static bool is_section(const char *of_table, const char *section)
 {
     size_t word = strcspn(of_table, " ");

@@ -36,7 +36,7 @@ struct config_key {
     const char *otherwise; /* The default, as it would be written in a file. A list has none. */
     uint64_t low, high;
     uint64_t unit; /* The field gets the number multiplied by this. 0 means 1. */
-    /* Fills one field, or returns false. */
+    /* Parses the line's value into the field. Returns false if the value is wrong. */
     bool (*parse)(const struct ini_line *line, void *field);
     const char *needs; /* What parse() accepts. It completes the sentence "log needs …". */
 };

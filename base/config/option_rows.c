@@ -85,7 +85,6 @@ static void add_rows(struct parser *parser, const struct option_row *rows)
     }
 }
 
-/* Returns NULL if there is no such option. */
 static const struct option_row *row_of(const struct parser *parser, int option)
 {
     if (option >= FIRST_LONG) {

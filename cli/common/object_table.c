@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A row that is being built: cells with tabs between them. */
 struct row {
     char *text;
     size_t size;

@@ -9,7 +9,6 @@
 
 enum { ARENA_LIMIT = 64 << 20 };
 
-/* Decodes the request from the JSON in `text`, or from standard input if text is "-". */
 static int read_request(const ProtobufCMessageDescriptor *type, const char *text,
     struct arena *arena, ProtobufCMessage **request, struct error *err)
 {

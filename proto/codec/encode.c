@@ -93,7 +93,6 @@ static uint64_t varint_at(ProtobufCType type, const void *at)
     }
 }
 
-/* Writes one value, and returns its wire type. */
 static enum wire_type put_value(struct output *out, ProtobufCType type, const void *at)
 {
     size_t before = out->size - out->left;

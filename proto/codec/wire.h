@@ -71,7 +71,6 @@ WIRE_INLINE bool wire_varint(struct wire_reader *r, size_t size_max, uint64_t *v
     return number.size > 0 && number.size <= size_max;
 }
 
-/* Reads a length, and then that many bytes. */
 WIRE_INLINE bool wire_bytes(struct wire_reader *r, struct bytes *bytes)
 {
     uint64_t size;

@@ -106,7 +106,6 @@ static bool has_wrong_port(const char *url)
     return colon + 1 + strspn(colon + 1, "0123456789") != end || port == 0 || port > UINT16_MAX;
 }
 
-/* Whether the URL starts with `beginning`, is longer than that, and has no space. */
 static bool is_url(const char *url, const char *beginning)
 {
     return strncmp(url, beginning, strlen(beginning)) == 0 && url[strlen(beginning)] != '\0' &&

@@ -58,7 +58,6 @@ static size_t measure_field(const char *at)
     return letters > 0 && at[letters + 1] == '}' ? letters + 2 : 0;
 }
 
-/* Returns the index of the text in `words`, or count if it is not there. */
 static size_t find_word(const char *text, size_t size, const char *const *words, size_t count)
 {
     size_t i = 0;

@@ -33,7 +33,6 @@ struct merkle_stream {
 void merkle_stream_add(struct merkle_stream *stream, const uint8_t leaf[SHA256_SIZE]);
 /* Computes the root of the leaves so far. More leaves may be added afterwards. */
 void merkle_stream_root(const struct merkle_stream *stream, uint8_t out[SHA256_SIZE]);
-/* Computes the root of a list of leaves. */
 void merkle_root_of(struct bytes leaves, uint8_t out[SHA256_SIZE]);
 
 /* ---- a tree that is stored ---- */

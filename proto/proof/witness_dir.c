@@ -94,7 +94,6 @@ static int read_recoveries(const char *folder, struct buffer *recoveries, struct
     return status == STATUS_NOT_FOUND ? damaged(folder, "recoveries", err) : status;
 }
 
-/* Reads the leaves that follow the copy's blocks. */
 static int read_leaves(const char *folder, struct witness_copy *copy, struct error *err)
 {
     /* After a crash, the file may have more leaves than the checkpoint. */

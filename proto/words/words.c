@@ -122,7 +122,6 @@ const char *words_mean(uint32_t mean, char out[WORDS_SIZE])
 
 /* ---- names ---- */
 
-/* Returns the size of the first character in bytes. */
 static size_t first_size(const char *text)
 {
     size_t size = text[0] != '\0';

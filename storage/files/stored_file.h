@@ -24,7 +24,6 @@ struct stored_file {
 /* Compares two struct stored_file by school and hash, for qsort() and similar functions. */
 int stored_file_compare(const void *left, const void *right);
 
-/* Whether `data` has the size and the hash of the file. */
 bool stored_file_is(const struct stored_file *file, struct bytes data);
 
 /* A list of files. It is zeroed at first, and its owner frees `at`. */
