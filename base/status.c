@@ -59,3 +59,8 @@ int error_wrap(struct error *err, int status, const char *format, ...)
     }
     return status;
 }
+
+int error_no_memory(struct error *err)
+{
+    return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+}

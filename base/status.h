@@ -64,4 +64,7 @@ int error_set(struct error *err, int status, const char *format, ...)
 int error_wrap(struct error *err, int status, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+/* Sets STATUS_NO_MEMORY with its usual text, and returns that status. err may be NULL. */
+int error_no_memory(struct error *err);
+
 #endif

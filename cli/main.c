@@ -1,5 +1,4 @@
 /* zhurnalctl: administers a cluster, writes to it and audits it. */
-#include "base/bytes.h"
 #include "base/version.h"
 #include "cli/client/present_nodes.h"
 #include "cli/client/session.h"

@@ -174,7 +174,7 @@ static int make_head(struct backup_writer *writer, uint8_t **data, size_t *size,
     size_t content = zhurnal__v1__backup_head__get_packed_size(&message);
     uint8_t *out = malloc(NAME_SIZE + BLOCK_HEAD_SIZE + content);
     if (out == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     uint8_t *block = out + NAME_SIZE;
     memcpy(out, name_of(head), NAME_SIZE);
@@ -428,7 +428,7 @@ static int begin_reading(struct backup *backup, struct error *err)
     backup->plain = malloc(BACKUP_BLOCK_MAX);
     int status = backup->file != NULL && backup->content != NULL && backup->plain != NULL
         ? read_head(backup, err)
-        : error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        : error_no_memory(err);
     if (status != STATUS_OK) {
         backup_close(backup);
     }

@@ -1,5 +1,6 @@
 #include "storage/bad_page.h"
 
+#include "base/text_match.h"
 #include "storage/crash_note.h"
 #include "storage/disk/damage.h"
 
@@ -111,13 +112,6 @@ static void say(const char *text)
     (void)written; /* A failed write is ignored: the process ends in any case. */
 }
 
-static bool ends_with(const char *path, const char *end)
-{
-    size_t size = strlen(path);
-    size_t end_size = strlen(end);
-    return size >= end_size && strcmp(path + size - end_size, end) == 0;
-}
-
 static void mark_log(char path[PATH_MAX])
 {
     size_t at = strlen(path) - strlen("data.mdb");
@@ -143,8 +137,8 @@ static _Noreturn void end_in_lock_file(const char *path)
 /* Prints `before`, the path, `after`, and what happens next. Returns the exit code. */
 static int prepare_end(const char *before, char path[PATH_MAX], const char *after)
 {
-    bool is_log = ends_with(path, "/log/data.mdb");
-    bool is_views = !is_log && ends_with(path, "/data.mdb") && strstr(path, "/views/") != NULL;
+    bool is_log = text_ends_with(path, "/log/data.mdb");
+    bool is_views = !is_log && text_ends_with(path, "/data.mdb") && strstr(path, "/views/") != NULL;
     say(program_name);
     say(before);
     say(path[0] != 0 ? path : "a file in memory");
@@ -206,7 +200,7 @@ static void end_at(const void *address)
     static char path[PATH_MAX];
     be_the_first();
     find_file((uintptr_t)address, path);
-    if (ends_with(path, "/lock.mdb")) {
+    if (text_ends_with(path, "/lock.mdb")) {
         end_in_lock_file(path);
     }
     if (path[0] != 0 || !heals || blamed == NULL) {

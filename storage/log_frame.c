@@ -18,7 +18,6 @@
 #include "storage/disk/damage.h"
 #include "storage/log_private.h"
 
-#include <assert.h>
 #include <inttypes.h>
 #include <stdlib.h>
 

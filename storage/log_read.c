@@ -148,11 +148,6 @@ static void walk_open(struct walk *walk, struct log_reader *reader, uint64_t fir
     cursor_open(&walk->cursor, &reader->txn, reader->log->records);
 }
 
-static void walk_close(struct walk *walk)
-{
-    cursor_close(&walk->cursor);
-}
-
 /* Like find(), for the next record of the walk. */
 static bool walk_next(struct walk *walk, struct bytes *value)
 {
@@ -236,7 +231,7 @@ static void walk(struct range *range, void (*step)(void *range))
     if (!bad_page_try(step, range)) {
         txn_fail(&range->reader->txn, STATUS_CORRUPT);
     }
-    walk_close(&range->walk);
+    cursor_close(&range->walk.cursor);
 }
 
 size_t log_read_range(struct log_reader *reader, uint64_t first, size_t count, size_t bytes_max,

@@ -1,5 +1,6 @@
 #include "storage/log_scrub.h"
 
+#include "base/file.h"
 #include "base/free_space.h"
 #include "storage/log_private.h"
 
@@ -17,12 +18,6 @@ enum { PIECE_RECORDS = 1 << 16, PIECE_BYTES = 8 << 20, MEGABYTE = 1000 * 1000 };
 /* The files that take the places of the old ones, in this order. */
 static const char *const replaced[] = {"data.mdb", "ahead", LOG_SCRUBBED_FILE};
 
-static int refuse_file(const char *what, const char *path, struct error *err)
-{
-    return error_set(err, errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO,
-        "cannot %s %s: %s", what, path, strerrordesc_np(errno));
-}
-
 static int join(
     char out[DIRECTORY_PATH_SIZE], const char *path, const char *name, struct error *err)
 {
@@ -37,13 +32,12 @@ static int delete_file(const char *directory, const char *name, struct error *er
     int status = join(path, directory, name, err);
     return status != STATUS_OK || unlink(path) == 0 || errno == ENOENT
         ? status
-        : refuse_file("delete", path, err);
+        : file_error(err, "delete", path);
 }
 
 static int flush_names(const char *directory, struct error *err)
 {
-    return directory_sync(directory) == STATUS_OK ? STATUS_OK
-                                                  : refuse_file("flush", directory, err);
+    return directory_sync(directory) == STATUS_OK ? STATUS_OK : file_error(err, "flush", directory);
 }
 
 int log_scrub_clear(const char *path, struct error *err)
@@ -58,7 +52,7 @@ int log_scrub_clear(const char *path, struct error *err)
         status = delete_file(folder, names[i], err);
     }
     if (status == STATUS_OK && rmdir(folder) != 0) {
-        status = refuse_file("delete", folder, err);
+        status = file_error(err, "delete", folder);
     }
     return status == STATUS_OK ? flush_names(path, err) : status;
 }
@@ -300,7 +294,7 @@ static int move(const char *folder, const char *path, const char *name, struct e
         status = join(to, path, name, err);
     }
     if (status == STATUS_OK && rename(from, to) != 0) {
-        status = refuse_file("replace", to, err);
+        status = file_error(err, "replace", to);
     }
     return status == STATUS_OK ? flush_names(path, err) : status;
 }

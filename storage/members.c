@@ -29,11 +29,6 @@ static size_t find(const Zhurnal__Peer__V1__Membership *m, uint64_t node)
     return i;
 }
 
-static bool is_member(const Zhurnal__Peer__V1__Membership *m, uint64_t node)
-{
-    return find(m, node) < m->n_members;
-}
-
 static unsigned count_voters(const Zhurnal__Peer__V1__Membership *m)
 {
     unsigned voters = 0;
@@ -123,7 +118,7 @@ static void forget_replacement(Zhurnal__Peer__V1__Membership *m, uint64_t node)
 static int add(struct draft *draft, const struct members_change *change, struct error *err)
 {
     Zhurnal__Peer__V1__Membership *m = &draft->next;
-    if (is_member(m, change->node)) {
+    if (members_have(m, change->node)) {
         return error_set(err, STATUS_EXISTS, "%" PRIx64 " is a member already", change->node);
     }
     if (change->node == 0) {

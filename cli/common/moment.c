@@ -3,7 +3,6 @@
 #include "base/civil_day.h"
 #include "base/time_units.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 

@@ -1,5 +1,6 @@
 #include "cli/common/object_table.h"
 
+#include "base/memory_text.h"
 #include "cli/common/table.h"
 
 #include <jansson.h>
@@ -8,28 +9,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct row {
-    char *text;
-    size_t size;
-    FILE *cells;
-};
-
-static bool begin(struct row *row)
-{
-    *row = (struct row){0};
-    row->cells = open_memstream(&row->text, &row->size);
-    return row->cells != NULL;
-}
-
 /* Adds the row to the table, and frees it. */
-static void end(struct row *row, struct cli_table *table)
+static void end(struct memory_text *row, struct cli_table *table)
 {
-    if (fclose(row->cells) == 0) {
-        table_add(table, "%s", row->text);
+    char *text = memory_text_close(row);
+    if (text != NULL) {
+        table_add(table, "%s", text);
     } else {
         table->status = STATUS_NO_MEMORY;
     }
-    free(row->text);
+    free(text);
 }
 
 /* Writes a string as it is, and other values as JSON. Tabs become spaces: a tab ends a cell. */
@@ -86,14 +75,14 @@ static void find_columns(const json_t *list, struct columns *columns)
 
 static void add_object(struct cli_table *table, const struct columns *columns, const json_t *object)
 {
-    struct row row;
-    if (!begin(&row)) {
+    struct memory_text row;
+    if (!memory_text_open(&row)) {
         table->status = STATUS_NO_MEMORY;
         return;
     }
     for (size_t i = 0; i < columns->count; i++) {
-        (void)fputs(i > 0 ? "\t" : "", row.cells);
-        put_value(json_object_get(object, columns->names[i]), row.cells);
+        (void)fputs(i > 0 ? "\t" : "", row.out);
+        put_value(json_object_get(object, columns->names[i]), row.out);
     }
     end(&row, table);
 }
@@ -109,13 +98,13 @@ static int write_table(struct cli_table *table, FILE *out)
 
 static void add_value(struct cli_table *table, const char *path, const json_t *value)
 {
-    struct row row;
-    if (!begin(&row)) {
+    struct memory_text row;
+    if (!memory_text_open(&row)) {
         table->status = STATUS_NO_MEMORY;
         return;
     }
-    (void)fprintf(row.cells, "%s\t", path);
-    put_value(value, row.cells);
+    (void)fprintf(row.out, "%s\t", path);
+    put_value(value, row.out);
     end(&row, table);
 }
 

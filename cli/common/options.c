@@ -1,6 +1,5 @@
 #include "cli/common/options.h"
 
-#include "base/bytes.h"
 #include "base/endpoint.h"
 #include "base/file.h"
 #include "cli/common/text_buffer.h"

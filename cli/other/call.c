@@ -4,7 +4,6 @@
 #include "proto/codec/api_method.h"
 #include "proto/codec/json.h"
 
-#include <errno.h>
 #include <string.h>
 
 enum { ARENA_LIMIT = 64 << 20 };

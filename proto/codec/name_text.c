@@ -3,7 +3,6 @@
 #include "proto/codec/guard.h"
 
 #include <stdio.h>
-#include <string.h>
 
 enum { ASCII_MAX = 0x7f };
 

@@ -30,7 +30,7 @@ static int take_head(const struct witness_check *check, const struct witness_ans
     if (signed_note_keep(&note, check->log_keys, &shown->note) != STATUS_OK ||
         buffer_append(&shown->recoveries, answer->history.recoveries,
             answer->history.recovery_count * sizeof(struct proof_recovery)) != STATUS_OK) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     return STATUS_OK;
 }
@@ -51,7 +51,7 @@ static int fetch_after(const struct witness_check *check, const struct witness_c
     }
     if (buffer_append(&shown->blocks, buffer_bytes(&known->blocks).data, known->blocks.size) !=
         STATUS_OK) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     size_t size = (size_t)(shown->checkpoint.size - skipped) * SHA256_SIZE;
     struct bytes more = buffer_bytes(&known->leaves);
@@ -59,7 +59,7 @@ static int fetch_after(const struct witness_check *check, const struct witness_c
         size_t missing = size - shown->leaves.size;
         if (buffer_append(&shown->leaves, more.data, more.size < missing ? more.size : missing) !=
             STATUS_OK) {
-            return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+            return error_no_memory(err);
         }
         if (shown->leaves.size == size) {
             *fits = witness_copy_fits(shown);

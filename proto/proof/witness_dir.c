@@ -23,11 +23,6 @@ enum {
 };
 static_assert(WITNESS_BLOCK == 1 << BLOCK_LEVEL, "a block is a whole subtree");
 
-static int no_memory(struct error *err)
-{
-    return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
-}
-
 static int damaged(const char *folder, const char *name, struct error *err)
 {
     return error_set(err, STATUS_CORRUPT,
@@ -87,7 +82,7 @@ static int read_recoveries(const char *folder, struct buffer *recoveries, struct
             !proof_take_number(&rest, '\n', &recovery.kept)) {
             status = damaged(folder, "recoveries", err);
         } else if (buffer_append(recoveries, &recovery, sizeof recovery) != STATUS_OK) {
-            status = no_memory(err);
+            status = error_no_memory(err);
         }
     }
     buffer_deinit(&text);
@@ -179,8 +174,8 @@ static int write_blocks(
         merkle_root_of(bytes_of(buffer_bytes(&copy->leaves).data + at, BLOCK_SIZE), field);
         ok = buffer_append(&file, field, sizeof field) == STATUS_OK;
     }
-    int status =
-        ok ? witness_file_replace(folder, "blocks", buffer_bytes(&file), err) : no_memory(err);
+    int status = ok ? witness_file_replace(folder, "blocks", buffer_bytes(&file), err)
+                    : error_no_memory(err);
     buffer_deinit(&file);
     return status;
 }
@@ -198,7 +193,8 @@ static int write_history(
         char line[LINE_SIZE];
         snprintf(line, sizeof line, "%" PRIu64 " %" PRIu64 "\n", history.recoveries[i].epoch,
             history.recoveries[i].kept);
-        status = buffer_append(&text, line, strlen(line)) == STATUS_OK ? STATUS_OK : no_memory(err);
+        status = buffer_append(&text, line, strlen(line)) == STATUS_OK ? STATUS_OK
+                                                                       : error_no_memory(err);
     }
     if (status == STATUS_OK) {
         struct bytes tail = stored == 0
@@ -279,7 +275,7 @@ static int add_case(struct witness_school *kept, const struct witness_case *one,
     struct witness_case *cases =
         array_grow(kept->cases, kept->case_count + 1, sizeof *cases, &kept->case_room);
     if (cases == NULL) {
-        return no_memory(err);
+        return error_no_memory(err);
     }
     kept->cases = cases;
     kept->cases[kept->case_count++] = *one;
@@ -397,7 +393,7 @@ int witness_dir_schools(const char *dir, uint64_t **schools, size_t *count, stru
         }
         uint64_t *more = array_grow(*schools, *count + 1, sizeof school, &room);
         if (more == NULL) {
-            status = no_memory(err);
+            status = error_no_memory(err);
         } else {
             *schools = more;
             more[(*count)++] = school;
@@ -504,7 +500,7 @@ int witness_school_hold(struct witness_school *kept, struct witness_copy *copy,
     status = status != STATUS_OK ? status : write_blocks(kept->path, copy, ++kept->turn, err);
     if (status == STATUS_OK && signer != NULL &&
         signed_note_cosign(&copy->note, signer, now) != STATUS_OK) {
-        status = no_memory(err);
+        status = error_no_memory(err);
     }
     if (status == STATUS_OK) {
         status = witness_file_replace(kept->path, "checkpoint", buffer_bytes(&copy->note), err);

@@ -103,7 +103,7 @@ static int read_lines(
         times->size -= line.time == previous ? sizeof line : 0;
         previous = line.time;
         if (buffer_append(times, &line, sizeof line) != STATUS_OK) {
-            status = error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+            status = error_no_memory(err);
         }
     }
     buffer_deinit(&text);

@@ -9,18 +9,13 @@
 #include <limits.h>
 #include <stdlib.h>
 
-static int no_memory(struct error *err)
-{
-    return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
-}
-
 int backup_catalogue_add(
     struct backup_catalogue *catalogue, const struct backup *opened, struct error *err)
 {
     struct backup_link *grown =
         array_grow(catalogue->links, catalogue->count + 1, sizeof *grown, &catalogue->room);
     if (grown == NULL) {
-        return no_memory(err);
+        return error_no_memory(err);
     }
     catalogue->links = grown;
     struct backup_link *link = &grown[catalogue->count];
@@ -28,7 +23,7 @@ int backup_catalogue_add(
         .head = opened->head, .size = opened->size, .is_cut = !backup_has_end(opened)};
     /* With strdup(), gcc's analyzer loses the pointer in the array and reports a leak. */
     if (asprintf(&link->path, "%s", opened->path) < 0) {
-        return no_memory(err);
+        return error_no_memory(err);
     }
     catalogue->count++;
     return STATUS_OK;
@@ -104,7 +99,7 @@ int backup_catalogue_add_directory(
         /* Only regular files are opened, because opening a pipe would block for ever. */
         if (join(file, path, entries[i]->d_name) && stat(file, &st) == 0 && S_ISREG(st.st_mode) &&
             backup_catalogue_add_file(catalogue, file, &failure) == STATUS_NO_MEMORY) {
-            status = no_memory(err);
+            status = error_no_memory(err);
         }
         free(entries[i]);
     }

@@ -40,7 +40,7 @@ int backup_chain_take(struct backup_chain *chain, const struct backup_link *last
     free((void *)chain->links);
     chain->links = (const struct backup_link **)calloc(count, sizeof *chain->links);
     if (chain->links == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     chain->count = count;
     for (size_t i = count; i > 0; last = backup_catalogue_previous(&chain->catalogue, last)) {

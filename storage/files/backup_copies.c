@@ -199,7 +199,7 @@ int backup_copies_write_list(
     size_t size = MAGIC_SIZE + files->count * ROW_SIZE + CRC_SIZE;
     uint8_t *data = malloc(size);
     if (data == NULL) {
-        return error_set(err, STATUS_NO_MEMORY, "%s", status_text(STATUS_NO_MEMORY));
+        return error_no_memory(err);
     }
     for (size_t i = 0; i < files->count; i++) {
         put_name(data + MAGIC_SIZE + i * ROW_SIZE, &files->at[i]);

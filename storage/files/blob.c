@@ -1,5 +1,6 @@
 #include "storage/files/blob.h"
 
+#include "base/file.h"
 #include "base/free_space.h"
 #include "base/hex.h"
 #include "base/time_units.h"
@@ -66,12 +67,6 @@ int blob_check_room(const char *directory, uint64_t size, uint64_t leaves, struc
                         directory, leaves >> 20);
 }
 
-static int fail(const char *path, struct error *err)
-{
-    return error_set(err, errno == ENOSPC || errno == EDQUOT ? STATUS_FULL : STATUS_IO,
-        "cannot write %s: %s", path, strerrordesc_np(errno));
-}
-
 /* Sets the file's time by our clock, as blob_remove_older() needs: a file server has its own. */
 static bool stamp(int fd)
 {
@@ -102,14 +97,14 @@ static int write_fresh(
 {
     int fd = open(fresh, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
     if (fd < 0) {
-        return fail(fresh, err);
+        return file_error(err, "write", fresh);
     }
     int status = STATUS_OK;
     if (data.size > 0 && fallocate(fd, 0, 0, (off_t)data.size) == 0) {
         status = blob_check_room(parent, 0, leaves, err);
     }
     if (status == STATUS_OK && !fill(fd, data)) {
-        status = fail(fresh, err);
+        status = file_error(err, "write", fresh);
     }
     (void)close(fd);
     return status;
@@ -130,14 +125,14 @@ int blob_write(const char *path, struct bytes data, uint64_t leaves, struct erro
     status = status == STATUS_OK ? write_fresh(parent, fresh, data, leaves, err) : status;
     if (status == STATUS_OK) {
         int lock = lock_parent(path);
-        status = rename(fresh, path) == 0 ? STATUS_OK : fail(path, err);
+        status = rename(fresh, path) == 0 ? STATUS_OK : file_error(err, "write", path);
         unlock(lock);
     }
     if (status != STATUS_OK) {
         (void)unlink(fresh);
         return status;
     }
-    return directory_sync(parent) == STATUS_OK ? STATUS_OK : fail(path, err);
+    return directory_sync(parent) == STATUS_OK ? STATUS_OK : file_error(err, "write", path);
 }
 
 /* ---- reading ---- */
