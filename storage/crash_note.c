@@ -62,7 +62,7 @@ static enum crash_fate fate_of(const struct crash_note *note)
 }
 
 /* Whether the note is still in force. A time far in the future comes from a wrong clock. */
-static bool holds(const struct crash_note *note)
+static bool is_in_force(const struct crash_note *note)
 {
     const int64_t now_ms = wall_clock_ms();
     return fate_of(note) != CRASH_NOTED ||
@@ -85,7 +85,7 @@ bool crash_note_next(size_t *at, struct crash_note *note)
     while (*at < count) {
         *note = notes[(*at)++];
         note->fate = fate_of(note);
-        if (holds(note)) {
+        if (is_in_force(note)) {
             return true;
         }
     }
@@ -362,7 +362,7 @@ bool crash_note_write(void)
     }
     forget_if_deleted();
     const struct crash_note *before = find(note.kind, note.school);
-    note.crashes = before != NULL && holds(before) ? before->crashes + 1 : 1;
+    note.crashes = before != NULL && is_in_force(before) ? before->crashes + 1 : 1;
     if (note.index != 0) {
         note.fate = is_second_at_entry() ? CRASH_REFUSED : CRASH_AWAITS_OTHERS;
     } else if (work != NULL && note.crashes > 1) {

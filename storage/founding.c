@@ -124,7 +124,7 @@ int founding_membership(const struct founding *founding, uint8_t **payload, size
 /* ---- a data directory ---- */
 
 /* Whether dir has this name. A name that cannot be checked counts, so nothing overwrites it. */
-static bool holds(const char *dir, const char *name)
+static bool has_name(const char *dir, const char *name)
 {
     char path[DIRECTORY_PATH_SIZE];
     struct stat st;
@@ -134,7 +134,7 @@ static bool holds(const char *dir, const char *name)
 
 bool founding_stands(const char *dir)
 {
-    return holds(dir, "state") || (holds(dir, "log/data.mdb") && !holds(dir, "state.new"));
+    return has_name(dir, "state") || (has_name(dir, "log/data.mdb") && !has_name(dir, "state.new"));
 }
 
 static int refuse_founded(const char *dir, struct error *err)
@@ -161,7 +161,7 @@ static int refuse_founded(const char *dir, struct error *err)
 
 static int check_vacant(const char *dir, struct error *err)
 {
-    if (holds(dir, "state")) {
+    if (has_name(dir, "state")) {
         return refuse_founded(dir, err);
     }
     if (founding_stands(dir)) {
@@ -242,11 +242,11 @@ static int clear_log(const char *path, struct error *err)
 static void clear(const struct founding_site *site)
 {
     char fresh[DIRECTORY_PATH_SIZE];
-    if (holds(site->dir, "state")) {
+    if (has_name(site->dir, "state")) {
         return;
     }
     (void)clear_log(site->log_path, NULL);
-    if (!holds(site->dir, "log") && directory_sync(site->dir) == STATUS_OK &&
+    if (!has_name(site->dir, "log") && directory_sync(site->dir) == STATUS_OK &&
         directory_join(fresh, site->dir, "state.new") == STATUS_OK) {
         (void)unlink(fresh);
     }

@@ -95,7 +95,7 @@ int log_frame_write(struct log_files *files, size_t size)
 
 /* ---- groups ---- */
 
-static void tell_loaded(const struct log_files *files, const struct log_group *group)
+static void report_loaded(const struct log_files *files, const struct log_group *group)
 {
     const struct log_bounds *bounds = &group->flushed.bounds;
     const struct log_found found = {.group = group->log.group,
@@ -130,7 +130,7 @@ int log_group_get(struct log_files *files, uint32_t number, bool may_create,
         return status;
     }
     files->groups[files->group_count++] = loaded;
-    tell_loaded(files, loaded);
+    report_loaded(files, loaded);
     *group = loaded;
     return STATUS_OK;
 }
@@ -221,7 +221,7 @@ static int stage_change(
     return status == STATUS_OK ? STATUS_OK : refuse_frame(files, status, err);
 }
 
-static void tell_change(
+static void report_change(
     const struct log_files *files, uint64_t frame, uint32_t group, const struct log_write *write)
 {
     uint64_t first = write->count > 0 ? write->records[0].index : 1;
@@ -245,7 +245,7 @@ static int stage_frame(
         struct log_write write = {0};
         status = decode_change(&bytes, &group, &write);
         if (status == STATUS_OK) {
-            tell_change(files, number, group, &write);
+            report_change(files, number, group, &write);
         }
         status = status == STATUS_OK ? stage_change(files, group, &write, err)
                                      : refuse_frame(files, status, err);

@@ -412,7 +412,7 @@ static int become_flushed(struct views *views, int flushed)
 }
 
 /* If the clean flag cannot be removed, as on a full disk, LMDB goes on flushing. */
-static int become_busy(struct views *views)
+static int become_unflushed(struct views *views)
 {
     atomic_store(&views->is_flushed, false);
     int status = write_stamp(views, false);
@@ -434,7 +434,7 @@ int views_commit(struct txn *txn, struct views *views, uint64_t index)
     pthread_mutex_lock(&views->lock);
     bool stays_flushed = views->flushes && !atomic_load(&views->hurries);
     if (views->may_be_clean && !stays_flushed && txn->status == STATUS_OK) {
-        txn_fail(txn, become_busy(views));
+        txn_fail(txn, become_unflushed(views));
     }
     assert(txn->status != STATUS_OK || views->flushes == views->may_be_clean);
     int status = txn_commit(txn);

@@ -96,7 +96,7 @@ static char *trim(char *text)
 }
 
 /* Cuts off a comment: a `sign` that follows a space. Returns whether there was one. */
-static bool cut_remark(char *text, char sign)
+static bool cut_comment(char *text, char sign)
 {
     for (char *at = text; *at != '\0'; at++) {
         if (space_at(at) > 0 && at[space_at(at)] == sign) {
@@ -148,12 +148,12 @@ static void read_section(char *text, struct ini_line *line)
 static bool read_line(
     char *text, const struct ini_line *above, struct ini_line *line, struct arena *arena)
 {
-    (void)cut_remark(text, ';');
+    (void)cut_comment(text, ';');
     char *whole = arena_copy(arena, text, strlen(text));
     if (whole == NULL) {
         return false;
     }
-    bool has_remark = cut_remark(text, '#');
+    bool has_comment = cut_comment(text, '#');
     size_t value_at = 0;
     size_t name_size = strcspn(text, "=:");
     line->value = text = trim(text);
@@ -173,7 +173,7 @@ static bool read_line(
     }
     line->kind = INI_SETTING;
     line->value = trim(text + value_at);
-    line->with_remark = has_remark ? trim(whole + value_at) : NULL;
+    line->with_remark = has_comment ? trim(whole + value_at) : NULL;
     return true;
 }
 

@@ -18,7 +18,7 @@ struct making {
     struct frozen_type *made; /* The types so far. A message may occur in others, and in itself. */
 };
 
-static bool holds(
+static bool row_applies(
     const struct making *m, const struct frozen_row *row, const ProtobufCMessageDescriptor *type)
 {
     return row->level <= m->level && row->message[0] == type->short_name[0] &&
@@ -30,7 +30,7 @@ static size_t size_of(const struct making *m, const ProtobufCMessageDescriptor *
 {
     size_t size = 0;
     for (size_t i = 0; i < m->list.count; i++) {
-        size += holds(m, &m->list.rows[i], type) ? m->list.rows[i].size : 0;
+        size += row_applies(m, &m->list.rows[i], type) ? m->list.rows[i].size : 0;
     }
     return size;
 }
@@ -40,7 +40,7 @@ static bool is_known(const struct making *m, const ProtobufCMessageDescriptor *t
 {
     for (size_t i = 0; i < m->list.count; i++) {
         const struct frozen_row *row = &m->list.rows[i];
-        if (!holds(m, row, type)) {
+        if (!row_applies(m, row, type)) {
             continue;
         }
         for (const uint32_t *number = row->fields; *number != 0; number++) {

@@ -24,7 +24,7 @@ static bool is_mounted(const char *path)
 }
 
 /* Whether path is at or below the mount point. False for "/", which is always mounted. */
-static bool holds(const char *point, const char *path)
+static bool is_above(const char *point, const char *path)
 {
     size_t size = strlen(point);
     while (size > 0 && point[size - 1] == '/') {
@@ -45,7 +45,7 @@ static int check_fstab(const struct backup_disk *disk, const char *directory, st
     while (status == STATUS_OK && getmntent_r(table, &entry, line, sizeof line) != NULL) {
         /* A bind mount may be on the same device, so it cannot be checked. */
         bool is_bound = hasmntopt(&entry, "bind") != NULL || hasmntopt(&entry, "rbind") != NULL;
-        if (!is_bound && holds(entry.mnt_dir, directory) && !is_mounted(entry.mnt_dir)) {
+        if (!is_bound && is_above(entry.mnt_dir, directory) && !is_mounted(entry.mnt_dir)) {
             status = error_set(err, STATUS_UNAVAILABLE,
                 "the disk at %s is not mounted, although %s names it: mount it", entry.mnt_dir,
                 disk->fstab);
@@ -108,7 +108,7 @@ int backup_disk_check(const struct backup_disk *disk, struct error *err)
         return status;
     }
     read_note(note, noted);
-    if (holds(noted, directory) && !is_mounted(noted)) {
+    if (is_above(noted, directory) && !is_mounted(noted)) {
         return error_set(err, STATUS_UNAVAILABLE,
             "the disk at %s is not mounted: mount it. If it is gone for good, delete %s", noted,
             note);

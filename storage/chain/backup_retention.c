@@ -14,7 +14,7 @@ static bool may_count(const struct own_chain *chain)
     return is_continued(chain) && !chain->is_damaged;
 }
 
-static bool may_go(const struct backup_retention *retention, const struct own_chain *chain)
+static bool may_delete(const struct backup_retention *retention, const struct own_chain *chain)
 {
     return chain > retention->present && is_continued(chain) && may_count(retention->present);
 }
@@ -70,7 +70,7 @@ static int64_t outdated_ms(const struct backup_retention *retention, const struc
 const char *backup_retention_goes(
     const struct backup_retention *retention, const struct own_chain *chain)
 {
-    if (!may_go(retention, chain) || !retention->present->is_read) {
+    if (!may_delete(retention, chain) || !retention->present->is_read) {
         return NULL;
     }
     return is_pushed_out(retention, chain, false)               ? "enough newer chains are intact"
@@ -83,7 +83,7 @@ struct own_chain *backup_retention_to_read(const struct backup_retention *retent
     struct own_chain *unread = retention->present->is_read ? NULL : retention->present;
     for (size_t i = 0; i < retention->count; i++) {
         struct own_chain *chain = &retention->chains[i];
-        if (may_go(retention, chain) && backup_retention_goes(retention, chain) == NULL &&
+        if (may_delete(retention, chain) && backup_retention_goes(retention, chain) == NULL &&
             (is_pushed_out(retention, chain, true) ||
                 outdated_ms(retention, chain) <= retention->agreed_ms)) {
             return unread;
@@ -98,7 +98,8 @@ int64_t backup_retention_next_ms(const struct backup_retention *retention)
     int64_t next_ms = INT64_MAX;
     for (size_t i = 0; i < retention->count; i++) {
         const struct own_chain *chain = &retention->chains[i];
-        const int64_t at_ms = may_go(retention, chain) ? outdated_ms(retention, chain) : INT64_MAX;
+        const int64_t at_ms =
+            may_delete(retention, chain) ? outdated_ms(retention, chain) : INT64_MAX;
         next_ms = at_ms < next_ms ? at_ms : next_ms;
     }
     return next_ms;
