@@ -5,7 +5,7 @@
 #define CLI_CLIENT_SEALED_SETTINGS_H
 
 #include "cli/client/district_settings.h"
-#include "proto/credentials/mail_setting.h"
+#include "proto/channels/mail_setting.h"
 
 /* Wipe the key after use. */
 int sealed_settings_key(const char *directory, uint8_t key[KEYS_KEY_SIZE]);

@@ -7,7 +7,7 @@
 #include "cli/common/json_out.h"
 #include "cli/common/table.h"
 #include "cli/setup/cert/cert.h"
-#include "proto/credentials/channel_setting.h"
+#include "proto/channels/channel_setting.h"
 #include "rpc/cluster/health/health.h"
 #include "rpc/cluster/signed_settings/settings.h"
 

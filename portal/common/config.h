@@ -3,7 +3,7 @@
 #define PORTAL_COMMON_CONFIG_H
 
 #include "base/config/config_file.h"
-#include "proto/credentials/mail_setting.h"
+#include "proto/channels/mail_setting.h"
 
 #include <stdbool.h>
 #include <stdint.h>

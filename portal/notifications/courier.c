@@ -9,7 +9,7 @@
 #include "portal/notifications/courier_push.h"
 #include "portal/notifications/email.h"
 #include "portal/notifications/sms_answer.h"
-#include "proto/credentials/channel_setting.h"
+#include "proto/channels/channel_setting.h"
 
 #include <jansson.h>
 

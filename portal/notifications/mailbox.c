@@ -5,8 +5,8 @@
 #include "base/numbers.h"
 #include "base/time_units.h"
 #include "base/uuid.h"
+#include "proto/channels/channel_setting.h"
 #include "proto/codec/guard.h"
-#include "proto/credentials/channel_setting.h"
 
 #include <sodium.h>
 #include <uv.h>

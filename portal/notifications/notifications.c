@@ -12,7 +12,7 @@
 #include "portal/notifications/unsent_days.h"
 #include "portal/notifications/unsubscribe_link.h"
 #include "portal/notifications/weekly.h"
-#include "proto/credentials/quiet_hours.h"
+#include "proto/channels/quiet_hours.h"
 
 #include <inttypes.h>
 #include <stdio.h>

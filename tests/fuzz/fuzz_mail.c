@@ -4,7 +4,7 @@
 #include "base/mail_address.h"
 #include "portal/notifications/email.h"
 #include "portal/notifications/push_address.h"
-#include "proto/credentials/mail_setting.h"
+#include "proto/channels/mail_setting.h"
 #include "tests/fuzz/input.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* The text of the setting `mail`, and its seal. */
-#include "proto/credentials/mail_setting.h"
+#include "proto/channels/mail_setting.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

@@ -1,8 +1,8 @@
 /* The template of a request for an SMS, the test of the answer, and quiet hours. */
 #include "base/hex.h"
 #include "base/time_units.h"
-#include "proto/credentials/mail_setting.h"
-#include "proto/credentials/quiet_hours.h"
+#include "proto/channels/mail_setting.h"
+#include "proto/channels/quiet_hours.h"
 #include "tests/lib/random.h"
 #include "tests/lib/test.h"
 

@@ -1,7 +1,7 @@
 /* The set of orders, its file and its exchange. The capitals name rules of
  * rpc/cluster/signed_settings/README.md.
  */
-#include "proto/credentials/mail_setting.h"
+#include "proto/channels/mail_setting.h"
 #include "rpc/certs/mbed.h"
 #include "rpc/cluster/signed_settings/exchange.h"
 #include "rpc/cluster/signed_settings/settings.h"

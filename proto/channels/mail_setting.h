@@ -3,13 +3,13 @@
  * portal.key, so nodes, auditors and the portal of one school cannot read it.
  *
  * No error quotes the text. Wipe a struct and a text after use. Threads: any. */
-#ifndef PROTO_CREDENTIALS_MAIL_SETTING_H
-#define PROTO_CREDENTIALS_MAIL_SETTING_H
+#ifndef PROTO_CHANNELS_MAIL_SETTING_H
+#define PROTO_CHANNELS_MAIL_SETTING_H
 
 #include "base/bytes.h"
-#include "proto/credentials/app_setting.h"
+#include "proto/channels/app_setting.h"
+#include "proto/channels/sms_setting.h"
 #include "proto/credentials/keys.h"
-#include "proto/credentials/sms_setting.h"
 
 enum {
     MAIL_SETTING_VALUE_SIZE = 256,

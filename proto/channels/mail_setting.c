@@ -1,8 +1,8 @@
-#include "proto/credentials/mail_setting.h"
+#include "proto/channels/mail_setting.h"
 
 #include "base/mail_address.h"
+#include "proto/channels/channel_setting.h"
 #include "proto/codec/guard.h"
-#include "proto/credentials/channel_setting.h"
 
 #include <sodium.h>
 

@@ -3,8 +3,8 @@
  * describes them.
  *
  * The template holds a password, so no error message quotes it. Threads: any. */
-#ifndef PROTO_CREDENTIALS_SMS_SETTING_H
-#define PROTO_CREDENTIALS_SMS_SETTING_H
+#ifndef PROTO_CHANNELS_SMS_SETTING_H
+#define PROTO_CHANNELS_SMS_SETTING_H
 
 #include "base/buffer.h"
 

@@ -1,7 +1,7 @@
 /* How the channel `app` is offered to people as a messenger. These are the keys app_… of a portal's
  * file and of the setting `mail`. docs/operating/notices.md describes them. Pure; any thread. */
-#ifndef PROTO_CREDENTIALS_APP_SETTING_H
-#define PROTO_CREDENTIALS_APP_SETTING_H
+#ifndef PROTO_CHANNELS_APP_SETTING_H
+#define PROTO_CHANNELS_APP_SETTING_H
 
 #include <stdbool.h>
 

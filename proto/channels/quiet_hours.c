@@ -1,4 +1,4 @@
-#include "proto/credentials/quiet_hours.h"
+#include "proto/channels/quiet_hours.h"
 
 #include "base/time_units.h"
 

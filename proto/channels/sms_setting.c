@@ -1,7 +1,7 @@
-#include "proto/credentials/sms_setting.h"
+#include "proto/channels/sms_setting.h"
 
 #include "base/status.h"
-#include "proto/credentials/quiet_hours.h"
+#include "proto/channels/quiet_hours.h"
 
 #include <stdio.h>
 #include <string.h>

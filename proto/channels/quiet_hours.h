@@ -1,6 +1,6 @@
 /* The hours in which a channel's notifications wait, such as "21:00-08:00". Pure; any thread. */
-#ifndef PROTO_CREDENTIALS_QUIET_HOURS_H
-#define PROTO_CREDENTIALS_QUIET_HOURS_H
+#ifndef PROTO_CHANNELS_QUIET_HOURS_H
+#define PROTO_CHANNELS_QUIET_HOURS_H
 
 #include <stdbool.h>
 #include <stdint.h>

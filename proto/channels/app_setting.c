@@ -1,8 +1,8 @@
-#include "proto/credentials/app_setting.h"
+#include "proto/channels/app_setting.h"
 
 #include "base/control_chars.h"
+#include "proto/channels/quiet_hours.h"
 #include "proto/codec/guard.h"
-#include "proto/credentials/quiet_hours.h"
 
 #include <string.h>
 

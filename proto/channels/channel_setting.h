@@ -1,6 +1,6 @@
 /* The keys smtp, sms, app and push, of the setting mail and of portal.conf. Pure; any thread. */
-#ifndef PROTO_CREDENTIALS_CHANNEL_SETTING_H
-#define PROTO_CREDENTIALS_CHANNEL_SETTING_H
+#ifndef PROTO_CHANNELS_CHANNEL_SETTING_H
+#define PROTO_CHANNELS_CHANNEL_SETTING_H
 
 #include <stdbool.h>
 #include <string.h>
