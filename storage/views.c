@@ -37,7 +37,6 @@ static const char WENT_DOWN[] = "the machine went down while they were open";
 static const uint8_t magic[8] = "zhviews";
 static const struct bytes index_key = {.data = (const uint8_t *)"index", .size = 5};
 
-/* The content of the file `stamp`. */
 struct stamp {
     uint32_t schema;
     uint64_t device, inode;
