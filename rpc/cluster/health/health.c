@@ -118,7 +118,7 @@ static void check_members(struct health *health, const struct health_view *view,
         const Zhurnal__V1__MemberStatus *member = group->members[i];
         const struct detail other = health_host(view, member->node);
         if (member->refills && health_find(view->nodes, view->count, member->node) == NULL) {
-            warning(health, FINDING_MEMBER_RESYNCS, name, other);
+            warning(health, FINDING_MEMBER_REFILLS, name, other);
         }
         if (member->unreachable[0] != '\0' && !is_silent_endpoint(view, member)) {
             problem(health, FINDING_UNREACHABLE, name, other, detail_sent(member->unreachable));
