@@ -19,7 +19,7 @@ $(B)/libtests.a: $(TEST_LIB)
 	$(Q)ar qcs $@ $^
 
 # Tools for tests, the demo and benchmarks. school_day writes the entries of a realistic school; long_log
-# makes a log of any length, and erasable_log one with acts of erasure; bench_load loads nodes with entries, and forge
+# makes a log of any length, and erasable_log one with erasure records; bench_load loads nodes with entries, and forge
 # changes history in a node's files or a backup; district writes years of many schools into a log. They need no
 # package that only tests need.
 TOOLS := $(B)/school_day $(B)/long_log $(B)/erasable_log $(B)/bench_load $(B)/forge $(B)/district \
@@ -115,7 +115,7 @@ test-$(1): $(call needed_by,$(call tests_in,$(1)/test_*))
 	$(Q)V=$(or $(V),$(if $(filter browser,$(1)),,1)) $(call run_tests,$(call tests_in,$(1)/test_*))
 endef
 $(foreach d,$(TEST_DIRS),$(eval $(call test_dir,$(d))))
-# They also read the journal through papers, digests and calendars. The linker needs what they use once more after them.
+# They also read the journal through printouts, digests and calendars. The linker needs what they use once more after them.
 WITH_PORTAL := $(addprefix $(B)/tests/journal/test_,timetable_random days_random day_notifications signed_pages)
 $(WITH_PORTAL): $(call archives,$(USES_portal))
 $(WITH_PORTAL): private TEST_LIBS += $(call archives,$(USES_portal)) $(LIBS)
@@ -223,7 +223,7 @@ campaign-scrub: $(B)/tests/node/test_erasure_lives all $(TOOLS) $(PRELOADS)
 	    V=1 SECONDS_EACH=$$((600 + 10 * $(SCRUBS))) ZHURNAL_SEED=$$seed ZHURNAL_CUTS=$(SCRUBS) \
 	    tests/run $(B) tests/process/test_scrub_cuts.py
 
-# Power cuts under calm and busy views: on a simulated disk, and VIEW_CUTS of real nodes.
+# Power cuts under flushed and unflushed views: on a simulated disk, and VIEW_CUTS of real nodes.
 VIEW_CUTS ?= 500
 campaign-views: $(B)/tests/storage/test_views_power all $(TOOLS) $(PRELOADS)
 	$(Q)seed=$(or $(SEED),$$(od -An -N3 -tu4 /dev/urandom | tr -d ' ')); \
@@ -290,7 +290,11 @@ LDFLAGS_tsan += -Wl,--wrap=mdb_env_open
 endif
 tsan: export ZHURNAL_BACKUP_LIVES ?= 2
 tsan: export SECONDS_EACH ?= 3600
-asan tsan coverage:
+THREAD_SCRIPTS = $(shell sed -n 's|^[a-z]|tests/&|p' tests/runner/threads.txt)
+tsan:
+	$(Q)$(MAKE) --no-print-directory VARIANT=tsan test TIERS='quick system long' \
+	    LEFT_OUT='$(filter-out %.c $(THREAD_SCRIPTS),$(call tests_in,*/test_*))'
+asan coverage:
 	$(Q)$(MAKE) --no-print-directory VARIANT=$@ test TIERS='quick system long' LEFT_OUT=tests/browser/%
 
 # ---- fuzzing: clang's libFuzzer, so the project is built once more. Corpora are kept in $(O)/fuzz ----

@@ -56,6 +56,12 @@ count.expect("T reaches a later tier, at full size", "ZHURNAL_SIM_LIVES" not in 
 sanitized = tests_in(run_make("--dry-run", "asan"))
 count.expect("make asan runs every tier without a browser",
              sanitized == {name for name in EVERY_TEST if not name.startswith("browser/")})
+listed = {line.split(".")[0] for line in (ROOT / "tests/runner/threads.txt").read_text().splitlines()
+          if line[:1].isalpha()}
+left_out = re.search(r"LEFT_OUT='(.*)'", run_make("--dry-run", "tsan", "MAKE=:"))[1]
+scripts = {name for name in EVERY_TEST if not (ROOT / f"tests/{name}.c").exists()}
+count.expect("make tsan runs each script that exercises threads, and no other",
+             listed <= EVERY_TEST and scripts - set(re.findall(r"tests/(\S+)\.", left_out)) == listed & scripts)
 steps = run_make("--eval=steps: ; @echo $(ALL_STEPS)", "steps")
 count.expect("make test-all takes every tier", steps.startswith("test test-system sanitize test TIERS=long "), steps)
 
