@@ -7,9 +7,9 @@ import {holds, school} from '../lib/me.js';
 import {letter} from '../lib/letter.js';
 import {absenceOn} from '../lib/staff.js';
 import {bars} from './charts.js';
-import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from './parts.js';
+import {caption, classNamed, decimal, lateSection, rowsOf, twoNames} from '../lib/desk.js';
 
-/** @typedef {import('./parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 /** @typedef {Row & Partial<Record<'Класс' | 'Ученик' | 'Причина', string>>} Absent a row of the report «absent» */
 
 const TOTAL = 'Всего',

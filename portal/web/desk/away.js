@@ -6,7 +6,7 @@ import {me, teachers} from '../lib/me.js';
 import {absenceOn, absencesOf, LONG_DAYS} from '../lib/staff.js';
 import {button, go, h, initials, inSentence, join, lessonsText} from '../lib/ui.js';
 import {linkTo} from './for_you.js';
-import {caption, grouped, section} from './parts.js';
+import {caption, grouped, section} from '../lib/desk.js';
 
 /**
  * @typedef {Api.PlannedLesson} Lesson

@@ -1,8 +1,8 @@
 // The four figures of the reports of results. The reports compute them, and this file only names and writes them.
 import {h, many} from '../lib/ui.js';
-import {decimal, signed} from './parts.js';
+import {decimal, signed} from '../lib/desk.js';
 
-/** @typedef {import('./parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 /** @typedef {{name: string, title: string, column: string, digits: number, unit: string}} Figure */
 
 /** @type {Figure[]} */

@@ -2,9 +2,9 @@
 import {fill, h, initials, join, pupilCount, small} from '../lib/ui.js';
 import {addDays, dayText, parseDay, today} from '../lib/dates.js';
 import {isEnd, periodText, school} from '../lib/me.js';
-import {allClasses, caption, grouped, lateSection, rowsOf, twoNames} from './parts.js';
+import {allClasses, caption, grouped, lateSection, rowsOf, twoNames} from '../lib/desk.js';
 
-/** @typedef {import('./parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 
 const ALONE = 'ученик не в группе',
 	// So many days before a period ends, there is still time to help a pupil.

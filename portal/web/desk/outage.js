@@ -6,7 +6,7 @@ import {me} from '../lib/me.js';
 import {storeName} from '../lib/place.js';
 import {about} from '../lib/store.js';
 import {workingDay} from '../timetable/days.js';
-import {rowsOf} from './parts.js';
+import {rowsOf} from '../lib/desk.js';
 
 /** @typedef {{first: number, last: number, next: number, extendedTo: number}} Outage next: the school day after it */
 

@@ -5,9 +5,9 @@ import {classOf, periodText} from '../lib/me.js';
 import {classTabs} from '../lib/class_tabs.js';
 import {lookOf} from '../lib/standings.js';
 import {FIGURES, before, completeness, valueOf} from './figures.js';
-import {decimal, desk, grouped, printButton, rowsOf, twoColumns, twoNames} from './parts.js';
+import {decimal, desk, grouped, printButton, rowsOf, twoColumns, twoNames} from '../lib/desk.js';
 
-/** @typedef {import('./parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 
 /** @param {Row} cell */
 function arrow({Отметка: now, 'Отметка: было': was}) {

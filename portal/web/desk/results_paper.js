@@ -3,11 +3,11 @@ import {h, heads, initials, join} from '../lib/ui.js';
 import {dayInput, today} from '../lib/dates.js';
 import {me, nameUntil, periodText, school} from '../lib/me.js';
 import {FIGURES, FORMULAS, before, completeness, hasBefore, isPreliminary, valueOf} from './figures.js';
-import {decimal} from './parts.js';
+import {decimal} from '../lib/desk.js';
 import {failingOf, markOf, namesOf, threesOf} from './results_pupils.js';
 import {VIEWS, isSum, nameIn} from './results_table.js';
 
-/** @typedef {import('./parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 /** @typedef {import('./results_table.js').View} View */
 
 /** @type {(rows: Row[], view: View) => HTMLElement} */

@@ -1,9 +1,9 @@
 // Beside the table of «Успеваемость»: who fails, and who has a single three.
 import {h, join} from '../lib/ui.js';
-import {caption, grouped, twoNames} from './parts.js';
+import {caption, grouped, twoNames} from '../lib/desk.js';
 import {classAddress} from './results_table.js';
 
-/** @typedef {import('./parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 
 const ONE_THREE = 'одна тройка',
 	FAILING = ['не успевает', 'есть н/а'];

@@ -2,9 +2,9 @@
 import {h, initials, region} from '../lib/ui.js';
 import {change, scale} from './charts.js';
 import {FIGURES, QUALITY, before, difference, valueOf} from './figures.js';
-import {classNamed, grouped} from './parts.js';
+import {classNamed, grouped} from '../lib/desk.js';
 
-/** @typedef {import('./parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 /**
  * @typedef {object} View
  * @property {string} title

@@ -8,7 +8,7 @@ import {LONG_DAYS} from '../lib/staff.js';
 import {h, join, many, pageName} from '../lib/ui.js';
 import {isClosed, retakesYear} from '../lib/years.js';
 import {linkTo, reopen} from './for_you.js';
-import {grouped, rowsOf, twoNames} from './parts.js';
+import {grouped, rowsOf, twoNames} from '../lib/desk.js';
 import {lackOf} from '../lib/lack.js';
 
 /** @typedef {Promise<(import('./for_you.js').Task | false)[]>} Tasks */

@@ -5,7 +5,7 @@ import {addDays} from '../lib/dates.js';
 import {about} from '../lib/store.js';
 import {isEnd, isFor, me, readYear, school, subjectOf} from '../lib/me.js';
 import {NOT_ASSESSED, finalsOf, markOf, markText, scaleOf} from '../lib/marks.js';
-import {grouped} from '../desk/parts.js';
+import {grouped} from '../lib/desk.js';
 import {WHOLE_YEAR, readMarks} from './marks_file.js';
 import {UPGRADE} from './terms.js';
 

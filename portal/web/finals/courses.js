@@ -3,7 +3,7 @@ import {LEVEL_OF_SECOND_YEAR} from '../lib/levels.js';
 import {chooser, h, heads, region, words} from '../lib/ui.js';
 import {shortForm} from '../lib/form.js';
 import {school, subjectOf} from '../lib/me.js';
-import {USUAL_COURSES} from '../teaching/usual.js';
+import {USUAL_COURSES} from '../lib/curriculum.js';
 import {UPGRADE, isSecondary} from './terms.js';
 
 /** @typedef {import('./terms.js').Answer} Answer */

@@ -3,7 +3,7 @@ import {button, byText, fill, h, heads, initials, join, region} from '../lib/ui.
 import {called} from '../lib/book.js';
 import {me, subjectOf} from '../lib/me.js';
 import {markText} from '../lib/marks.js';
-import {caption, grouped, twoColumns} from '../desk/parts.js';
+import {caption, grouped, twoColumns} from '../lib/desk.js';
 import {askEarlier} from './questions.js';
 import {
 	CAUTION,

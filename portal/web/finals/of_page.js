@@ -7,7 +7,7 @@ import {shortForm} from '../lib/form.js';
 import {WHOLE, grantsOf, me, school, subjectOf} from '../lib/me.js';
 import {markText} from '../lib/marks.js';
 import {PERIOD_KIND} from '../lib/words.js';
-import {desk, grouped} from '../desk/parts.js';
+import {desk, grouped} from '../lib/desk.js';
 import {askEarlier, askMark, finalEvent} from './questions.js';
 import {
 	CAUTION,

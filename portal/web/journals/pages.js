@@ -1,5 +1,5 @@
 // The pages of «Журналы»: which periods are shown together, and the state of each page in its period.
-import {grouped} from '../desk/parts.js';
+import {grouped} from '../lib/desk.js';
 import {reportAnswer} from '../lib/api.js';
 import {parseDay, today} from '../lib/dates.js';
 import {isEnd, me, periodAt, school} from '../lib/me.js';

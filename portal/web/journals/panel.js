@@ -1,5 +1,5 @@
 // The panel beside the table of «Журналы»: what a page lacks, its signature, and the same for a class or the school.
-import {grouped, rowsOf, twoNames} from '../desk/parts.js';
+import {grouped, rowsOf, twoNames} from '../lib/desk.js';
 import {call} from '../lib/api.js';
 import {dayText, parseDay, today, when} from '../lib/dates.js';
 import {classOf, holds, isEnd, paper} from '../lib/me.js';
@@ -11,7 +11,7 @@ import {reopenForm, signForm} from './signing.js';
 
 /**
  * @typedef {import('./pages.js').Page} Page
- * @typedef {{reread: () => Promise<unknown>, choose: (p: Page) => void, gapsOf: (period: Page['period']) => Promise<import('../desk/parts.js').Row[]>}} Screen
+ * @typedef {{reread: () => Promise<unknown>, choose: (p: Page) => void, gapsOf: (period: Page['period']) => Promise<import('../lib/desk.js').Row[]>}} Screen
  */
 
 const LINES_MAX = 8;

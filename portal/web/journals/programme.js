@@ -1,5 +1,5 @@
 // «Программа»: the hours that were planned and held on each page, and how far it is behind.
-import {decimal, printButton} from '../desk/parts.js';
+import {decimal, printButton} from '../lib/desk.js';
 import {call} from '../lib/api.js';
 import {dayInput, dayText, today} from '../lib/dates.js';
 import {classOf, nameUntil, school} from '../lib/me.js';

@@ -1,5 +1,5 @@
 // The forms that sign pages, open them again for a while, and close the year.
-import {rowsOf} from '../desk/parts.js';
+import {rowsOf} from '../lib/desk.js';
 import {addDays, dayText, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
 import {me, refresh, school} from '../lib/me.js';

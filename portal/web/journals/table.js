@@ -1,7 +1,7 @@
 // The table of «Журналы»: subjects down, classes across. A cell is a page, or the pages of the groups of a class.
 import {school} from '../lib/me.js';
 import {h, region} from '../lib/ui.js';
-import {byCurriculum} from '../teaching/usual.js';
+import {byCurriculum} from '../lib/curriculum.js';
 import {shortSubject} from '../timetable/names.js';
 import {pageAddress} from './pages.js';
 

@@ -1,5 +1,13 @@
-// Reads a subject and its scale from one line. It is apart from marks.js, which each first page loads.
-import {SCALES} from './words.js';
+// How the office enters a subject: its name and scale in one line, and its kind. It is apart from marks.js, which each first page loads.
+import {LEVEL_OF_FAMILIES} from './levels.js';
+import {me} from './me.js';
+import {select} from './ui.js';
+import {SCALES, SUBJECT_KIND} from './words.js';
+
+export const hasKinds = () => me.level >= LEVEL_OF_FAMILIES;
+/** Its value is '' for lessons. @param {string} [chosen] @returns {HTMLSelectElement} */
+export const kindField = chosen =>
+	select([['', 'уроки'], ...Object.entries(SUBJECT_KIND).map(([kind, {name}]) => [kind, name])], {}, chosen || '');
 
 /** @param {string} line A subject as the office writes it: «Алгебра», or with the word of a scale, «Проект, зачёт». */
 export function readSubject(line) {

@@ -1,5 +1,5 @@
 // A pupil's absences of one period, and how a reason is recorded while the family is on the telephone.
-import {caption, section} from '../desk/parts.js';
+import {caption, section} from '../lib/desk.js';
 import {lateText} from '../diary/absence.js';
 import {addDays, dayText, spanText, today} from '../lib/dates.js';
 import {press} from '../lib/form.js';

@@ -6,7 +6,7 @@ import {hasDays} from '../lib/spans.js';
 import {button, fullName, go, h} from '../lib/ui.js';
 import {sheet} from '../screens/brought.js';
 import {deeds} from '../screens/deeds.js';
-import {repairs} from '../screens/repair.js';
+import {repairs} from './repair.js';
 import {staffActs} from '../staff/dismissal.js';
 import {excuseForm} from './absences.js';
 import {classOf} from './names.js';

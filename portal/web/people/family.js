@@ -1,5 +1,5 @@
 // A pupil's parents with their telephones, or a parent's children.
-import {caption, section} from '../desk/parts.js';
+import {caption, section} from '../lib/desk.js';
 import {call, persons} from '../lib/api.js';
 import {named, press, shortForm} from '../lib/form.js';
 import {letter} from '../lib/letter.js';

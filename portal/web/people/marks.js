@@ -1,5 +1,5 @@
 // A pupil's marks of one period: a row for each subject, which unfolds into what each mark was for.
-import {caption, section} from '../desk/parts.js';
+import {caption, section} from '../lib/desk.js';
 import {counted, readPeriod, resultOf} from '../diary/period.js';
 import {call} from '../lib/api.js';
 import {dayText, today} from '../lib/dates.js';

@@ -1,5 +1,5 @@
 // The orders about a person, and how one is ended or deleted.
-import {caption, section} from '../desk/parts.js';
+import {caption, section} from '../lib/desk.js';
 import {dayText, spanText, today} from '../lib/dates.js';
 import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {isHeadOrDeputy, me, ROLE, school, subjectOf} from '../lib/me.js';

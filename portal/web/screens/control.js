@@ -4,7 +4,7 @@ import {awayButton, readAway, substitutions, uncovered} from '../desk/away.js';
 import forYou from '../desk/for_you.js';
 import {closingSections, gapsSection} from '../desk/late.js';
 import {extensionForm, outages} from '../desk/outage.js';
-import {desk, printButton, twoColumns} from '../desk/parts.js';
+import {desk, printButton, twoColumns} from '../lib/desk.js';
 import * as tasks from '../desk/tasks.js';
 import {call} from '../lib/api.js';
 import {dayText, today, WEEKDAY, weekday} from '../lib/dates.js';

@@ -7,7 +7,7 @@ import {employed} from '../lib/staff.js';
 import {about} from '../lib/store.js';
 import {button, empty, h, heads, initials, join, region, select} from '../lib/ui.js';
 import {retakesOf} from '../year/later.js';
-import {twoNames} from '../desk/parts.js';
+import {twoNames} from '../lib/desk.js';
 import {RETAKES} from '../year/choices.js';
 import {allSteps, decisionText, levelLine, nextField, openMeeting, pastButton, picker, recordBar} from '../year/meeting.js';
 import {

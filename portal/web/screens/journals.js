@@ -1,7 +1,7 @@
 // «Журналы»: all pages of a period as one table, in which they are signed and reopened, and their programme.
 //
 // #/journals/PERIOD/VIEW/PAGE. VIEW is «pages» or «programme». Each part may be left out, or be «-».
-import {desk, twoColumns, usualPeriod} from '../desk/parts.js';
+import {desk, twoColumns, usualPeriod} from '../lib/desk.js';
 import {isYear, periodChoices, readPages, STATES, worstOf} from '../journals/pages.js';
 import {gapsReader, pageCard, pagePanel, severalPanel} from '../journals/panel.js';
 import {eachPageOnce, PROGRAMME, programmeLegend, programmePanel, programmePaper} from '../journals/programme.js';

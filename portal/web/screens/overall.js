@@ -2,7 +2,7 @@
 import {empty, fill, go, h, redirect, tabs} from '../lib/ui.js';
 import {call} from '../lib/api.js';
 import {classOf, grantsOf, inYear, isHeadOrDeputy, me, overallOf, refresh, school} from '../lib/me.js';
-import {desk} from '../desk/parts.js';
+import {desk} from '../lib/desk.js';
 import coursesForm from '../finals/courses.js';
 import ofClass from '../finals/of_class.js';
 import ofPage from '../finals/of_page.js';

@@ -3,7 +3,7 @@ import {chooser, empty, go, h} from '../lib/ui.js';
 import {dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {classes, grantsOf, me, overallOf, paper, periodAt, school, wholeYearOf, yearDay} from '../lib/me.js';
-import {caption, desk} from '../desk/parts.js';
+import {caption, desk} from '../lib/desk.js';
 import {pupilPapers} from '../people/papers.js';
 
 /** @type {(root: HTMLElement, id?: string) => Promise<void>} */

@@ -1,7 +1,7 @@
 // «Люди»: the pupils of a class with their parents' telephones. Ticks move several at once.
 //
 // #/people/class/ID    #/people/staff    #/people/unplaced    #/people/left
-import {caption, desk, grouped} from '../desk/parts.js';
+import {caption, desk, grouped} from '../lib/desk.js';
 import {call, persons} from '../lib/api.js';
 import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';
 import {classes, me, ofDay, paper, refresh, school, sessionNotice} from '../lib/me.js';
@@ -141,11 +141,11 @@ async function classList(klass, {put, reread}) {
 	}
 	/** @param {string} person */
 	async function askPhone(person) {
-		const [repair, answer] = await Promise.all([import('./repair.js'), call('GetPerson', {person})]);
+		const [repair, answer] = await Promise.all([import('../people/repair.js'), call('GetPerson', {person})]);
 		repair.setPhone(answer.person, {put: form => put(h('h2.sr', 'Телефон'), form), back: showTicked, open: () => reread()});
 	}
 	async function rename() {
-		const {renameClass} = await import('./repair.js');
+		const {renameClass} = await import('../people/repair.js');
 		put(
 			h('h2', `Класс ${name}`),
 			renameClass(classId, () => reread(`Класс теперь называется ${className(classId)}.`))

@@ -1,7 +1,7 @@
 // The page of one person. A pupil's has what a parent on the telephone asks about: marks, absences, debts and orders.
 //
 // #/person/ID    #/person/ID/DAY with a day of the period    #/person/ID/year
-import {caption, section} from '../desk/parts.js';
+import {caption, section} from '../lib/desk.js';
 import {call} from '../lib/api.js';
 import {dayText, monday, today} from '../lib/dates.js';
 import {form} from '../lib/form.js';
@@ -16,11 +16,11 @@ import {birthText, className, classOf, leaveNote, readClasses, readClassesAhead,
 import {ordersSection} from '../people/orders.js';
 import {pupilPapers} from '../people/papers.js';
 import {dismissalText} from '../staff/dismissal.js';
-import {birthDay} from './repair.js';
+import {birthDay} from '../people/repair.js';
 
 /**
  * @typedef {Awaited<ReturnType<typeof read>>} Read
- * @typedef {Read & import('./repair.js').Card & {ask: (go: string, form: object) => void, reread: () => Promise<void>}} Shown
+ * @typedef {Read & import('../people/repair.js').Card & {ask: (go: string, form: object) => void, reread: () => Promise<void>}} Shown
  */
 
 /** @param {string} person @param {string} day */
@@ -73,7 +73,7 @@ function mergedSection(shown) {
 		h(
 			'li.pair',
 			h('span', join([fullName(other), other.birthDate && `${birthText(other)} г. р.`, dayText(other.merge.event.day)])),
-			me.role === 'ROLE_HEAD' && small('Разъединить', async () => (await import('./merge.js')).unmerge(p, other, shown))
+			me.role === 'ROLE_HEAD' && small('Разъединить', async () => (await import('../people/merge.js')).unmerge(p, other, shown))
 		);
 	return p.merged && section(caption('Объединена с карточками'), p.merged.map(line));
 }

@@ -1,7 +1,7 @@
 // «Расписание»: the day of the whole school with its lessons without a teacher, and the week of a class, a teacher or a room.
 //
 // #/plan/school/DAY    #/plan/class/ID/DAY    #/plan/teacher/ID/DAY    #/plan/room/NAME/DAY    #/plan/wall/DAY
-import {desk, printButton} from '../desk/parts.js';
+import {desk, printButton} from '../lib/desk.js';
 import {addDays, dayInput, monday, parseDay, spanText} from '../lib/dates.js';
 import {LEVEL_OF_PRESENCE} from '../lib/levels.js';
 import {isOtherYear, me, school, schoolDays, yearDay} from '../lib/me.js';

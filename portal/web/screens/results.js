@@ -6,13 +6,13 @@ import {isEnd, me, periodText, school} from '../lib/me.js';
 import {save} from '../lib/table.js';
 import {retakesOf} from '../year/later.js';
 import {FIGURES, FORMULAS, completeness, difference, hasBefore, isPreliminary, valueOf} from '../desk/figures.js';
-import {desk, lateSection, rowsOf, twoColumns, usualPeriod} from '../desk/parts.js';
+import {desk, lateSection, rowsOf, twoColumns, usualPeriod} from '../lib/desk.js';
 import resultsOfClass from '../desk/results_class.js';
 import paper from '../desk/results_paper.js';
 import pupils from '../desk/results_pupils.js';
 import table, {VIEWS} from '../desk/results_table.js';
 
-/** @typedef {import('../desk/parts.js').Row} Row */
+/** @typedef {import('../lib/desk.js').Row} Row */
 
 /** @param {Row} total */
 const headline = total =>

@@ -7,12 +7,12 @@ import {absenceOn, allAbsences, employed, isLongAbsence} from '../lib/staff.js';
 import {backToSetup} from '../setup/step.js';
 import {told} from '../people/names.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
-import {readCombinedHours} from '../teaching/combined.js';
+import {readCombinedHours} from '../timetable/combined.js';
 import {classNames, subjectBy} from '../teaching/divisions.js';
 import {distinct, groupBy, readTeaching, readYearBefore} from '../teaching/facts.js';
 import {isChanged, isLater, isVacant, keyOf, LEADER, loadEvents, mergeLines, postOf} from '../teaching/lines.js';
 import {propose} from '../teaching/proposal.js';
-import {isUsual} from '../teaching/usual.js';
+import {isUsual} from '../lib/curriculum.js';
 import {actForm, checkDay, recordAll} from '../teaching/recording.js';
 import {named} from '../lib/form.js';
 

@@ -3,7 +3,7 @@ import {daysBetween, dayText, today, WEEKDAY, weekday} from '../lib/dates.js';
 import {inYear, readYear, refresh} from '../lib/me.js';
 import {button, h, many, redirect} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
-import {caption, desk, twoColumns} from '../desk/parts.js';
+import {caption, desk, twoColumns} from '../lib/desk.js';
 import {sentence} from '../load/preview.js';
 import {comingSteps} from '../setup/coming.js';
 import {autumn, endingSteps, whereabouts} from '../year/ending.js';

@@ -1,5 +1,5 @@
 // The calendar of «Школа»: two clicks choose some days, and one form says what is on them.
-import {caption} from '../desk/parts.js';
+import {caption} from '../lib/desk.js';
 import {addDays, dayText, month, spanText, today, WEEKDAY, weekday} from '../lib/dates.js';
 import {form, press} from '../lib/form.js';
 import {LEVEL_OF_SIGNATURES} from '../lib/levels.js';

@@ -1,5 +1,5 @@
 // «Школа» after the first lesson of a year: the calendar, and beside it each step of the setup as a setting.
-import {caption, section, twoColumns} from '../desk/parts.js';
+import {caption, section, twoColumns} from '../lib/desk.js';
 import {me, refresh, school} from '../lib/me.js';
 import {button, fill, h} from '../lib/ui.js';
 import {isTurning} from '../lib/years.js';

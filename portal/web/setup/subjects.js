@@ -1,13 +1,12 @@
 // The step «Предметы»: the school's subjects, new ones, and the kind of those that have no marks.
 import {form} from '../lib/form.js';
-import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {rangeOf} from '../lib/marks.js';
-import {me, school} from '../lib/me.js';
+import {school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
-import {readSubject} from '../lib/subject_line.js';
-import {h, join, select} from '../lib/ui.js';
-import {SCALES, SUBJECT_KIND} from '../lib/words.js';
-import {byCurriculum} from '../teaching/usual.js';
+import {hasKinds, kindField, readSubject} from '../lib/subject_line.js';
+import {h, join} from '../lib/ui.js';
+import {SCALES} from '../lib/words.js';
+import {byCurriculum} from '../lib/curriculum.js';
 
 /** @typedef {import('../lib/me.js').Subject} Subject */
 
@@ -16,11 +15,6 @@ const SUBJECTS =
 	' География, Биология, Физика, Химия, Окружающий мир, Изобразительное искусство, Музыка, Труд (технология), Физическая культура, Основы безопасности и защиты Родины';
 const NO_HOMEWORK = /^(Изо|Музыка|Труд|Физическая)/;
 const UNMARKED = /, *без отметок$/i;
-
-export const hasKinds = () => me.level >= LEVEL_OF_FAMILIES;
-/** Its value is '' for lessons. @param {string} [chosen] @returns {HTMLSelectElement} */
-export const kindField = chosen =>
-	select([['', 'уроки'], ...Object.entries(SUBJECT_KIND).map(([kind, {name}]) => [kind, name])], {}, chosen || '');
 
 /** @param {Subject} held @param {Partial<Api.SubjectDefined>} change */
 function correcting({day, ref, subject, name, scale, marked, homework, subjectKind}, change) {

@@ -7,7 +7,7 @@ import {distinct} from './facts.js';
 import {classNames, hasDivisions, labelOf, overlap, partsOf, subjectBy, taughtGroups, withName} from './divisions.js';
 import {isVacant, keyOf, LEADER, postOf} from './lines.js';
 import {actForm} from './recording.js';
-import {usualHours} from './usual.js';
+import {usualHours} from '../lib/curriculum.js';
 
 /**
  * @typedef {import('./lines.js').Line} Line

@@ -3,8 +3,8 @@ import {button, field, h, select, words} from '../lib/ui.js';
 import {addDays, dayText} from '../lib/dates.js';
 import {school} from '../lib/me.js';
 import {newNumber} from '../lib/store.js';
+import {hasKinds, kindField} from '../lib/subject_line.js';
 import {SCALES} from '../lib/words.js';
-import {hasKinds, kindField} from '../setup/subjects.js';
 import {pick} from './cell.js';
 import {voiding, voidingSpan} from './facts.js';
 import {

@@ -3,7 +3,7 @@
 import {groupBy, teachersOf} from './facts.js';
 import {labelOf, overlap, subjectBy, withName} from './divisions.js';
 import {LEADER, recordedLines} from './lines.js';
-import {isUsual} from './usual.js';
+import {isUsual} from '../lib/curriculum.js';
 
 /**
  * @typedef {import('./facts.js').Year} Year

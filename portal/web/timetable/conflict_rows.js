@@ -1,5 +1,5 @@
 // The node's conflicts as rows of a list: when, what is wrong, and what ends it.
-import {grouped} from '../desk/parts.js';
+import {grouped} from '../lib/desk.js';
 import {clock, dayText, moment, month, now, spanText, WD, weekday} from '../lib/dates.js';
 import {LEVEL_OF_FAMILIES} from '../lib/levels.js';
 import {classOf, me} from '../lib/me.js';

@@ -5,7 +5,7 @@ import {press} from '../lib/form.js';
 import {isHeadOrDeputy, me} from '../lib/me.js';
 import {LONG_DAYS} from '../lib/staff.js';
 import {button, fill, go, h, heads, small} from '../lib/ui.js';
-import {combinedNote} from '../teaching/combined.js';
+import {combinedNote} from './combined.js';
 import {conflictRows} from './conflict_rows.js';
 import {isInRoom, keyOf} from './lessons.js';
 import {chooseRoom} from './room.js';

@@ -1,7 +1,7 @@
 // The teachers who are free for a lesson, and how well each of them suits it.
 import {absenceOn} from '../lib/staff.js';
 import {byText} from '../lib/ui.js';
-import {wholeSubjectOf} from '../teaching/usual.js';
+import {wholeSubjectOf} from '../lib/curriculum.js';
 import {combinedOf, haveSamePupils, holdersOf, isPrimary, lessonsBeside, shortName, startOf, teachersOf} from './lessons.js';
 
 /** @typedef {import('./lessons.js').Lesson} Lesson */

@@ -4,7 +4,7 @@ import {addDays, dayOf, dayText} from '../lib/dates.js';
 import {inYear, me} from '../lib/me.js';
 import {h, join, many, pupilCount} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
-import {caption, grouped} from '../desk/parts.js';
+import {caption, grouped} from '../lib/desk.js';
 import {gradeIn} from './classes.js';
 import {
 	ADMITTED,

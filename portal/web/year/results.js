@@ -6,7 +6,7 @@ import {markText} from '../lib/marks.js';
 import {inYear, me, school} from '../lib/me.js';
 import {addressYear, join, pupilCount, redirect} from '../lib/ui.js';
 import {turnBegins} from '../lib/years.js';
-import {rowsOf, twoNames} from '../desk/parts.js';
+import {rowsOf, twoNames} from '../lib/desk.js';
 
 /**
  * @typedef {import('../lib/marks.js').Mark} Mark

@@ -5,7 +5,7 @@ import {FAILED, markOf, markText, NOT_ASSESSED, numbersOf, PASSED, scaleOf} from
 import {inYear, me, school, subjectOf, WHOLE} from '../lib/me.js';
 import {about} from '../lib/store.js';
 import {fill, h, many, pupilCount, select} from '../lib/ui.js';
-import {twoNames} from '../desk/parts.js';
+import {twoNames} from '../lib/desk.js';
 import {
 	archivedOn,
 	debtorCount,

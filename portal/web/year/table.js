@@ -5,7 +5,7 @@ import {markText} from '../lib/marks.js';
 import {classOf, inYear, overallOf, paper, school} from '../lib/me.js';
 import {button, chooser, dialog, go, h, heads, initials, join, many, pupilCount, region, small} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
-import {caption, grouped, twoColumns, twoNames} from '../desk/parts.js';
+import {caption, grouped, twoColumns, twoNames} from '../lib/desk.js';
 import {ADMISSION, GRADUATION, LAST_PRIMARY_GRADE, PROMOTION, TENTH, TO_SCHOOL} from './choices.js';
 import {
 	allSteps,

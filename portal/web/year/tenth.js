@@ -1,7 +1,7 @@
 // Who of the ninth classes goes on to grade 10, and where the others go. Nobody is ticked beforehand.
 import {dayText} from '../lib/dates.js';
 import {button, h, heads, join, pupilCount, region} from '../lib/ui.js';
-import {caption, grouped, twoNames} from '../desk/parts.js';
+import {caption, grouped, twoNames} from '../lib/desk.js';
 import {isLeaving, TO_COLLEGE, waysOut} from './choices.js';
 import {gradeIn, LETTERS} from './classes.js';
 import {allSteps, decisionText, destinationField, levelLine, nextText, pastButton, picker, recordBar} from './meeting.js';

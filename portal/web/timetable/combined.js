@@ -1,11 +1,11 @@
 // The lessons that a teacher holds with two classes at once every week. They count only once in her load and in her pay.
-import {grouped} from '../desk/parts.js';
+import {grouped} from '../lib/desk.js';
 import {call} from '../lib/api.js';
 import {addDays, dayText, WD, weekday} from '../lib/dates.js';
 import {school, yearDay} from '../lib/me.js';
 import {h, initials, join, lessonsText} from '../lib/ui.js';
-import {calendarDay} from '../timetable/days.js';
-import {startText} from '../timetable/names.js';
+import {calendarDay} from './days.js';
+import {startText} from './names.js';
 
 /** @typedef {Api.PlannedLesson} Lesson */
 

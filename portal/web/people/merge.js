@@ -5,7 +5,7 @@ import {call} from '../lib/api.js';
 import {form} from '../lib/form.js';
 import {about} from '../lib/store.js';
 import {classOf, me, school} from '../lib/me.js';
-import {told, what} from '../people/names.js';
+import {told, what} from './names.js';
 import {birthDay} from './repair.js';
 
 /** @typedef {import('./repair.js').Person} Person */

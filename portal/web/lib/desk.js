@@ -1,8 +1,8 @@
-// What the deputy's screens share: the frame, sections, and numbers as they are written there.
-import {button, fill, h} from '../lib/ui.js';
-import {runReport} from '../lib/api.js';
-import {addDays, today} from '../lib/dates.js';
-import {isEnd, me, school} from '../lib/me.js';
+// What the wide screens of the office share: the frame, sections, and numbers as they are written there.
+import {button, fill, h} from './ui.js';
+import {runReport} from './api.js';
+import {addDays, today} from './dates.js';
+import {isEnd, me, school} from './me.js';
 
 /** @typedef {Record<string, any>} Row a row of a report, by the titles of its columns */
 /** @typedef {{classId: string, name: string, grade: number}} Class */
@@ -17,7 +17,7 @@ export const classNamed = name => allClasses().find(c => c.name === name);
 // For so many days after a period the district still asks for its report, and the next period has few marks.
 const REPORTING_DAYS = 21;
 
-/** @param {import('../lib/me.js').Period[]} periods those that have begun. Of periods that end together, that of the youngest pupils comes first. */
+/** @param {import('./me.js').Period[]} periods those that have begun. Of periods that end together, that of the youngest pupils comes first. */
 export function usualPeriod(periods) {
 	const parts = periods.filter(p => !isEnd(p)).sort((a, b) => a.lastDay - b.lastDay || b.firstDay - a.firstDay),
 		recent = parts.find(p => p.lastDay >= addDays(today(), -REPORTING_DAYS));
