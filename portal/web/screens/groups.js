@@ -1,4 +1,5 @@
 // «Учебные группы»: the divisions of the school, and who is in which group. One list of members serves all subjects of a group.
+import {grouped} from '../lib/desk.js';
 import {button, byText, dayField, empty, fill, fullName, go, h, initials, join, pupilCount, region, tabs} from '../lib/ui.js';
 import {call, persons} from '../lib/api.js';
 import {dayText} from '../lib/dates.js';
@@ -20,7 +21,7 @@ import {
 	taughtGroups,
 	withName
 } from '../teaching/divisions.js';
-import {distinct, groupBy, pageKey, readTeaching, readYearBefore, teachersOf} from '../teaching/facts.js';
+import {distinct, pageKey, readTeaching, readYearBefore, teachersOf} from '../teaching/facts.js';
 import {divisionForm, groupForm, newDivision} from '../teaching/group_forms.js';
 import {
 	carrying,
@@ -449,7 +450,7 @@ export default async function groups(root, id = '') {
 			h('div.cap', h('h2', 'Деления школы')),
 			h(
 				'ul.lines.tight',
-				[...groupBy(parts, p => p.division).values()].map(own => divisionLine(own, part))
+				grouped(parts, p => p.division).map(own => divisionLine(own, part))
 			)
 		);
 		drawPanel(isClub ? 'Кружок' : undefined);

@@ -1,6 +1,7 @@
 // «Нагрузка»: who teaches what in each class, as one table. Changes gather in a draft, and one press records them.
 import {button, byText, dayField, empty, fill, fullName, h, heads, initials, join, many, region, tabs} from '../lib/ui.js';
 import {call} from '../lib/api.js';
+import {grouped} from '../lib/desk.js';
 import * as drafts from '../lib/drafts.js';
 import {inYear, refresh, school, yearDay} from '../lib/me.js';
 import {absenceOn, allAbsences, employed, isLongAbsence} from '../lib/staff.js';
@@ -9,7 +10,7 @@ import {told} from '../people/names.js';
 import {cellForm, hoursOf, hoursText, rowName, titleOf} from '../teaching/cell.js';
 import {readCombinedHours} from '../timetable/combined.js';
 import {classNames, subjectBy} from '../teaching/divisions.js';
-import {distinct, groupBy, readTeaching, readYearBefore} from '../teaching/facts.js';
+import {distinct, readTeaching, readYearBefore} from '../teaching/facts.js';
 import {isChanged, isLater, isVacant, keyOf, LEADER, loadEvents, mergeLines, postOf} from '../teaching/lines.js';
 import {propose} from '../teaching/proposal.js';
 import {isUsual} from '../lib/curriculum.js';
@@ -32,9 +33,8 @@ const isClub = line => !line.classIds.length || (!!line.group?.isOptional && !su
 function pupilHours(lines) {
 	const counted = lines.filter(l => !l.isRemoved && !l.page?.isOver && !l.group?.isOptional),
 		sum = (/** @type {number[]} */ list) => list.reduce((a, b) => a + b, 0),
-		longest = (/** @type {Line[]} */ all) =>
-			Math.max(...[...groupBy(all, l => l.group?.group || 'class').values()].map(own => sum(own.map(l => l.hours))));
-	return sum([...groupBy(counted, l => l.group?.division || 'class').values()].map(longest));
+		longest = (/** @type {Line[]} */ all) => Math.max(...grouped(all, l => l.group?.group || 'class').map(own => sum(own.map(l => l.hours))));
+	return sum(grouped(counted, l => l.group?.division || 'class').map(longest));
 }
 
 /** @param {HTMLElement} root @param {string} [id] the page, or the class for its class teacher, whose cell is chosen */

@@ -1,8 +1,8 @@
 // The lists of «Сотрудники» that give pages and classes to somebody, and take them back from a stand-in.
+import {grouped} from '../lib/desk.js';
 import {press, shortForm} from '../lib/form.js';
 import {absenceOn, isLongAbsence, worksOn} from '../lib/staff.js';
 import {byText, fullName, h, initials} from '../lib/ui.js';
-import {groupBy} from '../teaching/facts.js';
 import {beginning, ending} from '../teaching/lines.js';
 import {doubleBookings} from './bookings.js';
 import {dateText, daysText} from './dismissal.js';
@@ -42,8 +42,9 @@ function givingForm({posts, staff, away, then}, title, vacancies) {
 export function vacancyLists(office, vacancies) {
 	const row = (/** @type {Vacancy} */ v) => h('li', h('b', v.post.name), h('span.warn', daysText(v)), givingForm(office, v.post.name, [v])),
 		list = (/** @type {Vacancy[]} */ some) => some.length > 0 && h('ul.talks', some.sort(byPost).map(row));
-	const lists = [...groupBy(vacancies, v => v.former)].map(([former, own]) => {
-		const title = `Вместо: ${nameOf(office, former)}`,
+	const formerOf = (/** @type {Vacancy} */ v) => v.former || '';
+	const lists = grouped(vacancies.filter(formerOf), formerOf).map(own => {
+		const title = `Вместо: ${nameOf(office, formerOf(own[0]))}`,
 			pages = own.filter(v => v.post.of.page),
 			whole = pages.length > 1 && h('div.whole', h('span', 'Все страницы одному'), givingForm(office, `Все страницы. ${title}`, pages));
 		return [h('div.instead', h('h3', title), whole), list(own)];
@@ -55,11 +56,11 @@ export function vacancyLists(office, vacancies) {
 export function surplusList(office, surplus) {
 	const text = (/** @type {Surplus} */ {post, span}) =>
 		h('div', `${post.name}: ${initials(nameOf(office, span.person))}`, ` по ${dateText(span.to)}`);
-	const rows = [...groupBy(surplus, s => s.back)].map(([back, own]) => {
+	const rows = grouped(surplus, s => s.back).map(own => {
 		const build = () => ['Конец замены', ...own.flatMap(s => ending(office.posts.year, s.post.of, s.span, s.fromDay))];
 		return h(
 			'li',
-			h('div', h('b', nameOf(office, back)), h('div.warn', `на месте с ${dateText(Math.min(...own.map(s => s.fromDay)))}`)),
+			h('div', h('b', nameOf(office, own[0].back)), h('div.warn', `на месте с ${dateText(Math.min(...own.map(s => s.fromDay)))}`)),
 			h('div', own.sort(byPost).map(text)),
 			press('Закончить замену', build, office.then)
 		);

@@ -1,6 +1,7 @@
 // What the journal has about one school year: pages, who teaches them, groups, and who is in which class.
 import {call} from '../lib/api.js';
 import {today} from '../lib/dates.js';
+import {grouped} from '../lib/desk.js';
 import {readYear, school} from '../lib/me.js';
 import {hasSpans, NO_SPANS, refKey} from '../lib/spans.js';
 import {completeGroups} from './divisions.js';
@@ -46,15 +47,6 @@ import {completeGroups} from './divisions.js';
 export const OPEN = 99991231;
 /** @template T @param {T[]} list */
 export const distinct = list => [...new Set(list)];
-/** @template T @param {T[]} list @param {(item: T) => string | undefined} keyOf items without a key are left out */
-export function groupBy(list, keyOf) {
-	const map = /** @type {Map<string, T[]>} */ (new Map());
-	for (const item of list) {
-		const key = keyOf(item);
-		if (key) (map.get(key) || map.set(key, []).get(key))?.push(item);
-	}
-	return map;
-}
 /** @param {{ref: Api.EventRef, event: Api.Event}} fact @returns {Api.NewEvent} */
 export const voiding = ({ref, event}) => ({day: event.day, entryVoided: {ref, reason: 'CORRECTION_REASON_SLIP'}});
 /** @param {Span} span */
@@ -66,15 +58,16 @@ const said = fact => Object.values(fact.event).at(-1);
 
 /** The journal's spans, with the facts by which a screen takes them back. @param {Told[]} told @param {Fact[]} facts */
 function withFacts(told, facts) {
-	const byRef = groupBy(facts, f => refKey(f.ref)),
+	const byRef = new Map(grouped(facts, f => refKey(f.ref)).map(own => [refKey(own[0].ref), own])),
 		factsOf = (/** @type {Api.EventRef} */ ref) => byRef.get(refKey(ref)) || [],
 		// A leaving or a dismissal is not theirs to take back. A move has one fact for each group that it ends.
 		endsOf = (/** @type {Told} */ {endedBy = [], group}) =>
 			endedBy.flatMap(factsOf).filter(({event}) => (group ? event.groupLeft?.group === group : !event.staffDismissed)),
+		idOf = (/** @type {Told} */ s) => (s.page ? pageKey(s.page) : s.classId || s.group || ''),
 		spans = /** @type {Map<string, Span[]>} */ (new Map());
-	for (const [id, all] of groupBy(told, s => (s.page ? pageKey(s.page) : s.classId || s.group)))
+	for (const all of grouped(told.filter(idOf), idOf))
 		spans.set(
-			id,
+			idOf(all[0]),
 			all.map(({person, fromDay: from = 0, toDay: to = OPEN, begunBy}, i) => {
 				// The journal keeps a beginning while a later end of the same kind stands.
 				const later = all.slice(i).filter((s, k) => !k || (s.person === person && (s.toDay || OPEN) >= from));
@@ -129,13 +122,14 @@ export async function readTeaching(of = school) {
 			.map(f => ({...f.fact, index: +f.index, follows: !!f.follows}))
 			.sort((a, b) => a.index - b.index),
 		spans = withFacts([...answers.flatMap(answer => answer.posts || []), ...stays.filter(s => s.group)], facts),
-		byPage = groupBy(facts, f => said(f).page),
+		pageOf = (/** @type {Fact} */ f) => said(f).page,
+		byPage = new Map(grouped(facts, pageOf).map(own => [pageOf(own[0]), own])),
 		taught = new Set(answers.flatMap(answer => answer.taughtPages || [])),
 		planned = new Set(answers.flatMap(answer => answer.plannedPages || [])),
 		formed = facts.filter(f => f.event.groupFormed?.year === onlyYear),
 		pages = facts
 			.filter(f => f.event.pageOpened?.year === onlyYear)
-			.map(f => readPage(f, byPage.get(said(f).page) || [], taught, planned)),
+			.map(f => readPage(f, byPage.get(pageOf(f)) || [], taught, planned)),
 		isOwn = (/** @type {Page} */ page) => !!said(page.facts[0]).pupil,
 		plans = stays.filter(s => s.subject && (s.fromDay || 0) <= lastDay && (s.toDay || OPEN) >= firstDay);
 	/** @type {Year} */
@@ -152,9 +146,9 @@ export async function readTeaching(of = school) {
 		pupils: new Map(),
 		spans: id => spans.get(id) || []
 	};
-	for (const [person, own] of groupBy(stays, s => s.person)) {
+	for (const own of grouped(stays, s => s.person)) {
 		const pupil = pupilOf(own, year);
-		if (pupil) year.pupils.set(person, pupil);
+		if (pupil) year.pupils.set(own[0].person, pupil);
 	}
 	completeGroups(year);
 	return year;

@@ -1,6 +1,7 @@
 // The teaching load that last year suggests. Subjects and hours are those of the same grade. Teachers and groups follow their
 // class, except into a new stage of the school.
-import {groupBy, teachersOf} from './facts.js';
+import {grouped} from '../lib/desk.js';
+import {teachersOf} from './facts.js';
 import {labelOf, overlap, subjectBy, withName} from './divisions.js';
 import {LEADER, recordedLines} from './lines.js';
 import {isUsual} from '../lib/curriculum.js';
@@ -25,8 +26,8 @@ function idFrom(text) {
 /** The class from which most pupils come. Before they are moved, the letter tells it. @param {Year} year @param {Year} before @param {Class} c */
 function formerSelf(year, before, c) {
 	const lower = before.classes.filter(o => o.grade === c.grade - 1),
-		came = groupBy([...year.pupils], ([person, p]) => (p.classId === c.classId ? before.pupils.get(person)?.classId : '')),
-		weight = (/** @type {Class} */ o) => (came.get(o.classId)?.length || 0) + (o.letter === c.letter ? 0.5 : 0);
+		came = [...year.pupils].filter(([, p]) => p.classId === c.classId).map(([person]) => before.pupils.get(person)?.classId),
+		weight = (/** @type {Class} */ o) => came.filter(id => id === o.classId).length + (o.letter === c.letter ? 0.5 : 0);
 	return lower.filter(weight).sort((a, b) => weight(b) - weight(a))[0]?.classId;
 }
 /** @param {Year} before @param {Class} c */
@@ -67,7 +68,7 @@ export function propose(year, before, present) {
 			from = c.grade === 1 ? fourth : c.grade !== LAST_PRIMARY + 1 && selves.get(c.classId);
 		if (year.spans(c.classId).length) return teachersOf(year, c.classId);
 		const posts = held.flatMap(l => (l.classIds.includes(c.classId) && !l.group ? l.teachers : [])),
-			[most = []] = [...groupBy(posts, teacher => teacher).values()].sort((a, b) => b.length - a.length);
+			[most = []] = grouped(posts.filter(Boolean), teacher => teacher).sort((a, b) => b.length - a.length);
 		if (c.grade <= LAST_PRIMARY && most.length > 1) return [most[0]];
 		return from ? teachersOf(before, from) : [];
 	}
@@ -92,7 +93,8 @@ export function propose(year, before, present) {
 			};
 		});
 	}
-	const bySubject = (classId = '') => groupBy(old, l => (l.classIds.includes(classId) ? l.subject : ''));
+	const linesOf = (classId = '') => old.filter(l => l.subject && l.classIds.includes(classId)),
+		bySubject = (classId = '') => new Map(grouped(linesOf(classId), l => l.subject).map(own => [own[0].subject, own]));
 	return year.classes.flatMap(c => {
 		const {classId} = c,
 			own = bySubject(selves.get(classId)),
