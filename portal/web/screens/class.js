@@ -170,7 +170,7 @@ export default async function overview(root, id, when) {
 		error => chips[0].closest('header').after(h('p.bad', `Не удалось узнать, кто не успевает. ${error.message}`))
 	);
 	// For a class teacher without pages this is the first screen.
-	if (me.role === 'ROLE_CLASS_TEACHER' && !me.roles.includes('ROLE_SUBJECT_TEACHER')) root.append(sessionNotice(() => import('../sessions/notice.js')));
+	if (me.role === 'ROLE_CLASS_TEACHER' && !me.roles.includes('ROLE_SUBJECT_TEACHER')) root.append(sessionNotice(() => import('../sessions/warnings.js')));
 	root.append(
 		h(
 			'header.pagehead',

@@ -31,7 +31,7 @@ export default async function control(root) {
 		reports = tasks.readReports(),
 		waiting = forYou(),
 		pupils = absentPupils(away, reports),
-		notice = sessionNotice(() => import('../sessions/notice.js')),
+		notice = sessionNotice(() => import('../sessions/warnings.js')),
 		extension = h('div.extension'),
 		extend = () =>
 			fill(

@@ -6,7 +6,7 @@ import {openMeeting} from '../year/meeting.js';
 import {isWaiting, readResults, turnsToEndingYear} from '../year/results.js';
 import decisionTable from '../year/table.js';
 import tenthTable from '../year/tenth.js';
-import {loadTable} from '../load/list.js';
+import {loadTable} from '../import/list.js';
 
 const FINAL_GRADES = [9, 11];
 

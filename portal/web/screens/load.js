@@ -1,2 +1,2 @@
-// «Загрузить список». «Итоги года» takes the same steps, so they are in load/.
-export {loadList as default} from '../load/list.js';
+// «Загрузить список». «Итоги года» takes the same steps, so they are in import/.
+export {loadList as default} from '../import/list.js';

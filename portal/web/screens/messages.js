@@ -13,7 +13,7 @@ import {refKey} from '../lib/spans.js';
 import * as store from '../lib/store.js';
 import {button, fill, fullName, go, h} from '../lib/ui.js';
 import {lookForUnread} from '../lib/unread.js';
-import {markRead} from '../talk/acts.js';
+import {markRead} from '../talk/actions.js';
 import {audienceOf, familyOf, toPerson, writingRoles} from '../talk/audience.js';
 import {begunAt, begunFor, begunIn} from '../talk/begun.js';
 import {circles} from '../talk/circles.js';

@@ -4,7 +4,7 @@ import {dayText, today} from '../lib/dates.js';
 import {call} from '../lib/api.js';
 import {classes, grantsOf, me, overallOf, paper, periodAt, school, wholeYearOf, yearDay} from '../lib/me.js';
 import {caption, desk} from '../lib/desk.js';
-import {pupilPapers} from '../people/papers.js';
+import {pupilPapers} from '../people/printouts.js';
 
 /** @type {(root: HTMLElement, id?: string) => Promise<void>} */
 export default async function papers(root, id) {

@@ -214,7 +214,7 @@ export default async function people(root, list = 'class', id = '') {
 		}
 		put(h('h2', 'Новый человек'), newPerson(then, shownClass()?.classId || (list === 'staff' && '0'), classes(takePupils())));
 	}
-	const notice = isSecretary() && sessionNotice(() => import('../sessions/notice.js')),
+	const notice = isSecretary() && sessionNotice(() => import('../sessions/warnings.js')),
 		load = () => (id ? go('load', 'pupils', id) : go('load'));
 	await draw();
 	const end = h(

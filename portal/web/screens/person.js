@@ -14,7 +14,7 @@ import {familySection, phoneLink, readKin} from '../people/family.js';
 import {debtsSection, marksSection, readMarks} from '../people/marks.js';
 import {birthText, className, classOf, leaveNote, readClasses, readClassesAhead, takeNote, what} from '../people/names.js';
 import {ordersSection} from '../people/orders.js';
-import {pupilPapers} from '../people/papers.js';
+import {pupilPapers} from '../people/printouts.js';
 import {dismissalText} from '../staff/dismissal.js';
 import {birthDay} from '../people/repair.js';
 

@@ -3,7 +3,7 @@ import {addDays, today} from '../lib/dates.js';
 import {knowsErasure} from '../lib/hide_link.js';
 import {me} from '../lib/me.js';
 import {button, empty, fill, go, h} from '../lib/ui.js';
-import act from '../requests/act.js';
+import act from '../requests/erasure_record.js';
 import closed from '../requests/closed.js';
 import due from '../requests/due.js';
 import {oneText} from '../requests/hide.js';

@@ -8,7 +8,7 @@ import {retakesOf} from '../year/later.js';
 import {FIGURES, FORMULAS, completeness, difference, hasBefore, isPreliminary, valueOf} from '../desk/figures.js';
 import {desk, lateSection, rowsOf, twoColumns, usualPeriod} from '../lib/desk.js';
 import resultsOfClass from '../desk/results_class.js';
-import paper from '../desk/results_paper.js';
+import paper from '../desk/results_printout.js';
 import pupils from '../desk/results_pupils.js';
 import table, {VIEWS} from '../desk/results_table.js';
 

@@ -4,14 +4,14 @@ import {ROLE, school, shownDay} from '../lib/me.js';
 import {allAbsences, dismissalOf, isLongAbsence, officeRoles, staff} from '../lib/staff.js';
 import {button, column, fill, fullName, h, join} from '../lib/ui.js';
 import {daysText, dismissalText, staffActs} from '../staff/dismissal.js';
-import {holdsOn, readPosts, surplus, vacancies, withoutPages} from '../staff/posts.js';
+import {holdsOn, readPosts, surplus, vacancies, withoutPages} from '../staff/assignments.js';
 import {surplusList, vacancyLists} from '../staff/vacancies.js';
 
 /** @param {string} title @param {number} count @param {unknown} list @param {string} [hint] */
 const section = (title, count, list, hint) =>
 	count > 0 && h('section', h('h2', title, ' ', h('span.dim', count)), hint && h('p.dim', hint), list);
 
-/** @param {Api.Person} p @param {import('../staff/posts.js').Posts | undefined} read @param {import('../lib/staff.js').Absence[]} away */
+/** @param {Api.Person} p @param {import('../staff/assignments.js').Posts | undefined} read @param {import('../lib/staff.js').Absence[]} away */
 function workOf(p, read, away) {
 	const held = read?.posts.filter(post => post.spans.some(s => s.person === p.person && holdsOn(read.year, s, read.year.day))),
 		work = [...officeRoles(p).map(role => ROLE[role]), ...new Set(held?.map(post => post.work))],

@@ -51,7 +51,7 @@ export default async function teacher(root, asked) {
 	}
 	const readAll = more => Promise.all([readLessons(more), ownPages(more), call('GetControl', ofYear(), me.role, more)]),
 		// These read by themselves, and stay empty without a network.
-		makeNotes = () => [sessionNotice(() => import('../sessions/notice.js')), retakesOf('forTeacher')],
+		makeNotes = () => [sessionNotice(() => import('../sessions/warnings.js')), retakesOf('forTeacher')],
 		opening = copyFirst(root, readAll, drawOpened);
 	let [notice, retakes] = makeNotes();
 

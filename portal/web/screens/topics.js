@@ -6,11 +6,11 @@ import {YEAR_DAYS_MAX} from '../lib/limits.js';
 import {gradeOf, me, school, yearDay} from '../lib/me.js';
 import {onPageOf, record} from '../lib/store.js';
 import {table} from '../lib/table.js';
-import {ask} from '../load/send.js';
-import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW, SHEET_STEPS} from '../load/steps.js';
-import {sheetAnswers} from '../load/markups.js';
-import {sheetChooser, sheetStep} from '../load/sheet.js';
-import {group} from '../load/preview.js';
+import {ask} from '../import/send.js';
+import {COLUMNS, confirmBar, DONE, FILE, fileStep, makeFrame, nameOf, PREVIEW, SHEET_STEPS} from '../import/steps.js';
+import {sheetAnswers} from '../import/markups.js';
+import {sheetChooser, sheetStep} from '../import/sheet.js';
+import {group} from '../import/preview.js';
 import {formerPlanForm} from '../teaching/former_plans.js';
 
 // GetTimetable gives at most 62 days at once.

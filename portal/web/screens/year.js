@@ -4,7 +4,7 @@ import {inYear, readYear, refresh} from '../lib/me.js';
 import {button, h, many, redirect} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {caption, desk, twoColumns} from '../lib/desk.js';
-import {sentence} from '../load/preview.js';
+import {sentence} from '../import/preview.js';
 import {comingSteps} from '../setup/coming.js';
 import {autumn, endingSteps, whereabouts} from '../year/ending.js';
 import {endingYear, readResults, READY_BY} from '../year/results.js';

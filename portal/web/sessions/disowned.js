@@ -2,7 +2,7 @@
 import {fresh} from '../lib/api.js';
 import {when} from '../lib/dates.js';
 import {button, column, h, initials} from '../lib/ui.js';
-import {deviceOf, noteSeen} from './notice.js';
+import {deviceOf, noteSeen} from './warnings.js';
 import {sessionRow, spanOf} from './rows.js';
 
 /** @param {HTMLElement} root @param {string} person */

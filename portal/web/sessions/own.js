@@ -7,7 +7,7 @@ import {me} from '../lib/me.js';
 import {askEach, silentLines} from '../lib/portals.js';
 import {makeEntry} from '../lib/store.js';
 import {dialog, field, fill, h, join, select, small} from '../lib/ui.js';
-import {deviceOf, isInQuestion, isUnseen, needsPassword, noteSeen} from './notice.js';
+import {deviceOf, isInQuestion, isUnseen, needsPassword, noteSeen} from './warnings.js';
 import {isRecognised, recognise, updateRecognised} from './recognised.js';
 import {eventWords, eventsOf, sessionRow, spanOf, startOf} from './rows.js';
 

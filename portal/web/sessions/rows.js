@@ -4,7 +4,7 @@ import {dayOf, dayText, when} from '../lib/dates.js';
 import {ATT, markWord} from '../lib/marks.js';
 import {me} from '../lib/me.js';
 import {fill, h, join, many, small} from '../lib/ui.js';
-import {deviceOf} from './notice.js';
+import {deviceOf} from './warnings.js';
 
 // ---- events ----
 

@@ -8,7 +8,7 @@ import {fullName, initials, join, many, pupilCount} from '../lib/ui.js';
 import {summerDay} from '../lib/years.js';
 import {hasBells} from './bell_rows.js';
 import {lackOf} from './step.js';
-import {readPosts, withoutPages} from '../staff/posts.js';
+import {readPosts, withoutPages} from '../staff/assignments.js';
 import {teachingState} from '../teaching/state.js';
 import {firstOf, isWaiting, READY_BY} from '../year/results.js';
 

@@ -5,7 +5,7 @@ import {startText} from '../lib/gaps.js';
 import {distinct} from '../teaching/facts.js';
 import {overlap} from './substitute.js';
 
-/** @typedef {import('./posts.js').Vacancy} Vacancy */
+/** @typedef {import('./assignments.js').Vacancy} Vacancy */
 
 // Holidays may take two weeks, and a timetable may have two different ones.
 const WEEKS_COMPARED = 4;
@@ -19,7 +19,7 @@ async function lessonsFrom(days) {
 
 /**
  * A line for each weekday and time at which the teacher would have several lessons.
- * @param {import('./posts.js').Posts} posts
+ * @param {import('./assignments.js').Posts} posts
  * @param {string} teacher
  * @param {Vacancy[]} vacancies that she is to take
  */

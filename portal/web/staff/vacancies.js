@@ -9,10 +9,10 @@ import {dateText, daysText} from './dismissal.js';
 import {substituteField, warnOnce} from './substitute.js';
 
 /**
- * @typedef {import('./posts.js').Vacancy} Vacancy
- * @typedef {import('./posts.js').Surplus} Surplus
+ * @typedef {import('./assignments.js').Vacancy} Vacancy
+ * @typedef {import('./assignments.js').Surplus} Surplus
  * @typedef {object} Office
- * @property {import('./posts.js').Posts} posts
+ * @property {import('./assignments.js').Posts} posts
  * @property {Api.Person[]} staff
  * @property {import('../lib/staff.js').Absence[]} away
  * @property {() => unknown} then follows each entry

@@ -1,8 +1,8 @@
 // What the author of a question sees: the counts, the table of answers, the reminder, and «Записать со слов».
 import {dismiss} from '../lib/store.js';
 import {button, choice as choiceField, dialog, field, h, heads, inSentence, join, region} from '../lib/ui.js';
-import {reminder, staffRole} from './acts.js';
-import {answersPaper, countsOf, dateText, pupilName, restrictedMark} from './answers_paper.js';
+import {reminder, staffRole} from './actions.js';
+import {answersPaper, countsOf, dateText, pupilName, restrictedMark} from './answers_printout.js';
 import {hasRoom, originOf, placesText, sendChoice} from './questions.js';
 import {ofPupils, UNREACHED} from './threads.js';
 

@@ -11,7 +11,7 @@ import {dismiss} from '../lib/store.js';
 import {richText} from '../lib/text.js';
 import {button, byText, h, hundredths, initials, join} from '../lib/ui.js';
 import {addressOf, previewOf} from '../lib/unread.js';
-import {reminder, withdrawal} from './acts.js';
+import {reminder, withdrawal} from './actions.js';
 import {choicesLine, familyAnswers} from './answering.js';
 import {authorAnswers} from './answers.js';
 import {mayAnswer} from './audience.js';

@@ -5,7 +5,7 @@ import {button, dayField, fill, h, join, many, select} from '../lib/ui.js';
 import {LEAVING_REASON, YEAR_DECISION} from '../lib/words.js';
 import {summerDay} from '../lib/years.js';
 import {twoNames} from '../lib/desk.js';
-import {loadTable} from '../load/list.js';
+import {loadTable} from '../import/list.js';
 import {ADMISSION, ELSEWHERE, FINISHED, isLeaving, readChoices, RETAKES, tableOf, TENTH, TO_SCHOOL, waysOut} from './choices.js';
 import {CONDITIONAL, keepsDecisions, KEPT, MOVED, PARENTS_CHOICES, readPaper, READY_BY} from './results.js';
 

@@ -4,7 +4,7 @@ import {me} from '../lib/me.js';
 import {append, dismiss, makeEntry} from '../lib/store.js';
 import {button, dialog, h, inSentence, join, many} from '../lib/ui.js';
 import {drawBadges} from '../lib/unread.js';
-import {pupilName} from './answers_paper.js';
+import {pupilName} from './answers_printout.js';
 import {writingRoles} from './audience.js';
 import {questionOf} from './questions.js';
 import {isFamily, isMine, knowsTalks, queued} from './threads.js';
