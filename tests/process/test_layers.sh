@@ -25,6 +25,12 @@ seq 1001 >rpc/long.c
 seq 1000 >rpc/fits.c
 echo '#include "storage/members.h"' >>rpc/cluster/health/health.c
 echo '#include "proto/codec/wire.h"' >>storage/state.c
+echo "import {a} from '../screens/home.js';" >>portal/web/people/names.js
+printf "import {\n\ta\n} from '../desk/late.js';\n" >>portal/web/lib/mean.js
+echo "const later = () => import('../setup/step.js');" >>portal/web/teaching/cell.js
+echo "export * from '../app.js';" >>portal/web/screens/year.js
+echo "/** @type {import('../desk/late.js').A} */ import('../lib/ui.js');" >>portal/web/today/clock.js
+echo 'diary page' >>.ci/web-walls
 # permit TABLE ROW: adds a row to a table of the check.
 permit() { sed -i "/^$1=\"\$/a $2" .ci/check; }
 permit walls 'rpc/cluster/health storage' # The table of top folders still forbids it.
@@ -53,6 +59,8 @@ for offence in \
     'storage/state.c:.*walls' \
     'check:\( node/\(group\|peers\|common\)\)\{3\} .*circle' \
     'check:\( storage\| journal\)\{2\} .*circle' \
+    portal/web/{people/names,lib/mean,teaching/cell,screens/year}'.js:.*web-walls' \
+    'check:\( diary\| page\| queue\)\{2,3\} .*web-walls.*circle' \
     'check: cli portal .*a program' \
     'check: documents node .*a program' \
     base/uuid.c:.\*{on_paper,JUDGED,mend_row,gestures,refill,is_calm}': write' \
@@ -65,7 +73,7 @@ for offence in \
         failed=$((failed + 1))
     fi
 done
-if grep -E 'rpc/fits.c .*1,000 lines|base/base64.c' <<<"$said"; then
+if grep -E 'rpc/fits.c .*1,000 lines|base/base64.c|today/clock.js' <<<"$said"; then
     failed=$((failed + 1))
 fi
 echo "$passed passed, $failed failed"
