@@ -1,4 +1,5 @@
 // The step «Проверка»: what a load would do, by name, and its questions.
+import {grouped} from '../lib/desk.js';
 import {button, h, join, select} from '../lib/ui.js';
 import {splitForm} from './split.js';
 
@@ -103,15 +104,7 @@ export const asksOf = (questions, keys, talk) =>
  * The notes of each kind, in the order of their first ones.
  * @param {Note[]} notes
  */
-function byKind(notes) {
-	/** @type {Map<string | Note, Note[]>} */
-	const kinds = new Map();
-	for (const note of notes) {
-		const key = (notes.length > NOTES_FEW && note.kind) || note;
-		if (!kinds.get(key)?.push(note)) kinds.set(key, [note]);
-	}
-	return [...kinds.values()];
-}
+const byKind = notes => grouped(notes, note => (notes.length > NOTES_FEW && note.kind) || note);
 
 /**
  * One note stands for all of its kind, until they are unfolded. That is the next open question, or else the next without her answer.
@@ -174,13 +167,7 @@ export function group(title, notes, talk, {hint, look = '', isFolded = false, co
  * @param {boolean} isFolded
  */
 export function unreadGroup(notes, talk, isFolded) {
-	/** @type {Map<string | Note, Note[]>} */
-	const texts = new Map();
-	for (const note of notes) {
-		const key = note.name || note.key ? note : note.text;
-		if (!texts.get(key)?.push(note)) texts.set(key, [note]);
-	}
-	const lines = [...texts.values()].map(([first, ...rest]) =>
+	const lines = grouped(notes, note => (note.name || note.key ? note : note.text)).map(([first, ...rest]) =>
 		rest.length ? {...first, where: join([first.where, `таких мест ещё ${rest.length}`], '; ')} : first
 	);
 	return group('Не прочитано', lines, talk, {isFolded, hint: 'проверьте, нет ли здесь нужного: в журнал это не попадёт'});

@@ -1,4 +1,5 @@
-// How the office enters a subject: its name and scale in one line, and its kind. It is apart from marks.js, which each first page loads.
+// How the office enters a subject: its name and scale in one line, and its kind.
+// It is apart from marks.js, which each first page loads.
 import {LEVEL_OF_FAMILIES} from './levels.js';
 import {me} from './me.js';
 import {select} from './ui.js';

@@ -1,5 +1,6 @@
 // Requests, blocks and acts as the journal lists them. proto/zhurnal/v1/erasure_lists.proto explains the fields.
 import {call} from '../lib/api.js';
+import {grouped} from '../lib/desk.js';
 import {me} from '../lib/me.js';
 
 /**
@@ -53,13 +54,8 @@ export async function countOpen() {
 
 /** @param {Erasure[]} erasures @returns {Case[]} */
 export function casesOf(erasures) {
-	/** @type {Map<string, Case>} */
-	const cases = new Map();
-	for (const one of erasures) {
-		const key = [one.blocked.index, one.state, one.erased?.index, one.actNumber].join();
-		cases.set(key, [...(cases.get(key) || []), one]);
-	}
-	return [...cases.values()].map(list => list.sort((a, b) => a.blocked.ref.event - b.blocked.ref.event));
+	const cases = grouped(erasures, one => [one.blocked.index, one.state, one.erased?.index, one.actNumber].join());
+	return cases.map(list => list.sort((a, b) => a.blocked.ref.event - b.blocked.ref.event));
 }
 
 /** The newest is first. */

@@ -33,7 +33,8 @@ const isClub = line => !line.classIds.length || (!!line.group?.isOptional && !su
 function pupilHours(lines) {
 	const counted = lines.filter(l => !l.isRemoved && !l.page?.isOver && !l.group?.isOptional),
 		sum = (/** @type {number[]} */ list) => list.reduce((a, b) => a + b, 0),
-		longest = (/** @type {Line[]} */ all) => Math.max(...grouped(all, l => l.group?.group || 'class').map(own => sum(own.map(l => l.hours))));
+		longest = (/** @type {Line[]} */ all) =>
+			Math.max(...grouped(all, l => l.group?.group || 'class').map(own => sum(own.map(l => l.hours))));
 	return sum(grouped(counted, l => l.group?.division || 'class').map(longest));
 }
 
