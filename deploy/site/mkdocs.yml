@@ -99,3 +99,4 @@ nav:
     - docs/guide/ru/replace-a-machine.md
     - docs/guide/ru/restore.md
     - docs/guide/ru/upgrade.md
+    - docs/guide/ru/findings.md

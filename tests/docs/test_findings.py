@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Walks all rows of findings.def, and compares the reference with them. With --write it writes that page."""
+"""Walks all rows of findings.def, and compares the manual's two pages with them. --write writes those pages."""
 import pathlib
 import re
 import sys
@@ -8,7 +8,6 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/lib"))
 
 TABLE = ROOT / "rpc/cluster/health/findings.def"
-PAGE = ROOT / "docs/operating/findings.md"
 STRING = r'"(?:[^"\\]|\\.)*"'
 ARGUMENT = re.compile(r"\{(\w+)(\.\.\.|\?[^{}|]*\|[^{}|]*)?\}")
 MACHINES = {"host", "portal", "endpoint", "copy"}
@@ -21,17 +20,24 @@ OF_NO_MACHINE = """
     OVERRIDDEN_SETTINGS OWN_CLOCK_DIFFERS PENDING_SETTINGS PORTAL_UNTRUSTED
     UNKNOWN_REFUSAL UNPROVEN_ADDRESS UNRECORDED_SETTINGS UNSIGNED_REFUSAL WITNESS_CERTIFICATE
 """.split()
-HEAD = """# What `status`, `check` and the alerts can say
+ORIGIN = "<!-- tests/docs/test_findings.py --write makes this page from rpc/cluster/health/findings.def. -->"
+ENGLISH_HEAD = """# What `status`, `check` and the alerts can say
 
-Each line has a cause and an action. [Repair](repair.md) has the longer steps. After `zhurnalctl set language ru`,
-the lines are in Russian. Capitals such as `HOST` stand for what varies. Equal lines about several machines or
-schools are printed as one.
-
-<!-- tests/docs/test_findings.py --write makes this page from rpc/cluster/health/findings.def. -->
-
-| English | Russian |
-|---|---|
+This page lets an administrator look up a line. Each line has a cause and an action. [Repair](repair.md) has the longer
+steps. Capitals such as `HOST` stand for what varies. Equal lines about several machines or schools are printed as one.
+After `zhurnalctl set language ru`, the lines are [in Russian](../guide/ru/findings.md).
 """
+RUSSIAN_HEAD = """# Сообщения `status`, `check` и писем о неполадках
+
+На этой странице администратор может найти любое сообщение. В каждом названы причина и то, что нужно сделать.
+Частые случаи разобраны в [ежедневной проверке](daily-check.md), редкие – в [справочнике](../../operating/repair.md),
+на английском. Заглавными буквами, например `HOST`, обозначено то, что меняется. Одинаковые сообщения о нескольких
+машинах или школах печатаются одной строкой. Русский язык включает команда `zhurnalctl set language ru`. Без неё
+сообщения выводятся [по-английски](../../operating/findings.md).
+"""
+# Each page has its beginning, and the cause and the action among the texts of a row.
+PAGES = {"docs/operating/findings.md": (ENGLISH_HEAD, slice(0, 2)),
+         "docs/guide/ru/findings.md": (RUSSIAN_HEAD, slice(2, 4))}
 
 
 def read_rows():
@@ -111,23 +117,26 @@ def shown(cause, action):
     return "`" + re.sub(r" (?=[ ,.:)])|(?<=\() ", "", line).strip() + "`"
 
 
-def page_of(rows):
-    return HEAD + "".join(dict.fromkeys(
-        f"| {shown(*texts[:2])} | {shown(*texts[2:])} |\n" for macro, _, texts in rows if macro == "FINDING"))
+def page_of(rows, head, language):
+    lines = dict.fromkeys(f"- {shown(*texts[language])}\n" for macro, _, texts in rows if macro == "FINDING")
+    return f"{head}\n{ORIGIN}\n\n{''.join(lines)}"
 
 
 def main():
     rows = read_rows()
+    pages = {path: page_of(rows, *form) for path, form in PAGES.items()}
     if sys.argv[1:] == ["--write"]:
-        PAGE.write_text(page_of(rows), encoding="utf-8")
+        for path, page in pages.items():
+            (ROOT / path).write_text(page, encoding="utf-8")
         return 0
     from alone import Count  # It needs the packages of the tests, and --write does not.
     count = Count()
     faults = [f"{row[1] or row[2][0]} {fault}" for row in rows for fault in faults_of(*row)]
     count.expect("each row has both languages, and names its machine", not faults, *faults)
     check_calls(count, rows)
-    count.expect("the reference has each finding", PAGE.read_text(encoding="utf-8") == page_of(rows),
-                 "run tests/docs/test_findings.py --write")
+    for path, page in pages.items():
+        count.expect(f"{path} has each finding", (ROOT / path).read_text(encoding="utf-8") == page,
+                     "run tests/docs/test_findings.py --write")
     return count.end()
 
 

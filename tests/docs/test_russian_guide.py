@@ -41,7 +41,8 @@ def invented_messages(page):
 
 def main():
     count = Count()
-    count.expect("each page has a translation", {path.stem for path in GUIDE.glob("ru/*.md")} == set(PAGES))
+    russian_pages = {*PAGES, "findings"}  # test_findings.py checks the list of messages.
+    count.expect("each page has a translation", {path.stem for path in GUIDE.glob("ru/*.md")} == russian_pages)
     for page in PAGES:
         english, russian = ((GUIDE / folder / f"{page}.md").read_text(encoding="utf-8") for folder in (".", "ru"))
         ours, theirs = commands_of(english), commands_of(russian)
@@ -55,7 +56,7 @@ def main():
         invented = invented_messages(GUIDE / folder / "daily-check.md")
         count.expect(f"{folder}/daily-check.md quotes real messages", not invented, invented)
     help_pages = {path.stem for path in HELP.glob("*.html")}
-    count.expect("the schools' help has none of them", help_pages and help_pages.isdisjoint(PAGES), help_pages)
+    count.expect("the schools' help has none of them", help_pages and help_pages.isdisjoint(russian_pages), help_pages)
     return count.end()
 
 
