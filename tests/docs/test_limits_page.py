@@ -1,6 +1,6 @@
 """Each limit in a document has the value that its constant has in the code.
 
-A row of docs/limits.md names its constants as `file.h:NAME`. Elsewhere <!--file.h:NAME--> follows the number.
+The comment <!--file.h:NAME--> follows the number. Several comments follow a number that several constants have.
 A name in small letters is a key of the configuration, and stands for its default."""
 import pathlib
 import re
@@ -9,6 +9,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("base", "journal", "documents", "proto", "storage", "rpc", "node", "portal", "cli")
 CONSTANT = r"[\w/]+\.\w+:\w+"
+NUMBER = r"2\^\d+ − 1|(?:less than )?\d[\d,.]*(?: \w+)?"
 UNITS = (ROOT / "base/time_units.h").read_text(encoding="utf-8")
 BYTES = {"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
 MILLISECONDS = {"ms": 1, "s": 1000, "second": 1000, "minute": 60_000, "h": 3_600_000, "hour": 3_600_000,
@@ -61,11 +62,9 @@ def stated_limits():
         for number, line in enumerate(page.read_text(encoding="utf-8").splitlines(), 1):
             place = f"{page.relative_to(ROOT)}:{number}"
             # Only the number right before the comment counts, so that no other one of the sentence stands in for it.
-            for words, constant in re.findall(rf"(\d[\d,.]*(?: \w+)?)? *<!-- *({CONSTANT}) *-->", line):
-                yield place, words, constant
-            if page.name == "limits.md":
-                for constant in re.findall(f"`({CONSTANT})`", line):
-                    yield place, line.split("|")[2], constant
+            for words, marks in re.findall(rf"({NUMBER})? *((?:<!-- *{CONSTANT} *-->)+)", line):
+                for constant in re.findall(CONSTANT, marks):
+                    yield place, words, constant
 
 
 def main():
