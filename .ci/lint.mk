@@ -21,11 +21,11 @@ lint-c: deps-lint deps-test $(PB_C) $(REPORTS) $(KINDS)
 	$(Q)$(MAKE) --no-print-directory -k --output-sync=target DEPS=none $(LINTED)
 
 # It takes a pointer out of a struct that was passed by value (struct fact_list) for one into the struct. And
-# SOURCE_ADD() compares each item with NULL, so in reads/ it believes that any item may be NULL.
+# SOURCE_ADD() compares each item with NULL, so in reads/ and model/ it believes that any item may be NULL.
 lint-cppcheck: deps-lint
 	$(Q)cppcheck --quiet --std=c11 --error-exitcode=1 --enable=warning,portability,performance \
 	    --inline-suppr --suppress=missingIncludeSystem --suppress=returnDanglingLifetime -I. \
-	    '--suppress=nullPointerRedundantCheck:journal/reads/*' \
+	    '--suppress=nullPointerRedundantCheck:journal/reads/*' '--suppress=nullPointerRedundantCheck:journal/model/*' \
 	    --include=/usr/include/$$($(CC) -print-multiarch)/sys/queue.h $(filter-out tests/%,$(LINTED:$(O)/lint/%.ok=%.c))
 
 # The contract of the newest release has all that the older ones had.
