@@ -136,7 +136,8 @@ def mark_rights(conditions: list[Condition], bodies: dict[str, str]) -> None:
         words = set() if marked.is_of_row else set(re.findall(r"\w+", marked.name.partition(": ")[2]))
         for other in conditions:
             variable = re.search(r"(\w+) =\s", other.statement)
-            is_asked = other.function in words and not re.search(r"validator_refuse|known_value", bodies[other.function])
+            is_asked = other.function in words and not re.search(r"validator_refuse|known_value",
+                                                                 bodies[other.function])
             is_variable = other.function == marked.function and variable and variable[1] in words
             is_caller = f"{marked.function}(" in other.name and OF_RIGHTS.search(bodies[marked.function])
             if is_asked or is_variable or is_caller:
